@@ -26,6 +26,8 @@ export async function keysBench(rounds: number): Promise<string> {
     'rediscue keys': rediscue(),
     'rediscue keys --fast': rediscue('--fast'),
     'rediscue keys --via-replication': rediscue('--via-replication'),
+    // It shows how much of the p99 is the machine's own.
+    'nothing (sleep 10)': ['sleep', '10'],
   };
   const seen = new Map<string, Cost[]>(Object.keys(contenders).map((name) => [name, []]));
   for (let round = 0; round < rounds; round += 1)

@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
+import { setTimeout as wait } from 'node:timers/promises';
 import { afterEach, expect, it } from 'vitest';
 import { Connection, ConnectionLost } from './connection.ts';
 import { RedisError } from './resp.ts';
@@ -72,6 +73,27 @@ it('ends with its signal', async () => {
   const connection = await scripted(() => undefined);
   const stop = new AbortController();
   const waiting = connection.call(['PING'], { timeoutMs: 10_000, signal: stop.signal });
+  stop.abort();
+  await expect(waiting).rejects.toMatchObject({ kind: 'timed-out' });
+});
+
+it('with one limit for all calls, ends only after a command has waited that long', async () => {
+  const connection = await scripted((socket) => socket.once('data', () => socket.write('+PONG\r\n')));
+  expect(await connection.call(['PING'], { timeoutMs: 10_000 })).toBe('PONG');
+  connection.limitAll({ timeoutMs: 50 });
+  await wait(150);
+  expect(connection.lost).toBeNull();
+  const began = performance.now();
+  await expect(connection.pipeline([['PING']])).rejects.toMatchObject({ kind: 'timed-out', afterMs: 50 });
+  // A timer may be a millisecond early.
+  expect(performance.now() - began).toBeGreaterThan(39);
+});
+
+it('with one limit for all calls, ends with its signal', async () => {
+  const connection = await scripted(() => undefined);
+  const stop = new AbortController();
+  connection.limitAll({ timeoutMs: 600_000, signal: stop.signal });
+  const waiting = connection.pipeline([['PING']]);
   stop.abort();
   await expect(waiting).rejects.toMatchObject({ kind: 'timed-out' });
 });

@@ -1,6 +1,7 @@
 import type { Socket } from 'node:net';
-import { deadline } from '../common/deadline.ts';
-import { type Bounds, encodeCommands, ProtocolError, Push, RedisError, type Reply, RespDecoder } from './resp.ts';
+import { type Deadline, deadline } from '../common/deadline.ts';
+import { encodeCommands } from './encode.ts';
+import { type Bounds, ProtocolError, Push, RedisError, type Reply, RespDecoder } from './resp.ts';
 
 /** The connection ended, or the time for an answer ran out, before the reply was there. */
 export class ConnectionLost extends Error {
@@ -31,11 +32,14 @@ export interface CallOptions {
 /** The words of one command. */
 export type Command = readonly (string | Buffer)[];
 
-type Settle = (outcome: Reply | ConnectionLost) => void;
+type Outcome = Reply | ConnectionLost;
+type Settle = (outcome: Outcome) => void;
 
 const headBytes = 256;
 /** Beyond this Node fires a timer at once. */
 const longestTimer = 2 ** 31 - 1;
+/** How often `limitAll` looks for an answer within its limit. */
+const looks = 10;
 
 /**
  * Commands over a connected socket (TCP, TLS or unix), in order and pipelined. Error replies are values
@@ -48,6 +52,7 @@ export class Connection {
   readonly #waiting: Settle[] = [];
   #lost: ConnectionLost | null = null;
   #head: Buffer = Buffer.alloc(0);
+  #removeLimit: (() => void) | null = null;
   /** Commands sent so far: the cost that the server was asked to bear. */
   commands = 0;
   /** Error replies that came so far. */
@@ -81,47 +86,56 @@ export class Connection {
     return (await this.pipeline([command], options))[0] as Reply;
   }
 
-  /** Sends commands in one write; replies come in their order. The time is for all of them together. */
-  async pipeline(commands: readonly Command[], options: CallOptions): Promise<Reply[]> {
-    return (await this.ask(commands, options)).map((outcome) => {
-      if (outcome instanceof ConnectionLost) throw outcome;
-      return outcome;
-    });
+  /**
+   * Sends commands in one write; replies come in their order. The time is for all of them together. Without options,
+   * `limitAll` says how long to wait.
+   */
+  async pipeline(commands: readonly Command[], options?: CallOptions): Promise<Reply[]> {
+    const outcomes = await (options === undefined ? this.#send(commands) : this.ask(commands, options));
+    // After a loss, nothing is answered.
+    const last = outcomes.at(-1);
+    if (last instanceof ConnectionLost) throw last;
+    return outcomes as Reply[];
   }
 
   /** As `pipeline`, but never rejects: what was answered before the connection was lost is kept. */
-  async ask(commands: readonly Command[], { timeoutMs, signal }: CallOptions): Promise<(Reply | ConnectionLost)[]> {
-    const lost = this.#lost;
-    if (lost) return commands.map(() => lost);
-    if (commands.length === 0) return [];
-    const began = performance.now();
-    const timer = deadline(Math.min(timeoutMs, longestTimer), () =>
-      this.#end('timed-out', `no answer after ${Math.round(timeoutMs)} ms`, timeoutMs),
-    );
-    const onAbort = () => this.#end('timed-out', 'the time for the whole diagnosis is over', performance.now() - began);
-    signal?.addEventListener('abort', onAbort, { once: true });
-    const outcomes: (Reply | ConnectionLost)[] = [];
-    // Replies come in order: one promise is enough for all of them.
-    const answered = new Promise<void>((resolve) => {
-      const settle: Settle = (outcome) => {
-        if (outcomes.push(outcome) === commands.length) resolve();
-      };
-      for (let index = 0; index < commands.length; index++) this.#waiting.push(settle);
-    });
-    this.commands += commands.length;
-    if (signal?.aborted) onAbort();
-    else {
-      const bytes = encodeCommands(commands);
-      this.sentBytes += bytes.length;
-      this.#socket.write(bytes);
-    }
+  async ask(commands: readonly Command[], { timeoutMs, signal }: CallOptions): Promise<Outcome[]> {
+    if (this.#lost || commands.length === 0) return this.#send(commands);
+    const timer = deadline(Math.min(timeoutMs, longestTimer), () => this.#giveUp(timeoutMs));
+    const stopListening = this.#endWith(signal);
     try {
-      await answered;
-      return outcomes;
+      return await this.#send(commands);
     } finally {
       timer.clear();
-      signal?.removeEventListener('abort', onAbort);
+      stopListening();
     }
+  }
+
+  /**
+   * Ends the connection when the signal is aborted, or when commands wait and none is answered for so long. It is for
+   * thousands of short calls a second, where a timer and a listener for each would take a sixth of the time.
+   */
+  limitAll({ timeoutMs, signal }: CallOptions): void {
+    this.#removeLimit?.();
+    if (this.#lost) return;
+    let timer: Deadline;
+    const look = (answeredBefore: number | null, silentLooks: number) => {
+      timer = deadline(timeoutMs / looks, () => {
+        const answered = this.#waiting.length === 0 ? null : this.commands - this.#waiting.length;
+        const silent = answered !== null && answered === answeredBefore ? silentLooks + 1 : 0;
+        if (silent === looks) this.#giveUp(timeoutMs);
+        else look(answered, silent);
+      });
+      timer.unref();
+    };
+    // A signal of its own: Node.js 20 warns of more than ten listeners, and a cluster may have more servers.
+    const stopListening = this.#endWith(signal && AbortSignal.any([signal]));
+    if (this.#lost) return;
+    look(null, 0);
+    this.#removeLimit = () => {
+      timer.clear();
+      stopListening();
+    };
   }
 
   close(): void {
@@ -134,6 +148,7 @@ export class Connection {
    */
   release(): Socket {
     if (this.#lost) throw this.#lost;
+    this.#removeLimit?.();
     this.#socket.pause();
     this.#socket
       .off('data', this.#onData)
@@ -148,6 +163,37 @@ export class Connection {
   readonly #onError = (error: NodeJS.ErrnoException) =>
     this.#end(error.code === 'ECONNRESET' || error.code === 'EPIPE' ? 'reset' : 'closed', error.message);
   readonly #onClosed = () => this.#end('closed', 'the server closed the connection');
+
+  #send(commands: readonly Command[]): Promise<Outcome[]> {
+    const lost = this.#lost;
+    if (lost) return Promise.resolve(commands.map(() => lost));
+    if (commands.length === 0) return Promise.resolve([]);
+    return new Promise((resolve) => {
+      const bytes = encodeCommands(commands);
+      const outcomes: Outcome[] = [];
+      // Replies come in order: one promise is enough for all of them.
+      const settle: Settle = (outcome) => {
+        if (outcomes.push(outcome) === commands.length) resolve(outcomes);
+      };
+      for (let index = 0; index < commands.length; index++) this.#waiting.push(settle);
+      this.commands += commands.length;
+      this.sentBytes += bytes.length;
+      this.#socket.write(bytes);
+    });
+  }
+
+  /** Ends the connection once the signal is aborted. Returns how to stop listening. */
+  #endWith(signal: AbortSignal | undefined): () => void {
+    const began = performance.now();
+    const onAbort = () => this.#end('timed-out', 'the time for the whole diagnosis is over', performance.now() - began);
+    if (signal?.aborted) onAbort();
+    else signal?.addEventListener('abort', onAbort, { once: true });
+    return () => signal?.removeEventListener('abort', onAbort);
+  }
+
+  #giveUp(afterMs: number): void {
+    this.#end('timed-out', `no answer after ${Math.round(afterMs)} ms`, afterMs);
+  }
 
   #receive(chunk: Buffer): void {
     if (this.#head.length < headBytes)
@@ -170,6 +216,7 @@ export class Connection {
   #end(kind: ConnectionLost['kind'], message: string, afterMs: number | null = null): void {
     if (this.#lost) return;
     this.#lost = new ConnectionLost(kind, message, this.#head, afterMs);
+    this.#removeLimit?.();
     this.#socket.destroy();
     for (const settle of this.#waiting.splice(0)) settle(this.#lost);
   }

@@ -1,9 +1,8 @@
 export { type Command, Connection, ConnectionLost } from './connection.ts';
+export { encodeCommand, encodeCommands } from './encode.ts';
 export { type KeyPattern, keyPattern } from './key-pattern.ts';
 export * from './replies/index.ts';
 export {
-  encodeCommand,
-  encodeCommands,
   ProtocolError,
   Push,
   RedisError,

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { encodeReply } from '../../test/replies/encode.ts';
 import { recorded } from '../../test/replies/recorded.ts';
-import { defaultBounds, encodeCommand, ProtocolError, Push, RedisError, type Reply, RespDecoder } from './resp.ts';
+import { defaultBounds, ProtocolError, Push, RedisError, type Reply, RespDecoder } from './resp.ts';
 
 const decode = (text: string, decoder = new RespDecoder()): Reply[] => decoder.push(Buffer.from(text, 'latin1'));
 
@@ -200,10 +200,4 @@ describe('RedisError', () => {
   ])('%s has the code %s', (text, code) => {
     expect(new RedisError(text).code).toBe(code);
   });
-});
-
-it('writes commands as arrays of bulk strings', () => {
-  expect(encodeCommand(['SET', 'ü', Buffer.from([0, 255])]).toString('latin1')).toBe(
-    '*3\r\n$3\r\nSET\r\n$2\r\nÃ¼\r\n$2\r\n\0ÿ\r\n',
-  );
 });

@@ -275,42 +275,6 @@ function close(frame: Frame): Reply {
   return map;
 }
 
-/** Up to this size it is quicker to put text together than to copy many small buffers. */
-const shortPart = 1024;
-
-/** A command as a RESP array of bulk strings. */
-export const encodeCommand = (parts: readonly (string | Buffer)[]): Buffer => encodeCommands([parts]);
-
-/** The bytes of a part, one character each. */
-function latin1Of(part: string | Buffer): string {
-  if (typeof part !== 'string') return part.toString('latin1');
-  return isAscii.test(part) ? part : Buffer.from(part).toString('latin1');
-}
-
-/** Commands in one piece, as they are sent. */
-export function encodeCommands(commands: readonly (readonly (string | Buffer)[])[]): Buffer {
-  const chunks: Buffer[] = [];
-  // One character a byte.
-  let text = '';
-  for (const parts of commands) {
-    text += `*${parts.length}\r\n`;
-    for (const part of parts) {
-      if (part.length > shortPart) {
-        const bytes = typeof part === 'string' ? Buffer.from(part) : part;
-        chunks.push(Buffer.from(`${text}$${bytes.length}\r\n`, 'latin1'), bytes);
-        text = '\r\n';
-        continue;
-      }
-      const latin = latin1Of(part);
-      text += `$${latin.length}\r\n${latin}\r\n`;
-    }
-  }
-  chunks.push(Buffer.from(text, 'latin1'));
-  return chunks.length === 1 ? (chunks[0] as Buffer) : Buffer.concat(chunks);
-}
-
-const isAscii = /^[\x00-\x7f]*$/;
-
 /** Text of a string reply, whichever form it has; undefined for anything else. */
 export function text(reply: Reply | undefined): string | undefined {
   if (typeof reply === 'string') return reply;

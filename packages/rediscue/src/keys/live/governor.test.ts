@@ -53,7 +53,7 @@ describe('Governor', () => {
   });
 
   it('keeps pages small where one was answered as fast as a ping', () => {
-    expect(run(paces.gentle, 0, 100, { others: 0.1 }).pageKeys).toBe(10);
+    expect(run(paces.gentle, 0, 100, { others: 0.1 }).pageKeys).toBe(8);
   });
 
   it('takes no more of the time than it may', () => {

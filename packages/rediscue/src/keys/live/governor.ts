@@ -21,7 +21,7 @@ export interface Pace {
 export const paces = {
   gentle: {
     // About as long as a server takes for one step of `redis-cli --memkeys`.
-    sliceMs: 0.025,
+    sliceMs: 0.02,
     longestSliceMs: 0.15,
     least: 8,
     most: 50,
@@ -46,7 +46,7 @@ const window = 32;
 const fullUse = 0.8;
 const longestPauseMs = 100;
 /** A page that takes this share of what others wait for the machine anyway isn't noticed. */
-const unnoticedShare = 1 / 10;
+const unnoticedShare = 1 / 20;
 /** Change of the typical delay with each answer: single ones hardly matter. */
 const delayStep = 1.1;
 const leastDelayMs = 0.01;

@@ -92,11 +92,8 @@ export async function scanDatabase(
   let mostListed = Number.POSITIVE_INFINITY;
   const listedAtOnce = () =>
     Math.min(mostListed, options.match === undefined ? ahead * governor.pageKeys : matchedCount);
-  const listing = (from: string): Command => [
-    ...['SCAN', from],
-    ...(options.match === undefined ? [] : ['MATCH', options.match]),
-    ...['COUNT', String(listedAtOnce())],
-  ];
+  const filter = options.match === undefined ? [] : ['MATCH', options.match];
+  const listing = (from: string): Command => ['SCAN', from, 'COUNT', String(listedAtOnce()), ...filter];
 
   const listed: Buffer[] = [];
   /** The cursor of the next page; null at the end, or while the server is asked for more. */
@@ -112,7 +109,7 @@ export async function scanDatabase(
   };
   const send = (isMeasured: boolean) => {
     const keys = listed.splice(0, Math.min(governor.pageKeys, (options.atMost ?? Number.POSITIVE_INFINITY) - asked));
-    const commands = keys.flatMap((key, index) => questions(key, hasExpiry, index % encodingEvery === 0));
+    const commands = questions(keys, hasExpiry);
     asked += keys.length;
     if (isEnough()) {
       cursor = null;
@@ -181,12 +178,12 @@ export async function scanDatabase(
   return unseen;
 }
 
-function questions(key: Buffer, hasExpiry: boolean, withEncoding: boolean): Command[] {
-  const asked: Command[] = [
-    ['TYPE', key],
-    ['MEMORY', 'USAGE', key],
-  ];
-  if (hasExpiry) asked.push(['PTTL', key]);
-  if (withEncoding) asked.push(['OBJECT', 'ENCODING', key]);
+function questions(keys: readonly Buffer[], hasExpiry: boolean): Command[] {
+  const asked: Command[] = [];
+  for (const [index, key] of keys.entries()) {
+    asked.push(['TYPE', key], ['MEMORY', 'USAGE', key]);
+    if (hasExpiry) asked.push(['PTTL', key]);
+    if (index % encodingEvery === 0) asked.push(['OBJECT', 'ENCODING', key]);
+  }
   return asked;
 }

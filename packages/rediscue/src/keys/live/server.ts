@@ -98,7 +98,7 @@ export class LiveServer {
     for (let cuts = 1; ; cuts++) {
       const connection = this.#connection;
       try {
-        return await connection.pipeline(commands, { timeoutMs: answerMs, signal: this.#signal });
+        return await connection.pipeline(commands);
       } catch (error) {
         this.#signal.throwIfAborted();
         if (!(error instanceof ConnectionLost)) throw error;
@@ -123,7 +123,7 @@ export class LiveServer {
   /** Like `ask`, for commands that must not run twice: after a cut connection, nothing shows which of them ran. */
   async once(commands: readonly Command[]): Promise<Reply[]> {
     try {
-      return await this.#connection.pipeline(commands, { timeoutMs: answerMs, signal: this.#signal });
+      return await this.#connection.pipeline(commands);
     } catch (error) {
       this.#signal.throwIfAborted();
       if (!(error instanceof ConnectionLost)) throw error;
@@ -141,7 +141,8 @@ export class LiveServer {
       ...(this.#isCluster && this.role === 'replica' ? [['READONLY']] : []),
       ...(this.#database === 0 ? [] : [['SELECT', String(this.#database)]]),
     ];
-    await this.#connection.pipeline(commands, { timeoutMs: answerMs, signal: this.#signal });
+    this.#connection.limitAll({ timeoutMs: answerMs, signal: this.#signal });
+    await this.#connection.pipeline(commands);
   }
 
   async #openAgain(cause: ConnectionLost): Promise<void> {

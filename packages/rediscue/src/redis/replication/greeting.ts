@@ -1,6 +1,7 @@
 import type { Socket } from 'node:net';
 import type { Connection } from '../connection.ts';
-import { encodeCommand, RedisError } from '../resp.ts';
+import { encodeCommand } from '../encode.ts';
+import { RedisError } from '../resp.ts';
 import { replicationErrors } from './errors.ts';
 import { Inflow } from './inflow.ts';
 import type { Framing } from './snapshot.ts';

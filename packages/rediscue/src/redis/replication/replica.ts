@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import type { Connection } from '../connection.ts';
-import { encodeCommand } from '../resp.ts';
+import { encodeCommand } from '../encode.ts';
 import { replicationErrors } from './errors.ts';
 import { type GreetingOptions, greet, type Position } from './greeting.ts';
 import type { Inflow } from './inflow.ts';
