@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { afterAll, describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { anyCharacter } from '../../common/any-character.fixture.ts';
 import { splitWords } from '../../redis/index.ts';
 import { isRedisConf, parseRedisConf, readRedisConf, shownDirectives } from './index.ts';
@@ -79,6 +79,32 @@ describe('includes', () => {
       '`/main.conf` is included again',
       '`/none.conf` cannot be read (ENOENT)',
     ]);
+  });
+  test('are followed however slow the machine is', async () => {
+    let now = 0;
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => {
+      now += 60_000;
+      return now;
+    });
+    onTestFinished(() => clock.mockRestore());
+    const read = await readRedisConf(write('slow.conf', `include ${write('port.conf', 'port 1003\n')}\n`));
+    expect([read.setting('port'), read.problems]).toEqual(['1003', []]);
+  });
+  test.each([
+    ['missing files', (index: number) => `include none-${index}.conf`],
+    ['patterns without a match', (index: number) => `include none-${index}-*.conf`],
+  ])('are limited by their number, also %s', async (_, line) => {
+    const lines = Array.from({ length: 1000 }, (_, index) => line(index));
+    const read = await readRedisConf(write('many.conf', `${lines.join('\n')}\nport 1004\n`));
+    expect(read.setting('port')).toBe('1004');
+    expect(read.problems.filter(({ kind }) => kind === 'our-limit')).toMatchObject([
+      { place: { line: 65 }, reason: 'more than 64 includes' },
+    ]);
+  });
+  test('are limited by their bytes', async () => {
+    const large = [1, 2, 3, 4, 5].map((each) => write(`large-${each}.conf`, `#${' '.repeat(1_000_000)}\n`));
+    const read = await readRedisConf(write('large.conf', large.map((path) => `include ${path}\n`).join('')));
+    expect(read.problems).toMatchObject([{ place: { line: 5 }, kind: 'our-limit' }]);
   });
   test('what an included file says that is no configuration is not repeated', async () => {
     const stray = write('stray.txt', 'root:$6$abcdef:19000:0:99999:7:::\nAKIAIOSFODNN7EXAMPLE wJalrXUtnFEMI\n');

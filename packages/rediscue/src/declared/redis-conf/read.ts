@@ -12,11 +12,12 @@ import { expandIncludes } from './includes.ts';
 
 const maxFileBytes = 1024 * 1024;
 const maxFiles = 64;
+/** Also those that name no file: each may list folders. */
+const maxIncludes = 64;
+const maxIncludedBytes = 4 * maxFileBytes;
 const maxDirectives = 20_000;
 /** With so many problems it is no configuration, and looking for what each line may mean costs time. */
 const maxProblems = 500;
-/** Wide, as a busy machine is slow too: this guards against a disk that hangs. */
-const maxMs = 2000;
 
 /** Names under which the same directive is known. */
 const aliases: Readonly<Record<string, string>> = {
@@ -30,9 +31,9 @@ interface OpenConf {
   conf: RedisConf;
   workingDirectory: string | null;
   files: Set<string>;
-  /** Moment after which no more includes are followed. */
-  until: number;
-  isLate: boolean;
+  /** The `include` lines so far, and the size of the files that they name. */
+  includes: number;
+  includedBytes: number;
 }
 
 /** Whether a path looks like one of these files. */
@@ -56,8 +57,8 @@ export async function readRedisConf(
     conf,
     workingDirectory: options.workingDirectory ?? null,
     files: new Set(),
-    until: performance.now() + maxMs,
-    isLate: false,
+    includes: 0,
+    includedBytes: 0,
   };
   try {
     const info = await stat(file);
@@ -110,16 +111,10 @@ async function readOne(reading: OpenConf, file: string, content: Buffer): Promis
   reading.files.add(file);
   for (const include of parse(reading.conf, file, content)) {
     const { conf, files, workingDirectory } = reading;
-    if (performance.now() > reading.until) {
-      if (!reading.isLate)
-        conf.problems.push({
-          place: include.place,
-          kind: 'our-limit',
-          reason: 'reading the included files took too long',
-        });
-      reading.isLate = true;
-      continue;
-    }
+    reading.includes += 1;
+    if (reading.includes === maxIncludes + 1)
+      conf.problems.push({ place: include.place, kind: 'our-limit', reason: `more than ${maxIncludes} includes` });
+    if (reading.includes > maxIncludes) continue;
     const { paths, reason } = await expandIncludes(
       include.path,
       isAbsolute(include.path) ? null : (workingDirectory ?? dirname(reading.conf.file)),
@@ -138,6 +133,11 @@ async function readOne(reading: OpenConf, file: string, content: Buffer): Promis
       try {
         const info = await stat(path);
         if (!info.isFile() || info.size > maxFileBytes) throw new Error('no file of a usable size');
+        if (reading.includedBytes + info.size > maxIncludedBytes) {
+          conf.problems.push({ place: include.place, kind: 'our-limit', reason: 'the included files are too large' });
+          continue;
+        }
+        reading.includedBytes += info.size;
         await readOne(reading, path, await readFile(path));
       } catch (error) {
         const why = (error as NodeJS.ErrnoException).code ?? 'no file of a usable size';
