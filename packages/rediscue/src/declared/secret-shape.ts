@@ -1,5 +1,5 @@
 import type { SecretShape } from '../facts/index.ts';
-import { rememberSecret } from './masks/known-secrets.ts';
+import { rememberPassword, rememberSecret } from './masks/known-secrets.ts';
 import { secretPlaceholderIn, secretVariableIn } from './placeholder.ts';
 
 /** Passwords that are known defaults of servers, images and sample files. */
@@ -81,6 +81,14 @@ function weakness(text: string, username: string | null): SecretShape['weak'] {
 export function shapeOfSecret(text: string | null, username: string | null): SecretShape {
   rememberSecret(text);
   return shapeOfText(text, username);
+}
+
+/** The same of a password of Redis. A placeholder or a well-known password may be in any text, and isn't hidden there. */
+export function shapeOfPassword(text: string | null, username: string | null): SecretShape {
+  const shape = shapeOfSecret(text, username);
+  if (text !== null && shape.placeholder === null && shape.variable === null && shape.weak === null)
+    rememberPassword(text);
+  return shape;
 }
 
 /** The same of a text that may be anything, and that others may show. */

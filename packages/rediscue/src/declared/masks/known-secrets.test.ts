@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { shapeOfPassword } from '../secret-shape.ts';
 import { hideSecrets, rememberSecret, rememberSecretsIn, rememberUnlessPath } from './known-secrets.ts';
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
@@ -57,6 +58,23 @@ describe('words stay words', () => {
     rememberSecret(secret);
     expect(hideSecrets(text)).toBe(text);
   });
+});
+
+describe('a password of small letters', () => {
+  test('is taken out if it is longer than words are', () => {
+    shapeOfPassword('correcthorsebattery', null);
+    expect(hideSecrets('correct the battery: {"login":"correcthorsebattery"}')).toBe(
+      'correct the battery: {"login":"***"}',
+    );
+  });
+
+  test.each(['redis', 'default', 'elasticsearch', 'permission-denied', 'mysecretpassword', 'yourpasswordhere'])(
+    'stays if it may be a name or a placeholder: %s',
+    (password) => {
+      shapeOfPassword(password, null);
+      expect(hideSecrets(`{"${password}":1}`)).toBe(`{"${password}":1}`);
+    },
+  );
 });
 
 describe('a secret in a text', () => {

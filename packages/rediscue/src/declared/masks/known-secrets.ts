@@ -33,6 +33,27 @@ export function rememberSecret(value: string | null | undefined): void {
   else if (marks(value) >= 2) addPieces(value);
 }
 
+/** More letters in a row than nearly any word or host name has. */
+const longWord = /[a-z]{16}/i;
+
+/** The same for what is certainly a password: it is also hidden if it is several words without spaces. */
+export function rememberPassword(value: string): void {
+  rememberSecret(value);
+  if (value.length <= longest && longWord.test(value)) addPieces(value);
+}
+
+/** Whether this run has seen exactly this value in the place of a secret, even if it looks like words. */
+export function isKnownSecret(value: string): boolean {
+  if (value.length < shortest) return false;
+  searchTexts();
+  return known.values.has(value);
+}
+
+function searchTexts(): void {
+  for (let each = known.texts.pop(); each !== undefined; each = known.texts.pop())
+    for (const secret of secretsInText(each)) rememberSecret(secret);
+}
+
 /** An address that is a secret as a whole, such as that of a webhook: whoever knows its path can use it. */
 export function rememberSecretUrl(address: string): void {
   rememberSecret(address);
@@ -73,8 +94,7 @@ export function forgetSecrets(): void {
  * A text for a person or a file, without any part of a secret that this run has seen, also as base64 or a URL has it.
  */
 export function hideSecrets(text: string): string {
-  for (let each = known.texts.pop(); each !== undefined; each = known.texts.pop())
-    for (const secret of secretsInText(each)) rememberSecret(secret);
+  searchTexts();
   if (known.pieces.size === 0) return text;
   const lower = lowerCase(text);
   const runs: { start: number; end: number }[] = [];
@@ -88,7 +108,8 @@ export function hideSecrets(text: string): string {
   let from = 0;
   for (const { start, end } of runs) {
     // Beside what was drawn by lot, a password may have words: alone they are none.
-    if (marks(text.slice(start, end)) === 0) continue;
+    const run = text.slice(start, end);
+    if (marks(run) === 0 && !longWord.test(run)) continue;
     parts.push(text.slice(from, start), '***');
     from = end;
   }

@@ -2,7 +2,7 @@ import { basename } from 'node:path/posix';
 import type { FilePlace, SecretShape } from '../../facts/index.ts';
 import { maskValues } from '../masks/index.ts';
 import type { DeclaredObject, Files, Program, Use, Variable } from '../reading.ts';
-import { shapeOfSecret } from '../secret-shape.ts';
+import { shapeOfPassword } from '../secret-shape.ts';
 import { hasOptions, passwordOptionIn } from '../target/index.ts';
 import { scriptSecrets } from './script-secrets.ts';
 
@@ -37,7 +37,7 @@ export function literalSecrets(programs: readonly Program[], uses: readonly Use[
   const found = new Map<string, DeclaredObject>();
   const lines = linesIn(files);
   const add = (name: string, place: FilePlace, secret: string, data: Omit<LiteralSecret, 'shape' | 'isObvious'>) => {
-    const shape = shapeOfSecret(secret, null);
+    const shape = shapeOfPassword(secret, null);
     const key = `${place.file}:${place.line}`;
     if (!shape.set || shape.variable !== null || isEnvFile(place.file) || found.has(key)) return;
     found.set(key, {

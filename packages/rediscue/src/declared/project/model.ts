@@ -73,13 +73,6 @@ function modelOf(files: Files, readers: readonly Reader[], running: readonly Run
     const lacks = lacksEnvFile(program);
     servers.set(program, { ...settings, isComplete: settings.isComplete && !lacks });
   }
-  const programs = reading.programs
-    .filter((program) => program.format !== 'dockerfile')
-    .map((program) => ({
-      subject: subjectOf(program),
-      program,
-      fact: programFact(program, servers.get(program) ?? null, files),
-    }));
   const targets: DeclaredTarget[] = [];
   const secretsOf = secretsIn(
     files,
@@ -111,7 +104,6 @@ function modelOf(files: Files, readers: readonly Reader[], running: readonly Run
   const { refused, problems } = refusedFiles(withoutExplained(reading, consumers, files));
   return {
     targets,
-    programs,
     dangling: reading.dangling.map((each) => ({
       ...each,
       madeFrom: madeFrom(each, files),
@@ -148,6 +140,14 @@ function modelOf(files: Files, readers: readonly Reader[], running: readonly Run
       ...refused,
     ],
     problems,
+    // Last, when all passwords are known: a variable with any name may have one.
+    programs: reading.programs
+      .filter((program) => program.format !== 'dockerfile')
+      .map((program) => ({
+        subject: subjectOf(program),
+        program,
+        fact: programFact(program, servers.get(program) ?? null, files),
+      })),
   };
 }
 

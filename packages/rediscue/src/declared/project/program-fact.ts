@@ -1,6 +1,7 @@
 import type { ProgramFact } from '../../facts/index.ts';
 import { knownLoginOf, loginOf } from '../known-logins.ts';
 import { maskArguments, maskSecrets, mayBeSecretName } from '../masks/index.ts';
+import { isKnownSecret } from '../masks/known-secrets.ts';
 import { isVariableName } from '../placeholder.ts';
 import type { Files, Mount, Program, Variable } from '../reading.ts';
 import { shapeOfSecret, shapeOfText } from '../secret-shape.ts';
@@ -13,6 +14,12 @@ export const subjectOf = (program: Program): string => `${program.name} in ${pro
 /** Settings whose values may be shown, unless they have the shape of a secret. */
 const plain =
   /^(true|false|yes|no|on|off|null|none|\d{1,7}|[a-z][a-z0-9-]{0,40}|[a-z0-9.-]+\.(internal|local|com|net|io|cluster\.local)|\d{1,3}(\.\d{1,3}){3}|localhost)$/i;
+
+/** Hosts and other names are shown everywhere, even if somebody uses one as a password, too. */
+const forNames = /(HOST|NAME|MASTER)$/i;
+
+const isPlain = (name: string, value: string): boolean =>
+  plain.test(value) && (forNames.test(name) || !isKnownSecret(value));
 
 /** A program as facts may keep it. `isLookedAt`: sources of bind mounts are files of this machine's project. */
 export function programFact(program: Program, server: ServerSettings | null, files: Files): ProgramFact {
@@ -75,7 +82,7 @@ function knownLogin({ image, layers }: Program): ProgramFact['login'] {
 function shownVariable({ name, value, place, unset = [], from }: Variable): ProgramFact['variables'][number] {
   const isNamed = mayBeSecretName(name);
   const isHidden =
-    value !== null && (isNamed ? !/^(true|false|yes|no|on|off|\d{1,5})$/i.test(value) : !plain.test(value));
+    value !== null && (isNamed ? !/^(true|false|yes|no|on|off|\d{1,5})$/i.test(value) : !isPlain(name, value));
   return {
     name,
     value: isHidden ? null : value,

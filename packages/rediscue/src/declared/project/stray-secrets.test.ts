@@ -46,3 +46,32 @@ test('a host whose name has words of a password is a host', async () => {
   expect(fact?.addresses).toEqual([{ host: 'redis-prod-2024.internal', port: 6379 }]);
   expect(fact?.problems).toEqual([]);
 });
+
+async function variablesOf(environment: string, code = '') {
+  const files = filesOf({
+    'compose.yaml': `services:\n  app:\n    build: .\n    environment: { REDIS_HOST: redis, ${environment} }\n`,
+    Dockerfile: 'FROM node:24\nCOPY . .\n',
+    'app.js': code,
+  });
+  const [app] = projectModel(files, await readersFor(files.paths)).programs;
+  return Object.fromEntries(app?.fact.variables.map(({ name, value }) => [name, value]) ?? []);
+}
+
+test('a password of plain words is not shown under another name', async () => {
+  expect(await variablesOf('REDIS_PASSWORD: bluehorse, CACHE_LOGIN: bluehorse, MODE: worker')).toEqual({
+    REDIS_HOST: 'redis',
+    REDIS_PASSWORD: null,
+    CACHE_LOGIN: null,
+    MODE: 'worker',
+  });
+});
+
+test('nor if only the code shows that it is a password', async () => {
+  const code =
+    "import Redis from 'ioredis';\nnew Redis({ host: process.env.REDIS_HOST, password: process.env.CACHE_PW });\n";
+  expect(await variablesOf('CACHE_PW: greenhorse', code)).toEqual({ REDIS_HOST: 'redis', CACHE_PW: null });
+});
+
+test('a password that is the name of the host leaves the host as it is', async () => {
+  expect(await variablesOf('REDIS_PASSWORD: redis')).toEqual({ REDIS_HOST: 'redis', REDIS_PASSWORD: null });
+});

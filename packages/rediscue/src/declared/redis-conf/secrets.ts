@@ -1,6 +1,6 @@
 import type { ConfigFileFact, SecretShape } from '../../facts/index.ts';
 import { isAclRule } from '../masks/index.ts';
-import { shapeOfSecret } from '../secret-shape.ts';
+import { shapeOfPassword } from '../secret-shape.ts';
 import type { Directive, RedisConf } from './conf.ts';
 import { knownDirectives } from './known-directives.ts';
 
@@ -28,14 +28,14 @@ function shownDirective(
   usernameOf: (name: string) => string | null = () => null,
 ): { values: string[]; secret: SecretShape | null } {
   if (looksSecret(name))
-    return { values: values.map(() => hidden), secret: shapeOfSecret(values[0] ?? null, usernameOf(name)) };
+    return { values: values.map(() => hidden), secret: shapeOfPassword(values[0] ?? null, usernameOf(name)) };
   const sub = name === 'sentinel' ? values[0]?.toLowerCase() : undefined;
   if (sub === 'auth-pass' || sub === 'sentinel-pass') {
     // Without its primary's name, the password is in its place.
     const at = sub === 'auth-pass' && values.length > 2 ? 2 : 1;
     return {
       values: values.map((value, index) => (index >= at ? hidden : value)),
-      secret: shapeOfSecret(values[at] ?? null, null),
+      secret: shapeOfPassword(values[at] ?? null, null),
     };
   }
   // A command's new name is what keeps others from using it; an empty one only switches it off.
@@ -46,7 +46,7 @@ function shownDirective(
     const shown = values.map((value, index) => (index > 0 ? shownRule(value) : value));
     return {
       values: shown,
-      secret: password === undefined ? null : shapeOfSecret(password.slice(1), values[0] ?? null),
+      secret: password === undefined ? null : shapeOfPassword(password.slice(1), values[0] ?? null),
     };
   }
   // Arguments of a module may be anything.

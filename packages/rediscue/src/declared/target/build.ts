@@ -1,6 +1,6 @@
 import type { Address } from '../../common/address.ts';
 import type { TargetFact } from '../../facts/index.ts';
-import { shapeOfSecret } from '../secret-shape.ts';
+import { shapeOfPassword } from '../secret-shape.ts';
 import { render } from './render.ts';
 import { plainServer, type Scheme, schemeNamed } from './schemes.ts';
 import type { Credentials, Target, TlsFiles } from './types.ts';
@@ -102,11 +102,11 @@ export function buildTarget(parts: Parts): Target {
     path: parts.path,
     primaryName: parts.primaryName,
     username: hidesUsername(parts) ? null : parts.username,
-    password: shapeOfSecret(parts.password, parts.username),
+    password: shapeOfPassword(parts.password, parts.username),
     sentinelPassword:
       parts.sentinelCredentials === null
         ? null
-        : shapeOfSecret(parts.sentinelCredentials.password, parts.sentinelCredentials.username),
+        : shapeOfPassword(parts.sentinelCredentials.password, parts.sentinelCredentials.username),
     database: parts.database,
     use: parts.use,
     readOnly: parts.readOnly,

@@ -1,4 +1,4 @@
-import { shapeOfSecret } from '../../declared/secret-shape.ts';
+import { shapeOfPassword } from '../../declared/secret-shape.ts';
 import { isSecretSetting, parseConfig, RedisError } from '../../redis/index.ts';
 import { answer, defineServerProbe } from './question.ts';
 import { canonicalName, settings } from './settings.ts';
@@ -18,7 +18,7 @@ export const config = defineServerProbe({
       const found = parseConfig(reply);
       if (found === undefined) return undefined;
       const values: Record<string, string> = {};
-      const secrets: Record<string, ReturnType<typeof shapeOfSecret>> = {};
+      const secrets: Record<string, ReturnType<typeof shapeOfPassword>> = {};
       const replicationUser = found.get('masteruser') ?? found.get('primaryuser');
       const userOf: Record<string, string | undefined> = {
         masterauth: replicationUser || undefined,
@@ -27,7 +27,7 @@ export const config = defineServerProbe({
       for (const [name, value] of found) {
         const canonical = canonicalName(name);
         if (!isSecretSetting(name)) values[canonical] = value;
-        else secrets[canonical] = shapeOfSecret(value === '' ? null : value, userOf[canonical] ?? null);
+        else secrets[canonical] = shapeOfPassword(value === '' ? null : value, userOf[canonical] ?? null);
       }
       if (found.size === 0 && server.info !== null) return undefined;
       return { values, secrets };
