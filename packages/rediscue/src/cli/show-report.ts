@@ -20,6 +20,8 @@ export interface ReportOptions {
   again?: string | null;
   /** The folder that the report's paths begin in. */
   folder: string;
+  /** The file of saved facts that the report is made from. */
+  facts?: string | undefined;
 }
 
 /** Throws when `--json` and `--format` disagree. */
@@ -59,15 +61,25 @@ export async function fixAndShow(
   return { ...outcome, stderr: `${outcome.stderr ?? ''}${text}` };
 }
 
+/** The report with only the changes that `--fix` would make. Saved facts may be about files that aren't here. */
+async function offered(report: Report, { folder, facts }: ReportOptions, { environment }: World): Promise<Report> {
+  const hasEdits = report.rootCauses.some(({ remedies, question }) =>
+    [...remedies, question].some((each) => (each?.edits?.length ?? 0) > 0),
+  );
+  if (!hasEdits || facts !== undefined) return report;
+  return (await import('./fix/index.ts')).withoutRefused(report, folder, environment);
+}
+
 /** The report on the screen or in a file, with its exit status. `notes` go to stderr. */
 export async function showReport(
-  report: Report,
+  whole: Report,
   options: ReportOptions,
   world: World,
   manual: RenderOptions['manual'],
   notes: string[],
 ): Promise<Outcome> {
   const format = formatOf(options);
+  const report = await offered(whole, options, world);
   const screen: RenderOptions = {
     ...world.stdout,
     verbose: options.verbose,

@@ -16,10 +16,14 @@ interface ChangedService {
 
 /** What the project's compose files make of an edit, with all that they include and extend. */
 export interface ComposeModel {
+  /** Whether any service has `network_mode: host`. */
+  hasHostNetwork(): boolean;
   changedBy(edit: Edit): ChangedService[];
   /** The files of the compose projects that take variables from the edited env file. */
   filesUsing(edit: Edit): string[];
 }
+
+export const noServices: ComposeModel = { hasHostNetwork: () => false, changedBy: () => [], filesUsing: () => [] };
 
 /** Reads the project in this folder. */
 export async function composeModelIn(folder: string, environment: Files['environment'] = {}): Promise<ComposeModel> {
@@ -31,7 +35,12 @@ export async function composeModelOf(files: Files): Promise<ComposeModel> {
   const { projectModel, readersFor } = await import('../../diagnose/project.ts');
   const readers = await readersFor(files.paths);
   const compose = readers.filter(({ id }) => id === 'compose');
-  const before = projectModel(files, compose);
+  // Most edits need nothing of it.
+  let unedited: ProjectModel | undefined;
+  const before = () => {
+    unedited ??= projectModel(files, compose);
+    return unedited;
+  };
   // Code is read only if it matters which services use Redis.
   let whole: ProjectModel | undefined;
   const usesRedis = (subject: string) => {
@@ -41,9 +50,9 @@ export async function composeModelOf(files: Files): Promise<ComposeModel> {
   const changes = new Map<Edit, ChangedService[]>();
   const changedBy = (edit: Edit): ChangedService[] => {
     const known = changes.get(edit);
-    if (known !== undefined || before.programs.length === 0) return known ?? [];
+    if (known !== undefined || before().programs.length === 0) return known ?? [];
     const after = new Map(projectModel(withEdit(files, edit), compose).programs.map((each) => [idOf(each), each]));
-    const changed = before.programs.flatMap((each) => {
+    const changed = before().programs.flatMap((each) => {
       const now = settingsOf(after.get(idOf(each))?.program ?? each.program);
       const places = [...settingsOf(each.program)].flatMap(([name, { value, place }]) =>
         JSON.stringify(value) === JSON.stringify(now.get(name)?.value) ? [] : [place],
@@ -58,14 +67,16 @@ export async function composeModelOf(files: Files): Promise<ComposeModel> {
     const isBeside = (file: string) => posix.join(posix.dirname(file), '.env') === edit.file;
     // Of a file that is only extended, the project uses only some services.
     const isWhole = (file: string) =>
-      /compose(?:\.override)?\.ya?ml$/.test(file) || before.programs.some(({ program }) => program.place.file === file);
-    return before.objects.flatMap((object) =>
+      /compose(?:\.override)?\.ya?ml$/.test(file) ||
+      before().programs.some(({ program }) => program.place.file === file);
+    return before().objects.flatMap((object) =>
       object.kind === 'compose-project' && (groups.has(object.data.group) || isBeside(object.place.file))
         ? object.data.files.filter(isWhole)
         : [],
     );
   };
-  return { changedBy, filesUsing };
+  const hasHostNetwork = () => before().programs.some(({ program }) => program.hostNetwork);
+  return { hasHostNetwork, changedBy, filesUsing };
 }
 
 const idOf = ({ program }: { program: Program }): string => `${program.group} ${program.name} ${program.variant}`;

@@ -7,7 +7,8 @@ import { filesOf } from '../../declared/files.fixture.ts';
 import type { Report, RootCause } from '../../report/contract.ts';
 import { sample } from '../../report/sample-report.ts';
 import type { World } from '../command.ts';
-import { composeModelOf } from './compose-model.ts';
+import { showReport } from '../show-report.ts';
+import { composeModelOf, noServices } from './compose-model.ts';
 import { unifiedDiff } from './diff.ts';
 import { fix } from './index.ts';
 import { planOf } from './plan.ts';
@@ -40,7 +41,6 @@ const report = (...rootCauses: RootCause[]): Report => ({
   rootCauses,
 });
 const hostEdit: Edit = { file: 'compose.yml', line: 4, find: 'localhost', replace: 'redis' };
-const noServices = { changedBy: () => [], filesUsing: () => [] };
 const world = (answer: boolean | null): World =>
   ({
     ask: async () => answer,
@@ -174,13 +174,36 @@ test("a service on the host's network that doesn't use Redis doesn't stop a fix"
   expect((await planFor({ '.env': url, 'compose.yml': services })).changes).toHaveLength(1);
 });
 
-test('the report does not offer a change that was just refused', async () => {
-  writeFileSync(join(folder, '.env'), url);
-  writeFileSync(join(folder, 'compose.yml'), twoServices('env_file: .env', 'host'));
-  const before = report(root([{ ...hostEdit, file: '.env', line: 1 }]));
-  const fixed = await fix(before, folder, { yes: true, 'dry-run': false }, world(null), async () => before);
-  expect(fixed.text).toContain('No automatic fix');
-  expect(fixed.report.rootCauses[0]?.remedies[0]).not.toHaveProperty('edits');
+describe('a report', () => {
+  const edits = [{ ...hostEdit, file: '.env', line: 1 }];
+  async function shown(cause: RootCause, mode: string): Promise<string> {
+    writeFileSync(join(folder, '.env'), url);
+    writeFileSync(join(folder, 'compose.yml'), twoServices('env_file: .env', mode));
+    const options = { json: false, format: undefined, output: undefined, 'fail-on': 'error', folder };
+    const screen = { folder, stdout: { width: 200, colour: false, unicode: true } } as unknown as World;
+    return (await showReport(report(cause), { ...options, verbose: false, quiet: false }, screen, undefined, []))
+      .stdout;
+  }
+
+  test("doesn't offer a change that `--fix` refuses, and says why", async () => {
+    expect(await shown(root(edits), 'bridge')).toContain('--fix');
+    const text = await shown(root(edits), 'host');
+    expect(text).not.toContain('--fix');
+    expect(text).toContain('Give each service its own address');
+    const before = report(root(edits));
+    const fixed = await fix(before, folder, { yes: true, 'dry-run': false }, world(null), async () => before);
+    expect(fixed.text).toContain('No automatic fix');
+  });
+
+  test('nor the answer to a question', async () => {
+    const port = [{ file: '.env', line: 1, find: 'localhost', replace: 'localhost:6380' }];
+    const asking = {
+      ...root([]),
+      question: { text: 'Did you mean 6380?', port: 6380, edits: port, sendsPassword: false },
+    };
+    expect(await shown(asking, 'bridge')).toContain('--fix');
+    expect(await shown(asking, 'host')).not.toContain('--fix');
+  });
 });
 
 test('the diff shows what changes, with its surroundings and without secrets', () => {

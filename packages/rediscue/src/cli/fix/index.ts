@@ -6,11 +6,12 @@ import { sentences } from '../sentences.ts';
 import { correction } from './correction.ts';
 import { unifiedDiff } from './diff.ts';
 import type { FixOptions } from './options.ts';
-import { planIn, withoutRefused } from './plan.ts';
+import { planIn } from './plan.ts';
 import { filesOf } from './question.ts';
 import { notChecked, tryOut, undoText } from './try-out.ts';
 
 export { askForPort } from './other-port.ts';
+export { withoutRefused } from './plan.ts';
 
 export interface Fixed {
   /** The report after the fix. */
@@ -39,7 +40,7 @@ export async function fix(
   // The question has shown it already.
   const isShown = !options.yes && !options['dry-run'] && world.stdout.isTerminal;
   const end = (outcome: Fixed['outcome'], text: string, more: Partial<Fixed> = {}): Fixed => ({
-    report: withoutRefused(report, plan),
+    report,
     outcome,
     diff,
     kept: [],
@@ -63,7 +64,7 @@ export async function fix(
   const proof = notChecked(after) ?? 'A second check shows that it helped.';
   const saved = `The old ${kept.length === 1 ? 'file is' : 'files are'} saved as ${kept.join(', ')}.`;
   return end('helped', `Changed ${files}. ${proof}\n${saved}\n${undoText(id, folder, world)}`, {
-    report: withoutRefused(after, plan),
+    report: after,
     kept,
   });
 }

@@ -2,9 +2,9 @@ import { join } from 'node:path';
 import type { Edit } from '../../actions/action.ts';
 import { edited } from '../../actions/edit.ts';
 import { bytesOf } from '../../common/bytes-of.ts';
-import type { Report } from '../../report/contract.ts';
+import type { Report, RootCause } from '../../report/contract.ts';
 import type { World } from '../command.ts';
-import { type ComposeModel, composeModelIn } from './compose-model.ts';
+import { type ComposeModel, composeModelIn, noServices } from './compose-model.ts';
 import { sharedAddress } from './shared-address.ts';
 import { sharedValue } from './shared-value.ts';
 
@@ -23,14 +23,12 @@ export interface FixPlan {
   codes: string[];
   /** Serious root causes without a known exact change, or whose lines have changed since they were read. */
   left: { code: string; why: string }[];
-  /** Keys of the root causes whose exact changes can't be made. */
-  refused: string[];
 }
 
 /** The plan for the project in this folder. */
 export async function planIn(report: Report, folder: string, environment: World['environment']): Promise<FixPlan> {
   const hasEdits = report.rootCauses.some(({ remedies }) => remedies.some(({ edits = [] }) => edits.length > 0));
-  const compose = hasEdits ? await composeModelIn(folder, environment) : { changedBy: () => [], filesUsing: () => [] };
+  const compose = hasEdits ? await composeModelIn(folder, environment) : noServices;
   return planOf(report, (file) => bytesOf(join(folder, file)), compose);
 }
 
@@ -40,7 +38,7 @@ export async function planIn(report: Report, folder: string, environment: World[
  */
 export function planOf(report: Report, read: (file: string) => Buffer | null, compose: ComposeModel): FixPlan {
   const files = new Map<string, FileChange>();
-  const plan: FixPlan = { changes: [], codes: [], left: [], refused: [] };
+  const plan: FixPlan = { changes: [], codes: [], left: [] };
   for (const root of report.rootCauses) {
     const edits = root.remedies.find((remedy) => remedy.edits !== undefined && remedy.edits.length > 0)?.edits;
     if (edits === undefined) {
@@ -48,22 +46,9 @@ export function planOf(report: Report, read: (file: string) => Buffer | null, co
         plan.left.push({ code: root.code, why: 'the exact change is not known' });
       continue;
     }
-    const drafts = new Map<string, FileChange>();
-    let why: string | null = null;
-    for (const edit of edits) {
-      const { file } = edit;
-      const draft = drafts.get(file) ?? files.get(file) ?? unchanged(file, read(file));
-      const own = { ...edit, line: movedLine(edit.line, draft?.edits ?? []) };
-      const after =
-        draft === null
-          ? `${file} cannot be read`
-          : (sharedValue(edit, read, compose) ?? sharedAddress(edit, compose) ?? edited(draft.after, own));
-      if (draft === null || typeof after === 'string') why ??= String(after);
-      else drafts.set(file, { ...draft, after, edits: [...draft.edits, own] });
-    }
-    if (why !== null) {
-      plan.left.push({ code: root.code, why });
-      plan.refused.push(root.key);
+    const drafts = drafted(edits, files, read, compose);
+    if (typeof drafts === 'string') {
+      plan.left.push({ code: root.code, why: drafts });
       continue;
     }
     for (const [file, draft] of drafts) files.set(file, draft);
@@ -73,13 +58,53 @@ export function planOf(report: Report, read: (file: string) => Buffer | null, co
   return plan;
 }
 
-/** The report without the changes that `--fix` refuses, so that it doesn't offer `--fix` for them. */
-export const withoutRefused = (report: Report, { refused }: FixPlan): Report => ({
-  ...report,
-  rootCauses: report.rootCauses.map((root) =>
-    refused.includes(root.key) ? { ...root, remedies: root.remedies.map(({ edits: _, ...byHand }) => byHand) } : root,
-  ),
-});
+/** The files that these edits change, after the earlier changes; otherwise a clause that says why they can't. */
+function drafted(
+  edits: readonly Edit[],
+  earlier: ReadonlyMap<string, FileChange>,
+  read: (file: string) => Buffer | null,
+  compose: ComposeModel,
+): Map<string, FileChange> | string {
+  const drafts = new Map<string, FileChange>();
+  for (const edit of edits) {
+    const { file } = edit;
+    const draft = drafts.get(file) ?? earlier.get(file) ?? unchanged(file, read(file));
+    if (draft === null) return `${file} cannot be read`;
+    const own = { ...edit, line: movedLine(edit.line, draft.edits) };
+    const after = sharedValue(edit, read, compose) ?? sharedAddress(edit, compose) ?? edited(draft.after, own);
+    if (typeof after === 'string') return after;
+    drafts.set(file, { ...draft, after, edits: [...draft.edits, own] });
+  }
+  return drafts;
+}
+
+/** The report without the changes that `--fix` would refuse, so that it doesn't offer them. The fix says why. */
+export async function withoutRefused(
+  report: Report,
+  folder: string,
+  environment: World['environment'],
+): Promise<Report> {
+  const compose = await composeModelIn(folder, environment);
+  const refusal = (edits: readonly Edit[] = []): string | null => {
+    const drafts = drafted(edits, new Map(), (file) => bytesOf(join(folder, file)), compose);
+    return typeof drafts === 'string' ? drafts : null;
+  };
+  const offered = (root: RootCause): RootCause => {
+    const { question, remedies } = root;
+    const first = remedies.find(({ edits = [] }) => edits.length > 0);
+    const why = refusal(first?.edits);
+    const byHand = (remedy: RootCause['remedies'][number]) => {
+      const { edits: _, ...rest } = remedy;
+      return remedy === first ? { ...rest, title: `${rest.title.replace(/[.:]$/, '')}. Note: ${why}` } : rest;
+    };
+    return {
+      ...root,
+      ...(why !== null && { remedies: remedies.map(byHand) }),
+      ...(question !== undefined && refusal(question.edits) !== null && { question: { ...question, edits: [] } }),
+    };
+  };
+  return { ...report, rootCauses: report.rootCauses.map(offered) };
+}
 
 /** Where a line of the old file is after these edits: what is inserted above moves it. */
 const movedLine = (line: number, edits: readonly Edit[]): number =>

@@ -13,7 +13,7 @@ const portIn = (text: string) => /(?:^|:)(\d{4,5})(?![\w@])/.exec(text)?.[1];
  * that says so; otherwise null.
  */
 export function sharedAddress(edit: Edit, compose: ComposeModel): string | null {
-  if (!('find' in edit) || !changesAddress(edit.find, edit.replace)) return null;
+  if (!('find' in edit) || !changesAddress(edit.find, edit.replace) || !compose.hasHostNetwork()) return null;
   const changed = compose.changedBy(edit);
   for (const { program: onHost } of changed.filter((each) => each.program.hostNetwork && each.usesRedis())) {
     // The same service in another file is another way to run it.
