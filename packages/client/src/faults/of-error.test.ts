@@ -20,6 +20,13 @@ test.each(['WRONGTYPE Operation against a key holding the wrong kind of value', 
   (message) => expect(faultOf({ message })).toBeNull(),
 );
 
+test.each([
+  ['redis.example', 'network/resolver-unreachable'],
+  ['redis.invalid', 'network/name-not-found'],
+])('without a DNS server, %s is %s', (host, code) => {
+  expect(faultOf({ code: 'EAI_AGAIN' }, 'resolve', { name: `${host}:6379`, host })).toMatchObject({ code });
+});
+
 test('all codes are in the manual', () => {
   const manual = readFileSync(join(import.meta.dirname, '../../../../docs/reference/causes/README.md'), 'utf8');
   expect(Object.keys(causes).filter((code) => !manual.includes(`[${code}]`))).toEqual([]);

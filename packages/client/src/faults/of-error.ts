@@ -44,6 +44,10 @@ const codes: readonly (readonly [RegExp, Code])[] = [
 const lost =
   /Socket closed unexpectedly|Connection is closed|Connection timeout|Command timed out|Timeout|client is closed|max retries per request|isn't writeable|unreachable|None of startup nodes|Root nodes/i;
 
+/** What it means that no DNS server answers. A name in `.invalid` never exists (RFC 6761): fixing DNS wouldn't help. */
+export const withoutAnswer = ({ host }: Pick<Subject, 'host'>): Code =>
+  /(^|\.)invalid\.?$/i.test(host) ? 'network/name-not-found' : 'network/resolver-unreachable';
+
 /** Why Redis can't be used; null for an error that has nothing to do with that, such as WRONGTYPE. */
 export function faultOf(
   error: unknown,
@@ -59,6 +63,7 @@ export function faultOf(
     codes.find(([pattern]) => typeof code === 'string' && pattern.test(code)) ??
     replies.find(([pattern]) => pattern.test(reply)) ??
     [];
+  if (found === 'network/resolver-unreachable') return faultWith(withoutAnswer(subject), step, subject);
   if (found !== undefined) return faultWith(found, step, subject);
   return lost.test(String(message)) ? faultWith('process/unresponsive', step, subject) : null;
 }

@@ -2,7 +2,7 @@ import type { Access, ConnectionSettings, ServerAddress } from '../clients/adapt
 import { TimeOver } from '../common/within.ts';
 import { type Code, faultWith } from '../faults/causes.ts';
 import type { Fault, Subject } from '../faults/fault.ts';
-import { faultOf } from '../faults/of-error.ts';
+import { faultOf, withoutAnswer } from '../faults/of-error.ts';
 import { Attempt } from './attempt.ts';
 import { open } from './connection.ts';
 import { NotRedis, ReplyError } from './reply.ts';
@@ -34,7 +34,7 @@ async function codeOf(
   { step, limits }: Attempt,
 ): Promise<Code | null> {
   const isOver = error instanceof TimeOver;
-  if (isOver && step === 'resolve') return 'network/resolver-unreachable';
+  if (isOver && step === 'resolve') return withoutAnswer(server);
   if (isOver && step === 'connect') return 'network/filtered';
   const known = faultOf(error, step)?.code;
   const isUnclear = !isOver && (known === undefined || known === 'process/unresponsive');

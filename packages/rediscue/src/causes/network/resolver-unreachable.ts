@@ -10,8 +10,8 @@ export default defineCause({
     'The DNS server is silent or fails, so nobody can say whether the host name exists. Every application on ' +
     'this machine that needs a name has the same problem.',
   detection:
-    'The lookup ends with a time-out, EAI_AGAIN or SERVFAIL. An answer that the name does not exist is ' +
-    'network/name-not-found instead.',
+    'The lookup ends with a time-out, EAI_AGAIN or SERVFAIL, or no DNS server can be reached. An answer that the ' +
+    'name does not exist is network/name-not-found instead, and so is any name that ends in `.invalid`.',
   advice:
     'Fix DNS: /etc/resolv.conf, the network of the container, or the connection to the DNS server. Until ' +
     'then, use an IP address or an entry in /etc/hosts.',

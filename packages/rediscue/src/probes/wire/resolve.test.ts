@@ -79,6 +79,11 @@ describe.skipIf(!can('namespaces') || !can('firewall'))(
       });
     });
 
+    test('the same, if the system then asks a source that says "not found"', async () => {
+      writeFileSync(`/etc/netns/${there.name}/nsswitch.conf`, 'hosts: dns files\n');
+      expect(await resolveThere('redis.internal')).toMatchObject({ state: 'resolver-failed' });
+    });
+
     test('a name server that never answers is told soon, and does not hold the process', async () => {
       world.run('iptables', ['-I', 'INPUT', '-s', there.inside, '-p', 'udp', '--dport', '53', '-j', 'DROP']);
       world.defer(() =>

@@ -54,7 +54,8 @@ export async function resolveHost(
     if (found === undefined)
       return fact('timed-out', { nameServers: (await Promise.all(servers)).map(({ nameServer }) => nameServer) });
     if (found.addresses.length > 0) return fact('ok', { addresses: found.addresses });
-    if (found.code === 'ENOTFOUND' || found.code === 'ENODATA') return fact('not-found', { code: found.code });
+    const isNotFound = found.code === 'ENOTFOUND' || found.code === 'ENODATA';
+    if (isNotFound && !(await areAbsent(servers))) return fact('not-found', { code: found.code });
     return fact('resolver-failed', {
       code: found.code,
       nameServers: (await Promise.all(servers)).map(({ nameServer }) => nameServer),
@@ -78,6 +79,15 @@ async function answersSoon(
     if (asked.nameServer.state === 'answered') return true;
   }
   return true;
+}
+
+/**
+ * No name server can be reached. The system may still say "not found", if it asks another source last, such as
+ * `myhostname` in nsswitch.conf. That doesn't show whether the name exists.
+ */
+async function areAbsent(servers: readonly Promise<AskedServer>[]): Promise<boolean> {
+  for (const server of servers) if ((await server).nameServer.code !== 'ECONNREFUSED') return false;
+  return servers.length > 0;
 }
 
 /**
