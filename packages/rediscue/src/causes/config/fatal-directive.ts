@@ -11,7 +11,7 @@ import {
 } from '../define.ts';
 import { configFile, logOf, unconnected } from '../example-parts.ts';
 import { type Action, change, declaredStart, edit, fix, run, type Step, start } from '../fixes/index.ts';
-import { connectFailure, lastEvent, lineOf } from '../live/index.ts';
+import { connectFailure, isAccepting, lastEvent, lineOf } from '../live/index.ts';
 import { hostSettings, unwritablePaths } from './paths-of-host.ts';
 
 const kinds = ['config-fatal', 'config-unreadable', 'acl-fatal', 'module-failed'] as const;
@@ -153,7 +153,7 @@ export default defineCause({
   needs: ['log', 'configFile'],
   explains: [...failedStart, 'process/crashed'],
   detect: (at) => {
-    if (at.get('speak') !== undefined || at.get('process')?.isServer) return null;
+    if (isAccepting(at) || at.get('process')?.isServer) return null;
     const refusal = bySaying(at) ?? byReading(at) ?? byMounting(at);
     if (!refusal) return null;
     const where = refusal.place ? ` (${placeText(refusal.place)})` : '';

@@ -1,9 +1,8 @@
 import { defineCause } from '../define.ts';
 import { container, containers, unconnected } from '../example-parts.ts';
 import { containerSteps, fix } from '../fixes/index.ts';
-import { ago, answersRedis, secondsSince, servingContainers } from '../live/index.ts';
+import { ago, answersRedis, restartingContainer, secondsSince } from '../live/index.ts';
 
-const repeated = 3;
 const dead = unconnected('refused', ['127.0.0.1']);
 
 export default defineCause({
@@ -28,13 +27,7 @@ export default defineCause({
     'process/loading',
   ],
   detect: (at) => {
-    const box = servingContainers(at).find(({ state, restartCount, startedAt, finishedAt }) => {
-      const latest = Math.min(
-        secondsSince(at, startedAt) ?? Number.POSITIVE_INFINITY,
-        secondsSince(at, finishedAt) ?? Number.POSITIVE_INFINITY,
-      );
-      return state === 'restarting' || (restartCount >= repeated && latest < 60);
-    });
+    const box = restartingContainer(at);
     if (!box || (answersRedis(at) && box.state === 'running' && (secondsSince(at, box.startedAt) ?? 0) >= 60))
       return null;
     const steps = containerSteps(at, box);

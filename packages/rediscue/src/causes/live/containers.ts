@@ -53,6 +53,39 @@ export function secondsSince(at: EndpointView, instant: string | null): number |
   return Number.isNaN(time) || time <= 0 ? undefined : Math.max(0, Math.round((at.nowMs - time) / 1000));
 }
 
+const repeatedRestarts = 3;
+
+/** The container that its engine is restarting, or has restarted several times until less than a minute ago. */
+export const restartingContainer = (at: EndpointView): Container | undefined =>
+  servingContainers(at).find(
+    ({ state, restartCount, startedAt, finishedAt }) =>
+      state === 'restarting' ||
+      (restartCount >= repeatedRestarts &&
+        [startedAt, finishedAt].some((instant) => (secondsSince(at, instant) ?? Number.POSITIVE_INFINITY) < 60)),
+  );
+
+/** Linux cuts the name of a process after 15 characters. */
+const engineProcess =
+  /^(podman|conmon|crun|runc|rootlessport.*|rootlesskit.*|slirp4netns|(pasta|passt)(\.avx2)?|gvproxy|docker-proxy|dockerd|com\.docker\..*|vpnkit.*|containerd.*|nerdctl|crio)$/;
+
+/** A process of a container engine: it holds a published port for a container, also while no server runs in it. */
+export const isEngineProcess = ({ name }: { name: string }): boolean => engineProcess.test(name);
+
+/**
+ * The container keeps restarting, and no server was there when Rediscue connected. Depending on the step of the
+ * restart, the port refuses, loses packets, or is held by the engine, and the container may count as running.
+ */
+export function isBetweenRuns(at: EndpointView): boolean {
+  const box = restartingContainer(at);
+  if (box === undefined || box.state === 'paused' || at.get('connect') === undefined) return false;
+  if (box.state === 'running' && at.get('log')?.ended === 'ready') return false;
+  const process = at.get('process');
+  if (process !== undefined && !isEngineProcess(process)) return false;
+  const tls = at.get('tls');
+  if (tls && (tls.state === 'ok' || tls.certificate !== null || tls.alert !== null)) return false;
+  return ['silent', 'closed', 'reset'].includes(at.get('speak')?.state ?? tls?.plainAnswer ?? 'silent');
+}
+
 /** `4 min ago`. */
 export function ago(at: EndpointView, instant: string | null): string {
   const seconds = secondsSince(at, instant);

@@ -1,7 +1,7 @@
 import type { LogFact } from '../../facts/index.ts';
 import type { LogKind } from '../../facts/log-kinds.ts';
 import type { EndpointView, FilePlace } from '../define.ts';
-import { serverContainer } from './containers.ts';
+import { isBetweenRuns, serverContainer } from './containers.ts';
 import { connectFailure } from './reach.ts';
 
 export type LogEvent = LogFact['events'][number];
@@ -11,7 +11,7 @@ export function isDown(at: EndpointView): boolean {
   const process = at.get('process');
   if (process?.isServer && process.state !== 'Z') return false;
   const failure = connectFailure(at);
-  if (failure === 'refused' || failure === 'no-socket') return true;
+  if (failure === 'refused' || failure === 'no-socket' || isBetweenRuns(at)) return true;
   // A container's published port may accept and close although nothing runs behind it.
   const mute = at.get('speak')?.state;
   const container = serverContainer(at);
@@ -23,6 +23,9 @@ export function isDown(at: EndpointView): boolean {
     container.state !== 'paused'
   );
 }
+
+/** A program accepted the connection, and it isn't just the engine of a container that keeps restarting. */
+export const isAccepting = (at: EndpointView): boolean => at.get('speak') !== undefined && !isBetweenRuns(at);
 
 /** The newest line of these kinds that the log holds since the last start. */
 export function lastEvent(at: EndpointView, ...kinds: LogKind[]): LogEvent | undefined {

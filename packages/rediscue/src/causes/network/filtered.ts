@@ -8,6 +8,7 @@ import {
   engine,
   hostOf,
   hurt,
+  isBetweenRuns,
   isOtherwiseUnseen,
   isToldOfReplica,
   portOf,
@@ -136,7 +137,7 @@ export default defineCause({
     if (denied) return denied;
     const failure = connectFailure(at);
     if ((failure !== 'timed-out' && failure !== 'not-permitted') || isToldOfReplica(at)) return null;
-    if (failure === 'timed-out' && isHeld(at.get('process')?.state)) return null;
+    if (failure === 'timed-out' && (isHeld(at.get('process')?.state) || isBetweenRuns(at))) return null;
     const port = portOf(at);
     if (port === null)
       return {

@@ -2,7 +2,7 @@ import { sourceText } from '../declared/places.ts';
 import { defineCause, type EndpointView } from '../define.ts';
 import { noHandshake, notSpoken, serverProcess } from '../example-parts.ts';
 import { correct, fix, run } from '../fixes/index.ts';
-import { containersOf, hurt, portOf } from '../live/index.ts';
+import { containersOf, hurt, isEngineProcess, portOf } from '../live/index.ts';
 
 const names: Record<string, string> = {
   http: 'an HTTP server',
@@ -18,14 +18,15 @@ const names: Record<string, string> = {
   nats: 'NATS',
 };
 
-/** Programs that forward connections: the server behind them may be Redis. */
+/** Programs that forward connections, as container engines do: the server behind them may be Redis. */
 const passesOn =
-  /^(docker-proxy|rootlessport|rootlesskit|conmon|slirp4netns|pasta|passt|gvproxy|haproxy|envoy|nginx|traefik|stunnel4?|ghostunnel|ssh|sshd|autossh|socat|kubectl|twemproxy|nutcracker|predixy|cloud_sql_proxy|tailscaled|systemd|xinetd|inetd)$/;
+  /^(haproxy|envoy|nginx|traefik|stunnel4?|ghostunnel|ssh|sshd|autossh|socat|kubectl|twemproxy|nutcracker|predixy|cloud_sql_proxy|tailscaled|systemd|xinetd|inetd)$/;
 
 /** The name of the process that listens, when it is known to be no Redis and to pass nothing on. */
 function stranger(at: EndpointView): string | null {
   const process = at.get('process');
-  if (process?.tiedBy !== 'listener' || process.isServer || passesOn.test(process.name)) return null;
+  if (process?.tiedBy !== 'listener' || process.isServer) return null;
+  if (isEngineProcess(process) || passesOn.test(process.name)) return null;
   return `${process.name} (pid ${process.pid})`;
 }
 
@@ -72,7 +73,8 @@ export default defineCause({
   detection:
     'The first bytes belong to another protocol (HTTP, PostgreSQL, MySQL, …), the connection is closed ' +
     'without an answer, or the process on that port is known to be another program. A server that stays ' +
-    'silent and may be Redis is process/unresponsive. One that uses TLS is tls/server-expects-tls.',
+    'silent and may be Redis is process/unresponsive. One that uses TLS is tls/server-expects-tls. A container ' +
+    'engine that holds a published port is not another program.',
   advice: 'Correct the port where it is set, or move the other program to another port.',
   needs: ['speak'],
   explains: ['replication/link-down', 'replication/stale-refused'],

@@ -2,7 +2,7 @@ import { isOwnMachine } from '../../common/own-machine.ts';
 import { cite, defineCause, type EndpointView } from '../define.ts';
 import { answered, unconnected } from '../example-parts.ts';
 import { type Action, fix, run, start } from '../fixes/index.ts';
-import { connectFailure, hostOf, hurt, isToldOfReplica, portOf, seenFrom } from '../live/index.ts';
+import { connectFailure, hostOf, hurt, isBetweenRuns, isToldOfReplica, portOf, seenFrom } from '../live/index.ts';
 import { learnedFrom, primaryAt, replicaAt } from '../topology-examples.ts';
 import { hiddenSocket } from './hidden-socket.ts';
 import { didYouMean } from './other-ports.ts';
@@ -55,14 +55,16 @@ export default defineCause({
   detection:
     'Every address refuses the connection, or no server uses the unix socket. If a container, a log, a ' +
     'configuration or another port shows why, that cause is reported first. If another Redis runs on this ' +
-    'machine, the report asks whether you mean that one. Silence instead of a refusal is network/filtered.',
+    'machine, the report asks whether you mean that one. Silence instead of a refusal is network/filtered, ' +
+    'unless the container behind the port keeps restarting.',
   advice: 'Start the server, or correct the host and port where they are set.',
   source: 'connect(2): ECONNREFUSED',
   needs: ['connect'],
   explains: ['replication/link-down', 'replication/stale-refused'],
   detect: (at) => {
     const failure = connectFailure(at);
-    if ((failure !== 'refused' && failure !== 'no-socket' && failure !== 'reset') || isToldOfReplica(at)) return null;
+    const isRefused = failure === 'refused' || failure === 'no-socket' || failure === 'reset';
+    if (!(isRefused || isBetweenRuns(at)) || isToldOfReplica(at)) return null;
     const port = portOf(at);
     const listeners = at.get('listeners');
     const local =

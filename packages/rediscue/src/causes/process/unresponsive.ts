@@ -2,7 +2,7 @@ import { type CauseFinding, defineCause, type EndpointView, type Some, staleRepl
 import { noHandshake, serverProcess, tls } from '../example-parts.ts';
 import { silentServer } from '../example-servers.ts';
 import { type Action, administer, fix, run, through } from '../fixes/index.ts';
-import { hurt, replicationNeighbours } from '../live/index.ts';
+import { hurt, isBetweenRuns, replicationNeighbours } from '../live/index.ts';
 
 /** It accepts and stays mute, whether spoken to in plain text or in TLS. */
 function isMute(at: EndpointView): boolean {
@@ -104,7 +104,7 @@ export default defineCause({
   explains: [...staleReplicas, 'container/unhealthy'],
   detect: (at) => {
     if (holdsWrites(at)) return pausedWrites(at);
-    if (!fellSilent(at) && (!isMute(at) || at.get('process')?.isServer === false)) return null;
+    if (!fellSilent(at) && (!isMute(at) || at.get('process')?.isServer === false || isBetweenRuns(at))) return null;
     const state = seen(at);
     return {
       summary:

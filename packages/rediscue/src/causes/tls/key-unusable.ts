@@ -1,7 +1,7 @@
 import { defineCause, type EndpointView, failedStart } from '../define.ts';
 import { logOf, unconnected } from '../example-parts.ts';
 import { fix, type Step, through } from '../fixes/index.ts';
-import { lastEvent, lineOf } from '../live/index.ts';
+import { isAccepting, lastEvent, lineOf } from '../live/index.ts';
 import { listFiles, tlsFileOf } from './client-tls.ts';
 
 /** The public keys of the two files, and who may read them. */
@@ -31,7 +31,7 @@ export default defineCause({
   detect: (at) => {
     const log = at.get('log');
     const event = lastEvent(at, 'tls-unusable');
-    if (!log || !event || log.ended === 'ready' || at.get('speak') !== undefined) return null;
+    if (!log || !event || log.ended === 'ready' || isAccepting(at)) return null;
     const file = event.detail.file;
     const part = event.detail.part ?? 'key or certificate';
     return {

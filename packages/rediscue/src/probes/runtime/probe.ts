@@ -6,7 +6,7 @@ import type { FactData } from '../../facts/index.ts';
 import type { ProbeContext } from '../context.ts';
 import { kernelRing } from '../host/kernel-kills.ts';
 import { endedOf } from '../host/log/ended.ts';
-import { recognise } from '../host/log/recognise.ts';
+import { type LogEvent, recognise, withoutLastStart } from '../host/log/recognise.ts';
 import { selectEvents } from '../host/log/select.ts';
 import type { HostProbe, Reached } from '../interface.ts';
 import type { Engine, Listed } from './engine.ts';
@@ -29,6 +29,8 @@ const failedMs = 2500;
 const workingMs = 600;
 const maxInspected = 24;
 const logLines = 400;
+/** A container that was restarted less than this time ago may still fail as it did before. */
+const youngMs = 15_000;
 
 /**
  * Containers that serve the endpoint, or should, from the engines on this machine. Only for endpoints where containers
@@ -57,7 +59,7 @@ export const probeRuntime: HostProbe = async (endpoint, target, reached, context
       { runtime: [...new Set(engines.map(({ runtime }) => runtime))].join(', '), containers, neighbours },
       start,
     );
-    if (failed) await readLog(byEngine, endpoint, target, context, limit);
+    if (failed) await readLog(byEngine, endpoint, target, reached, context);
   } catch (error) {
     if (!(error instanceof EngineUnavailable) && !limit.aborted) throw error;
   }
@@ -189,13 +191,21 @@ function namedByKernel(id: string): boolean | null {
   return ring === '' ? null : ring.split('\n').some((line) => line.includes(id) && /oom/i.test(line));
 }
 
+const hasFailed = (events: readonly LogEvent[]): boolean => ['exited', 'crashed'].includes(endedOf(events));
+
+/** A run that has just begun hasn't failed yet. Then the one before it shows why the container restarts. */
+function untilFailure(events: LogEvent[]): LogEvent[] {
+  const earlier = withoutLastStart(events);
+  return !hasFailed(events) && hasFailed(earlier) ? earlier : events;
+}
+
 /** The last output of the container that should be running. For lack of another log, it serves as the server's. */
 async function readLog(
   byEngine: readonly FoundContainers[],
   endpoint: Endpoint,
   target: Target,
+  reached: Reached,
   context: ProbeContext,
-  signal: AbortSignal,
 ): Promise<void> {
   const proven = byEngine.flatMap(({ engine, containers }) =>
     containers
@@ -207,8 +217,19 @@ async function readLog(
   const [last] = proven.toSorted((a, b) => (b.box.finishedAt ?? '').localeCompare(a.box.finishedAt ?? ''));
   if (!last || context.get('log', endpoint.subject, target.fact.name) !== undefined) return;
   const start = context.clock.tick();
-  const text = await getLogs(last.engine.address, last.box.id, logLines, signal);
-  const events = selectEvents(recognise(text, null));
+  // It has its own time limit: a restarting container may have used up the first one.
+  const limit = signalWithin(context.limit(failedMs), context.signal);
+  const text = await getLogs(last.engine.address, last.box.id, logLines, limit).catch((error: unknown) => {
+    if (!(error instanceof EngineUnavailable)) throw error;
+    context.skip(
+      `the log of the container ${last.box.name}`,
+      limit.aborted ? 'its engine did not answer in time' : error.message,
+    );
+    return '';
+  });
+  const all = recognise(text, null);
+  const isYoung = last.box.restartCount > 0 && context.clock.now() - Date.parse(last.box.startedAt ?? '') < youngMs;
+  const events = selectEvents(isYoung && reached.speaks === 'nothing' ? untilFailure(all) : all);
   if (events.length > 0)
     context.record(
       'log',

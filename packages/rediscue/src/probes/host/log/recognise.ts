@@ -53,6 +53,14 @@ function matchRule(
 
 /** Kinds that begin another attempt to start. Earlier events are history. */
 const beginnings = new Set<LogKind>(['started', 'config-fatal', 'config-unreadable', 'log-unwritable', 'chdir-failed']);
+
+/** The events as they were before the last start. */
+export function withoutLastStart(events: readonly LogEvent[]): LogEvent[] {
+  const earlier = events.filter(({ afterLastStart }) => !afterLastStart);
+  const start = earlier.findLastIndex(({ kind }) => beginnings.has(kind));
+  return earlier.map((event, index) => ({ ...event, afterLastStart: index >= start }));
+}
+
 /** Kinds with several lines: the next line adds details to the same event. */
 const several = new Set<LogKind>([
   'rdb-corrupt',
