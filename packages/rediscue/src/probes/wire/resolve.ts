@@ -3,7 +3,7 @@ import { deadline } from '../../common/deadline.ts';
 import type { Endpoint } from '../../declared/target/index.ts';
 import type { ResolveFact } from '../../facts/index.ts';
 import { type AskedServer, askNameServers } from './name-servers.ts';
-import { isInHostsFile, lookupApart, systemLookup } from './system-lookup.ts';
+import { isInHostsFile, lookupApart, systemLookup, usesNameServers } from './system-lookup.ts';
 
 /** Time limit for a name server's own answer. */
 const serverMs = 800;
@@ -82,12 +82,12 @@ async function answersSoon(
 }
 
 /**
- * No name server can be reached. The system may still say "not found", if it asks another source last, such as
- * `myhostname` in nsswitch.conf. That doesn't show whether the name exists.
+ * The system uses name servers, and none can be reached. It may still say "not found", if it asks another source last,
+ * such as `myhostname` in nsswitch.conf. That doesn't show whether the name exists.
  */
 async function areAbsent(servers: readonly Promise<AskedServer>[]): Promise<boolean> {
   for (const server of servers) if ((await server).nameServer.code !== 'ECONNREFUSED') return false;
-  return servers.length > 0;
+  return servers.length > 0 && (await usesNameServers());
 }
 
 /**

@@ -46,6 +46,13 @@ export async function isInHostsFile(host: string): Promise<boolean> {
     .some((line) => line.replace(/#.*/, '').trim().toLowerCase().split(/\s+/).slice(1).includes(wanted));
 }
 
+/** The system asks name servers, unless nsswitch.conf lists only other sources. */
+export async function usesNameServers(): Promise<boolean> {
+  const text = await readFile('/etc/nsswitch.conf', 'utf8').catch(() => '');
+  const sources = /^[ \t]*hosts:([^#\n]*)/m.exec(text)?.[1];
+  return sources === undefined || /\bdns\b/.test(sources);
+}
+
 function distinct(addresses: readonly string[]): Addresses {
   return [...new Set(addresses)].flatMap((address) => {
     const family = isIP(address.replace(/%.*$/, ''));
