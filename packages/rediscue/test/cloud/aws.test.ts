@@ -25,7 +25,7 @@ interface Case {
 }
 
 let count = 0;
-async function diagnose({ account = shop, behaviour, environment, files, budget = '5s' }: Case = {}) {
+async function diagnose({ account = shop, behaviour, environment, files, budget = '25s' }: Case = {}) {
   const server = await startAws(world, account, { ...behaviour, host: place.outside });
   count += 1;
   const report = await ask(world, 'aws', {

@@ -72,8 +72,9 @@ async function reach(endpoint: Endpoint, target: Target, context: ProbeContext):
   const record = stageOf(endpoint, target, context, peerOf(endpoint, ''), 0).record;
   const limit = (ms: number) => context.exactly(ms);
   let tick = clock.tick();
-  const resolved =
-    endpoint.path === null ? (standIn(endpoint) ?? (await resolveHost(endpoint.host, limit, signal))) : null;
+  // The name server often runs on this machine, and is as slow as it is.
+  const resolve = () => resolveHost(endpoint.host, (ms) => context.limit(ms), signal);
+  const resolved = endpoint.path === null ? (standIn(endpoint) ?? (await resolve())) : null;
   if (resolved) record('resolve', resolved, tick);
   if (resolved && resolved.addresses.length === 0)
     return { socket: null, rttMs: 0, remoteAddress: null, localAddress: null };

@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { createSocket } from 'node:dgram';
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
@@ -25,7 +26,7 @@ test('names under .invalid never exist', async () => {
   expect(await resolveHere('redis.invalid')).toMatchObject({ state: 'not-found', code: 'ENOTFOUND', nameServers: [] });
 });
 
-const module = fileURLToPath(new URL('./resolve.ts', import.meta.url));
+const imported = (path: string) => `await import(${JSON.stringify(fileURLToPath(new URL(path, import.meta.url)))})`;
 
 describe.skipIf(!can('namespaces') || !can('firewall'))(
   `in a network of its own (${capabilities.namespaces.how})`,
@@ -39,9 +40,11 @@ describe.skipIf(!can('namespaces') || !can('firewall'))(
     afterEach(() => world.end());
 
     /** Resolves inside the namespace, in a process that must also exit by itself. */
-    async function resolveThere(host: string): Promise<ResolveFact & { wallMs: number }> {
-      const program = `const { resolveHost } = await import(${JSON.stringify(module)});
-      process.stdout.write(JSON.stringify(await resolveHost(${JSON.stringify(host)}, (ms) => ms, new AbortController().signal)));`;
+    const resolveThere = (host: string) =>
+      runThere(`const { resolveHost } = ${imported('./resolve.ts')};
+      process.stdout.write(JSON.stringify(await resolveHost(${JSON.stringify(host)}, (ms) => ms, new AbortController().signal)));`);
+
+    async function runThere(program: string): Promise<ResolveFact & { wallMs: number }> {
       const started = performance.now();
       const child = spawn(there.exec[0] ?? '', [
         ...there.exec.slice(1),
@@ -61,6 +64,28 @@ describe.skipIf(!can('namespaces') || !can('firewall'))(
     test('a name server that says the name does not exist', async () => {
       await listenNames(world, there.outside, 'not-found');
       expect(await resolveThere('redis.internal')).toMatchObject({ state: 'not-found', code: 'ENOTFOUND' });
+    });
+
+    test('a name server that answers late on a busy machine', async () => {
+      const socket = createSocket('udp4');
+      socket.on('message', (question, { port, address }) => {
+        const notFound = Buffer.from(question);
+        notFound.writeUInt16BE(0x8183, 2);
+        const late = setTimeout(() => socket.send(notFound, port, address), 1000);
+        socket.once('close', () => clearTimeout(late));
+      });
+      await new Promise<void>((resolve) => socket.bind(53, there.outside, resolve));
+      world.defer(() => new Promise<void>((resolve) => socket.close(() => resolve())));
+      const resolved = await runThere(`const { probeWire } = ${imported('./probe-wire.ts')};
+      const { ProbeContext } = ${imported('../context.ts')};
+      const { parseTarget } = ${imported('../../declared/target/index.ts')};
+      const target = parseTarget('redis://redis.internal', { kind: 'argument', name: null, place: null }, {});
+      const clock = { now: Date.now, tick: () => performance.now(), patience: () => 20 };
+      const context = new ProbeContext({ budgetMs: 60000 }, new AbortController().signal, clock);
+      const endpoint = { subject: 'redis.internal:6379', host: 'redis.internal', port: 6379, path: null };
+      await probeWire(endpoint, target, context);
+      process.stdout.write(JSON.stringify(context.get('resolve', endpoint.subject, target.fact.name)));`);
+      expect(resolved).toMatchObject({ state: 'not-found' });
     });
 
     test('a name server that fails', async () => {
