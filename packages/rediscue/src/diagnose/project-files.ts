@@ -11,7 +11,9 @@ import type { DiagnoseRequest } from './request.ts';
 const readingShare = 0.4;
 /** They get so much of it in any case: on a busy machine, loading the code that reads them may take all the rest. */
 const leastShare = 0.1;
+/** An engine gets this time, or this share of a larger budget. */
 const engineMs = 1000;
+const engineShare = 0.1;
 
 export interface ProjectFiles {
   model: ProjectModel;
@@ -56,7 +58,8 @@ export async function readProjectFiles(
 /** Engines are opened once a run; what their containers really have is read before the files are judged. */
 async function openedEngines(environment: DiagnoseRequest['environment'], budgetMs: number, signal: AbortSignal) {
   const { openEngines, runningServices } = await import('../probes/machine.ts');
-  const engines = openEngines(environment, Math.min(engineMs, budgetMs * readingShare), signal);
+  const ms = Math.min(Math.max(engineMs, budgetMs * engineShare), budgetMs * readingShare);
+  const engines = openEngines(environment, ms, signal);
   return { opened: { engines }, running: await runningServices(engines, signal) };
 }
 

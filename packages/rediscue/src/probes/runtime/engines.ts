@@ -9,11 +9,16 @@ import { type EngineAddress, engineAddresses } from './sockets.ts';
 /** The engines are opened once a run, for all its endpoints. Each caller has its own time limit, up to this one. */
 const byContext = new WeakMap<ProbeContext, Promise<Engines>>();
 const timeoutMs = 2500;
+const usualBudgetMs = 10_000;
+
+/** How long to wait for an engine: `ms` with the usual budget, and more with a larger one. */
+export const engineLimit = (context: ProbeContext, ms: number): number =>
+  context.limit(ms * Math.max(1, context.options.budgetMs / usualBudgetMs));
 
 export function enginesFor(context: ProbeContext): Promise<Engines> {
   const known = context.options.engines ?? byContext.get(context);
   if (known) return known;
-  const opening = openEngines(context.options.environment, context.limit(timeoutMs), context.signal);
+  const opening = openEngines(context.options.environment, engineLimit(context, timeoutMs), context.signal);
   byContext.set(context, opening);
   return opening;
 }

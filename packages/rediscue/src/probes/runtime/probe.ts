@@ -11,7 +11,7 @@ import { selectEvents } from '../host/log/select.ts';
 import type { HostProbe, Reached } from '../interface.ts';
 import type { Engine, Listed } from './engine.ts';
 import { EngineUnavailable, getLogs } from './engine-api.ts';
-import { enginesFor } from './engines.ts';
+import { engineLimit, enginesFor } from './engines.ts';
 import type { Inspected } from './inspect.ts';
 import { withSources } from './mount-source.ts';
 import { neighboursOf } from './neighbours.ts';
@@ -40,7 +40,7 @@ export const probeRuntime: HostProbe = async (endpoint, target, reached, context
   const failed = reached.speaks === 'nothing' || reached.connection === null;
   if (endpoint.path !== null || !(failed || isNear(reached, endpoint))) return;
   const start = context.clock.tick();
-  const limit = signalWithin(context.limit(failed ? failedMs : workingMs), context.signal);
+  const limit = signalWithin(engineLimit(context, failed ? failedMs : workingMs), context.signal);
   try {
     const found = await Promise.race([enginesFor(context), ended(limit)]);
     if (found === null) return late(context);
@@ -218,7 +218,7 @@ async function readLog(
   if (!last || context.get('log', endpoint.subject, target.fact.name) !== undefined) return;
   const start = context.clock.tick();
   // It has its own time limit: a restarting container may have used up the first one.
-  const limit = signalWithin(context.limit(failedMs), context.signal);
+  const limit = signalWithin(engineLimit(context, failedMs), context.signal);
   const text = await getLogs(last.engine.address, last.box.id, logLines, limit).catch((error: unknown) => {
     if (!(error instanceof EngineUnavailable)) throw error;
     context.skip(

@@ -2,9 +2,11 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
 import { parseTarget } from '../../declared/target/index.ts';
 import { ProbeContext } from '../context.ts';
+import type { Reached } from '../interface.ts';
 import { probeRuntime } from './index.ts';
 import { readInspect } from './inspect.ts';
 
@@ -15,7 +17,7 @@ const denied = `${started}${line("Can't open or create append-only dir appendonl
 const crashed = `${ready}${line('Redis 7.2.5 crashed by signal: 11')}`;
 
 /** What the probe records of a container with this output. Null: the engine refuses to return it. */
-async function probe(output: string | null, startedAgoMs: number) {
+async function probe(output: string | null, startedAgoMs: number, { isWorking = false, delayMs = 0 } = {}) {
   const folder = mkdtempSync(join(tmpdir(), 'rediscue-restarts-'));
   const socketPath = join(folder, 'engine.sock');
   const server = createServer((_, response) => response.writeHead(output === null ? 500 : 200).end(output ?? ''));
@@ -38,22 +40,24 @@ async function probe(output: string | null, startedAgoMs: number) {
     address: { socketPath },
     runtime: 'docker',
     listed: [{ ...listed, hostPorts: [6379], addresses: [] }],
-    inspect: async () => inspected,
+    inspect: () => setTimeout(delayMs, inspected),
   };
   const engines = Promise.resolve({ engines: [engine], failed: [] });
   const context = new ProbeContext(
-    { budgetMs: 60_000, windowMs: 200, write: false, project: folder, environment: {}, engines },
+    { budgetMs: 600_000, windowMs: 200, write: false, project: folder, environment: {}, engines },
     new AbortController().signal,
-    { now: () => now, tick: () => 0, patience: () => 4 },
+    { now: () => now, tick: () => 0, patience: () => 1 },
   );
   const target = parseTarget('redis://127.0.0.1:6379', { kind: 'argument', name: null, place: null }, {});
   const endpoint = { subject: '127.0.0.1:6379', host: '127.0.0.1', port: 6379, path: null };
-  await probeRuntime(
-    endpoint,
-    target,
-    { connection: null, adminConnection: null, speaks: 'nothing', remoteAddress: null, localAddress: null },
-    context,
-  );
+  const reached: Reached = {
+    connection: isWorking ? ({} as NonNullable<Reached['connection']>) : null,
+    adminConnection: null,
+    speaks: isWorking ? 'data' : 'nothing',
+    remoteAddress: null,
+    localAddress: null,
+  };
+  await probeRuntime(endpoint, target, reached, context);
   return { log: context.get('log', endpoint.subject, target.fact.name), notChecked: context.notChecked };
 }
 
@@ -69,4 +73,8 @@ test.each([
 
 test("a log that the engine doesn't return is listed as not checked", async () => {
   expect((await probe(null, 500)).notChecked).toMatchObject([{ what: 'the log of the container cache' }]);
+});
+
+test('a larger budget gives a slow engine more time', async () => {
+  expect((await probe('', 500, { isWorking: true, delayMs: 700 })).notChecked).toEqual([]);
 });
