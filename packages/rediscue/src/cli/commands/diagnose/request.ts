@@ -46,7 +46,7 @@ export async function requestOf({ arguments: targets, options }: DiagnoseCall, w
     ownStack: await diagnosedStack(project, world),
     ...(options.log !== undefined && read && { log: { file: options.log, read } }),
     ...cloud,
-    ...(config?.settings.backup && { backups: backupsOf(config, project, budgetMs / 2, world) }),
+    ...(config?.settings.backup && { backups: backupsOf(config, project, budgetMs * 0.8, world) }),
     ...(await switchedOff(project)),
     ...(world.lostReplicas && { lostReplicas: world.lostReplicas }),
     ...(kubernetes && { kubernetes }),
