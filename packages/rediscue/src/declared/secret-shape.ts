@@ -83,7 +83,7 @@ export function shapeOfSecret(text: string | null, username: string | null): Sec
   return shapeOfText(text, username);
 }
 
-/** The same of a password of Redis. A placeholder or a well-known password may be in any text, and isn't hidden there. */
+/** The same of a password of Redis. Placeholders and well-known passwords may be in any text, and stay there. */
 export function shapeOfPassword(text: string | null, username: string | null): SecretShape {
   const shape = shapeOfSecret(text, username);
   if (text !== null && shape.placeholder === null && shape.variable === null && shape.weak === null)
