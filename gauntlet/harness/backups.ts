@@ -5,11 +5,10 @@ import { runProgram } from './diagnose.ts';
 import { type Expectation, type Scenario, scenario } from './scenario.ts';
 
 interface Store {
-  /**
-   * Runs a command of the program in the project's folder. Its error messages don't matter: the diagnosis has to find
-   * them.
-   */
+  /** Runs a command of the program in the project's folder. Throws if it couldn't run. */
   run(...words: string[]): Promise<void>;
+  /** Runs one that has to fail. Its message doesn't matter: the diagnosis has to find the fault. */
+  fail(...words: string[]): Promise<void>;
   /** IDs of the backups in the store. */
   ids(): string[];
   /** Folder of a backup's files. */
@@ -51,10 +50,15 @@ async function makeAndProve({ run }: Store): Promise<void> {
 
 export function storeOf(project: string, home: string): Store {
   const folder = join(project, 'backups');
+  const runTo = async (exits: readonly number[], words: string[]) => {
+    const ended = await runProgram(words, { folder: project, home });
+    if (ended === null) throw new Error(`rediscue ${words.join(' ')} hung`);
+    if (!exits.includes(ended.status ?? -1))
+      throw new Error(`rediscue ${words.join(' ')} exited with ${ended.status}: ${ended.stderr}`);
+  };
   return {
-    run: async (...words) => {
-      await runProgram(words, { folder: project, home });
-    },
+    run: (...words) => runTo([0, 1], words),
+    fail: (...words) => runTo([1, 3], words),
     ids: () => readdirSync(folder).filter((name) => name.startsWith('redis_')),
     folderOf: (id) => join(folder, id),
     age: (id, days) => {
