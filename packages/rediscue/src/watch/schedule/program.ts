@@ -32,7 +32,7 @@ export interface Ended {
   status: number | null;
   /** What it printed as JSON; null where there is none. */
   document: unknown;
-  /** Why it did not end by itself, or else the last line of its messages. */
+  /** Why it did not end by itself, or else the error of its crash, or the last line of its messages. */
   why: string;
 }
 
@@ -88,10 +88,16 @@ export function runProgram(argv: readonly string[], surroundings: Surroundings):
     };
     child.on('error', (error) => end(null, `it couldn't start: ${error.message}`));
     child.on('close', (status, killedBy) => {
-      const last = messages.trim().split('\n').at(-1) ?? '';
-      end(status, killedBy === null ? last : `its process was killed (${killedBy})`);
+      end(status, killedBy === null ? lastWords(messages) : `its process was killed (${killedBy})`);
     });
   });
+}
+
+/** After a crash, Node.js prints the error, its stack, and its own version. */
+function lastWords(messages: string): string {
+  const lines = messages.trim().split('\n');
+  const last = lines.at(-1) ?? '';
+  return /^Node\.js v\d/.test(last) ? (lines.findLast((line) => /^\w*Error\b/.test(line)) ?? 'it crashed') : last;
 }
 
 function lowerPriority(pid: number | undefined): void {

@@ -23,7 +23,7 @@ const works: Record<CommandKind, (task: Task, call: Call) => Promise<Result>> = 
   async backup({ target, options }, call) {
     const argv = ['backup', 'create', ...(target === null ? [] : [target]), ...flagsOf(options)];
     const ended = await call(...argv);
-    if (ended.status !== 0) return failure(ended, 'backup/failed', argv);
+    if (ended.status !== 0 || !hasResult(ended)) return failure(ended, 'backup/failed', argv);
     const { id, keys, bytes: size } = ended.document as { id: string; keys: number; bytes: number };
     return { ok: true, summary: `${id} has ${plural(keys, 'key')} (${bytes(size)}).`, details: numbersOf(ended) };
   },
@@ -43,7 +43,7 @@ const works: Record<CommandKind, (task: Task, call: Call) => Promise<Result>> = 
           const argv = ['drill', 'restore', id, ...flagsOf(options)];
           const ended = await call(...argv);
           if (ended.status === 0) return null;
-          if (ended.status !== 1) return failure(ended, causeOfReading(ended), argv);
+          if (!hasResult(ended)) return failure(ended, causeOfReading(ended), argv);
           const { recoveryMs, lossMs, isRecoveryInTime } = ended.document as Drill;
           const { recoveryWithin, lossWithin } = task.options;
           const why = isRecoveryInTime
@@ -58,6 +58,7 @@ const works: Record<CommandKind, (task: Task, call: Call) => Promise<Result>> = 
     const argv = ['backup', 'prune', ...flags, '--yes'];
     const ended = await call(...argv);
     if (codeOf(ended) === missingStore) return nothingYet;
+    if (!hasResult(ended)) return failure(ended, null, argv);
     if (ended.status === 0) {
       const { removed, bytes: size } = ended.document as { removed: string[]; bytes: number };
       const summary =
@@ -66,7 +67,6 @@ const works: Record<CommandKind, (task: Task, call: Call) => Promise<Result>> = 
           : `${plural(removed.length, 'backup')} deleted (${bytes(size)}).`;
       return { ok: true, summary, details: { removed } };
     }
-    if (ended.status !== 1) return failure(ended, null, argv);
     const { damaged } = ended.document as { damaged: string[] };
     if (damaged.length > 0) return damage(damaged, flags);
     const summary = 'old backups were kept, because no newer one is verified.';
@@ -98,7 +98,7 @@ async function disturb({ target, options }: Task, call: Call): Promise<Result> {
   const named = [...[zone].flat().map(String), ...(target === null ? [] : ['--target', target])];
   const argv = ['drill', String(what), ...named, ...flagsOf(flags), '--yes'];
   const ended = await call(...argv);
-  if (ended.status !== 0 && ended.status !== 1) return failure(ended, null, argv);
+  if (!hasResult(ended)) return failure(ended, null, argv);
   const { summary } = ended.document as { summary: string };
   const details = numbersOf(ended);
   if (ended.status === 0) return { ok: true, summary, details };
@@ -128,7 +128,7 @@ async function withNewest(task: Task, call: Call, work: (id: string) => Promise<
   const argv = ['backup', 'list', ...flags];
   const listed = await call(...argv);
   if (codeOf(listed) === missingStore) return nothingYet;
-  if ((listed.status !== 0 && listed.status !== 1) || listed.document === null) return failure(listed, null, argv);
+  if (!hasResult(listed)) return failure(listed, null, argv);
   const { backups, damaged } = listed.document as Listed;
   const newest = new Map<string, Listed['backups'][number]>();
   for (const backup of backups.toSorted((a, b) => a.createdAt.localeCompare(b.createdAt)))
@@ -156,9 +156,13 @@ function damage(ids: readonly string[], flags: Words): Result {
   return { ok: false, isFinal: true, summary: `${backups} damaged: ${names}.`, cause: 'backup/damaged', next };
 }
 
+/** Node.js exits with 1 after a crash too, so the status alone doesn't say it. */
+const hasResult = ({ status, document }: Ended): boolean =>
+  (status === 0 || status === 1) && typeof document === 'object' && document !== null && !('error' in document);
+
 function failure({ document, why, status }: Ended, cause: string | null, argv: Words): Result {
   const { error } = (document ?? {}) as { error?: { code: string; message: string } };
-  const text = error?.message ?? (why === '' ? `it exited with status ${status}` : why);
+  const text = error?.message ?? (why === '' ? `it exited with status ${status} and printed no result` : why);
   return { ok: false, summary: sentence(text), cause, next: commandOf(argv), details: { code: error?.code ?? null } };
 }
 
