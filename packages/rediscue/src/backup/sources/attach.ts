@@ -97,12 +97,14 @@ export async function assertFollows(
   signal: AbortSignal,
 ): Promise<void> {
   for (const until = performance.now() + replicaMs; ; await pause(pollMs, undefined, { signal })) {
+    // On a busy machine, an answer may be old when it is read.
+    const isLast = performance.now() > until;
     const info = await replicationInfo(connection, signal);
     const isSame = replicationId === null || info?.get('master_replid') === replicationId;
     if (info?.get('role') !== 'slave' || info.get('master_link_status') !== 'up' || !isSame)
       throw new Error('it does not follow the primary');
     if (written === null || Number(info.get('slave_repl_offset')) >= written) return;
-    if (performance.now() > until) throw new Error('it is behind the primary');
+    if (isLast) throw new Error('it is behind the primary');
   }
 }
 

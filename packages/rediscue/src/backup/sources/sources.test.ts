@@ -2,8 +2,9 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import {
   Authority,
+  eventually,
   freePort,
-  linkUp,
+  type Server,
   startProxy,
   startSentinels,
   startServer,
@@ -38,10 +39,27 @@ const save = (url: string): Promise<Manifest> =>
     signal,
   });
 
+/**
+ * A new replica says that its link is up before its primary lists it as online, and gets writes even later. WAIT counts
+ * only the writes of its own connection.
+ */
+async function replicateKey(primary: Server): Promise<void> {
+  const client = await primary.client();
+  await client.call('SET', 'a', '1');
+  await eventually('the replica has the key', async () => Number(await client.call('WAIT', '1', '1000')) === 1);
+  client.close();
+}
+
 it('takes the snapshot from a replica, however the primary is named, and what Sentinels know with it', async () => {
-  const { primary, replicas, sentinels, target } = await startSentinels(world, { sentinels: 2, replicas: 1 });
-  await primary.call('SET', 'a', '1');
-  await primary.call('WAIT', '1', '0');
+  const { primary, replicas, sentinels, target } = await startSentinels(world, {
+    ...{ sentinels: 2, replicas: 1 },
+    // A replica that a Sentinel considers down is no source.
+    lines: { 'sentinel down-after-milliseconds': 'mymaster 60000' },
+  });
+  await replicateKey(primary);
+  await eventually('the Sentinel has checked the replica', async () =>
+    String(await sentinels[0]?.call('SENTINEL', 'REPLICAS', 'mymaster')).includes('master-link-status,ok'),
+  );
   const source = { server: `127.0.0.1:${replicas[0]?.port}`, role: 'replica' };
   expect(await save(`redis://127.0.0.1:${primary.port}`)).toMatchObject({ shards: [{ source, keys: 1 }] });
 
@@ -55,7 +73,7 @@ it('takes the snapshot from a replica, however the primary is named, and what Se
     await extraContent({ store, decrypt: null }, watched.extras[2] as Manifest['extras'][number], signal),
   );
   expect(view).toContain(
-    `sentinel monitor mymaster 127.0.0.1 ${primary.port} 2\nsentinel down-after-milliseconds mymaster 1000\n`,
+    `sentinel monitor mymaster 127.0.0.1 ${primary.port} 2\nsentinel down-after-milliseconds mymaster 60000\n`,
   );
   expect(view).toContain(
     `sentinel known-replica mymaster 127.0.0.1 ${replicas[0]?.port}\nsentinel known-sentinel mymaster 127.0.0.1 ` +
@@ -68,11 +86,9 @@ it('takes the snapshot from a replica, however the primary is named, and what Se
 it('saves what was written before, whatever the replica has', async () => {
   const primary = await startServer(world);
   const proxy = await startProxy(world, primary.port);
-  const replica = await startServer(world, { config: { replicaof: `127.0.0.1 ${proxy.port}` } });
-  await linkUp(replica);
+  await startServer(world, { config: { replicaof: `127.0.0.1 ${proxy.port}` } });
   const url = `redis://127.0.0.1:${primary.port}`;
-  // A new replica is sent nothing before it has acknowledged its snapshot, which may take a second.
-  await primary.call('SET', 'a', '1');
+  await replicateKey(primary);
   expect(await save(url)).toMatchObject({ shards: [{ source: { role: 'replica' }, keys: 1 }] });
   proxy.hold();
   await primary.call('SET', 'b', '1');
