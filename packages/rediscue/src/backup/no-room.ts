@@ -1,12 +1,23 @@
+import { statfs } from 'node:fs/promises';
 import { isRediscueError, RediscueError } from '../common/errors.ts';
 import { isSystemError, reason } from '../common/system-error.ts';
 import { backupErrors, scratchHint } from './errors.ts';
 
 /** The system's error behind an error, or the error itself, if a disk is full. */
-function fullDisk(error: unknown): NodeJS.ErrnoException | null {
+export function fullDisk(error: unknown): NodeJS.ErrnoException | null {
   const cause = isRediscueError(error) ? error.cause : error;
   return isSystemError(cause) && (cause.code === 'ENOSPC' || cause.code === 'EDQUOT') ? cause : null;
 }
+
+/** Less is not enough for a small file and its folder on every file system. */
+const leastFreeBytes = 256 * 1024;
+
+/** Whether the disk of a store is full. False if that is unknown, as for a bucket. */
+export const isFullFolder = (address: string): Promise<boolean> =>
+  statfs(address).then(
+    ({ blocks, bavail, bsize }) => blocks > 0 && bavail * bsize < leastFreeBytes,
+    () => false,
+  );
 
 /** The same error, with advice that only the caller can give. */
 export const withHint = ({ code, message, exit, cause }: RediscueError, hint: string): RediscueError =>

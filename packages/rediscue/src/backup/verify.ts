@@ -9,6 +9,7 @@ import { backupErrors } from './errors.ts';
 import { Examination } from './examination.ts';
 import { damageOf, verificationOf } from './identity.ts';
 import type { Extra, KeptBackup, Shard, Verification } from './manifest.ts';
+import { fullDisk } from './no-room.ts';
 import { discard, jsonContent } from './objects.ts';
 import { assertSame, extractShard, type ReadableStore, shardContent } from './shard-content.ts';
 import { SnapshotServer } from './snapshot-server.ts';
@@ -94,8 +95,11 @@ export async function verifyBackup({
       if (!isRediscueError(error) || error.code !== storeErrors.table.failed.code || signal.aborted) throw error;
       const message = `the backup passed the check, but that can't be recorded: ${error.message}`;
       const hint =
-        "You can restore this backup. `list` and `prune` won't know of this check until you repeat it with a store " +
-        'that can be written to.';
+        fullDisk(error) === null
+          ? "You can restore this backup. `list` and `prune` won't know of this check until you repeat it with a " +
+            'store that can be written to.'
+          : 'You can restore this backup, but `prune` needs the record. Free some space, or move the folder of the ' +
+            'oldest backup to another disk. Then verify again.';
       throw new RediscueError(error.code, error.exit, message, hint, { cause: error });
     });
   await readable.store.remove(damageOf(manifest.id), { signal });

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { World } from '../../../../../../testbed/index.ts';
+import { can, smallDisk, World } from '../../../../../../testbed/index.ts';
 import { newId } from '../../../backup/identity.ts';
 import { daysAgo, storeBackup } from '../../../backup/stored.fixture.ts';
 import { readCall } from '../../arguments.ts';
@@ -84,7 +84,19 @@ describe('backup prune', () => {
     const ids = [1, 20, 21, 22, 23, 24].map((age) => keep(age, { isProven: age > 20 }));
     const done = await prune('--yes');
     expect(done.status).toBe(1);
-    expect(done.stdout).toContain('No backup is old enough to delete.\nOld backups stay until a newer one is verified');
+    expect(done.stdout).toContain('Nothing was deleted.\nOld backups stay until a newer one is verified');
+    expect(done.stdout).not.toContain('is full');
+    expect(ids.filter((id) => existsSync(join(store, id)))).toEqual(ids);
+  });
+
+  it.runIf(can('mounts'))('says how to make room for verifying, if the store is full', async () => {
+    smallDisk(world, store, 1024 * 1024);
+    const ids = [10, 20, 30, 40].map((age) => keep(age, { isProven: false }));
+    expect(() => writeFileSync(join(store, '.filler'), Buffer.alloc(2 * 1024 * 1024))).toThrow('ENOSPC');
+    const { status, stdout } = await prune('--yes');
+    expect(status).toBe(1);
+    expect(stdout).toContain('they may be the only ones that can be restored');
+    expect(stdout).toContain(`move the oldest backup to another disk:\n  ${join(store, ids[3] as string)}\n`);
     expect(ids.filter((id) => existsSync(join(store, id)))).toEqual(ids);
   });
 

@@ -1,6 +1,8 @@
+import { join } from 'node:path';
 import { type Listed, listBackups } from '../../../backup/catalogue.ts';
 import { contentsOf } from '../../../backup/contents.ts';
 import { shortIds, timeOf } from '../../../backup/identity.ts';
+import { isFullFolder } from '../../../backup/no-room.ts';
 import { sweep } from '../../../backup/objects.ts';
 import { type Decision, planRetention, type RetentionRules } from '../../../backup/retention/plan.ts';
 import { removeBackup } from '../../../backup/retention/removal.ts';
@@ -65,13 +67,26 @@ export async function runPrune({ options }: Call<typeof pruneOptions>, world: Wo
     };
   }
   let end = 'Nothing was deleted.';
-  if (isIdle) end = 'No backup is old enough to delete.';
-  else if (isDone) end = `Deleted ${plural(going.length, 'backup')} (${bytes(freed)}).`;
-  return { status, stdout: `${plan}\n${end}\n${isHeld ? heldAdvice(decisions, options.store) : ''}` };
+  if (isIdle && !isHeld) end = 'No backup is old enough to delete.';
+  else if (isDone && !isIdle) end = `Deleted ${plural(going.length, 'backup')} (${bytes(freed)}).`;
+  const room = isIdle && (await isFullFolder(store.address)) ? roomAdvice(decisions, store.address) : '';
+  return { status, stdout: `${plan}\n${end}\n${isHeld ? heldAdvice(decisions, options.store, room) : room}` };
+}
+
+/** Moving a backup loses nothing, whether or not the others can be restored. */
+function roomAdvice(decisions: readonly Decision[], folder: string): string {
+  const held = decisions.findLast(({ keptAs }) => keptAs === 'nothing newer is proven');
+  const oldest = held ?? decisions.at(-1);
+  if (oldest === undefined) return '';
+  const why = held === undefined ? 'The disk is full.' : "The disk is full, so `verify` can't record its result.";
+  return (
+    `${why}\nFree some space, or move ${oldest === decisions.at(-1) ? 'the oldest' : 'this old'} backup to another ` +
+    `disk:\n  ${quoted(join(folder, oldest.backup.id))}\n`
+  );
 }
 
 /** `latest` would verify the backup of only one server, and maybe not of one whose backups are held. */
-function heldAdvice(decisions: readonly Decision[], store: string | undefined): string {
+function heldAdvice(decisions: readonly Decision[], store: string | undefined, room: string): string {
   const short = shortIds(decisions.map(({ backup }) => backup.id));
   const regular = decisions
     .filter(({ backup, keptAs }) => !backup.isIncident && keptAs !== 'dated in the future')
@@ -83,7 +98,10 @@ function heldAdvice(decisions: readonly Decision[], store: string | undefined): 
       ({ backup: { id } }) =>
         `  rediscue backup verify ${short.get(id)}${store === undefined ? '' : ` --store ${quoted(store)}`}\n`,
     );
-  return `Old backups stay until a newer one is verified. Verify the newest:\n${commands.join('')}`;
+  return (
+    'Old backups stay until a newer one is verified:\nthey may be the only ones that can be restored.\n' +
+    `${room}Before you prune again, verify the newest:\n${commands.join('')}`
+  );
 }
 
 /** Throws `cli/bad-value` for what is no whole number. */
