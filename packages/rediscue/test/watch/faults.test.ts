@@ -10,7 +10,6 @@ import {
   tlsOnly,
   World,
 } from '../../../../testbed/index.ts';
-import { askUntil } from './agent.ts';
 import { type Message, type Project, Site, type Watch } from './site.ts';
 
 /** From the fault to the message, in seconds. Printed, and never judged: other work may keep this machine busy. */
@@ -26,7 +25,7 @@ let expiresAt: number;
 let project: Project;
 let watch: Watch;
 let far: ReturnType<Site['machine']>;
-let [killed, frozen, full, distant]: Server[] = [];
+let [killed, frozen, full]: Server[] = [];
 
 beforeAll(async () => {
   if (site === null) return;
@@ -35,7 +34,7 @@ beforeAll(async () => {
   killed = await site.server(6401);
   frozen = await site.server(6402);
   full = await site.server(6403, { config: { maxmemory: '4mb' } });
-  distant = await site.server(6404, {}, far.network);
+  await site.server(6404, {}, far.network);
   // A certificate has whole seconds.
   expiresAt = 1000 * Math.floor(Date.now() / 1000 + certificateSeconds);
   const certificate = authority.issue('redis', { toDays: (expiresAt - Date.now()) / 86_400_000 });
@@ -81,7 +80,6 @@ test.skipIf(site === null)('the first message on each fault names its cause', as
     headline: expect.stringContaining('127.0.0.1:6405'),
   });
 
-  await noDiagnosisRuns();
   since = Date.now();
   frozen?.freeze();
   expect(await firstPage('SIGSTOP', '127.0.0.1:6402', since)).toMatchObject({
@@ -90,7 +88,6 @@ test.skipIf(site === null)('the first message on each fault names its cause', as
     next: `kill -CONT ${frozen?.pid}`,
   });
 
-  await noDiagnosisRuns();
   const client = (await full?.client()) as Client;
   since = await fill(client);
   const writing = new AbortController();
@@ -103,7 +100,6 @@ test.skipIf(site === null)('the first message on each fault names its cause', as
   await writer;
   client.close();
 
-  await noDiagnosisRuns();
   since = Date.now();
   far.cut();
   expect(await firstPage('cut network', far.address, since)).toMatchObject({
@@ -122,20 +118,6 @@ test.skipIf(site === null)('what works again is resolved, once', async () => {
   const outputs = `${watch.stdout}${watch.stderr}${JSON.stringify(project.messages())}`;
   expect(outputs).not.toContain(site?.password);
 });
-
-/**
- * A diagnosis that meets a fault halfway waits for seconds, and the next one comes too late for the message. Each one
- * writes a test key, takes at most 5 s, and may be followed by another.
- */
-async function noDiagnosisRuns(): Promise<void> {
-  let last = { writes: '', at: 0 };
-  await askUntil('no diagnosis has begun for 7 s', async () => {
-    const [writes] = /cmdstat_set:calls=\d+/.exec(String(await distant?.call('INFO', 'commandstats'))) ?? [];
-    if (writes === undefined) throw new Error('no diagnosis has written a key');
-    if (writes !== last.writes) last = { writes, at: performance.now() };
-    return performance.now() - last.at > 7000;
-  });
-}
 
 /** Writes until the memory is full, and returns when that was. */
 async function fill(client: Client): Promise<number> {

@@ -25,7 +25,7 @@ import { NowRecord } from './now.ts';
 import type { AgentOptions } from './options.ts';
 import { type Planned, plan } from './plan.ts';
 import { Recorder } from './recorder.ts';
-import { eventsBetween } from './roles.ts';
+import { Roles } from './roles.ts';
 import type { ProjectTarget } from './session-messages.ts';
 import { ownership, type Shard } from './shard.ts';
 import { startAgain } from './start-again.ts';
@@ -51,6 +51,7 @@ export class Agent {
   readonly #declared = new DeclaredChanges();
   readonly #applicationErrors = new ApplicationErrors();
   readonly #brokenLinks = new BrokenLinks();
+  readonly #roles = new Roles();
   #known: Known = {};
   #planned: readonly Planned[] = [];
   #isOwn: ReturnType<typeof ownership> = () => true;
@@ -250,7 +251,7 @@ export class Agent {
     if (last === null) return;
     this.#hasHeard = true;
     this.#recorder.recordProbe(planned, last, before);
-    const events = eventsBetween(planned.subject, before, last);
+    const events = this.#roles.update(planned.subject, before, last);
     for (const event of events) this.#options.store.addEvent(event).catch(() => undefined);
     // A server that refused writes and then stops answering has a second fault.
     const isNewFailure = !last.isUp && (before?.isUp !== false || (isAnswering(before) && !isAnswering(last)));
@@ -320,6 +321,7 @@ export class Agent {
     this.#hasHeard = false;
     const { isUnclear, ...news } = this.#incidents.judge(this.#recorder.series, {
       diagnosis: this.#last,
+      isDiagnosing: this.#failure === null,
       planned: this.#planned,
       startOf: this.startOf,
       mayFollowHost: (servers) => mayFollowHost(servers, this.#members, hostname()),

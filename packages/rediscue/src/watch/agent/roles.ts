@@ -2,16 +2,28 @@ import type { ProbeResult } from '../probes/server-probe.ts';
 import type { TimelineEvent } from '../store/tables/events.ts';
 import type { Subject } from '../subject.ts';
 
-/** What changed between two answers of a server: lines of the timeline, which explain what the charts show. */
-export function eventsBetween(
-  { kind, group, host, instance }: Subject,
-  before: ProbeResult | null,
-  now: ProbeResult,
-): TimelineEvent[] {
-  if (kind !== 'server' || before === null || now.runId === null || before.runId === null) return [];
-  const about = { at: now.at, group, host, instance };
-  const events: TimelineEvent[] = [];
-  if (now.runId !== before.runId) events.push({ ...about, kind: 'restart', details: { version: now.version } });
-  if (now.role === 'primary' && before.role === 'replica') events.push({ ...about, kind: 'failover' });
-  return events;
+/** Finds restarts and failovers: lines of the timeline, which explain what the charts show. */
+export class Roles {
+  /** The replication ID that each server last had as a primary, until another server takes over from it. */
+  readonly #primaries = new Map<string, string>();
+
+  /** What changed between two answers of a server. */
+  update({ kind, group, host, instance }: Subject, before: ProbeResult | null, now: ProbeResult): TimelineEvent[] {
+    if (kind !== 'server' || now.runId === null) return [];
+    const about = { at: now.at, group, host, instance };
+    const events: TimelineEvent[] = [];
+    if (before?.runId && now.runId !== before.runId)
+      events.push({ ...about, kind: 'restart', details: { version: now.version } });
+    if (now.role === 'primary' && (this.#tookOver(instance, now) || before?.role === 'replica'))
+      events.push({ ...about, kind: 'failover' });
+    return events;
+  }
+
+  /** A promoted replica keeps the ID of its old primary, so it shows a failover even in its first answer. */
+  #tookOver(instance: string, { replicationId, formerReplicationId }: ProbeResult): boolean {
+    if (replicationId === null || this.#primaries.get(instance) === replicationId) return false;
+    this.#primaries.set(instance, replicationId);
+    const [old] = [...this.#primaries].find(([, id]) => id === formerReplicationId) ?? [];
+    return old !== undefined && this.#primaries.delete(old);
+  }
 }

@@ -78,6 +78,19 @@ test('it does not wait for ever, and an old diagnosis names no cause', () => {
   expect(notices).toMatchObject([{ event: 'opened', rule: 'unavailable', symptom: null }]);
 });
 
+test('it waits longer for a diagnosis that could only begin after another one', () => {
+  const earlier = { diagnosis: diagnosis(9_500), isDiagnosing: true };
+  const causesAt = (book: IncidentBook, at: number, more: Partial<Situation>) =>
+    book.update(situation(at, [down], { ...earlier, ...more })).notices.map((notice) => notice.cause);
+  const book = new IncidentBook();
+  expect(causesAt(book, 17_000, {})).toEqual([]);
+  const next = diagnosis(14_500, cause('process/unresponsive'));
+  expect(causesAt(book, 19_500, { diagnosis: next })).toEqual(['process/unresponsive']);
+  // Not for one that hangs, and not after one that found nothing.
+  expect(causesAt(new IncidentBook(), 25_000, {})).toHaveLength(1);
+  expect(causesAt(new IncidentBook(), 16_000, { diagnosis: diagnosis(11_000) })).toHaveLength(1);
+});
+
 test('an incident sends one message, and another when it is over', () => {
   const book = new IncidentBook();
   const seen = diagnosis(11_000, cause('process/not-running'));

@@ -60,6 +60,8 @@ export interface Situation {
   alerts: Alerts;
   /** The newest one. */
   diagnosis: Diagnosis | null;
+  /** Diagnoses work, so a newer one is to be expected. */
+  isDiagnosing?: boolean;
   planned: readonly Planned[];
   /** Of the agent itself. */
   problems?: readonly OwnProblem[];
@@ -80,6 +82,8 @@ export interface News {
 
 /** How long a message waits for the diagnosis that names the cause. */
 const patienceMs = 6_000;
+/** The same while none has seen the whole fault: one that was running has to finish first, and each may take 5 s. */
+const longPatienceMs = 15_000;
 /** How long it waits until another server of the same machine answers, or the machine is known to be down. */
 const hostPatienceMs = 10_000;
 /** A page that nobody acknowledged is repeated. */
@@ -187,7 +191,7 @@ export class IncidentBook {
     const isSame = before !== undefined && known?.isTold && before.rule === each.rule && before.cause === cause;
     // The first message keeps its words: a later diagnosis of a dead server sees less.
     const { headline, next } = isSame ? { headline: before.headline, next: known.next } : described;
-    const isReady = isExplained || at - each.since >= patienceMs;
+    const isReady = isExplained || at - each.since >= patienceFor(each, situation);
     if (!isReady) news.isWaiting = true;
     // That it got worse is said with its cause, too.
     if (!isReady && known?.isTold) return;
@@ -237,6 +241,9 @@ export class IncidentBook {
     return { ...about, cause, rule, value, limit, next, link: this.#link(id), affected, ...(groups && { groups }) };
   }
 }
+
+const patienceFor = ({ since }: Case, { diagnosis, isDiagnosing }: Situation): number =>
+  isDiagnosing && (diagnosis?.at ?? 0) < since ? longPatienceMs : patienceMs;
 
 /** The message that is due now; null: people know all that matters. */
 function eventOf({ severity, wake }: Case, before: Incident | undefined, at: number): Notice['event'] | null {

@@ -10,6 +10,8 @@ export interface ServerState {
   runId: string | null;
   /** The same for a primary and its replicas. */
   replicationId: string | null;
+  /** Before its last failover or restart: that of the primary whose data it continues. */
+  formerReplicationId: string | null;
   /** Of a replica. */
   primary: { host: string; port: number } | null;
   /** Of a primary. */
@@ -27,6 +29,7 @@ export const unknownState: ServerState = {
   version: null,
   runId: null,
   replicationId: null,
+  formerReplicationId: null,
   primary: null,
   replicas: [],
   monitored: [],
@@ -64,6 +67,7 @@ export function stateOf(texts: ReadonlyMap<string, string>, at: number, earlier:
     version: texts.get('valkey_version') ?? texts.get('redis_version') ?? null,
     runId,
     replicationId: texts.get('master_replid') ?? null,
+    formerReplicationId: texts.get('master_replid2') ?? null,
     primary: role === 'replica' && host !== undefined && port !== undefined ? { host, port } : null,
     replicas: role === 'primary' ? parseInfoReplicas(texts) : [],
     monitored: isSentinel ? monitoredPrimaries(texts) : [],
