@@ -1,8 +1,10 @@
 import { z } from 'zod';
+import { isRediscueError } from '../../../common/errors.ts';
 import { becomes } from '../../becomes.ts';
 import { redisCli } from '../../by-hand.ts';
 import { runErrors } from '../../errors.ts';
 import { defineOperation } from '../../operation.ts';
+import type { RunServer } from '../../server.ts';
 import type { Tools } from '../../tools.ts';
 import { primaryOf } from './role.ts';
 
@@ -53,17 +55,20 @@ const becomesReplica = async (name: string, tools: Tools): Promise<boolean> => {
   return becomes(async () => (await primaryOf(server)) !== null, attemptMs, tools);
 };
 
-async function takeOver(name: string, how: How, tools: Tools): Promise<void> {
+/** Makes a replica the primary of its slots. */
+export async function takeOver(name: string, how: How, tools: Tools): Promise<void> {
   const server = await tools.server(name);
   const isPrimary = async () => (await primaryOf(server)) === null;
   const isLinked = async () => (await server.info()).get('master_link_status') === 'up';
   if (how === 'planned' && !(await isPrimary())) await becomes(isLinked, linkMs, tools);
-  const votesAgainMs = 2 * Number((await server.setting('cluster-node-timeout')) ?? 15_000) + 1000;
-  const until = performance.now() + votesAgainMs;
+  // A replica asks for votes once in four node timeouts, and at most every 4 s. Source: clusterHandleSlaveFailover.
+  const votesAgainMs = 4 * Math.max(1000, Number((await server.setting('cluster-node-timeout')) ?? 15_000)) + 1000;
+  let until = 0;
   for (let isLast = false; !(await isPrimary()); isLast = true) {
     // After a failover, the other primaries refuse their votes for a while. Each attempt pauses writes: two are enough.
     if (isLast) await becomes(isPrimary, until - performance.now(), tools);
-    if (!(await isPrimary())) await server.call('CLUSTER', 'FAILOVER', ...option[how]);
+    await ask(server, how, tools);
+    until = performance.now() + votesAgainMs;
     if ((await becomes(isPrimary, attemptMs, tools)) || !isLast) continue;
     throw runErrors.notPossible({
       why:
@@ -74,4 +79,20 @@ async function takeOver(name: string, how: How, tools: Tools): Promise<void> {
       instead: null,
     });
   }
+}
+
+/** A replica also says that its primary is down while it only connects to it again, as after a slow answer. */
+async function ask(server: RunServer, how: How, tools: Tools): Promise<void> {
+  let refusal: unknown;
+  const isAccepted = async () => {
+    try {
+      if ((await primaryOf(server)) !== null) await server.call('CLUSTER', 'FAILOVER', ...option[how]);
+      return true;
+    } catch (error) {
+      if (!isRediscueError(error) || !/is down or failed|to a replica/.test(error.message)) throw error;
+      refusal = error;
+      return false;
+    }
+  };
+  if (!(await becomes(isAccepted, attemptMs, tools))) throw refusal;
 }

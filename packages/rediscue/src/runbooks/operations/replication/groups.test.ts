@@ -14,11 +14,15 @@ beforeEach(() => {
 afterEach(() => world.end());
 
 const at = ({ port }: Server): string => `127.0.0.1:${port}`;
+/** Sentinel disconnects all clients of a server whose role it changes. */
 const isPrimary = async (server: Server): Promise<boolean> =>
-  String(((await server.call('ROLE')) as unknown[])[0]) === 'master';
+  String(await eventually('it says its role', () => server.call('ROLE'))).startsWith('master');
 
 test('Sentinel makes a replica the primary, and the old one again, after a kill and without losing a write', async () => {
-  const { primary, replicas, sentinels, target } = await startSentinels(world);
+  const { primary, replicas, sentinels, target } = await startSentinels(world, {
+    // Otherwise they fail over by themselves when the primary is slow or paused for a second.
+    lines: { 'sentinel down-after-milliseconds': 'mymaster 60000' },
+  });
   const [[replica], [sentinel]] = [replicas as [Server], sentinels as [Server]];
   const input = { sentinel: at(sentinel), name: 'mymaster', from: at(primary), isStopped: false };
   const writing = await startWriting([primary, replica]);
@@ -46,6 +50,8 @@ const leads = async (primary: Server, replica: Server): Promise<void> => {
 
 test('a replica takes over from its primary in a cluster, and gives the slots back, after a kill', async () => {
   const { nodes, target } = await startCluster(world, { primaries: 3, replicas: 1 });
+  // Otherwise a replica takes over by itself when its primary is slow.
+  for (const node of nodes) await node.call('CONFIG', 'SET', 'cluster-replica-no-failover', 'yes');
   const [primary, , , replica] = nodes as [Server, Server, Server, Server];
   const crashes = await crashEverywhere(
     async () => {

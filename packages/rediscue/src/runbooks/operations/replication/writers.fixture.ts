@@ -12,7 +12,8 @@ export async function startWriting(servers: readonly Server[]) {
           accepted.push(`${server.port}:${id}`);
       } catch {
         // Sentinel disconnects the clients of a former primary.
-        client = await server.client();
+        client.close();
+        client = await eventually('the writer is connected again', () => server.client());
       }
     client.close();
   });
@@ -27,7 +28,9 @@ export async function startWriting(servers: readonly Server[]) {
     lostAt: async (primary: Server): Promise<number> => {
       isOver = true;
       await Promise.all(writers);
-      return accepted.length - Number(await primary.call('EXISTS', ...accepted));
+      // They may be more than a function takes as arguments.
+      const keys = new Set(((await primary.call('KEYS', '*')) as unknown[]).map(String));
+      return accepted.filter((key) => !keys.has(key)).length;
     },
   };
 }
