@@ -26,7 +26,10 @@ async function latestIn(
   if (found === null) return null;
   // Of a cluster that part counts which lags most.
   const end = Math.min(...(await Promise.all(found.routes.map((route) => endOf(route, readable, signal)))));
-  return end > Date.parse(found.manifest.createdAt) ? { until: new Date(end), routes: found.routes } : null;
+  const isSetBack = found.routes.some(({ spans }) => spans.slice(1).some(({ timeline }) => timeline.clockWas));
+  return isSetBack || end > Date.parse(found.manifest.createdAt)
+    ? { until: new Date(end), routes: found.routes }
+    : null;
 }
 
 export const archivedUntil = async (

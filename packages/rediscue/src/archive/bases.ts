@@ -21,6 +21,8 @@ export interface BasesOptions {
   /** Called with each backup that the archive continues from. */
   onBackup: (manifest: Manifest) => void;
   onTrouble: (error: unknown) => void;
+  /** The archive has a backup that is recent enough. */
+  onWorks: () => void;
 }
 
 /** Time for the first backup of a new timeline, however large it is. */
@@ -66,7 +68,7 @@ export class Bases {
   }
 
   async run(followers: readonly Follower[], signal: AbortSignal): Promise<void> {
-    const { target, store, encrypt, everyMs, onBackup, onTrouble } = this.#options;
+    const { target, store, encrypt, everyMs, onBackup, onTrouble, onWorks } = this.#options;
     let retryMs = retry.firstMs;
     while (!signal.aborted) {
       this.#changed = new AbortController();
@@ -94,6 +96,7 @@ export class Bases {
         // A timeline may have begun while the backup was made, so that it counted only later.
         if (this.#made !== null && this.#made.id === this.#current?.id) onBackup(this.#made);
         if (waitMs > 0) this.#made = null;
+        if (waitMs > 0 && this.#current !== null) onWorks();
       } catch (error) {
         if (signal.aborted) return;
         onTrouble(error);

@@ -1,5 +1,14 @@
 import { defineErrors } from '../common/errors.ts';
 
+interface Ambiguous {
+  time: string;
+  /** Each as `from TIME to TIME`. */
+  jumps: readonly string[];
+  /** Of the occurrences that can be restored. */
+  first: number;
+  last: number;
+}
+
 export const archiveErrors = defineErrors({
   unreadable: {
     code: 'archive/unreadable',
@@ -23,6 +32,16 @@ export const archiveErrors = defineErrors({
       `${store} doesn't cover ${moment}`,
     hint: ({ covered }: { moment: string; store: string; covered: string | null }) =>
       covered === null ? 'Run `rediscue archive` to record all writes from now on.' : `It has ${covered}.`,
+  },
+  ambiguousTime: {
+    code: 'archive/ambiguous-time',
+    exit: 2,
+    when: "The archive has this time more than once, because the clock of the archive's machine was set back.",
+    say: ({ time, jumps }: Ambiguous) =>
+      `the archive has ${time} more than once: its clock was set back ${jumps.join(', and ')}`,
+    hint: ({ first, last }: Ambiguous) =>
+      `Run \`rediscue backup restore\` with --occurrence ${first} for the time before that, or with --occurrence ` +
+      `${last} for the time after it.`,
   },
   noSuchCommand: {
     code: 'archive/no-such-command',

@@ -12,6 +12,7 @@ import {
 } from '../../../../testbed/index.ts';
 import { openStore } from '../backup/stores/index.ts';
 import { contentsOf, restored, startArchive } from './archive.fixture.ts';
+import type { ArchiveEvent } from './index.ts';
 
 const mebibyte = 1024 * 1024;
 
@@ -52,6 +53,11 @@ it.runIf(can('mounts'))(
     const after = await write(server, 50);
     rmSync(filler);
     await archive.holds(after.offset);
+    const isNews = (each: ArchiveEvent) => each.event === 'recovered' || (each.event === 'trouble' && !each.isRepeated);
+    expect(archive.events.filter((each) => isNews(each) && 'with' in each && each.with === 'store')).toMatchObject([
+      { event: 'trouble' },
+      { event: 'recovered' },
+    ]);
     await archive.end();
     expect(await restored(world, archive.store, { beforeOffset: before.offset })).toEqual(before.contents);
     expect(await restored(world, archive.store, { at: 'latest' })).toEqual(after.contents);

@@ -4,13 +4,16 @@ import { originOf } from '../backup/identity.ts';
 import { attach } from '../backup/sources/attach.ts';
 import { findSources, type SourceGroup } from '../backup/sources/find.ts';
 import type { BackupStore } from '../backup/stores/index.ts';
+import { isRediscueError } from '../common/errors.ts';
 import type { Endpoint, Target } from '../declared/target/index.ts';
 import type { Position, Replica } from '../redis/replication/index.ts';
 import { askOffset, positionOf } from './ask-offset.ts';
+import type { ClockWatch, SetBack } from './clock.ts';
 import { CommandNames } from './command-names.ts';
 import { KeyCounts } from './key-counts.ts';
 import { OffsetHistory } from './offset-history.ts';
 import { type RenamedCommands, storeRenamed } from './renamed-commands.ts';
+import { lastEndFirst } from './repeated-times.ts';
 import { lastSegment } from './segment.ts';
 import { SegmentWriter } from './segment-writer.ts';
 import { beginTimeline, isTimelineInStore, listTimelines, type Timeline } from './timeline.ts';
@@ -22,10 +25,13 @@ export interface FollowerOptions {
   /** The first slot of a cluster's part; null outside of one. */
   slot: number | null;
   everyMs: number;
+  clock: ClockWatch;
   /** A timeline has begun. One that continues no other needs a backup to start from. */
   onTimeline: (timeline: Timeline, server: string) => void;
   /** The connection is lost, or the store accepts nothing. The follower tries again by itself. */
   onTrouble: (what: 'server' | 'store', error: unknown) => void;
+  /** It is connected, or the store has accepted a segment. */
+  onWorks: (what: 'server' | 'store') => void;
   /** The server has another name for this command, which the archive knows now. */
   onRenamed: (command: string) => void;
   /** The server sends a command that no other one may know, and doesn't say what it is. */
@@ -74,6 +80,10 @@ export class Follower {
   #isCut = false;
   /** The store has lost the timeline. */
   #isLost = false;
+  /** How many jumps of the clock its timelines have recorded. */
+  #jumps = 0;
+  /** The jump before this run, until a timeline has recorded it. */
+  #jumpBefore: SetBack | null = null;
 
   constructor(options: FollowerOptions) {
     this.#options = options;
@@ -148,7 +158,7 @@ export class Follower {
         if (this.#endpoint === null) throw error;
         this.#isCut = true;
         this.#writer?.rest();
-        onTrouble('server', error);
+        onTrouble(isRediscueError(error) && error.code.startsWith('store/') ? 'store' : 'server', error);
         waitMs = this.#received?.offset === before ? Math.min(2 * waitMs, retry.mostMs) : retry.firstMs;
         await pause(waitMs, undefined, { signal }).catch(() => undefined);
       }
@@ -165,7 +175,7 @@ export class Follower {
 
   /** Where the store ends: an earlier run may have kept this server's history up to there. */
   async #findEnd(): Promise<void> {
-    const { store, target, slot, signal } = this.#options;
+    const { store, target, slot, clock, signal } = this.#options;
     const { timelines } = await listTimelines(store, signal);
     const origin = originOf(target);
     const [newest, ...older] = timelines
@@ -175,20 +185,20 @@ export class Follower {
     const endOf = async (timeline: Timeline, since: number) => {
       const startedAt = Date.parse(timeline.startedAt);
       const segment = await lastSegment(store, timeline.id, Math.max(startedAt, since), signal);
-      return { timeline, segment, at: segment?.endedAt ?? startedAt };
+      return { timeline, offset: segment?.to ?? timeline.offset, at: segment?.endedAt ?? startedAt };
     };
     const first = await endOf(newest, 0);
     // Of two archives side by side the one that began last may have ended first.
     const others = await Promise.all(older.slice(0, mostSideBySide).map((timeline) => endOf(timeline, first.at)));
-    const last = others.reduce((latest, other) => (other.at > latest.at ? other : latest), first);
-    const { segment } = last;
+    const [last = first] = lastEndFirst([first, ...others], timelines);
+    this.#jumpBefore = clock.sinceRun(last.at);
     this.#timeline = last.timeline;
-    this.#received = { replicationId: last.timeline.replicationId, offset: segment?.to ?? last.timeline.offset };
+    this.#received = { replicationId: last.timeline.replicationId, offset: last.offset };
     this.#stored = this.#received.offset;
   }
 
   async #follow(): Promise<void> {
-    const { target, slot, signal } = this.#options;
+    const { target, slot, clock, onWorks, signal } = this.#options;
     const groups = await findSources(target, signal);
     const group = groups.find(({ slots }) => slot === null || slots?.some(([from, to]) => slot >= from && slot <= to));
     if (group === undefined) throw new Error(`no node serves slot ${slot}`);
@@ -196,33 +206,47 @@ export class Follower {
     using _ = replica;
     // This snapshot is not needed: the backup of the timeline is made in a way that costs the server less.
     for await (const _chunk of replica.snapshot());
-    const writer = await this.#writerFor(replica, isContinued, endpoint.subject);
+    let writer = await this.#writerFor(replica.start, isContinued, endpoint.subject);
     replica.acknowledge(this.#stored);
     this.#replica = replica;
     this.#endpoint = endpoint;
-    this.#history = new OffsetHistory();
     this.#isCut = false;
     this.#readAt = Date.now();
-    const followed = new AbortController();
-    void askOffset({
-      endpoint,
-      target,
-      replicationId: replica.start.replicationId,
-      history: this.#history,
-      keys: this.#keys,
-      lateSince: () => this.lateSince,
-      signal: AbortSignal.any([signal, followed.signal]),
-    });
+    onWorks('server');
+    let asking = this.#ask(endpoint, replica.start.replicationId);
     try {
       for await (const chunk of replica.stream()) {
+        if (clock.check() > this.#jumps) {
+          asking.abort();
+          const before = { ...replica.start, offset: chunk.offset - chunk.bytes.length };
+          writer = await this.#writerFor(before, true, endpoint.subject);
+          asking = this.#ask(endpoint, replica.start.replicationId);
+        }
         this.#received = { ...replica.start, offset: chunk.offset };
         this.#readAt = Date.now();
         this.#names.read(chunk.bytes);
         await writer.add(chunk);
       }
     } finally {
-      followed.abort();
+      asking.abort();
     }
+  }
+
+  /** Begins a history of the server's own offsets, which goes on until it is aborted. */
+  #ask(endpoint: Endpoint, replicationId: string): AbortController {
+    const { target, signal } = this.#options;
+    const asking = new AbortController();
+    this.#history = new OffsetHistory();
+    void askOffset({
+      endpoint,
+      target,
+      replicationId,
+      history: this.#history,
+      keys: this.#keys,
+      lateSince: () => this.lateSince,
+      signal: AbortSignal.any([signal, asking.signal]),
+    });
+    return asking;
   }
 
   /**
@@ -246,16 +270,22 @@ export class Follower {
   }
 
   /**
-   * The writer continues if the stream does. Otherwise, or if the replication id has changed, a new timeline begins
-   * behind what is stored.
+   * The writer continues if the stream does. Otherwise, or if the replication id has changed or the clock was set
+   * back, a new timeline begins behind what is stored.
    */
-  async #writerFor({ start }: Replica, isContinued: boolean, server: string): Promise<SegmentWriter> {
-    const { store, encrypt, target, slot, everyMs, onTimeline, onTrouble, signal, givenUp } = this.#options;
-    if (this.#writer !== null && isContinued && this.#received?.replicationId === start.replicationId)
+  async #writerFor(start: Position, isContinued: boolean, server: string): Promise<SegmentWriter> {
+    const { store, encrypt, target, slot, everyMs, clock, onTimeline, onTrouble, onWorks, signal, givenUp } =
+      this.#options;
+    const jumps = clock.check();
+    const jump = clock.after(this.#jumps) ?? this.#jumpBefore;
+    if (this.#writer !== null && isContinued && this.#received?.replicationId === start.replicationId && jump === null)
       return this.#writer;
     await this.#writer?.end();
     const continues = isContinued ? (this.#timeline?.id ?? null) : null;
-    const timeline = await beginTimeline(store, start, { target: originOf(target), slot, continues }, signal);
+    const about = { target: originOf(target), slot, continues };
+    const timeline = await beginTimeline(store, start, about, { previous: this.#timeline, jump }, signal);
+    this.#jumps = jumps;
+    this.#jumpBefore = null;
     this.#timeline = timeline;
     this.#received = start;
     this.#stored = start.offset;
@@ -266,6 +296,7 @@ export class Follower {
       this.#history.forget(offset);
       // Clients that `WAIT` for replicas wait for the store.
       this.#replica?.acknowledge(offset);
+      onWorks('store');
     };
     // Offsets of another history would be misplaced.
     this.#keys = new KeyCounts();

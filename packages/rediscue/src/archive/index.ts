@@ -5,16 +5,20 @@ import { deadline } from '../common/deadline.ts';
 import { isRediscueError } from '../common/errors.ts';
 import type { Target } from '../declared/target/index.ts';
 import { Bases } from './bases.ts';
+import { ClockWatch, checkEveryMs } from './clock.ts';
 import { archiveErrors } from './errors.ts';
 import { Follower } from './follower.ts';
 import { awaitNewPart } from './parts.ts';
 import { type Covered, type SelfTestOptions, testRegularly } from './self-test.ts';
 import { type Missing, watchStore } from './store-watch.ts';
+import { type TroubleEvent, Troubles } from './troubles.ts';
 
 /** What happens, for whoever shows it. */
 export type ArchiveEvent =
   | { event: 'following'; server: string; replicationId: string; offset: number; isContinued: boolean }
-  | { event: 'trouble'; with: 'server' | 'store' | 'backup' | 'test'; error: unknown }
+  | TroubleEvent
+  /** The times between these two come twice. */
+  | { event: 'clock-set-back'; from: string; to: string }
   | { event: 'backup'; id: string; keys: number }
   /** Writes are missing in the store that should be there long since; and when that is over. */
   | { event: 'late'; lagMs: number }
@@ -84,8 +88,11 @@ async function keepGroups(
   const working = AbortSignal.any([signal, failed.signal, changed.signal]);
   const givenUp = new AbortController();
   working.addEventListener('abort', () => deadline(lastMs, () => givenUp.abort()).unref(), { once: true });
-  const trouble = (what: 'server' | 'store' | 'backup' | 'test', error: unknown) =>
-    onEvent({ event: 'trouble', with: what, error });
+  const troubles = new Troubles(onEvent);
+  const clock = new ClockWatch(({ from, to }) =>
+    onEvent({ event: 'clock-set-back', from: new Date(from).toISOString(), to: new Date(to).toISOString() }),
+  );
+  const checking = setInterval(() => clock.check(), checkEveryMs);
   const bases = new Bases({
     target,
     store,
@@ -93,21 +100,25 @@ async function keepGroups(
     everyMs: backupEveryMs,
     onBackup: ({ id, shards }) =>
       onEvent({ event: 'backup', id, keys: shards.reduce((keys, shard) => keys + shard.keys, 0) }),
-    onTrouble: (error) => trouble('backup', error),
+    onTrouble: (error) => troubles.failed('backup', error),
+    onWorks: () => troubles.works('backup'),
   });
-  const followers = groups.map(
-    ({ slots }) =>
+  const firstSlots = groups.map(({ slots }) => slots?.[0]?.[0] ?? null);
+  const followers = firstSlots.map(
+    (slot) =>
       new Follower({
         store,
         encrypt,
         target,
-        slot: slots?.[0]?.[0] ?? null,
+        slot,
         everyMs,
+        clock,
         onTimeline: ({ replicationId, offset, continues }, server) => {
           onEvent({ event: 'following', server, replicationId, offset, isContinued: continues !== null });
           bases.checkAgain();
         },
-        onTrouble: trouble,
+        onTrouble: (what, error) => troubles.failed(what, error, slot),
+        onWorks: (what) => troubles.works(what, slot),
         onRenamed: (command) => onEvent({ event: 'renamed', command }),
         onUnknown: (command, why) => onEvent({ event: 'unknown-command', command, why }),
         signal: working,
@@ -142,7 +153,7 @@ async function keepGroups(
     testRegularly({
       ...{ target, store, bases, test, isEncrypted: encrypt !== null, signal: working },
       onCovered: (covered) => onEvent({ event: 'covered', ...covered }),
-      onFailed: (error) => trouble('test', error),
+      onFailed: (error) => onEvent({ event: 'trouble', with: 'test', error, forMs: 0, isRepeated: false }),
     }),
   ].map((each) => each.catch(fail));
   const watching = groups.some(({ slots }) => slots !== null)
@@ -151,6 +162,7 @@ async function keepGroups(
   void watching?.then(() => changed.abort());
   await Promise.all(work);
   clearInterval(reporting);
+  clearInterval(checking);
   report();
   if (failures.length === 0) return (await watching) ?? null;
   throw givenUp.signal.aborted

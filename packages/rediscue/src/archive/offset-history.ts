@@ -19,7 +19,7 @@ export class OffsetHistory {
   /** `askedAt` and `answeredAt`: between these times the server was there. */
   add(offset: number, askedAt: number, answeredAt: number): void {
     const last = this.#answers.at(-1);
-    if (last?.offset === offset) last.lastAt = askedAt;
+    if (last?.offset === offset) last.lastAt = Math.max(last.lastAt, askedAt);
     else this.#answers.push({ offset, firstAt: answeredAt, lastAt: askedAt });
     if (this.#answers.length > mostAnswers) this.#answers = this.#answers.filter((_, index) => index % 2 === 0);
   }

@@ -5,6 +5,14 @@ import { archiveErrors } from './errors.ts';
 import { type LastCommand, lastCommand } from './last-command.ts';
 import { lineageOf, type Route, type Span, shardOn, spanOf } from './lineage.ts';
 import { readRenamed } from './renamed-commands.ts';
+import {
+  beyondJumpFirst,
+  jumpsOver,
+  lastEndFirst,
+  latestBeforeJump,
+  occurrenceIn,
+  occurrencesOf,
+} from './repeated-times.ts';
 import { lastSegment, readSegment, segmentsOf } from './segment.ts';
 import { listTimelines, type Timeline, type Timelines } from './timeline.ts';
 
@@ -13,7 +21,8 @@ import { listTimelines, type Timeline, type Timelines } from './timeline.ts';
  * these words.
  */
 export type PointInTime =
-  | { at: Date | 'latest' }
+  /** `occurrence`: which one, from 1, if the time came again because the clock was set back. */
+  | { at: Date | 'latest'; occurrence?: number }
   /** `replicationId`: the beginning of the ID under which the server had this offset; null: the latest one. */
   | { beforeOffset: number; replicationId?: string | null }
   | { beforeCommand: readonly string[] };
@@ -23,6 +32,9 @@ interface Search extends Timelines {
   point: PointInTime;
   /** No timeline that began later leads to it: Unix time in milliseconds. */
   startedBefore: number;
+  /** The jumps of the clock back over this time, and which occurrence of it is meant. */
+  jumps: readonly Timeline[];
+  occurrence: number;
   signal: AbortSignal;
 }
 
@@ -42,12 +54,14 @@ export interface ReplayPlan {
   command: LastCommand | null;
   /** The archive was away at this time. What was written from then on is left out, as nobody knows when that was. */
   away: { from: Date; until: Date } | null;
+  /** Which occurrence of a time this is, from 1; null unless the clock was set back over it. */
+  occurrence: number | null;
 }
 
 /**
  * The latest of these backups from which the archive leads to a point in time, with a route for each shard. `backups`
- * are in order, the latest first. Throws `archive/not-covered`, `archive/no-such-command`, `archive/several-parts` and
- * `archive/unreadable`.
+ * are in order, the latest first. Throws `archive/not-covered`, `archive/ambiguous-time`, `archive/no-such-command`,
+ * `archive/several-parts` and `archive/unreadable`.
  */
 export async function planReplay(
   readable: ReadableStore,
@@ -56,9 +70,36 @@ export async function planReplay(
   signal: AbortSignal,
 ): Promise<ReplayPlan> {
   const startedBefore = 'at' in point && point.at !== 'latest' ? point.at.getTime() : Number.POSITIVE_INFINITY;
-  const search: Search = { readable, ...(await listTimelines(readable.store, signal)), point, startedBefore, signal };
-  for (const { manifest } of backups) {
-    if (Date.parse(manifest.createdAt) > startedBefore || !hasAllParts(manifest, search)) continue;
+  const listed = await listTimelines(readable.store, signal);
+  const jumps = jumpsOver(listed.timelines, startedBefore).filter(({ target }) =>
+    backups.some(({ manifest }) => manifest.target === target),
+  );
+  const search: Search = { readable, ...listed, point, startedBefore, jumps, occurrence: 1, signal };
+  const all = Array.from({ length: occurrencesOf(jumps) }, (_, index) => index + 1);
+  const plans: ReplayPlan[] = [];
+  for (const occurrence of 'at' in point && point.occurrence !== undefined ? [point.occurrence] : all) {
+    const plan = await planFrom(backups, { ...search, occurrence });
+    if (plan !== null) plans.push(plan);
+  }
+  const [plan, ...others] = plans;
+  if (plan === undefined) throw await notReached(backups, search);
+  if (others.length === 0) return plan;
+  const timeText = (at = '') => zonedTime(new Date(at));
+  throw archiveErrors.ambiguousTime({
+    time: pointText(point),
+    jumps: [...new Set(jumps.map((jump) => `from ${timeText(jump.clockWas)} to ${timeText(jump.startedAt)}`))],
+    first: plan.occurrence ?? 1,
+    last: others.at(-1)?.occurrence ?? 2,
+  });
+}
+
+/** Null where the archive leads from none of the backups to the point in time. */
+async function planFrom(backups: readonly KeptBackup[], search: Search): Promise<ReplayPlan | null> {
+  const { point, startedBefore, jumps, occurrence } = search;
+  // A backup from before a jump of the clock has a later date than what follows it.
+  const madeBefore = Math.max(startedBefore, occurrence > 1 ? latestBeforeJump(search.timelines) : 0);
+  for (const { manifest } of beyondJumpFirst(backups, search.timelines)) {
+    if (Date.parse(manifest.createdAt) > madeBefore || !hasAllParts(manifest, search)) continue;
     if (manifest.shards.length > 1 && !('at' in point)) throw archiveErrors.severalParts({});
     const routes: Route[] = [];
     let command: LastCommand | null = null;
@@ -71,13 +112,19 @@ export async function planReplay(
     if (routes.length < manifest.shards.length) continue;
     assertNewest(routes, search);
     const leftOutAt = 'at' in point ? null : await firstBehind(routes[0] as Route, search);
-    return { manifest, routes, leftOutAt, command, away: await awayAt(routes, search) };
+    const away = await awayAt(routes, search);
+    return { manifest, routes, leftOutAt, command, away, occurrence: jumps.length > 0 ? occurrence : null };
   }
+  return null;
+}
+
+async function notReached(backups: readonly KeptBackup[], search: Search): Promise<Error> {
+  const { point, readable } = search;
   const [hidden] = search.damaged;
-  if (hidden !== undefined) throw unreadable(hidden);
+  if (hidden !== undefined) return unreadable(hidden);
   if ('beforeCommand' in point && search.timelines.length > 0)
-    throw archiveErrors.noSuchCommand({ command: point.beforeCommand.join(' ') });
-  throw archiveErrors.notCovered({
+    return archiveErrors.noSuchCommand({ command: point.beforeCommand.join(' ') });
+  return archiveErrors.notCovered({
     moment: pointText(point),
     store: readable.store.address,
     covered: await coveredBy(backups, search),
@@ -86,7 +133,8 @@ export async function planReplay(
 
 function pointText(point: PointInTime): string {
   if ('beforeOffset' in point) return `offset ${point.beforeOffset}`;
-  return 'beforeCommand' in point || point.at === 'latest' ? 'any time after a backup' : zonedTime(point.at);
+  if ('beforeCommand' in point || point.at === 'latest') return 'any time after a backup';
+  return `${point.occurrence === undefined ? '' : `occurrence ${point.occurrence} of `}${zonedTime(point.at)}`;
 }
 
 /** Keys may have moved into a part of a cluster for as long before anybody followed it. */
@@ -116,25 +164,23 @@ function assertNewest(routes: readonly Route[], { damaged, point, startedBefore 
 const unreadable = ({ file }: Timelines['damaged'][number]) =>
   archiveErrors.unreadable({ file, why: 'it was changed or damaged' });
 
-/**
- * The timelines to which a snapshot leads, the latest first. Where the end counts that is the one that ends last: of
- * two archives side by side it may have begun first.
- */
+/** The timelines to which a snapshot leads, the latest first. Where the end counts, that is the one that ends last. */
 async function timelinesFrom(
   shard: Shard,
-  { readable, point, startedBefore, timelines, signal }: Search,
+  { readable, point, startedBefore, jumps, occurrence, timelines, signal }: Search,
 ): Promise<Timeline[]> {
   const found = timelines
     .filter(
       (last) => spanOf(shard, lineageOf(timelines, last)) !== undefined && Date.parse(last.startedAt) <= startedBefore,
     )
+    .filter((last) => occurrenceIn(last, jumps) === occurrence)
     .toReversed();
   if (found.length < 2 || 'beforeOffset' in point || ('at' in point && point.at !== 'latest')) return found;
   const ends = found.map(async (timeline) => {
     const startedAt = Date.parse(timeline.startedAt);
     return { timeline, at: (await lastSegment(readable.store, timeline.id, startedAt, signal))?.endedAt ?? startedAt };
   });
-  return (await Promise.all(ends)).toSorted((one, other) => other.at - one.at).map(({ timeline }) => timeline);
+  return lastEndFirst(await Promise.all(ends), timelines).map(({ timeline }) => timeline);
 }
 
 /** Null where the archive does not lead from the snapshot to the point in time. */
@@ -184,7 +230,7 @@ async function endIn(
   for await (const segment of segmentsOf(
     readable.store,
     timeline.id,
-    Math.max(startedAt, Date.parse(base.createdAt) - dayMs),
+    Math.max(startedAt, Math.min(Date.parse(base.createdAt), at) - dayMs),
     at + dayMs,
     signal,
   )) {
@@ -225,7 +271,7 @@ async function firstBehind({ since, spans }: Route, { readable, signal }: Search
   for await (const segment of segmentsOf(
     readable.store,
     timeline.id,
-    Math.max(Date.parse(timeline.startedAt), since - dayMs),
+    Math.max(Date.parse(timeline.startedAt), Math.min(since, Date.now()) - dayMs),
     Date.now() + dayMs,
     signal,
   )) {

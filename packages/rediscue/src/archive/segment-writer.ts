@@ -68,7 +68,9 @@ export class SegmentWriter {
   /** Resolves when there is room for more. Throws when it was given up. */
   async add({ bytes, offset, since }: StreamChunk): Promise<void> {
     const { everyMs, history } = this.#options;
-    for (const part of history().timed(this.#to, offset, since)) this.#mark(part.offset, part.at);
+    // The clock may have been set back since they were read.
+    const cameAt = Math.min(since, Date.now());
+    for (const part of history().timed(this.#to, offset, cameAt)) this.#mark(part.offset, part.at);
     if (this.#pieces.length === 0) {
       const firstAt = this.#marks[0]?.at ?? this.#at;
       this.#waitingSince.push(firstAt);
@@ -103,7 +105,7 @@ export class SegmentWriter {
 
   /** What comes soon after a mark belongs to it: a restore to its time brings back a little more, and nothing less. */
   #mark(offset: number, since: number): void {
-    // A clock that is set back must not turn the order round.
+    // A clock that is set back a little must not turn the order round.
     const at = Math.max(this.#at, since);
     const last = this.#marks.at(-1);
     if (last !== undefined && at - last.at < markEveryMs) last.offset = offset;

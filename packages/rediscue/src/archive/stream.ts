@@ -2,6 +2,7 @@ import type { ReadableStore } from '../backup/shard-content.ts';
 import type { BackupStore } from '../backup/stores/index.ts';
 import { archiveErrors } from './errors.ts';
 import type { Route } from './lineage.ts';
+import { latestBeforeJump } from './repeated-times.ts';
 import { type Mark, readSegment, type StoredSegment, segmentsOf } from './segment.ts';
 
 const dayMs = 86_400_000;
@@ -48,12 +49,13 @@ interface Part {
 
 async function* partsOf(store: BackupStore, { shard, since, spans }: Route, signal: AbortSignal): AsyncGenerator<Part> {
   let at = shard.offset;
+  const last = Math.max(Date.now(), latestBeforeJump(spans.map(({ timeline }) => timeline))) + dayMs;
   for (const { timeline, until } of spans) {
     const missing = () => archiveErrors.unreadable({ file: timeline.id, why: `the data at offset ${at} is missing` });
     // The backup and the archive may come from machines with different clocks.
-    const first = Math.max(Date.parse(timeline.startedAt), since - dayMs);
+    const first = Math.max(Date.parse(timeline.startedAt), at > timeline.offset ? since - dayMs : 0);
     if (at < until)
-      for await (const segment of segmentsOf(store, timeline.id, first, Date.now() + dayMs, signal)) {
+      for await (const segment of segmentsOf(store, timeline.id, first, last, signal)) {
         if (segment.to <= at) continue;
         if (segment.from > at) throw missing();
         const end = Math.min(segment.to, until);

@@ -3,13 +3,15 @@ import { z } from 'zod';
 import { textContent } from '../backup/objects.ts';
 import type { BackupStore } from '../backup/stores/index.ts';
 import type { Position } from '../redis/replication/index.ts';
+import type { SetBack } from './clock.ts';
 import { digestOf, documentIn, whole } from './document.ts';
 import { removeRenamed } from './renamed-commands.ts';
 
 /**
  * What one run of the archive wrote of one server's history, without a gap: one replication id, and continuous offsets.
  * A run that continues another one, or continues under the id of a new primary, begins a timeline of its own and names
- * the earlier one. So no two runs write into the same timeline.
+ * the earlier one. So no two runs write into the same timeline. Another one also begins when the clock is set back, so
+ * times never go back within a timeline.
  */
 const Timeline = z.object({
   schema: z.literal(1),
@@ -24,6 +26,8 @@ const Timeline = z.object({
   startedAt: z.iso.datetime(),
   /** The timeline whose bytes up to `offset` come before these; null: there is none. */
   continues: z.string().nullable(),
+  /** Only if it begins because the clock was set back, to `startedAt`: the time before that. */
+  clockWas: z.iso.datetime().optional(),
 });
 export type Timeline = z.infer<typeof Timeline>;
 
@@ -32,15 +36,20 @@ const mostBytes = 64 * 1024;
 /** `ID-DIGEST.json`. */
 const form = /^([0-9TZ]+_[0-9a-f]+)-([0-9a-f]{16})\.json$/;
 
+/** `previous`: the last timeline of the same shard. */
 export async function beginTimeline(
   store: BackupStore,
   { replicationId, offset }: Position,
   about: Pick<Timeline, 'target' | 'slot' | 'continues'>,
+  { previous, jump }: { previous: Timeline | null; jump: SetBack | null },
   signal: AbortSignal,
 ): Promise<Timeline> {
-  const startedAt = new Date().toISOString();
-  const id = `${startedAt.replace(/[-:.]/g, '')}_${randomBytes(3).toString('hex')}`;
+  const startedAt = new Date(jump?.to ?? Date.now()).toISOString();
+  // Ids keep their order, whatever the clock does.
+  const sortedAt = new Date(Math.max(Date.parse(startedAt), previous === null ? 0 : timeOf(previous.id) + 1));
+  const id = `${sortedAt.toISOString().replace(/[-:.]/g, '')}_${randomBytes(3).toString('hex')}`;
   const timeline: Timeline = { schema: 1, id, replicationId, offset, startedAt, ...about };
+  if (jump !== null) timeline.clockWas = new Date(jump.from).toISOString();
   const text = `${JSON.stringify(timeline, null, 2)}\n`;
   await store.put(`${folder}${id}-${digestOf(Buffer.from(text))}.json`, textContent(text), { signal, ifAbsent: true });
   return timeline;
@@ -86,6 +95,6 @@ export async function listArchived(store: BackupStore, signal: AbortSignal): Pro
   return [...new Set(timelines.toReversed().map(({ target }) => target))];
 }
 
-/** An id begins with the time at which it began. */
+/** An id begins with the time at which it began, unless the clock was set back. */
 const timeOf = (id: string): number =>
   Date.parse(id.replace(/^(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(\d\d)(\d{3})Z.*$/, '$1-$2-$3T$4:$5:$6.$7Z'));

@@ -22,7 +22,15 @@ const hourMs = 3_600_000;
 const mostHours = 24 * 366;
 const reportEveryMs = 10_000;
 /** Events that `--quiet` shows, too. */
-const important: readonly ArchiveEvent['event'][] = ['trouble', 'late', 'in-time', 'unknown-command', 'missing'];
+const important: readonly ArchiveEvent['event'][] = [
+  'trouble',
+  'recovered',
+  'clock-set-back',
+  'late',
+  'in-time',
+  'unknown-command',
+  'missing',
+];
 
 export async function runArchive(
   { arguments: [text], options }: Call<typeof archiveOptions>,
@@ -45,7 +53,8 @@ export async function runArchive(
     if (options.quiet && !important.includes(event.event)) return;
     const error = 'error' in event ? { error: described(event.error) } : {};
     if (options.json) world.print(`${JSON.stringify({ at: new Date().toISOString(), ...event, ...error })}\n`);
-    else if (event.event !== 'stored') world.print(`${clockTime(Date.now())}  ${sentence(event)}\n`);
+    else if (event.event !== 'stored' && !(event.event === 'trouble' && event.isRepeated))
+      world.print(`${clockTime(Date.now())}  ${sentence(event)}\n`);
   };
   let lag = '';
   let hasBegun = false;

@@ -4,6 +4,7 @@ import { plural } from '../../../common/plural.ts';
 import { printable } from '../../../common/printable.ts';
 import { zonedTime } from '../../../common/zoned-time.ts';
 import { milliseconds } from '../../../report/layout.ts';
+import { ageText } from '../backup/age-text.ts';
 
 type Shown = Exclude<ArchiveEvent, { event: 'stored' }>;
 
@@ -13,6 +14,8 @@ const problems = {
   backup: "Can't make a backup, trying again",
   test: "The archive can't be restored. A new backup is made, so that you can restore what comes next",
 } as const;
+
+const recoveries = { server: 'Connected again', store: 'Saving works again', backup: 'Backups work again' } as const;
 
 const losses = {
   archive: 'Somebody deleted the archive, or its disk is gone. What it had is lost. It starts again with a new backup.',
@@ -48,10 +51,22 @@ export function sentence(event: Shown): string {
         `it, the archive can't be restored beyond it. The server doesn't say what it is: ${printable(event.why)}. ` +
         "Give the archive's user +command|info, and restart the archive."
       );
-    case 'trouble':
-      return `${problems[event.with]}: ${described(event.error).message}`;
+    case 'clock-set-back':
+      return (
+        `The clock was set back from ${zonedTime(new Date(event.from))} to ${zonedTime(new Date(event.to))}. To ` +
+        'restore a time between them, add --occurrence 1 for the time before the jump, or 2 for the time after it.'
+      );
+    case 'trouble': {
+      const since = event.forMs < minuteMs ? '' : ` (for ${spanText(event.forMs)} now)`;
+      return `${problems[event.with]}${since}: ${described(event.error).message}`;
+    }
+    case 'recovered':
+      return `${recoveries[event.with]}, after ${spanText(event.forMs)}.`;
   }
 }
+
+const minuteMs = 60_000;
+const spanText = (ms: number): string => (ms < minuteMs ? milliseconds(ms) : ageText(0, ms));
 
 function testText({ tested, notTested }: Extract<Shown, { event: 'covered' }>): string {
   if (tested !== null) return ` Tested: ${plural(tested.keys, 'key')} restored in ${milliseconds(tested.durationMs)}.`;

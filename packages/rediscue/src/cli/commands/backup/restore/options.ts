@@ -31,6 +31,11 @@ export const restoreOptions = {
       'Go back to this time: "5m ago", 02:30, "yesterday 18:00", "2026-12-21 02:15:30", or latest. Needs `rediscue ' +
       'archive`.',
   },
+  occurrence: {
+    type: 'string',
+    value: 'N',
+    what: "With --at, if the archive's clock was set back: 1 for the time before the jump, 2 for the time after it.",
+  },
   'before-offset': { type: 'string', value: 'N', what: 'Go back to just before this replication offset.' },
   'before-command': {
     type: 'string',

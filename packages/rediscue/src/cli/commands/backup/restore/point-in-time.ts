@@ -13,6 +13,7 @@ import type { ReadableStore } from '../../../../backup/shard-content.ts';
 import { undisturbed } from '../../../../backup/undisturbed.ts';
 import { errors } from '../../../../common/errors.ts';
 import { printable } from '../../../../common/printable.ts';
+import { readTime } from '../../../../common/written-time.ts';
 import { zonedTime } from '../../../../common/zoned-time.ts';
 import type { Target } from '../../../../declared/target/index.ts';
 import { plural } from '../../../../report/layout.ts';
@@ -26,6 +27,7 @@ import type { RestoreSource } from './source.ts';
 /** The point in time that the options name; null where a backup is restored as it is. */
 export function pointInTimeOf({
   at,
+  occurrence,
   'before-offset': offset,
   'before-command': command,
 }: RestoreCall['options']): PointInTime | null {
@@ -34,6 +36,7 @@ export function pointInTimeOf({
       options: '--at, --before-offset and --before-command',
       why: 'Each of them sets the point in time. Use one.',
     });
+  if (occurrence !== undefined) return repeatedTime(at, occurrence);
   if (offset !== undefined) {
     const [, id, number] = /^(?:([0-9a-f]{4,40}):)?(\d{1,15})$/.exec(offset) ?? [];
     if (number === undefined)
@@ -60,6 +63,18 @@ export function pointInTimeOf({
   return { at: timeOf(at, '--at') };
 }
 
+function repeatedTime(at: string | undefined, occurrence: string): PointInTime {
+  if (at === undefined || at === 'latest' || at === 'now' || !/^[1-9]\d{0,2}$/.test(occurrence))
+    throw errors.badValue({
+      option: '--occurrence',
+      value: printable(occurrence),
+      right: 'Use a number from 1, and --at with a time: --at 02:30 --occurrence 2.',
+    });
+  // A time from before the jump may be in the future now. With a full date, it doesn't depend on today's.
+  const dated = /^\d{4}-/.test(at) ? readTime(at, new Date('9999-01-01')) : null;
+  return { at: dated !== null && 'at' in dated ? dated.at : timeOf(at, '--at'), occurrence: Number(occurrence) };
+}
+
 /** For the plan, behind the title of the backup. */
 function pointText(point: PointInTime, time: Date | null): string {
   const came = time === null ? '' : ` (${zonedTime(time)})`;
@@ -71,7 +86,7 @@ function pointText(point: PointInTime, time: Date | null): string {
 /** What a person should know of the point in time, and a program. */
 function about(
   point: PointInTime,
-  { leftOutAt, command, away }: ReplayPlan,
+  { leftOutAt, command, away, occurrence }: ReplayPlan,
   hasOlderBackup: boolean,
 ): Pick<RestoreSource, 'notes' | 'about'> {
   const earlier = command?.earlier ?? null;
@@ -92,6 +107,12 @@ function about(
               `${zonedTime(new Date(earlier.at))}. To go back to before all of them, use --before-offset ` +
               `${earlier.offset}.`,
           ]),
+      ...(occurrence === null
+        ? []
+        : [
+            `The archive's clock was set back over this time. This is occurrence ${occurrence}, ` +
+              `${occurrence === 1 ? 'before' : 'after'} the jump.`,
+          ]),
       ...(away === null
         ? []
         : [
@@ -101,6 +122,7 @@ function about(
     ],
     about: {
       at: 'at' in point && point.at !== 'latest' ? point.at.toISOString() : null,
+      occurrence,
       leftOutAt: leftOutAt?.toISOString() ?? null,
       earlierCommands: earlier && { ...earlier, at: new Date(earlier.at).toISOString() },
       archiveAway: away && { from: away.from.toISOString(), until: away.until.toISOString() },

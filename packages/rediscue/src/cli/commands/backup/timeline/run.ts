@@ -1,6 +1,7 @@
 import { archiveErrors } from '../../../../archive/errors.ts';
+import { latestBeforeJump } from '../../../../archive/repeated-times.ts';
 import { archivedSpan, findAccidents } from '../../../../archive/restore.ts';
-import { listArchived } from '../../../../archive/timeline.ts';
+import { listArchived, listTimelines } from '../../../../archive/timeline.ts';
 import { listBackups } from '../../../../backup/catalogue.ts';
 import { originOf } from '../../../../backup/identity.ts';
 import { errors } from '../../../../common/errors.ts';
@@ -47,7 +48,10 @@ export async function runTimeline(
   const isEncrypted = own.some(({ manifest }) => manifest.encryption !== null);
   const readable = await readableStore(store, { encryption: isEncrypted ? 'age' : null }, options);
   const covered = await archivedSpan(readable, own, signal);
-  const until = options.until === undefined ? newestTime(asked, covered) : asked;
+  const { timelines } = await listTimelines(store, signal);
+  const jumps = timelines.filter((each) => each.target === target && Date.parse(each.clockWas ?? '') >= since);
+  const until = options.until === undefined ? newestTime(Math.max(asked, latestBeforeJump(jumps)), covered) : asked;
+  const clockSetBack = jumps.map(({ startedAt, clockWas = startedAt }) => ({ from: clockWas, to: startedAt }));
   let at = since;
   using _ = world.progress(() => `Reading the archive: ${clockTime(at)}`);
   const onProgress = (time: number) => {
@@ -79,7 +83,17 @@ export async function runTimeline(
     return {
       status: 0,
       stdout: timelineText(
-        { target, since, until, covered, rows, left, others: archived.length - 1, keys: options.keys ?? null },
+        {
+          target,
+          since,
+          until,
+          covered,
+          clockSetBack,
+          rows,
+          left,
+          others: archived.length - 1,
+          keys: options.keys ?? null,
+        },
         world.stdout,
       ),
     };
@@ -87,6 +101,7 @@ export async function runTimeline(
     schema: 1,
     ...{ store: store.address, target, since: new Date(since).toISOString(), until: new Date(until).toISOString() },
     archived: covered && { from: covered.from.toISOString(), until: covered.until.toISOString() },
+    clockSetBack,
     events: rows.map(({ at, until: end, ...row }) => ({
       ...{ at: new Date(at).toISOString(), until: new Date(end).toISOString(), ...row },
     })),

@@ -10,6 +10,8 @@ export interface TimelineView {
   since: number;
   until: number;
   covered: ArchivedSpan | null;
+  /** The times between `to` and `from` came twice. */
+  clockSetBack?: readonly { from: string; to: string }[];
   rows: readonly (Accident & { restore: string })[];
   /** How many were not even kept. */
   left: number;
@@ -24,7 +26,7 @@ const mostRows = 8;
 
 /** The accidents that weigh most, in the order of time. */
 export function timelineText(
-  { target, since, until, covered, rows, left, others, keys = null }: TimelineView,
+  { target, since, until, covered, clockSetBack = [], rows, left, others, keys = null }: TimelineView,
   { unicode }: Pick<Terminal, 'unicode'>,
 ): string {
   const heaviest = new Set(rows.toSorted(byWeight).slice(0, mostRows));
@@ -37,6 +39,13 @@ export function timelineText(
     ...(covered === null
       ? ['No backup leads into the archive, so nothing of it can be restored.']
       : [`No writes are missing from ${zonedTime(covered.from)} to ${zonedTime(covered.until)}.`]),
+    ...new Set(
+      clockSetBack.map(
+        (jump) =>
+          `The clock was set back from ${zonedTime(new Date(jump.from))} to ${zonedTime(new Date(jump.to))}, so ` +
+          'events between may be out of order.',
+      ),
+    ),
     '',
     ...(shown.length === 0
       ? [

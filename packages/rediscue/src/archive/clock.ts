@@ -1,0 +1,50 @@
+/** The clock jumped back, so the times between come twice. Unix times in milliseconds. */
+export interface SetBack {
+  from: number;
+  to: number;
+}
+
+/** After a smaller jump, writes keep the time before it until the clock has caught up. */
+const leastMs = 500;
+export const checkEveryMs = 250;
+
+/** Notices that the clock of this machine was set back. All shards share it, so that they record the same times. */
+export class ClockWatch {
+  readonly #onSetBack: (jump: SetBack) => void;
+  readonly #jumps: SetBack[] = [];
+  readonly #startedAt = Date.now();
+  #latest = this.#startedAt;
+
+  constructor(onSetBack: (jump: SetBack) => void) {
+    this.#onSetBack = onSetBack;
+  }
+
+  /** Returns how many jumps there were so far. */
+  check(): number {
+    const now = Date.now();
+    if (this.#latest - now > leastMs) {
+      const jump = { from: this.#latest, to: now };
+      this.#jumps.push(jump);
+      this.#latest = now;
+      this.#onSetBack(jump);
+    }
+    this.#latest = Math.max(this.#latest, now);
+    return this.#jumps.length;
+  }
+
+  /** All jumps after the first `known` ones, as one. Null if there are none. */
+  after(known: number): SetBack | null {
+    const jumps = this.#jumps.slice(known);
+    if (jumps.length === 0) return null;
+    return { from: Math.max(...jumps.map(({ from }) => from)), to: Math.min(...jumps.map(({ to }) => to)) };
+  }
+
+  /** The jump since an earlier run, which recorded until this time. Null if there was none. */
+  sinceRun(endedAt: number): SetBack | null {
+    // A run beside this one may have recorded more since this one started.
+    if (endedAt - Date.now() <= leastMs) return null;
+    const jump = { from: endedAt, to: this.#startedAt };
+    this.#onSetBack(jump);
+    return jump;
+  }
+}
