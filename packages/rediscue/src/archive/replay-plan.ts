@@ -288,17 +288,26 @@ function upTo({ spans, ...route }: Route, offset: number): Route {
   return { ...route, spans: [...spans.slice(0, last), { ...(spans[last] as Span), until: offset }] };
 }
 
-/** The time from the first backup to the last write of what is kept now; null where no backup leads into it. */
+const mostPeriods = 3;
+
+/** The latest periods that can be restored, each from its first backup to its last write; null if there is none. */
 async function coveredBy(
   backups: readonly KeptBackup[],
   { readable, timelines, signal }: Search,
 ): Promise<string | null> {
-  const last = timelines.at(-1);
-  if (last === undefined) return null;
-  const lineage = lineageOf(timelines, last);
-  const first = backups.findLast(({ manifest }) => shardOn(manifest, lineage) !== undefined);
-  const segment = await lastSegment(readable.store, last.id, Date.parse(last.startedAt), signal);
-  return first === undefined || segment === null
-    ? null
-    : `all writes from ${zonedTime(completeAt(first.manifest))} to ${zonedTime(new Date(segment.endedAt))}`;
+  const own = timelines.filter(({ target }) => backups.some(({ manifest }) => manifest.target === target));
+  // One shard of a cluster stands for all.
+  const ends = own.filter(({ id, slot }) => slot === own.at(-1)?.slot && !own.some((next) => next.continues === id));
+  const periods = new Map<KeptBackup, string>();
+  for (const last of ends.toReversed()) {
+    const lineage = lineageOf(timelines, last);
+    const first = backups.findLast(({ manifest }) => shardOn(manifest, lineage) !== undefined);
+    if (first === undefined || periods.has(first)) continue;
+    const startedAt = Date.parse(last.startedAt);
+    const from = completeAt(first.manifest);
+    const until = (await lastSegment(readable.store, last.id, startedAt, signal))?.endedAt ?? startedAt;
+    periods.set(first, `from ${zonedTime(from)} to ${zonedTime(new Date(Math.max(Number(from), until)))}`);
+    if (periods.size === mostPeriods) break;
+  }
+  return periods.size === 0 ? null : `all writes ${[...periods.values()].toReversed().join(', and ')}`;
 }

@@ -125,7 +125,7 @@ const createdAtOf = ({ id, manifest }: DamagedBackup): string => manifest?.creat
 const asLocalhost = (target: string): string => target.replace(/(?<=\/\/)(127\.0\.0\.1|\[::1\])(?=:)/, 'localhost');
 
 /** The targets that are this server. `localhost` and its addresses count as one, unless its own name is there. */
-const namesOf = (origin: string, targets: ReadonlySet<string>): string[] =>
+export const namesOf = (origin: string, targets: ReadonlySet<string>): string[] =>
   targets.has(origin) ? [origin] : [...targets].filter((each) => asLocalhost(each) === asLocalhost(origin));
 
 /** Throws `backup/unknown`. */

@@ -96,7 +96,7 @@ describe('backup prune', () => {
     const { status, stdout } = await prune('--yes');
     expect(status).toBe(1);
     expect(stdout).toContain('they may be the only ones that can be restored');
-    expect(stdout).toContain(`move the oldest backup to another disk:\n  ${join(store, ids[3] as string)}\n`);
+    expect(stdout).toContain(`move this old backup to another disk:\n  ${join(store, ids[3] as string)}\n`);
     expect(ids.filter((id) => existsSync(join(store, id)))).toEqual(ids);
   });
 

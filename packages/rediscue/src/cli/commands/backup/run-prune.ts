@@ -75,12 +75,10 @@ export async function runPrune({ options }: Call<typeof pruneOptions>, world: Wo
 
 /** Moving a backup loses nothing, whether or not the others can be restored. */
 function roomAdvice(decisions: readonly Decision[], folder: string): string {
-  const held = decisions.findLast(({ keptAs }) => keptAs === 'nothing newer is proven');
-  const oldest = held ?? decisions.at(-1);
-  if (oldest === undefined) return '';
-  const why = held === undefined ? 'The disk is full.' : "The disk is full, so `verify` can't record its result.";
+  const oldest = decisions.findLast(({ keptAs }) => keptAs === 'nothing newer is proven');
+  if (oldest === undefined) return 'The disk is full. Free some space, or lower --days and --least.\n';
   return (
-    `${why}\nFree some space, or move ${oldest === decisions.at(-1) ? 'the oldest' : 'this old'} backup to another ` +
+    "The disk is full, so `verify` can't record its result.\nFree some space, or move this old backup to another " +
     `disk:\n  ${quoted(join(folder, oldest.backup.id))}\n`
   );
 }

@@ -8,6 +8,8 @@ import {
   usualNames,
 } from '../../../../archive/restore.ts';
 import { listBackups } from '../../../../backup/catalogue.ts';
+import { contentsOf } from '../../../../backup/contents.ts';
+import { fullerBefore } from '../../../../backup/emptied.ts';
 import type { Manifest } from '../../../../backup/manifest.ts';
 import type { ReadableStore } from '../../../../backup/shard-content.ts';
 import { undisturbed } from '../../../../backup/undisturbed.ts';
@@ -130,6 +132,11 @@ function about(
   };
 }
 
+/** A server that came back empty is archived too, so the end of the archive has that loss. */
+const lostBeforeEnd = (fuller: Manifest): string =>
+  `Warning: the archive ends with much less data than before. Backup ${fuller.id} has ` +
+  `${plural(contentsOf(fuller).keys, 'key')}. To find the time before the loss, run \`rediscue backup timeline\`.`;
+
 /**
  * Makes a backup of the point in time, from the latest one before it: that of the id, or with `latest` any of the same
  * target.
@@ -159,9 +166,13 @@ export async function rebuiltAt(
     const onStep = (next: string) => {
       step = next;
     };
+    const known = about(point, found, candidates.at(-1)?.manifest.id !== found.manifest.id);
+    const rebuilt = await rebuild({ readable, ...found, program, scratch, usualName, onStep, signal });
+    const fuller = isLatest ? await fullerBefore(readable.store, rebuilt.manifest, signal).catch(() => null) : null;
     return {
-      ...(await rebuild({ readable, ...found, program, scratch, usualName, onStep, signal })),
-      ...about(point, found, candidates.at(-1)?.manifest.id !== found.manifest.id),
+      ...rebuilt,
+      ...known,
+      notes: [...known.notes, ...(fuller === null ? [] : [lostBeforeEnd(fuller)])],
       words: pointText(point, found.leftOutAt ?? end),
     };
   });

@@ -2,7 +2,7 @@ import { archiveErrors } from '../../../../archive/errors.ts';
 import { latestBeforeJump } from '../../../../archive/repeated-times.ts';
 import { archivedSpan, findAccidents } from '../../../../archive/restore.ts';
 import { listArchived, listTimelines } from '../../../../archive/timeline.ts';
-import { listBackups } from '../../../../backup/catalogue.ts';
+import { listBackups, namesOf } from '../../../../backup/catalogue.ts';
 import { originOf } from '../../../../backup/identity.ts';
 import { errors } from '../../../../common/errors.ts';
 import { keyPattern } from '../../../../redis/index.ts';
@@ -36,22 +36,26 @@ export async function runTimeline(
   const store = await existingStore(options.store, world);
   const archived = await listArchived(store, signal);
   const named = text === undefined ? null : await oneTarget(text, world);
-  const target = named === null ? archived[0] : originOf(named);
-  if (target === undefined || !archived.includes(target))
+  const target = named === null ? archived[0] : namesOf(originOf(named), new Set(archived))[0];
+  if (target === undefined)
     throw archiveErrors.notCovered({
-      moment: target ?? 'any time after a backup',
+      moment: named === null ? 'any time after a backup' : originOf(named),
       store: store.address,
-      covered: null,
+      covered: archived.length === 0 ? null : `the writes of ${archived.slice(0, 5).join(', ')}`,
     });
   const { backups } = await listBackups(store, signal);
   const own = backups.filter(({ manifest }) => manifest.target === target && !manifest.incident);
   const isEncrypted = own.some(({ manifest }) => manifest.encryption !== null);
   const readable = await readableStore(store, { encryption: isEncrypted ? 'age' : null }, options);
   const covered = await archivedSpan(readable, own, signal);
-  const { timelines } = await listTimelines(store, signal);
-  const jumps = timelines.filter((each) => each.target === target && Date.parse(each.clockWas ?? '') >= since);
+  const timelines = (await listTimelines(store, signal)).timelines.filter((each) => each.target === target);
+  const jumps = timelines.filter((each) => Date.parse(each.clockWas ?? '') >= since);
   const until = options.until === undefined ? newestTime(Math.max(asked, latestBeforeJump(jumps)), covered) : asked;
-  const clockSetBack = jumps.map(({ startedAt, clockWas = startedAt }) => ({ from: clockWas, to: startedAt }));
+  const clockSetBack = jumps
+    .filter(({ startedAt }) => Date.parse(startedAt) <= until)
+    .map(({ startedAt, clockWas = startedAt }) => ({ from: clockWas, to: startedAt }));
+  const isBefore = timelines.every(({ startedAt }) => Date.parse(startedAt) > until);
+  const isOutside = isBefore || (covered !== null && jumps.length === 0 && covered.until.getTime() < since);
   let at = since;
   using _ = world.progress(() => `Reading the archive: ${clockTime(at)}`);
   const onProgress = (time: number) => {
@@ -88,6 +92,7 @@ export async function runTimeline(
           since,
           until,
           covered,
+          isOutside,
           clockSetBack,
           rows,
           left,

@@ -10,6 +10,8 @@ export interface TimelineView {
   since: number;
   until: number;
   covered: ArchivedSpan | null;
+  /** The archive began after these times, or ends before them. */
+  isOutside?: boolean;
   /** The times between `to` and `from` came twice. */
   clockSetBack?: readonly { from: string; to: string }[];
   rows: readonly (Accident & { restore: string })[];
@@ -26,7 +28,7 @@ const mostRows = 8;
 
 /** The accidents that weigh most, in the order of time. */
 export function timelineText(
-  { target, since, until, covered, clockSetBack = [], rows, left, others, keys = null }: TimelineView,
+  { target, since, until, covered, isOutside, clockSetBack = [], rows, left, others, keys = null }: TimelineView,
   { unicode }: Pick<Terminal, 'unicode'>,
 ): string {
   const heaviest = new Set(rows.toSorted(byWeight).slice(0, mostRows));
@@ -34,6 +36,10 @@ export function timelineText(
   const hidden = rows.length - shown.length + left;
   const [from, to] = [since, until].map((at) => zonedTime(new Date(at)).slice(0, 16));
   const flushed = keys === null ? shown.findLast(({ kind }) => kind === 'flushdb')?.database : null;
+  const nothing = isOutside
+    ? "The archive has nothing between these times, so it can't show what was deleted."
+    : `${keys === null ? 'No data was deleted in bulk' : `No key like ${clean(keys)} was deleted`} between these ` +
+      'times. New writes show after a few seconds.';
   const lines = [
     `${target}, ${from} to ${to} (${zoneOf(new Date(until))})`,
     ...(covered === null
@@ -47,12 +53,7 @@ export function timelineText(
       ),
     ),
     '',
-    ...(shown.length === 0
-      ? [
-          `${keys === null ? 'No data was deleted in bulk' : `No key like ${clean(keys)} was deleted`} between these ` +
-            'times. New writes show after a few seconds.',
-        ]
-      : ['Restore the data from just before:', '']),
+    ...(shown.length === 0 ? [nothing] : ['Restore the data from just before:', '']),
     ...shown.flatMap((row, index) => [
       `  ${zonedTime(new Date(row.at)).slice(0, 19)}  ${whatHappened(row)}`,
       ...(row.restore === shown[index + 1]?.restore ? [] : [`    ${row.restore}`]),
