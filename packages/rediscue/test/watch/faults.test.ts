@@ -127,8 +127,9 @@ async function fill(client: Client): Promise<number> {
 
 /** As an application that doesn't give up. */
 async function writeUntil(signal: AbortSignal, client: Client): Promise<void> {
-  while (!signal.aborted) {
-    await client.refusal('SET', 'order:next', 'x'.repeat(10_000));
+  // New keys: the memory may have been full only while a diagnosis was connected.
+  for (let count = 0; !signal.aborted; count += 1) {
+    await client.refusal('SET', `order:next:${count}`, 'x'.repeat(10_000));
     await pause(50);
   }
 }
