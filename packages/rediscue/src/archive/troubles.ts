@@ -1,7 +1,7 @@
 import { isRediscueError } from '../common/errors.ts';
 
 /** What the archive tries again by itself, until it works. */
-export type Retried = 'server' | 'store' | 'backup';
+type Retried = 'server' | 'store' | 'backup';
 
 /** `forMs`: since the first failed attempt. */
 export type TroubleEvent =
