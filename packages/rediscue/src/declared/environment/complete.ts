@@ -11,7 +11,7 @@ import {
 } from '../target/index.ts';
 import type { SourceOf } from './layers.ts';
 import { type Setting, switchValue } from './names.ts';
-import { passwordOf, type Reader, switchOf, tlsFilesOf } from './read-group.ts';
+import { partsOfHost, passwordOf, type Reader, switchOf, tlsFilesOf } from './read-group.ts';
 import { isSameServer, sharesHost } from './same-server.ts';
 
 /**
@@ -65,8 +65,19 @@ function addSource(sources: Source[], reader: Reader, setting: Setting): void {
     sources.push(source);
 }
 
+/** A file has the password beside its own host, and a URL of the process's environment names another server. */
+function isForOtherHost(parts: Parts, reader: Reader): boolean {
+  const url = reader.source('URL');
+  if (url?.kind !== 'environment' || parts.sources[0]?.name !== url.name || reader.value('HOST') === null) return false;
+  const file = reader.source('HOST')?.place?.file;
+  const password = reader.source(reader.value('PASSWORD') === null ? 'PASSWORD_FILE' : 'PASSWORD');
+  if (file === undefined || password?.place?.file !== file) return false;
+  const host = partsOfHost(reader);
+  return host !== null && !(reader.value('PORT') === null ? sharesHost : isSameServer)(host, parts);
+}
+
 function completeLogin(parts: Parts, reader: Reader): void {
-  if (parts.password !== null) return;
+  if (parts.password !== null || isForOtherHost(parts, reader)) return;
   const name = reader.value('USERNAME');
   if (parts.username !== null && name !== null && name !== parts.username) return;
   const password = passwordOf(reader, parts.problems);

@@ -44,6 +44,20 @@ describe('passwords', () => {
     expect([app, cache, other].map((target) => target?.credentials.password)).toEqual(['p', 'p', null]);
   });
 
+  test("of a file's host don't go to another server that the shell names", () => {
+    const passwordFor = (url: string, values: Record<string, string>) => {
+      const file = {
+        ...processLayer({ ...values, REDIS_PASSWORD: 'p' }),
+        place: () => ({ file: '.env', line: 1, column: 1 }),
+      };
+      return targetsFromLayers([processLayer({ REDIS_URL: url }), file])[0]?.credentials.password;
+    };
+    expect(passwordFor('redis://other', { REDIS_HOST: 'h' })).toBe(null);
+    expect(passwordFor('redis://h:7002', { REDIS_HOST: 'h', REDIS_PORT: '7001' })).toBe(null);
+    expect(passwordFor('redis://h:7002', { REDIS_HOST: 'h' })).toBe('p');
+    expect(passwordFor('redis://other', { REDIS_URL: 'redis://h' })).toBe('p');
+  });
+
   test('from a file, without its last line break', () => {
     const folder = mkdtempSync(join(tmpdir(), 'rediscue-environment-'));
     const file = join(folder, 'password');
