@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { shapeOfPassword } from '../secret-shape.ts';
-import { hideSecrets, rememberSecret, rememberSecretsIn, rememberUnlessPath } from './known-secrets.ts';
+import { forgetSecrets, hideSecrets, rememberSecret, rememberSecretsIn, rememberUnlessPath } from './known-secrets.ts';
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
 
@@ -92,6 +92,8 @@ describe('a secret in a text', () => {
     ['behind a quote', (secret) => `ENV A=1 REDIS_PASSWORD="blue-horse"${secret}"`],
     ['behind a quote in a URL', (secret) => `redis://:a'${secret}@redis`],
     ['in escaped quotes', (secret) => JSON.stringify({ start: `REDIS_PASSWORD="a$${secret}" node .` })],
+    ['in a list of a query', (secret) => `tcp://redis:6379?auth[]=default&auth[]=a#b@${secret}`],
+    ['in a map of a query', (secret) => `tcp://redis:6379?auth[user]=app&auth[pass]=a#b@${secret}`],
     ['of a rule', (secret) => `user app on >${secret} ~* +@all`],
     ['of a Sentinel', (secret) => `sentinel auth-pass main ${secret}`],
     ['of a call', (secret) => `Redis(host='redis', password='${secret}')`],
@@ -104,6 +106,8 @@ describe('a secret in a text', () => {
       .map((pairs) => pairs.flat().join(''));
     fc.assert(
       fc.property(secrets, (secret) => {
+        // Every form gets the same secrets.
+        forgetSecrets();
         rememberSecretsIn(form(secret));
         return hideSecrets(`${secret} of redis`) === '*** of redis';
       }),

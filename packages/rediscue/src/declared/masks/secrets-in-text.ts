@@ -10,11 +10,12 @@ const host = /^[\w-]+(?:\.[\w-]+)+[/:]/;
 const keyword =
   'pass(?:w(?:or)?d|phrase)?|pwd|secret|token|auth|credentials?|(?:api|access|private|service|routing)[-_]?key|dsn|salt';
 /**
- * `password = "…"`, `--requirepass …`, `'password' => '…'`, `<password>…`, and `name: REDIS_PASSWORD` with its `value:`
- * behind it or a line below. A quote with a letter behind it doesn't end the value.
+ * `password = "…"`, `--requirepass …`, `'password' => '…'`, `auth[]=…`, `<password>…`, and `name: REDIS_PASSWORD` with
+ * its `value:` behind it or a line below. A quote with a letter behind it doesn't end the value.
  */
 const named = new RegExp(
-  `((?:${keyword})[\\w-]{0,30})["'\`]?[\\])]{0,2}(?:,?\\s{0,60}["']?value["']?)?[ \\t]{0,4}(?:=>|[=:,>]|[ \\t])[ ` +
+  `((?:${keyword})[\\w-]{0,30})(?:\\[\\d?\\])?` +
+    `["'\`]?[\\])]{0,2}(?:,?\\s{0,60}["']?value["']?)?[ \\t]{0,4}(?:=>|[=:,>]|[ \\t])[ ` +
     '\\t]{0,4}(?:[|>][+-]?[ \\t]*\\r?\\n[ \\t]*)?' +
     `(?:\\\\?"((?:[^"\\n]|"\\b){6,400})|'((?:[^'\\n]|'\\b){6,400})|\`([^\`\\n]{6,400})|` +
     `((?:[^\\s"'\`,]|\\b["']\\b){6,400}))`,
