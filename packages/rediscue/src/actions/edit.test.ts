@@ -61,3 +61,8 @@ test('a text that the encoding may not have is refused', () => {
   expect(edited(file, { ...find, replace: 'k\u00e4se' })).toMatch(/x is not UTF-8/);
   expect(edited(file, find)).toEqual(Buffer.from('Gr\u00fc\u00dfe\nhost: redis\n', 'latin1'));
 });
+
+test('a UTF-16 file with a byte too many is refused', () => {
+  const file = Buffer.concat([Buffer.from('\uFEFFa:\n  host: localhost\n', 'utf16le'), Buffer.from('\n')]);
+  for (const edit of [find, insert]) expect(edited(file, edit)).toMatch(/^x is not valid UTF-16/);
+});

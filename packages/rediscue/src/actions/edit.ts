@@ -1,10 +1,13 @@
-import { decodeText } from '../common/text-file.ts';
+import { type DecodedText, decodeText } from '../common/text-file.ts';
 import type { Edit } from './action.ts';
 
 /** The bytes of a file with one line changed, and all others as they were; otherwise a clause that says why not. */
 export function edited(bytes: Buffer, edit: Edit): Buffer | string {
-  const { units, encode, toBytes } = unitsOf(bytes);
-  const notThere = 'the line has no such value, or has it more than once. Change it by hand';
+  const { encoding } = decodeText(bytes);
+  if (encoding?.startsWith('utf-16') && bytes.length % 2 !== 0)
+    return `${edit.file} is not valid UTF-16. Save it as UTF-8`;
+  const { units, encode, toBytes } = unitsOf(bytes, encoding);
+  const notThere = 'the line has no such value, or has it more than once';
   const start = startOf(units, edit.line);
   if (start === null) return notThere;
   const splice = (at: number, length: number, text: string) =>
@@ -12,7 +15,7 @@ export function edited(bytes: Buffer, edit: Edit): Buffer | string {
   const end = units.indexOf('\n', start);
   const line = units.slice(start, end === -1 ? units.length : end);
   const [find, text] = 'find' in edit ? [encode(edit.find), encode(edit.replace)] : ['', encode(edit.insertBelow)];
-  if (find === null || text === null) return `${edit.file} is not UTF-8. Change it by hand`;
+  if (find === null || text === null) return `${edit.file} is not UTF-8`;
   if ('find' in edit) {
     const at = line.indexOf(find);
     return find === '' || at === -1 || line.indexOf(find, at + 1) !== -1
@@ -47,13 +50,15 @@ function startOf(units: string, line: number): number | null {
  * A file as a text of which each character is one unit of its encoding: whatever it is saved in, what is not edited
  * comes back byte for byte. `encode` gives null for what cannot be written in an encoding that is not known.
  */
-function unitsOf(bytes: Buffer): {
+function unitsOf(
+  bytes: Buffer,
+  encoding: DecodedText['encoding'],
+): {
   units: string;
   encode(text: string): string | null;
   toBytes(units: string): Buffer;
 } {
-  const { encoding } = decodeText(bytes);
-  if (encoding?.startsWith('utf-16') && bytes.length % 2 === 0) {
+  if (encoding?.startsWith('utf-16')) {
     const ordered = (pairs: Buffer) => (encoding === 'utf-16be' ? Buffer.from(pairs).swap16() : pairs);
     return {
       units: ordered(bytes).toString('utf16le'),
