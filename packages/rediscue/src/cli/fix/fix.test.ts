@@ -189,6 +189,7 @@ describe('a report', () => {
     expect(await shown(root(edits), 'bridge')).toContain('--fix');
     const text = await shown(root(edits), 'host');
     expect(text).not.toContain('--fix');
+    expect(text).toContain('x. Do this by hand: `');
     expect(text).toContain('Give each service its own address');
     const before = report(root(edits));
     const fixed = await fix(before, folder, { yes: true, 'dry-run': false }, world(null), async () => before);

@@ -95,7 +95,9 @@ export async function withoutRefused(
     const why = refusal(first?.edits);
     const byHand = (remedy: RootCause['remedies'][number]) => {
       const { edits: _, ...rest } = remedy;
-      return remedy === first ? { ...rest, title: `${rest.title.replace(/[.:]$/, '')}. Note: ${why}` } : rest;
+      return remedy === first
+        ? { ...rest, title: `${rest.title.replace(/[.:]$/, '')}. Do this by hand: ${why}` }
+        : rest;
     };
     return {
       ...root,

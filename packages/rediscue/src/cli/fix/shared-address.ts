@@ -15,6 +15,8 @@ const portIn = (text: string) => /(?:^|:)(\d{4,5})(?![\w@])/.exec(text)?.[1];
 export function sharedAddress(edit: Edit, compose: ComposeModel): string | null {
   if (!('find' in edit) || !changesAddress(edit.find, edit.replace) || !compose.hasHostNetwork()) return null;
   const changed = compose.changedBy(edit);
+  // Finding out who uses Redis reads all the code.
+  if (changed.every(({ program }) => program.hostNetwork)) return null;
   for (const { program: onHost } of changed.filter((each) => each.program.hostNetwork && each.usesRedis())) {
     // The same service in another file is another way to run it.
     const other = changed.find(

@@ -33,7 +33,7 @@ export function sharedValue(edit: Edit, read: (file: string) => Buffer | null, c
   const other = uses.find(({ isRedis }) => !isRedis);
   return other === undefined || uses.length === 1
     ? null
-    : `${other.place} uses the same value (\`${shared.name}\`), and would change too. Change it by hand`;
+    : `${other.place} uses the same value (\`${shared.name}\`), and would change too`;
 }
 
 /** What the beginning of a line defines, from where on, and how other lines refer to it. */
