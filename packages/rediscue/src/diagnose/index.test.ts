@@ -1,4 +1,4 @@
-import { readFileSync, utimesSync, writeFileSync } from 'node:fs';
+import { readFileSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { freePort, projectFolder, type Server, startServer, World } from '../../../../testbed/index.ts';
 import { diagnose, NoTarget } from './index.ts';
@@ -68,6 +68,12 @@ describe('what is checked', () => {
     const project = projectFolder(world, { '.env.example': 'REDIS_URL=redis://127.0.0.1:1\n' });
     await expect(run({ project })).rejects.toThrow(NoTarget);
     await expect(run({ project })).rejects.toThrow('no Redis URL found');
+  });
+
+  test('an env file outside of the project declares nothing, and is named', async () => {
+    const shared = projectFolder(world, { 'shared/.env': 'REDIS_URL=redis://127.0.0.1:1\n', 'app/main.py': '' });
+    symlinkSync('../shared/.env', `${shared}/app/.env`);
+    await expect(run({ project: `${shared}/app` })).rejects.toMatchObject({ notChecked: [{ what: '.env' }] });
   });
 
   test('a file that keeps everything from starting is reported where it declares no target', async () => {

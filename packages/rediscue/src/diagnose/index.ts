@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { bytesOf } from '../common/bytes-of.ts';
 import type { ProjectModel } from '../declared/project/index.ts';
 import type { Target } from '../declared/target/index.ts';
-import type { Fact, FactData, Facts, ProbeName } from '../facts/index.ts';
+import type { Fact, FactData, Facts, NotChecked, ProbeName } from '../facts/index.ts';
 import type { Report } from '../report/contract.ts';
 import { settingsOf } from './app.ts';
 import { joinCluster, podLog } from './cluster.ts';
@@ -15,8 +15,11 @@ import { targetsOf } from './targets.ts';
 
 /** No target was given and none is declared: there is no server to check. */
 export class NoTarget extends Error {
-  constructor() {
+  /** What could not be read, and may have one. */
+  readonly notChecked: readonly NotChecked[];
+  constructor(notChecked: readonly NotChecked[]) {
     super('no Redis URL found in the environment or in this project');
+    this.notChecked = notChecked;
     this.name = 'NoTarget';
   }
 }
@@ -57,7 +60,8 @@ async function factsFor(request: DiagnoseRequest, signal: AbortSignal): Promise<
     const targets = isElsewhere ? model.targets.map(({ target }) => target) : chosen.targets;
     // What the providers say is judged even if nothing can be contacted.
     const isStopped = model !== null && (model.objects.some(stopsProject) || lacksEnvFile(model));
-    if (targets.length === 0 && request.cloud === undefined && !isStopped && !chosen.isCutShort) throw new NoTarget();
+    if (targets.length === 0 && request.cloud === undefined && !isStopped && !chosen.isCutShort)
+      throw new NoTarget(chosen.notChecked);
     const cloud = typeof request.cloud === 'function' ? request.cloud(hostsOf(targets)) : request.cloud;
     const app =
       isElsewhere && targets.length > 0

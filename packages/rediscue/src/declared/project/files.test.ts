@@ -71,6 +71,7 @@ describe('the files of a project', () => {
     const files = filesIn(folder);
     expect(files.paths).toEqual(['.env', 'config/shop.txt']);
     expect(files.text('.env')).toBe('REDIS_HOST=h');
+    expect(files.leftOut).toEqual([{ what: 'b.env', why: 'it is a link that leads out of the project' }]);
   });
 
   test('are not read any more when the time is over, which is reported', () => {

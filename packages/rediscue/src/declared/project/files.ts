@@ -17,6 +17,9 @@ const namesRedis = /redis(?!tribut|cover|play|patch)|valkey/i;
 const maxFiles = 20_000;
 const longLength = 50_000;
 const maxDepth = 24;
+/** Deployment tools link such files from a folder that all releases share. */
+const settings = /^\.env(?:\.|$)|\.env$|(?:compose|redis|valkey|cable|application).*\.(?:ya?ml|conf|properties)$/;
+const leadsOut = 'it is a link that leads out of the project';
 
 export interface FoundFiles extends Files {
   /** What was left out, and why: limits of number, time and depth, folders that cannot be read. */
@@ -77,7 +80,8 @@ export function filesIn(folder: string, { stop = () => false, environment = {} }
       }
       try {
         const entries = readdirSync(join(root, folder), { withFileTypes: true });
-        const { files, folders } = sorted(entries, folder, root);
+        const { files, folders, outside } = sorted(entries, folder, root);
+        for (const path of outside) leave(path, leadsOut);
         for (const path of files) paths.push(path);
         if (entries.some((entry) => entry.name === 'build' && entry.isDirectory()))
           paths.push(...imageFilesIn(join(folder, 'build'), root, isIgnored));
@@ -169,24 +173,31 @@ const data = new RegExp(
   'i',
 );
 
-function sorted(entries: readonly Dirent[], folder: string, root: string): { files: string[]; folders: string[] } {
-  const found = { files: [] as string[], folders: [] as string[] };
+function sorted(
+  entries: readonly Dirent[],
+  folder: string,
+  root: string,
+): Record<'files' | 'folders' | 'outside', string[]> {
+  const found = { files: [] as string[], folders: [] as string[], outside: [] as string[] };
   for (const entry of entries) {
     const path = folder === '' ? entry.name : `${folder}/${entry.name}`;
-    const isFile = entry.isFile() || (entry.isSymbolicLink() && isOwnFile(join(root, path), root));
+    const linked = entry.isSymbolicLink() ? linkedFile(join(root, path)) : null;
+    // A link to another file of the project is read as every program reads it.
+    const isFile = entry.isFile() || linked?.startsWith(`${root}/`);
     if (isFile && !leftByFix.test(entry.name) && !data.test(entry.name)) found.files.push(path);
     else if (entry.isDirectory() && !isPassedOver(entry.name)) found.folders.push(path);
+    else if (linked !== null && !isFile && settings.test(entry.name)) found.outside.push(path);
   }
   return found;
 }
 
-/** A link to another file of the project is read as every program reads it. Folders behind links could form a ring. */
-function isOwnFile(link: string, root: string): boolean {
+/** The file that a link leads to; otherwise null. Folders behind links could form a ring. */
+function linkedFile(link: string): string | null {
   try {
     const real = realpathSync(link);
-    return real.startsWith(`${root}/`) && statSync(real).isFile();
+    return statSync(real).isFile() ? real : null;
   } catch {
-    return false;
+    return null;
   }
 }
 
@@ -194,7 +205,7 @@ function isOwnFile(link: string, root: string): boolean {
 function bytesOf(path: string, root: string, maxBytes = maxFileBytes): Buffer | { why: string } | null {
   try {
     const real = realpathSync(path);
-    if (real !== root && !real.startsWith(`${root}/`)) return { why: 'it is a link that leads out of the project' };
+    if (real !== root && !real.startsWith(`${root}/`)) return { why: leadsOut };
     const found = statSync(real);
     if (!found.isFile()) return null;
     if (found.size <= maxBytes) return readFileSync(real);

@@ -27,7 +27,9 @@ export async function runDiagnose(call: DiagnoseCall, world: World): Promise<Out
           `${milliseconds(performance.now() - started)} of at most ${milliseconds(request.budgetMs)}`,
       );
   const { report, facts } = await diagnose(request, world.signal).catch((thrown: unknown) => {
-    throw thrown instanceof NoTarget ? errors.noTarget({}, { cause: thrown }) : thrown;
+    if (!(thrown instanceof NoTarget)) throw thrown;
+    for (const { what, why } of thrown.notChecked.slice(0, 3)) world.note(`Not checked: ${what}: ${why}\n`);
+    throw errors.noTarget({}, { cause: thrown });
   });
   // An interrupted diagnosis is no verdict.
   if (world.signal.aborted) throw errors.interrupted({});
