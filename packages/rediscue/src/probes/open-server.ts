@@ -73,7 +73,7 @@ function whyNot(endpoint: Endpoint, target: Target, context: ProbeContext): stri
   const withheld = withheldBecause(endpoint, target);
   if (withheld !== null) return withheld;
   const auth = stage('auth');
-  if (auth?.outcome === 'missing') return 'it wants a login, and none is given';
+  if (auth?.outcome === 'missing') return 'it needs a password, and none is given';
   if (auth?.outcome === 'rejected') return 'it rejects the login';
   return speak?.reply && speak.error !== null && speak.error !== 'NOAUTH' ? speak.reply : 'it stopped answering';
 }

@@ -2,7 +2,7 @@ import { seePassword } from '../cloud/managed.ts';
 import { chartPasswords, unreadChartValues } from '../declared/charts.ts';
 import { faultInFile, inCredentials } from '../declared/faults.ts';
 import { lostPart } from '../declared/lost-parts.ts';
-import { inSettings, placeText, problemsOf, sourceText } from '../declared/places.ts';
+import { inSettings, placeText, problemsOf, sourceOfPart, sourceText } from '../declared/places.ts';
 import { type CauseFinding, defineCause, type ProjectView, type TargetView } from '../define.ts';
 import { consumer, loginRefused, problem, takenApart } from '../example-parts.ts';
 import { correct, ownStackOf } from '../fixes/index.ts';
@@ -95,6 +95,9 @@ export default defineCause({
           to: unread.corrected,
         }),
       };
+    const from = sourceText(at.target, 'password');
+    // A variable such as REDIS_HOST has no room for a password.
+    const isHostAlone = sourceOfPart(at.target, 'password')?.part === 'host';
     return {
       ...inSettings(at),
       summary:
@@ -103,10 +106,14 @@ export default defineCause({
       why: `${at.subject} answers -NOAUTH`,
       evidence: ['auth', 'speak', 'target'],
       remedies: [
-        correct(at.target, `Add the server's password to ${sourceText(at.target, 'password')}`, {
-          part: 'password',
-          runbook: 'set-app-password',
-        }),
+        correct(
+          at.target,
+          `${isHostAlone ? "Set the server's password beside" : "Add the server's password to"} ${from}`,
+          {
+            part: 'password',
+            runbook: 'set-app-password',
+          },
+        ),
         seePassword(at.target),
       ],
     };
@@ -171,6 +178,17 @@ export default defineCause({
       {
         name: 'Redis answers NOAUTH, and no password is configured',
         facts: { target: { password: { set: false } }, ...loginRefused('missing', 'NOAUTH Authentication required.') },
+      },
+      {
+        name: 'only a host is configured',
+        facts: {
+          target: {
+            password: { set: false },
+            sources: [{ kind: 'environment', name: 'REDIS_HOST', place: null, part: 'host' }],
+          },
+          ...loginRefused('missing', 'NOAUTH Authentication required.'),
+        },
+        offers: 'password beside the environment variable REDIS_HOST',
       },
       {
         name: 'a user is configured without a password',
