@@ -1,15 +1,5 @@
-import { setTimeout as pause } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import {
-  Authority,
-  type Client,
-  can,
-  capabilities,
-  preferCpu,
-  type Server,
-  tlsOnly,
-  World,
-} from '../../../../testbed/index.ts';
+import { Authority, can, capabilities, preferCpu, type Server, tlsOnly, World } from '../../../../testbed/index.ts';
 import { type Message, type Project, Site, type Watch } from './site.ts';
 
 /** From the fault to the message, in seconds. Printed, and never judged: other work may keep this machine busy. */
@@ -88,17 +78,11 @@ test.skipIf(site === null)('the first message on each fault names its cause', as
     next: `kill -CONT ${frozen?.pid}`,
   });
 
-  const client = (await full?.client()) as Client;
-  since = await fill(client);
-  const writing = new AbortController();
-  const writer = writeUntil(writing.signal, client);
+  since = await fill(full as Server);
   expect(await firstPage('full memory', '127.0.0.1:6403', since)).toMatchObject({
     cause: 'memory/full-noeviction',
     headline: expect.stringContaining('127.0.0.1:6403'),
   });
-  writing.abort();
-  await writer;
-  client.close();
 
   since = Date.now();
   far.cut();
@@ -107,7 +91,8 @@ test.skipIf(site === null)('the first message on each fault names its cause', as
     affected: [`${far.address}:6404`],
   });
   const pages = project.messages().filter(({ wake }) => wake === 'page');
-  expect(pages.map(({ event }) => event)).toEqual(Array(5).fill('opened'));
+  const said = pages.map(({ event, headline }) => `${event}: ${headline}`);
+  expect(said).toEqual(Array(5).fill(expect.stringMatching(/^opened: /)));
 });
 
 test.skipIf(site === null)('what works again is resolved, once', async () => {
@@ -120,16 +105,11 @@ test.skipIf(site === null)('what works again is resolved, once', async () => {
 });
 
 /** Writes until the memory is full, and returns when that was. */
-async function fill(client: Client): Promise<number> {
+async function fill(server: Server): Promise<number> {
+  const client = await server.client();
   for (let count = 0; (await client.refusal('SET', `order:${count}`, 'x'.repeat(10_000))) === null; count += 1);
+  // Otherwise there is room again whenever a client disconnects.
+  await client.call('CONFIG', 'SET', 'maxmemory', '3mb');
+  client.close();
   return Date.now();
-}
-
-/** As an application that doesn't give up. */
-async function writeUntil(signal: AbortSignal, client: Client): Promise<void> {
-  // New keys: the memory may have been full only while a diagnosis was connected.
-  for (let count = 0; !signal.aborted; count += 1) {
-    await client.refusal('SET', `order:next:${count}`, 'x'.repeat(10_000));
-    await pause(50);
-  }
 }

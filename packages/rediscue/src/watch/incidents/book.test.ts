@@ -45,9 +45,10 @@ const cause = (code: string, severity: RootCause['severity'] = 'critical'): Root
   evidence: [],
   remedies: [],
 });
+const info = { probe: 'info', subject: 'cache:6379', target: url, data: { state: 'ok' } };
 const diagnosis = (at: number, ...rootCauses: RootCause[]) => ({
   at,
-  report: { status: rootCauses.length > 0 ? 'down' : 'healthy', rootCauses, evidence: [] } as unknown as Report,
+  report: { status: rootCauses.length > 0 ? 'down' : 'healthy', rootCauses, evidence: [info] } as unknown as Report,
 });
 
 const situation = (at: number, alerts: Alert[], more: Partial<Situation> = {}): Situation => ({
@@ -122,6 +123,21 @@ describe('what refuses writes', () => {
       events: ['resolved'],
       isWaiting: false,
     });
+  });
+
+  test('it is not over by a diagnosis that began too early, or got no answer from the server', () => {
+    const full = alert('memory-full', { group: 'cache', instance: 'cache:6379' });
+    const opened = () => {
+      const book = new IncidentBook();
+      book.update(situation(12_000, [full], { diagnosis: diagnosis(11_000, cause('memory/full-noeviction')) }));
+      return (at: number, seen: Situation['diagnosis']) => book.update(situation(at, [], { diagnosis: seen }));
+    };
+    const unanswered = (at: number) => ({ at, report: { ...diagnosis(at).report, evidence: [] } });
+    expect(opened()(13_000, diagnosis(11_500))).toMatchObject({ notices: [], isWaiting: true });
+    expect(opened()(19_000, unanswered(14_000))).toMatchObject({ notices: [], isWaiting: false });
+    expect(opened()(19_000, diagnosis(14_000)).notices).toMatchObject([{ event: 'resolved' }]);
+    // Some servers answer only the probes.
+    expect(opened()(900_000, unanswered(890_000)).notices).toMatchObject([{ event: 'resolved' }]);
   });
 });
 

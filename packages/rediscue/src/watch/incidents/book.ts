@@ -9,9 +9,9 @@ import {
   type Case,
   caseOfOwnProblem,
   casesOfAlerts,
+  causeState,
   isAbout,
   isFollowing,
-  isStillFound,
   mayFollowMachine,
   type OwnProblem,
   urgency,
@@ -86,6 +86,8 @@ const patienceMs = 6_000;
 const longPatienceMs = 15_000;
 /** How long it waits until another server of the same machine answers, or the machine is known to be down. */
 const hostPatienceMs = 10_000;
+/** How long an incident waits for a diagnosis that its server answers. */
+const unansweredMs = 600_000;
 /** A page that nobody acknowledged is repeated. */
 const remindMs = 4 * 3_600_000;
 const mostMoments = 20;
@@ -145,11 +147,12 @@ export class IncidentBook {
     for (const { key } of this.open) if (cases.has(key)) this.#comebacks.seen(key, at);
     for (const incident of this.open) {
       if (cases.has(incident.key) || !this.#isOver(incident, situation)) continue;
-      if (isStillFound(incident, diagnosis, planned)) {
-        // That diagnosis may have been made before somebody fixed it.
-        if (this.#comebacks.wasSeenSince(incident.key, diagnosis?.at ?? at)) news.isWaiting = true;
-        continue;
-      }
+      const state = causeState(incident, diagnosis, planned);
+      // A diagnosis that began before the alert ended may have missed the fault, or its fix.
+      const isOutdated = state !== null && this.#comebacks.wasSeenBetween(incident.key, diagnosis?.at ?? at, at);
+      if (isOutdated) news.isWaiting = true;
+      if (isOutdated || state === 'found') continue;
+      if (state === 'unanswered' && this.#comebacks.wasSeenBetween(incident.key, at - unansweredMs, at)) continue;
       if (!this.#comebacks.isOver(incident.key, at)) continue;
       this.#open.delete(incident.key);
       const resolved = { ...incident, resolved: at };

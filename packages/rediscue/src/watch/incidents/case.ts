@@ -5,7 +5,7 @@ import type { RootCause } from '../../report/contract.ts';
 import type { Planned } from '../agent/plan.ts';
 import type { Alert, Alerts } from '../series/alerts.ts';
 import type { Incident } from '../store/tables/incidents.ts';
-import { covers, type Diagnosis, nextStep, rootCausesOf } from './root-cause.ts';
+import { covers, type Diagnosis, hasInfoOf, nextStep, rootCausesOf } from './root-cause.ts';
 import { listed, say, valueText } from './say.ts';
 
 /** Something that is wrong now, about one group or machine: one incident, however many servers show it. */
@@ -107,16 +107,17 @@ export function isFollowing({ rule, servers }: Case, diagnosis: Diagnosis | null
   return diagnosis !== null && rootCausesOf(diagnosis, servers).some(({ code }) => follows.some((one) => one === code));
 }
 
-/** Whether a diagnosis still finds what refuses writes, although no alert sees it now. */
-export function isStillFound(
+/** What a diagnosis says about a cause that refuses writes, although no alert sees it now. Null for other incidents. */
+export function causeState(
   { rule, cause, group }: Incident,
   diagnosis: Diagnosis | null,
   planned: readonly Planned[],
-): boolean {
+): 'found' | 'unanswered' | 'gone' | null {
   const servers = planned.filter(({ subject }) => subject.group === group);
-  if (rules.get(rule ?? '')?.endsWithCause !== true || servers.length === 0) return false;
-  if (diagnosis === null || !covers(diagnosis, servers)) return true;
-  return rootCausesOf(diagnosis, servers).some(({ code }) => code === cause);
+  if (rules.get(rule ?? '')?.endsWithCause !== true || servers.length === 0) return null;
+  if (diagnosis === null || !covers(diagnosis, servers)) return 'found';
+  if (rootCausesOf(diagnosis, servers).some(({ code }) => code === cause)) return 'found';
+  return hasInfoOf(diagnosis, servers) ? 'gone' : 'unanswered';
 }
 
 const weight = ({ wake, severity }: Alert): number => 2 * urgency.indexOf(wake) + Number(severity === 'critical');

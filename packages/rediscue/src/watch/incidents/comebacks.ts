@@ -12,8 +12,9 @@ export class Comebacks {
     this.#seenAt.set(key, at);
   }
 
-  wasSeenSince(key: string, at: number): boolean {
-    return (this.#seenAt.get(key) ?? Number.NEGATIVE_INFINITY) >= at;
+  wasSeenBetween(key: string, from: number, until: number): boolean {
+    const at = this.#seenAt.get(key);
+    return at !== undefined && at >= from && at <= until;
   }
 
   /** Asked about a fault that is not seen now. */

@@ -1,3 +1,4 @@
+import type { FactData } from '../../facts/index.ts';
 import type { Report, RootCause } from '../../report/contract.ts';
 import { firstFix } from '../../report/same-cause.ts';
 import { statusWith } from '../../report/status.ts';
@@ -14,6 +15,15 @@ export interface Diagnosis {
 /** Whether it checked one of these servers. */
 export const covers = ({ only }: Diagnosis, servers: readonly Planned[]): boolean =>
   only === undefined || servers.some(({ targets }) => targets.some((target) => only.has(target)));
+
+/** Whether one of these servers answered its INFO. On a busy machine, its time may be over before that. */
+export const hasInfoOf = ({ report }: Diagnosis, servers: readonly Planned[]): boolean =>
+  report.evidence.some(
+    ({ probe, target, data }) =>
+      probe === 'info' &&
+      (data as FactData<'info'>).state === 'ok' &&
+      servers.some(({ targets }) => target !== null && targets.includes(target)),
+  );
 
 const ranks = { critical: 0, error: 1, warning: 2, info: 3 };
 
