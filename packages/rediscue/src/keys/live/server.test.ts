@@ -1,3 +1,5 @@
+import type { Socket } from 'node:net';
+import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { startServer, World } from '../../../../../testbed/index.ts';
 import { addressOf } from './address.fixture.ts';
@@ -29,4 +31,23 @@ it('asks once for what it cannot read, and continues with other questions', asyn
   expect(await client.info('cmdstat_get')).toMatch(/^calls=1,/);
   live.close();
   client.close();
+});
+
+it('sends nothing on a new connection before it has chosen the database', async () => {
+  const server = await startServer(world);
+  const sockets: Socket[] = [];
+  const address = addressOf(server, { sockets });
+  let meanwhile: Promise<unknown> = Promise.resolve();
+  const open = async () => {
+    const connection = await address.open(signal);
+    if (sockets.length === 2) meanwhile = setImmediate().then(() => live.ask([['EXISTS', 'key']]));
+    return connection;
+  };
+  const live: LiveServer = await LiveServer.open({ ...address, open }, signal);
+  await live.select(3);
+  await live.ask([['SET', 'key', '1']]);
+  sockets[0]?.destroy();
+  await live.ask([['PING']]);
+  expect(await meanwhile).toEqual([1]);
+  live.close();
 });

@@ -75,7 +75,7 @@ export class LiveServer {
           reply: reply instanceof RedisError ? reply.text : 'INFO has no answer',
         });
       const server = new LiveServer(connection, info, address, signal);
-      await server.#prepare();
+      await server.#prepare(connection);
       return server;
     } catch (error) {
       connection.close();
@@ -136,29 +136,33 @@ export class LiveServer {
   }
 
   /** What a connection needs before keys can be read: a cluster's replica answers only after READONLY. */
-  async #prepare(): Promise<void> {
+  async #prepare(connection: Connection): Promise<void> {
     const commands = [
       ...(this.#isCluster && this.role === 'replica' ? [['READONLY']] : []),
       ...(this.#database === 0 ? [] : [['SELECT', String(this.#database)]]),
     ];
-    this.#connection.limitAll({ timeoutMs: answerMs, signal: this.#signal });
-    await this.#connection.pipeline(commands);
+    connection.limitAll({ timeoutMs: answerMs, signal: this.#signal });
+    await connection.pipeline(commands);
   }
 
   async #openAgain(cause: ConnectionLost): Promise<void> {
     let last: unknown = cause;
     for (let attempt = 0; attempt < attempts; attempt++) {
       await wait(100 * 2 ** attempt, undefined, { signal: this.#signal });
+      let connection: Connection | undefined;
       try {
-        this.#connection = await this.#address.open(this.#signal);
+        connection = await this.#address.open(this.#signal);
         const info = parseInfo(
-          await this.#connection.call(['INFO', 'server'], { timeoutMs: answerMs, signal: this.#signal }),
+          await connection.call(['INFO', 'server'], { timeoutMs: answerMs, signal: this.#signal }),
         );
         if ((info?.get('run_id') ?? null) !== this.#runId)
           throw keysErrors.lost({ server: this.name, why: 'it was restarted' }, { cause });
-        await this.#prepare();
+        await this.#prepare(connection);
+        // Only now: a command that is sent meanwhile would have no time limit, and run in database 0.
+        this.#connection = connection;
         return;
       } catch (error) {
+        connection?.close();
         this.#signal.throwIfAborted();
         if (isRediscueError(error) && error.code === 'keys/server-lost') throw error;
         last = error;
