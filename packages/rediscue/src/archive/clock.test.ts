@@ -5,6 +5,7 @@ import { findAccidents } from './accidents/find-accidents.ts';
 import { contentsOf, restored, startArchive } from './archive.fixture.ts';
 import { coverageOf } from './coverage.ts';
 import { type PointInTime, planReplay } from './replay-plan.ts';
+import { listTimelines } from './timeline.ts';
 
 const { signal } = new AbortController();
 const hourMs = 3_600_000;
@@ -13,7 +14,8 @@ it.each(['runs', 'is stopped'])('reaches every write if the clock is set back wh
   await using world = new World();
   vi.useFakeTimers({ toFake: ['Date'], shouldAdvanceTime: true });
   world.defer(() => void vi.useRealTimers());
-  const server = await startServer(world);
+  // A PING would move the offsets.
+  const server = await startServer(world, { config: { 'repl-ping-replica-period': '3600' } });
   const began = Date.now();
   let archive = await startArchive(world, server.port);
   await archive.seen('backup');
@@ -84,4 +86,36 @@ it('restores the newest data after a reboot with an earlier clock, and continues
     isContinued: true,
   });
   expect(await restored(world, again.store, { at: 'latest' })).toEqual(contents);
+});
+
+it('loses no write if the clock jumps twice on an idle server, and the store fails then', async () => {
+  await using world = new World();
+  vi.useFakeTimers({ toFake: ['Date'], shouldAdvanceTime: true });
+  world.defer(() => void vi.useRealTimers());
+  const config = { 'rename-command': 'DEL del_9a77', 'repl-ping-replica-period': '3600' };
+  const server = await startServer(world, { config });
+  const archive = await startArchive(world, server.port);
+  await archive.seen('backup');
+  await server.call('SET', 'a', '1');
+  await server.call('del_9a77', 'a');
+  await archive.seen('renamed');
+  const { store } = archive;
+  const { put } = store;
+  let refusals = 0;
+  vi.spyOn(store, 'put').mockImplementation(async (name, ...rest) => {
+    if (name.startsWith('archive/commands/') && refusals++ === 0) throw new Error('the disk is full');
+    return put(name, ...rest);
+  });
+  for (const jumps of [1, 2]) {
+    vi.setSystemTime(Date.now() - 60_000);
+    await archive.seen('clock-set-back', jumps);
+  }
+  await server.call('INCR', 'b');
+  const { offset, contents } = await contentsOf(server);
+  await archive.holds(offset);
+  await archive.end();
+  expect(refusals).toBeGreaterThan(0);
+  expect(await restored(world, store, { at: 'latest' })).toEqual(contents);
+  // Otherwise, the shards of a cluster would count the occurrences differently.
+  expect((await listTimelines(store, signal)).timelines.filter(({ clockWas }) => clockWas)).toHaveLength(2);
 });

@@ -6,12 +6,15 @@ export interface SetBack {
 
 /** After a smaller jump, writes keep the time before it until the clock has caught up. */
 const leastMs = 500;
+const dayMs = 86_400_000;
 export const checkEveryMs = 250;
 
 /** Notices that the clock of this machine was set back. All shards share it, so that they record the same times. */
 export class ClockWatch {
   readonly #onSetBack: (jump: SetBack) => void;
   readonly #jumps: SetBack[] = [];
+  /** When those of the last day were noticed, by a clock that doesn't jump. */
+  #recent: number[] = [];
   readonly #startedAt = Date.now();
   #latest = this.#startedAt;
 
@@ -22,7 +25,10 @@ export class ClockWatch {
   /** Returns how many jumps there were so far. */
   check(): number {
     const now = Date.now();
-    if (this.#latest - now > leastMs) {
+    this.#recent = this.#recent.filter((at) => performance.now() - at < dayMs);
+    // Each jump begins a timeline, and the clock of some virtual machines jumps every few seconds.
+    if (this.#latest - now > leastMs * 2 ** this.#recent.length) {
+      this.#recent.push(performance.now());
       const jump = { from: this.#latest, to: now };
       this.#jumps.push(jump);
       this.#latest = now;
@@ -32,11 +38,10 @@ export class ClockWatch {
     return this.#jumps.length;
   }
 
-  /** All jumps after the first `known` ones, as one. Null if there are none. */
+  /** The jump after the first `known` ones. Null if there is none. */
   after(known: number): SetBack | null {
-    const jumps = this.#jumps.slice(known);
-    if (jumps.length === 0) return null;
-    return { from: Math.max(...jumps.map(({ from }) => from)), to: Math.min(...jumps.map(({ to }) => to)) };
+    this.check();
+    return this.#jumps[known] ?? null;
   }
 
   /** The jump since an earlier run, which recorded until this time. Null if there was none. */

@@ -40,8 +40,8 @@ export const archiveErrors = defineErrors({
     say: ({ time, jumps }: Ambiguous) =>
       `the archive has ${time} more than once: its clock was set back ${jumps.join(', and ')}`,
     hint: ({ first, last }: Ambiguous) =>
-      `Run \`rediscue backup restore\` with --occurrence ${first} for the time before that, or with --occurrence ` +
-      `${last} for the time after it.`,
+      `Add --occurrence ${first} for the time before that, or --occurrence ${last} for the time after it. In a ` +
+      `runbook, add --set occurrence=${first} or --set occurrence=${last}.`,
   },
   noSuchCommand: {
     code: 'archive/no-such-command',

@@ -13,7 +13,7 @@ import { CommandNames } from './command-names.ts';
 import { KeyCounts } from './key-counts.ts';
 import { OffsetHistory } from './offset-history.ts';
 import { type RenamedCommands, storeRenamed } from './renamed-commands.ts';
-import { lastEndFirst } from './repeated-times.ts';
+import { lastEndFirst, latestTimeIn } from './repeated-times.ts';
 import { lastSegment } from './segment.ts';
 import { SegmentWriter } from './segment-writer.ts';
 import { beginTimeline, isTimelineInStore, listTimelines, type Timeline } from './timeline.ts';
@@ -184,7 +184,13 @@ export class Follower {
     if (newest === undefined) return;
     const endOf = async (timeline: Timeline, since: number) => {
       const startedAt = Date.parse(timeline.startedAt);
-      const segment = await lastSegment(store, timeline.id, Math.max(startedAt, since), signal);
+      const segment = await lastSegment(
+        store,
+        timeline.id,
+        Math.max(startedAt, since),
+        signal,
+        latestTimeIn(timeline, timelines),
+      );
       return { timeline, offset: segment?.to ?? timeline.offset, at: segment?.endedAt ?? startedAt };
     };
     const first = await endOf(newest, 0);
@@ -198,7 +204,7 @@ export class Follower {
   }
 
   async #follow(): Promise<void> {
-    const { target, slot, clock, onWorks, signal } = this.#options;
+    const { target, slot, onWorks, signal } = this.#options;
     const groups = await findSources(target, signal);
     const group = groups.find(({ slots }) => slot === null || slots?.some(([from, to]) => slot >= from && slot <= to));
     if (group === undefined) throw new Error(`no node serves slot ${slot}`);
@@ -216,7 +222,8 @@ export class Follower {
     let asking = this.#ask(endpoint, replica.start.replicationId);
     try {
       for await (const chunk of replica.stream()) {
-        if (clock.check() > this.#jumps) {
+        // One timeline for each jump, so that all shards count them alike.
+        while (this.#nextJump() !== null) {
           asking.abort();
           const before = { ...replica.start, offset: chunk.offset - chunk.bytes.length };
           writer = await this.#writerFor(before, true, endpoint.subject);
@@ -230,6 +237,11 @@ export class Follower {
     } finally {
       asking.abort();
     }
+  }
+
+  /** The first jump of the clock that no timeline has recorded. */
+  #nextJump(): SetBack | null {
+    return this.#jumpBefore ?? this.#options.clock.after(this.#jumps);
   }
 
   /** Begins a history of the server's own offsets, which goes on until it is aborted. */
@@ -274,17 +286,17 @@ export class Follower {
    * back, a new timeline begins behind what is stored.
    */
   async #writerFor(start: Position, isContinued: boolean, server: string): Promise<SegmentWriter> {
-    const { store, encrypt, target, slot, everyMs, clock, onTimeline, onTrouble, onWorks, signal, givenUp } =
-      this.#options;
-    const jumps = clock.check();
-    const jump = clock.after(this.#jumps) ?? this.#jumpBefore;
+    const { store, encrypt, target, slot, everyMs, onTimeline, onTrouble, onWorks, signal, givenUp } = this.#options;
+    const jump = this.#nextJump();
     if (this.#writer !== null && isContinued && this.#received?.replicationId === start.replicationId && jump === null)
       return this.#writer;
     await this.#writer?.end();
+    // If the store fails below, the next attempt must not write into the old timeline.
+    this.#writer = null;
     const continues = isContinued ? (this.#timeline?.id ?? null) : null;
     const about = { target: originOf(target), slot, continues };
     const timeline = await beginTimeline(store, start, about, { previous: this.#timeline, jump }, signal);
-    this.#jumps = jumps;
+    if (jump !== this.#jumpBefore) this.#jumps += 1;
     this.#jumpBefore = null;
     this.#timeline = timeline;
     this.#received = start;

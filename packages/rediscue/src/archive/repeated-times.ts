@@ -1,5 +1,4 @@
-import type { KeptBackup } from '../backup/manifest.ts';
-import { lineageOf, shardOn } from './lineage.ts';
+import type { KeptBackup, Manifest } from '../backup/manifest.ts';
 import type { Timeline } from './timeline.ts';
 
 /** The timelines that begin with a jump of the clock back over a time: after each of them, that time came again. */
@@ -12,14 +11,33 @@ export const jumpsOver = (timelines: readonly Timeline[], at: number): Timeline[
 export const occurrencesOf = (jumps: readonly Timeline[]): number =>
   1 + Math.max(0, ...[...Map.groupBy(jumps, ({ slot }) => slot).values()].map(({ length }) => length));
 
-/** Which occurrence of a time a timeline may have, from 1. A shard that joined after a jump has none of its own. */
-export function occurrenceIn({ id, slot }: Timeline, jumps: readonly Timeline[]): number {
-  return occurrencesOf(jumps) - jumps.filter((jump) => jump.slot === slot && jump.id > id).length;
+/** The later timelines of the same shard that begin with a jump. */
+export const jumpsAfter = ({ id, target, slot }: Timeline, timelines: readonly Timeline[]): Timeline[] =>
+  timelines.filter(
+    (each) => each.clockWas !== undefined && each.id > id && each.target === target && each.slot === slot,
+  );
+
+/** The same for a backup, by its offset. Its date doesn't say on which side of a jump it was made. */
+export function jumpsAfterBackup({ shards: [shard] }: Manifest, timelines: readonly Timeline[]): Timeline[] {
+  const own = timelines.findLast((each) => each.replicationId === shard?.replicationId && each.offset <= shard.offset);
+  return own === undefined ? [] : jumpsAfter(own, timelines);
 }
+
+/** Which occurrence of a time a timeline may have, from 1. A shard that joined after a jump has none of its own. */
+export const occurrenceIn = (timeline: Timeline, jumps: readonly Timeline[]): number =>
+  occurrencesOf(jumps) - jumpsAfter(timeline, jumps).length;
 
 /** The latest time that the clock showed before it was set back: Unix time in milliseconds; 0 if it never was. */
 export const latestBeforeJump = (timelines: readonly Timeline[]): number =>
   Math.max(0, ...timelines.flatMap(({ clockWas }) => (clockWas === undefined ? [] : [Date.parse(clockWas)])));
+
+/** The latest time that a timeline may have. It is in the future if the clock was ahead. */
+export function latestTimeIn(timeline: Timeline, timelines: readonly Timeline[]): number {
+  const next = jumpsAfter(timeline, timelines).filter(
+    ({ continues }) => continues === null || continues === timeline.id,
+  );
+  return Math.max(Date.now(), Date.parse(timeline.startedAt), latestBeforeJump(next));
+}
 
 /** A timeline may have a time shortly after the last check of the clock. */
 const uncheckedMs = 1000;
@@ -32,18 +50,16 @@ export function lastEndFirst<End extends { timeline: Timeline; at: number }>(
   ends: readonly End[],
   timelines: readonly Timeline[],
 ): End[] {
-  const jumpsAfter = ({ timeline: { id, target, slot }, at }: End) =>
-    timelines
-      .filter((later) => later.id > id && later.target === target && later.slot === slot)
-      .filter(({ clockWas }) => clockWas !== undefined && at <= Date.parse(clockWas) + uncheckedMs).length;
-  return ends.toSorted((one, other) => jumpsAfter(one) - jumpsAfter(other) || other.at - one.at);
+  const jumps = timelines.filter(({ clockWas }) => clockWas !== undefined);
+  const jumpsBehind = ({ timeline, at }: End) =>
+    jumpsAfter(timeline, jumps).filter((jump) => at <= latestBeforeJump([jump]) + uncheckedMs).length;
+  return ends.toSorted((one, other) => jumpsBehind(one) - jumpsBehind(other) || other.at - one.at);
 }
 
-/** Backups that lead beyond the last jump of the clock come first: others may have later dates, but older data. */
-export function beyondJumpFirst(backups: readonly KeptBackup[], timelines: readonly Timeline[]): KeptBackup[] {
-  const own = timelines.filter(({ target }) => backups.some(({ manifest }) => manifest.target === target));
-  const jump = own.findLastIndex(({ clockWas }) => clockWas !== undefined);
-  const lineages = (jump < 0 ? [] : own.slice(jump)).map((last) => lineageOf(timelines, last));
-  const leading = new Set(backups.filter(({ manifest }) => lineages.some((spans) => shardOn(manifest, spans))));
-  return [...leading, ...backups.filter((backup) => !leading.has(backup))];
+/** Backups from after a jump of the clock come first: others may have later dates, but older data. */
+export function afterJumpFirst(backups: readonly KeptBackup[], timelines: readonly Timeline[]): KeptBackup[] {
+  return backups
+    .map((backup) => ({ backup, jumps: jumpsAfterBackup(backup.manifest, timelines).length }))
+    .sort((one, other) => one.jumps - other.jumps)
+    .map(({ backup }) => backup);
 }

@@ -6,14 +6,17 @@ import { type LastCommand, lastCommand } from './last-command.ts';
 import { lineageOf, type Route, type Span, shardOn, spanOf } from './lineage.ts';
 import { readRenamed } from './renamed-commands.ts';
 import {
-  beyondJumpFirst,
+  afterJumpFirst,
+  jumpsAfter,
+  jumpsAfterBackup,
   jumpsOver,
   lastEndFirst,
   latestBeforeJump,
+  latestTimeIn,
   occurrenceIn,
   occurrencesOf,
 } from './repeated-times.ts';
-import { lastSegment, readSegment, segmentsOf } from './segment.ts';
+import { lastSegment, readSegment, type StoredSegment, segmentsOf } from './segment.ts';
 import { listTimelines, type Timeline, type Timelines } from './timeline.ts';
 
 /**
@@ -93,12 +96,21 @@ export async function planReplay(
   });
 }
 
+/** What the plan of a restore says if its time came more than once. */
+export const occurrenceNotes = ({ occurrence }: Pick<ReplayPlan, 'occurrence'>): string[] =>
+  occurrence === null
+    ? []
+    : [
+        `The archive's clock was set back over this time. This is occurrence ${occurrence}, ` +
+          `${occurrence === 1 ? 'before' : 'after'} the jump.`,
+      ];
+
 /** Null where the archive leads from none of the backups to the point in time. */
 async function planFrom(backups: readonly KeptBackup[], search: Search): Promise<ReplayPlan | null> {
   const { point, startedBefore, jumps, occurrence } = search;
   // A backup from before a jump of the clock has a later date than what follows it.
   const madeBefore = Math.max(startedBefore, occurrence > 1 ? latestBeforeJump(search.timelines) : 0);
-  for (const { manifest } of beyondJumpFirst(backups, search.timelines)) {
+  for (const { manifest } of afterJumpFirst(backups, search.timelines)) {
     if (Date.parse(manifest.createdAt) > madeBefore || !hasAllParts(manifest, search)) continue;
     if (manifest.shards.length > 1 && !('at' in point)) throw archiveErrors.severalParts({});
     const routes: Route[] = [];
@@ -144,11 +156,16 @@ const joiningMs = 60_000;
  * Whether the cluster had the same shards then as in the backup. Without a shard that joined since, keys that moved
  * there would be missing unnoticed.
  */
-function hasAllParts(manifest: Manifest, { timelines, startedBefore }: Search): boolean {
+function hasAllParts(manifest: Manifest, { timelines, startedBefore, jumps, occurrence }: Search): boolean {
   if (manifest.shards.every(({ slots }) => slots === null)) return true;
-  const joined = timelines.filter(({ target, startedAt }) => {
-    const at = Date.parse(startedAt);
-    return target === manifest.target && at > Date.parse(manifest.createdAt) && at - joiningMs <= startedBefore;
+  const jumpsSince = jumpsAfterBackup(manifest, timelines);
+  const earliest = Math.min(...jumpsSince.map(({ startedAt }) => Date.parse(startedAt)));
+  const joined = timelines.filter((timeline) => {
+    if (timeline.target !== manifest.target || occurrenceIn(timeline, jumps) > occurrence) return false;
+    const at = Date.parse(timeline.startedAt);
+    const between = jumpsSince.length - jumpsAfter(timeline, timelines).length;
+    const isLater = between === 0 ? at > Date.parse(manifest.createdAt) : between > 0 && at >= earliest;
+    return isLater && at - joiningMs <= startedBefore;
   });
   return joined.every((timeline) => shardOn(manifest, lineageOf(timelines, timeline)) !== undefined);
 }
@@ -165,10 +182,8 @@ const unreadable = ({ file }: Timelines['damaged'][number]) =>
   archiveErrors.unreadable({ file, why: 'it was changed or damaged' });
 
 /** The timelines to which a snapshot leads, the latest first. Where the end counts, that is the one that ends last. */
-async function timelinesFrom(
-  shard: Shard,
-  { readable, point, startedBefore, jumps, occurrence, timelines, signal }: Search,
-): Promise<Timeline[]> {
+async function timelinesFrom(shard: Shard, search: Search): Promise<Timeline[]> {
+  const { point, startedBefore, jumps, occurrence, timelines } = search;
   const found = timelines
     .filter(
       (last) => spanOf(shard, lineageOf(timelines, last)) !== undefined && Date.parse(last.startedAt) <= startedBefore,
@@ -176,12 +191,16 @@ async function timelinesFrom(
     .filter((last) => occurrenceIn(last, jumps) === occurrence)
     .toReversed();
   if (found.length < 2 || 'beforeOffset' in point || ('at' in point && point.at !== 'latest')) return found;
-  const ends = found.map(async (timeline) => {
-    const startedAt = Date.parse(timeline.startedAt);
-    return { timeline, at: (await lastSegment(readable.store, timeline.id, startedAt, signal))?.endedAt ?? startedAt };
-  });
+  const ends = found.map(async (timeline) => ({ timeline, at: await endedAt(timeline, search) }));
   return lastEndFirst(await Promise.all(ends), timelines).map(({ timeline }) => timeline);
 }
+
+const lastIn = (timeline: Timeline, { readable, timelines, signal }: Search): Promise<StoredSegment | null> =>
+  lastSegment(readable.store, timeline.id, Date.parse(timeline.startedAt), signal, latestTimeIn(timeline, timelines));
+
+/** The last time that a timeline has: Unix time in milliseconds. */
+const endedAt = async (timeline: Timeline, search: Search): Promise<number> =>
+  (await lastIn(timeline, search))?.endedAt ?? Date.parse(timeline.startedAt);
 
 /** Null where the archive does not lead from the snapshot to the point in time. */
 async function routeFrom(
@@ -208,13 +227,10 @@ async function routeFrom(
 }
 
 /** The offset at which a timeline reaches the point in time; null where it does not. */
-async function endIn(
-  timeline: Timeline,
-  base: Manifest,
-  { readable, timelines, point, signal }: Search,
-): Promise<number | null> {
+async function endIn(timeline: Timeline, base: Manifest, search: Search): Promise<number | null> {
+  const { readable, timelines, point, signal } = search;
   const startedAt = Date.parse(timeline.startedAt);
-  const last = await lastSegment(readable.store, timeline.id, startedAt, signal);
+  const last = await lastIn(timeline, search);
   const end = last?.to ?? timeline.offset;
   if ('beforeOffset' in point) {
     const isMeant = timeline.replicationId.startsWith(point.replicationId ?? '');
@@ -243,36 +259,34 @@ async function endIn(
     }
     reached = segment.to;
   }
-  return reached;
+  // Nothing follows for a day: a clock that was far ahead has skipped this time.
+  return last.endedAt > until && jumpsAfter(timeline, timelines).length > 0 ? null : reached;
 }
 
 /** An archive that continues a second later has missed nothing that a person would notice. */
 const leastAwayMs = 1000;
 
 /** Between which times nothing was recorded, if the point in time is there. */
-async function awayAt(
-  routes: readonly Route[],
-  { readable, timelines, startedBefore: at, signal }: Search,
-): Promise<ReplayPlan['away']> {
+async function awayAt(routes: readonly Route[], search: Search): Promise<ReplayPlan['away']> {
+  const { timelines, startedBefore: at } = search;
   for (const { spans } of routes) {
     const { timeline } = spans.at(-1) as Span;
     const next = timelines.find((each) => each.continues === timeline.id && Date.parse(each.startedAt) > at);
     if (next === undefined) continue;
-    const [startedAt, until] = [Date.parse(timeline.startedAt), Date.parse(next.startedAt)];
-    const from = (await lastSegment(readable.store, timeline.id, startedAt, signal))?.endedAt ?? startedAt;
+    const [from, until] = [await endedAt(timeline, search), Date.parse(next.startedAt)];
     if (from < at && until - from > leastAwayMs) return { from: new Date(from), until: new Date(until) };
   }
   return null;
 }
 
 /** When the first byte behind a route came. */
-async function firstBehind({ since, spans }: Route, { readable, signal }: Search): Promise<Date | null> {
+async function firstBehind({ since, spans }: Route, { readable, timelines, signal }: Search): Promise<Date | null> {
   const { timeline, until } = spans.at(-1) as Span;
   for await (const segment of segmentsOf(
     readable.store,
     timeline.id,
     Math.max(Date.parse(timeline.startedAt), Math.min(since, Date.now()) - dayMs),
-    Date.now() + dayMs,
+    latestTimeIn(timeline, timelines) + dayMs,
     signal,
   )) {
     if (segment.to <= until) continue;
@@ -291,10 +305,8 @@ function upTo({ spans, ...route }: Route, offset: number): Route {
 const mostPeriods = 3;
 
 /** The latest periods that can be restored, each from its first backup to its last write; null if there is none. */
-async function coveredBy(
-  backups: readonly KeptBackup[],
-  { readable, timelines, signal }: Search,
-): Promise<string | null> {
+async function coveredBy(backups: readonly KeptBackup[], search: Search): Promise<string | null> {
+  const { timelines } = search;
   const own = timelines.filter(({ target }) => backups.some(({ manifest }) => manifest.target === target));
   // One shard of a cluster stands for all.
   const ends = own.filter(({ id, slot }) => slot === own.at(-1)?.slot && !own.some((next) => next.continues === id));
@@ -303,9 +315,8 @@ async function coveredBy(
     const lineage = lineageOf(timelines, last);
     const first = backups.findLast(({ manifest }) => shardOn(manifest, lineage) !== undefined);
     if (first === undefined || periods.has(first)) continue;
-    const startedAt = Date.parse(last.startedAt);
     const from = completeAt(first.manifest);
-    const until = (await lastSegment(readable.store, last.id, startedAt, signal))?.endedAt ?? startedAt;
+    const until = await endedAt(last, search);
     periods.set(first, `from ${zonedTime(from)} to ${zonedTime(new Date(Math.max(Number(from), until)))}`);
     if (periods.size === mostPeriods) break;
   }

@@ -141,26 +141,46 @@ export async function* segmentsOf(
   until: number,
   signal: AbortSignal,
 ): AsyncGenerator<StoredSegment> {
-  for (let day = since - (since % dayMs); day <= until; day += dayMs) {
-    for await (const { name } of store.list(`${folderOf(timeline)}${dayOf(day)}/`, { signal })) {
+  for (const days of prefixesOf(since, until)) {
+    for await (const { name } of store.list(`${folderOf(timeline)}${days}`, { signal })) {
       const [, from, to, endedAt] = form.exec(name) ?? [];
       if (endedAt !== undefined) yield { name, from: Number(from), to: Number(to), endedAt: Number(endedAt) };
     }
   }
 }
 
-/** The latest segment of a timeline; null while it has none. */
+/** What the folders of these days begin with. Whole years and months are one each: a clock may be wrong by decades. */
+function* prefixesOf(since: number, until: number): Generator<string> {
+  const end = dayOf(until + dayMs);
+  let day = since - (since % dayMs);
+  while (day <= until) {
+    const name = dayOf(day);
+    const isWhole = (length: number) => '0101'.endsWith(name.slice(length)) && !end.startsWith(name.slice(0, length));
+    const length = [4, 6].find(isWhole);
+    yield length === undefined ? `${name}/` : name.slice(0, length);
+    const [year, month] = [new Date(day).getUTCFullYear(), new Date(day).getUTCMonth()];
+    day = length === undefined ? day + dayMs : Date.UTC(year, length === 4 ? 12 : month + 1);
+  }
+}
+
+/** Beyond this, a search backwards goes in growing steps. */
+const dayByDayMs = 100 * dayMs;
+
+/** The latest segment of a timeline; null while it has none. `until`: the latest time that the timeline may have. */
 export async function lastSegment(
   store: BackupStore,
   timeline: string,
   since: number,
   signal: AbortSignal,
+  until = Date.now(),
 ): Promise<StoredSegment | null> {
   // A clock that was set back may have left segments of tomorrow.
-  for (let day = Date.now() + dayMs; day > since - dayMs; day -= dayMs) {
+  for (let day = until + dayMs; day > since - dayMs; ) {
+    const first = until - day > dayByDayMs ? Math.max(day - (until - day), since - dayMs) : day;
     let last: StoredSegment | null = null;
-    for await (const segment of segmentsOf(store, timeline, day, day, signal)) last = segment;
+    for await (const segment of segmentsOf(store, timeline, first, day, signal)) last = segment;
     if (last !== null) return last;
+    day = first - dayMs;
   }
   return null;
 }

@@ -1,6 +1,7 @@
 import { listBackups } from '../backup/catalogue.ts';
 import type { BackupStore } from '../backup/stores/index.ts';
 import { lineageOf, spanOf } from './lineage.ts';
+import { latestTimeIn } from './repeated-times.ts';
 import { lastSegment, segmentsOf } from './segment.ts';
 import { listTimelines, removeTimeline, type Timeline } from './timeline.ts';
 
@@ -31,7 +32,8 @@ export async function sweepArchive(store: BackupStore, before: Date, signal: Abo
     if (needed.length === 0 && (startedAt >= before.getTime() || (await isWritten(store, timeline, before, signal))))
       continue;
     const from = Math.min(...needed);
-    for await (const { name, to } of segmentsOf(store, timeline.id, startedAt, Date.now() + dayMs, signal)) {
+    const until = latestTimeIn(timeline, timelines) + dayMs;
+    for await (const { name, to } of segmentsOf(store, timeline.id, startedAt, until, signal)) {
       if (to > from) break;
       await store.remove(name, { signal });
       removed += 1;

@@ -21,7 +21,10 @@ export const BackupSource = z.object({
   /** The run's own folder has the data, as they were at another point in time. */
   isRebuilt: z.boolean(),
   /** A later time, to which the archive leads: a server of its own replays it when it is needed. */
-  point: z.object({ at: z.string(), program: z.string(), scratch: z.string() }).nullable().default(null),
+  point: z
+    .object({ at: z.string(), occurrence: z.number().optional(), program: z.string(), scratch: z.string() })
+    .nullable()
+    .default(null),
 });
 export type BackupSource = z.infer<typeof BackupSource>;
 
@@ -49,6 +52,7 @@ export function restoreCommands(
 ): string[] {
   if (isRebuilt) return [];
   const keys = [...(point ? ['--at', point.at] : []), ...identityFiles.flatMap((file) => ['--identity', file])];
+  if (point?.occurrence !== undefined) keys.push('--occurrence', String(point.occurrence));
   if (passphraseFile !== null) keys.push('--passphrase-file', passphraseFile);
   return [['rediscue', 'backup', 'restore', id, '--store', store, ...keys, ...to].map(quoted).join(' ')];
 }

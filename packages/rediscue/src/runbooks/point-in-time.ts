@@ -8,7 +8,7 @@ type Opened = Awaited<ReturnType<typeof openBackup>>;
 
 /** The latest of the backups from which the archive leads to a time. Throws where none does. */
 export async function routeTo(
-  at: string,
+  { at, occurrence }: { at: string; occurrence?: number | undefined },
   source: BackupSource,
   tools: Pick<Tools, 'environment' | 'signal'>,
   isMeant: (backup: KeptBackup) => boolean = ({ manifest }) => manifest.id === source.id,
@@ -16,7 +16,8 @@ export async function routeTo(
   const { signal } = tools;
   const opened = await openBackup(source, { ...tools, folder: '' });
   const { backups } = await listBackups(opened.readable.store, signal);
-  const route = await planReplay(opened.readable, backups.filter(isMeant), { at: new Date(at) }, signal);
+  const point = { at: new Date(at), ...(occurrence !== undefined && { occurrence }) };
+  const route = await planReplay(opened.readable, backups.filter(isMeant), point, signal);
   return { opened, route };
 }
 
@@ -25,7 +26,7 @@ export async function openData(source: BackupSource, tools: Tools): Promise<Open
   if (source.point === null)
     return { ...(await openBackup(source, tools)), [Symbol.asyncDispose]: async () => undefined };
   const { at, program, scratch } = source.point;
-  const { opened, route } = await routeTo(at, source, tools);
+  const { opened, route } = await routeTo(source.point, source, tools);
   const onStep = (step: string) => tools.progress(`Making the data of ${at}: ${step}`);
   const { readable } = opened;
   const { signal } = tools;

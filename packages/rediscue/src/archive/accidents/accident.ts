@@ -1,3 +1,6 @@
+/** A restore to a time also brings back what came just after it, so it goes back this much further. */
+export const marginMs = 200;
+
 /** Something after which a person may want data back. */
 export interface Accident {
   kind:
@@ -18,6 +21,8 @@ export interface Accident {
   /** Unix times in milliseconds: when it began and ended. */
   at: number;
   until: number;
+  /** Only if the clock was set back over the time just before it: which occurrence of that time it is, from 1. */
+  occurrence?: number | undefined;
   /** Null: not known, or it concerns all databases. */
   database: number | null;
   /** Only for `swapdb`: the two databases. */

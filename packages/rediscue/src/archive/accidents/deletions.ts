@@ -4,6 +4,7 @@ import type { PlacedAccident, Surroundings } from './levels.ts';
 /** One DEL or UNLINK. */
 export interface Deletion {
   at: number;
+  occurrence?: Accident['occurrence'];
   database: number | null;
   /** Keys, perhaps not all of them, and perhaps cut. */
   keys: readonly Buffer[];
@@ -37,7 +38,7 @@ export class Deletions {
     this.#isEach = isEach;
   }
 
-  add({ at, database, keys, count, position, surroundings }: Deletion): void {
+  add({ at, occurrence, database, keys, count, position, surroundings }: Deletion): void {
     if (at - this.#checkedAt > mostBetweenMs) this.#endBefore(at - mostBetweenMs);
     if (at - this.#checkedAt > mostBetweenMs) this.#checkedAt = at;
     const own = patternOf(keys);
@@ -53,7 +54,7 @@ export class Deletions {
       this.#groups.set(name, {
         accident: {
           ...{ kind: 'deleted', at, until: at, database, pattern, commands: 1, named: count, position },
-          ...{ keysBefore: null, keysAfter: null },
+          ...{ occurrence, keysBefore: null, keysAfter: null },
         },
         ...{ first: surroundings, last: surroundings, names: new Set(names) },
       });
@@ -69,6 +70,7 @@ export class Deletions {
 
   end(): void {
     this.#endBefore(Number.POSITIVE_INFINITY);
+    this.#checkedAt = 0;
   }
 
   #endBefore(at: number): void {

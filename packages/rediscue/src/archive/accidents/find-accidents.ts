@@ -26,6 +26,7 @@ export async function findAccidents(request: AccidentsRequest): Promise<Accident
   const renamed = await readRenamed(readable, target, signal);
   const { timelines } = await listTimelines(readable.store, signal);
   const own = timelines.filter((timeline) => timeline.target === target && Date.parse(timeline.startedAt) <= until);
+  const jumps = timelines.filter((timeline) => timeline.target === target && timeline.clockWas !== undefined);
   const replicationIds = new Set(own.map((timeline) => timeline.replicationId)).size;
   const found: Accidents = { accidents: [], left: 0, replicationIds };
   const add = (accident: Accident) => {
@@ -40,6 +41,7 @@ export async function findAccidents(request: AccidentsRequest): Promise<Accident
     const reader = new ShardReader({
       ...request,
       timelines: shard,
+      jumps,
       isAlone: shards.size === 1,
       usual: (name) => renamed.get(name) ?? name,
     });

@@ -36,6 +36,9 @@ export interface PlacedAccident {
   last: Surroundings;
 }
 
+/** Either way: the clock may have been set back. */
+const isApart = (one: number, other: number): boolean => Math.abs(other - one) > suddenMs;
+
 const keysAt = (count: Count | null, changed: number): number | null =>
   count !== null && Math.abs(changed - count.changed) <= mostChanged * count.keys ? count.keys : null;
 
@@ -44,7 +47,7 @@ export const keysAfter = ({ next, changed }: Surroundings): number | null => key
 
 /** How many keys a server had in the course of time. It gets commands and counts in the order of the stream. */
 export class Levels {
-  #counts: (KeyCount & { index: number })[] = [];
+  #counts: (KeyCount & Pick<Accident, 'occurrence'> & { index: number })[] = [];
   #last: Count | null = null;
   #next: Surroundings['next'] = { count: null };
   #changed = 0;
@@ -62,7 +65,7 @@ export class Levels {
     return { before, changed: this.#changed, index: this.#index, next: this.#next };
   }
 
-  add(count: KeyCount): void {
+  add(count: KeyCount & Pick<Accident, 'occurrence'>): void {
     this.#last = { keys: count.keys, changed: this.#changed, index: this.#index };
     this.#next.count = this.#last;
     this.#next = { count: null };
@@ -76,22 +79,22 @@ export class Levels {
     const drops: Accident[] = [];
     let [top, previous] = [this.#counts[0], this.#counts[0]];
     for (const each of this.#counts) {
-      if (top === undefined || each.at - top.at > suddenMs) top = previous;
+      if (top === undefined || isApart(top.at, each.at)) top = previous;
       previous = each;
-      if (top === undefined || each.keys >= top.keys || each.at - top.at > suddenMs) {
+      if (top === undefined || each.keys >= top.keys || isApart(top.at, each.at)) {
         top = each;
         continue;
       }
       const lost = top.keys - each.keys;
       if (lost < leastKeys || lost < leastShare * top.keys) continue;
-      const { at, index } = top;
+      const { at, occurrence, index } = top;
       const latest = drops.at(-1);
-      if (latest !== undefined && at - latest.until <= suddenMs)
+      if (latest !== undefined && !isApart(latest.until, at))
         Object.assign(latest, { until: each.at, keysAfter: each.keys });
       else if (!known.some(({ first, last }) => first.index <= each.index && last.index > index))
         drops.push({
           ...{ kind: 'drop', at, until: each.at, database: null, pattern: null, commands: 0, named: null },
-          ...{ position: null, keysBefore: top.keys, keysAfter: each.keys },
+          ...{ occurrence, position: null, keysBefore: top.keys, keysAfter: each.keys },
         });
       top = each;
     }

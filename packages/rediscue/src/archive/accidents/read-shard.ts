@@ -2,10 +2,11 @@ import type { ReadableStore } from '../../backup/shard-content.ts';
 import { clearings } from '../../common/clearings.ts';
 import type { KeyPattern } from '../../redis/index.ts';
 import { CommandScanner, type ScannedCommand } from '../command-scanner.ts';
+import { jumpsOver, latestTimeIn, occurrenceIn } from '../repeated-times.ts';
 import { readSegment, type SegmentContent, segmentsOf } from '../segment.ts';
 import { timeAt } from '../stream.ts';
 import type { Timeline } from '../timeline.ts';
-import type { Accident } from './accident.ts';
+import { type Accident, marginMs } from './accident.ts';
 import { allKeys, changedKeys } from './changed-keys.ts';
 import { Deletions } from './deletions.ts';
 import { Levels, type PlacedAccident } from './levels.ts';
@@ -55,6 +56,8 @@ export interface ReadRequest {
 interface ShardRequest extends ReadRequest {
   /** Of one shard, the oldest first. */
   timelines: readonly Timeline[];
+  /** The timelines of all shards that begin with a jump of the clock. */
+  jumps: readonly Timeline[];
   /** The shards of a cluster have no common offsets. */
   isAlone: boolean;
   /** The usual name of a command. */
@@ -68,6 +71,7 @@ export class ShardReader {
   readonly #request: ShardRequest;
   readonly #deletions: Deletions;
   #reading: Reading | null = null;
+  #timeline: Timeline | null = null;
 
   constructor(request: ShardRequest) {
     this.#request = request;
@@ -75,11 +79,13 @@ export class ShardReader {
   }
 
   async read(): Promise<void> {
-    const { timelines, readable, since, until, onProgress, signal } = this.#request;
+    const { timelines, jumps, readable, since, until, onProgress, signal } = this.#request;
     for (const [index, timeline] of timelines.entries()) {
       this.#changeTo(timeline, timelines[index - 1]);
+      this.#timeline = timeline;
+      if (timeline.clockWas !== undefined) this.#deletions.end();
       const first = Math.max(Date.parse(timeline.startedAt), since - dayMs);
-      const last = Math.min(until, Date.now()) + dayMs;
+      const last = Math.min(until, latestTimeIn(timeline, jumps)) + dayMs;
       for await (const segment of segmentsOf(readable.store, timeline.id, first, last, signal)) {
         if (segment.endedAt < since) continue;
         // Two archives may have stored the same bytes.
@@ -99,7 +105,7 @@ export class ShardReader {
     for (const count of content.keys) {
       if (count.offset < reading.offset || count.offset > to) continue;
       this.#readUntil(count.offset, reading, content);
-      this.levels.add(count);
+      this.levels.add({ ...count, occurrence: this.#occurrenceAt(count.at) });
     }
     this.#readUntil(to, reading, content);
   }
@@ -162,13 +168,18 @@ export class ShardReader {
       const meant = keys ? parts.filter(keys.matches) : parts;
       if (!isRestore && meant.length > 0)
         this.#deletions.add({
-          ...{ at, database, position, surroundings },
+          ...{ at, occurrence: this.#occurrenceAt(at), database, position, surroundings },
           ...{ keys: meant, count: keys ? meant.length : count },
         });
       return;
     }
     const [kind, emptied] = name === 'FLUSHALL' ? (['flushall', null] as const) : (['flushdb', database] as const);
     this.#add({ kind: isRestore ? 'restore' : kind, at, position, database: emptied, commands: 1 });
+  }
+
+  #occurrenceAt(at: number): Accident['occurrence'] {
+    const jumps = jumpsOver(this.#request.jumps, at - marginMs);
+    return jumps.length === 0 || this.#timeline === null ? undefined : occurrenceIn(this.#timeline, jumps);
   }
 
   /** Reports what one timeline says of the end of the one before it. */
@@ -192,8 +203,9 @@ export class ShardReader {
     changed = allKeys,
   ): void {
     const surroundings = this.levels.pass(changed);
+    const unknown = { pattern: null, named: null, keysBefore: null, keysAfter: null };
     this.accidents.push({
-      accident: { ...accident, until: accident.at, pattern: null, named: null, keysBefore: null, keysAfter: null },
+      accident: { ...accident, until: accident.at, occurrence: this.#occurrenceAt(accident.at), ...unknown },
       ...{ first: surroundings, last: surroundings },
     });
   }

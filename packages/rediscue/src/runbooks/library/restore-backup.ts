@@ -1,5 +1,6 @@
 import { tmpdir } from 'node:os';
 import { resolve } from 'node:path';
+import { occurrenceNotes } from '../../archive/restore.ts';
 import { assertCertain, findBackup } from '../../backup/catalogue.ts';
 import { fullerBefore } from '../../backup/emptied.ts';
 import { originOf } from '../../backup/identity.ts';
@@ -40,6 +41,10 @@ export const restoreBackup = defineRunbook({
     at: {
       what: 'A point in time to go back to. Needs `rediscue archive`. Default: when the backup was made.',
       example: '2026-11-20T10:31:07Z',
+    },
+    occurrence: {
+      what: "If the archive's clock was set back over that time: 1 for before the jump, 2 for after it.",
+      example: '1',
     },
     store: { what: 'Where the backups are. Default: backup.store in rediscue.yaml.', example: 's3://backups/shop' },
     identity: { what: 'File with the private key of an encrypted backup.', example: 'key.txt' },
@@ -99,6 +104,12 @@ async function chosen(
   given: Readonly<Record<string, string>>,
 ): Promise<{ source: BackupSource; manifest: Manifest; notes: string[] }> {
   const { backup: id = 'latest', at, store: named, identity, 'passphrase-file': passphrase } = given;
+  if (given.occurrence !== undefined && (at === undefined || !/^[1-9]\d{0,2}$/.test(given.occurrence)))
+    throw runErrors.badParameter({
+      why: `occurrence can't be "${printable(given.occurrence)}"`,
+      right: 'Use a number from 1, and a time: --set at=02:30 --set occurrence=2.',
+    });
+  const occurrence = given.occurrence === undefined ? undefined : Number(given.occurrence);
   const { environment, signal } = tools;
   const address = await storeAddress(named, project);
   const store = await openStore(address, environment);
@@ -114,15 +125,26 @@ async function chosen(
     ...{ store: address, id, isRebuilt: false, isEncrypted: encryption !== null, ...files, point: null },
   });
   if (at !== undefined) {
-    const read = readTime(at, new Date());
+    // A time from before the clock was set back may be in the future now.
+    const read = readTime(at, occurrence !== undefined && /^\d{4}-/.test(at) ? new Date('9999-01-01') : new Date());
     if ('right' in read) throw runErrors.badParameter({ why: `at can't be "${printable(at)}"`, right: read.right });
     const time = read.at.toISOString().replace('.000Z', 'Z');
     const isMeant = ({ manifest }: KeptBackup) =>
       id === 'latest' ? manifest.target === newest.target && !manifest.incident : manifest.id === newest.id;
-    const { manifest } = (await routeTo(time, sourceOf(newest), tools, isMeant)).route;
+    const { route } = await routeTo({ at: time, occurrence }, sourceOf(newest), tools, isMeant);
+    const { manifest } = route;
     const { path: program } = await findServerProgram(await namedProgram(project), signal);
-    const point = { at: time, program, scratch: tmpdir() };
-    return { manifest, source: { ...sourceOf(manifest), point }, notes: skippedLines(found) };
+    const point = {
+      at: time,
+      ...(route.occurrence !== null && { occurrence: route.occurrence }),
+      program,
+      scratch: tmpdir(),
+    };
+    return {
+      manifest,
+      source: { ...sourceOf(manifest), point },
+      notes: [...skippedLines(found), ...occurrenceNotes(route)],
+    };
   }
   const fuller = id === 'latest' ? await fullerBefore(store, newest, signal) : null;
   const manifest = fuller ?? newest;

@@ -1,5 +1,6 @@
 import {
   archivedUntil,
+  occurrenceNotes,
   type PointInTime,
   planReplay,
   type Rebuilt,
@@ -109,12 +110,7 @@ function about(
               `${zonedTime(new Date(earlier.at))}. To go back to before all of them, use --before-offset ` +
               `${earlier.offset}.`,
           ]),
-      ...(occurrence === null
-        ? []
-        : [
-            `The archive's clock was set back over this time. This is occurrence ${occurrence}, ` +
-              `${occurrence === 1 ? 'before' : 'after'} the jump.`,
-          ]),
+      ...occurrenceNotes({ occurrence }),
       ...(away === null
         ? []
         : [

@@ -1,4 +1,4 @@
-import type { Accident } from '../../../../archive/restore.ts';
+import { type Accident, marginMs } from '../../../../archive/restore.ts';
 import { quoted } from '../../../../common/quoted.ts';
 import type { Call } from '../../../command.ts';
 import type { timelineOptions } from './options.ts';
@@ -11,21 +11,20 @@ interface Surroundings {
   options: Call<typeof timelineOptions>['options'];
 }
 
-/** A restore to a time also brings back what came just after it. */
-const marginMs = 200;
 const idLength = 8;
 
 /** The command that restores the data as it was just before an accident. */
 export function restoreWords(
-  { at, position, database }: Accident,
+  { at, occurrence, position, database }: Accident,
   { target, hasSeveralIds, options: { store, identity, 'passphrase-file': passphrase, keys } }: Surroundings,
 ): string {
-  const time = new Date(at - marginMs).toISOString();
+  const time = ['--at', new Date(at - marginMs).toISOString()];
+  if (occurrence !== undefined) time.push('--occurrence', String(occurrence));
   const id = hasSeveralIds && position !== null ? `${position.replicationId.slice(0, idLength)}:` : '';
   return [
     ...['rediscue', 'backup', 'restore', 'latest'],
     ...(store === undefined ? [] : ['--store', store]),
-    ...(position === null ? ['--at', time] : ['--before-offset', `${id}${position.offset}`]),
+    ...(position === null ? time : ['--before-offset', `${id}${position.offset}`]),
     ...identity.flatMap((file) => ['--identity', file]),
     ...(passphrase === undefined ? [] : ['--passphrase-file', passphrase]),
     ...['--to', target],
@@ -50,10 +49,16 @@ const nextShardMs = 5000;
  * time, so just before a later flush, the first shards are empty already. `all` is in the order of time.
  */
 export function firstOfFlush(accident: Accident, all: readonly Accident[]): Accident {
-  const { kind, position } = accident;
+  const { kind, position, occurrence } = accident;
   if (position !== null || (kind !== 'flushall' && kind !== 'flushdb')) return accident;
   let first = accident;
   for (const other of all.toReversed())
-    if (other.kind === kind && other.at < first.at && first.at - other.until <= nextShardMs) first = other;
+    if (
+      other.kind === kind &&
+      (other.occurrence ?? occurrence) === (occurrence ?? other.occurrence) &&
+      other.at < first.at &&
+      first.at - other.until <= nextShardMs
+    )
+      first = other;
   return first;
 }
