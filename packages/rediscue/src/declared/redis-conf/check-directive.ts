@@ -54,6 +54,11 @@ function countProblem(name: string, values: readonly string[], min: number, max:
   return { kind: 'count', reason: `\`${name}\` wants ${wanted}, ${given} given` };
 }
 
+/** The directive that an unknown name probably means. */
+export const directiveMeantBy = (name: string) =>
+  (Object.hasOwn(meantBy, name) ? meantBy[name] : undefined) ??
+  (isName.test(name) ? nearestWord(name, knownDirectives.keys(), name.length <= 4 ? 1 : 2) : null);
+
 function checkUnknown(name: string, hasModules: boolean): DirectiveProblem | null {
   const [, joined = '', sign = ''] = /^([a-z][a-z0-9-]*)([=:])/.exec(name) ?? [];
   if (knownDirectives.has(joined))
@@ -64,9 +69,7 @@ function checkUnknown(name: string, hasModules: boolean): DirectiveProblem | nul
     };
   if (!isName.test(name)) return { kind: 'unknown', reason: 'the line begins with no directive' };
   if (isModuleSetting(name)) return null;
-  const meant =
-    (Object.hasOwn(meantBy, name) ? meantBy[name] : undefined) ??
-    nearestWord(name, knownDirectives.keys(), name.length <= 4 ? 1 : 2);
+  const meant = directiveMeantBy(name);
   if (meant)
     return {
       kind: 'unknown',

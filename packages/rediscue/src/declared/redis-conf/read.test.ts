@@ -194,3 +194,30 @@ test('anything may come: it ends, and says something or nothing', () => {
   const long = 'x'.repeat(900_000);
   expect(problems(`${long}\n"${long}\nport ${long}`)).toHaveLength(3);
 });
+
+describe('a line below a secret', () => {
+  test.each([
+    'requirepass\nhorse',
+    'requirepass\n\n  horse battery',
+    'requirepass\ntimeout horse',
+    'requirepas my\nhorse',
+    'masterauth my\nlittle\nhorse',
+    'masterauth "my\nhorse',
+    'masterauth my\nhorse ${X}',
+    'user app on >my\nhorse-battery ~* +@all',
+    'sentinel auth-pass shop\nhorse',
+    'tls-key-file-pass my\nkind horse',
+  ])('is not quoted: %j', (text) => {
+    const read = conf(text);
+    expect(read.problems.at(-1)?.place.line).toBe(text.split('\n').length);
+    expect(JSON.stringify([read.problems, read.variables, shownDirectives(read)])).not.toMatch(/horse|little|bind/);
+  });
+
+  test.each([
+    ['requirepass x\nmaxmemroy 1gb', '`maxmemory` is near'],
+    ['requirepass x\nprot 6379', '`port` is near'],
+    ['requirepass x\nport=6379', 'wants a space'],
+    ['requirepass x\nmaxmemory much', 'not `much`'],
+    ['requirepass x\nport 6379\nhorse', '`horse`'],
+  ])('is explained if it is a setting: %j', (text, reason) => expect(problems(text).join()).toContain(reason));
+});

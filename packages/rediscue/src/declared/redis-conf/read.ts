@@ -9,6 +9,7 @@ import { checkWhole } from './check-whole.ts';
 import type { RedisConf } from './conf.ts';
 import { refusedMark, trimmed } from './encoding.ts';
 import { expandIncludes } from './includes.ts';
+import { asRestOfSecret, type OpenSecret, openSecretAfter } from './rest-of-secret.ts';
 
 const maxFileBytes = 1024 * 1024;
 const maxFiles = 64;
@@ -161,6 +162,7 @@ function* parse(
   const mark = typeof content === 'string' ? null : refusedMark(content);
   if (mark !== null) conf.problems.push({ place: { file, line: 1 }, kind: 'encoding', reason: mark });
   let hasModules = /(?:^|\n)[ \t\r]*loadmodule\s/i.test(text);
+  let open: OpenSecret = null;
   for (const [index, line] of text.split('\n').entries()) {
     if (/^(?:#|$)/.test(trimmed(line))) continue;
     if (conf.directives.length >= maxDirectives) {
@@ -178,6 +180,7 @@ function* parse(
         kind: 'quotes',
         reason: 'the quotes of the line are not balanced',
       });
+      open = openSecretAfter(line, 'quotes') ?? open;
       continue;
     }
     const [first, ...rest] = words;
@@ -185,10 +188,17 @@ function* parse(
     const name = first.text.toLowerCase();
     const values = rest.map((word) => word.text);
     const place: FilePlace = { file, line: index + 1, column: first.column };
+    const problem = conf.problems.length < maxProblems ? checkDirective(name, values, hasModules) : null;
+    const hidden = asRestOfSecret(open, name, values, problem);
+    if (hidden) {
+      conf.problems.push({ place, ...hidden });
+      open = 'begun';
+      continue;
+    }
+    open = openSecretAfter(line, problem?.kind);
     conf.directives.push({ name, values, place });
     hasModules ||= name === 'loadmodule';
     if (name === 'sentinel') conf.sentinel = true;
-    const problem = conf.problems.length < maxProblems ? checkDirective(name, values, hasModules) : null;
     if (problem) conf.problems.push({ place, ...problem });
     for (const word of rest) {
       const variable = /\$\{[A-Za-z_][A-Za-z0-9_]*(?::?[-=?+][^}]{0,200})?\}/.exec(word.text);

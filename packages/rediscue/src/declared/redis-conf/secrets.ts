@@ -4,7 +4,7 @@ import { shapeOfPassword } from '../secret-shape.ts';
 import type { Directive, RedisConf } from './conf.ts';
 import { knownDirectives } from './known-directives.ts';
 
-const secretDirectives = new Set([
+export const secretDirectives = new Set([
   'requirepass',
   'masterauth',
   'primaryauth',

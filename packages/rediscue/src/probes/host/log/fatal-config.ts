@@ -1,4 +1,5 @@
 import { maskText } from '../../../declared/masks/index.ts';
+import { isAboutDirective } from '../../../declared/redis-conf/rest-of-secret.ts';
 import type { LogKind } from '../../../facts/log-kinds.ts';
 import { splitWords } from '../../../redis/index.ts';
 import { errnoIn } from './errno.ts';
@@ -33,6 +34,7 @@ export function readFatalConfig(lines: readonly string[]): FatalConfig {
       break;
     }
   }
+  if (quoted !== null && !mayBeQuoted(quoted)) quoted = null;
   const directive = (quoted === null ? undefined : /^\s*(\S+)/.exec(quoted)?.[1])?.toLowerCase();
   if (directive) detail.directive = directive;
   if (reason) detail.reason = maskText(reason);
@@ -46,19 +48,28 @@ export function readFatalConfig(lines: readonly string[]): FatalConfig {
   return { kind, detail, text: maskText(`FATAL CONFIG FILE ERROR${where}:${shown} ${reason}`), lines: index };
 }
 
+/** A log doesn't have the line above: a line that is about no directive may be the rest of a password. */
+function mayBeQuoted(line: string): boolean {
+  const [name = '', ...values] = splitWords(line)?.map(({ text }) => text) ?? line.trim().split(/\s+/);
+  return isAboutDirective(name.toLowerCase(), values);
+}
+
 /**
  * The directive that Redis 8 and Valkey 9 name in the lines before `Module Configuration detected without loadmodule`.
  * Redis ends so for every directive that it doesn't know, as a module might. A name with a dot is always a module's.
  */
 export function unresolvedDirective(before: readonly string[]): Record<string, string> {
   const names: string[] = [];
+  const shown = new Set<string>();
   for (const line of before.toReversed()) {
-    const name = /^(?:>>> '|Unused Module Configuration: )([\w.-]+)/.exec(line)?.[1];
+    const [, name, rest = ''] = /^(?:>>> '|Unused Module Configuration: )([\w.-]+)([^']*)/.exec(line) ?? [];
     if (name === undefined) break;
     names.unshift(name.toLowerCase());
+    if (mayBeQuoted(`${name}${rest}`)) shown.add(name.toLowerCase());
   }
   const own = names.find((name) => !name.includes('.'));
-  if (own !== undefined) return { directive: own, reason: 'there is no such directive, or its module is not loaded' };
+  const reason = 'there is no such directive, or its module is not loaded';
+  if (own !== undefined) return { ...(shown.has(own) && { directive: own }), reason };
   return names[0] === undefined ? {} : { directive: names[0] };
 }
 
