@@ -1,7 +1,7 @@
 import type { ProjectView } from '../../causes/view.ts';
 import { errors, isRediscueError } from '../../common/errors.ts';
 import { printable } from '../../common/printable.ts';
-import type { Target } from '../../declared/target/index.ts';
+import { comparable, type Target } from '../../declared/target/index.ts';
 import { diagnose, NoTarget } from '../../diagnose/index.ts';
 import type { Judgement } from '../../diagnose/judge.ts';
 import type { DiagnoseRequest } from '../../diagnose/request.ts';
@@ -137,10 +137,22 @@ export function targetFor(runbook: Runbook, surroundings: Surroundings, reported
     throw runErrors.notPossible({ why: `this project has no ${printable(reported)}`, instead: null });
   }
   const ill = new Set(causesFor(runbook, surroundings).map(({ target }) => target));
-  const chosen = targets.length === 1 ? targets : targets.filter(({ fact }) => ill.has(fact.name));
+  const affected = distinct(targets.filter(({ fact }) => ill.has(fact.name)));
+  const all = distinct(targets);
+  const chosen = affected.length === 0 && all.length === 1 ? all : affected;
   const [first] = chosen;
   if (first === undefined && targets.length === 0) throw errors.noTarget({});
   if (first === undefined || chosen.length > 1)
-    throw errors.severalTargets({ names: (first === undefined ? targets : chosen).map(({ fact }) => fact.name) });
+    throw errors.severalTargets({ names: (first === undefined ? all : chosen).map(({ fact }) => fact.name) });
   return first;
+}
+
+/** The first of each group of targets that differ only in spelling, such as no database and database 0. */
+function distinct(targets: readonly Target[]): Target[] {
+  const keys = targets.map(({ fact, credentials, tls }) => {
+    const { kind, addresses, path, primaryName, database, username } = fact;
+    const login = [username ?? 'default', credentials.password];
+    return JSON.stringify([kind, comparable(addresses), path, primaryName, database ?? 0, login, Boolean(tls)]);
+  });
+  return targets.filter((_, index) => keys.indexOf(keys[index] ?? '') === index);
 }
