@@ -7,6 +7,9 @@ export function edited(bytes: Buffer, edit: Edit): Buffer | string {
   if (encoding?.startsWith('utf-16') && bytes.length % 2 !== 0)
     return `${edit.file} is not valid UTF-16. Save it as UTF-8`;
   const { units, encode, toBytes } = unitsOf(bytes, encoding);
+  // YAML counts them as line ends, so its line numbers are not those below.
+  if (/\.ya?ml$/.test(edit.file) && /\r(?!\n)/.test(units))
+    return `${edit.file} has lines that end in CR alone. Save it with LF or CRLF`;
   const notThere = 'the line has no such value, or has it more than once';
   const start = startOf(units, edit.line);
   if (start === null) return notThere;

@@ -57,3 +57,6 @@ function startsIn(text: string): number[] {
   }
   return starts;
 }
+
+/** A CR alone ends a line in YAML, but not for our parser. All offsets stay the same. */
+export const withoutLoneCr = (text: string): string => text.replace(/\r(?!\n)/g, '\n');

@@ -236,3 +236,9 @@ test('a broken env file stops only what names it', () => {
   expect(variantOf({ 'compose.prod.yaml': compose })).toBe('prod');
   expect(variantOf({ 'compose.prod.yaml': compose, 'compose.yaml': compose })).toBeNull();
 });
+
+test('a CR alone ends a line, as it does for Docker Compose', () => {
+  const { programs, problems } = readCompose({ 'compose.yml': '# shop\rservices:\r  cache:\r    image: redis\r' });
+  expect(problems).toEqual([]);
+  expect(programs).toMatchObject([{ name: 'cache', place: { line: 3 } }]);
+});

@@ -1,4 +1,5 @@
 import { type Document, isCollection, isMap, isScalar, type Node, parseAllDocuments, visit } from 'yaml';
+import { withoutLoneCr } from '../lines.ts';
 import type { FileUser, ReadingProblem, SyntaxFault } from '../reading.ts';
 import { withoutTraces } from '../without-traces.ts';
 import { type Fault, faultAt, refusal } from './refusal.ts';
@@ -47,7 +48,7 @@ export const yamlRefusal = (
 export function yamlFault(text: string, options: Options = {}): Fault | null {
   if (text.length > maxLength) return null;
   try {
-    return firstFault(text.replace(/^\uFEFF/, ''), options);
+    return firstFault(withoutLoneCr(text.replace(/^\uFEFF/, '')), options);
   } catch (error) {
     // A parser and a walk that call themselves end on texts that are nested without end.
     if (error instanceof RangeError) return null;

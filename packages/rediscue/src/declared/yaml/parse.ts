@@ -1,4 +1,5 @@
 import { LineCounter, type ParsedNode, parseAllDocuments } from 'yaml';
+import { withoutLoneCr } from '../lines.ts';
 import { withoutTraces } from '../without-traces.ts';
 
 /** A text of one or more documents, parsed once however often it is used. */
@@ -38,7 +39,7 @@ const reasons: Readonly<Record<string, string>> = {
 
 /** Parses YAML for any format. Scalars stay as they are written: each format has its own idea of numbers. Never throws. */
 export function parseYaml(given: string): ParsedYaml {
-  const text = given.replace(/^\uFEFF/, '');
+  const text = withoutLoneCr(given.replace(/^\uFEFF/, ''));
   const lines = new LineCounter();
   const found: ParsedYaml = { text, documents: [], lines, problems: [] };
   const deep = tooDeepAt(text);
