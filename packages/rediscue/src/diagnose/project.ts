@@ -14,7 +14,7 @@ import type { Facts, NotChecked } from '../facts/index.ts';
 import { ProbeContext } from '../probes/context.ts';
 import { recordConsumers, recordDeclared } from './declared-facts.ts';
 
-export { filesIn, projectModel, readersFor, unreadable } from '../declared/project/index.ts';
+export { filesIn, projectModel, readersFor, readProject, subjectOf, unreadable } from '../declared/project/index.ts';
 
 /** All that files declare, as facts. Nothing is contacted. */
 export async function factsOfFiles(files: Files): Promise<Facts> {

@@ -32,13 +32,16 @@ export async function composeModelIn(folder: string, environment: Files['environ
 }
 
 export async function composeModelOf(files: Files): Promise<ComposeModel> {
-  const { projectModel, readersFor } = await import('../../diagnose/project.ts');
+  const { projectModel, readersFor, readProject, subjectOf } = await import('../../diagnose/project.ts');
   const readers = await readersFor(files.paths);
-  const compose = readers.filter(({ id }) => id === 'compose');
+  const compose = readers.find(({ id }) => id === 'compose');
+  if (compose === undefined) return noServices;
+  // The reader alone: a model of the project would search all of its code.
+  const read = (from: Files) => readProject(from, [compose]);
   // Most edits need nothing of it.
-  let unedited: ProjectModel | undefined;
+  let unedited: ReturnType<typeof read> | undefined;
   const before = () => {
-    unedited ??= projectModel(files, compose);
+    unedited ??= read(files);
     return unedited;
   };
   // Code is read only if it matters which services use Redis.
@@ -51,13 +54,13 @@ export async function composeModelOf(files: Files): Promise<ComposeModel> {
   const changedBy = (edit: Edit): ChangedService[] => {
     const known = changes.get(edit);
     if (known !== undefined || before().programs.length === 0) return known ?? [];
-    const after = new Map(projectModel(withEdit(files, edit), compose).programs.map((each) => [idOf(each), each]));
+    const after = new Map(read(withEdit(files, edit)).programs.map((each) => [idOf(each), each]));
     const changed = before().programs.flatMap((each) => {
-      const now = settingsOf(after.get(idOf(each))?.program ?? each.program);
-      const places = [...settingsOf(each.program)].flatMap(([name, { value, place }]) =>
+      const now = settingsOf(after.get(idOf(each)) ?? each);
+      const places = [...settingsOf(each)].flatMap(([name, { value, place }]) =>
         JSON.stringify(value) === JSON.stringify(now.get(name)?.value) ? [] : [place],
       );
-      return places.length === 0 ? [] : [{ program: each.program, places, usesRedis: () => usesRedis(each.subject) }];
+      return places.length === 0 ? [] : [{ program: each, places, usesRedis: () => usesRedis(subjectOf(each)) }];
     });
     changes.set(edit, changed);
     return changed;
@@ -67,19 +70,18 @@ export async function composeModelOf(files: Files): Promise<ComposeModel> {
     const isBeside = (file: string) => posix.join(posix.dirname(file), '.env') === edit.file;
     // Of a file that is only extended, the project uses only some services.
     const isWhole = (file: string) =>
-      /compose(?:\.override)?\.ya?ml$/.test(file) ||
-      before().programs.some(({ program }) => program.place.file === file);
+      /compose(?:\.override)?\.ya?ml$/.test(file) || before().programs.some((program) => program.place.file === file);
     return before().objects.flatMap((object) =>
       object.kind === 'compose-project' && (groups.has(object.data.group) || isBeside(object.place.file))
         ? object.data.files.filter(isWhole)
         : [],
     );
   };
-  const hasHostNetwork = () => before().programs.some(({ program }) => program.hostNetwork);
+  const hasHostNetwork = () => before().programs.some((program) => program.hostNetwork);
   return { hasHostNetwork, changedBy, filesUsing };
 }
 
-const idOf = ({ program }: { program: Program }): string => `${program.group} ${program.name} ${program.variant}`;
+const idOf = (program: Program): string => `${program.group} ${program.name} ${program.variant}`;
 
 /** What a service really gets: of each variable, the value that wins. */
 function settingsOf(program: Program): Map<string, { value: unknown; place: FilePlace }> {
