@@ -1,7 +1,8 @@
-import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import fs, { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Edit } from '../../actions/action.ts';
 import { filesOf } from '../../declared/files.fixture.ts';
 import type { Report, RootCause } from '../../report/contract.ts';
@@ -196,6 +197,26 @@ describe('a report', () => {
     expect(fixed.text).toContain('No automatic fix');
   });
 
+  test.each(['.env', '.'])("nor a change that this user can't write: %s", async (path) => {
+    // Permissions don't stop root, who runs the tests in CI.
+    const access = vi.spyOn(fs, 'accessSync').mockImplementation((asked) => {
+      if (asked === join(folder, path))
+        throw Object.assign(new Error(), { code: 'EACCES', syscall: 'access', path: asked });
+    });
+    syncBuiltinESMExports();
+    onTestFinished(() => {
+      access.mockRestore();
+      syncBuiltinESMExports();
+    });
+    const text = await shown(root(edits), 'bridge');
+    expect(text).not.toContain('--fix');
+    expect(text).toContain("can't change .env (permission denied");
+    const before = report(root(edits));
+    const fixing = fix(before, folder, { yes: true, 'dry-run': false }, world(null), async () => before);
+    await expect(fixing).rejects.toMatchObject({ code: 'fix/not-changed', exit: 3 });
+    expect(readdirSync(folder).toSorted()).toEqual(['.env', 'compose.yml']);
+  });
+
   test('nor the answer to a question', async () => {
     const port = [{ file: '.env', line: 1, find: 'localhost', replace: 'localhost:6380' }];
     const asking = {
@@ -318,4 +339,22 @@ describe('changing files', () => {
     expect(text()).toBe(compose);
     expect(filesIn(folder)).toEqual(['compose.yml']);
   });
+});
+
+test('a YAML file with a CR alone is left as it is', () => {
+  const edit = { file: 'compose.yml', line: 2, insertBelow: 'x: 1' };
+  const plan = planOf(report(root([edit])), () => Buffer.from('a: 1\rb: 2\nc: 3\n'), noServices);
+  expect(plan).toMatchObject({ changes: [], left: [{ why: expect.stringContaining('Save it with LF') }] });
+});
+
+test('finding out what an edit changes reads no code', async () => {
+  const files = filesOf({ '.env': url, 'compose.yml': twoServices('env_file: .env', 'bridge'), 'app.js': 'redis' });
+  const read: string[] = [];
+  const text = (path: string) => {
+    read.push(path);
+    return files.text(path);
+  };
+  const model = await composeModelOf({ ...files, text });
+  expect(model.changedBy({ ...hostEdit, file: '.env', line: 1 })).toHaveLength(2);
+  expect(read).not.toContain('app.js');
 });

@@ -25,7 +25,7 @@ export interface Fixed {
 
 /**
  * Changes files as the report's fixes say, after a person confirms, and diagnoses again. A change that doesn't help is
- * undone. `again` makes the report. Throws `fix/no-consent` if there is no terminal.
+ * undone. `again` makes the report. Throws `fix/no-consent` if there is no terminal, and `fix/not-changed`.
  */
 export async function fix(
   report: Report,
@@ -47,6 +47,8 @@ export async function fix(
     text: sentences(`${isShown ? '' : diff}${text}${left}`, world.stdout),
     ...more,
   });
+  if (plan.changes.length === 0 && plan.unwritable !== undefined && !options['dry-run'])
+    throw errors.notFixed({ ...plan.unwritable, left: [] });
   if (plan.changes.length === 0) return end('nothing-to-change', 'No file was changed.\n');
   if (options['dry-run']) return end('planned', `\`--fix\` would make this change. Nothing was changed.\n`);
   const question = correction(report, plan);

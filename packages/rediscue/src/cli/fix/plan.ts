@@ -7,6 +7,7 @@ import type { World } from '../command.ts';
 import { type ComposeModel, composeModelIn, noServices } from './compose-model.ts';
 import { sharedAddress } from './shared-address.ts';
 import { sharedValue } from './shared-value.ts';
+import { type Unwritable, unwritableOf, unwritableText } from './unwritable.ts';
 
 /** The content of a file now, and after the fix. */
 export interface FileChange {
@@ -23,20 +24,32 @@ export interface FixPlan {
   codes: string[];
   /** Serious root causes without a known exact change, or whose lines have changed since they were read. */
   left: { code: string; why: string }[];
+  /** The first file that is left because this user can't change it. */
+  unwritable?: Unwritable;
 }
 
 /** The plan for the project in this folder. */
 export async function planIn(report: Report, folder: string, environment: World['environment']): Promise<FixPlan> {
   const hasEdits = report.rootCauses.some(({ remedies }) => remedies.some(({ edits = [] }) => edits.length > 0));
   const compose = hasEdits ? await composeModelIn(folder, environment) : noServices;
-  return planOf(report, (file) => bytesOf(join(folder, file)), compose);
+  return planOf(
+    report,
+    (file) => bytesOf(join(folder, file)),
+    compose,
+    (edits) => unwritableOf(edits, folder),
+  );
 }
 
 /**
  * The first remedy with exact changes of each root cause, laid over the files. `read` gives a file's bytes, null for
  * none.
  */
-export function planOf(report: Report, read: (file: string) => Buffer | null, compose: ComposeModel): FixPlan {
+export function planOf(
+  report: Report,
+  read: (file: string) => Buffer | null,
+  compose: ComposeModel,
+  unwritableIn: (edits: readonly Edit[]) => Unwritable | null = () => null,
+): FixPlan {
   const files = new Map<string, FileChange>();
   const plan: FixPlan = { changes: [], codes: [], left: [] };
   for (const root of report.rootCauses) {
@@ -49,6 +62,12 @@ export function planOf(report: Report, read: (file: string) => Buffer | null, co
     const drafts = drafted(edits, files, read, compose);
     if (typeof drafts === 'string') {
       plan.left.push({ code: root.code, why: drafts });
+      continue;
+    }
+    const unwritable = unwritableIn(edits);
+    if (unwritable !== null) {
+      plan.left.push({ code: root.code, why: unwritableText(unwritable) });
+      plan.unwritable ??= unwritable;
       continue;
     }
     for (const [file, draft] of drafts) files.set(file, draft);
@@ -87,7 +106,9 @@ export async function withoutRefused(
   const compose = await composeModelIn(folder, environment);
   const refusal = (edits: readonly Edit[] = []): string | null => {
     const drafts = drafted(edits, new Map(), (file) => bytesOf(join(folder, file)), compose);
-    return typeof drafts === 'string' ? drafts : null;
+    if (typeof drafts === 'string') return drafts;
+    const unwritable = unwritableOf(edits, folder);
+    return unwritable && unwritableText(unwritable);
   };
   const offered = (root: RootCause): RootCause => {
     const { question, remedies } = root;
