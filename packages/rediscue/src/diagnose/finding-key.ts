@@ -8,7 +8,7 @@ type KeyedFinding = CauseAnswer<Finding> & { key: string };
  * what tells it from others of its cause. What is found twice is left out.
  */
 export function withKeys(findings: readonly CauseAnswer<Finding>[]): KeyedFinding[] {
-  const sentences = new Set<string>();
+  const keyBySentence = new Map<string, string>();
   const known = new Map<string, KeyedFinding>();
   for (const finding of findings) {
     const { cause, says, target, endpoint } = finding;
@@ -16,14 +16,33 @@ export function withKeys(findings: readonly CauseAnswer<Finding>[]): KeyedFindin
     // Two targets on one server see the same fault of it, perhaps with other numbers.
     const before = known.get(key);
     const isSeenAgain = endpoint !== null && before !== undefined && before.target !== target;
-    if (isSeenAgain && rank(finding) > rank(before)) known.set(key, { ...finding, key });
     const sentence = JSON.stringify([cause.code, endpoint?.subject ?? target?.name, says.summary]);
-    if (isSeenAgain || sentences.has(sentence)) continue;
-    sentences.add(sentence);
+    const same = isSeenAgain ? before : known.get(keyBySentence.get(sentence) ?? '');
+    if (same !== undefined) {
+      const [kept, other] = isSeenAgain && rank(finding) > rank(same) ? [finding, same] : [same, finding];
+      known.set(same.key, { ...kept, key: same.key, says: withEditsOf(other.says, kept.says) });
+      continue;
+    }
     const unique = numbered(key, known);
+    keyBySentence.set(sentence, unique);
     known.set(unique, { ...finding, key: unique });
   }
   return [...known.values()];
+}
+
+/** One fault may be written on several lines, such as one for each database. It is gone only if the fix changes all. */
+function withEditsOf(other: Finding, kept: Finding): Finding {
+  const [own, ...rest] = kept.remedies ?? [];
+  const [more] = other.remedies ?? [];
+  if (own?.edits === undefined || more?.edits === undefined) return kept;
+  const { edits } = own;
+  // A line that is added, such as a health check, is needed only once.
+  const isNew = more.edits.every(
+    (edit) => 'find' in edit && !edits.some(({ file, line }) => file === edit.file && line === edit.line),
+  );
+  if (!isNew) return kept;
+  const steps = [...own.steps, ...more.steps.filter((step) => step.do === 'edit')];
+  return { ...kept, remedies: [{ ...own, steps, edits: [...edits, ...more.edits] }, ...rest] };
 }
 
 const severities: readonly Severity[] = ['info', 'warning', 'error', 'critical'];

@@ -3,6 +3,7 @@ import type { Cause } from '../causes/define.ts';
 import { type ExampleFacts, exampleFacts } from '../causes/examples.ts';
 import type { EndpointView } from '../causes/view.ts';
 import { detectAll } from './findings.ts';
+import { findingsInFiles } from './found-in-files.fixture.ts';
 import { cause } from './judged.fixture.ts';
 import { projectView } from './view.ts';
 
@@ -141,4 +142,15 @@ describe('evidence', () => {
     ]);
     expect(findings[0]?.evidence).toEqual(['again']);
   });
+});
+
+test.each([
+  ['localhost:6379', 'config/localhost-in-container'],
+  ['cache:6380', 'config/wrong-port'],
+])('one fix corrects %s for all databases of the server', async (address, code) => {
+  const compose =
+    'services:\n  cache: { image: redis }\n  app:\n    image: shop\n    environment:\n' +
+    `      CELERY_BROKER_URL: redis://${address}/0\n      CELERY_RESULT_BACKEND: redis://${address}/1\n`;
+  const findings = await findingsInFiles({ 'compose.yml': compose }, new RegExp(code));
+  expect(findings.map(({ found }) => found.remedies?.[0]?.edits?.map(({ line }) => line))).toEqual([[6, 7]]);
 });
