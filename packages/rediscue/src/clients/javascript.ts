@@ -47,7 +47,7 @@ const nodeRedis4 = {
   uri: 'ignored url',
   connectionstring: 'ignored url',
   hostname: 'ignored socket: { host, port }',
-  url: 'url',
+  url: 'uri',
   socket: 'tcp',
   username: 'username',
   password: 'password',
@@ -121,7 +121,7 @@ export const javascriptLibraries: readonly ClientLibrary[] = [
     alone: here,
     from: /^(?:redis|@redis\/client|@node-redis\/client|async-redis|handy-redis|then-redis|node-valkey|valkey)$/,
     calls: clients,
-    options: nodeRedis,
+    options: { ...nodeRedis, url: 'uri' },
   },
   {
     id: 'valkey-glide',

@@ -157,6 +157,15 @@ describe('the form of an address', () => {
     ]);
   });
 
+  test.each(['2.8.0', '4.6.0'])('a host and a port as `url` of node-redis %s', async (redis) => {
+    const [target] = await targetsOf({
+      '.env': 'REDIS_URL=cache.example:6380\n',
+      'package.json': JSON.stringify({ dependencies: { redis } }),
+      'index.js': "require('redis').createClient({ url: process.env.REDIS_URL });",
+    });
+    expect(target?.fact.problems).toMatchObject([{ corrected: 'redis://cache.example:6380', tolerated: false }]);
+  });
+
   test('an address that others read as it is', async () => {
     const found = await problemsOf('redis://cache.example:6380', `${options}\n${parsed}`);
     expect(found.map(([, , mayChange]) => mayChange)).toEqual([false]);
