@@ -188,7 +188,7 @@ export function refuseSwitchOfTls(before: string | null, stack: Stack, files: La
     {
       setting: 'stack.tls',
       isWrong: running > 0,
-      why: `it can't change while ${running} servers are running`,
+      why: `it can't change while ${running === 1 ? 'a server is' : `${running} servers are`} running`,
       right: 'Run `rediscue down` first, which keeps the data, and then `rediscue up`.',
     },
   ]);
