@@ -1,4 +1,5 @@
 import { rmdirSync, statSync } from 'node:fs';
+import { basename } from 'node:path';
 import sqlite from 'node-sqlite3-wasm';
 import { type Connection, type Database, Prepared, type Value } from './database.ts';
 import { failureOf } from './failure.ts';
@@ -14,9 +15,9 @@ export function open(file: string, mayFree: () => boolean): Database {
     const started = performance.now();
     let holder: string | null = null;
     let since = started;
-    for (;;) {
+    for (let isFirst = true; ; isFirst = false) {
       try {
-        return work();
+        return isFirst ? work() : undoingHalfWritten(lock, work);
       } catch (error) {
         const now = performance.now();
         if (failureOf(error) !== 'locked' || now - started > waitMs) throw error;
@@ -43,6 +44,25 @@ export function open(file: string, mayFree: () => boolean): Database {
     close: () => database.close(),
   };
   return new Prepared(connection);
+}
+
+/**
+ * After a crash, SQLite undoes a half-written transaction only if nobody else has a lock. This engine takes its own
+ * lock for somebody else's, and would leave the file damaged. Its locks are all exclusive, so while `work` runs, that
+ * question is answered with no.
+ */
+function undoingHalfWritten<T>(lock: string, work: () => T): T {
+  const fs = process.getBuiltinModule('node:fs');
+  const { accessSync } = fs;
+  fs.accessSync = (path, mode) => {
+    if (basename(String(path)) === basename(lock)) throw new Error('nobody else has the lock');
+    accessSync(path, mode);
+  };
+  try {
+    return work();
+  } finally {
+    fs.accessSync = accessSync;
+  }
 }
 
 /** This engine refuses to run a statement again that has failed once, if only because the file was locked. */

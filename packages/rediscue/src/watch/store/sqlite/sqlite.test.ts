@@ -1,4 +1,4 @@
-import { mkdirSync } from 'node:fs';
+import { copyFileSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { World } from '../../../../../../testbed/index.ts';
@@ -44,6 +44,24 @@ test.for(engines)('a lock that a killed process left is removed only where nobod
   mkdirSync(`${file}.lock`);
   const database = open(file, () => true);
   database.exec('CREATE TABLE a (id INTEGER)');
+  database.close();
+});
+
+test.for(engines)('what a killed process had half written is undone: %s', async (engine) => {
+  await using world = new World();
+  const [file, left] = [join(world.folder, 'a.db'), join(world.folder, 'left.db')];
+  const open = await loadSqlite(engine);
+  const writer = open(file, () => true);
+  writer.exec(`CREATE TABLE a (version INTEGER, data BLOB);
+    WITH RECURSIVE rows (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM rows WHERE n < 200)
+    INSERT INTO a SELECT 1, zeroblob(3000) FROM rows`);
+  // With so small a cache, pages reach the file before the commit.
+  writer.exec('PRAGMA cache_size = 10; BEGIN; UPDATE a SET version = 2');
+  for (const ending of ['', '-journal']) copyFileSync(`${file}${ending}`, `${left}${ending}`);
+  mkdirSync(`${left}.lock`);
+  writer.close();
+  const database = open(left, () => true);
+  expect(database.all('SELECT DISTINCT version FROM a')).toEqual([{ version: 1 }]);
   database.close();
 });
 
