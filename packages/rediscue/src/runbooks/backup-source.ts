@@ -22,7 +22,7 @@ export const BackupSource = z.object({
   isRebuilt: z.boolean(),
   /** A later time, to which the archive leads: a server of its own replays it when it is needed. */
   point: z
-    .object({ at: z.string(), occurrence: z.number().optional(), program: z.string(), scratch: z.string() })
+    .object({ at: z.string(), occurrence: z.number().exactOptional(), program: z.string(), scratch: z.string() })
     .nullable()
     .default(null),
 });
