@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { runErrors } from '../../errors.ts';
 import type { Tools } from '../../tools.ts';
-import { takeOver } from './cluster-failover.ts';
+import { clusterFailover, takeOver } from './cluster-failover.ts';
 
 /** A replica with the default node timeout of 15 s. `isElected` answers each CLUSTER FAILOVER, by its time in ms. */
 function replica(isElected: (at: number) => boolean): Tools {
@@ -37,4 +37,21 @@ test('a replica that has lost its primary for a moment is asked again', async ()
   const tools = replica(() => ++asked > 1 || refuse());
   await takeOver('a:1', 'planned', tools);
   await expect(takeOver('a:1', 'planned', replica(refuse))).rejects.toThrow('Master is down');
+});
+
+test('the undo waits until the old primary has heard of the new one', async () => {
+  const roles: Record<string, string> = { 'old:1': 'master', 'new:1': 'master' };
+  let asked = 0;
+  const serverOf = (name: string) => ({
+    setting: async () => '15000',
+    info: async () => {
+      if (++asked === 3) roles['old:1'] = 'slave';
+      return new Map(Object.entries({ role: roles[name], master_link_status: 'up' }));
+    },
+    call: async () => Object.assign(roles, { 'old:1': 'master', 'new:1': 'slave' }),
+  });
+  const tools = { server: async (name: string) => serverOf(name), signal: new AbortController().signal };
+  const input = { from: 'old:1', to: 'new:1', how: 'planned' };
+  await clusterFailover.behaviour.undo?.(input as never, tools as unknown as Tools, null as never);
+  expect(roles).toEqual({ 'old:1': 'master', 'new:1': 'slave' });
 });

@@ -43,6 +43,10 @@ export const clusterFailover = defineOperation('cluster-failover', Input, {
     return `${to} is the primary now${follows ? `, and ${from} copies it` : ''}`;
   },
   undo: async ({ from, to }, tools) => {
+    const isReplica = async (name: string) => (await primaryOf(await tools.server(name))) !== null;
+    // Until an old primary has heard of the new one, both say that they are the primary.
+    if (!(await becomes(async () => (await isReplica(from)) || (await isReplica(to)), linkMs, tools)))
+      throw runErrors.notPossible({ why: `${from} and ${to} both say that they are the primary`, instead: null });
     await takeOver(from, 'planned', tools);
     await becomesReplica(to, tools);
     return `${from} is the primary again`;

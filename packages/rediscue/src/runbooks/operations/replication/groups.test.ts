@@ -45,7 +45,10 @@ test('Sentinel makes a replica the primary, and the old one again, after a kill 
 
 /** The old primary of a cluster learns from the new one that it is a replica. Until then, it takes no writes. */
 const leads = async (primary: Server, replica: Server): Promise<void> => {
-  await eventually('the roles are right', async () => (await isPrimary(primary)) && !(await isPrimary(replica)));
+  await eventually('the roles are right', async () => {
+    expect([await isPrimary(primary), await isPrimary(replica)]).toEqual([true, false]);
+    return true;
+  });
 };
 
 test('a replica takes over from its primary in a cluster, and gives the slots back, after a kill', async () => {
