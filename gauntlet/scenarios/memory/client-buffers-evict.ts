@@ -11,7 +11,8 @@ export default scenario({
     socket.pause();
     socket.write('MONITOR\r\n');
     const client = await server.client();
-    const page = ['SET', 'page', 'x'.repeat(500_000)];
+    // MONITOR needs far more processor time for a letter than for a line end.
+    const page = ['SET', 'page', '\n'.repeat(250_000)];
     await eventually('writes are refused', async () => {
       const refusals = await Promise.all(Array.from({ length: 50 }, () => client.refusal(...page)));
       return refusals.some((refusal) => refusal?.startsWith('OOM'));
