@@ -2,7 +2,7 @@ import type { SettingsLayer } from '../declared/app/index.ts';
 import type { ProjectModel } from '../declared/project/index.ts';
 import type { Files, Reader } from '../declared/reading.ts';
 import type { NotChecked } from '../facts/index.ts';
-import type { ProbeOptions } from '../probes/context.ts';
+import { type ProbeOptions, patience } from '../probes/context.ts';
 import type { Cluster } from '../probes/kubernetes/cluster.ts';
 import { withStackOf } from './own-stack.ts';
 import type { DiagnoseRequest } from './request.ts';
@@ -11,7 +11,7 @@ import type { DiagnoseRequest } from './request.ts';
 const readingShare = 0.4;
 /** They get so much of it in any case: on a busy machine, loading the code that reads them may take all the rest. */
 const leastShare = 0.1;
-/** An engine gets this time, or this share of a larger budget. */
+/** An engine gets this time, or this share of a larger budget. On a busy machine, it gets several times as much. */
 const engineMs = 1000;
 const engineShare = 0.1;
 
@@ -58,9 +58,9 @@ export async function readProjectFiles(
 /** Engines are opened once a run; what their containers really have is read before the files are judged. */
 async function openedEngines(environment: DiagnoseRequest['environment'], budgetMs: number, signal: AbortSignal) {
   const { openEngines, runningServices } = await import('../probes/machine.ts');
-  const ms = Math.min(Math.max(engineMs, budgetMs * engineShare), budgetMs * readingShare);
+  const ms = Math.min(Math.max(engineMs, budgetMs * engineShare) * patience(), budgetMs * readingShare);
   const engines = openEngines(environment, ms, signal);
-  return { opened: { engines }, running: await runningServices(engines, signal) };
+  return { opened: { engines }, running: await runningServices(engines, ms, signal) };
 }
 
 /** The files, and what runs in the cluster as a file of its own that beats them. */

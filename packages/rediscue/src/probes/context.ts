@@ -17,7 +17,7 @@ export interface Clock {
 }
 
 /** A server on a busy machine answers late. It must not be reported as silent. */
-const patience = () => Math.min(4, Math.max(1, (loadavg()[0] ?? 0) / availableParallelism() / 2));
+export const patience = (): number => Math.min(4, Math.max(1, (loadavg()[0] ?? 0) / availableParallelism() / 2));
 
 const systemClock: Clock = { now: () => Date.now(), tick: () => performance.now(), patience };
 

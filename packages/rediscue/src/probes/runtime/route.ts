@@ -8,7 +8,7 @@ import { isEveryAddress } from '../../common/own-machine.ts';
 import { isFrom } from '../../declared/compose/origin.ts';
 import type { DeclaredServer, Endpoint } from '../../declared/target/index.ts';
 import type { ProbeContext } from '../context.ts';
-import { enginesFor } from './engines.ts';
+import { engineLimit, enginesFor } from './engines.ts';
 import type { Inspected } from './inspect.ts';
 import { isMeant, namesOf } from './own.ts';
 
@@ -40,7 +40,7 @@ export async function findRoute(
   published: Published | null,
   context: ProbeContext,
 ): Promise<ServerRoute> {
-  const signal = signalWithin(context.limit(engineMs), context.signal);
+  const signal = signalWithin(engineLimit(context, engineMs), context.signal);
   const found = await Promise.race([
     enginesFor(context),
     new Promise<null>((resolve) => signal.addEventListener('abort', () => resolve(null), { once: true })),
@@ -91,7 +91,7 @@ export async function isHeldByOthers(
   context: ProbeContext,
 ): Promise<boolean> {
   if (project === null) return false;
-  const signal = signalWithin(context.limit(engineMs), context.signal);
+  const signal = signalWithin(engineLimit(context, engineMs), context.signal);
   const found = await Promise.race([
     enginesFor(context),
     new Promise<null>((resolve) => signal.addEventListener('abort', () => resolve(null), { once: true })),

@@ -29,9 +29,13 @@ export async function publishedServers(context: ProbeContext): Promise<number[]>
 const timeoutMs = 800;
 const maxInspected = 40;
 
-/** The compose services that run on this machine; empty when no engine answers in time. Never rejects. */
-export async function runningServices(opened: Promise<Engines>, signal: AbortSignal): Promise<RunningService[]> {
-  const limit = signalWithin(timeoutMs, signal);
+/** The compose services that run on this machine; empty when no engine answers within `ms`. Never rejects. */
+export async function runningServices(
+  opened: Promise<Engines>,
+  ms: number,
+  signal: AbortSignal,
+): Promise<RunningService[]> {
+  const limit = signalWithin(ms, signal);
   const over = new Promise<RunningService[]>((resolve) =>
     limit.addEventListener('abort', () => resolve([]), { once: true }),
   );
