@@ -4,7 +4,7 @@ import { confirmUntil } from './confirmation.ts';
 import type { RunDocument } from './contract.ts';
 import { holderOf } from './lock.ts';
 import type { Description, Operation } from './operation.ts';
-import { doingFileOf, type RunRecord, type StepRecord } from './records.ts';
+import { doingFileOf, type RunRecord, readRun, type StepRecord } from './records.ts';
 
 type Step = RunDocument['steps'][number];
 type Outcome = RunDocument['outcome'];
@@ -35,7 +35,9 @@ export function runDocument(record: RunRecord, isActive: boolean): RunDocument {
 
 /** The same with what its present step is doing. */
 export function presentRun(record: RunRecord, runs: string): RunDocument {
-  const document = runDocument(record, isHolder(record, holderOf(runs)));
+  const isActive = isHolder(record, holderOf(runs));
+  // It may have ended since its journal was read, and would seem interrupted.
+  const document = runDocument(record.outcome === null && !isActive ? readRun(runs, record.id) : record, isActive);
   return document.outcome === 'running' ? { ...document, doing: readDoing(runs, record.id) } : document;
 }
 

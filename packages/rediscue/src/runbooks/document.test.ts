@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest';
+import { World } from '../../../../testbed/index.ts';
+import { presentRun } from './document.ts';
+import { Journal } from './journal.ts';
+import { readRun, runsOf } from './records.ts';
+
+test('a run that ends while it is read was not interrupted', async () => {
+  await using world = new World();
+  const runs = runsOf(world.folder);
+  const start = { runbook: 'test', title: '', named: null, target: '', by: 'person' } as const;
+  using journal = Journal.begin(runs, { ...start, operations: [], causes: [] });
+  const read = readRun(runs, journal.record.id);
+  // Nobody has the project's lock.
+  expect(presentRun(read, runs).outcome).toBe('interrupted');
+  journal.write({ event: 'ended', outcome: 'done', why: null });
+  expect(presentRun(read, runs).outcome).toBe('done');
+});
