@@ -7,11 +7,11 @@ import type { Target } from '../declared/target/index.ts';
 import { Bases } from './bases.ts';
 import { ClockWatch, checkEveryMs } from './clock.ts';
 import { archiveErrors } from './errors.ts';
+import { FailedAttempts, type TroubleEvent } from './failed-attempts.ts';
 import { Follower } from './follower.ts';
 import { awaitNewPart } from './parts.ts';
 import { type Covered, type SelfTestOptions, testRegularly } from './self-test.ts';
 import { type Missing, watchStore } from './store-watch.ts';
-import { type TroubleEvent, Troubles } from './troubles.ts';
 
 /** What happens, for whoever shows it. */
 export type ArchiveEvent =
@@ -88,7 +88,7 @@ async function keepGroups(
   const working = AbortSignal.any([signal, failed.signal, changed.signal]);
   const givenUp = new AbortController();
   working.addEventListener('abort', () => deadline(lastMs, () => givenUp.abort()).unref(), { once: true });
-  const troubles = new Troubles(onEvent);
+  const attempts = new FailedAttempts(onEvent);
   const clock = new ClockWatch(({ from, to }) =>
     onEvent({ event: 'clock-set-back', from: new Date(from).toISOString(), to: new Date(to).toISOString() }),
   );
@@ -100,8 +100,8 @@ async function keepGroups(
     everyMs: backupEveryMs,
     onBackup: ({ id, shards }) =>
       onEvent({ event: 'backup', id, keys: shards.reduce((keys, shard) => keys + shard.keys, 0) }),
-    onTrouble: (error) => troubles.failed('backup', error),
-    onWorks: () => troubles.works('backup'),
+    onTrouble: (error) => attempts.failed('backup', error),
+    onWorks: () => attempts.works('backup'),
   });
   const firstSlots = groups.map(({ slots }) => slots?.[0]?.[0] ?? null);
   const followers = firstSlots.map(
@@ -117,8 +117,8 @@ async function keepGroups(
           onEvent({ event: 'following', server, replicationId, offset, isContinued: continues !== null });
           bases.checkAgain();
         },
-        onTrouble: (what, error) => troubles.failed(what, error, slot),
-        onWorks: (what) => troubles.works(what, slot),
+        onTrouble: (what, error) => attempts.failed(what, error, slot),
+        onWorks: (what) => attempts.works(what, slot),
         onRenamed: (command) => onEvent({ event: 'renamed', command }),
         onUnknown: (command, why) => onEvent({ event: 'unknown-command', command, why }),
         signal: working,

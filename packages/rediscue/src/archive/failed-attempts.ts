@@ -9,7 +9,7 @@ export type TroubleEvent =
   | { event: 'trouble'; with: Retried | 'test'; error: unknown; forMs: number; isRepeated: boolean }
   | { event: 'recovered'; with: Retried; forMs: number };
 
-interface Trouble {
+interface Failure {
   since: number;
   reportedAt: number;
   /** Of the errors that were reported. */
@@ -20,10 +20,10 @@ interface Trouble {
 
 const remindMs = 3_600_000;
 
-/** Knows which failed attempts are news, and when a trouble is over. */
-export class Troubles {
+/** Knows which failed attempts are news, and when it works again. */
+export class FailedAttempts {
   readonly #onEvent: (event: TroubleEvent) => void;
-  readonly #open = new Map<Retried, Trouble>();
+  readonly #open = new Map<Retried, Failure>();
 
   constructor(onEvent: (event: TroubleEvent) => void) {
     this.#onEvent = onEvent;
@@ -31,25 +31,25 @@ export class Troubles {
 
   failed(what: Retried, error: unknown, slot: number | null = null): void {
     const now = performance.now();
-    const trouble: Trouble = this.#open.get(what) ?? {
+    const failure: Failure = this.#open.get(what) ?? {
       since: now,
       reportedAt: now,
       codes: new Set(),
       slots: new Set(),
     };
-    this.#open.set(what, trouble);
+    this.#open.set(what, failure);
     const code = isRediscueError(error) ? error.code : null;
-    const isRepeated = trouble.codes.has(code) && now - trouble.reportedAt < remindMs;
-    if (!isRepeated) trouble.reportedAt = now;
-    trouble.codes.add(code);
-    trouble.slots.add(slot);
-    this.#onEvent({ event: 'trouble', with: what, error, forMs: Math.round(now - trouble.since), isRepeated });
+    const isRepeated = failure.codes.has(code) && now - failure.reportedAt < remindMs;
+    if (!isRepeated) failure.reportedAt = now;
+    failure.codes.add(code);
+    failure.slots.add(slot);
+    this.#onEvent({ event: 'trouble', with: what, error, forMs: Math.round(now - failure.since), isRepeated });
   }
 
   works(what: Retried, slot: number | null = null): void {
-    const trouble = this.#open.get(what);
-    if (!trouble?.slots.delete(slot) || trouble.slots.size > 0) return;
+    const failure = this.#open.get(what);
+    if (!failure?.slots.delete(slot) || failure.slots.size > 0) return;
     this.#open.delete(what);
-    this.#onEvent({ event: 'recovered', with: what, forMs: Math.round(performance.now() - trouble.since) });
+    this.#onEvent({ event: 'recovered', with: what, forMs: Math.round(performance.now() - failure.since) });
   }
 }

@@ -1,21 +1,21 @@
 import { expect, it, vi } from 'vitest';
-import { Troubles } from './troubles.ts';
+import { FailedAttempts } from './failed-attempts.ts';
 
 it('reports a trouble once, again each hour, and when it is over for all shards', () => {
   let minute = 0;
   vi.spyOn(performance, 'now').mockImplementation(() => minute * 60_000);
   const said: unknown[] = [];
-  const troubles = new Troubles((event) => {
+  const attempts = new FailedAttempts((event) => {
     if (event.event === 'recovered' || !event.isRepeated) said.push([minute, event.event, event.forMs / 60_000]);
   });
-  troubles.works('store', 0);
-  for (; minute < 130; minute += 1) for (const slot of [0, 5461]) troubles.failed('store', new Error('full'), slot);
-  troubles.works('store', 0);
-  troubles.works('server', 5461);
+  attempts.works('store', 0);
+  for (; minute < 130; minute += 1) for (const slot of [0, 5461]) attempts.failed('store', new Error('full'), slot);
+  attempts.works('store', 0);
+  attempts.works('server', 5461);
   minute += 1;
-  troubles.works('store', 5461);
-  troubles.works('store', 5461);
-  troubles.failed('store', new Error('full'), 0);
+  attempts.works('store', 5461);
+  attempts.works('store', 5461);
+  attempts.failed('store', new Error('full'), 0);
   expect(said).toEqual([
     [0, 'trouble', 0],
     [60, 'trouble', 60],
