@@ -42,7 +42,8 @@ describe.skipIf(!can('namespaces') || !can('firewall'))(
     /** Resolves inside the namespace, in a process that must also exit by itself. */
     const resolveThere = (host: string) =>
       runThere(`const { resolveHost } = ${imported('./resolve.ts')};
-      process.stdout.write(JSON.stringify(await resolveHost(${JSON.stringify(host)}, (ms) => ms, new AbortController().signal)));`);
+      const found = await resolveHost(${JSON.stringify(host)}, (ms) => ms, new AbortController().signal);
+       process.stdout.write(JSON.stringify(found));`);
 
     async function runThere(program: string): Promise<ResolveFact & { wallMs: number }> {
       const started = performance.now();
