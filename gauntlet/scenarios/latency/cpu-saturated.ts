@@ -1,6 +1,8 @@
 import { can, eventually, preferCpu, startServer } from '../../../testbed/index.ts';
 import { scenario } from '../../harness/scenario.ts';
 
+const clients = 100;
+
 export default scenario({
   name: 'clients ask for far more than one core can answer',
   alone: true,
@@ -14,7 +16,7 @@ export default scenario({
       '-p',
       String(server.port),
       '-c',
-      '100',
+      String(clients),
       '-n',
       '1000000000',
       '-q',
@@ -24,11 +26,11 @@ export default scenario({
     ]);
     // A server that waits for its core, or for its clients, is not saturated.
     if (can('cgroups')) for (const { pid } of [server, load]) preferCpu(world, pid as number, { isAlone: true });
-    await eventually('clients wait', async () => {
-      const asked = performance.now();
-      await client.call('PING');
-      return performance.now() - asked > 10;
-    });
+    // A slow PING would prove nothing: on a busy machine, it is slow before the first client has connected.
+    await eventually(
+      'all clients are asking',
+      async () => String(await client.call('CLIENT', 'LIST')).match(/ cmd=lpos /g)?.length === clients,
+    );
     return {
       targets: [`redis://127.0.0.1:${server.port}`],
       expect: {
