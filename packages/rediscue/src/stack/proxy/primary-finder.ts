@@ -11,10 +11,10 @@ const answerMs = 200;
 const undecidedMs = 500;
 
 /**
- * A new primary refuses writes until enough replicas follow it, which takes a moment. After this time they may be gone,
- * and clients can at least read.
+ * A new primary refuses writes until enough replicas follow it. Clients wait this long for that, and can then at least
+ * read. After a restart of the primary, its replicas need up to a second to connect, and another one to copy its data.
  */
-const joiningMs = 1000;
+const joiningMs = { whileOthersRun: 5000, otherwise: 1000 };
 
 /** A server that is loading its data answers INFO. PING then returns an error. */
 const questions: readonly Command[] = [['INFO', 'replication'], ['PING'], ['CONFIG', 'GET', 'min-replicas-to-write']];
@@ -36,7 +36,8 @@ export class PrimaryFinder {
   /** The supervisor's decision that was followed last. */
   #named: string | undefined;
   #current: Node | undefined;
-  #foundAt = performance.now();
+  readonly #now: () => number;
+  #foundAt: number;
   /** Since when the current primary lacks replicas. */
   #aloneSince: number | null = null;
   #round: Promise<Member | null> = Promise.resolve(null);
@@ -44,8 +45,10 @@ export class PrimaryFinder {
   /** Called when the current primary is replaced, or has become a replica. */
   onReplaced: () => void = () => undefined;
 
-  constructor({ nodes }: Stack, layout: Layout, password: string) {
+  constructor({ nodes }: Stack, layout: Layout, password: string, now = () => performance.now()) {
     this.#leaderFile = layout.leader;
+    this.#now = now;
+    this.#foundAt = now();
     this.#nodes = nodes.map((member) => ({
       member,
       // A primary that is replaced closes its connections.
@@ -71,14 +74,20 @@ export class PrimaryFinder {
       this.#follow(this.#nodes.find(({ member }) => member.name === named));
     }
     const role = this.#current === undefined ? null : await roleOf(this.#current);
-    const now = performance.now();
+    const now = this.#now();
     if (role === 'replica') this.onReplaced();
     this.#aloneSince = role === 'primary-without-replicas' ? (this.#aloneSince ?? now) : null;
-    if (this.#aloneSince !== null && now - this.#aloneSince < joiningMs) return null;
+    if (this.#aloneSince !== null && now - this.#aloneSince < this.#joiningMs()) return null;
     const isPrimary = role === 'primary' || role === 'primary-without-replicas';
     if (!isPrimary && (now - this.#foundAt < undecidedMs || !(await this.#followSentinels()))) return null;
     this.#foundAt = now;
     return this.#current?.member ?? null;
+  }
+
+  #joiningMs(): number {
+    const others = this.#nodes.filter((node) => node !== this.#current);
+    for (const { talk } of others) talk.open();
+    return others.some(({ talk }) => talk.isOpen) ? joiningMs.whileOthersRun : joiningMs.otherwise;
   }
 
   /** The supervisor hangs: the only other primary is the Sentinels' choice. False when there is none. */
