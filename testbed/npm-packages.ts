@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 
 const kept = join(import.meta.dirname, '../node_modules/.cache/npm-packages');
 const { platform, arch } = process;
@@ -15,7 +15,21 @@ export function npmPackage(name: string, version: string, beside: readonly strin
   const folder = join(kept, `${name}-${version}`);
   const installed = join(folder, 'node_modules', name);
   if (existsSync(installed)) return installed;
-  mkdirSync(folder, { recursive: true });
+  mkdirSync(dirname(folder), { recursive: true });
+  // Another test may want it at the same time, and must not find half of it.
+  const draft = mkdtempSync(`${folder}.`);
+  try {
+    install([`${name}@${version}`, ...beside], draft);
+    renameSync(draft, folder);
+  } catch (error) {
+    if (!existsSync(installed)) throw error;
+  } finally {
+    rmSync(draft, { recursive: true, force: true });
+  }
+  return installed;
+}
+
+function install(packages: readonly string[], folder: string): void {
   const done = spawnSync(
     'npm',
     [
@@ -28,8 +42,7 @@ export function npmPackage(name: string, version: string, beside: readonly strin
       '--loglevel=error',
       '--fetch-timeout=30000',
       '--fetch-retry-mintimeout=1000',
-      `${name}@${version}`,
-      ...beside,
+      ...packages,
     ],
     {
       cwd: folder,
@@ -38,9 +51,7 @@ export function npmPackage(name: string, version: string, beside: readonly strin
       shell: platform === 'win32',
     },
   );
-  if (done.status !== 0 || !existsSync(installed))
-    throw new Error(`npm could not bring ${name} ${version}: ${done.stderr || done.error?.message}`);
-  return installed;
+  if (done.status !== 0) throw new Error(`npm could not bring ${packages[0]}: ${done.stderr || done.error?.message}`);
 }
 
 /** The program of another version of Node.js. */
