@@ -26,7 +26,11 @@ const frugal = [
 /** What answers it is many times as large as what a diagnosis needs, and would stay in memory. */
 const isLarge = (question: Question): boolean => 'wants' in question && question.wants === 'runbooks';
 
-type Waiting = (reply: Reply | null) => void;
+interface Waiting {
+  /** The process that was asked. One that was closed before it may still be exiting. */
+  child: ChildProcess;
+  resolve: (reply: Reply | null) => void;
+}
 
 /**
  * A process that runs commands of ours, one after another. What hangs or crashes there takes nothing else with it, and
@@ -51,7 +55,7 @@ export class Session {
     const id = ++this.#last;
     const late = setTimeout(() => child.kill('SIGKILL'), limitMs);
     const reply = await new Promise<Reply | null>((resolve) => {
-      this.#waiting.set(id, resolve);
+      this.#waiting.set(id, { child, resolve });
       child.send({ ...question, id } satisfies Request, (error) => error && resolve(null));
     });
     clearTimeout(late);
@@ -78,11 +82,11 @@ export class Session {
       serialization: 'advanced',
       stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
     });
-    child.on('message', (reply: Reply) => this.#waiting.get(reply.id)?.(reply));
+    child.on('message', (reply: Reply) => this.#waiting.get(reply.id)?.resolve(reply));
     child.on('error', () => undefined);
     child.on('exit', () => {
       if (this.#child === child) this.#child = null;
-      for (const resolve of this.#waiting.values()) resolve(null);
+      for (const waiting of this.#waiting.values()) if (waiting.child === child) waiting.resolve(null);
     });
     // It alone keeps nobody alive: who asks does.
     child.unref();
