@@ -1,4 +1,4 @@
-import { urlPassword } from './mask-text.ts';
+import { listedPassword, urlPassword } from './mask-text.ts';
 import { hideRest, hideRestIn } from './rest-of-password.ts';
 import { secretDirectives, secretOptionNames, secretWords } from './secret-names.ts';
 
@@ -72,6 +72,7 @@ export function maskValues(words: readonly string[]): { shown: string[]; hasSecr
       .replace(urlPassword, (whole, before: string, value: string) =>
         value === '' ? whole : `${before}${hide(value)}@`,
       )
+      .replace(listedPassword, '$1***')
       .replace(directiveInWord, (_, before: string) => before + hide('x'))
       .replace(
         /((?:redis|valkey)-cli\b.{0,1000}?\s(?:-a|--pass)\s+)(?:"[^"]*"|'[^']*'|[^\s"']+)(?:["']?\w\S*)?/gi,

@@ -16,10 +16,14 @@ test.each([
   ['- --requirepass\n- blue\n- --port', '- --requirepass\n- ***\n- --port'],
   ['["redis-cli", "-a", "blue horse", "ping"]', '["redis-cli", "-a", ***, "ping"]'],
   ['redis-server --requirepass blue --port 1', 'redis-server --requirepass *** --port 1'],
+  ['- REDIS_HOSTS=a:cache:6379:0:blue,b:cache:6379', '- REDIS_HOSTS=a:cache:6379:0:***,b:cache:6379'],
+  ['value: "a:10.0.0.5:${PORT}:12:blue:horse"', 'value: "a:10.0.0.5:${PORT}:12:***"'],
 ])('hides the secret in %j', (text, shown) => expect(maskLines(text).join('\n')).toBe(shown));
 
 test.each([
   'REDIS_URL=redis://cache:6379/0 # ask me@example.com',
+  'REDIS_HOSTS=a:cache:6379:0:${REDIS_PASSWORD}',
+  'bind 2600:1901:1234:0:38d7::1',
   'REDIS_PASSWORD_FILE: /run/secrets/redis',
   'REDISCLI_AUTH="$REDIS_PASSWORD" redis-cli ping',
   'auth:\n  enabled: true',

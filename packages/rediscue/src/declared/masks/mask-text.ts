@@ -6,6 +6,12 @@ const maxLength = 300;
 const value = `(?:"[^"]*"?|'[^']*'?)?\\S*`;
 /** Up to the last `@`: people don't escape a `/` or `@` in a password. A port is none. */
 export const urlPassword = /(:\/\/[^\s/@:]*:)((?!\d{1,5}[/?,"'])(?:(?!:\/\/)[^\s",]){1,500}|[^\s@/]*)@/g;
+/** `label:host:port:db:password`. A host has more than hex digits: an IPv6 address and a time have five parts, too. */
+export const listedPassword = new RegExp(
+  `((?<![\\w.:-])[\\w.-]{1,80}:(?=[\\w.-]{0,80}[g-z_.$-])[\\w.$\\{}-]{1,200}:(?:\\d{2,5}|\\$[\\w{}]{1,60}):\\d{1,2}:)` +
+    `(?!\\$\\{?[A-Z_]+\\}?(?:[\\s,"']|$))((?:[^\\s,"']|["']\\b)+)`,
+  'g',
+);
 const directive = new RegExp(`\\b(${secretDirectives})\\s+${value}`, 'gi');
 /** A server repeats a line that it refuses, such as one with a password of two words. */
 const refusedLine = new RegExp(`(>>> '(?:${secretDirectives}) ).*`, 'gi');
@@ -40,6 +46,7 @@ export const maskText = (text: string): string => maskSecrets(text).slice(0, max
 export function maskSecrets(text: string): string {
   return text
     .replace(urlPassword, '$1***@')
+    .replace(listedPassword, '$1***')
     .replace(refusedLine, '$1***')
     .replace(directive, '$1 ***')
     .replace(authPass, '$1 ***')

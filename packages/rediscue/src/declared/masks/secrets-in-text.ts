@@ -1,4 +1,5 @@
 import { isVariableName } from '../placeholder.ts';
+import { listedPassword } from './mask-text.ts';
 import { isSecretName } from './secret-names.ts';
 
 /** What is before the last `@` of a URL: some passwords hold one, or a `/`, that nobody escaped. */
@@ -37,6 +38,7 @@ export function* secretsInText(text: string): Generator<string> {
   for (const [, name = '', ...values] of text.matchAll(named))
     if (isSecretName(name)) yield* words(values.find((value) => value !== undefined) ?? '');
   for (const [, name = '', value = ''] of text.matchAll(line)) if (isSecretName(name)) yield* words(value);
+  for (const [, , secret = ''] of text.matchAll(listedPassword)) yield* words(secret);
   for (const [, secret = ''] of text.matchAll(sentinel)) yield secret;
   for (const [, rules = ''] of text.matchAll(accessRule))
     for (const rule of rules.split(/[\s"']+/)) if (/^[><#!]/.test(rule)) yield rule.slice(1);
