@@ -98,6 +98,8 @@ export const always: readonly KnownImage[] = [
   {
     images: ['chocobozzz/peertube'],
     reads: 'PEERTUBE_REDIS_{HOSTNAME,PORT,AUTH}',
+    without: 'redis:6379',
+    settingsIn: '/config',
     good: 'PEERTUBE_REDIS_HOSTNAME=redis',
     bad: 'PEERTUBE_REDIS_HOSTNAME=localhost',
     source: 'Chocobozzz/PeerTube: support/docker/production/config/custom-environment-variables.yaml',
@@ -175,6 +177,13 @@ export const always: readonly KnownImage[] = [
     good: 'REDIS_ADDR=redis:6379',
     bad: 'REDIS_HOST=redis',
     source: 'hibiken/asynqmon: cmd/asynqmon/main.go',
+  },
+  {
+    images: ['rediscommander/redis-commander', 'ghcr.io/joeferner/redis-commander'],
+    reads: 'REDIS_{HOST,PORT,PASSWORD,DB}',
+    good: 'REDIS_HOSTS=local:redis:6379',
+    bad: 'REDIS_HOSTS=local:localhost:6379',
+    source: 'joeferner/redis-commander: docker/entrypoint.sh',
   },
   {
     images: ['frappe/erpnext'],

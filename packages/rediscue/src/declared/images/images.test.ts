@@ -39,3 +39,38 @@ test('an address that is set elsewhere is not the default', async () => {
 test('an unknown image may have its host in any variable: a port alone says nothing', async () => {
   expect(await targetsOf('example/modules:1', 'REDIS_BACKEND=redis REDIS_PORT=6379')).toEqual([]);
 });
+
+describe('the list of Redis Commander', () => {
+  const image = 'rediscommander/redis-commander';
+
+  test.each(['redis', 'local:redis', 'local:redis:6379:2', 'queue:redis:6379,test:redis:6379:1'])(
+    '%s works',
+    async (list) => {
+      expect(isWell(await targetsOf(image, `REDIS_HOSTS=${list}`))).toBe(true);
+    },
+  );
+
+  test.each(['redis:6379', 'local:redis:6379:0:moonlight', 'a:redis:6379,b:cache:6379'])("%s doesn't", async (list) => {
+    const targets = await targetsOf(image, `REDIS_HOSTS=${list}`);
+    expect([targets.length > 0, isWell(targets)]).toEqual([true, false]);
+    expect(JSON.stringify(targets)).not.toContain('moonlight');
+  });
+
+  test('takes no password from the variable of the single connection', async () => {
+    expect(isWell(await targetsOf(image, 'REDIS_HOSTS=local:redis REDIS_PASSWORD=moonlight'))).toBe(true);
+  });
+
+  test('is not how other images read the name', async () => {
+    expect(await targetsOf('example/shop:1', 'REDIS_HOSTS=local:redis:6379')).toEqual([]);
+  });
+});
+
+test('a version from before its switch always uses Redis', async () => {
+  expect(await targetsOf('kutt/kutt:v2.7.4', 'REDIS_HOST=127.0.0.1')).toHaveLength(1);
+  expect(await targetsOf('kutt/kutt:v3.2.0', 'REDIS_HOST=127.0.0.1')).toEqual([]);
+});
+
+test("the default doesn't count where mounted settings may replace it", async () => {
+  expect(await targetsOf('chocobozzz/peertube', '')).toHaveLength(1);
+  expect(await targetsOf('chocobozzz/peertube', '', '    volumes: ["./config:/config"]\n')).toEqual([]);
+});

@@ -79,6 +79,12 @@ function fallbackOf({ setting, form }: Read, address: string, hasHost: boolean):
 /** The file of its sources by which an image is known. Where a project has it, the project is what the image is made from. */
 export const sourceFileOf = (image: string): string | null => /: ([^,]+)/.exec(rowOf(image)?.source ?? '')?.[1] ?? null;
 
+/** Something is mounted where the image looks for settings of its own. */
+export function hasOwnSettings(image: string, mounts: readonly { target: string }[]): boolean {
+  const folder = rowOf(image)?.settingsIn;
+  return folder !== undefined && mounts.some(({ target }) => `${target}/`.startsWith(`${folder}/`));
+}
+
 export const isKnownImage = (image: string): boolean => rowOf(image) !== undefined;
 
 const rowOf = (image: string): KnownImage | undefined => {
@@ -92,11 +98,11 @@ const isAddress = (setting: Setting): boolean => ['URL', 'HOST', 'SENTINELS', 'C
 
 const textOf = (name: string, given: Given): string => given.find((each) => each.name === name)?.value ?? '';
 
-function isOff({ only, off, until }: KnownImage, image: string, given: Given): boolean {
+function isOff({ only, onlySince, off, until }: KnownImage, image: string, given: Given): boolean {
   const has = (values: Readonly<Record<string, RegExp>>) =>
     Object.entries(values).some(([name, value]) => value.test(textOf(name, given)));
   return (
-    (only !== undefined && !has(only)) ||
+    (only !== undefined && !has(only) && !(onlySince !== undefined && isOlder(image, onlySince))) ||
     (off !== undefined && has(off)) ||
     (until !== undefined && !isOlder(image, until))
   );
@@ -105,7 +111,7 @@ function isOff({ only, off, until }: KnownImage, image: string, given: Given): b
 /** By its tag; `latest` isn't. */
 function isOlder(image: string, version: string): boolean {
   const numbers = (text: string) => text.split('.').map((part) => Number.parseInt(part, 10));
-  const own = numbers(tagOf(image) ?? '');
+  const own = numbers((tagOf(image) ?? '').replace(/^v/, ''));
   for (const [index, number] of numbers(version).entries()) {
     const part = own[index] ?? 0;
     if (Number.isNaN(part)) return false;

@@ -14,10 +14,14 @@ export interface KnownImage {
    * redis:6379@QUEUE`. Absent: nothing, or that depends on its other files.
    */
   without?: string;
+  /** A folder with settings that beat `without`. If something is mounted there, `without` isn't known to count. */
+  settingsIn?: string;
   /** It doesn't start if nothing names a server. */
   isNeeded?: true;
   /** It uses a Redis outside itself only if one of these variables or options has such a value. */
   only?: Readonly<Record<string, RegExp>>;
+  /** First version with `only`: older ones always use a Redis. */
+  onlySince?: string;
   /** It uses none if one of these has such a value. */
   off?: Readonly<Record<string, RegExp>>;
   /** First version that uses no Redis. */

@@ -184,6 +184,7 @@ export const optional: readonly KnownImage[] = [
     reads: 'REDIS_{HOST,PORT,PASSWORD,DB}',
     without: '127.0.0.1:6379',
     only: { REDIS_ENABLED: yes },
+    onlySince: '3',
     good: 'REDIS_ENABLED=true REDIS_HOST=redis',
     bad: 'REDIS_ENABLED=true',
     source: 'thedevs-network/kutt: server/env.js',

@@ -1,7 +1,7 @@
-import { dirname, isAbsolute, join } from 'node:path/posix';
+import { dirname } from 'node:path/posix';
 import { type ContainerOrigin, isFrom, originOf } from '../compose/origin.ts';
 import type { Layer } from '../environment/layers.ts';
-import { isKnownImage, readingOfImage } from '../images/index.ts';
+import { hasOwnSettings, isKnownImage, readingOfImage } from '../images/index.ts';
 import type { Files, Program, Use } from '../reading.ts';
 import { appRoots, isWithin } from './app-root.ts';
 import { settingsOf, withArguments } from './arguments.ts';
@@ -12,8 +12,10 @@ import { type Effective, effectiveLayers, matters, type RawLayer, type Unread } 
 import { envFiles, filesFor, modeIn, ofApplication, readsMode } from './env-files.ts';
 import { environmentIn, isForContainers, usesFor, variantsOf } from './environments.ts';
 import { asFrameworkReads } from './framework-rules.ts';
+import { withHostList } from './host-list.ts';
 import { kindOfProgram } from './kind-of-program.ts';
 import { dockerfileOf } from './made-from-folder.ts';
+import { withFiles } from './named-files.ts';
 import { usesOfRedis } from './other-servers.ts';
 import { withProfiles } from './profiles.ts';
 import type { ProjectReading } from './read-project.ts';
@@ -121,7 +123,7 @@ function ofProgram(
       (use) => uses.includes(use) || isWithin(use.place.file, folder ?? '.'),
     ),
   );
-  const given = withArguments(layers, command);
+  const given = withHostList(withArguments(layers, command), program.image);
   const from = program.image ?? image?.image ?? null;
   // What it does without a variable counts only where everything that it is given is known.
   const lacksFile = lacksEnvFile(program);
@@ -129,6 +131,7 @@ function ofProgram(
     given === layers &&
     program.format === 'compose' &&
     !lacksFile &&
+    !hasOwnSettings(from?.value ?? '', program.mounts) &&
     !program.mounts.some((each) => maySet(each, files.text));
   const ofImage =
     chosen.length > 0 || from === null ? null : readingOfImage(from, settingsOf(layers, command), isWhole);
@@ -275,26 +278,6 @@ function ofFolders(
         .map((variant) => consumer(variant)),
     ];
   });
-}
-
-/**
- * `REDIS_PASSWORD_FILE` and its like name a file: in a container the one that is mounted there, elsewhere one beside
- * the application.
- */
-function withFiles(layers: readonly RawLayer[], folder: string, program: Program | null, files: Files): RawLayer[] {
-  const resolved = (value: string): string => {
-    const mount = program?.mounts.find(({ source, target }) => source !== null && target === value);
-    if (mount?.source) return isAbsolute(mount.source) ? mount.source : join(files.root, mount.source);
-    return isAbsolute(value) ? value : join(files.root, folder, value);
-  };
-  return layers.map(({ origin, variables }) => ({
-    origin,
-    variables: variables.map((variable) =>
-      variable.place !== null && variable.value && variable.name.endsWith('_FILE')
-        ? { ...variable, value: resolved(variable.value) }
-        : variable,
-    ),
-  }));
 }
 
 const environmentLayer = ({ environment }: Files): RawLayer => ({
