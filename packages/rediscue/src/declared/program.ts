@@ -89,6 +89,8 @@ export interface Mount {
   source: string | null;
   target: string;
   readOnly: boolean;
+  /** A claim of a pod whose owner nothing sets: no `fsGroup`, and no init container mounts it. */
+  hasNoOwner?: true;
   place: FilePlace;
 }
 

@@ -31,6 +31,8 @@ export const ProgramFact = z.object({
   isBuilt: z.boolean().default(true),
   /** Masked. */
   command: placed(z.array(z.string())).nullable(),
+  /** Folder in its container in which its command starts, where the file says one. */
+  workingFolder: z.string().optional(),
   /** Some word of the command, or a variable in an image, holds a password. */
   secretInCommand: FilePlace.nullable(),
   variables: z.array(ShownValue),
@@ -60,6 +62,8 @@ export const ProgramFact = z.object({
       source: z.string().nullable(),
       target: z.string(),
       readOnly: z.boolean(),
+      /** A claim of a pod whose owner nothing sets: no `fsGroup`, and no init container mounts it. */
+      hasNoOwner: z.literal(true).optional(),
       place: FilePlace,
       /** What exists at a bind's source; null: nothing, or it wasn't checked (`isLookedAt` false). */
       sourceIs: z.enum(['file', 'folder', 'empty-folder']).nullable(),

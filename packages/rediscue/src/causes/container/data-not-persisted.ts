@@ -6,6 +6,7 @@ import {
   covers,
   dataFolder,
   hasSavePoints,
+  imageFamily,
   isContainer,
   isKnown,
   placeOfSetting,
@@ -16,9 +17,13 @@ import { defineCause, type EndpointView } from '../define.ts';
 import { container, containers } from '../example-parts.ts';
 import { administer, change, declaredStart, edit, fix } from '../fixes/index.ts';
 import { type Container, runningContainer } from '../live/index.ts';
+import { volumesOfOfficialImage } from './own-data-folders.ts';
 
 const namedVolume = '/var/lib/docker/volumes/shop_redis/_data';
 const namelessVolume = `/var/lib/docker/volumes/${'0f'.repeat(32)}/_data`;
+const stack = 'redis/redis-stack-server:7.4.0-v8';
+const withVolume = (image: string, lines: string, target = '/data') =>
+  compose({ redis: `image: ${image}\nvolumes: ["saved:${target}"]\n${lines}` }, 'volumes:\n  saved: {}\n');
 const inData = { config: { value: { values: { appendonly: 'yes' } } } } as const;
 
 export default defineCause({
@@ -30,7 +35,8 @@ export default defineCause({
   detection:
     'Persistence is on (an append-only file, save points that somebody set, or queues in the data), but no ' +
     'volume or bind mount covers `dir`. If there are only the default save points, it is a warning. Or a volume for ' +
-    'the data is mounted where Redis does not save, such as /var/lib/redis in the official image.',
+    'the data is mounted where Redis does not save, such as /var/lib/redis in the official image, or /data if the ' +
+    'command is `redis-stack-server` or the image is FalkorDB.',
   advice:
     'Mount a named volume at the data folder. Back up the data first, because it is lost when the container is ' +
     'created again.',
@@ -65,51 +71,56 @@ export default defineCause({
       ),
     };
   },
-  inFiles: inServers((server) => {
-    const folder = isContainer(server) ? dataFolder(server) : null;
-    // A replica copies its data from its primary again.
-    if (
-      folder === null ||
-      isThrowaway(server) ||
-      sourceOfReplica(server) !== null ||
-      server.setting('cluster-enabled') === 'yes'
-    )
-      return null;
-    const appends = appendsOnPurpose(server);
-    // A complete configuration that was copied from elsewhere has save points that nobody chose.
-    // A configuration that can't be read may save there.
-    const isElsewhere = isKnown(server) && !savesNothing(server);
-    const stray = server.mounts.find(
-      ({ kind, source, target }) => isElsewhere && kind !== 'tmpfs' && isForData(source, target),
-    );
-    if (!appends && !stray && !hasSavePoints(server)) return null;
-    const mounts = server.mounts.filter((mount) => covers(mount, folder));
-    if (mounts.some(({ kind }) => kind !== 'tmpfs')) return null;
-    const place = placeOfSetting(server, appends ? 'appendonly' : 'save');
-    if (stray)
+  inFiles: [
+    volumesOfOfficialImage,
+    inServers((server) => {
+      const folder = isContainer(server) ? dataFolder(server) : null;
+      // A replica copies its data from its primary again.
+      if (
+        folder === null ||
+        isThrowaway(server) ||
+        sourceOfReplica(server) !== null ||
+        server.setting('cluster-enabled') === 'yes'
+      )
+        return null;
+      const appends = appendsOnPurpose(server);
+      // A complete configuration that was copied from elsewhere has save points that nobody chose.
+      // A configuration that can't be read may save there.
+      const isElsewhere = isKnown(server) && !savesNothing(server);
+      const stray = server.mounts.find(
+        ({ kind, source, target }) => isElsewhere && kind !== 'tmpfs' && isForData(source, target),
+      );
+      if (!appends && !stray && !hasSavePoints(server)) return null;
+      const mounts = server.mounts.filter((mount) => covers(mount, folder));
+      if (mounts.some(({ kind }) => kind !== 'tmpfs')) return null;
+      const place = placeOfSetting(server, appends ? 'appendonly' : 'save');
+      // A command replaces the start script that would choose the folder.
+      const isByCommand =
+        imageFamily(server) === 'stack' && server.command !== null && server.setting('dir') === undefined;
+      const [move, add] = isByCommand
+        ? [`Add \`--dir ${stray?.target}\` to its command`, 'Add `--dir /data`, and mount a named volume at /data']
+        : [`Mount the volume at ${folder} instead`, `Mount a named volume at ${folder}`];
+      if (stray)
+        return {
+          summary:
+            `The data of \`${server.name}\` is lost when its container is created again: Redis saves it in ` +
+            `${folder}, but the volume is mounted at ${stray.target}.`,
+          where: stray.place,
+          remedies: change(
+            `${move}. If \`${server.name}\` is running, back up its data first, and restore it there`,
+            isByCommand ? server.command?.place : stray.place,
+          ),
+        };
       return {
+        severity: !appends && 'warning',
         summary:
-          `The data of \`${server.name}\` is lost when its container is created again: Redis saves it in ${folder}, ` +
-          `but the volume is mounted at ${stray.target}.`,
-        where: stray.place,
-        remedies: change(
-          `Mount the volume at ${folder} instead. If \`${server.name}\` is running, back up its data first, and ` +
-            'restore it there',
-          stray.place,
-        ),
+          `The data of \`${server.name}\` is lost when its container is created again: ${folder} is ` +
+          `${mounts.length > 0 ? 'in memory, or on a volume that is deleted with the pod' : 'not on a volume'}.`,
+        where: mounts[0]?.place ?? place,
+        remedies: change(`${add} in \`${server.name}\`. If it is running, back up its data first`, server.place),
       };
-    return {
-      severity: !appends && 'warning',
-      summary:
-        `The data of \`${server.name}\` is lost when its container is created again: ${folder} is ` +
-        `${mounts.length > 0 ? 'in memory, or on a volume that is deleted with the pod' : 'not on a volume'}.`,
-      where: mounts[0]?.place ?? place,
-      remedies: change(
-        `Mount a named volume at ${folder} in \`${server.name}\`. If it is running, back up its data first`,
-        server.place,
-      ),
-    };
-  }),
+    }),
+  ],
   examples: {
     bad: [
       {
@@ -155,8 +166,46 @@ export default defineCause({
         files: compose({ redis: 'volumes: ["cache:/var/lib/redis/data"]' }, 'volumes:\n  cache: {}\n'),
         at: 'docker-compose.yml:4',
       },
+      {
+        name: 'compose: a command replaces the start script of Redis Stack',
+        says: 'Redis saves it in /var/lib/redis-stack',
+        files: withVolume(stack, 'command: redis-stack-server --appendonly yes'),
+        at: 'docker-compose.yml:4',
+      },
+      {
+        name: 'compose: `redis-server` in the image of Redis Stack, which has no working folder',
+        says: 'Redis saves it in /,',
+        files: withVolume(stack, 'command: redis-server --appendonly yes'),
+        at: 'docker-compose.yml:4',
+      },
+      {
+        name: 'compose: FalkorDB with a volume at /data',
+        says: 'FalkorDB saves it in /var/lib/falkordb/data',
+        files: withVolume('falkordb/falkordb:v4.14.0', 'environment: { REDIS_ARGS: --dir /data }'),
+        at: 'docker-compose.yml:4',
+      },
     ],
     good: [
+      {
+        name: 'compose: Redis Stack with its start script',
+        files: withVolume(stack, 'environment: { REDIS_ARGS: --appendonly yes }'),
+      },
+      {
+        name: 'compose: a command for Redis Stack that names the folder',
+        files: withVolume(stack, 'command: redis-stack-server --appendonly yes --dir /data'),
+      },
+      {
+        name: 'compose: a command for Redis Stack, and a volume where it saves',
+        files: withVolume(stack, 'command: redis-stack-server --appendonly yes', '/var/lib/redis-stack'),
+      },
+      {
+        name: 'compose: the server starts in the folder of the volume',
+        files: withVolume('redis:7.4', 'working_dir: /var/lib/redis', '/var/lib/redis'),
+      },
+      {
+        name: 'compose: FalkorDB is set to save in /data',
+        files: withVolume('falkordb/falkordb:v4.14.0', 'environment: { FALKORDB_DATA_PATH: /data }'),
+      },
       {
         name: 'a volume at the data folder',
         facts: { endpoints: { '127.0.0.1:6379': { ...inData, containers: containers(container()) } } },

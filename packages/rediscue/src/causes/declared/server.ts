@@ -31,8 +31,28 @@ export function dataFolder(server: ProgramView): string | null {
   const family = imageFamily(server);
   if (family === 'bitnami')
     return /valkey/i.test(server.image?.value ?? '') ? '/bitnami/valkey/data' : '/bitnami/redis/data';
-  return family === null ? null : '/data';
+  if (family === 'stack') return folderOfStack(server);
+  return family === null ? null : startFolder(server, '/data');
 }
+
+/** Where its command starts: as the file says, or else as the image does. */
+const startFolder = ({ workingFolder }: ProgramView, ofImage: string): string | null =>
+  workingFolder === undefined ? ofImage : (/^\/[^$*{]*$/.exec(workingFolder)?.[0] ?? null);
+
+/** Only the start script of Redis Stack's image chooses /data, and a command replaces that script. */
+function folderOfStack(server: ProgramView): string | null {
+  const words = server.command?.value ?? [];
+  if (words.length === 0 || words[0] === '/entrypoint.sh') return isGiven(server, 'REDIS_DATA_DIR') ? null : '/data';
+  if (server.isBuilt || !isKnown(server) || /^-|\.conf$/.test(words[0] ?? '')) return null;
+  if (/(^|[\s;&])cd\s/.test(words.join(' '))) return null;
+  return words.some((word) => stackProgram.test(word)) ? '/var/lib/redis-stack' : startFolder(server, '/');
+}
+
+const stackProgram = /(^|[/\s])redis-stack-server(\s|$)/;
+
+/** A file sets this variable for it, or may. */
+export const isGiven = ({ variables, mayHaveMoreVariables }: ProgramView, name: string): boolean =>
+  mayHaveMoreVariables === true || variables.some((each) => each.name === name);
 
 /** A folder or one above it is mounted there. */
 export const covers = ({ target }: Pick<Mount, 'target'>, folder: string): boolean =>
@@ -43,7 +63,7 @@ export function isKnown(server: ProgramView): boolean {
   if (!server.server?.isComplete) return false;
   const words = server.command?.value ?? [];
   const isDirect =
-    words.some((word) => /(^|[/\s])(redis|valkey|keydb)-(server|sentinel)(\s|$)/.test(word)) ||
+    words.some((word) => /(^|[/\s])(redis(-stack)?|valkey|keydb)-(server|sentinel)(\s|$)/.test(word)) ||
     /^-|\.conf$/.test(words[0] ?? '-');
   return isDirect && (words.length > 0 || imageFamily(server) !== null);
 }
@@ -118,7 +138,7 @@ const isPlainSentinel = ({ kind, image, command, server }: ProgramView): boolean
 
 /** The image is older than this version; null: its tag names none, or only a major one that moved past it. */
 export function isOlderThan({ image }: ProgramView, major: number, minor: number): boolean {
-  const [, first, second] = /^(\d+)(?:\.(\d+))?/.exec((image && tagOf(image.value)) ?? '') ?? [];
+  const [, first, second] = /^v?(\d+)(?:\.(\d+))?/.exec((image && tagOf(image.value)) ?? '') ?? [];
   if (first === undefined) return false;
   return Number(first) < major || (Number(first) === major && second !== undefined && Number(second) < minor);
 }

@@ -14,6 +14,7 @@ import {
   through,
 } from '../fixes/index.ts';
 import { logPlace } from '../live/index.ts';
+import { claimsOfRoot, statefulSet } from './claims-of-root.ts';
 import { explainedByFailedSave } from './consequences.ts';
 import { mountedReadOnly, readOnlyOf } from './read-only.ts';
 import { saveFault } from './save-fault.ts';
@@ -48,7 +49,8 @@ export default defineCause({
     'of user or a read-only mount. Saves fail and writes are refused, or the server does not start.',
   detection:
     'A save or a start failed, and the reply or the newest failure in the log says EACCES, EPERM or EROFS. Or the ' +
-    'owner and mode of the directory do not allow the server to use it. If nothing has failed yet, it is a `warning`.',
+    'owner and mode of the directory do not allow the server to use it. If nothing has failed yet, it is a ' +
+    '`warning`. So is a pod that runs Redis as another user than root, with a volume claim and without `fsGroup`.',
   advice:
     'Give the directory and its files to the user of the server, or mount it writable, then save once. Where ' +
     'systemd or a container makes it read-only, change that there: `ReadWritePaths=`, or the volume.',
@@ -96,6 +98,7 @@ export default defineCause({
       ],
     };
   },
+  inFiles: claimsOfRoot,
   examples: {
     bad: [
       {
@@ -155,8 +158,17 @@ export default defineCause({
         name: 'nothing has failed yet',
         facts: { process: serverProcess(), data: dataOf({ owner: 'root', mode: '0755', writableByServer: false }) },
       },
+      { name: 'Kubernetes: a user and a claim, but no fsGroup', files: statefulSet(''), at: 'redis.yaml:11' },
     ],
     good: [
+      { name: 'Kubernetes: with fsGroup', files: statefulSet('securityContext: { fsGroup: 1000 }') },
+      { name: 'Kubernetes: the image starts as root, and takes the folder', files: statefulSet('', '') },
+      {
+        name: 'Kubernetes: an init container prepares the volume',
+        files: statefulSet(
+          'initContainers: [{ name: own, image: busybox, volumeMounts: [{ name: data, mountPath: /d }] }]',
+        ),
+      },
       {
         name: "the directory can't be checked from here",
         facts: { data: dataOf({ owner: 'root', writableByServer: null }) },

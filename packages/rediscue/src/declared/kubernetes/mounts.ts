@@ -20,10 +20,18 @@ export function mountsOf(container: Node, workload: Workload, by: string, look: 
     if (!found && !text.includes('{{')) look.missing({ kind: 'volume', name: text, by, place, isCertain: true });
     return (found ?? []).map(({ kind, source }) => {
       const readOnly = isTrueAt(item, 'readOnly') || kind === 'config' || kind === 'secret';
-      return { kind, source, target, readOnly, place };
+      const hasNoOwner = kind === 'volume' && source !== null && !isOwnerSet(text, container, workload);
+      return { kind, source, target, readOnly, ...(hasNoOwner && { hasNoOwner }), place };
     });
   });
 }
+
+/** Kubernetes gives a volume to the pod's `fsGroup`. An init container that mounts it may change its owner, too. */
+const isOwnerSet = (volume: string, container: Node, { spec }: Workload): boolean =>
+  at(spec, 'securityContext', 'fsGroup') !== undefined ||
+  itemsAt(spec, 'initContainers').some(
+    (each) => each !== container && itemsAt(each, 'volumeMounts').some((item) => textAt(item, 'name') === volume),
+  );
 
 function volumesOf(workload: Workload): Map<string, Volume[]> {
   const volumes = new Map<string, Volume[]>();

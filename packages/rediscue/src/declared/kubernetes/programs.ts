@@ -29,6 +29,7 @@ export function programOf(
   const probes = isInit && textAt(node, 'restartPolicy') !== 'Always' ? [] : probesOf(node);
   const hostNetwork = isTrueAt(workload.spec, 'hostNetwork');
   const image = scalarAt(node, 'image');
+  const workingFolder = textAt(node, 'workingDir');
   const program = makeProgram({
     name,
     format: 'kubernetes',
@@ -38,6 +39,7 @@ export function programOf(
     variant: workload.manifest.variant,
     image: image && !isFilledIn(image.text) ? { value: image.text, place: image.place } : null,
     command: commandOf(node, name, environment.lookup, look),
+    ...(workingFolder !== null && { workingFolder }),
     layers: environment.layers,
     ...(environment.isOpen && { mayHaveMoreVariables: true }),
     ports: portsOf(node, hostNetwork),

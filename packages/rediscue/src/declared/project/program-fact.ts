@@ -36,6 +36,7 @@ export function programFact(program: Program, server: ServerSettings | null, fil
     // In a torn file it may be anything.
     image: program.image && { ...program.image, value: maskSecrets(program.image.value) },
     command: program.command === null || words === null ? null : { value: words.shown, place: program.command.place },
+    ...(program.workingFolder !== undefined && { workingFolder: maskSecrets(program.workingFolder) }),
     secretInCommand: words?.hasSecret ? (program.command?.place ?? null) : null,
     variables: effectiveVariables(program),
     ...(program.mayHaveMoreVariables && { mayHaveMoreVariables: true }),

@@ -19,7 +19,7 @@ export interface ServerCommand {
   unset: { name: string; place: FilePlace }[];
 }
 
-const binary = /^(redis|valkey|keydb)-(server|sentinel)(\.exe)?$/i;
+const binary = /^(redis(-stack)?|valkey|keydb)-(server|sentinel)(\.exe)?$/i;
 /** Programs that start another with the rest of their words. */
 const starters =
   /^(exec|env|nohup|sudo|gosu|su-exec|tini|dumb-init|setpriv|nice|ionice|chrt|taskset|numactl|setarch|time|command|catatonit|.*entrypoint.*\.sh|run\.sh)$/;
