@@ -1,6 +1,26 @@
+import { compose } from '../compose-examples.ts';
 import { defineCause } from '../define.ts';
+import { logOf, serverProcess } from '../example-parts.ts';
+import type { EndpointExample } from '../examples.ts';
 import { administer, call, fix, infoLines } from '../fixes/index.ts';
+import { logPlace } from '../live/index.ts';
 import { failure, saveFault } from './save-fault.ts';
+import { loggedReason, mountedSnapshots } from './snapshot-in-the-way.ts';
+
+const notRenamed = (errno: string, reason: string): EndpointExample => ({
+  write: {
+    state: 'refused',
+    step: 'set',
+    error: 'MISCONF',
+    reply: 'MISCONF Redis is configured to save RDB snapshots',
+  },
+  process: serverProcess(),
+  log: logOf('ready', {
+    kind: 'save-open-failed',
+    text: `Error moving temp DB file temp-42.rdb on the final destination dump.rdb: ${reason}`,
+    detail: { errno, reason, path: 'dump.rdb' },
+  }),
+});
 
 export default defineCause({
   code: 'persistence/writes-blocked',
@@ -11,7 +31,7 @@ export default defineCause({
   detection:
     'A small test write is refused with `MISCONF`, or INFO says that the last snapshot failed and the ' +
     'settings make the server refuse writes. If the log or the data directory shows why the save failed, ' +
-    'that cause is reported first.',
+    'that cause is reported first. In files: the snapshot is mounted as a single file, and save points are on.',
   advice:
     'Find out why the save failed, and fix that. After a successful BGSAVE, Redis accepts writes at once. ' +
     'Turning the protection off only hides that nothing is saved.',
@@ -24,18 +44,20 @@ export default defineCause({
     const isLog = /AOF/.test(reply) || at.info('aof_last_write_status') === 'err';
     const refusal = /AOF file: (.+)$/.exec(reply)?.[1];
     const isKilled = saveFault(at)?.event?.kind === 'save-killed';
-    const reason = refusal ?? (isKilled ? 'the process that saves was killed' : null);
+    const logged = isLog || isKilled ? null : loggedReason(at);
+    const reason = refusal ?? (isKilled ? 'the process that saves was killed' : (logged?.words ?? null));
     const because = reason === null ? '' : ` (${reason})`;
     return {
       summary:
         `Writes to ${at.subject} are refused (MISCONF): ` +
         `${isLog ? `its append-only file can't be written${because}` : `its last snapshot failed${because}`}.`,
       why: 'writes are refused with MISCONF',
-      evidence: ['write', 'info', 'config'],
+      evidence: ['write', 'info', 'config', logged && 'log'],
+      where: logPlace(at, logged?.event),
       remedies: [
         isLog
           ? fix('Fix what keeps Redis from writing the append-only file. After that, it accepts writes by itself')
-          : fix('Save again. If that works, Redis accepts writes', administer(at, 'BGSAVE')),
+          : (logged?.remedy ?? fix('Save again. If that works, Redis accepts writes', administer(at, 'BGSAVE'))),
         // The protection that can be lifted is that of snapshots only.
         !isLog &&
           fix(
@@ -51,6 +73,7 @@ export default defineCause({
       ],
     };
   },
+  inFiles: mountedSnapshots,
   examples: {
     bad: [
       {
@@ -68,8 +91,31 @@ export default defineCause({
         name: 'no write was tried, but INFO and the settings show it',
         facts: { write: { state: 'not-asked', why: '--no-write' }, info: { value: { rdb_last_bgsave_status: 'err' } } },
       },
+      {
+        name: 'a folder has the name of the snapshot',
+        says: 'dump.rdb is a folder',
+        facts: notRenamed('EISDIR', 'Is a directory'),
+      },
+      {
+        name: 'the snapshot is a mount point',
+        says: 'mounted as a single file',
+        facts: notRenamed('EBUSY', 'Device or resource busy'),
+      },
+      {
+        name: 'compose: a backup is mounted as the snapshot',
+        files: { ...compose({ redis: 'volumes: ["./backup.rdb:/data/dump.rdb"]' }), 'backup.rdb': 'REDIS' },
+        at: 'docker-compose.yml:4',
+      },
     ],
     good: [
+      { name: 'compose: the folder is mounted', files: compose({ redis: 'volumes: ["./data:/data"]' }) },
+      {
+        name: 'compose: a mounted snapshot is only loaded',
+        files: {
+          ...compose({ redis: 'command: redis-server --save ""\nvolumes: ["./seed.rdb:/data/dump.rdb:ro"]' }),
+          'seed.rdb': 'REDIS',
+        },
+      },
       {
         name: 'the last snapshot failed, but writes are accepted',
         facts: {

@@ -1,0 +1,61 @@
+import { inServers } from '../declared/faults.ts';
+import { isThrowaway } from '../declared/purpose.ts';
+import { dataFolder, hasSavePoints, imageFamily, isContainer, isKnown } from '../declared/server.ts';
+import type { EndpointView } from '../define.ts';
+import { type Action, administer, dataDirectory, fix, run } from '../fixes/index.ts';
+import { type LogEvent, lastEvent, serverContainer } from '../live/index.ts';
+
+/** Why the last snapshot failed, in the words of the log. */
+interface LoggedReason {
+  words: string;
+  event: LogEvent;
+  /** What has to be done before another save can work; null where the log doesn't show that. */
+  remedy: Action | null;
+}
+
+const mountFolder = (file: string): string => `Mount the folder that has ${file}, not the file`;
+
+/** Redis writes a new file and renames it. That fails if a folder has the name, or if the file is a mount point. */
+export function loggedReason(at: EndpointView): LoggedReason | null {
+  const event = lastEvent(at, 'saved', 'save-open-failed', 'save-write-failed');
+  if (event === undefined) return null;
+  const { errno, reason, path = at.config('dbfilename') ?? 'dump.rdb' } = event.detail;
+  if (reason === undefined) return null;
+  const directory = dataDirectory(at);
+  const file = directory === undefined || path.startsWith('/') ? path : `${directory}/${path}`;
+  if (errno === 'EBUSY')
+    return {
+      words: `${file} is mounted as a single file, which Redis can't replace`,
+      event,
+      remedy: fix(`Back up the data. ${mountFolder(path)}, and restore the backup`, [], {
+        save: [administer(at, '--rdb', 'redis-before-mount.rdb')],
+      }),
+    };
+  if (errno !== 'EISDIR') return { words: reason, event, remedy: null };
+  const isHere = file.startsWith('/') && serverContainer(at) === undefined && at.get('process')?.containerId === null;
+  return {
+    words: `${file} is a folder, not a file`,
+    event,
+    remedy: isHere
+      ? fix('Rename the folder, and save again', [run('mv', file, `${file}.folder`), administer(at, 'BGSAVE')])
+      : fix(`Rename the folder ${file} where the server runs, and save again`),
+  };
+}
+
+/** A snapshot that is mounted by itself, as people do to restore it. The server loads it, and never saves. */
+export const mountedSnapshots = inServers((server) => {
+  const folder = isContainer(server) && isKnown(server) && !isThrowaway(server) ? dataFolder(server) : null;
+  const saves = server.setting('save') === undefined ? imageFamily(server) !== 'bitnami' : hasSavePoints(server);
+  if (folder === null || !saves || server.setting('stop-writes-on-bgsave-error') === 'no') return null;
+  const name = server.setting('dbfilename') ?? 'dump.rdb';
+  const mount = server.mounts.find(({ target }) => target === `${folder.replace(/\/$/, '')}/${name}`);
+  if (mount === undefined) return null;
+  return {
+    severity: 'error',
+    summary:
+      `\`${server.name}\` will refuse writes (MISCONF) after its first save: ${mount.target} is mounted as a single ` +
+      "file, which Redis can't replace.",
+    where: mount.place,
+    fix: `${mountFolder(name)}, at ${folder}`,
+  };
+});
