@@ -92,10 +92,11 @@ export default defineCause({
         ...(load === null
           ? [
               fix(
-                `Start the server once with \`appendonly no\`, so that it loads ${snapshot.file}. Then turn the ` +
+                'Copy the snapshot first: a normal stop overwrites it. Stop the server with SHUTDOWN NOSAVE, and ' +
+                  `start it once with \`appendonly no\`, so that it loads ${snapshot.file}. Then turn the ` +
                   'append-only file on again while the server runs',
                 [],
-                { verify: call(at, 'DBSIZE') },
+                { verify: call(at, 'DBSIZE'), save: [run('cp', '-p', snapshot.file, kept)] },
               ),
             ]
           : [
