@@ -218,7 +218,13 @@ const DeclaredObject = z.discriminatedUnion('kind', [
     sentinels: z.number(),
     image: z.string().nullable(),
     minReplicasToWrite: z.number().nullable(),
-    places: z.object({ topology: FilePlace.nullable(), image: FilePlace.nullable(), sentinel: FilePlace.nullable() }),
+    places: z.object({
+      topology: FilePlace.nullable(),
+      image: FilePlace.nullable(),
+      sentinel: FilePlace.nullable(),
+      /** The value by which its primary starts empty in a new pod. */
+      lostAtRestart: FilePlace.optional(),
+    }),
   }),
   /** A value for the login of a chart, at a place that this version of the chart doesn't read. */
   objectOf('chart-value-unread', {
@@ -249,6 +255,8 @@ const DeclaredObject = z.discriminatedUnion('kind', [
     /** The ends of the Services that there are; the first takes writes. */
     services: z.array(z.string()),
   }),
+  /** A host with the release `named` written out. `service` is the one of `release`; both are null if it is unknown. */
+  objectOf('chart-fixed-host', { named: z.string(), release: z.string().nullable(), service: z.string().nullable() }),
   /** A URL without a password in a chart whose own Redis, `name`, makes one up unless `switch` is false. */
   objectOf('chart-password', { chart: z.string(), switch: z.string() }),
   /** A variable that the application only gets right if its chart installs a Redis of its own. */

@@ -86,6 +86,34 @@ export const lostChartHosts = (project: ProjectView): CauseFinding[] =>
       };
     });
 
+/** Hosts in a chart that fit only one name of its release. Where no file installs the chart, that is a warning. */
+export const fixedChartHosts = (project: ProjectView): CauseFinding[] =>
+  project
+    .objects('chart-fixed-host')
+    .filter(
+      ({ name }) =>
+        !project.objects('chart-services').some(({ data }) => data.services.includes(name)) &&
+        !project.objects('kubernetes-service').some((service) => service.name === name),
+    )
+    .map(({ name, place, data: { named, release, service } }) => ({
+      ...faultInFile({
+        which: name,
+        places: [place],
+        ...(service === null
+          ? {
+              summary: `The chart connects to \`${name}\`, which only exists if its release is called \`${named}\`.`,
+              fix: `Make the host from \`{{ .Release.Name }}\` in the template, or call the release ${named}`,
+            }
+          : {
+              summary: `The chart connects to \`${name}\`, but the Redis of \`${release}\` is \`${service}\`.`,
+              fix: `Use the name ${service}`,
+              exact: { find: name, replace: service },
+            }),
+      }),
+      why: `no Service is called ${name}`,
+      severity: service === null && 'warning',
+    }));
+
 /** Hosts of pods that resemble a release of a known chart, and are none of its Services. */
 export const lostReleaseHosts = (project: ProjectView): CauseFinding[] =>
   project.targets.flatMap((target) => {

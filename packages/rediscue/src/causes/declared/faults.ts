@@ -180,8 +180,14 @@ const publishers: Readonly<Record<Chart['publisher'], string>> = {
   valkey: 'the Valkey project',
 };
 
+interface ChartFault extends Pick<CauseFinding, 'severity'> {
+  says: string;
+  place: FilePlace | null;
+  fix: string;
+}
+
 /** Judges each chart that the project installs. `says` follows its name: `runs …`. */
-export const inCharts = (judge: (chart: Chart) => { says: string; place: FilePlace | null; fix: string } | null) =>
+export const inCharts = (judge: (chart: Chart) => ChartFault | null) =>
   inEach(
     (project) => project.objects('helm-release'),
     ({ place }) => ({ evidence: { probe: 'objects', subject: place.file }, concerns: [] }),
@@ -192,6 +198,7 @@ export const inCharts = (judge: (chart: Chart) => { says: string; place: FilePla
           summary: `The chart of ${publishers[chart.publisher]} (${name}) ${found.says}.`,
           where: found.place ?? place,
           fix: found.fix,
+          ...(found.severity && { severity: found.severity }),
         }
       );
     },

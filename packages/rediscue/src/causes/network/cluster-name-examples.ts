@@ -12,6 +12,12 @@ const manifests = (space: string, host: string, theirs: string, service: string)
   `---\napiVersion: v1\nkind: Service\nmetadata: { name: ${service}, namespace: ${theirs} }\n` +
   'spec: { selector: { app: redis }, ports: [{ port: 6379 }] }\n';
 
+const chartWithHost = (host: string, install: string) => ({
+  'chart/Chart.yaml': 'name: shop\ndependencies: [{ name: redis, version: 18.1.0, repository: bitnami }]\n',
+  'chart/values.yaml': `redisHost: ${host}\nredis: { architecture: standalone }\n`,
+  'install.sh': `helm install ${install} ./chart\n`,
+});
+
 const chartWith = (service: string, repository = 'https://charts.bitnami.com/bitnami') => ({
   'Chart.yaml': `name: shop\ndependencies: [{ name: redis, version: 18.1.0, repository: "${repository}" }]\n`,
   'templates/app.yaml': `REDIS_HOST: "{{ .Release.Name }}-${service}"\n`,
@@ -66,6 +72,12 @@ export const lostInCluster: FileExample[] = [
     says: 'is called `RELEASE`',
   },
   {
+    name: 'Helm: a host in the values has the name of another release',
+    says: '`live-redis-master`',
+    files: chartWithHost('shop-redis-master', 'live'),
+    at: 'chart/values.yaml:1',
+  },
+  {
     name: 'Helm: a release of a published chart',
     files: { ...release, 'k8s.yaml': pod('cache-redis') },
     at: 'k8s.yaml:10',
@@ -82,6 +94,12 @@ export const foundInCluster: FileExample[] = [
   {
     name: 'Kubernetes: Lua in OpenResty makes the name complete',
     files: openResty('redis', 'os.getenv("REDIS_HOST") .. ".shop.svc.cluster.local"'),
+  },
+  { name: 'Helm: a host with the name of the release', files: chartWithHost('shop-redis-master', 'shop') },
+  { name: 'Helm: a host in another namespace', files: chartWithHost('shared-redis-master.data', 'live') },
+  {
+    name: 'Helm: the command sets another host',
+    files: chartWithHost('shop-redis-master', 'live --set redisHost=live-redis-master'),
   },
   { name: 'Helm: the Service of the dependency', files: chartWith('redis-master') },
   { name: 'Helm: the Service of a release', files: { ...release, 'k8s.yaml': pod('cache-redis-master.shop') } },

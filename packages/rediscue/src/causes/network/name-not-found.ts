@@ -1,4 +1,4 @@
-import { lostChartHosts, lostReleaseHosts } from '../declared/charts.ts';
+import { fixedChartHosts, lostChartHosts, lostReleaseHosts } from '../declared/charts.ts';
 import { inConnections, programs } from '../declared/faults.ts';
 import { onPlatforms } from '../declared/hosted.ts';
 import { placeOf, sourceText } from '../declared/places.ts';
@@ -70,6 +70,7 @@ export default defineCause({
   inFiles: [
     onPlatforms('ipv4-only'),
     lostChartHosts,
+    fixedChartHosts,
     lostReleaseHosts,
     withoutService,
     hostsInScripts,

@@ -1,6 +1,6 @@
 import { plural } from '../../common/plural.ts';
 import { compose } from '../compose-examples.ts';
-import { inServers, programs } from '../declared/faults.ts';
+import { inCharts, inServers, programs } from '../declared/faults.ts';
 import { isThrowaway } from '../declared/purpose.ts';
 import { placeOfSetting, restartsItself, savesNothing } from '../declared/server.ts';
 import { declaredReplicas, sourceOfReplica } from '../declared/topology.ts';
@@ -11,6 +11,11 @@ import { containersOf, replicasOf, roleOf } from '../live/index.ts';
 import { primaryAt, withReplicas } from '../topology-examples.ts';
 
 const replicas = withReplicas('ip=192.0.2.12,port=6379,state=online,offset=5000,lag=0');
+const installed = (values: string) => ({
+  'install.sh': 'helm install -f mine.yaml shop bitnami/redis\n',
+  'mine.yaml': values,
+});
+const noVolume = 'master: { persistence: { enabled: false } }\n';
 const nothingSaved = { values: { save: '', appendonly: 'no' } };
 
 export default defineCause({
@@ -21,7 +26,7 @@ export default defineCause({
     'Sentinel notices. The replicas then copy the empty data set, and all data is lost.',
   detection:
     '`save` is empty, `appendonly` is no, replicas are connected, and the container or the unit restarts the ' +
-    'server automatically.',
+    "server automatically. Or Bitnami's chart has replicas, no Sentinel, and a primary without a volume or saves.",
   advice:
     'Turn on persistence at the primary, or do not restart it automatically, so that a replica is promoted instead.',
   source: 'redis.io, "Redis replication", safety of replication when the primary has persistence turned off',
@@ -39,20 +44,37 @@ export default defineCause({
       remedies: changeSettings(at, { appendonly: 'yes' }, { title: 'Turn on persistence. The data in memory is kept' }),
     };
   },
-  inFiles: inServers((server, project) => {
-    if (isThrowaway(server) || sourceOfReplica(server) !== null || !savesNothing(server) || !restartsItself(server))
-      return null;
-    const copies = declaredReplicas(project, server);
-    if (copies.length === 0) return null;
-    return {
-      summary:
-        `${server.name} saves nothing and is restarted at once (${server.restart?.value}). After a crash it would ` +
-        `start empty, and ${copies.map(({ name }) => name).join(' and ')} would then delete all data, too.`,
-      evidence: programs(server, ...copies),
-      where: [placeOfSetting(server, 'save'), server.restart?.place],
-      fix: `Turn on the append-only file of ${server.name}: \`appendonly yes\`, on a volume`,
-    };
-  }),
+  inFiles: [
+    inCharts(({ topology, servers, sentinels, places }) =>
+      topology === 'replicated' && servers > 1 && sentinels === 0 && places.lostAtRestart
+        ? {
+            says:
+              `keeps no data for its primary. A new pod starts empty, and its ${plural(servers - 1, 'replica')} ` +
+              'would then delete all data, too',
+            place: places.lostAtRestart,
+            fix:
+              'Turn on `persistence.enabled` and `appendonly yes` for the primary. ' +
+              'For a cache, set `architecture: standalone`',
+            // The chart makes replicas by default: if nobody asked for them, nobody relies on them.
+            severity: places.topology === null && 'warning',
+          }
+        : null,
+    ),
+    inServers((server, project) => {
+      if (isThrowaway(server) || sourceOfReplica(server) !== null || !savesNothing(server) || !restartsItself(server))
+        return null;
+      const copies = declaredReplicas(project, server);
+      if (copies.length === 0) return null;
+      return {
+        summary:
+          `${server.name} saves nothing and is restarted at once (${server.restart?.value}). After a crash it would ` +
+          `start empty, and ${copies.map(({ name }) => name).join(' and ')} would then delete all data, too.`,
+        evidence: programs(server, ...copies),
+        where: [placeOfSetting(server, 'save'), server.restart?.place],
+        fix: `Turn on the append-only file of ${server.name}: \`appendonly yes\`, on a volume`,
+      };
+    }),
+  ],
   examples: {
     bad: [
       {
@@ -77,8 +99,23 @@ export default defineCause({
         }),
         at: 'docker-compose.yml:5',
       },
+      {
+        name: 'Helm: replicas, and a primary without a volume',
+        files: installed(`architecture: replication\n${noVolume}`),
+        at: 'mine.yaml:2',
+      },
+      {
+        name: 'Helm: replicas, and a configuration that saves nothing',
+        files: installed('architecture: replication\ncommonConfiguration: "save \\"\\"\\nappendonly no"\n'),
+        at: 'mine.yaml:2',
+      },
     ],
     good: [
+      { name: 'Helm: one server without a volume', files: installed(`architecture: standalone\n${noVolume}`) },
+      {
+        name: 'Helm: only the replicas have no volume',
+        files: installed('replica: { persistence: { enabled: false } }\n'),
+      },
       {
         name: 'a cache without replicas',
         facts: {

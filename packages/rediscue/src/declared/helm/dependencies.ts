@@ -29,6 +29,9 @@ const publishers: readonly [RegExp, Publisher][] = [
   [/valkey\.io|valkey-io/i, 'valkey'],
 ];
 
+export const publisherAt = (repository: string): Publisher | null =>
+  publishers.find(([form]) => form.test(repository))?.[1] ?? null;
+
 export function dependenciesOf(chart: string, files: Files, problems: ReadingProblem[]): Dependency[] {
   const parse = (name: string): Node | undefined => {
     const path = join(dirname(chart), name);
@@ -53,7 +56,7 @@ export function dependenciesOf(chart: string, files: Files, problems: ReadingPro
     return [
       {
         ...{ name, alias, version, place: item.place },
-        publisher: publishers.find(([form]) => form.test(repository))?.[1] ?? null,
+        publisher: publisherAt(repository),
         known: knownChart(name, repository, version),
         values: own,
         given: [own, ...installed.flatMap((each) => at(each, alias) ?? []).map((node) => new Values(node))],

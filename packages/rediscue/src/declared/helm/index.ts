@@ -5,9 +5,11 @@ import { parseChunk } from '../kubernetes/yaml.ts';
 import type { Files, Reader, ReadingProblem } from '../reading.ts';
 import { chartPasswords } from './chart-password.ts';
 import { type ChartRelease, publisherOf, releaseOf } from './charts.ts';
-import { dependenciesOf } from './dependencies.ts';
+import { dependenciesOf, publisherAt } from './dependencies.ts';
 import { renderedCharts } from './fill.ts';
-import { installsIn, mayInstall } from './installs.ts';
+import { fixedHosts } from './fixed-hosts.ts';
+import { type Install, installsIn, mayInstall } from './installs.ts';
+import { lostAtRestart } from './lost-at-restart.ts';
 import { ownSwitches } from './own-switch.ts';
 import { refusedByHelm } from './refused.ts';
 import { dependencyObjects, releaseObjects } from './releases.ts';
@@ -39,10 +41,24 @@ export const helmReader: Reader = {
       if (publisher !== null) objects.push(objectOf(basename(path), publisher, values, { file: path, line: 1 }));
     }
     const installs = paths.flatMap((path) => installsIn(path, files));
+    const read = new Set(objects.flatMap(({ kind, place }) => (kind === 'helm-release' ? [place.file] : [])));
+    objects.push(...installs.flatMap((install) => ofInstall(install, read)));
     return { objects: [...objects, ...installs.flatMap((install) => releaseObjects(install, files))], problems };
   },
   fill: renderedCharts,
 };
+
+/** Values of any name that an installation is given, unless they are `read` already, or others may change them. */
+function ofInstall(install: Install, read: ReadonlySet<string>): DeclaredObject[] {
+  const { release, chart, repository, version, values, set, isWhole, place } = install;
+  const [root, ...more] = values;
+  const publisher = publisherAt(repository);
+  if (publisher === null || !root || more.length > 0 || !isWhole || read.has(root.place.file)) return [];
+  if (!/^(redis|valkey)$/.test(chart) || set.some((path) => !/password|secret/i.test(path))) return [];
+  // Before version 14, Bitnami's chart of Redis has other names for its values.
+  const isOld = publisher === 'bitnami' && chart === 'redis' && Number(/\d+/.exec(version ?? '')?.[0]) < 14;
+  return isOld ? [] : [objectOf(release, publisher, new Values(root), place)];
+}
 
 function ofChart(chart: string, files: Files, problems: ReadingProblem[]): DeclaredObject[] {
   const redis = dependenciesOf(chart, files, problems);
@@ -54,6 +70,7 @@ function ofChart(chart: string, files: Files, problems: ReadingProblem[]): Decla
     ),
     ...redis.flatMap((each) => dependencyObjects(each, files)),
     ...hosts,
+    ...fixedHosts(folder, redis, files),
     ...chartPasswords(folder, redis, hosts, files),
     ...ownSwitches(chart, files),
   ];
@@ -67,13 +84,14 @@ function objectOf(
 ): ObjectOf<'helm-release'> {
   const { topology, servers, sentinels, image, places, configuration } = releaseOf(publisher, values);
   const [, atLeast] = /^\s*min-(?:replicas|slaves)-to-write\s+(\d+)/m.exec(configuration) ?? [];
+  const lost = publisher === 'bitnami' ? lostAtRestart(values) : null;
   const data = {
     publisher,
     topology,
     servers,
     sentinels,
     image,
-    places,
+    places: { ...places, ...(lost && { lostAtRestart: lost }) },
     minReplicasToWrite: atLeast === undefined ? null : Number(atLeast),
   };
   return { kind: 'helm-release', name, place, data };

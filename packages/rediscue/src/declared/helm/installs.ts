@@ -114,14 +114,17 @@ function ofCommands(file: string, text: string, files: Files): Install[] {
 }
 
 /** How a script installs the chart in a folder of the project; null where none does. */
-export function installOf(folder: string, files: Files): { release: string; values: Node[] } | null {
+export function installOf(folder: string, files: Files): Pick<Install, 'release' | 'values' | 'isWhole'> | null {
   for (const file of files.paths) {
     const text = scripts.test(file) || pipelines.test(file) ? (files.text(file) ?? '') : '';
     if (!/\bhelm\b/.test(text)) continue;
     const isOwn = ({ chart }: Command) =>
       [chart, join(dirname(file), chart)].some((path) => join(path, '/') === join(folder, '/'));
     const found = commandsIn(text).find(isOwn);
-    if (found) return { release: found.release, values: valuesOf(found.given('-f', '--values'), file, files).values };
+    if (!found) continue;
+    const { values, isWhole } = valuesOf(found.given('-f', '--values'), file, files);
+    const isSet = found.given('--set', '--set-string').some((each) => /redis|valkey/i.test(each));
+    return { release: found.release, values, isWhole: isWhole && !isSet };
   }
   return null;
 }
