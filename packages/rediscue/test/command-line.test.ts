@@ -137,6 +137,20 @@ spec:
     expect(performance.now() - sentAt).toBeLessThan(10_000);
     expect(run.status).toBe(130);
     expect(ErrorDocument.parse(JSON.parse(run.stdout)).error).toMatchObject({ code: 'cli/interrupted', exit: 130 });
+    expect(run.stderr).not.toContain('test key');
+  });
+
+  it('mentions a test key after Ctrl-C, if one was sent', async () => {
+    const server = await startServer(world);
+    const client = await server.client();
+    await client.call('CLIENT', 'PAUSE', '60000', 'WRITE');
+    const run = await rediscue(world, ['diagnose', `redis://127.0.0.1:${server.port}`, '--budget', '30s'], {
+      during: async (pid) => {
+        await eventually('its write waits', async () => Number(await client.info('blocked_clients')) > 0);
+        process.kill(pid, 'SIGINT');
+      },
+    });
+    expect(run).toMatchObject({ status: 130, stderr: expect.stringContaining('test key') });
   });
 });
 

@@ -1,4 +1,5 @@
 import { defineErrors } from './define-errors.ts';
+import { hasWrittenTestKey } from './test-keys.ts';
 
 export { defineErrors, type FailureStatus, isRediscueError, RediscueError } from './define-errors.ts';
 
@@ -294,9 +295,9 @@ export const errors = defineErrors({
   interrupted: {
     code: 'cli/interrupted',
     exit: 130,
-    when: 'You pressed Ctrl-C, or the process got SIGTERM.',
+    when: 'You pressed Ctrl-C, or the process got SIGTERM. If the command left a test key, it expires within a minute.',
     say: () => 'interrupted',
-    hint: 'If a test key was written, it expires within a minute.',
+    hint: () => (hasWrittenTestKey() ? 'If a test key is left, it expires within a minute.' : null),
   },
   cancelled: {
     code: 'cli/cancelled',

@@ -1,3 +1,4 @@
+import { noteTestKey } from '../../common/test-keys.ts';
 import type { WriteFact } from '../../facts/index.ts';
 import { type Connection, ConnectionLost, RedisError, type Reply, slotCount, text } from '../../redis/index.ts';
 import { errorCode, replyText } from './reply-text.ts';
@@ -100,6 +101,7 @@ type Written = Pick<WriteFact, 'state' | 'step' | 'reply' | 'error' | 'why'>;
 
 async function writeOwn(connection: Connection, call: Call, key: string): Promise<Written> {
   const value = unique();
+  noteTestKey();
   const [set, get, ttl, deleted] = await connection.pipeline(
     [
       ['SET', key, value, 'PX', String(expiryMs), 'NX'],

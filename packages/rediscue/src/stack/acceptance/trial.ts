@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 import { type Address, addressText } from '../../common/address.ts';
+import { noteTestKey } from '../../common/test-keys.ts';
 import type { NodeStatus, StackStatus } from '../contract.ts';
 import type { Secrets } from '../files/index.ts';
 import { layout } from '../layout.ts';
@@ -91,6 +92,7 @@ export class Trial {
 
   /** A unique name for a test key. The common prefix marks the keys as ours. */
   key(purpose: string, tag = ''): string {
+    noteTestKey();
     return `rediscue:acceptance:${tag === '' ? '' : `{${tag}}:`}${purpose}:${randomBytes(8).toString('hex')}`;
   }
 

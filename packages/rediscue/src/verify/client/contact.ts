@@ -1,7 +1,7 @@
 import type { CountedServer } from '../proof.ts';
 import type { Subject } from '../subject.ts';
 import type { UsedRedis } from '../used-redis.ts';
-import { ownKey, type Shard } from './own-keys.ts';
+import { ownName, type Shard } from './own-keys.ts';
 import { AppSession } from './session.ts';
 
 /** Reads from each server as the app does. A check that takes long begins with it: a mock is found at once. */
@@ -13,7 +13,7 @@ export function contact(
   return redis.counted({ get: shards.length }, async () => {
     for (const shard of shards) {
       using session = await AppSession.open(redis, shard.endpoint, subject);
-      await session.expect(null, 'GET', ownKey(subject, 'missing', shard));
+      await session.expect(null, 'GET', ownName(subject, 'missing', shard));
     }
   });
 }

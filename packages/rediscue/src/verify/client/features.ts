@@ -2,7 +2,7 @@ import { RedisError, text } from '../../redis/index.ts';
 import { CheckFailed } from '../proof.ts';
 import type { Subject } from '../subject.ts';
 import type { UsedRedis } from '../used-redis.ts';
-import { keySeconds, ownKey, type Shard } from './own-keys.ts';
+import { keySeconds, ownKey, ownName, type Shard } from './own-keys.ts';
 import { AppSession, refused } from './session.ts';
 
 /** Not every app needs these, so its user may lack the right, and a proxy may lack the command. */
@@ -43,7 +43,7 @@ async function scripts(...[redis, shard, subject]: Parameters<Use>): ReturnType<
 async function messages(...[redis, shard, subject]: Parameters<Use>): ReturnType<Use> {
   using subscriber = await AppSession.open(redis, shard.endpoint, subject);
   using publisher = await AppSession.open(redis, shard.endpoint, subject);
-  const channel = ownKey(subject, 'channel');
+  const channel = ownName(subject, 'channel');
   if (isMissing(await subscriber.ask('SUBSCRIBE', channel), 'SUBSCRIBE', shard, redis)) return 'missing';
   // An empty command has no reply: what arrives next is the message.
   const arriving = subscriber.ask().catch(() => null);

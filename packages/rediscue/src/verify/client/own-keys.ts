@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { noteTestKey } from '../../common/test-keys.ts';
 import type { Endpoint } from '../../declared/target/index.ts';
 import { tagForSlot } from '../../probes/wire/slots.ts';
 import type { Subject } from '../subject.ts';
@@ -28,6 +29,12 @@ export async function shardsOf(redis: UsedRedis): Promise<Shard[]> {
   });
 }
 
-/** The name of a new key, or of a channel. */
-export const ownKey = ({ settings }: Subject, purpose: string, { tag }: Pick<Shard, 'tag'> = { tag: '' }): string =>
+/** The name of a channel, or of a key that doesn't exist. */
+export const ownName = ({ settings }: Subject, purpose: string, { tag }: Pick<Shard, 'tag'> = { tag: '' }): string =>
   `${settings.keyPrefix ?? ''}rediscue:verify:${tag}${purpose}:${randomUUID()}`;
+
+/** The name of a key that is about to be written. */
+export function ownKey(subject: Subject, purpose: string, shard: Pick<Shard, 'tag'>): string {
+  noteTestKey();
+  return ownName(subject, purpose, shard);
+}
