@@ -89,6 +89,7 @@ const parts = {
   verdict: source('diagnose/verdict.ts'),
   verify: source('cli/commands/verify/run.ts'),
   keys: source('cli/commands/keys/run-keys.ts'),
+  'keys-idle-reader': source('cli/commands/keys/idle-reader.ts'),
   'keys-change': source('cli/commands/keys/run.ts'),
   explain: source('cli/commands/explain/run.ts'),
   session: source('cli/session.ts'),

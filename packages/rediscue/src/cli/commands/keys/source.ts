@@ -3,25 +3,16 @@ import { resolve } from 'node:path';
 import { shardContent } from '../../../backup/shard-content.ts';
 import { attach } from '../../../backup/sources/attach.ts';
 import { findSources } from '../../../backup/sources/find.ts';
-import type { LostSlots } from '../../../backup/sources/source-group.ts';
 import type { Target } from '../../../declared/target/index.ts';
-import {
-  grouped,
-  inspectServers,
-  inspectSnapshots,
-  type KeysReport,
-  type Pace,
-  snapshotTime,
-  toReport,
-} from '../../../keys/index.ts';
-import { holdersOf } from '../../../runbooks/keys/holders.ts';
+import { grouped, inspectSnapshots, type KeysReport, type Pace, snapshotTime, toReport } from '../../../keys/index.ts';
 import type { World } from '../../command.ts';
 import { oneTarget } from '../../one-target.ts';
 import { readableStore } from '../backup/readable-store.ts';
 import { assertFile } from './file.ts';
+import { liveReport } from './live-report.ts';
 import { namedBackup } from './named-backup.ts';
 import { serverWords } from './server-words.ts';
-import { stepBack } from './step-back.ts';
+import { reportGently } from './step-back.ts';
 
 export interface Wish {
   pace: Pace;
@@ -82,30 +73,9 @@ export async function reportOn(text: string | undefined, wish: Wish, world: Worl
   }
   const target = await oneTarget(text, world);
   if (wish.viaReplication) return viaReplication(target, serverWords(text, target), match, ended, signal, count);
-  if (pace.yields) await stepBack(signal);
-  const lost: LostSlots[] = [];
-  const groups = await holdersOf(target, wish.onlyPrimary, signal, (slots) => lost.push(slots));
-  const inspection = await inspectServers(groups, {
-    pace,
-    match,
-    sample,
-    database: target.fact.database,
-    signal,
-    onProgress: count,
-  });
-  const servers = inspection.servers.map(({ name, role }) => `${role} ${name}`);
-  // The number of keys that match a pattern is unknown.
-  const total = sample === undefined || match !== undefined ? null : inspection.total;
-  return toReport({
-    ...inspection,
-    notChecked: [...lost.map(({ what, why }) => ({ what, why })), ...inspection.notChecked],
-    missingSlots: lost.reduce((sum, { count: slots }) => sum + slots, 0),
-    memory: inspection.isWhole ? inspection.servers : [],
-    source: { kind: 'server', name: target.fact.name, servers },
-    total,
-    serverWords: serverWords(text, target),
-    durationMs: ended(),
-  });
+  const request = { text, target, pace, match, sample, onlyPrimary: wish.onlyPrimary };
+  const report = await (pace.yields ? reportGently : liveReport)(request, signal, count);
+  return { ...report, durationMs: Math.round(ended()) };
 }
 
 async function viaReplication(

@@ -1,25 +1,70 @@
-import { availableParallelism } from 'node:os';
-import { expect, test } from 'vitest';
-import { eventually, World } from '../../../../../../testbed/index.ts';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { startServer, World } from '../../../../../../testbed/index.ts';
+import { paces } from '../../../keys/index.ts';
+import type { World as CommandWorld } from '../../command.ts';
+import { oneTarget } from '../../one-target.ts';
+import type { LiveRequest } from './live-report.ts';
+import { inIdleClass } from './step-back.ts';
 
-test('does not wait for ever on a machine that never has nothing to do', async () => {
-  await using world = new World();
-  // Twice as many as there are processors, as they do not spread at once.
-  const busy = availableParallelism() * 2;
-  let started = 0;
-  for (let each = 0; each < busy; each += 1)
-    world.spawn('sh', ['-c', 'echo; while :; do :; done'], {
-      onOutput: () => {
-        started += 1;
-      },
+let world: World;
+beforeEach(() => {
+  world = new World();
+});
+afterEach(() => world.end());
+
+const { signal } = new AbortController();
+const ignore = () => undefined;
+
+async function requestFor(text: string): Promise<LiveRequest> {
+  const target = await oneTarget(text, { folder: world.folder, environment: {}, signal } as CommandWorld);
+  return { text, target, pace: paces.gentle, match: undefined, sample: undefined, onlyPrimary: false };
+}
+
+/** Measurements of a machine on which this share of a processor is spare. Ten seconds pass between two of them. */
+function machine(share: number) {
+  let atMs = 0;
+  return () => {
+    atMs += 10_000;
+    return { atMs, spareMs: atMs * share };
+  };
+}
+
+describe.runIf(process.platform === 'linux')('a process in the idle class', () => {
+  // Without `chrt`, as the real class would starve beside other tests.
+  const path = process.env.PATH;
+  beforeEach(() => {
+    const folder = world.folder;
+    writeFileSync(join(folder, 'chrt'), '#!/bin/sh\n[ "$1 $2" = "--idle 0" ] && shift 2 && exec "$@"\n', {
+      mode: 0o755,
     });
-  await eventually('they run', () => started === busy);
-  // In a process of its own: later tests would keep the low priority.
-  const script = `
-    const { stepBack } = await import(${JSON.stringify(import.meta.resolve('./step-back.ts'))});
-    await stepBack(new AbortController().signal);
-    console.log(process.getBuiltinModule('node:os').getPriority());
-  `;
-  // In the idle class it would stay as it was.
-  expect(Number(world.run(process.execPath, ['--input-type=module', '-e', script]))).toBeGreaterThan(0);
+    process.env.PATH = `${folder}:${path}`;
+  });
+  afterEach(() => {
+    process.env.PATH = path;
+  });
+
+  test('returns its report, and its errors', async () => {
+    const server = await startServer(world);
+    const client = await server.client();
+    await client.call('SET', 'a', '1');
+    const request = await requestFor(`redis://127.0.0.1:${server.port}`);
+    expect(await inIdleClass(request, signal, ignore, machine(1))).toMatchObject({ keys: 1 });
+    await client.call('CONFIG', 'SET', 'requirepass', world.secret());
+    await expect(inIdleClass(request, signal, ignore, machine(1))).rejects.toMatchObject({ code: 'server/unusable' });
+  });
+
+  test('is stopped when it starves', async () => {
+    const server = await startServer(world);
+    const client = await server.client();
+    const request = await requestFor(`redis://127.0.0.1:${server.port}`);
+    await client.call('CLIENT', 'PAUSE', '60000');
+    expect(await inIdleClass(request, signal, ignore, machine(0))).toBeNull();
+  });
+
+  test('leaves the work to its caller if there is no chrt', async () => {
+    process.env.PATH = join(world.folder, 'none');
+    expect(await inIdleClass(await requestFor('redis://127.0.0.1:1'), signal, ignore, machine(1))).toBeNull();
+  });
 });

@@ -1,36 +1,97 @@
-import { execFile } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { availableParallelism, constants, cpus, setPriority } from 'node:os';
 import { setTimeout as wait } from 'node:timers/promises';
-import { promisify } from 'node:util';
+import { fileURLToPath } from 'node:url';
+import { RediscueError } from '../../../common/errors.ts';
 import { isProcessShared } from '../../../common/shared-process.ts';
+import type { KeysReport } from '../../../keys/index.ts';
+import { statOf } from '../../../probes/host/proc.ts';
+import type { ReaderMessage } from './idle-reader.ts';
+import { type LiveRequest, liveReport, type OnProgress } from './live-report.ts';
+import { hasSpare, type SpareTime, Starvation } from './starvation.ts';
 
-const answerMs = 1000;
-const lookMs = 100;
-/** Of one processor, while it is measured. */
-const leastSpareMs = lookMs / 4;
+const reader = fileURLToPath(
+  new URL(import.meta.url.endsWith('.ts') ? './idle-reader.ts' : './keys-idle-reader.mjs', import.meta.url),
+);
+
+const firstCheckMs = 100;
+const checkEveryMs = 500;
+const tickMs = 10;
 
 /**
- * Gives other programs on this machine the processor first: it may be needed by the server and its clients. Linux has a
- * scheduling class for that. But on a machine without free processor time, nothing in that class ever ends, and a lower
- * priority has to do.
+ * Reports on running servers, while other programs on this machine get the processor first: the server and its clients
+ * may be among them. Linux has a scheduling class for that. But on a busy machine, work in that class takes hundreds of
+ * times as long, and only root may leave the class. So another process enters it, and this one can take over.
  */
-export async function stepBack(signal: AbortSignal): Promise<void> {
-  // Only root could take it back for the next command.
-  if (isProcessShared()) return;
-  const before = idleMs();
-  await wait(lookMs, undefined, { signal });
-  // In a container that may use only some of the processors, it is unknown which of them are idle.
-  const hasSpare = availableParallelism() === cpus().length && idleMs() - before >= leastSpareMs;
-  const idle = ['--idle', '--all-tasks', '--pid', '0', String(process.pid)];
-  const isIdle =
-    hasSpare && (await promisify(execFile)('chrt', idle, { timeout: answerMs }).catch(() => null)) !== null;
-  if (isIdle) return;
+export async function reportGently(
+  request: LiveRequest,
+  signal: AbortSignal,
+  onProgress: OnProgress,
+): Promise<KeysReport> {
+  // Only root could raise the priority again for the next command.
+  if (isProcessShared()) return liveReport(request, signal, onProgress);
+  const report = (await isQuiet(signal)) ? await inIdleClass(request, signal, onProgress) : null;
+  if (report !== null) return report;
+  signal.throwIfAborted();
   try {
     setPriority(constants.priority.PRIORITY_BELOW_NORMAL);
   } catch {
     // It runs at an even lower priority already.
   }
+  return liveReport(request, signal, onProgress);
 }
 
-/** Time that all processors together have had nothing to do. */
-const idleMs = (): number => cpus().reduce((sum, { times }) => sum + times.idle, 0);
+async function isQuiet(signal: AbortSignal): Promise<boolean> {
+  // In a container that may use only some of the processors, it is unknown which of them are idle.
+  if (process.platform !== 'linux' || availableParallelism() !== cpus().length) return false;
+  const before = spareTime();
+  await wait(firstCheckMs, undefined, { signal });
+  return hasSpare(before, spareTime());
+}
+
+/** Null if the process starves, can't be started or crashes, and after an interruption. */
+export async function inIdleClass(
+  request: LiveRequest,
+  signal: AbortSignal,
+  onProgress: OnProgress,
+  measure: (pid?: number) => SpareTime = spareTime,
+): Promise<KeysReport | null> {
+  const child = spawn('chrt', ['--idle', '0', process.execPath, ...process.execArgv, reader], {
+    stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
+    serialization: 'advanced',
+    killSignal: 'SIGKILL',
+    signal,
+  });
+  const starvation = new Starvation(measure(child.pid));
+  let checking: NodeJS.Timeout | undefined;
+  try {
+    return await new Promise((resolve, reject) => {
+      checking = setInterval(() => starvation.isTooLong(measure(child.pid)) && resolve(null), checkEveryMs);
+      child.on('error', () => resolve(null)).on('close', () => resolve(null));
+      child.on('message', (message: ReaderMessage) => {
+        if ('progress' in message) onProgress(...message.progress);
+        else if ('report' in message) resolve(message.report);
+        // A starved process misses its time limits, although the server answers.
+        else if (starvation.isWaiting) resolve(null);
+        else {
+          const { code, exit, message: text, hint } = message.failure;
+          reject(new RediscueError(code, exit, text, hint));
+        }
+      });
+      // The credentials are in no argument list.
+      if (child.connected) child.send(request);
+    });
+  } finally {
+    clearInterval(checking);
+    // Its exit needs a processor too, so nothing waits for it.
+    child.kill('SIGKILL');
+    child.unref();
+  }
+}
+
+const spareTime = (pid?: number): SpareTime => ({
+  atMs: performance.now(),
+  spareMs:
+    cpus().reduce((sum, { times }) => sum + times.idle, 0) +
+    (pid === undefined ? 0 : (statOf(pid)?.cpuTicks ?? 0) * tickMs),
+});
