@@ -54,7 +54,7 @@ it('refuses a time while the first backup was made, as its data is from later', 
   expect(durationMs).toBeGreaterThan(1000);
   const at = (ms: number) => restored(world, archive.store, { at: new Date(Date.parse(createdAt) + ms) });
   await expect(at(durationMs / 2)).rejects.toMatchObject({ code: 'archive/not-covered' });
-  expect(await at(Math.ceil(durationMs))).toEqual({ databases: {}, functions: null });
+  expect(await at(Math.ceil(durationMs))).toEqual({ databases: {}, functions: null, modules: null });
 });
 
 it('says so if the archive was away at that time', { timeout: 60_000 }, async () => {

@@ -24,7 +24,7 @@ export interface DrillRecord {
   archivedUntil: string | null;
   keys: number | null;
   server: string | null;
-  /** False if a server loaded data that is newer than Rediscue, which could not compare it. */
+  /** False if a server loaded data that Rediscue could not compare: it is newer, or belongs to a module. */
   isCompared?: boolean;
   /** The restore to the end of the archive; null where there is none, or the backup itself failed. */
   archive: ReplayedArchive | null;

@@ -95,7 +95,7 @@ export const Verification = z.object({
    * other.
    */
   recoveryMs: z.number().nonnegative(),
-  /** False if a server loaded data that is newer than Rediscue, which could not compare it. */
+  /** False if a server loaded data that Rediscue could not compare: it is newer, or belongs to a module. */
   isCompared: z.boolean().optional(),
 });
 export type Verification = z.infer<typeof Verification>;

@@ -157,14 +157,15 @@ async function verifyShard(
   const found = examination.end();
   const isCompared = !source.end().notAnalysed && !found.notAnalysed;
   if (isCompared && !shard.notAnalysed) assertSame(shard, found);
-  if (isCompared && !isDeepStrictEqual(saved.result(), loaded.result()))
-    throw backupErrors.different({ what: 'some values differ' });
+  const [{ modules, ...before }, { modules: modulesAfter, ...after }] = [saved.result(), loaded.result()];
+  if (isCompared && !isDeepStrictEqual(before, after)) throw backupErrors.different({ what: 'some values differ' });
   // Awaited here: the server ends with this block.
   return {
     server: await server.describe(),
     recoveryMs,
     keys: isCompared ? found.keys : await server.keys(),
-    isCompared,
+    // Only the module knows whether other bytes mean other data.
+    isCompared: isCompared && modules === modulesAfter,
   };
 }
 

@@ -3,9 +3,10 @@ import { join } from 'node:path';
 import { newCommands } from './aof-commands.ts';
 import { liveParts, readManifest } from './aof-manifest.ts';
 import { ByteWalker } from './byte-walker.ts';
-import { openFlags, readInTime, unopened } from './check-rdb.ts';
+import { newerData, openFlags, readInTime, unopened } from './check-rdb.ts';
 import type { CheckOptions, FileCheck } from './damage.ts';
 import { walkLog } from './log-walk.ts';
+import { isNewerThanReader, SnapshotReader } from './read-snapshot.ts';
 import { newSnapshot, type Snapshot } from './snapshot-walk.ts';
 import { isBeyondReader, type Loadable } from './versions.ts';
 import { ByteWindow } from './window.ts';
@@ -116,7 +117,7 @@ async function checkParts(
 }
 
 /** Checks one file of commands, which may begin with a snapshot. `isLast`: only the last part may end early. */
-async function checkAofFile(
+export async function checkAofFile(
   file: string,
   kind: 'base' | 'incremental' | 'single',
   isLast: boolean,
@@ -145,7 +146,7 @@ async function checkAofFile(
   }
 }
 
-type Outcome = Pick<FileCheck, 'state' | 'offset' | 'lossBytes' | 'reason' | 'keys' | 'zeroBytes'>;
+type Outcome = Pick<FileCheck, 'state' | 'offset' | 'lossBytes' | 'reason' | 'keys' | 'zeroBytes' | 'isValkey'>;
 
 async function examine(handle: FileHandle, size: number, isLast: boolean, options: AofOptions): Promise<Outcome> {
   const snapshot = newSnapshot();
@@ -162,7 +163,7 @@ async function examine(handle: FileHandle, size: number, isLast: boolean, option
   walker.finish();
   const error = walker.damage;
   const tooNew = newerThan(snapshot, options.loadable);
-  if (tooNew) return { ...none, state: 'format-too-new', reason: tooNew };
+  if (tooNew) return { ...none, state: 'format-too-new', reason: tooNew, ...(snapshot.valkey && { isValkey: true }) };
   if (error === null) {
     if (snapshot.checksum === 'wrong')
       return { ...none, state: 'damaged', reason: 'the checksum of its snapshot does not fit' };
@@ -171,6 +172,12 @@ async function examine(handle: FileHandle, size: number, isLast: boolean, option
   const inSnapshot = snapshot.version !== null && snapshot.end === null;
   if (inSnapshot && error.kind !== 'cut' && isBeyondReader(snapshot))
     return { ...none, state: 'not-checked', reason: `its snapshot is of a newer format (${error.message})` };
+  if (inSnapshot && error.kind === 'unknown') {
+    const reader = new SnapshotReader({ size });
+    const isRead = await readInTime(handle, size, (chunk) => reader.write(chunk), options);
+    if (isRead && isNewerThanReader(reader.end()))
+      return { ...none, state: 'not-checked', reason: newerData(error.message) };
+  }
   const boundary = inSnapshot ? snapshot.boundary : commands.boundary;
   const isCut = error.kind === 'cut';
   const logOffset = isCut ? boundary : commands.start;
@@ -206,9 +213,9 @@ async function zerosAtEnd(handle: FileHandle, from: number, size: number): Promi
 
 function newerThan(snapshot: Snapshot, loadable: Loadable | null | undefined): string | null {
   const limit = loadable ? loadable[snapshot.valkey ? 'valkey' : 'redis'] : null;
-  return snapshot.version !== null && limit !== null && snapshot.version > limit
-    ? `its snapshot is of RDB version ${snapshot.version}; the server loads up to ${limit}`
-    : null;
+  if (snapshot.version === null || limit === null || snapshot.version <= limit) return null;
+  const loads = limit === 0 ? "none of Valkey's own" : `up to ${limit}`;
+  return `its snapshot is of RDB version ${snapshot.version}; the server loads ${loads}`;
 }
 
 /** What a server does when it starts on such a file. */

@@ -77,7 +77,8 @@ describe('damage', () => {
     test(`${damage.name}: ${damage.what}`, async () => {
       const check = await checkBytes(damaged(damage));
       const cutOrChanged = damage.op === 'truncate' ? 'truncated' : 'damaged';
-      const state = damage.name === 'future-version' ? 'format-too-new' : cutOrChanged;
+      const newer: Record<string, string> = { 'future-version': 'format-too-new', 'unknown-type-crc': 'not-checked' };
+      const state = newer[damage.name] ?? cutOrChanged;
       expect(check.state).toBe(state);
       if (state === 'truncated') expect(check.offset).toBe(damage.offset);
       // If only the checksum shows the damage, there is no offset. Otherwise it is in or behind the damaged item.
@@ -89,7 +90,7 @@ describe('damage', () => {
   test('names the byte of a type that does not exist, and what a cut there would lose', async () => {
     const unknown = fixtures.damage.find(({ name }) => name === 'unknown-type-crc');
     if (!unknown) throw new Error('the table has lost its row');
-    expect(await checkBytes(damaged(unknown))).toMatchObject({
+    expect(await checkBytes(damaged({ ...unknown, checksumFits: false }))).toMatchObject({
       offset: unknown.offset,
       lossBytes: whole.length - unknown.offset,
       keys: 99,

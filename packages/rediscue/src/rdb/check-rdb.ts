@@ -2,7 +2,7 @@ import { constants } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
 import type { CheckOptions, FileCheck } from './damage.ts';
 import { readChunks } from './file-chunks.ts';
-import { type SnapshotDamage, SnapshotReader, type SnapshotReport } from './read-snapshot.ts';
+import { isNewerThanReader, type SnapshotDamage, SnapshotReader, type SnapshotReport } from './read-snapshot.ts';
 import { RepeatedKeys } from './repeated-keys.ts';
 import type { Snapshot } from './snapshot-walk.ts';
 import { isBeyondReader, type Loadable } from './versions.ts';
@@ -156,9 +156,14 @@ async function verdict(handle: FileHandle, size: number, report: SnapshotReport)
       reason: `RDB version ${report.version} is newer than what can be checked here (${damage.reason})`,
     };
   }
+  if (isNewerThanReader(report))
+    return { state: 'not-checked', offset: null, lossBytes: null, reason: newerData(damage.reason) };
   const isCut = damage.kind === 'cut' && !(await endsProperly(handle, size, report));
   return { state: isCut ? 'truncated' : 'damaged', ...place(damage, isCut ? size : damage.offset, report, size) };
 }
+
+export const newerData = (reason: string): string =>
+  `its checksum fits, but it has data that is newer than this version of Rediscue (${reason})`;
 
 function place({ reason }: SnapshotDamage, offset: number, snapshot: Snapshot, size: number): Omit<Outcome, 'state'> {
   const lossBytes = snapshot.end === null ? Math.max(0, size - snapshot.boundary) : 0;

@@ -1,6 +1,10 @@
 import { Damage } from './damage.ts';
 import type { KeyRecord } from './key-record.ts';
 import {
+  arrayMemory,
+  arraySliceCells,
+  arraySliceMemory,
+  arrayStringMemory,
   keyMemory,
   listMemory,
   listNodeMemory,
@@ -234,7 +238,9 @@ export class TemplateValues extends Collection {
 
 /** Arrays of Redis 8.8: indexes and values, with numbers stored as numbers. */
 export class ArrayCells extends Collection {
+  #slice = -1;
   override begin(): number {
+    this.#slice = -1;
     const count = super.begin();
     // Where the next insertion goes, if there was one.
     if (readNumber(this.from) === 1) readNumber(this.from);
@@ -243,13 +249,19 @@ export class ArrayCells extends Collection {
   part(index: number): void {
     const { from, strings } = this;
     if (index % 2 === 0) {
-      strings.giveText(String(readNumber(from)));
+      const position = readNumber(from);
+      const slice = Math.floor(position / arraySliceCells);
+      this.record.memoryBytes += arraySliceMemory(this.#slice, slice);
+      this.#slice = slice;
+      strings.giveText(String(position));
       return;
     }
     const offset = from.offset;
     const kind = readNumber(from);
     if (kind === 0 || kind === 3) {
-      this.string(true);
+      const bytes = strings.read(true);
+      this.record.contentBytes += bytes;
+      this.record.memoryBytes += arrayStringMemory(bytes);
       return;
     }
     if (kind > 3) throw new Damage('structure', offset, `no array value of kind ${kind}`);
@@ -258,6 +270,6 @@ export class ArrayCells extends Collection {
     strings.sink?.element(null);
   }
   end(): void {
-    this.record.memoryBytes += 16 * this.record.elements;
+    this.record.memoryBytes += arrayMemory(this.record.elements);
   }
 }

@@ -7,6 +7,11 @@ export interface ContentDigestResult {
   databases: Record<string, { keys: number; digest: string }>;
   /** Over all libraries of functions; null without any. */
   functions: string | null;
+  /**
+   * Over what modules saved, in any order; null without such values. It is separate, because a module may save equal
+   * data in another way, such as after an upgrade. `databases` covers the names and TTLs of these keys.
+   */
+  modules: string | null;
 }
 
 export interface ContentDigestOptions {
@@ -63,6 +68,7 @@ export class ContentDigest implements Contents {
   readonly #aliveAt: number;
   readonly #databases = new Map<number, Sum>();
   readonly #functions = new Sum();
+  readonly #modules = new Sum();
   readonly #element = new RunningHash();
   readonly #key = new RunningHash();
   readonly #elements = new Sum();
@@ -91,7 +97,7 @@ export class ContentDigest implements Contents {
     key.bytes(keyBuffer, keyStart, keyEnd, true);
     this.#number(key, expiresAt ?? -1);
     this.#type = type;
-    this.#isOrdered = type === 'list' || type === 'stream' || type === 'string' || type === 'module';
+    this.#isOrdered = type === 'list' || type === 'stream' || type === 'string';
     this.#elements.clear();
     this.#dropped = 0;
     this.#element.begin();
@@ -100,6 +106,8 @@ export class ContentDigest implements Contents {
 
   text(bytes: Buffer, start: number, end: number, isLast: boolean): void {
     this.#element.bytes(bytes, start, end, isLast);
+    // A vector set reverses its elements each time it is loaded.
+    if (isLast && this.#type === 'module') this.#close();
   }
 
   element(number: number | null): void {
@@ -173,16 +181,28 @@ export class ContentDigest implements Contents {
     // A hash whose fields have all expired is gone.
     if (!this.#isCounted || (this.#dropped > 0 && this.#elements.count === 0)) return;
     const key = this.#key;
-    key.word(this.#elements.high);
-    key.word(this.#elements.low);
-    key.word(this.#elements.count);
-    key.finish();
+    if (this.#type === 'module') {
+      key.finish();
+      const value = this.#element;
+      value.begin();
+      value.word(key.high);
+      value.word(key.low);
+      this.#finishWithElements(value);
+      this.#modules.add(value);
+    } else this.#finishWithElements(key);
     let sum = this.#databases.get(db);
     if (sum === undefined) {
       sum = new Sum();
       this.#databases.set(db, sum);
     }
     sum.add(key);
+  }
+
+  #finishWithElements(hash: RunningHash): void {
+    hash.word(this.#elements.high);
+    hash.word(this.#elements.low);
+    hash.word(this.#elements.count);
+    hash.finish();
   }
 
   result(): ContentDigestResult {
@@ -192,6 +212,7 @@ export class ContentDigest implements Contents {
     return {
       databases: Object.fromEntries(databases),
       functions: this.#functions.count > 0 ? this.#functions.toString() : null,
+      modules: this.#modules.count > 0 ? this.#modules.toString() : null,
     };
   }
 }

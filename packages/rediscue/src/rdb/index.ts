@@ -12,4 +12,6 @@ export { readLog } from './read-log.ts';
 export { isNewerThanReader, readSnapshot, SnapshotReader } from './read-snapshot.ts';
 export { type ReadablePart, readablePart, writeReadable } from './readable-part.ts';
 export { RepeatedKeys } from './repeated-keys.ts';
+export { slotImportIn } from './slot-task.ts';
+export { rdbType } from './value-types.ts';
 export { firstRedisFor, type Loadable, loadableBy } from './versions.ts';

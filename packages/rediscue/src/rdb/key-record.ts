@@ -20,11 +20,14 @@ export type Encoding =
   | 'array'
   | 'pathhash';
 
+/** The name that a module gave its data type, as `TYPE` prints it: `vectorset`. */
+export type ModuleType = string & { readonly isModuleType: true };
+
 /** What is known of one key. The object is used again for the next one: copy what you keep. */
 export class KeyRecord {
   db = 0;
   type: ValueType = 'string';
-  encoding: Encoding = 'raw';
+  encoding: Encoding | ModuleType = 'raw';
   /** Value type of the file's format. */
   rdbType = 0;
   /** Unix time in milliseconds; null: it never expires. */

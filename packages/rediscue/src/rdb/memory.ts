@@ -56,3 +56,17 @@ export const tableEntryMemory = entryBytes;
 /** A sorted set has a skip list beside its table, whose nodes have 1.33 levels of 16 bytes on average. */
 export const skipListMemory = 16 + 32 + 640;
 export const skipListNodeMemory = 24 + 21;
+
+/** An array has slices of cells. Numbers and short strings are in their cell. Measured with Redis 8.8. */
+export const arrayMemory = (elements: number): number => 96 + 10 * elements;
+export const arrayStringMemory = (bytes: number): number => (bytes <= 7 ? 0 : allocated(bytes + 2));
+export const arraySliceCells = 4096;
+const slicesOfBlock = 2048;
+
+/** What a cell in `slice` adds after one in `before`: the slice, and pointers to slices, which come in blocks. */
+export function arraySliceMemory(before: number, slice: number): number {
+  if (slice === before) return 0;
+  if (slice < slicesOfBlock) return 56 + 8 * Math.max(0, slice - before);
+  const isNewBlock = Math.floor(slice / slicesOfBlock) !== Math.floor(before / slicesOfBlock);
+  return 56 + (isNewBlock ? 8 * slicesOfBlock : 0);
+}

@@ -4,13 +4,18 @@ const nameLength = 9;
 const versionBits = 10n;
 
 /** A length of 64 bits follows. Source: `RDB_64BITLEN`. */
-const longLength = 0x81;
+export const longLength = 0x81;
 const moduleValue = 7;
 
 /** The data type of a module's value, by what DUMP gives: `ReJSON-RL`. Null for any other value. */
 export function moduleTypeOf(dump: Buffer): string | null {
   if (dump[0] !== moduleValue || dump[1] !== longLength) return null;
-  const id = dump.readBigUInt64BE(2) >> versionBits;
+  return moduleTypeIn(dump.readBigUInt64BE(2));
+}
+
+/** The data type that the identifier before a module's value names. */
+export function moduleTypeIn(identifier: bigint): string {
+  const id = identifier >> versionBits;
   return Array.from(
     { length: nameLength },
     (_, index) => letters[Number((id >> BigInt(6 * (nameLength - 1 - index))) & 63n)],
@@ -29,6 +34,7 @@ const modules: Readonly<Record<string, string>> = {
   'TopK-TYPE': 'RedisBloom',
   'TDIS-TYPE': 'RedisBloom',
   graphdata: 'RedisGraph',
+  vectorset: 'vectorset (part of Redis 8)',
 };
 
 /** `the module RediSearch`, or what is known of one that few people have: `the module with the data type doctype00`. */

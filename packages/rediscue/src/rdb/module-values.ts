@@ -1,16 +1,25 @@
 import { Damage } from './damage.ts';
+import type { KeyRecord, ModuleType } from './key-record.ts';
+import { longLength, moduleTypeIn } from './module-types.ts';
 import type { StringReader } from './string-reader.ts';
 import { readNumber } from './strings.ts';
 import { once, type Walk } from './window.ts';
 
 /** Bytes behind the announcement of a part: 1 and 2 are numbers of any length, 5 a string. */
 const floatBytes: Readonly<Record<number, number>> = { 3: 4, 4: 8 };
+const numberBytes = 8;
 
 /**
  * A module's value: parts that are each announced by what they are, until the end mark. No module is needed to read it.
+ * Only the module knows how much memory the value takes: `record` gets the bytes of its strings and numbers.
  */
-export function* readModuleValue(strings: StringReader): Walk {
+export function* readModuleValue(strings: StringReader, record?: KeyRecord): Walk {
   const { from } = strings;
+  const count = (bytes: number) => {
+    if (record === undefined) return;
+    record.contentBytes += bytes;
+    record.memoryBytes += bytes;
+  };
   for (;;) {
     const isOver = yield* once(from, () => {
       from.arrive();
@@ -19,7 +28,7 @@ export function* readModuleValue(strings: StringReader): Walk {
       const part = readNumber(from);
       if (part === 0) return true;
       if (part === 5) {
-        strings.read(false);
+        count(strings.read(false));
         return false;
       }
       if (part === 1 || part === 2) readNumber(from);
@@ -29,6 +38,7 @@ export function* readModuleValue(strings: StringReader): Walk {
         from.need(bytes);
         from.at += bytes;
       }
+      count(numberBytes);
       strings.sink?.text(from.buffer, start, from.at, true);
       return false;
     });
@@ -37,9 +47,16 @@ export function* readModuleValue(strings: StringReader): Walk {
 }
 
 /** The value of a key: the module's identifier, then what it saved. */
-export function* readModuleKey(strings: StringReader): Walk {
-  yield* once(strings.from, () => readNumber(strings.from));
-  yield* readModuleValue(strings);
+export function* readModuleKey(strings: StringReader, record: KeyRecord): Walk {
+  const { from } = strings;
+  yield* once(from, () => {
+    if (from.byte() === longLength) record.encoding = moduleTypeIn(from.take(8).readBigUInt64BE(0)) as ModuleType;
+    else {
+      from.at--;
+      readNumber(from);
+    }
+  });
+  yield* readModuleValue(strings, record);
   strings.sink?.element(null);
 }
 

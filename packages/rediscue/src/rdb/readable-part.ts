@@ -4,7 +4,7 @@ import { ByteWalker } from './byte-walker.ts';
 import { Crc64 } from './crc64.ts';
 import { readChunks } from './file-chunks.ts';
 import { walkLog } from './log-walk.ts';
-import { readSnapshot } from './read-snapshot.ts';
+import { isNewerThanReader, readSnapshot } from './read-snapshot.ts';
 import { newSnapshot, type Snapshot } from './snapshot-walk.ts';
 import { isBeyondReader } from './versions.ts';
 import { ByteWindow } from './window.ts';
@@ -47,7 +47,7 @@ export async function readablePart(
   if (kind === 'snapshot') {
     const report = await readSnapshot(file, { isThorough: true, signal });
     const { damage, bytes } = report;
-    if (damage !== null && isBeyondReader(report)) return null;
+    if (damage !== null && (isBeyondReader(report) || isNewerThanReader(report))) return null;
     const isWhole = damage === null;
     const end = report.end ?? report.boundary;
     const behind = report.end === null || isWhole ? bytes : Math.min(bytes, report.end + endBytes);
@@ -68,7 +68,7 @@ export async function readablePart(
   const counts = { ...countsOf(snapshot), commands: commands.commands };
   const isWrong = snapshot.checksum === 'wrong';
   if (snapshot.version !== null && snapshot.checksum === 'not-reached') {
-    if (isBeyondReader(snapshot)) return null;
+    if (isBeyondReader(snapshot) || isNewerThanReader(await readSnapshot(file, { signal }))) return null;
     const snapshotEnd = snapshot.end ?? snapshot.boundary;
     const cut = { snapshotEnd, from: size, to: size, lostBytes: size - snapshotEnd };
     return { ...counts, ...cut, isWhole: false, isOnlyChecksum: false };

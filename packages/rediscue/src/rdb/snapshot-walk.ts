@@ -2,6 +2,7 @@ import type { Contents } from './contents.ts';
 import { Damage } from './damage.ts';
 import { KeyRecord } from './key-record.ts';
 import { readModuleValue, skipModuleData } from './module-values.ts';
+import { slotImportIn } from './slot-task.ts';
 import { StringReader } from './string-reader.ts';
 import { readCount, readLength, readNumber, readString, readTime } from './strings.ts';
 import { readTemplate } from './templates.ts';
@@ -32,6 +33,8 @@ export interface Snapshot {
   keys: number;
   /** Libraries of functions. */
   libraries: number;
+  /** Slots were moving to this cluster node: it has a part of their keys, and another node has all of them. */
+  isImportingSlots: boolean;
   /** Offset behind the last whole item. */
   boundary: number;
   /** Offset of the end mark; null until it was reached. */
@@ -46,6 +49,7 @@ export const newSnapshot = (): Snapshot => ({
   databases: new Map(),
   keys: 0,
   libraries: 0,
+  isImportingSlots: false,
   boundary: 0,
   end: null,
   checksum: 'not-reached',
@@ -208,6 +212,7 @@ export function* walkSnapshot(
           default:
             if (type !== opcode.slotImportOrKeyMeta)
               throw new Damage('unknown', from.offset - 1, `no value type ${type}`);
+            snapshot.isImportingSlots ||= snapshot.valkey;
             return snapshot.valkey ? beside(skipSlotImport(from)) : skipKeyMeta(strings);
         }
         snapshot.boundary = from.offset;
@@ -243,6 +248,8 @@ export function* walkSnapshot(
 function readAuxiliary(from: ByteWindow, snapshot: Snapshot): void {
   const name = readString(from).toString('latin1');
   const value = readString(from);
+  if (name === 'cluster-asm-task' && slotImportIn(value.toString('latin1'))?.isFinished === false)
+    snapshot.isImportingSlots = true;
   if (value.length <= auxiliaryLimit.bytes && snapshot.auxiliary.size < auxiliaryLimit.fields)
     snapshot.auxiliary.set(name, value.toString('latin1'));
 }

@@ -114,7 +114,7 @@ export class ValueReader {
         return readPathHash(strings, record);
       case 'module':
         this.#open();
-        return readModuleKey(strings);
+        return readModuleKey(strings, record);
       default: {
         const collection = this.#collections[form] as Collection;
         this.#parts = collection.begin();

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { numberText } from '../../common/number-text.ts';
 import { plural } from '../../common/plural.ts';
 import type { Target } from '../../declared/target/index.ts';
-import { ContentDigest, readSnapshot } from '../../rdb/index.ts';
+import { ContentDigest, isNewerThanReader, readSnapshot } from '../../rdb/index.ts';
 import { backupErrors } from '../errors.ts';
 import type { Manifest } from '../manifest.ts';
 import { type ReadableStore, shardContent } from '../shard-content.ts';
@@ -31,11 +31,14 @@ export async function assertHolds(
       const { replica, hasExactExpiry } = await openSnapshot(primaries, target, signal);
       using _ = replica;
       isExact &&= hasExactExpiry;
-      const { damage } = await readSnapshot(replica.snapshot(), {
+      const report = await readSnapshot(replica.snapshot(), {
         contents: found,
         onLibrary: (code) => libraries.found.add(code.toString('latin1')),
         signal,
       });
+      const { damage } = report;
+      if (isNewerThanReader(report))
+        throw backupErrors.different({ what: 'the server has data that is newer than this version of Rediscue' });
       if (damage !== null) throw backupErrors.snapshotDamaged({ server: target.fact.name, why: damage.reason });
     }
     if (!isExact && Number.isFinite(aheadMs)) {

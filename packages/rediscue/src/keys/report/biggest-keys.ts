@@ -34,7 +34,7 @@ export function keyLines(keys: readonly { key: ReportKey; note: string }[], { wi
 
 function whatOf({ database, type, encoding, elements }: ReportKey): string {
   if (type === 'string') return `string${inDatabase(database)}`;
-  const count = elements === null ? '' : `, ${plural(elements, 'element')}`;
+  const count = elements === null || type === 'module' ? '' : `, ${plural(elements, 'element')}`;
   return `${type}${encoding === null ? '' : ` (${encoding})`}${count}${inDatabase(database)}`;
 }
 
