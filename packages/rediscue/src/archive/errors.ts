@@ -79,6 +79,13 @@ export const archiveErrors = defineErrors({
       `a test needs about ${needed} of ${what}, but only ${free} are free`,
     hint: 'Test it on a larger machine: rediscue drill restore.',
   },
+  slotsMoving: {
+    code: 'archive/slots-moving',
+    exit: 2,
+    when: 'At this point in time, a cluster was moving slots, and two shards had different copies of their keys.',
+    say: ({ server }: { server: string }) => `at that time, slots were still moving to the shard of ${server}`,
+    hint: 'Nothing was changed. Use --at with a time before the move began, or after it finished.',
+  },
   notReplayed: {
     code: 'archive/not-replayed',
     exit: 3,

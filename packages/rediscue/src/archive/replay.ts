@@ -10,6 +10,7 @@ import { archiveErrors } from './errors.ts';
 import type { Route } from './lineage.ts';
 import { readRenamed } from './renamed-commands.ts';
 import { ReplayingPrimary } from './replaying-primary.ts';
+import { SlotImports } from './slot-commands.ts';
 import { streamOf } from './stream.ts';
 import { translated } from './translate.ts';
 
@@ -80,8 +81,16 @@ async function replay(
     throw archiveErrors.unknownCommand({ program, command: printable(usual ?? name) });
   };
   const reader = new CommandReader();
+  const imports = new SlotImports();
+  async function* recorded(): AsyncGenerator<Buffer> {
+    for await (const bytes of streamOf(readable, route, signal)) {
+      if (route.shard.slots !== null) imports.read(bytes);
+      yield bytes;
+    }
+    if (imports.isImporting) throw archiveErrors.slotsMoving({ server: route.shard.source.server });
+  }
   async function* watched(): AsyncGenerator<Buffer> {
-    for await (const bytes of translated(streamOf(readable, route, signal), { nameFor })) {
+    for await (const bytes of translated(recorded(), { nameFor })) {
       reader.write(bytes);
       if (reader.damage !== null)
         throw failed(`there is no command at offset ${offset + reader.damage.offset}: ${reader.damage.reason}`);

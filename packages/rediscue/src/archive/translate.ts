@@ -1,4 +1,5 @@
 import { CommandScanner } from './command-scanner.ts';
+import { slotCommands, slotScriptFor } from './slot-commands.ts';
 
 export interface Translation {
   /**
@@ -19,9 +20,9 @@ export async function* translated(
   for await (const chunk of stream) {
     const pieces: Buffer[] = [];
     let done = 0;
-    for (const { name, from, to } of scanner.scan(chunk)) {
+    for (const { name, from, to, count } of scanner.scan(chunk)) {
       const upper = name.toUpperCase();
-      if (!others.has(upper)) {
+      if (!others.has(upper) && !slotCommands.has(upper)) {
         const other = await nameFor(name);
         if (other === null) {
           same.add(upper);
@@ -29,7 +30,7 @@ export async function* translated(
         }
         others.set(upper, Buffer.from(`$${Buffer.byteLength(other)}\r\n${other}\r\n`));
       }
-      pieces.push(scanner.bytes.subarray(done, from), others.get(upper) as Buffer);
+      pieces.push(scanner.bytes.subarray(done, from), others.get(upper) ?? slotScriptFor(count));
       done = to;
     }
     const rest = scanner.bytes.subarray(done, scanner.end);

@@ -34,6 +34,10 @@ export class Examination {
     });
   }
 
+  get isImportingSlots(): boolean {
+    return this.#reader.snapshot.isImportingSlots;
+  }
+
   write(chunk: Buffer): void {
     this.#reader.write(chunk);
   }

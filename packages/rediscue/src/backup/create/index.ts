@@ -7,6 +7,7 @@ import { discard, jsonContent, sweep } from '../objects.ts';
 import { Pace } from '../pace.ts';
 import { findSources, type SourceGroup } from '../sources/find.ts';
 import type { BackupStore } from '../stores/index.ts';
+import { assertSameSlots } from './moved-slots.ts';
 import { openShard, saveShard } from './shard.ts';
 
 export interface CreateRequest {
@@ -87,6 +88,7 @@ export async function createBackup({
       sweep(store, working, new Date(Math.min(createdAt.getTime(), Date.now()))).catch(() => undefined),
     );
     const [beside, ...saved] = await allOrNone([extras, ...shards], failed);
+    await assertSameSlots(groups, target, signal);
     const manifest: Manifest = {
       schema: 1,
       id,

@@ -9,6 +9,7 @@ import type { SourceGroup } from '../sources/find.ts';
 import { openSnapshot } from '../sources/open-snapshot.ts';
 import { notOneTime } from '../sources/scan.ts';
 import type { BackupStore } from '../stores/index.ts';
+import { createErrors } from './errors.ts';
 
 const answerMs = 5000;
 
@@ -57,6 +58,7 @@ export async function saveShard(
     for await (const chunk of replica.snapshot()) {
       await pace?.pass(chunk.length, signal);
       examination.write(chunk);
+      if (slots !== null && examination.isImportingSlots) throw createErrors.slotsMoving({});
       onBytes(chunk.length, replica.snapshotBytes);
       yield chunk;
     }
