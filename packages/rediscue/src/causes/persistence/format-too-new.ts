@@ -136,6 +136,22 @@ export default defineCause({
         },
       },
       {
+        name: 'Redis calls an append-only file of Valkey damaged',
+        says: 'Valkey wrote it, and no Redis reads it.',
+        facts: {
+          ...deadServer,
+          configFile: configFileOf('appendonly yes'),
+          log: logOf('exited', { kind: 'aof-corrupt', text: 'Bad file format reading the append only file' }),
+          data: dataOf({
+            appendOnly: {
+              present: true,
+              manifest: null,
+              parts: [fileOf({ state: 'format-too-new', version: 'base', isValkey: true })],
+            },
+          }),
+        },
+      },
+      {
         name: "an older replica can't read the data of its newer primary",
         facts: {
           info: { value: { role: 'slave', master_link_status: 'down' } },

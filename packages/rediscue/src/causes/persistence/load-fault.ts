@@ -65,6 +65,10 @@ function fromLog(at: EndpointView): LoadFault | null {
   const tooNew = named('rdb-too-new') ?? (isDamaged ? undefined : named('rdb-needs-module'));
   if (tooNew !== undefined)
     return withFile('persistence/format-too-new', tooNew, partsOf(at).find(isTooNew) ?? snapshot);
+  // Redis reads a base of Valkey as commands, and calls them damaged.
+  const unread = named('aof-corrupt');
+  if (unread !== undefined && badPart !== undefined && isTooNew(badPart))
+    return withFile('persistence/format-too-new', unread, badPart);
   const shortened = named('aof-truncated');
   const lastPart = partsOf(at).at(-1);
   if (shortened !== undefined)
@@ -94,6 +98,8 @@ function fromLog(at: EndpointView): LoadFault | null {
 /** A damaged byte in the name of a command: `QET`. The length of the name is written before it, and is right. */
 function isMisspelt(name = ''): boolean {
   const given = name.toUpperCase();
+  // A real one may be as close to another: HEXPIRE and PEXPIRE.
+  if (usualCommands.has(given)) return false;
   const differs = (command: string) => [...command].filter((letter, index) => letter !== given[index]).length;
   return (
     !/^[\w.|-]+$/.test(name) || [...usualCommands].some((each) => each.length === given.length && differs(each) === 1)

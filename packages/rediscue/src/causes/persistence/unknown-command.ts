@@ -113,6 +113,11 @@ export default defineCause({
         facts: { ...deadServer, configFile: configFileOf('appendonly yes'), log: refused('FT.CREATE') },
       },
       {
+        name: 'a command of a newer version, which differs from PEXPIRE in one character',
+        says: 'belongs to a newer version',
+        facts: { ...deadServer, configFile: configFileOf('appendonly yes'), log: refused('HEXPIRE') },
+      },
+      {
         name: 'a command had another name',
         says: 'new name',
         facts: { ...deadServer, configFile: configFileOf('appendonly yes'), log: refused('flushall_b835') },
