@@ -163,7 +163,7 @@ it('a value that is too long for the server is refused before anything is delete
   await to.call('CONFIG', 'SET', 'proto-max-bulk-len', String(mebibyte));
   expect(await restore('--no-backup')).toMatchObject({
     status: 3,
-    stderr: expect.stringMatching(/`proto-max-bulk-len` allows 1048576 .*not-taken.*\n.*raise `proto-max-bulk-len`/),
+    stderr: expect.stringMatching(/`proto-max-bulk-len` allows 1048576 .*not-taken.*\n.*Raise `proto-max-bulk-len`/),
   });
   expect(await to.call('EXISTS', 'old')).toBe(1);
   await to.call('CONFIG', 'SET', 'proto-max-bulk-len', String(2 * mebibyte));

@@ -184,7 +184,7 @@ describe('one server', () => {
     await writeFile(file, Buffer.concat([Buffer.from('VALKEY081'), newer]));
     await expect(restore(await backupOfSnapshot(file, 'newer', store, signal))).rejects.toMatchObject({
       code: 'backup/not-taken',
-      message: expect.stringContaining('version'),
+      message: expect.stringContaining('need a newer Valkey'),
     });
     await server.call('SETRANGE', 'large', '2000000', 'x');
     await server.call('CONFIG', 'SET', 'rdbcompression', 'no');

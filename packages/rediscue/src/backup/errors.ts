@@ -92,6 +92,12 @@ interface NoPrimary {
   others?: readonly { host: string; port: number }[];
 }
 
+interface NotTaken {
+  server: string;
+  reply: string;
+  isTooLong?: boolean;
+}
+
 interface NotRestored {
   server: string;
   why: string;
@@ -134,8 +140,8 @@ export const backupErrors = defineErrors({
     when: "The temporary server can't load the backup.",
     say: ({ program, why }: { program: string; why: string }) => `${program} can't load the backup: ${why}`,
     hint:
-      "Use the same Redis version as the backup's server or a newer one, with the same modules and enough memory. " +
-      '`--server` names its program.',
+      'Name another redis-server or valkey-server with --server. It needs the version that wrote the data or a newer ' +
+      'one, the same modules, and enough memory.',
   },
   moduleMissing: {
     code: 'backup/module-missing',
@@ -241,12 +247,11 @@ export const backupErrors = defineErrors({
     when:
       "The server can't store the values of this backup: its version is too old, a module is missing, or a limit " +
       'is too low.',
-    say: ({ server, reply }: { server: string; reply: string }) =>
-      `${server} can't store the values of this backup: ${reply}`,
-    hint:
-      'Nothing was changed. If a value is too long, raise `proto-max-bulk-len` with CONFIG SET, or restore with --dir. ' +
-      "Otherwise, use the same Redis version as the backup's server or a newer one, with the same modules. To restore " +
-      "all other keys, add --keys '*'.",
+    say: ({ server, reply }: NotTaken) => `${server} can't store the values of this backup: ${reply}`,
+    hint: ({ isTooLong }: NotTaken) =>
+      isTooLong
+        ? 'Nothing was changed. Raise `proto-max-bulk-len` with CONFIG SET, or restore with --dir.'
+        : "Nothing was changed. Use a server like the backup's. To restore only the other keys, add --keys '*'.",
   },
   newerData: {
     code: 'backup/newer-data',

@@ -5,12 +5,14 @@ import { type Command, ConnectionLost, parseInfo, parseKeyspace, RedisError, typ
 import { ScratchServer } from '../stack/scratch-server.ts';
 import { backupErrors } from './errors.ts';
 import { modulesBeside } from './modules-beside.ts';
+import { whyOtherSnapshot } from './other-format.ts';
 
 const snapshotName = 'dump.rdb';
 
 /**
  * A replica that never finds its primary: a primary would drop what has expired since the backup, where a replica keeps
- * every key as it was saved. Where memory is short, the system ends this server before any other.
+ * every key as it was saved. Where memory is short, the system ends this server before any other. A script may
+ * take long: it deletes the keys of slots that have moved.
  */
 const configuration = (databases: number) => `replicaof 127.0.0.1 0
 databases ${databases}
@@ -19,6 +21,7 @@ save ""
 appendonly no
 rdbcompression no
 rdbchecksum no
+lua-time-limit 86400000
 oom-score-adj absolute
 oom-score-adj-values 1000 1000 1000
 `;
@@ -66,7 +69,8 @@ export class SnapshotServer implements AsyncDisposable {
     if (!(await this.#server.start(configuration(databases), this.#limitMs))) {
       const output = await this.#server.output();
       const missing = missingModule(output);
-      if (missing === null) throw this.#notLoadable(lastWords(output));
+      const other = refusesFormat.test(output) ? await whyOtherSnapshot(this.snapshotFile) : null;
+      if (missing === null) throw this.#notLoadable(other ?? lastWords(output));
       if (!(await this.#startWithModules(configuration(databases))))
         throw backupErrors.moduleMissing({ program: this.#program, module: moduleWith(missing) });
     }
@@ -157,12 +161,15 @@ export class SnapshotServer implements AsyncDisposable {
   }
 }
 
+const refusesFormat = /Can't handle RDB format version|Wrong signature/;
+
 /** The data type of a module that the server lacks. */
 const missingModule = (output: string): string | null =>
   /no matching module(?: type)? '([^']*)'/.exec(output)?.[1] ?? null;
 
 /** Why it did not start, as the end of its log has it. */
 function lastWords(output: string): string {
+  if (output.includes('BUG REPORT START')) return 'it crashed';
   const lines = output.split('\n').map((line) => line.replace(/^\d+:\w \d+ \w+ \d+ [\d:.]+ [*#.-] /, '').trim());
   const telling =
     lines.findLast((line) => /error|fatal|can't|wrong|unrecoverable|unknown|failed|bad /i.test(line)) ??

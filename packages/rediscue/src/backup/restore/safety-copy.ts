@@ -3,6 +3,7 @@ import type { Target } from '../../declared/target/index.ts';
 import { findBackup } from '../catalogue.ts';
 import { createBackup } from '../create/index.ts';
 import { createDecryption, createEncryptionLike, type DecryptionKeys } from '../encryption/index.ts';
+import { backupErrors } from '../errors.ts';
 import { withHint } from '../no-room.ts';
 import { storeErrors } from '../stores/errors.ts';
 import type { BackupStore } from '../stores/index.ts';
@@ -30,6 +31,12 @@ export const saveCurrentData = ({ target, store, keys, safety, signal }: SafetyC
     await verifyBackup({ ...safety, readable, backup, onStep: () => undefined, signal });
     return id;
   }).catch((error: unknown) => {
+    if (isRediscueError(error) && error.code === backupErrors.table.notLoadable.code)
+      throw withHint(
+        error,
+        `${target.fact.name} is unchanged. This is the backup of its current data, which is verified first. Name a ` +
+          "program of that server's version with --server. If you don't need that data, add --no-backup.",
+      );
     if (!isRediscueError(error) || error.code !== storeErrors.table.failed.code) throw error;
     throw withHint(
       error,

@@ -4,6 +4,7 @@ import { DumpReader, type KeyRecord, moduleTypeOf, moduleWith } from '../../rdb/
 import { type Connection, parseConfig, RedisError } from '../../redis/index.ts';
 import { backupErrors } from '../errors.ts';
 import type { Manifest } from '../manifest.ts';
+import { whyOtherDump } from '../other-format.ts';
 import { provenContent, type ReadableStore } from '../shard-content.ts';
 
 const answerMs = 60_000;
@@ -94,6 +95,7 @@ export async function refusedBy(
     throw backupErrors.notTaken({
       server,
       reply: `one value takes ${longestBytes} bytes, and \`proto-max-bulk-len\` allows ${mostBytes}`,
+      isTooLong: true,
     });
   let key = nameOfNoKey();
   while (!isOwn(key)) key = nameOfNoKey();
@@ -108,6 +110,7 @@ export async function refusedBy(
 
 function reasonFor({ text }: RedisError, dump: Buffer): string {
   if (/syntax/i.test(text)) return 'it is older than Redis 5.0, and its RESTORE has no ABSTTL';
+  if (/payload version/i.test(text)) return whyOtherDump(dump);
   const type = moduleTypeOf(dump);
   return type !== null && /bad data format/i.test(text) ? `it lacks ${moduleWith(type)}, or has an older one` : text;
 }

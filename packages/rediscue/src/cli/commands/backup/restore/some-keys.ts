@@ -77,10 +77,10 @@ export async function runRestoreKeys(
   const leftOut = await kindsLeftOut(target, samples, signal);
   const lost = leftOut.reduce((sum, { keys }) => sum + keys, 0);
   if (lost === count && leftOut[0]) throw backupErrors.notTaken({ server: name, reply: leftOut[0].why });
-  const lostLines = leftOut.map(
-    ({ keys, why }) =>
-      `${name} can't store ${plural(keys, 'key')}, which ${keys === 1 ? 'is' : 'are'} left out: ${why}.`,
-  );
+  const lostLines = [...new Set(leftOut.map(({ why }) => why))].map((why) => {
+    const keys = leftOut.reduce((sum, each) => sum + (each.why === why ? each.keys : 0), 0);
+    return `${name} can't store ${plural(keys, 'key')}, which ${keys === 1 ? 'is' : 'are'} left out: ${why}.`;
+  });
   const shortage = await shortageBeside(target, bytes, signal);
   const document = {
     ...{ schema: 1, id: manifest.id, to: name, selected: count },
