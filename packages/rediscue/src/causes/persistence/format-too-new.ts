@@ -82,7 +82,7 @@ export default defineCause({
     const module = type ? moduleWith(type) : 'a module';
     const problem = isModule
       ? `has data of ${module}, which is not loaded`
-      : `has ${version ? `format version ${version}` : 'a format'}, which this server can't read`;
+      : `has ${version ? `format version ${version}, which` : 'a format that'} this server can't read`;
     return {
       summary: `The server of ${at.subject} can't load its data: ${source} ${problem}.${isModule ? '' : writer}`,
       evidence: ['log', 'data', 'connect'],
