@@ -1,11 +1,12 @@
 import { spawn } from 'node:child_process';
-import { availableParallelism, constants, cpus, setPriority } from 'node:os';
+import { availableParallelism, cpus } from 'node:os';
 import { setTimeout as wait } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { RediscueError } from '../../../common/errors.ts';
 import { isProcessShared } from '../../../common/shared-process.ts';
 import type { KeysReport } from '../../../keys/index.ts';
 import { statOf } from '../../../probes/host/proc.ts';
+import { inBackground } from '../../../runbooks/keys/in-background.ts';
 import type { ReaderMessage } from './idle-reader.ts';
 import { type LiveRequest, liveReport, type OnProgress } from './live-report.ts';
 import { hasSpare, type SpareTime, Starvation } from './starvation.ts';
@@ -33,12 +34,7 @@ export async function reportGently(
   const report = (await isQuiet(signal)) ? await inIdleClass(request, signal, onProgress) : null;
   if (report !== null) return report;
   signal.throwIfAborted();
-  try {
-    setPriority(constants.priority.PRIORITY_BELOW_NORMAL);
-  } catch {
-    // It runs at an even lower priority already.
-  }
-  return liveReport(request, signal, onProgress);
+  return inBackground(() => liveReport(request, signal, onProgress));
 }
 
 async function isQuiet(signal: AbortSignal): Promise<boolean> {
