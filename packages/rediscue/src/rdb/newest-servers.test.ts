@@ -35,7 +35,7 @@ test('a vector set is the same after a server has loaded it, which reverses its 
   expect(await digestOf('redis-8.8-reloaded')).toEqual(saved);
 });
 
-test('the value of a module has a name and a size, and arrays have about the size that the server reports', async () => {
+test('a module value has a name and a size, and an array about the size that the server reports', async () => {
   const keys = new Map<string, { encoding: string; memoryBytes: number }>();
   await readSnapshot(fixture('redis-8.8'), {
     onKey: ({ key, encoding, memoryBytes }) => keys.set(String(key), { encoding, memoryBytes }),

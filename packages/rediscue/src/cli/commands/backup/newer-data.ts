@@ -4,8 +4,8 @@ import type { Manifest } from '../../../backup/manifest.ts';
 export const matchText = ({ isCompared = true }: { isCompared?: boolean | undefined }): string =>
   isCompared
     ? 'All data matches.'
-    : 'The server loaded all data. Some of it was not compared: it is newer than this version of Rediscue, or belongs ' +
-      'to a module.';
+    : 'The server loaded all data. Some of it was not compared: it is newer than this version of Rediscue, or ' +
+      'belongs to a module.';
 
 /** Lines about parts of a backup that this version of Rediscue could save, but not analyse. */
 export const newerLines = ({ shards }: Pick<Manifest, 'shards'>): string[] =>
