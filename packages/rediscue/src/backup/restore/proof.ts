@@ -12,14 +12,17 @@ import { openSnapshot } from '../sources/open-snapshot.ts';
 /** Keys that expire sooner are left out on both sides: the server may have dropped them before its snapshot. */
 const soonMs = 10 * 60_000;
 
-/** Compares what the primaries hold, by snapshots of their own, with what a backup holds. Throws `backup/different`. */
+/**
+ * Compares what the primaries hold, by snapshots of their own, with what a backup holds. Throws `backup/different`.
+ * `isCompared` is false if a module saved other bytes: only the module knows whether they mean other data.
+ */
 export async function assertHolds(
   groups: readonly SourceGroup[],
   target: Target,
   readable: ReadableStore,
   { shards }: Manifest,
   signal: AbortSignal,
-): Promise<void> {
+): Promise<{ isCompared: boolean }> {
   for (let aheadMs = soonMs; ; aheadMs *= 2) {
     const aliveAt = Date.now() + aheadMs;
     const found = new ContentDigest({ aliveAt });
@@ -71,6 +74,6 @@ export async function assertHolds(
           `the server has ${libraries.found.size} function libraries, the backup has ${libraries.saved.size}, and ` +
           'they differ',
       });
-    return;
+    return { isCompared: before.modules === after.modules };
   }
 }

@@ -36,6 +36,8 @@ export interface RestoredData {
    * again.
    */
   missing: number | null;
+  /** False if values of a module could not be compared. Their names and TTLs were. */
+  isCompared?: false;
 }
 
 const answerMs = 60_000;
@@ -106,18 +108,18 @@ export async function restoreToServer({
     }
     for (const { writer } of destinations) await writer.finish();
     onProgress({ step: 'comparing', keys: written() });
-    const missing = await assertHolds(groups, target, readable, manifest, signal).then(
-      () => null,
+    const proof = await assertHolds(groups, target, readable, manifest, signal).then(
+      ({ isCompared }) => ({ missing: null, ...(!isCompared && { isCompared }) }),
       async (error: unknown) => {
         const isDifferent = isRediscueError(error) && error.code === backupErrors.table.different.code;
         const deleted = await evictedSince(destinations, before, signal);
         if (isDifferent && deleted > 0) throw backupErrors.memoryFull({ server: target.fact.name, deleted });
         if (!isDifferent || !(await areWrittenTo(destinations, before, signal))) throw error;
-        return countMissing(groups, target, readable, manifest, signal);
+        return { missing: await countMissing(groups, target, readable, manifest, signal) };
       },
     );
     await assertLead(destinations, target, signal);
-    return { keys: (await presentIn(target, signal)).keys ?? written() - expired, expired, missing };
+    return { keys: (await presentIn(target, signal)).keys ?? written() - expired, expired, ...proof };
   } catch (error) {
     if (!isCleared || signal.aborted || !(error instanceof Error)) throw error;
     const isFull = isRediscueError(error) && error.code === backupErrors.table.memoryFull.code;

@@ -46,11 +46,12 @@ export const restoreServer = defineOperation<typeof Input, { keptAs: string | nu
   do: async ({ source, name, present }, tools, { keptAs }) => {
     await using opened = await openData(source, tools);
     const { readable, manifest } = opened;
-    const { keys, expired, missing } = await restore({ readable, manifest, keptAs }, name, tools);
-    const comparison = missing === null ? 'as in the backup' : 'and programs were writing to it during the restore';
+    const restored = await restore({ readable, manifest, keptAs }, name, tools);
+    const same = restored.isCompared === false ? "but values of modules couldn't be compared" : 'as in the backup';
+    const comparison = restored.missing === null ? same : 'and programs were writing to it during the restore';
     return {
-      text: `${typedTarget(name)} has ${plural(keys, 'key')}, ${comparison}`,
-      data: { keys, expired, missing, replacedKeys: present, keptAs },
+      text: `${typedTarget(name)} has ${plural(restored.keys, 'key')}, ${comparison}`,
+      data: { ...restored, replacedKeys: present, keptAs },
     };
   },
   // The restore ends with a comparison.

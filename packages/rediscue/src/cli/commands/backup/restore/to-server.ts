@@ -117,19 +117,17 @@ export async function runRestoreToServer(
     },
     world,
   ).finally(hide);
-  const { keys, expired, missing, keptAs: kept } = data as unknown as RestoredData & { keptAs: string | null };
+  const restored = data as unknown as RestoredData & { keptAs: string | null };
+  const { keys, expired, missing, isCompared = true, keptAs: kept } = restored;
   if (options.json) {
-    const counts = { keys, expiredKeys: expired, missingKeys: missing ?? 0, isExact: missing === null };
+    const counts = { keys, expiredKeys: expired, missingKeys: missing ?? 0, isExact: missing === null && isCompared };
     return {
       status: 0,
       stdout: asJson({ ...document, restored: true, ...counts, replacedKeys: present, keptAs: kept }),
     };
   }
   const lines = [
-    `Restored ${plural(keys, 'key')} to ${name}. ` +
-      (missing === null
-        ? 'All data matches the backup.'
-        : 'Programs were writing to it, so some data differs from the backup.'),
+    `Restored ${plural(keys, 'key')} to ${name}. ${proofText(restored)}`,
     `The data is from ${title}.`,
     ...(expired === 0 ? [] : [`${plural(expired, 'key')} of the backup had expired since then.`]),
     ...(missing ? [`These programs have deleted ${plural(missing, 'key')} of the backup again.`] : []),
@@ -139,6 +137,13 @@ export async function runRestoreToServer(
     ...fullerLines(manifest, fuller),
   ];
   return { status: 0, stdout: `${lines.join('\n')}\n` };
+}
+
+function proofText({ missing, isCompared = true }: RestoredData): string {
+  if (missing !== null) return 'Programs were writing to it, so some data differs from the backup.';
+  return isCompared
+    ? 'All data matches the backup.'
+    : "Values of modules couldn't be compared. All other data matches the backup.";
 }
 
 const refusedLine = ({ server, why }: RefusedWrites): string =>
