@@ -22,7 +22,7 @@ test('a server that is no cluster node replays what cluster nodes replicate when
   );
   const decoder = new RespDecoder();
   for await (const bytes of translated(inPieces(stream), { nameFor: async () => null }))
-    for (const command of decoder.push(bytes)) await client.connection.call(command as Buffer[]);
+    for (const command of decoder.push(bytes)) await client.quietly(...(command as Buffer[]));
   expect(Number(await client.info('total_error_replies'))).toBe(0);
   const kept = names.filter((name) => {
     const slot = slotOf(Buffer.from(name));
@@ -30,7 +30,7 @@ test('a server that is no cluster node replays what cluster nodes replicate when
   });
   for (const database of ['0', '2']) {
     await client.call('SELECT', database);
-    const found = (await client.connection.call(['KEYS', '*'])) as Buffer[];
+    const found = (await client.call('KEYS', '*')) as Buffer[];
     expect(found.map(String).toSorted()).toEqual(kept.toSorted());
   }
 });

@@ -21,8 +21,15 @@ async function checkBytes(bytes: Buffer, options: Parameters<typeof checkRdb>[1]
   return checkRdb(file, options);
 }
 
+interface Change {
+  op: string;
+  offset: number;
+  now?: string;
+  checksumFits?: boolean;
+}
+
 /** The damage of the table, done to a whole file; where it says so with a checksum that fits again. */
-function damaged({ op, offset, now, checksumFits }: (typeof fixtures.damage)[number]): Buffer {
+function damaged({ op, offset, now, checksumFits }: Change): Buffer {
   if (op === 'truncate') return whole.subarray(0, offset);
   const bytes = Buffer.from(whole);
   bytes.write(now as string, offset, 'hex');

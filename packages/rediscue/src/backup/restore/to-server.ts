@@ -37,7 +37,7 @@ export interface RestoredData {
    */
   missing: number | null;
   /** False if values of a module could not be compared. Their names and TTLs were. */
-  isCompared?: false;
+  isCompared?: boolean;
 }
 
 const answerMs = 60_000;
