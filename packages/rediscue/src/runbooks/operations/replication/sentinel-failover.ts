@@ -1,7 +1,8 @@
+import { setTimeout as wait } from 'node:timers/promises';
 import { z } from 'zod';
 import { addressText } from '../../../common/address.ts';
 import { isRediscueError } from '../../../common/errors.ts';
-import { parseInfoReplicas, parseSentinelAddress } from '../../../redis/index.ts';
+import { parseInfoReplicas, parseSentinelAddress, parseSentinelPrimaries, type Reply } from '../../../redis/index.ts';
 import { becomes } from '../../becomes.ts';
 import { redisCli } from '../../by-hand.ts';
 import { runErrors } from '../../errors.ts';
@@ -22,7 +23,14 @@ const Input = z.object({
 
 /** Writes continue after this time, whatever happens to us. */
 const pauseMs = 30_000;
+/** While we wait for Sentinel, the pause starts again this often. */
+const renewMs = 20_000;
 const catchUpMs = 10_000;
+const failoverMs = 15_000;
+/** TILT lasts 30 s. Source: sentinel.c, `SENTINEL_TILT_PERIOD`. */
+const tiltMs = 30_000 + failoverMs;
+const answerMs = 5000;
+const everyMs = 50;
 
 /** Sentinel makes a replica the primary. Until the old one is a replica, it accepts no writes. */
 export const sentinelFailover = defineOperation('sentinel-failover', Input, {
@@ -40,9 +48,9 @@ export const sentinelFailover = defineOperation('sentinel-failover', Input, {
   do: async ({ sentinel, name, from, isStopped }, tools) => {
     const watcher = await tools.server(sentinel);
     if (isStopped) {
+      await untilActive(watcher, tools);
       await refuseReturned(from, tools);
-      await ask(watcher, name, from, tools);
-      return `${await promoted(watcher, name, from, tools)} is the primary now`;
+      return `${await failOver(watcher, name, from, tools)} is the primary now`;
     }
     const to = await relieve(watcher, name, from, tools);
     return `${to} is the primary now, and ${from} copies it`;
@@ -70,8 +78,20 @@ async function currentPrimary(sentinel: RunServer, name: string): Promise<string
 
 /** Fails over without losing a write, and without two primaries that accept writes. */
 async function relieve(sentinel: RunServer, name: string, from: string, tools: Tools): Promise<string> {
+  await untilActive(sentinel, tools);
   const old = await tools.server(from);
-  await old.call('CLIENT', 'PAUSE', String(pauseMs), 'WRITE');
+  const pause = ['CLIENT', 'PAUSE', String(pauseMs), 'WRITE'];
+  let pausedAt = performance.now();
+  await old.call(...pause);
+  const keepPaused = async () => {
+    if (performance.now() - pausedAt < renewMs) return;
+    pausedAt = performance.now();
+    // If the primary has stopped meanwhile, the failover is all the more needed.
+    await tools
+      .server(from)
+      .then(({ connection }) => connection.call(pause, { timeoutMs: answerMs }))
+      .catch(() => undefined);
+  };
   let isOnlyPrimary = true;
   try {
     if (!(await becomes(() => hasCopies(old), catchUpMs, tools)))
@@ -79,9 +99,15 @@ async function relieve(sentinel: RunServer, name: string, from: string, tools: T
         why: `no replica received all writes within ${catchUpMs / 1000} s, so ${from} is still the primary`,
         instead: null,
       });
-    await ask(sentinel, name, from, tools);
     isOnlyPrimary = false;
-    const to = await promoted(sentinel, name, from, tools);
+    const to = await failOver(sentinel, name, from, tools, keepPaused).catch(async (error) => {
+      // Without the signal, because an interruption needs this answer, too.
+      const primaries = await sentinel.connection
+        .call(['SENTINEL', 'MASTERS'], { timeoutMs: answerMs })
+        .catch(() => null);
+      isOnlyPrimary = primaries !== null && !hasStarted(primaries, name, from);
+      throw error;
+    });
     // Sentinel would do it too, but only after writes continue.
     await steadily(from, tools, async (server) => {
       if ((await primaryOf(server)) !== to) await server.call('REPLICAOF', ...hostAndPort(to));
@@ -106,27 +132,65 @@ async function hasCopies(primary: RunServer): Promise<boolean> {
   return online > 0 && offsets.every((each) => each >= offset);
 }
 
-async function ask(sentinel: RunServer, name: string, from: string, tools: Tools): Promise<void> {
-  const isAccepted = async () => {
-    if ((await currentPrimary(sentinel, name)) !== from) return true;
-    try {
-      await sentinel.call('SENTINEL', 'FAILOVER', name);
-      return true;
-    } catch (error) {
-      // It knows its replicas a moment after its start.
-      if (isRediscueError(error) && /INPROG|NOGOODSLAVE/.test(error.message)) return false;
-      throw error;
-    }
-  };
-  if (!(await becomes(isAccepted, catchUpMs, tools))) throw noReplica(from);
+/** After its process stood still, a Sentinel accepts a request for a failover, but only starts it 30 s later. */
+const isTilted = async (sentinel: RunServer): Promise<boolean> => (await sentinel.info()).get('sentinel_tilt') === '1';
+
+async function untilActive(sentinel: RunServer, tools: Tools): Promise<void> {
+  if (!(await isTilted(sentinel))) return;
+  tools.progress(`waiting up to 30 s for Sentinel ${sentinel.name}, which has paused failovers (TILT)`);
+  if (!(await becomes(async () => !(await isTilted(sentinel)), tiltMs, tools))) throw tilted(sentinel);
 }
 
-/** The new primary, once there is one. */
-async function promoted(sentinel: RunServer, name: string, from: string, tools: Tools): Promise<string> {
-  const isChanged = async () => (await currentPrimary(sentinel, name)) !== from;
-  if (!(await becomes(isChanged, pauseMs / 2, tools))) throw noReplica(from);
-  return currentPrimary(sentinel, name);
+/** Whether it has started a failover, or finished one. One reply says both, so none can finish in between. */
+function hasStarted(primaries: Reply, name: string, from: string): boolean {
+  const primary = parseSentinelPrimaries(primaries)?.find((each) => each.name === name);
+  return primary !== undefined && (primary.flags.includes('failover_in_progress') || addressText(primary) !== from);
 }
+
+/** Asks for a failover, and again if Sentinel aborts it. Returns the new primary. `meanwhile` runs while it waits. */
+async function failOver(
+  sentinel: RunServer,
+  name: string,
+  from: string,
+  tools: Tools,
+  meanwhile = async () => {},
+): Promise<string> {
+  let until = performance.now() + catchUpMs;
+  const granted = new Set<number>();
+  // Each reason for more time counts once.
+  const grant = (ms: number) => {
+    if (!granted.has(ms)) until = Math.max(until, performance.now() + ms);
+    granted.add(ms);
+  };
+  for (;;) {
+    const now = await currentPrimary(sentinel, name);
+    if (now !== from) return now;
+    await meanwhile();
+    const isInTilt = await isTilted(sentinel);
+    if (isInTilt) grant(tiltMs);
+    if (performance.now() > until) throw isInTilt ? tilted(sentinel) : noReplica(from);
+    const isStarted = hasStarted(await sentinel.call('SENTINEL', 'MASTERS'), name, from);
+    if (isStarted || (!isInTilt && (await isAccepted(sentinel, name)))) grant(failoverMs);
+    await wait(everyMs, undefined, { signal: tools.signal });
+  }
+}
+
+async function isAccepted(sentinel: RunServer, name: string): Promise<boolean> {
+  try {
+    await sentinel.call('SENTINEL', 'FAILOVER', name);
+    return true;
+  } catch (error) {
+    // It knows its replicas a moment after its start.
+    if (isRediscueError(error) && /INPROG|NOGOODSLAVE/.test(error.message)) return false;
+    throw error;
+  }
+}
+
+const tilted = ({ name }: RunServer) =>
+  runErrors.notPossible({
+    why: `Sentinel ${name} has paused failovers (TILT): its clock jumps, or its machine is overloaded`,
+    instead: 'rediscue diagnose',
+  });
 
 const noReplica = (primary: string) =>
   runErrors.notPossible({ why: `Sentinel found no replica that can replace ${primary}`, instead: null });

@@ -1,0 +1,86 @@
+import { expect, test, vi } from 'vitest';
+import { runErrors } from '../../errors.ts';
+import type { Tools } from '../../tools.ts';
+import { sentinelFailover } from './sentinel-failover.ts';
+
+interface Trouble {
+  /** From and until when the Sentinel is in TILT, in ms. */
+  tilt?: [number, number];
+  /** How many failovers it aborts. */
+  aborts?: number;
+  hasReplica?: boolean;
+}
+
+/** Each round of questions takes this long. */
+const roundMs = 4000;
+
+/** A primary on port 1, and a Sentinel that needs one round outside TILT to promote the replica on port 2. */
+function group({ tilt: [tiltFrom, tiltUntil] = [0, 0], aborts = 0, hasReplica = true }: Trouble) {
+  const seen = { now: 0, pausedAt: Number.NaN, pausedUntil: 0, requests: 0, hadTwoPrimaries: false };
+  vi.spyOn(performance, 'now').mockImplementation(() => seen.now);
+  let [port, isStarted] = ['1', false];
+  const isTilted = () => seen.now >= tiltFrom && seen.now < tiltUntil;
+  const round = () => {
+    seen.now += roundMs;
+    if (!isStarted || isTilted()) return;
+    isStarted = false;
+    if (seen.requests <= aborts) return;
+    port = '2';
+    seen.hadTwoPrimaries = seen.now > seen.pausedUntil;
+  };
+  const texts = (words: string[]) => words.map((word) => Buffer.from(word));
+  const call = async (command = '', subcommand = '', value = '') => {
+    if (subcommand === 'PAUSE') [seen.pausedAt, seen.pausedUntil] = [seen.pausedAt || seen.now, seen.now + +value];
+    if (subcommand === 'UNPAUSE') seen.pausedUntil = 0;
+    if (subcommand === 'FAILOVER') {
+      if (!hasReplica) throw runErrors.refused({ server: 'sentinel:3', command, reply: 'NOGOODSLAVE' });
+      [isStarted, seen.requests] = [true, seen.requests + 1];
+    }
+    if (subcommand !== 'MASTERS') return texts(['server', port]);
+    const numbers = 'quorum 2 config-epoch 0 num-other-sentinels 2 num-slaves 1 down-after-milliseconds 5000';
+    const flags = isStarted ? 'master,failover_in_progress' : 'master';
+    return [texts(`name main ip server port ${port} flags ${flags} ${numbers} failover-timeout 60000`.split(' '))];
+  };
+  const fields = { master_repl_offset: '7', slave0: 'ip=server,port=2,state=online,offset=7,lag=0' };
+  const server = (name: string) => ({
+    ...{ name, call, connection: { call: (words: string[]) => call(...words) } },
+    info: async () => {
+      if (name === 'sentinel:3') round();
+      return new Map(Object.entries({ ...fields, sentinel_tilt: isTilted() ? '1' : '0' }));
+    },
+  });
+  const { signal } = new AbortController();
+  const tools = { server: async (name: string) => server(name), signal, progress: () => undefined };
+  const input = { sentinel: 'sentinel:3', name: 'main', from: 'server:1', isStopped: false };
+  return { seen, done: sentinelFailover.behaviour.do(input as never, tools as unknown as Tools, null as never) };
+}
+
+test('writes continue while a Sentinel is in TILT, and the failover begins afterwards', async () => {
+  const { seen, done } = group({ tilt: [0, 30_000] });
+  await expect(done).resolves.toMatch(/^server:2 is the primary now/);
+  expect(seen.pausedAt).toBeGreaterThanOrEqual(30_000);
+});
+
+test('a Sentinel that stays in TILT is named, and nothing is changed', async () => {
+  const { seen, done } = group({ tilt: [0, Number.POSITIVE_INFINITY] });
+  await expect(done).rejects.toThrow('Sentinel sentinel:3 has paused failovers (TILT)');
+  expect(seen).toMatchObject({ pausedAt: Number.NaN, requests: 0 });
+});
+
+test('writes stay paused while TILT delays a failover that has begun', async () => {
+  const { seen, done } = group({ tilt: [10_000, 40_000] });
+  await expect(done).resolves.toMatch(/^server:2 is the primary now/);
+  expect(seen).toMatchObject({ requests: 1, hadTwoPrimaries: false });
+});
+
+test('a failover that Sentinel aborts is requested again', async () => {
+  const { seen, done } = group({ aborts: 1 });
+  await expect(done).resolves.toMatch(/^server:2 is the primary now/);
+  expect(seen).toMatchObject({ requests: 2, hadTwoPrimaries: false });
+});
+
+test('writes continue at once if Sentinel finds no replica', async () => {
+  const { seen, done } = group({ hasReplica: false });
+  await expect(done).rejects.toThrow('Sentinel found no replica that can replace server:1');
+  expect(seen.pausedUntil).toBe(0);
+});
