@@ -92,6 +92,11 @@ test.each<[string, ClusterNodeView[], string[]]>([
     ],
   ],
   [
+    'all know a node that gave up its side of the introduction',
+    nodes([...whole.slice(0, 5), entry(6)], { 6: { table: { self: entry(6), others: [], isServing: false } } }),
+    ['meet node-6 7001'],
+  ],
+  [
     'all know all: the first three serve',
     nodes([1, 2, 3, 4, 5, 6].map((number) => entry(number))),
     ['serve node-1 5460', 'serve node-2 5461 10922', 'serve node-3 10923 16383'],

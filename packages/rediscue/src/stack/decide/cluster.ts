@@ -205,13 +205,19 @@ const ranks = (nodes: readonly ClusterNodeView[], entries: readonly ClusterEntry
         table?.others.length === 0 ? [{ do: 'rank', node: name, epoch: index + 1 }] : [],
       );
 
-/** Nodes that are still unknown to the node that knows most. */
+/**
+ * Nodes that are still unknown to the node that knows most, or don't know that node. Each side of an introduction gives
+ * up after the node timeout, and a node ignores those that it doesn't know. Source: cluster.c, `handshake_timeout`.
+ */
 function introductions(nodes: readonly ClusterNodeView[]): ClusterAction[] {
   const [host] = nodes.toSorted((a, b) => (b.table?.others.length ?? 0) - (a.table?.others.length ?? 0));
-  const isKnown = ({ table }: ClusterNodeView) => host?.table?.others.some(({ id }) => id === table?.self.id);
-  return nodes
-    .filter((node) => node !== host && !isKnown(node))
-    .map(({ port }) => ({ do: 'meet', node: host?.name ?? '', port }));
+  const knows = (one: ClusterNodeView, other: ClusterNodeView) =>
+    one.table?.others.some(({ id }) => id === other.table?.self.id);
+  return nodes.flatMap((node): ClusterAction[] => {
+    if (host === undefined || node === host) return [];
+    if (!knows(host, node)) return [{ do: 'meet', node: host.name, port: node.port }];
+    return knows(node, host) ? [] : [{ do: 'meet', node: node.name, port: host.port }];
+  });
 }
 
 /**
