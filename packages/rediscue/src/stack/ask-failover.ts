@@ -30,8 +30,9 @@ export async function askFailover(
     }
     await pause(everyMs, undefined, { signal });
   }
-  for await (const { event, text } of followEvents(folder, since, signal))
-    if (event === 'primary-changed' || event === 'failover-undone')
+  // Meanwhile, another primary of a cluster may have been replaced.
+  for await (const { event, member, text } of followEvents(folder, since, signal))
+    if ((event === 'primary-changed' && (to === null || member === to)) || event === 'failover-undone')
       return { isDone: event === 'primary-changed', text };
   signal.throwIfAborted();
   return { isDone: false, text: 'the result of the failover is unknown' };

@@ -1,14 +1,15 @@
-import { readdirSync, rmSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { Cluster } from 'ioredis';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { eventually, World } from '../../../../../testbed/index.ts';
 import { hasEnded } from '../../../../../testbed/replicated/index.ts';
+import { askFailover } from '../ask-failover.ts';
 import type { NodeStatus } from '../contract.ts';
 import { Running } from '../files/running.fixture.ts';
 import { layout } from '../layout.ts';
 import { readStatus } from '../status.ts';
-import { answeredFailover, writeWanted } from '../wanted.ts';
+import { writeWanted } from '../wanted.ts';
 import { ensureSupervisor, supervisorOf } from './ensure.ts';
 
 const { signal } = new AbortController();
@@ -34,9 +35,10 @@ const healthy = (condition: (nodes: NodeStatus[]) => boolean = () => true): Prom
     { everyMs: 200 },
   );
 
-const pidOf = (nodes: readonly NodeStatus[], name: string): number =>
-  nodes.find((node) => node.name === name)?.pid ?? 0;
 const roleOf = (nodes: readonly NodeStatus[], name: string) => nodes.find((node) => node.name === name)?.role;
+
+/** On a busy machine, a primary that is silent for a second is replaced. So no test knows the roles in advance. */
+const withRole = (nodes: readonly NodeStatus[], role: NodeStatus['role']) => nodes.filter((node) => node.role === role);
 
 /** Keys in every shard, written by a client that follows redirects. */
 async function withCluster<T>(use: (cluster: Cluster) => Promise<T>): Promise<T> {
@@ -58,24 +60,25 @@ const keys = Array.from({ length: 50 }, (_, index) => `order:${index}`);
 test('a cluster is created, even if its supervisor is killed half-way, and all shards accept keys', async () => {
   process.kill(await eventually('a supervisor runs', () => supervisorOf(running.folder)), 'SIGKILL');
   const nodes = await healthy();
-  expect(nodes.map(({ role }) => role)).toEqual(['primary', 'primary', 'primary', 'replica', 'replica', 'replica']);
+  expect([withRole(nodes, 'primary').length, withRole(nodes, 'replica').length]).toEqual([3, 3]);
   await withCluster((cluster) => Promise.all(keys.map((key) => cluster.set(key, 'kept'))));
 });
 
 test('a primary that is killed is replaced by its replica, and comes back as one; no key is lost', async () => {
   const before = await healthy((nodes) => nodes.every(({ role, lagBytes }) => role === 'primary' || lagBytes === 0));
-  process.kill(pidOf(before, 'node-2'), 'SIGKILL');
-  await healthy((nodes) => roleOf(nodes, 'node-2') === 'replica');
+  const killed = withRole(before, 'primary')[1] as NodeStatus;
+  process.kill(killed.pid as number, 'SIGKILL');
+  await healthy((nodes) => roleOf(nodes, killed.name) === 'replica');
   expect(await withCluster((cluster) => Promise.all(keys.map((key) => cluster.get(key))))).toEqual(
     keys.map(() => 'kept'),
   );
 });
 
 test('a node that lost its files joins again, and replaces no other', async () => {
-  const before = await healthy();
-  rmSync(layout(running.folder).member(running.node(1)).data, { recursive: true });
-  process.kill(pidOf(before, 'node-1'), 'SIGKILL');
-  await healthy((nodes) => roleOf(nodes, 'node-1') === 'replica');
+  const [emptied] = withRole(await healthy(), 'primary') as [NodeStatus];
+  rmSync(layout(running.folder).member(emptied).data, { recursive: true });
+  process.kill(emptied.pid as number, 'SIGKILL');
+  await healthy((nodes) => roleOf(nodes, emptied.name) === 'replica');
   expect(await withCluster((cluster) => Promise.all(keys.map((key) => cluster.get(key))))).toEqual(
     keys.map(() => 'kept'),
   );
@@ -83,12 +86,18 @@ test('a node that lost its files joins again, and replaces no other', async () =
 
 test('a replica that lost its files returns to the primary without a replica', async () => {
   const before = await healthy();
-  const replicas = before.filter(({ role }) => role === 'replica');
-  const followed = () =>
-    Promise.all(replicas.map(async ({ name }) => Number(await running.info(running.member(name), 'master_port'))));
-  const ports = await followed();
+  /** The ports of each primary and its replica, whichever of the two is the primary. */
+  const shards = () =>
+    eventually('all answer, and three are replicas', async () => {
+      const followed = await Promise.all(before.map(({ name }) => running.info(running.member(name), 'master_port')));
+      const all = before.flatMap(({ port }, index) => (followed[index] ? [[port, Number(followed[index])]] : []));
+      return all.length === 3 ? all.map((pair) => pair.toSorted().join(' ')).toSorted() : null;
+    });
+  const pairs = await shards();
   // The last primary, because the first one gets the replica that can be chosen.
-  const replica = replicas[ports.indexOf(Math.max(...ports))] as NodeStatus;
+  const last = String(withRole(before, 'primary').at(-1)?.port);
+  const shard = pairs.map((pair) => pair.split(' ')).find((ports) => ports.includes(last));
+  const replica = withRole(before, 'replica').find(({ port }) => shard?.includes(String(port))) as NodeStatus;
   const { data } = layout(running.folder).member(replica);
   const others = before.filter((node) => node !== replica);
   const allSay = async (text: string) =>
@@ -108,7 +117,7 @@ test('a replica that lost its files returns to the primary without a replica', a
   await eventually('all have noticed', () => allSay('noaddr'));
   process.kill(supervisor, 'SIGCONT');
   await healthy();
-  expect(await followed()).toEqual(ports);
+  expect(await shards()).toEqual(pairs);
 });
 
 test('a primary that lost its data while all were stopped does not empty its replica', async () => {
@@ -132,10 +141,11 @@ test('a primary that lost its data while all were stopped does not empty its rep
 });
 
 test('a named replica takes over from its primary on request', async () => {
-  const before = await healthy();
-  const replica = before.find(({ role }) => role === 'replica')?.name ?? '';
-  const request = new Date().toISOString();
-  writeWanted(running.folder, { state: 'up', failover: { to: replica, request } });
-  await eventually('it is answered', () => answeredFailover(running.folder) === request);
-  await healthy((nodes) => roleOf(nodes, replica) === 'primary');
+  const [{ name }] = withRole(await healthy(), 'replica') as [NodeStatus];
+  const answer = await askFailover(running.folder, name, signal);
+  // Only its log says why a failover didn't happen.
+  const log = readFileSync(layout(running.folder).member(running.member(name)).log, 'utf8');
+  expect(answer, log.slice(-4000)).toMatchObject({ isDone: true });
+  expect(await running.info(running.member(name), 'role')).toBe('master');
+  await healthy();
 });

@@ -11,12 +11,18 @@ import type { Members } from './members.ts';
 const relievingMs = 2000;
 /** A request that cannot be fulfilled for this long is dropped: a late failover would surprise people. */
 const patienceMs = 15_000;
+/** A replica tries to take over for this long after it was asked. Source: cluster.h, `CLUSTER_MF_TIMEOUT`. */
+const attemptMs = 5000;
+/** The other members aren't checked while we wait for an answer. */
+const answerMs = 200;
 
 /** Carries out what `decideCluster` decides. Throws when a member refuses. */
 export class ClusterKeeper {
   readonly #members: Members;
   /** When replicas were asked to take over from a running primary. */
   readonly #asked = new Map<string, number>();
+  /** The last request whose successor we have seen as a replica. */
+  #begun: string | null = null;
 
   constructor(members: Members) {
     this.#members = members;
@@ -40,14 +46,19 @@ export class ClusterKeeper {
    */
   async fulfil({ to, request }: NonNullable<Wanted['failover']>, leadership: Leadership): Promise<void> {
     const successor = this.#members.nodes.find(({ member }) => member.name === to);
-    const self = successor?.answer?.table?.self;
+    // The user may have seen a newer state than our last answer shows. On a slow machine, we may have none at all.
+    if (successor?.process === 'running' && successor.answer?.table?.self.role !== 'replica')
+      await successor.askNow(answerMs);
+    const role = successor?.answer?.table?.self.role;
     const isLate = Date.now() - Date.parse(request) > patienceMs;
-    if (successor !== undefined && !isLate && (self === undefined || self.role === 'replica')) {
-      if (self !== undefined) await this.#relieve(successor.member.name);
-      return;
+    if (successor !== undefined && role !== 'primary') {
+      const { name } = successor.member;
+      if (role === 'replica') this.#begun = request;
+      if (role === 'replica' && !isLate) await this.#relieve(name);
+      // The last attempt may still succeed.
+      if (!isLate || this.#sinceAsked(name) < attemptMs) return;
     }
-    const hasLed = to !== null && this.#asked.has(to);
-    if (successor !== undefined && hasLed && self?.role === 'primary')
+    if (successor !== undefined && role === 'primary' && this.#begun === request)
       this.#record('primary-changed', successor.member.name, `${to} is now a primary (planned failover)`);
     else this.#record('failover-undone', to, `no failover: ${whyNot(to, isLate)}`);
     // A cluster has several primaries, so the answer is stored without the name of one.
@@ -119,11 +130,14 @@ export class ClusterKeeper {
    * replica was asked a moment ago.
    */
   async #relieve(name: string): Promise<boolean> {
-    const now = performance.now();
-    if (now - (this.#asked.get(name) ?? Number.NEGATIVE_INFINITY) < relievingMs) return false;
-    this.#asked.set(name, now);
+    if (this.#sinceAsked(name) < relievingMs) return false;
+    this.#asked.set(name, performance.now());
     await this.#command(name, 'FAILOVER');
     return true;
+  }
+
+  #sinceAsked(name: string): number {
+    return performance.now() - (this.#asked.get(name) ?? Number.NEGATIVE_INFINITY);
   }
 
   async #command(name: string, ...words: string[]): Promise<void> {
