@@ -26,6 +26,14 @@ export { faultsAgainst } from './published-schema.ts';
 export { runFolders } from './run-folders.ts';
 export { Server, type ServerOptions, serverBinary, startServer } from './server.ts';
 export { canSlowDisk, slowDisk, worldOnDisk } from './slow-disk.ts';
-export { linkUp, startCluster, startReplicated, startSentinels } from './topology.ts';
+export {
+  detectSoon,
+  linkUp,
+  patientReplicas,
+  patientSentinels,
+  startCluster,
+  startReplicated,
+  startSentinels,
+} from './topology.ts';
 export { seeded, Workload } from './workload.ts';
 export { World } from './world.ts';

@@ -44,6 +44,20 @@ export async function linkUp(replica: Server): Promise<void> {
   }
 }
 
+/**
+ * `lines` for a test that expects no failover, or asks for one. On a busy machine, Sentinels would start their own: a
+ * server may stand still for a second, and so do their connections in a planned failover. With more than 25 s,
+ * `diagnose` would report them as slow.
+ */
+export const patientSentinels = { 'sentinel down-after-milliseconds': 'mymaster 20000' };
+
+/** `config` for the nodes of a cluster whose replicas only take over when asked, and not from a slow primary. */
+export const patientReplicas = { 'cluster-replica-no-failover': 'yes' };
+
+/** Lets a patient Sentinel notice servers that a test has killed. */
+export const detectSoon = (sentinel: Server): Promise<unknown> =>
+  sentinel.call('SENTINEL', 'SET', 'mymaster', 'down-after-milliseconds', '1000');
+
 export interface SentinelGroup {
   primary: Server;
   replicas: Server[];
@@ -136,18 +150,11 @@ export async function startCluster(
   }
   const clients = await Promise.all(nodes.map((node) => node.client()));
   const [first] = clients as [Client];
-  const knownTo = async (client: Client) =>
-    Number(/cluster_known_nodes:(\d+)/.exec(String(await client.call('CLUSTER', 'INFO')))?.[1]);
-  let metAt = Number.NEGATIVE_INFINITY;
-  await eventually('the first node knows all', async () => {
-    if ((await knownTo(first)) === nodes.length) return true;
-    // Nodes forget an introduction that takes longer than the node timeout.
-    if (performance.now() - metAt > 3000) {
-      metAt = performance.now();
-      for (const node of nodes.slice(1)) await first.call('CLUSTER', 'MEET', '127.0.0.1', String(node.port));
-    }
-    return false;
-  });
+  const meet = async () => {
+    for (const node of nodes.slice(1)) await first.call('CLUSTER', 'MEET', '127.0.0.1', String(node.port));
+    return performance.now();
+  };
+  let metAt = await meet();
   const share = Math.ceil(16_384 / primaries);
   for (let index = 0; index < primaries; index += 1)
     await clients[index]?.call(
@@ -157,7 +164,15 @@ export async function startCluster(
       String(Math.min(16_383, (index + 1) * share - 1)),
     );
   for (const client of clients)
-    await eventually('the nodes know each other', async () => (await knownTo(client)) === nodes.length);
+    await eventually('the nodes know each other', async () => {
+      const known = String(await client.call('CLUSTER', 'NODES'))
+        .trim()
+        .split('\n');
+      if (known.filter((line) => !line.includes('handshake')).length === nodes.length) return true;
+      // Each side forgets an introduction that takes longer than the node timeout.
+      if (performance.now() - metAt > 3000) metAt = await meet();
+      return false;
+    });
   for (let index = primaries; index < nodes.length; index += 1) {
     const id = String(await clients[index % primaries]?.call('CLUSTER', 'MYID'));
     await eventually(
@@ -174,7 +189,8 @@ export async function startCluster(
   for (const client of clients)
     await eventually(
       'every node knows the replicas',
-      async () => String(await client.call('CLUSTER', 'NODES')).split(/[ ,]slave /).length - 1 === primaries * replicas,
+      async () =>
+        String(await client.call('CLUSTER', 'NODES')).split(/[ ,]slave\b/).length - 1 === primaries * replicas,
     );
   for (const client of clients) client.close();
   return { nodes, target: `cluster://${nodes.map((node) => `127.0.0.1:${node.port}`).join(',')}` };

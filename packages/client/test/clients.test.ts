@@ -1,7 +1,14 @@
 import { createClient, createCluster, createSentinel } from '@redis/client';
 import { Cluster, Redis } from 'ioredis';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { eventually, startCluster, startSentinels, startServer, World } from '../../../testbed/index.ts';
+import {
+  eventually,
+  patientSentinels,
+  startCluster,
+  startSentinels,
+  startServer,
+  World,
+} from '../../../testbed/index.ts';
 import { adapterOf, type RedisClient } from '../src/clients/index.ts';
 
 const world = new World();
@@ -18,7 +25,7 @@ beforeAll(async () => {
       quorum: 1,
       primary: options,
       replica: options,
-      lines: { 'sentinel auth-pass': `mymaster ${password}` },
+      lines: { ...patientSentinels, 'sentinel auth-pass': `mymaster ${password}` },
     }),
     startCluster(world, options),
   ]);

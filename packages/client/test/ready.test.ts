@@ -4,7 +4,15 @@ import { inspect } from 'node:util';
 import { createClient, createCluster, createSentinel } from '@redis/client';
 import { Cluster, Redis } from 'ioredis';
 import { afterAll, expect, test, vi } from 'vitest';
-import { eventually, freePort, startCluster, startSentinels, startServer, World } from '../../../testbed/index.ts';
+import {
+  eventually,
+  freePort,
+  patientSentinels,
+  startCluster,
+  startSentinels,
+  startServer,
+  World,
+} from '../../../testbed/index.ts';
 import { type Fault, ready } from '../src/index.ts';
 
 const world = new World();
@@ -40,7 +48,7 @@ test('connects the client, and says how long each step took', async () => {
 });
 
 test('works with Sentinels and clusters', async () => {
-  const [group, cluster] = await Promise.all([startSentinels(world), startCluster(world)]);
+  const [group, cluster] = await Promise.all([startSentinels(world, { lines: patientSentinels }), startCluster(world)]);
   const servers = (all: readonly { port: number }[]) => all.map(({ port }) => ({ host: '127.0.0.1', port }));
   const sentinels = servers(group.sentinels);
   const nodes = servers(cluster.nodes);

@@ -5,7 +5,10 @@ import { expect, it } from 'vitest';
 import {
   Authority,
   type Client,
+  detectSoon,
   eventually,
+  patientReplicas,
+  patientSentinels,
   startCluster,
   startObjectStore,
   startSentinels,
@@ -54,7 +57,7 @@ const offsetOf = async (client: Client) => Number(await client.info('master_repl
 it('brings a cluster back to a time, out of a bucket, encrypted', { timeout: 300_000 }, async () => {
   await using world = new World();
   const bucket = await startObjectStore(world);
-  const { nodes, target } = await startCluster(world, { primaries: 3, replicas: 1 });
+  const { nodes, target } = await startCluster(world, { primaries: 3, replicas: 1, config: patientReplicas });
   const clients = await Promise.all(nodes.slice(0, 3).map((node) => node.client()));
   const writeAll = async (from: number, to: number) => {
     // Each key is taken by the part that has its slot.
@@ -132,7 +135,7 @@ it('follows a Sentinel group through a failover, over TLS', { timeout: 300_000 }
     primary: server,
     replica: server,
     sentinel: { tls: true, config: { ...files, 'tls-replication': 'yes' }, login: { tls: login.tls } },
-    lines: { 'sentinel auth-pass': `mymaster ${password}` },
+    lines: { ...patientSentinels, 'sentinel auth-pass': `mymaster ${password}` },
   });
   const url = `${group.target('mymaster', password).replace('sentinel://', 'sentinels://')}?ssl_ca_certs=${authority.certificate}`;
   const [replica] = group.replicas as [typeof group.primary];
@@ -147,10 +150,15 @@ it('follows a Sentinel group through a failover, over TLS', { timeout: 300_000 }
     });
     client.close();
     await group.primary.stop('SIGKILL');
+    // Only one starts the failover: several could split the votes.
+    const [sentinel] = group.sentinels as [typeof group.primary];
+    await sentinel.call('SENTINEL', 'SET', 'mymaster', 'quorum', '1');
+    await detectSoon(sentinel);
     await eventually(
       'the archive follows the new primary',
       () => told().filter(({ event }) => event === 'following').length >= 2,
     );
+    await sentinel.call('SENTINEL', 'SET', 'mymaster', 'down-after-milliseconds', '60000');
     expect(told().filter(({ event }) => event === 'following')[1]).toMatchObject({ isContinued: true });
     const successor = await replica.client();
     await successor.call('SET', 'written', 'after');

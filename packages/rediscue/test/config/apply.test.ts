@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import {
   eventually,
+  patientSentinels,
   type Server,
   startCluster,
   startReplicated,
@@ -127,7 +128,7 @@ test('in production, the command or the person has to name the target', async ()
 });
 
 test('behind Sentinels and in a cluster, every data server changes, and no Sentinel', async () => {
-  const group = await startSentinels(world, { replicas: 1, sentinels: 3 });
+  const group = await startSentinels(world, { replicas: 1, sentinels: 3, lines: patientSentinels });
   const cluster = await startCluster(world, { primaries: 3, replicas: 0 });
   for (const [target, servers] of [
     [group.target(), [group.primary, ...group.replicas]],

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { startSentinels, World } from '../../../../testbed/index.ts';
+import { patientSentinels, startSentinels, World } from '../../../../testbed/index.ts';
 import { runCommand } from '../run.ts';
 
 let world: World;
@@ -9,7 +9,7 @@ let group: Awaited<ReturnType<typeof startSentinels>>;
 let folder = '';
 beforeAll(async () => {
   world = new World();
-  group = await startSentinels(world, { lines: { 'sentinel down-after-milliseconds': 'mymaster 500' } });
+  group = await startSentinels(world, { lines: patientSentinels });
   folder = join(world.folder, 'project');
   mkdirSync(folder);
   writeFileSync(join(folder, 'rediscue.yaml'), `targets:\n  cache: ${group.target()}\n`);
@@ -21,7 +21,7 @@ const drill = (...args: string[]) =>
 
 test('servers with Sentinels fail over while apps write, and the history has it', async () => {
   const done = await drill('failover', '--target', 'cache', '--yes', '--json');
-  expect(done).toMatchObject({ status: 0, stderr: '' });
+  expect(done, done.stdout).toMatchObject({ status: 0, stderr: '' });
   const document = JSON.parse(done.stdout);
   const [from, to] = [group.primary, group.replicas[0]].map((server) => `127.0.0.1:${server?.port}`);
   expect(document).toMatchObject({ fault: 'planned', from: [from], to, lost: 0, twoPrimariesMs: 0 });
@@ -40,12 +40,16 @@ test('a cut without an effect proves nothing', async () => {
 });
 
 test('commands of the project cut a zone off, and restore its network', async () => {
-  const { replicas } = group;
+  const { replicas, sentinels } = group;
   // The last drill has made the replica the primary.
   const pid = replicas[0]?.pid;
   const zone = `127.0.0.1:${replicas[0]?.port}`;
-  const run = (signal: string) => `"echo $REDISCUE_SERVERS ${signal} >> network.log; kill -${signal} ${pid}"`;
-  const settings = `drills: { cut: ${run('STOP')}, heal: ${run('CONT')}, zones: { a: ['${zone}'] } }`;
+  const signal = (name: string) => `echo $REDISCUE_SERVERS ${name} >> network.log; kill -${name} ${pid}`;
+  // Only during the cut, and only one Sentinel: if several start a failover at once, they may split the votes.
+  const detectAfter = (ms: number) =>
+    `redis-cli -p ${sentinels[0]?.port} SENTINEL SET mymaster quorum 1 down-after-milliseconds ${ms}`;
+  const [cut, heal] = [`${signal('STOP')}; ${detectAfter(1250)}`, `${detectAfter(20_000)}; ${signal('CONT')}`];
+  const settings = `drills: { cut: "${cut}", heal: "${heal}", zones: { a: ['${zone}'] } }`;
   writeFileSync(join(folder, 'rediscue.yaml'), `targets:\n  cache: ${group.target()}\n${settings}\n`);
   const done = await drill(
     'zone',

@@ -1,7 +1,14 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { eventually, type Server, startSentinels, startServer, World } from '../../../../testbed/index.ts';
+import {
+  eventually,
+  patientSentinels,
+  type Server,
+  startSentinels,
+  startServer,
+  World,
+} from '../../../../testbed/index.ts';
 import type { Report } from '../../src/report/contract.ts';
 import type { RunDocument } from '../../src/runbooks/contract.ts';
 import { runCommand } from '../run.ts';
@@ -81,7 +88,7 @@ test('a password is changed on all servers and Sentinels, and in the application
   const group = await startSentinels(world, {
     primary: options,
     replica: options,
-    lines: { 'sentinel auth-pass': `mymaster ${old}` },
+    lines: { ...patientSentinels, 'sentinel auth-pass': `mymaster ${old}` },
   });
   const servers = [group.primary, ...group.replicas];
   const accepts = async (server: Server, password: string) => {

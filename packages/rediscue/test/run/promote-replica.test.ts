@@ -1,7 +1,10 @@
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
 import {
+  detectSoon,
   eventually,
+  patientReplicas,
+  patientSentinels,
   type Server,
   startCluster,
   startReplicated,
@@ -62,7 +65,7 @@ test('too few Sentinels are left to replace a dead primary: the last one does it
     primary: options,
     replica: options,
     sentinel: { host: site.network.inside, through: site.network.exec, config: { bind: '0.0.0.0' } },
-    lines: { 'sentinel auth-pass': `mymaster ${password}` },
+    lines: { ...patientSentinels, 'sentinel auth-pass': `mymaster ${password}` },
   });
   const [last, ...others] = group.sentinels as [Server, ...Server[]];
   const [replica] = group.replicas as [Server];
@@ -74,6 +77,7 @@ test('too few Sentinels are left to replace a dead primary: the last one does it
   expect(await rolesOf(group.primary, replica)).toEqual(['master', 'slave']);
 
   await Promise.all([group.primary, ...others].map((each) => each.stop('SIGKILL')));
+  await detectSoon(last);
   await eventually('the last one sees it', async () =>
     String(await last.call('INFO', 'sentinel')).includes('status=sdown'),
   );
@@ -82,7 +86,8 @@ test('too few Sentinels are left to replace a dead primary: the last one does it
 });
 
 test('a replica takes over from a node of a cluster: from a running one and back, and from a dead one', async () => {
-  const { nodes } = await startCluster(world, { primaries: 3, replicas: 1, ...site.options() });
+  const options = site.options({ config: patientReplicas });
+  const { nodes } = await startCluster(world, { primaries: 3, replicas: 1, ...options });
   const [primary, , , replica] = nodes as [Server, Server, Server, Server];
   const named = (server: Server) => `${site.network.inside}:${server.port}`;
   const target = `cluster://:${site.password}@${nodes.map(named).join(',')}`;
@@ -91,8 +96,6 @@ test('a replica takes over from a node of a cluster: from a running one and back
   await emergency.run('undo', id ?? '', '--target', target);
   expect(await rolesOf(primary, replica)).toEqual(['master', 'slave']);
 
-  // Otherwise it takes over by itself.
-  await replica.call('CONFIG', 'SET', 'cluster-replica-no-failover', 'yes');
   await primary.stop('SIGKILL');
   await eventually('the others notice', async () =>
     String(await replica.call('CLUSTER', 'INFO')).includes('state:fail'),

@@ -1,6 +1,7 @@
 import { afterAll, expect, test } from 'vitest';
 import {
   eventually,
+  patientSentinels,
   type Server,
   startCluster,
   startReplicated,
@@ -20,7 +21,7 @@ afterAll(() => world.end());
 const isPrimary = async (server: Server | undefined) => String(await server?.call('ROLE')).startsWith('master');
 
 test.concurrent('the app goes on after Sentinel has failed over, unless the replica refuses it', async () => {
-  const { primary, replicas, target } = await startSentinels(world);
+  const { primary, replicas, target } = await startSentinels(world, { lines: patientSentinels });
   const [replica] = replicas;
   const { summary, servers } = await failover.run(subjectAt(target()));
   expect(summary).toMatch(/^The app's writes to sentinel:.* waited for at most .*, 0 were lost\.$/);

@@ -5,8 +5,10 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import {
   type Client,
   can,
+  detectSoon,
   eventually,
   linkUp,
+  patientSentinels,
   type Server,
   smallDisk,
   startCluster,
@@ -243,11 +245,12 @@ describe('several servers', () => {
   });
 
   test.concurrent('Sentinels', async () => {
-    const { primary, replicas, sentinels } = await startSentinels(world);
+    const { primary, replicas, sentinels } = await startSentinels(world, { lines: patientSentinels });
     const all = [primary, ...replicas];
     expect(await new Group(world, all, { sentinels }).rest(minutes(30))).toEqual([]);
     const [first, ...others] = sentinels as [Server, Server, Server];
     await Promise.all([...replicas, ...others].map((each) => each.stop('SIGKILL')));
+    await detectSoon(first);
     const says = async (text: string) => String(await first.call('INFO', 'sentinel')).includes(text);
     await eventually('it is alone', async () => /NOQUORUM/.test((await refusal(first)) ?? ''));
     const alone = await new Group(world, [primary], { sentinels: [first] }).rest(minutes(2));

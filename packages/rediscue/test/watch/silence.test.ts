@@ -73,9 +73,11 @@ test.skipIf(!can('namespaces'))('what is healthy, or heals within seconds, tells
 
   // A failover. The server that died is back soon.
   await project.probed(group.replicas[0]?.port ?? 0);
-  for (const each of group.sentinels) await each.call('SENTINEL', 'SET', 'mymaster', 'down-after-milliseconds', '300');
+  const detectAfter = (ms: string) =>
+    Promise.all(group.sentinels.map((each) => each.call('SENTINEL', 'SET', 'mymaster', 'down-after-milliseconds', ms)));
   await quickly('mymaster', async () => {
     await group.primary.stop('SIGKILL');
+    await detectAfter('300');
     await eventually('the replica takes over', async () => {
       const now = await group.replicas[0]?.client();
       const role = await now?.info('role');
@@ -83,6 +85,8 @@ test.skipIf(!can('namespaces'))('what is healthy, or heals within seconds, tells
       return role === 'master';
     });
   });
+  // The promotion disconnects Sentinels for up to a second. They would replace the new primary, too.
+  await detectAfter('60000');
   await group.primary.start();
   const [failover] = await askUntil('the timeline has the failover', async () => {
     const events = await project.events();

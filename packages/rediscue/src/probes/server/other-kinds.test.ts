@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { startCluster, startSentinels, startServer, World } from '../../../../../testbed/index.ts';
+import { patientSentinels, startCluster, startSentinels, startServer, World } from '../../../../../testbed/index.ts';
 import { isBefore7, open, probe, value } from './probed.fixture.ts';
 
 describe('servers of other kinds', () => {
@@ -80,7 +80,7 @@ describe('servers of other kinds', () => {
   });
 
   it.skipIf(isBefore7)('announces what Sentinel and replication announce', async () => {
-    const { primary, replicas, sentinels } = await startSentinels(world);
+    const { primary, replicas, sentinels } = await startSentinels(world, { lines: patientSentinels });
     const [replica] = replicas;
     const [sentinel, ...peers] = sentinels;
     const seen = await probe(sentinel?.port ?? 0, { speaks: 'sentinel', primaryName: 'mymaster' });

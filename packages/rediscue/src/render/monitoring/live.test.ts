@@ -10,6 +10,7 @@ import {
   freePort,
   type Listener,
   listenHttp,
+  patientSentinels,
   startCluster,
   startSentinels,
   startServer,
@@ -49,6 +50,7 @@ describe.skipIf(!can('monitoring') && !process.env.CI)(
         primary: { config },
         replica: { config },
         sentinel: { config: as('sentinel') },
+        lines: patientSentinels,
       });
       const cluster = await startCluster(world, { primaries: 1, config });
       const [replica, sentinel, node] = [group.replicas[0], group.sentinels[0], cluster.nodes[0]].map(

@@ -4,6 +4,7 @@ import {
   capabilities,
   eventually,
   freePort,
+  patientSentinels,
   type Server,
   startCluster,
   startReplicated,
@@ -88,7 +89,7 @@ describe.skipIf(!can('monitoring') && !process.env.CI)(`beside redis_exporter ($
 
   test('the same of a Sentinel', async () => {
     await using world = new World();
-    const { sentinels } = await startSentinels(world, { sentinels: 2 });
+    const { sentinels } = await startSentinels(world, { sentinels: 2, lines: patientSentinels });
     await compare(world, sentinels[0] as Server);
   });
 

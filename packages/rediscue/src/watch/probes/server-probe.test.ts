@@ -3,9 +3,11 @@ import type { Socket } from 'node:net';
 import { expect, test } from 'vitest';
 import {
   Authority,
+  detectSoon,
   eventually,
   freePort,
   listen,
+  patientSentinels,
   type Server,
   startReplicated,
   startSentinels,
@@ -155,7 +157,7 @@ test('a probe that is closed while it connects leaves no connection open', async
 
 test('a Sentinel says what it monitors', async () => {
   await using world = new World();
-  const { primary, sentinels, target } = await startSentinels(world, { sentinels: 2, quorum: 2 });
+  const { primary, sentinels, target } = await startSentinels(world, { sentinels: 2, lines: patientSentinels });
   const [one, other] = sentinels as [Server, Server];
   const endpoint = endpointAt('127.0.0.1', one.port);
   const probe = new ServerProbe({ endpoint, target: targetAt(target()), ...patient });
@@ -165,6 +167,7 @@ test('a Sentinel says what it monitors', async () => {
   expect(result.monitored).toMatchObject([{ name: 'mymaster', address: `127.0.0.1:${primary.port}`, status: 'ok' }]);
   expect(valueIn(result, 'redis_sentinel_master_ckquorum_status')).toBe(1);
   await other.stop();
+  await detectSoon(one);
   await eventually('the quorum is lost', async () => {
     const lost = new ServerProbe({ endpoint, target: targetAt(target()), ...patient });
     const seen = await lost.probe();
