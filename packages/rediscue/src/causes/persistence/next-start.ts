@@ -1,7 +1,7 @@
 import type { ConfigFileFact } from '../../facts/index.ts';
 import { changedAfterStart, differences, ownFile, wasNeverSet } from '../config/own-file.ts';
 import type { EndpointView, FilePlace } from '../define.ts';
-import { isOfStack } from '../fixes/index.ts';
+import { isOfStack } from '../fixes/own-stack.ts';
 import { appendOnlyOn, directive, isWatched, roleOf } from '../live/index.ts';
 
 /** Why the next start of a running server does not have its data. */
