@@ -1,7 +1,7 @@
 import type { AppLogEvent } from '../../facts/index.ts';
 import { eventText, isOld } from '../app/looks.ts';
 import type { CauseFinding, EndpointView } from '../define.ts';
-import { edit, fix } from '../fixes/index.ts';
+import { edit, fix, keepingData } from '../fixes/index.ts';
 import { hurt } from '../live/index.ts';
 import { commandAllowed, userOf } from './acl-rules.ts';
 
@@ -54,7 +54,11 @@ export function renamedCommands(at: EndpointView): CauseFinding[] {
         evidence: ['appLog', 'configFile'],
         where: line.place,
         remedies: [
-          fix(`Remove the line \`rename-command ${line.values[0]}\`, and restart the server`, edit(line.place)),
+          keepingData(
+            at,
+            'restart',
+            fix(`Remove the line \`rename-command ${line.values[0]}\`, and restart the server`, edit(line.place)),
+          ),
           command === 'keys' && fix('Or use SCAN in the application: KEYS blocks the server while it runs'),
         ],
       },

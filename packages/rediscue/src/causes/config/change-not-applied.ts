@@ -9,10 +9,19 @@ import {
   wrongTls,
 } from '../define.ts';
 import { configFile, loginRefused, serverProcess } from '../example-parts.ts';
-import { type Action, administer, changeUser, fix, type Step, setPassword } from '../fixes/index.ts';
+import {
+  type Action,
+  administer,
+  changeUser,
+  evictionAt,
+  fix,
+  keepingData,
+  type Step,
+  setPassword,
+} from '../fixes/index.ts';
 import { hurt } from '../live/index.ts';
 import { containerNotRenewed } from './not-renewed.ts';
-import { changedAfterStart, type Difference, differences, differencesText, ownFile } from './own-file.ts';
+import { bytesIn, changedAfterStart, type Difference, differences, differencesText, ownFile } from './own-file.ts';
 
 const after = { foundBy: 'arguments', modifiedAt: '2026-11-19T08:00:00.000Z' } as const;
 
@@ -41,6 +50,22 @@ function takeNewPassword(at: EndpointView, { file, line }: FilePlace): Action {
   return fix(`Set the new password from ${file} on the running server`, step && step, {
     runbook: 'set-app-password',
   });
+}
+
+const restart = (at: EndpointView, warning = ''): Action =>
+  keepingData(
+    at,
+    'restart',
+    fix(`Restart the server at a quiet time, so that it reads the file${warning}`, [], { runbook: 'restart-redis' }),
+  );
+
+/** A sentence for a title, if the memory settings of the file delete keys. */
+function evictionBy(at: EndpointView, different: readonly Difference[]): string {
+  const [limit, policy] = ['maxmemory', 'maxmemory-policy'].map(
+    (name) => different.find((each) => each.name === name)?.file,
+  );
+  if (limit === undefined && policy === undefined) return '';
+  return evictionAt(at, (limit === undefined ? at.infoNumber('maxmemory') : bytesIn(limit)) ?? 0, policy);
 }
 
 /** Settings that take effect only at a start. */
@@ -84,10 +109,7 @@ function passwordNotApplied(at: EndpointView): CauseFinding | null {
       `${isOpen ? 'no password' : 'the old password'}`,
     evidence: ['configFile', 'auth', 'process', 'target'],
     where: place,
-    remedies: [
-      takeNewPassword(at, place),
-      fix('Restart the server at a quiet time, so that it reads the file', [], { runbook: 'restart-redis' }),
-    ],
+    remedies: [takeNewPassword(at, place), restart(at)],
   };
 }
 
@@ -124,8 +146,11 @@ export default defineCause({
         where: different.flatMap(({ place }) => (place ? [place] : [])).slice(0, 4),
         remedies: [
           !different.every(isFixed) &&
-            fix('Apply the settings from the file to the running server', takeSettings(at, different)),
-          fix('Restart the server at a quiet time, so that it reads the file', [], { runbook: 'restart-redis' }),
+            fix(
+              `Apply the settings from the file to the running server${evictionBy(at, different)}`,
+              takeSettings(at, different),
+            ),
+          restart(at, evictionBy(at, different)),
         ],
       };
     const outcome = at.get('auth')?.outcome;

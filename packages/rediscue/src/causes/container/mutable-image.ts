@@ -4,7 +4,7 @@ import { compose } from '../compose-examples.ts';
 import { inServers } from '../declared/faults.ts';
 import { defineCause } from '../define.ts';
 import { container, containers } from '../example-parts.ts';
-import { changeStart, fix } from '../fixes/index.ts';
+import { changeStart, fix, keepingData } from '../fixes/index.ts';
 import { runningContainer } from '../live/index.ts';
 
 /** The image names no version that stays: `latest`, or nothing. */
@@ -41,7 +41,7 @@ export default defineCause({
             find: box.image,
             replace: `${repository}:${version}`,
           })) ||
-        fix(title),
+        keepingData(at, 'new container', fix(title)),
     };
   },
   inFiles: inServers((server) => {

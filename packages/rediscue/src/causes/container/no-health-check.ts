@@ -6,7 +6,7 @@ import { isThrowaway } from '../declared/purpose.ts';
 import { hasOwnLines, imageFamily, listed } from '../declared/server.ts';
 import { defineCause, type FilePlace, type ProgramView, type ProjectView } from '../define.ts';
 import { container, containers } from '../example-parts.ts';
-import { change, changeStart, fix } from '../fixes/index.ts';
+import { change, changeStart, fix, keepingData } from '../fixes/index.ts';
 import { runningContainer } from '../live/index.ts';
 
 export default defineCause({
@@ -26,7 +26,8 @@ export default defineCause({
     return {
       summary: `The container ${box.name} (${at.subject}) has no health check.`,
       evidence: ['containers'],
-      remedies: changeStart(at, title, ({ healthCheck }) => healthCheck?.place) ?? fix(title),
+      remedies:
+        changeStart(at, title, ({ healthCheck }) => healthCheck?.place) ?? keepingData(at, 'new container', fix(title)),
     };
   },
   inFiles: (project) => {

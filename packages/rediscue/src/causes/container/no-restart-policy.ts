@@ -1,9 +1,14 @@
 import { compose } from '../compose-examples.ts';
 import { inServers } from '../declared/faults.ts';
+import { savesNothing } from '../declared/server.ts';
+import { declaredReplicas } from '../declared/topology.ts';
 import { defineCause } from '../define.ts';
 import { container, containers } from '../example-parts.ts';
-import { changeStart, fix, restartByDocker } from '../fixes/index.ts';
-import { runningContainer } from '../live/index.ts';
+import { changeSettings, changeStart, fix, keepingData, restartByDocker } from '../fixes/index.ts';
+import { persists, replicasOf, roleOf, runningContainer } from '../live/index.ts';
+
+const persistFirst =
+  'Turn on persistence before you set a restart policy: a primary that comes back empty empties its replicas';
 
 export default defineCause({
   code: 'container/no-restart-policy',
@@ -28,19 +33,30 @@ export default defineCause({
     return {
       summary: `The container ${box.name} has no restart policy, so it stays down after a crash or a reboot.`,
       evidence: ['containers'],
-      remedies: [lasting, running, !running && !lasting && fix('Start the container with `--restart unless-stopped`')],
+      remedies:
+        persists(at) === false && replicasOf(at).length > 0 && roleOf(at) === 'primary'
+          ? changeSettings(at, { appendonly: 'yes' }, { title: persistFirst })
+          : [
+              lasting,
+              running,
+              !running &&
+                !lasting &&
+                keepingData(at, 'new container', fix('Start the container with `--restart unless-stopped`')),
+            ],
     };
   },
-  inFiles: inServers(({ name, format, variant, restart, place }) =>
-    format !== 'compose' || variant !== null || (restart !== null && restart.value !== 'no')
+  inFiles: inServers((server, project) => {
+    const { name, format, variant, restart, place } = server;
+    const isRisky = savesNothing(server) && declaredReplicas(project, server).length > 0;
+    return format !== 'compose' || variant !== null || (restart !== null && restart.value !== 'no')
       ? null
       : {
           summary: `\`${name}\` has no restart policy, so it stays down after a crash or a reboot.`,
           where: restart?.place ?? place,
-          fix: `Add \`restart: unless-stopped\` to \`${name}\``,
-          exact: restart === null ? { insertBelow: '  restart: unless-stopped' } : null,
-        },
-  ),
+          fix: `Add \`restart: unless-stopped\` to \`${name}\`${isRisky ? `. ${persistFirst}` : ''}`,
+          exact: restart === null && !isRisky ? { insertBelow: '  restart: unless-stopped' } : null,
+        };
+  }),
   examples: {
     bad: [
       {

@@ -4,7 +4,7 @@ import { isThrowaway } from '../declared/purpose.ts';
 import { imageFamily, isContainer } from '../declared/server.ts';
 import { defineCause, type FilePlace, type ProgramView } from '../define.ts';
 import { container, containers, serverProcess } from '../example-parts.ts';
-import { changeStart, fix } from '../fixes/index.ts';
+import { changeStart, fix, keepingData } from '../fixes/index.ts';
 import { runningContainer } from '../live/index.ts';
 
 const asRoot = container({ user: '', command: ['redis-server', '--appendonly', 'yes'] });
@@ -37,7 +37,7 @@ export default defineCause({
     return {
       summary: `The server in the container ${box.name} (${at.subject}) runs as root.`,
       evidence: seen === null ? ['containers'] : ['containers', 'process'],
-      remedies: changeStart(at, title, ({ user }) => user?.place) ?? fix(title),
+      remedies: changeStart(at, title, ({ user }) => user?.place) ?? keepingData(at, 'new container', fix(title)),
     };
   },
   inFiles: inServers((server) => {

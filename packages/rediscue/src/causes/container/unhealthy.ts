@@ -1,6 +1,6 @@
 import { defineCause } from '../define.ts';
 import { container, containers, unconnected } from '../example-parts.ts';
-import { changeStart, containerSteps, fix } from '../fixes/index.ts';
+import { changeStart, containerSteps, fix, keepingData } from '../fixes/index.ts';
 import { isUsable, runningContainer } from '../live/index.ts';
 
 const failing = {
@@ -38,7 +38,7 @@ export default defineCause({
         `${at.subject} works${isShut ? '. No Service sends requests to the pod until it is ready' : ''}.`,
       evidence: ['containers', 'auth', 'write'],
       remedies: [
-        changeStart(at, title, ({ healthCheck }) => healthCheck?.place) ?? fix(title),
+        changeStart(at, title, ({ healthCheck }) => healthCheck?.place) ?? keepingData(at, 'new container', fix(title)),
         fix('Run the health check by hand', steps.exec(...(isShell ? ['sh', '-c', check.join(' ')] : check)), {
           verify: steps.state,
         }),

@@ -1,5 +1,6 @@
 import type { EndpointView, FilePlace, ProgramView } from '../define.ts';
 import { type Container, engine } from '../live/containers.ts';
+import { keepingData } from './keep-data.ts';
 import {
   type Action,
   change,
@@ -66,7 +67,11 @@ export function changeStart(
   const start = declaredStart(at);
   if (start === null || start.runs === 'host') return null;
   const place = placeIn(start) ?? start.place;
-  return change(title, place, exact, start.format === 'compose' && composeUp(start, engine(at)));
+  return keepingData(
+    at,
+    'new container',
+    change(title, place, exact, start.format === 'compose' && composeUp(start, engine(at))),
+  );
 }
 
 /** Podman has this option since version 5.1 only, and a pod restarts anyway. */

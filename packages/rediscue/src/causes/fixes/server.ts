@@ -1,5 +1,6 @@
 import type { EndpointView } from '../define.ts';
 import { directive } from '../live/server.ts';
+import { lossBy } from './keep-data.ts';
 import { type Action, administer, composeUp, declaredStart, edit, fix, type Step, serverAt } from './steps.ts';
 
 /** The running server keeps what it is set to: it has a configuration file that it can rewrite. Undefined: unknown. */
@@ -21,7 +22,7 @@ interface Change {
 
 /**
  * Changes settings of a server. First where they last: in the file that starts it, or in its own configuration. Then at
- * once, until the next start.
+ * once, until the next start. Where a new container would lose data, the running server is changed and keeps running.
  */
 export function changeSettings(at: EndpointView, settings: Readonly<Record<string, string>>, change: Change): Action[] {
   const { title, ...more } = change;
@@ -31,12 +32,14 @@ export function changeSettings(at: EndpointView, settings: Readonly<Record<strin
   if (start !== null && start.runs !== 'host') {
     const place = start.command?.place ?? start.image?.place ?? start.place;
     const restart = start.format === 'compose' ? [composeUp(start)] : [];
+    const add = `add ${lines.map((line) => `\`--${line}\``).join(' ')} to the command of ${start.name}`;
+    // A server that starts with a new append-only file is empty, whatever it has saved.
+    const isNewLog = settings.appendonly === 'yes';
+    const loss = lossBy(at, 'new container', isNewLog);
+    const warning = loss === null ? '' : `. Back up the data before you apply the file: a new container ${loss}`;
+    if (isNewLog || loss !== null) return [fix(`${title}. Then ${add}${warning}`, [now, edit(place)], more)];
     return [
-      fix(
-        `${title}: add ${lines.map((line) => `\`--${line}\``).join(' ')} to the command of ${start.name}`,
-        [edit(place), restart],
-        more,
-      ),
+      fix(`${title}: ${add}`, [edit(place), restart], more),
       fix(`${title} now. This lasts until ${start.name} restarts`, now, { ...more, runbook: null }),
     ];
   }

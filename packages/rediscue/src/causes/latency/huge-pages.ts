@@ -1,6 +1,6 @@
 import { defineCause } from '../define.ts';
 import { serverProcess } from '../example-parts.ts';
-import { fix, run } from '../fixes/index.ts';
+import { fix, keepingData, run } from '../fixes/index.ts';
 import { atLeast, lastEvent } from '../live/index.ts';
 
 export default defineCause({
@@ -28,17 +28,21 @@ export default defineCause({
         `Transparent huge pages are on (always) where ${at.subject} ` +
         `runs${own === 'no' ? ', and disable-thp is no' : ''}: writes during a snapshot copy 2 MiB at a time.`,
       evidence: ['kernel', 'process', 'config', 'log'],
-      remedies: fix(
-        'Turn huge pages off for programs that do not ask for them. Restart the server to use the change',
-        [
-          { do: 'write', file: '/sys/kernel/mm/transparent_hugepage/enabled', text: 'madvise' },
-          {
-            do: 'write',
-            file: '/etc/tmpfiles.d/redis-thp.conf',
-            text: 'w /sys/kernel/mm/transparent_hugepage/enabled - - - - madvise',
-          },
-        ],
-        { verify: run('cat', '/sys/kernel/mm/transparent_hugepage/enabled') },
+      remedies: keepingData(
+        at,
+        'restart',
+        fix(
+          'Turn huge pages off for programs that do not ask for them. Restart the server to use the change',
+          [
+            { do: 'write', file: '/sys/kernel/mm/transparent_hugepage/enabled', text: 'madvise' },
+            {
+              do: 'write',
+              file: '/etc/tmpfiles.d/redis-thp.conf',
+              text: 'w /sys/kernel/mm/transparent_hugepage/enabled - - - - madvise',
+            },
+          ],
+          { verify: run('cat', '/sys/kernel/mm/transparent_hugepage/enabled') },
+        ),
       ),
     };
   },

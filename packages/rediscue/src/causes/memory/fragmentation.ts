@@ -1,6 +1,6 @@
 import { bytes, mebibyte } from '../../common/bytes.ts';
 import { defineCause, type EndpointView } from '../define.ts';
-import { type Action, administer, changeSettings, fix, infoLines, start } from '../fixes/index.ts';
+import { type Action, administer, changeSettings, fix, infoLines, keepingData, lossBy, start } from '../fixes/index.ts';
 import { atLeast, persists } from '../live/index.ts';
 import { thresholds } from '../thresholds.ts';
 
@@ -18,6 +18,7 @@ function canDefragment(at: EndpointView): boolean {
 function moveTogether(at: EndpointView): Action[] {
   if (canDefragment(at))
     return changeSettings(at, { activedefrag: 'yes' }, { title: 'Let the server defragment its memory while it runs' });
+  if (lossBy(at, 'restart') !== null) return [keepingData(at, 'restart', fix('Restart the server'))];
   const restart = start(at);
   return restart.length > 0 && persists(at) === true
     ? [

@@ -6,7 +6,7 @@ import { isWhole } from '../declared/server.ts';
 import { defineCause, type EndpointView } from '../define.ts';
 import { container, containers } from '../example-parts.ts';
 import { cgroupOf } from '../example-servers.ts';
-import { change, changeSettings } from '../fixes/index.ts';
+import { change, changeSettings, evictionAt } from '../fixes/index.ts';
 import { serverContainer } from '../live/index.ts';
 
 /** What the server may take at most before the kernel steps in, and what sets it; null where nothing near does. */
@@ -50,7 +50,7 @@ export default defineCause({
       remedies: changeSettings(
         at,
         { maxmemory: `${Math.max(1, Math.floor((found.limit * 0.75) / mebibyte))}mb` },
-        { title: `Limit the data to 75 % of the memory of ${found.what}` },
+        { title: `Limit the data to 75 % of the memory of ${found.what}${evictionAt(at, found.limit * 0.75)}` },
       ),
     };
   },

@@ -7,7 +7,7 @@ import { isSeenWell } from '../declared/purpose.ts';
 import { hasOwnLines } from '../declared/server.ts';
 import { type CauseFinding, defineCause, type EndpointView, type ProgramView, type ProjectView } from '../define.ts';
 import { container, containers, unconnected } from '../example-parts.ts';
-import { composeUp, type ExactChange, edit, fix, run, type Step } from '../fixes/index.ts';
+import { composeUp, type ExactChange, edit, fix, keepingData, run, type Step } from '../fixes/index.ts';
 import { type Container, connectFailure, containersOf, engine, hostOf, portOf } from '../live/index.ts';
 import { portOnRunner } from './on-runner.ts';
 import { type UnappliedPort, unappliedPort, unpublished } from './unapplied-port.ts';
@@ -20,10 +20,14 @@ const madeBefore = ({ box, program, port }: UnappliedPort, at: EndpointView): Ca
   why: `${box.name} was not created again after ${port.place.file} was changed`,
   evidence: ['containers', 'connect', programs(program)],
   where: port.place,
-  remedies: fix(
-    'Create the container again from the current file; its volumes stay',
-    composeUp(program, 'docker', '--force-recreate'),
-    { runbook: 'recreate-container' },
+  remedies: keepingData(
+    at,
+    'new container',
+    fix(
+      'Create the container again from the current file; its volumes stay',
+      composeUp(program, 'docker', '--force-recreate'),
+      { runbook: 'recreate-container' },
+    ),
   ),
 });
 
@@ -113,13 +117,17 @@ export default defineCause({
         `connects to ${at.subject}.`,
       why: `port ${port} of ${one.name} is not published`,
       evidence: ['containers', 'connect'],
-      remedies: fix(
-        one.service
-          ? `Publish it: add \`ports: ["127.0.0.1:${port}:${port}"]\` to the service ${one.service}, and create ` +
-              'its container again'
-          : 'Create the container again with the port published. The old one is kept under another name',
-        publish(at, one, port),
-        { runbook: 'publish-port' },
+      remedies: keepingData(
+        at,
+        'new container',
+        fix(
+          one.service
+            ? `Publish it: add \`ports: ["127.0.0.1:${port}:${port}"]\` to the service ${one.service}, and create ` +
+                'its container again'
+            : 'Create the container again with the port published. The old one is kept under another name',
+          publish(at, one, port),
+          { runbook: 'publish-port' },
+        ),
       ),
     };
   },

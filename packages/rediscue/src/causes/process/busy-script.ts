@@ -1,7 +1,7 @@
 import { defineCause, type EndpointView, staleReplicas } from '../define.ts';
 import { deadServer } from '../example-servers.ts';
 import { administer, fix, start } from '../fixes/index.ts';
-import { hurt, replicationNeighbours } from '../live/index.ts';
+import { hurt, persists, replicationNeighbours } from '../live/index.ts';
 
 /** The BUSY reply, wherever a stage met it. */
 function busyReply(at: EndpointView): string | undefined {
@@ -63,7 +63,8 @@ export default defineCause({
         !isModule && stop,
         fix(
           `${isModule ? 'Stop' : 'If the answer is UNKILLABLE, the script has already written: wait for it, or stop'} ` +
-            'the server without saving. Writes since the last save are lost',
+            'the server without saving. Writes since the last save are lost' +
+            (persists(at) === true ? '' : ': all data, if it saves nothing'),
           [administer(at, 'SHUTDOWN', 'NOSAVE'), start(at)],
         ),
       ],

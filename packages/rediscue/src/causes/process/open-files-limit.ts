@@ -1,6 +1,17 @@
 import { defineCause, type EndpointView } from '../define.ts';
 import { logOf, serverProcess } from '../example-parts.ts';
-import { type Action, administer, fix, isOfStack, raiseLimit, run, start, unitOf } from '../fixes/index.ts';
+import {
+  type Action,
+  administer,
+  fix,
+  isOfStack,
+  keepingData,
+  lossBy,
+  raiseLimit,
+  run,
+  start,
+  unitOf,
+} from '../fixes/index.ts';
 import { reservedFiles } from '../host/machine-settings.ts';
 import { directive, lastEvent, logPlace, persists, serverContainer } from '../live/index.ts';
 
@@ -16,13 +27,19 @@ function raise(at: EndpointView, files: number): Action[] {
   const unit = unitOf(at);
   const pid = at.get('process')?.pid;
   const again = start(at);
-  const isSaved = persists(at) === true;
+  const isSaved = persists(at) === true && lossBy(at, 'restart') === null;
   if (unit !== null && isSaved)
     return [
       fix(`${title}, and restart it`, [raiseLimit(unit, 'LimitNOFILE', files), run('systemctl', 'restart', unit)]),
     ];
   if (serverContainer(at) !== undefined || isOfStack(at))
-    return [fix(`${title}: raise the limit \`nofile\` where it is started, and restart it`)];
+    return [
+      keepingData(
+        at,
+        isOfStack(at) ? 'restart' : 'new container',
+        fix(`${title}: raise the limit \`nofile\` where it is started, and restart it`),
+      ),
+    ];
   const now =
     pid === undefined
       ? []
