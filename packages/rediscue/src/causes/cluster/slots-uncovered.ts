@@ -2,7 +2,15 @@ import { addressText } from '../../common/address.ts';
 import { numberText } from '../../common/number-text.ts';
 import { defineCause, type EndpointView, lostServer } from '../define.ts';
 import { unconnected } from '../example-parts.ts';
-import { type Action, administer, diagnoseServer, diagnoseTarget, fix, startAgain } from '../fixes/index.ts';
+import {
+  type Action,
+  administer,
+  diagnoseServer,
+  diagnoseTarget,
+  fix,
+  sparingReplicas,
+  startAgain,
+} from '../fixes/index.ts';
 import { atLeast, endpointAt } from '../live/index.ts';
 import { clusterNodeAt, nodeId, nodeSeen } from '../topology-examples.ts';
 import { forgotten, strangersIn } from './forgotten-cluster.ts';
@@ -88,6 +96,7 @@ export default defineCause({
     const replicas = gone.flatMap((node) =>
       view.nodes.filter((other) => other.primaryId === node.id && !isNodeGone(other, first)),
     );
+    const replicated = gone.find(({ id }) => id === replicas[0]?.primaryId);
     const isNew = unassigned === allSlots && view.knownNodes === 1;
     return {
       severity: isPartial && 'error',
@@ -107,7 +116,11 @@ export default defineCause({
         ...gone.map((node) => endpointAt(target, announcedBy(node, at))?.subject ?? addressText(node)),
       ],
       remedies: [
-        owners.length > 0 && startAgain(target, owners.join(', ')),
+        owners.length > 0 &&
+          sparingReplicas(
+            replicated && endpointAt(target, announcedBy(replicated, at)),
+            startAgain(target, owners.join(', ')),
+          ),
         replicas.slice(0, 1).flatMap((replica) => {
           const seen = endpointAt(target, announcedBy(replica, at));
           return seen

@@ -2,7 +2,7 @@ import { inConnections } from '../declared/faults.ts';
 import { placeOf, sourceText } from '../declared/places.ts';
 import { type CauseFinding, deadEnds, defineCause, type EndpointView, wrongTls } from '../define.ts';
 import { container, containers, unconnected } from '../example-parts.ts';
-import { administer, correct, fix, keepSettings, type Step } from '../fixes/index.ts';
+import { administer, correct, fix, keepSettings, replacedData, type Step } from '../fixes/index.ts';
 import { connectFailure, hostOf, hurt, isSentinel, portOf } from '../live/index.ts';
 import { rightPort } from '../network/other-ports.ts';
 import { monitorAgain } from '../sentinel/monitor-again.ts';
@@ -75,7 +75,10 @@ export default defineCause({
       concerns: by !== undefined && !at.isEntry && [by],
       remedies: at.isEntry
         ? correct(at.target, `Change the port to ${right.port}`, { part: 'port', from: port, to: right.port })
-        : fix(`Change the port on ${by ?? 'the other server'} to ${right.port}`, leadTo(at, right.port)),
+        : fix(
+            `Change the port on ${by ?? 'the other server'} to ${right.port}${replacedData(at.target)}`,
+            leadTo(at, right.port),
+          ),
     };
   },
   inCloud: closedPorts,

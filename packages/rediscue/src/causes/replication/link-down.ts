@@ -2,7 +2,7 @@ import { type Address, addressText } from '../../common/address.ts';
 import { agedText } from '../backup/backups.ts';
 import { cite, defineCause, type EndpointView } from '../define.ts';
 import { unconnected } from '../example-parts.ts';
-import { type Action, diagnoseServer, fix, replicate, startAgain } from '../fixes/index.ts';
+import { type Action, diagnoseServer, fix, replicate, sparingReplicas, startAgain } from '../fixes/index.ts';
 import {
   connectFailure,
   endpointAt,
@@ -162,7 +162,7 @@ function fixes(at: EndpointView, source: Address | undefined, primary: EndpointV
   const failure = primary && connectFailure(primary);
   const restored =
     failure === 'refused'
-      ? startAgain(at.target, `the primary ${name}`)
+      ? sparingReplicas(primary, startAgain(at.target, `the primary ${name}`))
       : fix(
           failure
             ? `Let ${at.subject} connect to ${name}: check that machine, its firewall and the network`

@@ -1,6 +1,6 @@
 import { addressText } from '../../common/address.ts';
 import { cite, defineCause } from '../define.ts';
-import { administer, diagnoseServer, fix, keepSettings, startAgain } from '../fixes/index.ts';
+import { administer, diagnoseServer, fix, keepSettings, sparingReplicas, startAgain } from '../fixes/index.ts';
 import { endpointAt, hurt, refusesStale, sourceOf, syncStage } from '../live/index.ts';
 import { learnedFrom, primaryAt, replicaAt } from '../topology-examples.ts';
 
@@ -28,7 +28,8 @@ export default defineCause({
       evidence: ['speak', 'write', 'info', 'config', cite('connect', primary)],
       concerns: primary && [primary.subject],
       remedies: [
-        source && startAgain(at.target, `the primary ${addressText(source)}`),
+        source &&
+          sparingReplicas(endpointAt(at.target, source), startAgain(at.target, `the primary ${addressText(source)}`)),
         fix(
           'Until then, serve the data that the replica has. It may be old',
           administer(at, 'CONFIG', 'SET', 'replica-serve-stale-data', 'yes'),

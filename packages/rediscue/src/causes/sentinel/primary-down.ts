@@ -1,7 +1,7 @@
 import { addressText } from '../../common/address.ts';
 import { cite, defineCause, lostServer, type TargetView } from '../define.ts';
 import { unconnected } from '../example-parts.ts';
-import { type Action, administer, call, fix, run, startAgain } from '../fixes/index.ts';
+import { type Action, administer, call, fix, run, sparingReplicas, startAgain } from '../fixes/index.ts';
 import { answeredBy, endpointAt, isFlaggedDown, type MonitoredPrimary, roleOf, watchersOf } from '../live/index.ts';
 import {
   learnedFrom,
@@ -66,7 +66,7 @@ export default defineCause({
       evidence: [cite('sentinel', at), seen && [cite('connect', seen), cite('speak', seen)]],
       remedies: [
         resumed(target),
-        startAgain(target, `the primary ${addressText(address)}`),
+        sparingReplicas(endpointAt(target, address), startAgain(target, `the primary ${addressText(address)}`)),
         primary.replicaList.some((replica) => !isFlaggedDown(replica) && replica.priority > 0) &&
           fix(
             'If the primary is lost for good, promote a replica. Writes that it did not copy are lost',
