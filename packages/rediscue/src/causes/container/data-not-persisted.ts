@@ -15,7 +15,7 @@ import {
 import { sourceOfReplica } from '../declared/topology.ts';
 import { defineCause, type EndpointView } from '../define.ts';
 import { container, containers } from '../example-parts.ts';
-import { administer, change, declaredStart, edit, fix } from '../fixes/index.ts';
+import { change, declaredStart, edit, fix, isCovered, saveSnapshot } from '../fixes/index.ts';
 import { type Container, runningContainer } from '../live/index.ts';
 import { volumesOfOfficialImage } from './own-data-folders.ts';
 
@@ -67,7 +67,7 @@ export default defineCause({
       remedies: fix(
         `Back up the data, mount a named volume at ${folder} in ${box.service ?? box.name}, and restore the data there`,
         start === null ? [] : [edit(start.place)],
-        { save: [administer(at, '--rdb', 'redis-before-volume.rdb')], runbook: 'recreate-container' },
+        { save: saveSnapshot(at, 'redis-before-volume.rdb'), runbook: 'recreate-container' },
       ),
     };
   },
@@ -272,12 +272,6 @@ const dataFolders = /^\/var\/lib\/(redis|valkey)(\/|$)|^\/bitnami(\/|$)|(^|[/_-]
 /** Somebody mounted this for the data of the server. */
 const isForData = (source: string | null, target: string): boolean =>
   !/\.\w+$/.test(target) && (dataFolders.test(target) || /^[\w.-]*(redis|valkey)[_-]?data$/i.test(source ?? ''));
-
-const isCovered = (mounts: Container['mounts'], folder: string): boolean =>
-  mounts.some(
-    ({ type, destination }) =>
-      type !== 'tmpfs' && (folder === destination || folder.startsWith(`${destination.replace(/\/$/, '')}/`)),
-  );
 
 /** Save points from the command or a file, not just the server's defaults. */
 const setOnPurpose = (at: EndpointView, box: Container): boolean =>

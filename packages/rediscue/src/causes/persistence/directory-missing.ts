@@ -9,12 +9,14 @@ import {
   fix,
   run,
   type Step,
+  saveBackup,
   serverUser,
+  sparingReplicas,
   start,
 } from '../fixes/index.ts';
 import { atLeast, directive, logPlace, serverContainer } from '../live/index.ts';
 import { explainedByFailedSave } from './consequences.ts';
-import { copyTo, restartOnSnapshot, saveBackup, startOnSnapshot } from './recover.ts';
+import { afterCopy, copyTo, restartOnSnapshot, startOnSnapshot } from './recover.ts';
 import { saveFault } from './save-fault.ts';
 
 const gone = dataOf({
@@ -45,16 +47,17 @@ function titleOf(directory: string, isDown: boolean, isMadeAgain: boolean): stri
   return `If no volume belongs at ${directory}, create the directory and ${then}`;
 }
 
+const isProtected = (at: EndpointView): boolean =>
+  at.config('enable-protected-configs') === 'no' ||
+  (at.config('enable-protected-configs') === undefined && atLeast(at, 7, 0) !== false);
+
 /**
  * A running server keeps using the folder that was deleted; a new one of the same name is another. Since 7.0 `dir`
  * can't be changed at run time (`enable-protected-configs`): a copy through the network saves the data before a
  * restart.
  */
 function backIntoIt(at: EndpointView, directory: string): Step[] | null {
-  const isProtected =
-    at.config('enable-protected-configs') === 'no' ||
-    (at.config('enable-protected-configs') === undefined && atLeast(at, 7, 0) !== false);
-  if (!isProtected) return [administer(at, 'CONFIG', 'SET', 'dir', directory), administer(at, 'BGSAVE')];
+  if (!isProtected(at)) return [administer(at, 'CONFIG', 'SET', 'dir', directory), administer(at, 'BGSAVE')];
   const restart = startOnSnapshot(at);
   return restart && [...copyTo(at, directory), ...restart];
 }
@@ -62,9 +65,13 @@ function backIntoIt(at: EndpointView, directory: string): Step[] | null {
 /** What saves the data of a running server whose way to start isn't known. */
 function rescue(at: EndpointView, directory: string, isHere: boolean, create: Step): Action {
   return isHere
-    ? fix(`Copy the data to ${directory}. Then ${restartOnSnapshot(at)}`, [create, copyTo(at, directory)])
+    ? fix(`Copy the data to ${directory}. Then ${restartOnSnapshot(at)}${afterCopy(at)}`, [
+        create,
+        copyTo(at, directory),
+      ])
     : fix(
-        `Save a backup. Then mount the volume of ${directory} again, restart the server, and restore the backup`,
+        `Save a backup. Then mount the volume of ${directory} again, restart the server, and restore the ` +
+          `backup${afterCopy(at)}`,
         saveBackup(at),
       );
 }
@@ -120,7 +127,13 @@ export default defineCause({
         !isFile &&
           directory !== undefined &&
           back !== null &&
-          fix(titleOf(directory, fault.effect === 'down', isMadeAgain), [create(directory), back]),
+          sparingReplicas(
+            at,
+            fix(titleOf(directory, fault.effect === 'down', isMadeAgain) + (isProtected(at) ? afterCopy(at) : ''), [
+              create(directory),
+              back,
+            ]),
+          ),
         directory !== undefined &&
           fix('See whether its volume is mounted', run('grep', '-n', directory, '/etc/fstab', '/proc/mounts'), {
             verify: run('ls', '-ld', directory),

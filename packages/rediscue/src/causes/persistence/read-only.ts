@@ -1,7 +1,20 @@
 import type { EndpointView } from '../define.ts';
-import { type Action, administer, changeStart, fix, run, type Step, start, through, unitOf } from '../fixes/index.ts';
+import {
+  type Action,
+  administer,
+  changeStart,
+  declaredStart,
+  edit,
+  fix,
+  run,
+  type Step,
+  saveBackup,
+  start,
+  through,
+  unitOf,
+} from '../fixes/index.ts';
 import { serverContainer } from '../live/index.ts';
-import { copyTo, restartOnSnapshot, saveBackup, startOnSnapshot } from './recover.ts';
+import { afterCopy, copyTo, restartOnSnapshot, startOnSnapshot } from './recover.ts';
 import type { SaveFault } from './save-fault.ts';
 
 /** Why a server can't write to its directory, and what changes that. */
@@ -60,12 +73,16 @@ function ofContainer(at: EndpointView, directory: string, isDown: boolean): Acti
     point === undefined || point === '/'
       ? `mount a volume at ${directory}, because the file system of the container is read-only`
       : `remove \`:ro\` or \`readOnly\` from the mount at ${point}`;
-  const backup = isDown ? [] : saveBackup(at);
-  const title = isDown
-    ? `${change.replace(/^./, (letter) => letter.toUpperCase())}. Then create the container again`
-    : `Save a backup. Then ${change}, create the container again, and restore the backup`;
-  const changed = changeStart(at, title, () => undefined);
-  return changed === null ? fix(title, backup) : { ...changed, steps: [...backup, ...changed.steps] };
+  if (isDown) {
+    const title = `${change.replace(/^./, (letter) => letter.toUpperCase())}. Then create the container again`;
+    return changeStart(at, title, () => undefined) ?? fix(title);
+  }
+  // No command replaces the container: it would run after a failed backup, too.
+  const declared = declaredStart(at);
+  return fix(`Save a backup. Then ${change}, create the container again, and restore the backup${afterCopy(at)}`, [
+    saveBackup(at),
+    declared !== null && declared.runs !== 'host' && edit(declared.place),
+  ]);
 }
 
 /** Lets the service write there. A restart loads the files, so the data is copied there first. */
@@ -78,7 +95,8 @@ function ofService(at: EndpointView, directory: string, isDown: boolean): Action
   if (unit === null || restart === null)
     return fix(
       `${saved}${isDown ? 'Add' : 'add'} \`${line}\` to ${unit ?? 'the systemd unit of the server'}, and ` +
-        (isDown ? 'start it' : restartOnSnapshot(at)),
+        (isDown ? 'start it' : restartOnSnapshot(at)) +
+        afterCopy(at),
       copy,
     );
   const allow: Step[] = [
@@ -86,5 +104,9 @@ function ofService(at: EndpointView, directory: string, isDown: boolean): Action
     { do: 'write', file: `/etc/systemd/system/${unit}.d/data.conf`, text: `[Service]\n${line}` },
     run('systemctl', 'daemon-reload'),
   ];
-  return fix(`${saved}${isDown ? 'Let' : 'let'} ${unit} write to ${directory}, and restart it`, [copy, allow, restart]);
+  return fix(`${saved}${isDown ? 'Let' : 'let'} ${unit} write to ${directory}, and restart it${afterCopy(at)}`, [
+    copy,
+    allow,
+    restart,
+  ]);
 }

@@ -4,7 +4,6 @@ import {
   administer,
   canRewrite,
   dataDirectory,
-  diagnoseTarget,
   fix,
   isOfStack,
   run,
@@ -13,7 +12,8 @@ import {
   start,
   words,
 } from '../fixes/index.ts';
-import { appendOnlyOn, lastEvent, serverContainer } from '../live/index.ts';
+import { appendOnlyOn, isDown, lastEvent, serverContainer } from '../live/index.ts';
+import { failure } from './save-fault.ts';
 
 /**
  * Ends a server without saving, and starts it on its snapshot. With the append-only file on, that alone would be
@@ -52,13 +52,9 @@ export const copyTo = (at: EndpointView, directory: string): Step[] => [
   administer(at, '--rdb', `${directory}/${at.config('dbfilename') ?? 'dump.rdb'}`),
 ];
 
-/** Saves all data elsewhere, as a backup needs no disk of the server. None for a pod, which isn't reached from here. */
-export function saveBackup(at: EndpointView): Step[] {
-  const diagnose = diagnoseTarget(at.target);
-  return diagnose.do === 'run' && !serverContainer(at)?.pod
-    ? [run('rediscue', 'backup', 'create', ...diagnose.argv.slice(2))]
-    : [];
-}
+/** A sentence for the title of a fix that copies the data and then stops the server without saving. */
+export const afterCopy = (at: EndpointView): string =>
+  isDown(at) || failure(at)?.effect === 'writes-refused' ? '' : '. Stop your app first: writes after the copy are lost';
 
 /**
  * Puts the newest backup into the data directory of a server that is down. Null where there is none, or it may be

@@ -2,7 +2,7 @@ import { inServers } from '../declared/faults.ts';
 import { isThrowaway } from '../declared/purpose.ts';
 import { dataFolder, hasSavePoints, imageFamily, isContainer, isKnown } from '../declared/server.ts';
 import type { EndpointView } from '../define.ts';
-import { type Action, administer, dataDirectory, fix, run } from '../fixes/index.ts';
+import { type Action, administer, dataDirectory, fix, run, saveSnapshot } from '../fixes/index.ts';
 import { type LogEvent, lastEvent, serverContainer } from '../live/index.ts';
 
 /** Why the last snapshot failed, in the words of the log. */
@@ -28,7 +28,7 @@ export function loggedReason(at: EndpointView): LoggedReason | null {
       words: `${file} is mounted as a single file, which Redis can't replace`,
       event,
       remedy: fix(`Back up the data. ${mountFolder(path)}, and restore the backup`, [], {
-        save: [administer(at, '--rdb', 'redis-before-mount.rdb')],
+        save: saveSnapshot(at, 'redis-before-mount.rdb'),
       }),
     };
   if (errno !== 'EISDIR') return { words: reason, event, remedy: null };
@@ -56,6 +56,6 @@ export const mountedSnapshots = inServers((server) => {
       `\`${server.name}\` will refuse writes (MISCONF) after its first save: ${mount.target} is mounted as a single ` +
       "file, which Redis can't replace.",
     where: mount.place,
-    fix: `${mountFolder(name)}, at ${folder}`,
+    fix: `${mountFolder(name)}, at ${folder}. If it is running, back up its data first: new writes are only in memory`,
   };
 });

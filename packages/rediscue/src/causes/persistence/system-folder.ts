@@ -1,7 +1,7 @@
 import type { EndpointView } from '../define.ts';
 import { type Action, administer, edit, fix, run, serverUser } from '../fixes/index.ts';
-import { atLeast, portOf } from '../live/index.ts';
-import { copyTo } from './recover.ts';
+import { appendOnlyOn, atLeast, portOf } from '../live/index.ts';
+import { afterCopy, copyTo } from './recover.ts';
 
 /** Folders of the system. A server that is started there by hand, without `dir`, would keep its data in them. */
 export const isOfSystem = (directory: string): boolean =>
@@ -24,11 +24,16 @@ export function moveData(at: EndpointView, directory: string): Action {
   const place = at.get('configFile')?.directives.findLast(({ name }) => name.toLowerCase() === 'dir')?.place;
   // A server that can't save refuses to stop otherwise.
   const moveTo = (folder: string) => [copyTo(at, folder), place && edit(place), administer(at, 'SHUTDOWN', 'NOSAVE')];
+  // With the append-only file on, the next start ignores the copy.
+  const once =
+    appendOnlyOn(at) === true
+      ? '. Start it once with `appendonly no`, so that it loads the copy, and turn the append-only file on again'
+      : '';
   if (isStartedByPerson(at)) {
     const own = 'redis-data';
     return fix(
       `${directory} belongs to the system. Copy the data to the folder ${own}, stop the server, and start it with ` +
-        'the whole path of this folder as `dir`',
+        `the whole path of this folder as \`dir\`${once}${afterCopy(at)}`,
       [run('mkdir', '-p', own), moveTo(own)],
     );
   }
@@ -44,7 +49,8 @@ export function moveData(at: EndpointView, directory: string): Action {
   ];
   const where = place ? '' : ' in its configuration, or start it with `--dir`';
   return fix(
-    `${directory} belongs to the system. Copy the data to ${own}, set \`dir ${own}\`${where}, and restart the server`,
+    `${directory} belongs to the system. Copy the data to ${own}, set \`dir ${own}\`${where}, and restart the server` +
+      `${once}${atLeast(at, 7, 0) === false ? '' : afterCopy(at)}`,
     steps,
   );
 }

@@ -15,7 +15,7 @@ import {
   type ProjectView,
   type TargetView,
 } from '../define.ts';
-import { call, change, fix, replicate } from '../fixes/index.ts';
+import { change, fix, replicate, saveSnapshot } from '../fixes/index.ts';
 import { hostOf, isSameServer, roleOf, sharesHistory } from '../live/index.ts';
 import { primaryAt, replicaAt } from '../topology-examples.ts';
 
@@ -44,7 +44,8 @@ function unrelatedCopies(project: ProjectView, server: ProgramView): CauseFindin
     where: server.place,
     concerns: endpointsOf(project, server),
     remedies: change(
-      'Run one server, or make the others replicas of the first (`replicaof`), with Sentinels beside them',
+      'Run one server, or make the others replicas of the first (`replicaof`), with Sentinels beside them. ' +
+        'Back up the others first: their data is lost',
       server.place,
     ),
   };
@@ -108,7 +109,8 @@ export default defineCause({
       where: server.command?.place ?? server.place,
       fix:
         `Make ${server.name} a replica: \`replicaof ${primary.reachedAs[0] ?? primary.name} ` +
-        `${primary.setting('port') ?? 6379}\`, with masterauth if ${primary.name} needs a password`,
+        `${primary.setting('port') ?? 6379}\`, with masterauth if ${primary.name} needs a password. ` +
+        'This replaces its data',
     };
   }),
   examples: {
@@ -299,7 +301,7 @@ function unrelated(target: TargetView, writer: EndpointView, reader: EndpointVie
       fix(
         `Make ${reader.subject} a replica of ${writer.subject}. This replaces its data, of which a copy is saved first`,
         replicate(reader, writer),
-        { save: [call(reader, '--rdb', 'before-replication.rdb')] },
+        { save: saveSnapshot(reader, 'before-replication.rdb') },
       ),
       fix(`Or point ${sourceText(target)} to a replica of ${writer.subject}`, editDeclared(target)),
     ],

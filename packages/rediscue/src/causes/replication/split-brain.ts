@@ -1,6 +1,6 @@
 import { plural } from '../../common/plural.ts';
 import { type CauseFinding, cite, defineCause, type EndpointView, type TargetView, type Undecided } from '../define.ts';
-import { call, fix, replicate } from '../fixes/index.ts';
+import { call, fix, replicate, saveSnapshot } from '../fixes/index.ts';
 import { answeredBy, isSameServer, roleOf, sharesHistory, standsAt, watchersOf } from '../live/index.ts';
 import {
   history,
@@ -207,7 +207,7 @@ function judge(target: TargetView, one: EndpointView, other: EndpointView): Caus
         `Keep ${kept.subject}, and make ${given.subject} its replica. Data that only ${given.subject} has is ` +
           'saved to a file first',
         replicate(given, kept),
-        { save: [call(given, '--rdb', `split-brain-${given.subject.replace(/[^0-9A-Za-z]+/g, '-')}.rdb`)] },
+        { save: saveSnapshot(given, `split-brain-${given.subject.replace(/[^0-9A-Za-z]+/g, '-')}.rdb`) },
       ),
       fix(
         'Compare them first: when each was promoted, and how much it has written since',
