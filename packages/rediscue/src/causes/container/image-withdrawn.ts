@@ -3,6 +3,7 @@ import { serversAndSentinels } from '../declared/connections.ts';
 import { inCharts, inServers } from '../declared/faults.ts';
 import { isForTrial } from '../declared/purpose.ts';
 import { defineFileCause } from '../define.ts';
+import { backUpFirst } from '../fixes/index.ts';
 
 /** What happened to the image; null if it is still published. */
 function lossOf(image: string): string | null {
@@ -15,7 +16,8 @@ function lossOf(image: string): string | null {
 }
 
 const fix =
-  'Use an official image: redis or valkey/valkey. Its settings have other names, and its data folder is /data';
+  'Use an official image: redis or valkey/valkey. Its settings have other names, and its data folder is /data. ' +
+  backUpFirst;
 
 export default defineFileCause({
   code: 'container/image-withdrawn',

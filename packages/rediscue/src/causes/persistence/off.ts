@@ -7,7 +7,7 @@ import { covers, dataFolder, isContainer, placeOfSetting, restartsItself, savesN
 import { declaredReplicas, sourceOfReplica } from '../declared/topology.ts';
 import { defineCause, type EndpointView, type FilePlace, type ProgramView, type ProjectView } from '../define.ts';
 import { container, containers } from '../example-parts.ts';
-import { type Action, administer, changeSettings, declaredStart, edit, fix, infoLines } from '../fixes/index.ts';
+import { type Action, backUpFirst, changeSettings, infoLines } from '../fixes/index.ts';
 import { keyCounts, persists, serverContainer } from '../live/index.ts';
 
 /** Evidence that the data is meant to be kept; null when there is none: a cache needs no persistence. */
@@ -42,20 +42,9 @@ const savedByReplica = (at: EndpointView): boolean =>
 
 /** In the running server first: it would lose all of its data by a restart with the new setting. */
 function switchOn(at: EndpointView): Action[] {
-  const start = declaredStart(at);
   const title = 'Turn on the append-only file. The server keeps running';
   const verify = infoLines(at, 'persistence', '-E', 'aof_enabled|aof_last_write_status');
-  const runbook = 'enable-persistence';
-  if (start === null || start.runs === 'host')
-    return changeSettings(at, { appendonly: 'yes' }, { title, verify, runbook });
-  const place = start.command?.place ?? start.image?.place ?? start.place;
-  return [
-    fix(
-      `${title}. Then add \`--appendonly yes\` to the command of ${start.name}`,
-      [administer(at, 'CONFIG', 'SET', 'appendonly', 'yes'), edit(place)],
-      { verify, runbook },
-    ),
-  ];
+  return changeSettings(at, { appendonly: 'yes' }, { title, verify, runbook: 'enable-persistence' });
 }
 
 export default defineCause({
@@ -95,7 +84,7 @@ export default defineCause({
     return {
       summary: `${server.name} saves nothing (save "", appendonly no) although ${reason.words}: a restart loses everything.`,
       where: [placeOfSetting(server, 'save'), reason.place && reason.place],
-      fix: `Turn on the append-only file of ${server.name}: \`appendonly yes\``,
+      fix: `Turn on the append-only file of ${server.name}: \`appendonly yes\`. ${backUpFirst}`,
     };
   }),
   examples: {

@@ -48,7 +48,10 @@ export default defineCause({
         evidence: programs(first, ...ring.slice(1)),
         where: ring.map((server) => placeOfSetting(server, 'replicaof', 'slaveof')),
         concerns: ring.flatMap((server) => endpointsOf(project, server)),
-        remedies: change('Remove `replicaof` from the server that should be the primary', place),
+        remedies: change(
+          'Remove `replicaof` from the server with the newest data. The others replace theirs with it',
+          place,
+        ),
       };
     }),
   examples: {

@@ -6,7 +6,7 @@ import { placeOfSetting, restartsItself, savesNothing } from '../declared/server
 import { declaredReplicas, sourceOfReplica } from '../declared/topology.ts';
 import { defineCause, type EndpointView } from '../define.ts';
 import { container } from '../example-parts.ts';
-import { changeSettings } from '../fixes/index.ts';
+import { backUpFirst, changeSettings } from '../fixes/index.ts';
 import { containersOf, replicasOf, roleOf } from '../live/index.ts';
 import { primaryAt, withReplicas } from '../topology-examples.ts';
 
@@ -28,7 +28,8 @@ export default defineCause({
     '`save` is empty, `appendonly` is no, replicas are connected, and the container or the unit restarts the ' +
     "server automatically. Or Bitnami's chart has replicas, no Sentinel, and a primary without a volume or saves.",
   advice:
-    'Turn on persistence at the primary, or do not restart it automatically, so that a replica is promoted instead.',
+    'Turn on persistence at the primary, or do not restart it automatically, so that a replica is promoted instead. ' +
+    'Use `CONFIG SET appendonly yes`: a restart with the new setting deletes the data.',
   source: 'redis.io, "Redis replication", safety of replication when the primary has persistence turned off',
   needs: ['config', 'info'],
   detect: (at) => {
@@ -54,7 +55,7 @@ export default defineCause({
             place: places.lostAtRestart,
             fix:
               'Turn on `persistence.enabled` and `appendonly yes` for the primary. ' +
-              'For a cache, set `architecture: standalone`',
+              `${backUpFirst}. For a cache, set \`architecture: standalone\``,
             // The chart makes replicas by default: if nobody asked for them, nobody relies on them.
             severity: places.topology === null && 'warning',
           }
@@ -71,7 +72,7 @@ export default defineCause({
           `start empty, and ${copies.map(({ name }) => name).join(' and ')} would then delete all data, too.`,
         evidence: programs(server, ...copies),
         where: [placeOfSetting(server, 'save'), server.restart?.place],
-        fix: `Turn on the append-only file of ${server.name}: \`appendonly yes\`, on a volume`,
+        fix: `Turn on the append-only file of ${server.name}: \`appendonly yes\`, on a volume. ${backUpFirst}`,
       };
     }),
   ],

@@ -1,0 +1,156 @@
+import { expect, test } from 'vitest';
+import { filesOf } from '../../declared/files.fixture.ts';
+import { detectAll } from '../../diagnose/findings.ts';
+import { factsOfFiles } from '../../diagnose/project.ts';
+import { remediesOf } from '../../diagnose/remedies.ts';
+import { projectView } from '../../diagnose/view.ts';
+import { compose } from '../compose-examples.ts';
+import type { Cause, EndpointView } from '../define.ts';
+import { container, containers, unconnected } from '../example-parts.ts';
+import { configFileOf } from '../example-servers.ts';
+import { type EndpointExample, type ExampleFacts, exampleFacts } from '../examples.ts';
+import emptyPrimaryRisk from '../replication/empty-primary-risk.ts';
+import { learnedFrom, primaryAt, replicaAt } from '../topology-examples.ts';
+import {
+  type Action,
+  changeSettings,
+  changeStart,
+  evictionAt,
+  fix,
+  keepingData,
+  run,
+  saveSnapshot,
+  sparingReplicas,
+} from './index.ts';
+
+/** The last server of the example, in a project whose compose file starts `redis`. */
+async function endpointOf(
+  example: ExampleFacts,
+  files: Record<string, string> = compose({ redis: '' }),
+): Promise<EndpointView> {
+  const live = exampleFacts(example);
+  const read = (await factsOfFiles(filesOf(files))).facts.map((fact) => ({ ...fact, id: `file-${fact.id}` }));
+  const at = projectView({ ...live, facts: [...live.facts, ...read] }).targets[0]?.endpoints.at(-1);
+  if (!at) throw new Error('no endpoint');
+  return at;
+}
+
+const shown = (...actions: (Action | null)[]) => remediesOf(actions.flatMap((action) => action ?? []));
+const commandsOf = (...actions: (Action | null)[]) =>
+  shown(...actions)
+    .flatMap(({ commands }) => commands)
+    .join('\n');
+
+const inContainer = { containers: containers(container()) };
+const unsaved = (info = {}): EndpointExample => ({
+  ...inContainer,
+  info: { value: { aof_enabled: '0', ...info } },
+  config: { value: { values: { save: '', appendonly: 'no' } } },
+});
+const failing: EndpointExample = {
+  ...inContainer,
+  info: { value: { rdb_last_bgsave_status: 'err' } },
+  config: { value: { values: { 'repl-diskless-sync': 'no' } } },
+};
+
+test.each<[string, EndpointExample]>([
+  ['Redis saves nothing', unsaved()],
+  ["Redis can't save them", failing],
+  ['/var/lib/redis is not on a volume', { containers: containers(container({ mounts: [] })) }],
+])('no command replaces a container if %s', async (reason, example) => {
+  const at = await endpointOf(example);
+  const changed = changeStart(at, 'Add a health check', () => undefined);
+  expect(changed?.title).toContain(reason);
+  expect(changed?.title).toContain('then run `docker compose up -d redis`');
+  expect(commandsOf(changed)).toContain('rediscue backup create');
+  const raised = changeSettings(at, { maxmemory: '2gb' }, { title: 'Raise the limit' });
+  expect(raised[0]?.title).toContain(reason);
+  expect(commandsOf(...raised)).toContain('CONFIG SET maxmemory 2gb');
+  expect(commandsOf(changed, ...raised)).not.toContain('compose up');
+});
+
+test.each<[string, EndpointExample]>([
+  ['saves on a volume', inContainer],
+  ['is empty', unsaved({ db0: 'keys=0,expires=0,avg_ttl=0' })],
+  ['is only a cache', unsaved({ maxmemory_policy: 'allkeys-lru' })],
+])('there is no warning for a server that %s', async (_, example) => {
+  const at = await endpointOf(example);
+  expect(shown(changeStart(at, 'Add it', () => undefined))).toMatchObject([
+    { title: 'Add it', commands: ['docker compose up -d redis'] },
+  ]);
+});
+
+test('the append-only file is turned on in the running server, never by a restart', async () => {
+  const actions = changeSettings(await endpointOf(unsaved()), { appendonly: 'yes' }, { title: 'Turn it on' });
+  expect(shown(...actions)).toMatchObject([
+    {
+      title: 'Turn it on. Then add `--appendonly yes` to the command of redis',
+      commands: [expect.stringContaining('CONFIG SET appendonly yes')],
+    },
+  ]);
+});
+
+test('a file that turns it on says that the server starts empty', async () => {
+  const facts = await factsOfFiles(
+    filesOf(
+      compose({
+        redis: 'command: redis-server --save ""\nrestart: always',
+        replica: 'command: redis-server --replicaof redis 6379',
+      }),
+    ),
+  );
+  const [finding] = detectAll(facts, projectView(facts), [emptyPrimaryRisk as Cause]).findings;
+  expect(finding?.found.remedies?.[0]?.title).toContain('back up its data first');
+});
+
+test('a restart keeps the files of a container', async () => {
+  const at = await endpointOf({ containers: containers(container({ mounts: [] })) });
+  expect(keepingData(at, 'restart', fix('Restart it')).title).toBe('Restart it');
+});
+
+test("a server that can't save sends its copy without its disk", async () => {
+  const copy = async (example: EndpointExample) =>
+    commandsOf(fix('Copy it', saveSnapshot(await endpointOf(example), 'a.rdb')));
+  expect(await copy(failing)).toMatch(/repl-diskless-sync yes\n.*--rdb a\.rdb/);
+  expect(await copy({})).not.toContain('CONFIG');
+});
+
+test('a limit below the data says that keys are deleted, if the policy does that', async () => {
+  const at = await endpointOf({});
+  expect(evictionAt(at, 1_000_000, 'allkeys-lru')).toContain('deletes keys');
+  expect(evictionAt(at, 1_000_000)).toBe('');
+  expect(evictionAt(at, 1_000_000_000, 'allkeys-lru')).toBe('');
+});
+
+async function startOfPrimary(lines: string[] | null, keys = 500, isOlder = false) {
+  const [replica, primary] = ['192.0.2.12:6379', '192.0.2.11:6379'] as const;
+  const info = { master_link_status: 'down', db0: `keys=${keys},expires=0,avg_ttl=0` };
+  const down = {
+    ...primaryAt(primary, learnedFrom(replica, 'primary', 'replication')),
+    ...unconnected('refused', ['192.0.2.11']),
+    ...(lines && { configFile: configFileOf(...lines) }),
+  };
+  const at = await endpointOf(
+    { endpoints: { [replica]: replicaAt(replica, primary, undefined, { info }), [primary]: down } },
+    {},
+  );
+  return shown(sparingReplicas(at, fix('Start it', run('redis-server', 'redis.conf')), isOlder))[0];
+}
+
+test('a primary that saves nothing is not started under a replica that has data', async () => {
+  const remedy = await startOfPrimary(['save ""']);
+  expect(remedy?.title).toContain('delete all 500 keys');
+  expect(remedy?.commands[0]).toMatch(/192\.0\.2\.12 .*REPLICAOF NO ONE$/);
+  expect(remedy?.commands.join('\n')).not.toContain('redis-server');
+});
+
+test('a primary that may come back with less says so', async () => {
+  expect((await startOfPrimary(null))?.title).toContain('promote the replica first');
+  expect((await startOfPrimary(['save 900 1']))?.title).toContain('promote the replica first');
+  expect((await startOfPrimary(['appendonly yes'], 500, true))?.title).toContain('loses newer data');
+});
+
+test('a primary with an append-only file, or with empty replicas, is just started', async () => {
+  expect((await startOfPrimary(['appendonly yes']))?.title).toBe('Start it');
+  expect((await startOfPrimary(['save ""'], 0))?.title).toBe('Start it');
+});
