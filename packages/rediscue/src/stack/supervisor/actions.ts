@@ -43,7 +43,7 @@ export async function act(action: Action, members: Members, leadership: Leadersh
       return;
     }
     case 'kill': {
-      members.named(action.member).kill();
+      if (!members.named(action.member).kill()) return;
       return record(
         'killed',
         action.member,

@@ -73,7 +73,7 @@ export class ClusterKeeper {
         await this.#members.start(this.#members.named(action.member));
         return this.#record('started', action.member, `${action.member} started`);
       case 'kill':
-        this.#members.named(action.member).kill();
+        if (!this.#members.named(action.member).kill()) return;
         return this.#record(
           'killed',
           action.member,

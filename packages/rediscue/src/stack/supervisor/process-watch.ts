@@ -26,6 +26,7 @@ export class ProcessWatch {
   #pid: number | null = null;
   #isTerminated = false;
   #terminatedAt = 0;
+  #isKilled = false;
   #checkedAt = performance.now();
   /** When it crashed within the last minute. */
   #deaths: number[] = [];
@@ -77,6 +78,7 @@ export class ProcessWatch {
   /** Another supervisor, or this one, has started it. */
   adopt(pid: number, child?: ChildProcess): void {
     this.#pid = pid;
+    this.#isKilled = false;
     child?.once('exit', this.onNews);
   }
 
@@ -113,8 +115,12 @@ export class ProcessWatch {
     signal(this.#pid, 'SIGCONT');
   }
 
-  kill(): void {
-    if (this.#pid !== null) signal(this.#pid, 'SIGKILL');
+  /** False if there is nothing new to kill: a large process needs seconds to exit. */
+  kill(): boolean {
+    if (this.#pid === null || this.#isKilled) return false;
+    this.#isKilled = true;
+    signal(this.#pid, 'SIGKILL');
+    return true;
   }
 
   wake(): void {
