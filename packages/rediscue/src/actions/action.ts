@@ -95,6 +95,8 @@ export interface Action {
   observe?: Observation;
   /** Facts show that it deletes no data, although its steps could. */
   keepsData?: true;
+  /** Facts show that it can lose data, although its steps look harmless. Only a person starts it. */
+  losesData?: true;
   /** The steps that edit files, where the change is known exactly: what `--fix` applies. */
   edits?: Edit[];
   /** Name of the runbook that does it. */

@@ -13,7 +13,9 @@ export function riskOf({
   steps,
   edits = [],
   keepsData,
-}: Pick<Action, 'save' | 'steps' | 'edits' | 'keepsData'>): Effect {
+  losesData,
+}: Pick<Action, 'save' | 'steps' | 'edits' | 'keepsData' | 'losesData'>): Effect {
+  if (losesData) return 'destructive';
   const isEdited = edits.length > 0 || steps.some((step) => step.do === 'edit');
   // Compose makes a container again when its file has changed.
   const restarts =

@@ -5,8 +5,9 @@ import { effectOf } from './risk.ts';
 /**
  * Writes steps as lines for a POSIX shell, with everything quoted. Places to edit are left out: they are no commands.
  * A step that destroys something is joined to the steps before it, and runs only if they worked, such as a copy.
+ * With `losesData`, that holds for all steps.
  */
-export function shellLines(steps: readonly Step[]): string[] {
+export function shellLines(steps: readonly Step[], losesData = false): string[] {
   const lines: string[] = [];
   const asked = new Set<string>();
   let isAsking = false;
@@ -18,7 +19,7 @@ export function shellLines(steps: readonly Step[]): string[] {
     if (isNew) asked.add(secret);
     // bash and zsh have different options for a prompt. An empty secret would open the server to everybody.
     const full = isNew ? `printf '${secret}: ' && read -rs ${secret} && [ "$${secret}" ] && ${line}` : line;
-    if (effectOf(step) === 'destructive') lines.push([...lines.splice(0), full].join(' && '));
+    if (losesData || effectOf(step) === 'destructive') lines.push([...lines.splice(0), full].join(' && '));
     // A line that was pasted after `read` would be taken for the secret.
     else if (isAsking) lines.push(`${lines.pop()} && ${full}`);
     else lines.push(full);

@@ -39,7 +39,7 @@ function shown(action: Action): Shown {
   const effect = riskOf(action);
   return {
     title,
-    commands: shellLines([...save, ...steps]),
+    commands: shellLines([...save, ...steps], action.losesData),
     risk: effect === 'none' ? 'safe' : effect,
     runbook,
     ...(given && { given }),

@@ -13,7 +13,7 @@ import {
   type Action,
   administer,
   changeUser,
-  evictionAt,
+  evicting,
   fix,
   keepingData,
   type Step,
@@ -52,20 +52,20 @@ function takeNewPassword(at: EndpointView, { file, line }: FilePlace): Action {
   });
 }
 
-const restart = (at: EndpointView, warning = ''): Action =>
+const restart = (at: EndpointView): Action =>
   keepingData(
     at,
     'restart',
-    fix(`Restart the server at a quiet time, so that it reads the file${warning}`, [], { runbook: 'restart-redis' }),
+    fix('Restart the server at a quiet time, so that it reads the file', [], { runbook: 'restart-redis' }),
   );
 
-/** A sentence for a title, if the memory settings of the file delete keys. */
-function evictionBy(at: EndpointView, different: readonly Difference[]): string {
+/** The fix says so if the memory settings of the file delete keys. */
+function withEviction(at: EndpointView, different: readonly Difference[], action: Action): Action {
   const [limit, policy] = ['maxmemory', 'maxmemory-policy'].map(
     (name) => different.find((each) => each.name === name)?.file,
   );
-  if (limit === undefined && policy === undefined) return '';
-  return evictionAt(at, (limit === undefined ? at.infoNumber('maxmemory') : bytesIn(limit)) ?? 0, policy);
+  if (limit === undefined && policy === undefined) return action;
+  return evicting(at, action, (limit === undefined ? at.infoNumber('maxmemory') : bytesIn(limit)) ?? 0, policy);
 }
 
 /** Settings that take effect only at a start. */
@@ -146,11 +146,12 @@ export default defineCause({
         where: different.flatMap(({ place }) => (place ? [place] : [])).slice(0, 4),
         remedies: [
           !different.every(isFixed) &&
-            fix(
-              `Apply the settings from the file to the running server${evictionBy(at, different)}`,
-              takeSettings(at, different),
+            withEviction(
+              at,
+              different,
+              fix('Apply the settings from the file to the running server', takeSettings(at, different)),
             ),
-          restart(at, evictionBy(at, different)),
+          withEviction(at, different, restart(at)),
         ],
       };
     const outcome = at.get('auth')?.outcome;

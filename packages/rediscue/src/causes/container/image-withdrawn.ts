@@ -16,8 +16,7 @@ function lossOf(image: string): string | null {
 }
 
 const fix =
-  'Use an official image: redis or valkey/valkey. Its settings have other names, and its data folder is /data. ' +
-  backUpFirst;
+  'Use an official image: redis or valkey/valkey. Its settings have other names, and its data folder is /data';
 
 export default defineFileCause({
   code: 'container/image-withdrawn',
@@ -36,11 +35,13 @@ export default defineFileCause({
     inServers((server) => {
       const { name, image } = server;
       const loss = image === null || isForTrial(server) ? null : lossOf(image.value);
-      return loss && { summary: `\`${name}\` runs ${image?.value}, ${loss}.`, where: image?.place, fix };
+      return (
+        loss && { summary: `\`${name}\` runs ${image?.value}, ${loss}.`, where: image?.place, fix, loss: backUpFirst }
+      );
     }, serversAndSentinels),
     inCharts(({ image, places }) => {
       const loss = image === null ? null : lossOf(image);
-      return loss === null ? null : { says: `runs ${image}, ${loss}`, place: places.image, fix };
+      return loss === null ? null : { says: `runs ${image}, ${loss}`, place: places.image, fix, loss: backUpFirst };
     }),
   ],
   examples: {

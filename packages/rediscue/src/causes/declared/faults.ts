@@ -12,7 +12,7 @@ import {
   type TargetView,
   type Undecided,
 } from '../define.ts';
-import { type Action, change, type ExactChange } from '../fixes/steps.ts';
+import { type Action, change, type ExactChange, losingData } from '../fixes/steps.ts';
 import { type DeclaredConnection, declaredConnections, declaredSentinels, declaredServers } from './connections.ts';
 import { placeOf, sourceText } from './places.ts';
 import { isOwn } from './purpose.ts';
@@ -43,6 +43,8 @@ interface DeclaredFault extends Partial<CauseFinding> {
   /** How a person corrects it at the first place, and how exactly, where that is certain. */
   fix?: string;
   exact?: ExactChange | null;
+  /** Which data that correction can lose. */
+  loss?: string;
 }
 
 type Judge<T> = (one: T, project: ProjectView) => Some<DeclaredFault>;
@@ -55,9 +57,11 @@ const inEach =
   ) =>
   (project: ProjectView): CauseFinding[] =>
     all(project).flatMap((one) =>
-      allOf(judge(one, project)).map(({ fix, exact, ...says }) => {
+      allOf(judge(one, project)).map(({ fix, exact, loss, ...says }) => {
         const found = { ...follows(one, project), ...says };
-        return fix === undefined ? found : { remedies: change(fix, allOf(found.where)[0], exact), ...found };
+        if (fix === undefined) return found;
+        const action = change(fix, allOf(found.where)[0], exact);
+        return { remedies: loss === undefined ? action : losingData(action, loss), ...found };
       }),
     );
 
@@ -184,6 +188,7 @@ interface ChartFault extends Pick<CauseFinding, 'severity'> {
   says: string;
   place: FilePlace | null;
   fix: string;
+  loss?: string;
 }
 
 /** Judges each chart that the project installs. `says` follows its name: `runs …`. */
@@ -198,6 +203,7 @@ export const inCharts = (judge: (chart: Chart) => ChartFault | null) =>
           summary: `The chart of ${publishers[chart.publisher]} (${name}) ${found.says}.`,
           where: found.place ?? place,
           fix: found.fix,
+          ...(found.loss && { loss: found.loss }),
           ...(found.severity && { severity: found.severity }),
         }
       );

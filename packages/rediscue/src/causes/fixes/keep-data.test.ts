@@ -15,7 +15,7 @@ import {
   type Action,
   changeSettings,
   changeStart,
-  evictionAt,
+  evicting,
   fix,
   keepingData,
   run,
@@ -57,16 +57,21 @@ test.each<[string, EndpointExample]>([
   ['Redis saves nothing', unsaved()],
   ["Redis can't save them", failing],
   ['/var/lib/redis is not on a volume', { containers: containers(container({ mounts: [] })) }],
-])('no command replaces a container if %s', async (reason, example) => {
+])('a container is only replaced after a backup if %s', async (reason, example) => {
   const at = await endpointOf(example);
-  const changed = changeStart(at, 'Add a health check', () => undefined);
+  const changed = changeStart(at, 'Pin it', ({ image }) => image?.place, { find: 'redis', replace: 'redis:8' });
   expect(changed?.title).toContain(reason);
-  expect(changed?.title).toContain('then run `docker compose up -d redis`');
-  expect(commandsOf(changed)).toContain('rediscue backup create');
+  expect(shown(changed)).toMatchObject([
+    {
+      risk: 'destructive',
+      commands: [expect.stringMatching(/rediscue backup create.* && docker compose up -d redis$/)],
+    },
+  ]);
+  expect(changed?.edits).toBeUndefined();
   const raised = changeSettings(at, { maxmemory: '2gb' }, { title: 'Raise the limit' });
   expect(raised[0]?.title).toContain(reason);
   expect(commandsOf(...raised)).toContain('CONFIG SET maxmemory 2gb');
-  expect(commandsOf(changed, ...raised)).not.toContain('compose up');
+  expect(commandsOf(...raised)).not.toContain('compose up');
 });
 
 test.each<[string, EndpointExample]>([
@@ -100,7 +105,9 @@ test('a file that turns it on says that the server starts empty', async () => {
     ),
   );
   const [finding] = detectAll(facts, projectView(facts), [emptyPrimaryRisk as Cause]).findings;
-  expect(finding?.found.remedies?.[0]?.title).toContain('back up its data first');
+  expect(shown(...(finding?.found.remedies ?? []))).toMatchObject([
+    { title: expect.stringContaining('back up its data first'), risk: 'destructive' },
+  ]);
 });
 
 test('a restart keeps the files of a container', async () => {
@@ -117,9 +124,13 @@ test("a server that can't save sends its copy without its disk", async () => {
 
 test('a limit below the data says that keys are deleted, if the policy does that', async () => {
   const at = await endpointOf({});
-  expect(evictionAt(at, 1_000_000, 'allkeys-lru')).toContain('deletes keys');
-  expect(evictionAt(at, 1_000_000)).toBe('');
-  expect(evictionAt(at, 1_000_000_000, 'allkeys-lru')).toBe('');
+  const limit = fix('Limit it');
+  expect(evicting(at, limit, 1_000_000, 'allkeys-lru')).toMatchObject({
+    title: expect.stringContaining('deletes keys'),
+    losesData: true,
+  });
+  expect(evicting(at, limit, 1_000_000)).toBe(limit);
+  expect(evicting(at, limit, 1_000_000_000, 'allkeys-lru')).toBe(limit);
 });
 
 async function startOfPrimary(lines: string[] | null, keys = 500, isOlder = false) {

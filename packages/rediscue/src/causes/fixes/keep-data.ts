@@ -5,7 +5,7 @@ import type { Container } from '../live/containers.ts';
 import { keyCounts, persists, roleOf, runningContainer, serverContainer } from '../live/index.ts';
 import { otherStart } from '../persistence/next-start.ts';
 import { saveFault } from '../persistence/save-fault.ts';
-import { type Action, administer, declaredStart, diagnoseTarget, run, type Step } from './steps.ts';
+import { type Action, administer, declaredStart, diagnoseTarget, losingData, run, type Step } from './steps.ts';
 
 /** How a fix stops a running server. A new container or pod also loses the files that are on no volume. */
 type Stop = 'restart' | 'new container';
@@ -68,34 +68,28 @@ export function saveBackup(at: EndpointView): Step[] {
     : [];
 }
 
-const isComposeUp = (step: Step): step is Extract<Step, { do: 'run' }> =>
-  step.do === 'run' && step.argv[1] === 'compose' && step.argv.includes('up');
-
-/**
- * A fix that stops the running server. If that loses data, the fix says so and saves a backup first. The command that
- * replaces the container moves into the title: pasted with the others, it would run after a failed backup, too.
- */
+/** A fix that stops the running server. If that loses data, the fix says so and saves a backup first. */
 export function keepingData(at: EndpointView, stop: Stop, action: Action): Action {
   const loss = lossBy(at, stop);
   if (loss === null) return action;
-  const up = action.steps.find(isComposeUp);
   const backup = keyCounts(at) === undefined ? [] : saveBackup(at);
-  return {
-    ...action,
-    title:
-      `${action.title}. A ${stop} ${loss}. Back up the data first, ` +
-      `${up ? `then run \`${up.argv.join(' ')}\`, and restore it` : 'and restore it afterwards'}`,
-    save: [...backup, ...(action.save ?? [])],
-    steps: action.steps.filter((step) => step !== up),
-  };
+  return losingData(
+    { ...action, save: [...backup, ...(action.save ?? [])] },
+    `A ${stop} ${loss}. Back up the data first, and restore it afterwards`,
+  );
 }
 
-/** A sentence for a title, if the server has more data than this limit and evicts keys under this policy. */
-export function evictionAt(at: EndpointView, limitBytes: number, policy = at.info('maxmemory_policy')): string {
+/** A fix that sets a memory limit or a policy. It says so if the server has more data, and evicts keys. */
+export function evicting(
+  at: EndpointView,
+  action: Action,
+  limitBytes: number,
+  policy = at.info('maxmemory_policy'),
+): Action {
   const isOver = limitBytes > 0 && (at.infoNumber('used_memory') ?? 0) > limitBytes;
   return isOver && policy !== undefined && policy !== 'noeviction'
-    ? `. The data doesn't fit, so Redis deletes keys at once (${policy})`
-    : '';
+    ? losingData(action, `The data doesn't fit, so Redis deletes keys at once (${policy})`)
+    : action;
 }
 
 /** For a change of a file that empties its server at the next start. Files don't show whether that server runs. */

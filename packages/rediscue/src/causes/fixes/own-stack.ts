@@ -90,6 +90,6 @@ export function stacksWay(action: Action, target: TargetView): Action {
   return fix(
     `${title}: add ${lines.join(' and ')} to \`stack.directives\` in rediscue.yaml`,
     [edit({ file: 'rediscue.yaml' }), up(target)],
-    more,
+    { ...more, ...(action.losesData && { losesData: true }) },
   );
 }

@@ -25,6 +25,13 @@ export const fix = (title: string, steps?: Some<Step>, more: More = {}): Action 
   ...more,
 });
 
+/** A fix that can lose data; `warning` says which. `--fix` would not show the warning, so it gets no edits. */
+export const losingData = ({ edits: _, ...action }: Action, warning: string): Action => ({
+  ...action,
+  title: `${action.title}. ${warning}`,
+  losesData: true,
+});
+
 export const run = (...argv: string[]): Extract<Step, { do: 'run' }> => ({ do: 'run', argv });
 
 /** The words of a long command, as they are typed. A value is a word or a part of one, a list is several words. */

@@ -1,6 +1,6 @@
 import { defineCause } from '../define.ts';
 import { serverProcess } from '../example-parts.ts';
-import { fix, keepingData, run } from '../fixes/index.ts';
+import { fix, lossBy, run } from '../fixes/index.ts';
 import { atLeast, lastEvent } from '../live/index.ts';
 
 export default defineCause({
@@ -23,26 +23,26 @@ export default defineCause({
     const warned = lastEvent(at, 'huge-pages-warning') !== undefined;
     const optsOut = own === 'yes' || (own === undefined && atLeast(at, 6, 2) !== false);
     if (optsOut && !warned) return null;
+    const loss = lossBy(at, 'restart');
     return {
       summary:
         `Transparent huge pages are on (always) where ${at.subject} ` +
         `runs${own === 'no' ? ', and disable-thp is no' : ''}: writes during a snapshot copy 2 MiB at a time.`,
       evidence: ['kernel', 'process', 'config', 'log'],
-      remedies: keepingData(
-        at,
-        'restart',
-        fix(
-          'Turn huge pages off for programs that do not ask for them. Restart the server to use the change',
-          [
-            { do: 'write', file: '/sys/kernel/mm/transparent_hugepage/enabled', text: 'madvise' },
-            {
-              do: 'write',
-              file: '/etc/tmpfiles.d/redis-thp.conf',
-              text: 'w /sys/kernel/mm/transparent_hugepage/enabled - - - - madvise',
-            },
-          ],
-          { verify: run('cat', '/sys/kernel/mm/transparent_hugepage/enabled') },
-        ),
+      remedies: fix(
+        'Turn huge pages off for programs that do not ask for them. ' +
+          (loss === null
+            ? 'Restart the server to use the change'
+            : `Don't restart the server just for this: it ${loss}`),
+        [
+          { do: 'write', file: '/sys/kernel/mm/transparent_hugepage/enabled', text: 'madvise' },
+          {
+            do: 'write',
+            file: '/etc/tmpfiles.d/redis-thp.conf',
+            text: 'w /sys/kernel/mm/transparent_hugepage/enabled - - - - madvise',
+          },
+        ],
+        { verify: run('cat', '/sys/kernel/mm/transparent_hugepage/enabled') },
       ),
     };
   },

@@ -6,7 +6,7 @@ import { isWhole } from '../declared/server.ts';
 import { defineCause, type EndpointView } from '../define.ts';
 import { container, containers } from '../example-parts.ts';
 import { cgroupOf } from '../example-servers.ts';
-import { change, changeSettings, evictionAt } from '../fixes/index.ts';
+import { change, changeSettings, evicting } from '../fixes/index.ts';
 import { serverContainer } from '../live/index.ts';
 
 /** What the server may take at most before the kernel steps in, and what sets it; null where nothing near does. */
@@ -50,8 +50,8 @@ export default defineCause({
       remedies: changeSettings(
         at,
         { maxmemory: `${Math.max(1, Math.floor((found.limit * 0.75) / mebibyte))}mb` },
-        { title: `Limit the data to 75 % of the memory of ${found.what}${evictionAt(at, found.limit * 0.75)}` },
-      ),
+        { title: `Limit the data to 75 % of the memory of ${found.what}` },
+      ).map((action) => evicting(at, action, found.limit * 0.75)),
     };
   },
   inFiles: inServers((server) => {

@@ -14,7 +14,7 @@ import {
   type ProjectView,
   staleReplicas,
 } from '../define.ts';
-import { administer, change, fix, keepSettings } from '../fixes/index.ts';
+import { administer, change, fix, keepSettings, losingData } from '../fixes/index.ts';
 import { endpointAt, roleOf, sourceOf, standsAt } from '../live/index.ts';
 import { learnedFrom, primaryAt, replicaAt } from '../topology-examples.ts';
 
@@ -48,9 +48,9 @@ export default defineCause({
         evidence: programs(first, ...ring.slice(1)),
         where: ring.map((server) => placeOfSetting(server, 'replicaof', 'slaveof')),
         concerns: ring.flatMap((server) => endpointsOf(project, server)),
-        remedies: change(
-          'Remove `replicaof` from the server with the newest data. The others replace theirs with it',
-          place,
+        remedies: losingData(
+          change('Remove `replicaof` from the server with the newest data', place),
+          'The others replace theirs with it',
         ),
       };
     }),

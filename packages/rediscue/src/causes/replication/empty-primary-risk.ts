@@ -55,7 +55,8 @@ export default defineCause({
             place: places.lostAtRestart,
             fix:
               'Turn on `persistence.enabled` and `appendonly yes` for the primary. ' +
-              `${backUpFirst}. For a cache, set \`architecture: standalone\``,
+              'For a cache, set `architecture: standalone`',
+            loss: backUpFirst,
             // The chart makes replicas by default: if nobody asked for them, nobody relies on them.
             severity: places.topology === null && 'warning',
           }
@@ -72,7 +73,8 @@ export default defineCause({
           `start empty, and ${copies.map(({ name }) => name).join(' and ')} would then delete all data, too.`,
         evidence: programs(server, ...copies),
         where: [placeOfSetting(server, 'save'), server.restart?.place],
-        fix: `Turn on the append-only file of ${server.name}: \`appendonly yes\`, on a volume. ${backUpFirst}`,
+        fix: `Turn on the append-only file of ${server.name}: \`appendonly yes\`, on a volume`,
+        loss: backUpFirst,
       };
     }),
   ],

@@ -15,7 +15,7 @@ import {
   type ProjectView,
   type TargetView,
 } from '../define.ts';
-import { change, fix, replicate, saveSnapshot } from '../fixes/index.ts';
+import { change, fix, losingData, replicate, saveSnapshot } from '../fixes/index.ts';
 import { hostOf, isSameServer, roleOf, sharesHistory } from '../live/index.ts';
 import { primaryAt, replicaAt } from '../topology-examples.ts';
 
@@ -43,10 +43,12 @@ function unrelatedCopies(project: ProjectView, server: ProgramView): CauseFindin
     evidence: programs(server),
     where: server.place,
     concerns: endpointsOf(project, server),
-    remedies: change(
-      'Run one server, or make the others replicas of the first (`replicaof`), with Sentinels beside them. ' +
-        'Back up the others first: their data is lost',
-      server.place,
+    remedies: losingData(
+      change(
+        'Run one server, or make the others replicas of the first (`replicaof`), with Sentinels beside them',
+        server.place,
+      ),
+      'Back up the others first: their data is lost',
     ),
   };
 }
@@ -109,8 +111,8 @@ export default defineCause({
       where: server.command?.place ?? server.place,
       fix:
         `Make ${server.name} a replica: \`replicaof ${primary.reachedAs[0] ?? primary.name} ` +
-        `${primary.setting('port') ?? 6379}\`, with masterauth if ${primary.name} needs a password. ` +
-        'This replaces its data',
+        `${primary.setting('port') ?? 6379}\`, with masterauth if ${primary.name} needs a password`,
+      loss: 'This replaces its data',
     };
   }),
   examples: {

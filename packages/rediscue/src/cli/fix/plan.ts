@@ -55,8 +55,9 @@ export function planOf(
   for (const root of report.rootCauses) {
     const edits = root.remedies.find((remedy) => remedy.edits !== undefined && remedy.edits.length > 0)?.edits;
     if (edits === undefined) {
-      if (root.severity === 'critical' || root.severity === 'error')
-        plan.left.push({ code: root.code, why: 'the exact change is not known' });
+      const why =
+        root.remedies[0]?.risk === 'destructive' ? 'its fix can delete data' : 'the exact change is not known';
+      if (root.severity === 'critical' || root.severity === 'error') plan.left.push({ code: root.code, why });
       continue;
     }
     const drafts = drafted(edits, files, read, compose);

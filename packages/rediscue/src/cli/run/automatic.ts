@@ -39,9 +39,10 @@ export async function runAutomatic(
 
 async function harmlessRun(runbook: Runbook, surroundings: Surroundings, world: World): Promise<AnyRun> {
   const run = await planAnyRun(runbook, surroundings, {}, world);
-  if (run.plan.operations.every((operation) => describe(operation).effect !== 'destructive')) return run;
+  const deletes = run.plan.operations.some((operation) => describe(operation).effect === 'destructive');
+  if (!deletes && !surroundings.causes.some(({ losing }) => losing.includes(runbook.name))) return run;
   throw runErrors.notPossible({
-    why: `${runbook.name} deletes data, so a person has to start it`,
+    why: `${runbook.name} ${deletes ? 'deletes data' : 'can lose data here'}, so a person has to start it`,
     instead: `rediscue run ${runbook.name}`,
   });
 }

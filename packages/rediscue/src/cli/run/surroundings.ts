@@ -36,6 +36,8 @@ interface SeenCause extends PresentCause {
   runbooks: readonly string[];
   /** Values that its fix gives a runbook, by the name of that. */
   givenTo: Readonly<Record<string, Readonly<Record<string, string>>>>;
+  /** Runbooks of its fixes that can lose data. */
+  losing: readonly string[];
 }
 
 /** What `diagnose` would do with one target, or with the project. */
@@ -92,6 +94,7 @@ const seen = ({ finding, severity }: Judgement['roots'][number]): SeenCause => (
   // What was slow is over, and says nothing of a change since.
   isSerious: severity === 'critical' || (severity === 'error' && !finding.cause.code.startsWith('latency/')),
   runbooks: runbooksIn(finding.found),
+  losing: (finding.found.remedies ?? []).flatMap(({ runbook, losesData }) => (runbook && losesData ? [runbook] : [])),
   givenTo: Object.fromEntries(
     (finding.found.remedies ?? []).flatMap(({ runbook, given }) => (runbook && given ? [[runbook, given]] : [])),
   ),
