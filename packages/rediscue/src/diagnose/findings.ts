@@ -1,5 +1,6 @@
 import { providersWay } from '../causes/cloud/managed.ts';
 import type { Cause, Cited, Finding, Severity, Undecided } from '../causes/define.ts';
+import { sparingOwnReplicas } from '../causes/fixes/full-replicas.ts';
 import { stacksWay } from '../causes/fixes/own-stack.ts';
 import type { EndpointView, ProjectView, TargetView } from '../causes/view.ts';
 import type { Fact, Facts } from '../facts/index.ts';
@@ -44,6 +45,7 @@ export function detectAll(facts: Facts, project: ProjectView, causes: readonly C
       const about = (endpoint ? [endpoint] : (target?.endpoints ?? [])).filter((each) => subjects.has(each.subject));
       const name = target?.name ?? says.target ?? null;
       const severity = says.severity ?? cause.severity;
+      const remedies = endpoint && says.remedies ? sparingOwnReplicas(endpoint, cause, says.remedies) : says.remedies;
       return {
         key,
         cause,
@@ -54,8 +56,8 @@ export function detectAll(facts: Facts, project: ProjectView, causes: readonly C
         isLocal: about.some(isLocal),
         isRead,
         found:
-          target && says.remedies
-            ? { ...says, remedies: says.remedies.map((remedy) => stacksWay(providersWay(remedy, target), target)) }
+          target && remedies
+            ? { ...says, remedies: remedies.map((remedy) => stacksWay(providersWay(remedy, target), target)) }
             : says,
         evidence: cite(says.evidence, name, endpoint?.subject ?? null),
       };

@@ -1,6 +1,6 @@
 import { defineCause, type EndpointView, lostServer } from '../define.ts';
 import { container, containers, unconnected } from '../example-parts.ts';
-import { containerSteps, fix, restartByDocker, sparingReplicas } from '../fixes/index.ts';
+import { containerSteps, fix, restartByDocker } from '../fixes/index.ts';
 import { ago, type Container, stoppedContainer } from '../live/index.ts';
 
 function endOf({ error, startedAt, finishedAt, exitCode }: Container, at: EndpointView): string {
@@ -33,10 +33,7 @@ export default defineCause({
       why: `the container ${box.name} is not running (${box.state})`,
       evidence: ['containers', 'connect', 'log'],
       remedies: [
-        sparingReplicas(
-          at,
-          fix('Start the container. Its volumes stay', steps.start, { runbook: 'restart-container' }),
-        ),
+        fix('Start the container. Its volumes stay', steps.start, { runbook: 'restart-container' }),
         box.restartPolicy === 'no' && restartByDocker(at, box, 'Let Docker restart it by itself next time'),
         fix('See why it stopped', steps.logs, { verify: steps.state }),
       ],

@@ -1,7 +1,7 @@
 import { bytes, mebibyte } from '../../common/bytes.ts';
 import { defineCause, failedStart } from '../define.ts';
 import { container, containers, unconnected } from '../example-parts.ts';
-import { changeStart, containerSteps, fix, sparingReplicas } from '../fixes/index.ts';
+import { changeStart, containerSteps, fix } from '../fixes/index.ts';
 import { ago, answersRedis, engine, secondsSince, servingContainers, wasKilledForMemory } from '../live/index.ts';
 
 const dead = unconnected('refused', ['127.0.0.1']);
@@ -53,15 +53,12 @@ export default defineCause({
         `${ago(at, box.finishedAt)}, because it used more than its limit${size}.`,
       evidence: ['containers', 'log', 'connect'],
       remedies: [
-        lasting && sparingReplicas(at, lasting),
+        lasting,
         wanted !== null &&
-          sparingReplicas(
-            at,
-            fix(
-              `Start it with a memory limit of ${wanted} MiB. Change the limit where the container is configured, too`,
-              now,
-              { runbook: 'raise-memory-limit' },
-            ),
+          fix(
+            `Start it with a memory limit of ${wanted} MiB. Change the limit where the container is configured, too`,
+            now,
+            { runbook: 'raise-memory-limit' },
           ),
         fix(
           most === null

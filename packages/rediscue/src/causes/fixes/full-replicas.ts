@@ -1,10 +1,13 @@
+import { riskOf } from '../../actions/risk.ts';
 import { savesNothing } from '../declared/server.ts';
-import type { EndpointView, TargetView } from '../define.ts';
+import type { Cause, EndpointView, TargetView } from '../define.ts';
 import { appendOnlyOn, directive, isDown, isWatched, keyCounts, roleOf, sourceOf, standsAt } from '../live/index.ts';
+import { failedStart } from '../symptoms.ts';
 import { allKeys } from './keep-data.ts';
 import { isOfStack } from './own-stack.ts';
 import { keepSettings } from './server.ts';
-import { type Action, administer, declaredStart, fix } from './steps.ts';
+import { start } from './start.ts';
+import { type Action, administer, declaredStart, fix, losingData, type Step } from './steps.ts';
 
 const keysOf = (at: EndpointView): number => keyCounts(at)?.keys ?? 0;
 const offsetOf = (at: EndpointView): number => at.infoNumber('slave_repl_offset') ?? -1;
@@ -32,32 +35,52 @@ function dataAtStart(at: EndpointView): 'all' | 'none' | 'unknown' {
 }
 
 /**
- * A fix that starts a primary that is down. Its replicas then replace their data with what it has loaded, and without a
- * link they refuse to give a backup. `isOlder`: the fix itself goes back to older data.
+ * A primary's replicas replace their data with what it has loaded, and without a link they refuse to give a backup. So
+ * the fixes that start it say so. If it is known to start empty, the first fix promotes the replica.
  */
-export function sparingReplicas(primary: EndpointView | undefined, action: Action, isOlder = false): Action {
-  const replica = primary && isDown(primary) && !isOfStack(primary) ? fullReplicaOf(primary) : undefined;
-  if (primary === undefined || replica === undefined) return action;
+function spared(primary: EndpointView, actions: readonly Action[], starts: (action: Action) => boolean): Action[] {
+  const replica = isOfStack(primary) || !actions.some(starts) ? undefined : fullReplicaOf(primary);
+  if (replica === undefined) return [...actions];
   const { subject } = replica;
-  if (isOlder)
-    return { ...action, title: `${action.title}. Its replica ${subject} then loses newer data: promote it instead` };
   const data = dataAtStart(primary);
-  if (data === 'all') return action;
+  const all = allKeys(keysOf(replica));
+  const warning =
+    data === 'none'
+      ? `It saves nothing, so its replica ${subject} then deletes ${all}. To keep the data, promote the replica instead`
+      : `Its replica ${subject} may have newer data, and would lose it. To keep it, promote the replica instead`;
+  // A fix that cuts a file or restores a backup goes back to older data by itself.
+  const warned = actions.map((action) =>
+    starts(action) && (data !== 'all' || riskOf(action) === 'destructive') ? losingData(action, warning) : action,
+  );
   // Sentinels and clusters promote a replica with commands of their own.
-  const isAlone = isWatched(replica) !== true && replica.info('cluster_enabled') !== '1';
-  if (data === 'none' && isAlone)
-    return fix(
-      `Promote the replica ${subject}, and point your app to it. Start ${primary.subject} only as its replica: it ` +
-        `saves nothing, and as a primary it would make ${subject} delete ${allKeys(keysOf(replica))}`,
-      [administer(replica, 'REPLICAOF', 'NO', 'ONE'), keepSettings(replica)],
-      { runbook: 'promote-replica', verify: administer(replica, 'ROLE') },
-    );
-  return {
-    ...action,
-    title:
-      `${action.title}. ${data === 'none' ? 'It saves nothing, so' : 'If it starts with old data or none,'} its ` +
-      `replica ${subject} loses data, too. To keep that data, promote the replica first`,
-  };
+  if (data !== 'none' || isWatched(replica) === true || replica.info('cluster_enabled') === '1') return warned;
+  const promote = fix(
+    `Promote the replica ${subject}, and point your app to it. Don't start ${primary.subject} as a primary: it saves ` +
+      `nothing, so the replica would delete ${all}`,
+    [administer(replica, 'REPLICAOF', 'NO', 'ONE'), keepSettings(replica)],
+    { verify: administer(replica, 'ROLE') },
+  );
+  return [promote, ...warned];
+}
+
+/** For a finding about another server: its fix starts this primary, which is down. */
+export const sparingReplicas = (primary: EndpointView | undefined, action: Action): Action[] =>
+  primary && isDown(primary) ? spared(primary, [action], () => true) : [action];
+
+/**
+ * The fixes of any finding about this server. One starts it if it has the command for that. So does the first fix of a
+ * failed start: a person or a restart policy does the rest.
+ */
+export function sparingOwnReplicas(at: EndpointView, { code, explains }: Cause, actions: readonly Action[]): Action[] {
+  const isFailedStart =
+    failedStart.some((each) => each === code) || failedStart.every((each) => explains?.includes(each));
+  const isPortTaken = at.get('process')?.isServer === false || at.get('speak')?.state === 'other';
+  if (!isDown(at) && !isPortTaken) return [...actions];
+  const first = isFailedStart ? actions.find((action) => riskOf(action) !== 'none') : undefined;
+  const [own] = start(at);
+  const isStart = (step: Step) =>
+    own?.do === 'run' && step.do === 'run' && own.argv.every((word, index) => step.argv[index] === word);
+  return spared(at, actions, (action) => action === first || action.steps.some(isStart));
 }
 
 /** A sentence for the title of a fix that gives replicas another primary, if one of them has data. */

@@ -6,22 +6,10 @@ import { remediesOf } from '../../diagnose/remedies.ts';
 import { projectView } from '../../diagnose/view.ts';
 import { compose } from '../compose-examples.ts';
 import type { Cause, EndpointView } from '../define.ts';
-import { container, containers, unconnected } from '../example-parts.ts';
-import { configFileOf } from '../example-servers.ts';
+import { container, containers } from '../example-parts.ts';
 import { type EndpointExample, type ExampleFacts, exampleFacts } from '../examples.ts';
 import emptyPrimaryRisk from '../replication/empty-primary-risk.ts';
-import { learnedFrom, primaryAt, replicaAt } from '../topology-examples.ts';
-import {
-  type Action,
-  changeSettings,
-  changeStart,
-  evicting,
-  fix,
-  keepingData,
-  run,
-  saveSnapshot,
-  sparingReplicas,
-} from './index.ts';
+import { type Action, changeSettings, changeStart, evicting, fix, keepingData, saveSnapshot } from './index.ts';
 
 /** The last server of the example, in a project whose compose file starts `redis`. */
 async function endpointOf(
@@ -131,37 +119,4 @@ test('a limit below the data says that keys are deleted, if the policy does that
   });
   expect(evicting(at, limit, 1_000_000)).toBe(limit);
   expect(evicting(at, limit, 1_000_000_000, 'allkeys-lru')).toBe(limit);
-});
-
-async function startOfPrimary(lines: string[] | null, keys = 500, isOlder = false) {
-  const [replica, primary] = ['192.0.2.12:6379', '192.0.2.11:6379'] as const;
-  const info = { master_link_status: 'down', db0: `keys=${keys},expires=0,avg_ttl=0` };
-  const down = {
-    ...primaryAt(primary, learnedFrom(replica, 'primary', 'replication')),
-    ...unconnected('refused', ['192.0.2.11']),
-    ...(lines && { configFile: configFileOf(...lines) }),
-  };
-  const at = await endpointOf(
-    { endpoints: { [replica]: replicaAt(replica, primary, undefined, { info }), [primary]: down } },
-    {},
-  );
-  return shown(sparingReplicas(at, fix('Start it', run('redis-server', 'redis.conf')), isOlder))[0];
-}
-
-test('a primary that saves nothing is not started under a replica that has data', async () => {
-  const remedy = await startOfPrimary(['save ""']);
-  expect(remedy?.title).toContain('delete all 500 keys');
-  expect(remedy?.commands[0]).toMatch(/192\.0\.2\.12 .*REPLICAOF NO ONE$/);
-  expect(remedy?.commands.join('\n')).not.toContain('redis-server');
-});
-
-test('a primary that may come back with less says so', async () => {
-  expect((await startOfPrimary(null))?.title).toContain('promote the replica first');
-  expect((await startOfPrimary(['save 900 1']))?.title).toContain('promote the replica first');
-  expect((await startOfPrimary(['appendonly yes'], 500, true))?.title).toContain('loses newer data');
-});
-
-test('a primary with an append-only file, or with empty replicas, is just started', async () => {
-  expect((await startOfPrimary(['appendonly yes']))?.title).toBe('Start it');
-  expect((await startOfPrimary(['save ""'], 0))?.title).toBe('Start it');
 });

@@ -1,7 +1,7 @@
 import { isOwnMachine } from '../../common/own-machine.ts';
 import { cite, defineCause, type EndpointView } from '../define.ts';
 import { answered, unconnected } from '../example-parts.ts';
-import { type Action, fix, run, sparingReplicas, start } from '../fixes/index.ts';
+import { type Action, fix, run, start } from '../fixes/index.ts';
 import { connectFailure, hostOf, hurt, isBetweenRuns, isToldOfReplica, portOf, seenFrom } from '../live/index.ts';
 import { learnedFrom, primaryAt, replicaAt } from '../topology-examples.ts';
 import { hiddenSocket } from './hidden-socket.ts';
@@ -83,7 +83,7 @@ export default defineCause({
       why: `nothing is running on ${at.subject}${seenFrom(at, 'connect')}`,
       evidence: ['connect', cite('connect', ...goneSentinels(at)), listeners && 'listeners', question && 'elsewhere'],
       remedies: [
-        startServer(at, local === true).map((action) => sparingReplicas(at, action)),
+        startServer(at, local === true),
         local &&
           fix('See what listens on this machine', port === null ? run('ls', '-l', at.subject) : run('ss', '-ltnp')),
       ],

@@ -11,7 +11,6 @@ import {
   type Step,
   saveBackup,
   serverUser,
-  sparingReplicas,
   start,
 } from '../fixes/index.ts';
 import { atLeast, directive, logPlace, serverContainer } from '../live/index.ts';
@@ -127,13 +126,10 @@ export default defineCause({
         !isFile &&
           directory !== undefined &&
           back !== null &&
-          sparingReplicas(
-            at,
-            fix(titleOf(directory, fault.effect === 'down', isMadeAgain) + (isProtected(at) ? afterCopy(at) : ''), [
-              create(directory),
-              back,
-            ]),
-          ),
+          fix(titleOf(directory, fault.effect === 'down', isMadeAgain) + (isProtected(at) ? afterCopy(at) : ''), [
+            create(directory),
+            back,
+          ]),
         directory !== undefined &&
           fix('See whether its volume is mounted', run('grep', '-n', directory, '/etc/fstab', '/proc/mounts'), {
             verify: run('ls', '-ld', directory),

@@ -2,7 +2,7 @@ import { bytes } from '../../common/bytes.ts';
 import { defineCause, type EndpointView } from '../define.ts';
 import { logOf } from '../example-parts.ts';
 import { configFileOf, dataOf, deadServer, fileOf } from '../example-servers.ts';
-import { type Action, administer, dataDirectory, edit, fix, run, sparingReplicas, start } from '../fixes/index.ts';
+import { type Action, administer, dataDirectory, edit, fix, run, start } from '../fixes/index.ts';
 import { hurt, logPlace } from '../live/index.ts';
 import { appendOnlyPath, cutAndStart } from './append-only-path.ts';
 import { explainedByUnreadableData } from './consequences.ts';
@@ -94,24 +94,15 @@ export default defineCause({
             !isList &&
               !isGone &&
               !isRepeated &&
-              sparingReplicas(
+              cutAndStart(
                 at,
-                cutAndStart(
-                  at,
-                  zeros > 0
-                    ? 'Remove the zeros, and start the server'
-                    : `Cut the file at the damage, and start the server (${lost})`,
-                  { repair, copy },
-                  zeros > 0 ? { keepsData: true } : {},
-                ),
-                zeros === 0,
+                zeros > 0
+                  ? 'Remove the zeros, and start the server'
+                  : `Cut the file at the damage, and start the server (${lost})`,
+                { repair, copy },
+                zeros > 0 ? { keepsData: true } : {},
               ),
-            backup &&
-              sparingReplicas(
-                at,
-                fix('Restore the newest backup, and start the server. What was written after it is lost', backup),
-                true,
-              ),
+            backup && fix('Restore the newest backup, and start the server. What was written after it is lost', backup),
             (isGone || isRepeated) && !backup && fix(`Put ${file} back from a backup, or copy the data of a replica`),
             !isList && fix('See how much of it can be read', run('redis-check-aof', repair)),
           ],

@@ -2,7 +2,7 @@ import { numberText } from '../../common/number-text.ts';
 import { defineCause, failedStart, staleReplicas } from '../define.ts';
 import { container, containers, logOf } from '../example-parts.ts';
 import { beforeLastStart, configFileOf, deadServer, expectedByFile } from '../example-servers.ts';
-import { fix, run, sparingReplicas, start } from '../fixes/index.ts';
+import { fix, run, start } from '../fixes/index.ts';
 import { ago, hurt, isDown, lastEvent, lineOf, replicationNeighbours, serverContainer } from '../live/index.ts';
 
 function howItCrashed(event: ReturnType<typeof lastEvent>): string {
@@ -54,18 +54,15 @@ export default defineCause({
       where: lineOf(log, event),
       ...hurt(at, 'critical'),
       ...replicationNeighbours(at),
-      remedies: sparingReplicas(
-        at,
-        fix(
-          again.length === 0
-            ? 'Start the server again'
-            : 'Start the server again. A copy of its log is kept for a bug report',
-          again,
-          {
-            runbook: 'restart-redis',
-            ...(again.length > 0 && isFile && { save: [run('cp', '-p', log.file, `${log.file}.crash`)] }),
-          },
-        ),
+      remedies: fix(
+        again.length === 0
+          ? 'Start the server again'
+          : 'Start the server again. A copy of its log is kept for a bug report',
+        again,
+        {
+          runbook: 'restart-redis',
+          ...(again.length > 0 && isFile && { save: [run('cp', '-p', log.file, `${log.file}.crash`)] }),
+        },
       ),
     };
   },

@@ -1,7 +1,7 @@
 import { defineCause, type EndpointView, staleReplicas } from '../define.ts';
 import { logOf, serverProcess } from '../example-parts.ts';
 import { configFileOf, deadServer, expectedByFile } from '../example-servers.ts';
-import { declaredStart, fix, isOfStoppedStack, run, sparingReplicas, start, stoppedStack } from '../fixes/index.ts';
+import { declaredStart, fix, isOfStoppedStack, run, start, stoppedStack } from '../fixes/index.ts';
 import { ago, hurt, isDown, isSocket, portOf, replicationNeighbours } from '../live/index.ts';
 import { travisWithoutServer } from './on-travis.ts';
 
@@ -60,7 +60,7 @@ export default defineCause({
       ...hurt(at, 'critical'),
       ...replicationNeighbours(at),
       remedies: [
-        sparingReplicas(at, fix('Start the server', start(at), { runbook: 'restart-redis' })),
+        fix('Start the server', start(at), { runbook: 'restart-redis' }),
         log !== undefined && fix('See the end of its log', run('tail', '-n', '20', log.file)),
       ],
     };

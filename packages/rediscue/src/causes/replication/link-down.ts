@@ -168,5 +168,5 @@ function fixes(at: EndpointView, source: Address | undefined, primary: EndpointV
             ? `Let ${at.subject} connect to ${name}: check that machine, its firewall and the network`
             : `Find out why ${name} refuses its replica`,
         );
-  return [...moved, restored, fix('Check the primary', diagnoseServer(at.target, name))];
+  return [moved, restored, fix('Check the primary', diagnoseServer(at.target, name))].flat();
 }
