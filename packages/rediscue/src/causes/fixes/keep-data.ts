@@ -3,7 +3,7 @@ import { savesNothing } from '../declared/server.ts';
 import type { EndpointView } from '../define.ts';
 import type { Container } from '../live/containers.ts';
 import { keyCounts, persists, roleOf, runningContainer, serverContainer } from '../live/index.ts';
-import { otherStart } from '../persistence/next-start.ts';
+import { otherStart, otherStartText } from '../persistence/next-start.ts';
 import { saveFault } from '../persistence/save-fault.ts';
 import { type Action, administer, declaredStart, diagnoseTarget, losingData, run, type Step } from './steps.ts';
 
@@ -45,7 +45,7 @@ export function lossBy(at: EndpointView, stop: Stop, isSaved = false): string | 
     return `${all} ${folder} is not on a volume`;
   if (saveFault(at) !== null) return "loses recent writes, because Redis can't save them";
   const other = isSaved ? null : otherStart(at);
-  return other && `${all} ${other.file} sets \`${other.setting}\``;
+  return other && `${all} ${otherStartText(other)}`;
 }
 
 /** A server that can't save can't write a copy for a client to its disk either, which is the default before 7.0. */

@@ -2,11 +2,13 @@ import type { ConfigFileFact } from '../../facts/index.ts';
 import { changedAfterStart, differences, ownFile, wasNeverSet } from '../config/own-file.ts';
 import type { EndpointView, FilePlace } from '../define.ts';
 import { isOfStack } from '../fixes/own-stack.ts';
-import { appendOnlyOn, directive, isWatched, roleOf } from '../live/index.ts';
+import { declaredStart } from '../fixes/steps.ts';
+import { appendOnlyOn, directive, isWatched, roleOf, runningContainer } from '../live/index.ts';
 
 /** Why the next start of a running server does not have its data. */
 export interface OtherStart {
-  kind: 'log' | 'no-log' | 'files' | 'replica';
+  /** `unset`: `file` lacks the setting. */
+  kind: 'log' | 'no-log' | 'unset' | 'files' | 'replica';
   file: string;
   /** The setting as the file has it: `dir /mnt/new`. */
   setting: string;
@@ -16,12 +18,53 @@ export interface OtherStart {
 }
 
 /**
- * What the configuration file of a server changes about the data that its next start reads. Null: nothing, or it isn't
- * known.
+ * What the file or the command of a server changes about the data that its next start reads. Null: nothing, or it
+ * isn't known.
  */
 export function otherStart(at: EndpointView): OtherStart | null {
+  return roleOf(at) === 'primary' ? (startByFile(at) ?? startWithoutLog(at)) : null;
+}
+
+/** The words that started the server. Undefined: it has put a title in their place, or a script may add more. */
+function commandOf(at: EndpointView): readonly string[] | undefined {
+  return [at.get('process')?.arguments, runningContainer(at)?.command].find(
+    (words = []) =>
+      !words.some((word) => /\$|bitnami/.test(word)) &&
+      words.some(
+        (word, index) => /(^|\/)(redis|valkey)-server$/.test(word) && /^--|\.conf$/.test(words[index + 1] ?? ''),
+      ),
+  );
+}
+
+/** The server only writes an append-only file, and nothing turns that on at its next start. */
+function startWithoutLog(at: EndpointView): OtherStart | null {
+  if (appendOnlyOn(at) !== true || at.config('save')?.trim() !== '' || isOfStack(at) || wasNeverSet(at)) return null;
+  // CONFIG SET turns it on with a rewrite. Without one, it has been on since the start.
+  if (at.info('aof_last_rewrite_time_sec') === '-1' && at.info('aof_rewrite_in_progress') !== '1') return null;
+  const [file, command] = [ownFile(at), commandOf(at)];
+  const isSet = (word: string) => /^(--)?(appendonly|include)\b/i.test(word);
+  if (command?.some(isSet) || declaredStart(at)?.setting('appendonly') !== undefined) return null;
+  // Hidden arguments may set it, unless persistence is a matter of the file.
+  const isMissing = file
+    ? !file.directives.some(({ name }) => isSet(name)) && (command !== undefined || directive(at, 'save') !== undefined)
+    : command !== undefined && at.info('config_file') === '';
+  if (!isMissing) return null;
+  return {
+    kind: 'unset',
+    file: file?.file ?? 'its start command',
+    setting: 'appendonly yes',
+    live: 'yes',
+    place: null,
+  };
+}
+
+/** `redis.conf sets \`dir /mnt/new\`` */
+export const otherStartText = ({ kind, file, setting }: OtherStart): string =>
+  `${file} ${kind === 'unset' ? "doesn't set" : 'sets'} \`${setting}\``;
+
+function startByFile(at: EndpointView): OtherStart | null {
   const file = ownFile(at);
-  if (!file || roleOf(at) !== 'primary') return null;
+  if (!file) return null;
   const source = directive(at, 'replicaof') ?? directive(at, 'slaveof');
   // Sentinels, clusters and the supervisor of a stack give each server its role.
   if (source !== undefined && source !== 'no one' && !isWatched(at) && !isOfStack(at))

@@ -2,9 +2,9 @@ import { plural } from '../../common/plural.ts';
 import { defineCause } from '../define.ts';
 import { configFile, serverProcess } from '../example-parts.ts';
 import { dataOf } from '../example-servers.ts';
-import { administer, edit, fix, infoLines } from '../fixes/index.ts';
+import { administer, canRewrite, edit, fix, infoLines } from '../fixes/index.ts';
 import { keyCounts } from '../live/index.ts';
-import { type OtherStart, otherStart } from './next-start.ts';
+import { type OtherStart, otherStart, otherStartText } from './next-start.ts';
 
 const after = { foundBy: 'arguments', modifiedAt: '2026-11-19T08:00:00.000Z' } as const;
 const fileWith = (appendonly: string) =>
@@ -19,6 +19,14 @@ const running = (appendonly: string, save = '900 1') => ({
   info: { value: { aof_enabled: appendonly === 'yes' ? '1' : '0' } },
   config: { value: { values: { appendonly, save } } },
   process: serverProcess(),
+});
+
+/** Only an append-only file, and a redis.conf that doesn't mention it. */
+const unset = (rewriteSeconds: string, ...words: string[]) => ({
+  ...running('yes', ''),
+  info: { value: { aof_enabled: '1', aof_last_rewrite_time_sec: rewriteSeconds } },
+  process: serverProcess({ arguments: words }),
+  configFile: configFile([['save', '']], { foundBy: 'info' }),
 });
 
 function differenceOf(kind: OtherStart['kind'], live: string): string {
@@ -36,9 +44,9 @@ export default defineCause({
     'not in both. The next start finds no data, or old data, and the next save replaces the snapshot.',
   detection:
     'The configuration file of a primary that has keys sets `appendonly yes`, but the server runs without an ' +
-    'append-only file. Or it sets `appendonly no`, and the running server writes only an append-only file. Or `dir`, ' +
-    '`dbfilename`, `appendfilename` or `appenddirname` were changed in it since the start. Or it makes the server a ' +
-    'replica, and no Sentinel would change that.',
+    'append-only file. Or the running server writes only an append-only file, and neither that file nor its ' +
+    'command sets `appendonly yes`. Or `dir`, `dbfilename`, `appendfilename` or `appenddirname` were changed in the ' +
+    'file since the start. Or it makes the server a replica, and no Sentinel would change that.',
   advice:
     'Do not restart the server. `CONFIG SET appendonly yes` lets it write all its data into the append-only file. ' +
     'Names and folders can only be changed while it is stopped: move its files, too.',
@@ -54,8 +62,8 @@ export default defineCause({
     const isOld = kind === 'replica' || (kind === 'log' && at.get('data')?.appendOnly?.present);
     return {
       summary:
-        `A restart of ${at.subject} ${isOld ? `replaces ${all} with other data` : `loses ${all}`}: ${file} sets ` +
-        `\`${setting}\`, but ${differenceOf(kind, live)}.`,
+        `A restart of ${at.subject} ${isOld ? `replaces ${all} with other data` : `loses ${all}`}: ` +
+        `${otherStartText(other)}, but ${differenceOf(kind, live)}.`,
       why: 'the next start does not read the data of the running server',
       evidence: ['config', 'configFile', 'info', 'data'],
       where: place,
@@ -66,6 +74,10 @@ export default defineCause({
             administer(at, 'CONFIG', 'SET', 'appendonly', 'yes'),
             { verify: infoLines(at, 'persistence', 'aof_rewrite_in_progress', 'aof_last_bgrewrite_status') },
           ),
+        kind === 'unset' &&
+          (canRewrite(at) === false
+            ? fix(`Add \`${at.info('config_file') ? '' : '--'}${setting}\` to ${file}`)
+            : fix(`Write the settings of the running server to ${file}`, administer(at, 'CONFIG', 'REWRITE'))),
         place && fix(`${kind === 'log' ? 'Or change' : 'Change'} \`${setting}\` in the file back`, edit(place)),
         kind === 'files' && fix('Or stop the server, move its data to where the file says, and start it again'),
       ],
@@ -95,6 +107,20 @@ export default defineCause({
         name: 'the append-only file was only turned on in memory, and no snapshots are saved',
         says: 'only writes an append-only file',
         facts: { ...running('yes', ''), configFile: fileWith('no') },
+      },
+      {
+        name: 'CONFIG SET turned on the append-only file, and redis.conf has no line for it',
+        says: "doesn't set `appendonly yes`",
+        facts: unset('0', 'redis-server *:6379'),
+      },
+      {
+        name: 'the same without a configuration file',
+        says: 'its start command',
+        facts: {
+          ...running('yes', ''),
+          info: { value: { aof_enabled: '1', aof_last_rewrite_time_sec: '0', config_file: '' } },
+          process: serverProcess({ arguments: ['redis-server', '--save', ''] }),
+        },
       },
       {
         name: '`dir` was changed in redis.conf',
@@ -132,6 +158,8 @@ export default defineCause({
           configFile: configFile([['appendonly', 'yes']], { foundBy: 'arguments' }),
         },
       },
+      { name: 'the append-only file has been on since the start', facts: unset('-1', 'redis-server *:6379') },
+      { name: 'only the command turns it on', facts: unset('0', 'redis-server', 'redis.conf', '--appendonly', 'yes') },
       { name: 'both say the same', facts: { ...running('yes'), configFile: fileWith('yes') } },
       { name: 'a snapshot is saved when it stops', facts: { ...running('yes'), configFile: fileWith('no') } },
       {
