@@ -51,6 +51,8 @@ export type Step =
     }
   /** A file gets this text as its whole content. */
   | { do: 'write'; file: string; text: string }
+  /** A file or folder that is about to be overwritten is copied, if it exists. The copy has the time in its name. */
+  | { do: 'keep'; file: string }
   /** A variable of the application's environment, where the same shell starts the application. */
   | {
       do: 'export';

@@ -22,6 +22,7 @@ function needsOfStep(step: Step): Need[] {
   switch (step.do) {
     case 'edit':
       return ['editor'];
+    case 'keep':
     case 'write':
       return systemFolder.test(step.file) ? ['root'] : [];
     case 'export':

@@ -117,3 +117,12 @@ test('a variable gets the value of another one, which is not shown', () => {
   });
   expect(run.stdout.toString()).toBe('a b$c');
 });
+
+test('a file is only overwritten after its copy has worked', () => {
+  expect(
+    shellLines([
+      { do: 'keep', file: 'my data/dump.rdb' },
+      { do: 'run', argv: ['cp', 'a', 'b'] },
+    ]),
+  ).toEqual(["{ [ ! -e 'my data/dump.rdb' ] || cp -pR 'my data/dump.rdb' 'my data/dump.rdb'.$(date +%s); } && cp a b"]);
+});

@@ -10,7 +10,7 @@ import { effectOf } from './risk.ts';
 export function shellLines(steps: readonly Step[], losesData = false): string[] {
   const lines: string[] = [];
   const asked = new Set<string>();
-  let isAsking = false;
+  let isJoined = false;
   for (const step of steps) {
     const line = shellLine(step);
     if (line === null) continue;
@@ -20,10 +20,10 @@ export function shellLines(steps: readonly Step[], losesData = false): string[] 
     // bash and zsh have different options for a prompt. An empty secret would open the server to everybody.
     const full = isNew ? `printf '${secret}: ' && read -rs ${secret} && [ "$${secret}" ] && ${line}` : line;
     if (losesData || effectOf(step) === 'destructive') lines.push([...lines.splice(0), full].join(' && '));
-    // A line that was pasted after `read` would be taken for the secret.
-    else if (isAsking) lines.push(`${lines.pop()} && ${full}`);
+    // A line that was pasted after `read` would be taken for the secret. After a copy, the original is overwritten.
+    else if (isJoined) lines.push(`${lines.pop()} && ${full}`);
     else lines.push(full);
-    isAsking ||= isNew;
+    isJoined ||= isNew || step.do === 'keep';
   }
   return lines;
 }
@@ -41,6 +41,10 @@ export function shellLine(step: Step): string | null {
       return requestLine(step);
     case 'write':
       return `printf '%s\\n' ${quoted(step.text)} > ${quoted(step.file)}`;
+    case 'keep': {
+      const file = quoted(step.file);
+      return `{ [ ! -e ${file} ] || cp -pR ${file} ${file}.$(date +%s); }`;
+    }
     case 'export': {
       const { variable, change } = step;
       if ('copyOf' in change) return `export ${variable}="$${change.copyOf}"`;

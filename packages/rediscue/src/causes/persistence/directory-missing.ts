@@ -15,7 +15,7 @@ import {
 } from '../fixes/index.ts';
 import { atLeast, directive, logPlace, serverContainer } from '../live/index.ts';
 import { explainedByFailedSave } from './consequences.ts';
-import { afterCopy, copyTo, restartOnSnapshot, startOnSnapshot } from './recover.ts';
+import { afterCopy, copyTo, keepFilesIn, restartOnSnapshot, startOnSnapshot } from './recover.ts';
 import { saveFault } from './save-fault.ts';
 
 const gone = dataOf({
@@ -41,10 +41,14 @@ function stateOf(at: EndpointView): string {
 
 /** What to do first: a new folder would hide a volume that is only not mounted. */
 function titleOf(directory: string, isDown: boolean, isMadeAgain: boolean): string {
-  if (isMadeAgain) return `Save the data to the new ${directory}`;
+  if (isMadeAgain) return `Save the data to the new ${directory}. Data files that are already there are copied first`;
   const then = isDown ? 'start the server' : 'save the data there';
   return `If no volume belongs at ${directory}, create the directory and ${then}`;
 }
+
+/** A folder that was made again may have data of its own, such as a restored backup. */
+const keepNewFiles = (at: EndpointView, directory: string): Step[] =>
+  at.get('data')?.deleted === 'made-again' ? keepFilesIn(at, directory) : [];
 
 const isProtected = (at: EndpointView): boolean =>
   at.config('enable-protected-configs') === 'no' ||
@@ -56,9 +60,10 @@ const isProtected = (at: EndpointView): boolean =>
  * restart.
  */
 function backIntoIt(at: EndpointView, directory: string): Step[] | null {
-  if (!isProtected(at)) return [administer(at, 'CONFIG', 'SET', 'dir', directory), administer(at, 'BGSAVE')];
+  const keep = keepNewFiles(at, directory);
+  if (!isProtected(at)) return [...keep, administer(at, 'CONFIG', 'SET', 'dir', directory), administer(at, 'BGSAVE')];
   const restart = startOnSnapshot(at);
-  return restart && [...copyTo(at, directory), ...restart];
+  return restart && [...keep, ...copyTo(at, directory), ...restart];
 }
 
 /** What saves the data of a running server whose way to start isn't known. */
@@ -66,6 +71,7 @@ function rescue(at: EndpointView, directory: string, isHere: boolean, create: St
   return isHere
     ? fix(`Copy the data to ${directory}. Then ${restartOnSnapshot(at)}${afterCopy(at)}`, [
         create,
+        keepNewFiles(at, directory),
         copyTo(at, directory),
       ])
     : fix(

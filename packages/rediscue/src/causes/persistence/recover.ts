@@ -52,6 +52,13 @@ export const copyTo = (at: EndpointView, directory: string): Step[] => [
   administer(at, '--rdb', `${directory}/${at.config('dbfilename') ?? 'dump.rdb'}`),
 ];
 
+/** Keeps the data files that this folder may already have, before the server's own replace them. */
+export function keepFilesIn(at: EndpointView, directory: string): Step[] {
+  const log = appendOnlyOn(at) === true ? (at.config('appenddirname') ?? at.config('appendfilename')) : undefined;
+  const names = [at.config('dbfilename') ?? 'dump.rdb', ...(log === undefined ? [] : [log])];
+  return names.map((name) => ({ do: 'keep', file: `${directory}/${name}` }));
+}
+
 /** A sentence for the title of a fix that copies the data and then stops the server without saving. */
 export const afterCopy = (at: EndpointView): string =>
   isDown(at) || failure(at)?.effect === 'writes-refused' ? '' : '. Stop your app first: writes after the copy are lost';

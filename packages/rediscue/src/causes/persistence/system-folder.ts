@@ -1,7 +1,7 @@
 import type { EndpointView } from '../define.ts';
 import { type Action, administer, edit, fix, run, serverUser } from '../fixes/index.ts';
 import { appendOnlyOn, atLeast, portOf } from '../live/index.ts';
-import { afterCopy, copyTo } from './recover.ts';
+import { afterCopy, copyTo, keepFilesIn } from './recover.ts';
 
 /** Folders of the system. A server that is started there by hand, without `dir`, would keep its data in them. */
 export const isOfSystem = (directory: string): boolean =>
@@ -23,7 +23,12 @@ function isStartedByPerson(at: EndpointView): boolean {
 export function moveData(at: EndpointView, directory: string): Action {
   const place = at.get('configFile')?.directives.findLast(({ name }) => name.toLowerCase() === 'dir')?.place;
   // A server that can't save refuses to stop otherwise.
-  const moveTo = (folder: string) => [copyTo(at, folder), place && edit(place), administer(at, 'SHUTDOWN', 'NOSAVE')];
+  const moveTo = (folder: string) => [
+    keepFilesIn(at, folder),
+    copyTo(at, folder),
+    place && edit(place),
+    administer(at, 'SHUTDOWN', 'NOSAVE'),
+  ];
   // With the append-only file on, the next start ignores the copy.
   const once =
     appendOnlyOn(at) === true
@@ -44,7 +49,12 @@ export function moveData(at: EndpointView, directory: string): Action {
     run('install', '-d', ...(user === null ? [] : ['-o', user]), '-m', '0750', own),
     // Since 7.0, `dir` can't be changed while the server runs.
     ...(atLeast(at, 7, 0) === false
-      ? [administer(at, 'CONFIG', 'SET', 'dir', own), administer(at, 'BGSAVE'), place && edit(place)]
+      ? [
+          keepFilesIn(at, own),
+          administer(at, 'CONFIG', 'SET', 'dir', own),
+          administer(at, 'BGSAVE'),
+          place && edit(place),
+        ]
       : moveTo(own)),
   ];
   const where = place ? '' : ' in its configuration, or start it with `--dir`';
