@@ -2,11 +2,21 @@ import { type Address, addressText } from '../../common/address.ts';
 import { agedText } from '../backup/backups.ts';
 import { cite, defineCause, type EndpointView } from '../define.ts';
 import { unconnected } from '../example-parts.ts';
-import { type Action, diagnoseServer, fix, replicate, sparingReplicas, startAgain } from '../fixes/index.ts';
+import {
+  type Action,
+  administer,
+  diagnoseServer,
+  fix,
+  replicate,
+  saveSnapshot,
+  sparingReplicas,
+  startAgain,
+} from '../fixes/index.ts';
 import {
   connectFailure,
   endpointAt,
   isUsable,
+  keyCounts,
   lastEvent,
   refusesStale,
   roleOf,
@@ -16,6 +26,18 @@ import {
   syncStage,
 } from '../live/index.ts';
 import { history, learnedFrom, primaryAt, replicaAt } from '../topology-examples.ts';
+
+/** A replica of a dead primary, and another one that was promoted at offset 3,000. */
+const afterFailover = (offset: number) => ({
+  endpoints: {
+    '192.0.2.12:6379': replicaAt('192.0.2.12:6379', '192.0.2.11:6379', undefined, {
+      info: { master_link_status: 'down', master_replid: history, slave_repl_offset: String(offset) },
+    }),
+    '192.0.2.13:6379': primaryAt('192.0.2.13:6379', learnedFrom('192.0.2.12:6379', 'primary'), {
+      info: { master_replid: 'e'.repeat(40), master_replid2: history, second_repl_offset: '3001' },
+    }),
+  },
+});
 
 export default defineCause({
   code: 'replication/link-down',
@@ -83,6 +105,8 @@ export default defineCause({
           },
         },
       },
+      { name: 'another replica was promoted', offers: 'Replicate 192.0.2.13:6379', facts: afterFailover(3000) },
+      { name: 'a replica with older data was promoted', offers: 'saved to a file first', facts: afterFailover(9000) },
     ],
     good: [
       {
@@ -143,6 +167,26 @@ function seenFromHere(primary: EndpointView): string | null {
   return primary.get('speak')?.state === 'silent' ? 'it accepts connections but does not answer' : null;
 }
 
+/** The replica got more of the stream than this primary did before it was promoted. That may be only PINGs. */
+function isAhead(replica: EndpointView, primary: EndpointView): boolean {
+  if (keyCounts(replica)?.keys === 0) return false;
+  const [id, offset = 0] = [replica.info('master_replid'), replica.infoNumber('slave_repl_offset')];
+  if (id === primary.info('master_replid')) return offset > (primary.infoNumber('master_repl_offset') ?? offset);
+  return id !== primary.info('master_replid2') || offset >= (primary.infoNumber('second_repl_offset') ?? 0);
+}
+
+function follow(at: EndpointView, successor: EndpointView): Action {
+  const title = `Replicate ${successor.subject}, which is the primary now`;
+  if (!isAhead(at, successor)) return fix(title, replicate(at, successor));
+  const file = `replica-${at.subject.replace(/[^0-9A-Za-z]+/g, '-')}.rdb`;
+  return fix(
+    `${title}. The replica may have writes that this primary lacks, so its data is saved to a file first`,
+    replicate(at, successor),
+    // A replica without a link refuses to give a copy.
+    { save: [administer(at, 'REPLICAOF', 'NO', 'ONE'), ...saveSnapshot(at, file)] },
+  );
+}
+
 function fixes(at: EndpointView, source: Address | undefined, primary: EndpointView | undefined): Action[] {
   // After a failover the data is where another server of the same history is the primary.
   const successor = at.target.project.targets
@@ -154,9 +198,7 @@ function fixes(at: EndpointView, source: Address | undefined, primary: EndpointV
         sharesHistory(other, at) &&
         !(source && standsAt(other, source)),
     );
-  const moved = successor
-    ? [fix(`Replicate ${successor.subject}, which is the primary now`, replicate(at, successor))]
-    : [];
+  const moved = successor ? [follow(at, successor)] : [];
   if (source === undefined) return moved;
   const name = addressText(source);
   const failure = primary && connectFailure(primary);
