@@ -1,6 +1,7 @@
 import { addressText } from '../../common/address.ts';
 import { editDeclared, placeOf, sourceText } from '../declared/places.ts';
 import { cite, defineCause } from '../define.ts';
+import { unconnected } from '../example-parts.ts';
 import { administer, fix, keepSettings, useAddress } from '../fixes/index.ts';
 import { endpointAt, hostOf, isUsable, portOf, refusesStale, sourceOf } from '../live/index.ts';
 import { learnedFrom, primaryAt, replicaAt } from '../topology-examples.ts';
@@ -36,6 +37,16 @@ export default defineCause({
     const link = at.info('master_link_status');
     // On one machine, the port alone tells the servers apart.
     const part = source && source.host === hostOf(at) ? 'port' : undefined;
+    const isLost = isAlive === false && link !== 'up';
+    const toPrimary =
+      source && isAlive !== false
+        ? useAddress(
+            at.target,
+            `Point ${sourceText(at.target, part)} to the primary ${to}`,
+            { host: hostOf(at), port: portOf(at) ?? 0 },
+            source,
+          )
+        : fix(`Point ${sourceText(at.target)} to the primary`, editDeclared(at.target));
     return {
       summary:
         `${at.subject} is a read-only replica${to && !primary ? ` of ${to}` : ''}, so it refuses your app's writes ` +
@@ -43,22 +54,16 @@ export default defineCause({
       why: `a write to ${at.subject} is refused with READONLY${link ? `; its link to the primary is ${link}` : ''}`,
       evidence: [...(isTried ? (['write'] as const) : []), 'role', 'info', cite('role', primary)],
       where: placeOf(at.target, part),
-      remedies: [
-        source && isAlive !== false
-          ? useAddress(
-              at.target,
-              `Point ${sourceText(at.target, part)} to the primary ${to}`,
-              { host: hostOf(at), port: portOf(at) ?? 0 },
-              source,
-            )
-          : fix(`Point ${sourceText(at.target)} to the primary`, editDeclared(at.target)),
-        isAlive === false &&
-          fix(
-            'If the primary is lost for good, promote this replica. Writes that it did not copy are lost',
-            [administer(at, 'REPLICAOF', 'NO', 'ONE'), keepSettings(at)],
-            { runbook: 'promote-replica' },
-          ),
-      ],
+      remedies: isLost
+        ? [
+            fix(
+              'If the primary is lost for good, promote this replica. Writes that it did not copy are lost',
+              [administer(at, 'REPLICAOF', 'NO', 'ONE'), keepSettings(at)],
+              { runbook: 'promote-replica' },
+            ),
+            fix(`If a primary is running again, point ${sourceText(at.target)} to it`, editDeclared(at.target)),
+          ]
+        : toPrimary,
     };
   },
   examples: {
@@ -78,6 +83,21 @@ export default defineCause({
               },
             }),
             '192.0.2.11:6379': primaryAt('192.0.2.11:6379', learnedFrom('192.0.2.12:6379', 'primary', 'replication')),
+          },
+        },
+      },
+      {
+        name: 'the primary is down',
+        offers: 'If a primary is running again',
+        facts: {
+          endpoints: {
+            '192.0.2.12:6379': replicaAt('192.0.2.12:6379', '192.0.2.11:6379', undefined, {
+              info: { slave_read_only: '1', master_link_status: 'down' },
+            }),
+            '192.0.2.11:6379': {
+              ...primaryAt('192.0.2.11:6379', learnedFrom('192.0.2.12:6379', 'primary', 'replication')),
+              ...unconnected('refused', ['192.0.2.11']),
+            },
           },
         },
       },
