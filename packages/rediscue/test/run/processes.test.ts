@@ -2,6 +2,7 @@ import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { can, eventually, startServer, World } from '../../../../testbed/index.ts';
+import { runCommand } from '../run.ts';
 import { Site } from '../watch/site.ts';
 import { Emergency } from './emergency.ts';
 
@@ -56,6 +57,24 @@ test('a server restarts with its data when its changed file turns on the append-
   appendFileSync(server.configFile, 'appendfilename shop.aof\n');
   expect(await new Emergency(world).refusal('restart-redis', '--target', url)).toContain('appendfilename shop.aof');
   expect(String(await server.call('GET', 'order'))).toBe('paid');
+});
+
+test('the plan warns before a primary starts empty under a full replica, and no program starts it', async () => {
+  const site = new Site(world);
+  const primary = await site.server(6401);
+  const replica = await site.server(6402, { config: { replicaof: '127.0.0.1 6401' } });
+  await primary.call('SET', 'order', 'paid');
+  await eventually('the replica has it', async () => String(await replica.call('GET', 'order')) === 'paid');
+  await primary.stop('SIGKILL');
+  await eventually('the replica notices', async () => /link_status:down/.test(String(await replica.call('INFO'))));
+  const targets = `targets: { cache: '${site.url(6401)}', copy: '${site.url(6402)}' }`;
+  writeFileSync(join(primary.folder, 'rediscue.yaml'), `${targets}\nwatch: { runbooks: [restart-redis] }\n`);
+  const plan = (...args: string[]) =>
+    runCommand(world, ['run', ...args, '--dry-run'], { folder: primary.folder, through: site.network.exec });
+  const { stdout } = await plan('restart-redis');
+  expect(stdout.replaceAll(/\s+/g, ' ')).toContain('its replica 127.0.0.1:6402 then deletes');
+  const { stderr } = await plan('--automatic');
+  expect(stderr).toContain('can lose data here');
 });
 
 /** How `systemctl --user` finds the manager. */

@@ -34,6 +34,20 @@ function dataAtStart(at: EndpointView): 'all' | 'none' | 'unknown' {
   return at.get('log')?.ended === 'shutdown' && data?.snapshot?.state === 'ok' ? 'all' : 'unknown';
 }
 
+const warningFor = (replica: EndpointView, isEmpty: boolean): string =>
+  isEmpty
+    ? `It saves nothing, so its replica ${replica.subject} then deletes ${allKeys(keysOf(replica))}. To keep the ` +
+      'data, promote the replica instead'
+    : `Its replica ${replica.subject} may have newer data, and would lose it. To keep it, promote the replica instead`;
+
+/** Notes for the plan of a runbook that starts this server. */
+export function notesOnStart(at: EndpointView): string[] {
+  const replica = isDown(at) && !isOfStack(at) ? fullReplicaOf(at) : undefined;
+  const data = dataAtStart(at);
+  if (replica === undefined || data === 'all') return [];
+  return [`${warningFor(replica, data === 'none')}: rediscue run promote-replica`];
+}
+
 /**
  * A primary's replicas replace their data with what it has loaded, and without a link they refuse to give a backup. So
  * the fixes that start it say so. If it is known to start empty, the first fix promotes the replica.
@@ -44,10 +58,7 @@ function spared(primary: EndpointView, actions: readonly Action[], starts: (acti
   const { subject } = replica;
   const data = dataAtStart(primary);
   const all = allKeys(keysOf(replica));
-  const warning =
-    data === 'none'
-      ? `It saves nothing, so its replica ${subject} then deletes ${all}. To keep the data, promote the replica instead`
-      : `Its replica ${subject} may have newer data, and would lose it. To keep it, promote the replica instead`;
+  const warning = warningFor(replica, data === 'none');
   // A fix that cuts a file or restores a backup goes back to older data by itself.
   const warned = actions.map((action) =>
     starts(action) && (data !== 'all' || riskOf(action) === 'destructive') ? losingData(action, warning) : action,

@@ -1,5 +1,6 @@
 import { shellLine } from '../../actions/shell.ts';
 import { containerSteps } from '../../causes/fixes/containers.ts';
+import { notesOnStart } from '../../causes/fixes/full-replicas.ts';
 import { type Container, servingContainers, stoppedContainer } from '../../causes/live/containers.ts';
 import type { EndpointView } from '../../causes/view.ts';
 import { runErrors } from '../errors.ts';
@@ -26,7 +27,8 @@ export const restartContainer = defineRunbook({
       return { title: `Restart the container ${box.name}`, operations: [await restartOf(at, situation)] };
     const engine = await engineOf(box.id, box.name, situation.tools.signal);
     const isPaused = box.state === 'paused';
-    return { title, operations: [runContainer({ engine, id: box.id, name: box.name, server: at.subject, isPaused })] };
+    const start = runContainer({ engine, id: box.id, name: box.name, server: at.subject, isPaused });
+    return { title, operations: [start], notes: isPaused ? [] : notesOnStart(at) };
   },
 });
 

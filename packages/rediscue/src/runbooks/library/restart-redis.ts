@@ -1,6 +1,7 @@
 import { shellLine } from '../../actions/shell.ts';
 import { differences, ownFile } from '../../causes/config/own-file.ts';
 import { containerSteps } from '../../causes/fixes/containers.ts';
+import { notesOnStart } from '../../causes/fixes/full-replicas.ts';
 import { isOfStoppedStack } from '../../causes/fixes/own-stack.ts';
 import { start, unitOf } from '../../causes/fixes/start.ts';
 import { runningContainer, stoppedContainer } from '../../causes/live/containers.ts';
@@ -34,9 +35,9 @@ export const restartRedis = defineRunbook({
   plan: async (situation, { server }) => {
     const stopped = situation.view.endpoints.find(isOfStoppedStack);
     const at = stopped ?? oneServer(situation, server, 'restart-redis');
-    if (isDown(at))
-      return { title: `Start ${stopped ? 'your stack' : at.subject}`, operations: [await startOf(at, situation)] };
-    return { title: `Restart ${at.subject}`, operations: [await restartOf(at, situation)] };
+    if (!isDown(at)) return { title: `Restart ${at.subject}`, operations: [await restartOf(at, situation)] };
+    const title = `Start ${stopped ? 'your stack' : at.subject}`;
+    return { title, operations: [await startOf(at, situation)], notes: notesOnStart(at) };
   },
 });
 
