@@ -253,6 +253,10 @@ describe('several servers', () => {
     await detectSoon(first);
     const says = async (text: string) => String(await first.call('INFO', 'sentinel')).includes(text);
     await eventually('it is alone', async () => /NOQUORUM/.test((await refusal(first)) ?? ''));
+    // It notices each server at a time of its own.
+    await eventually('it misses the replica', async () =>
+      String(await first.call('SENTINEL', 'REPLICAS', 'mymaster')).includes('s_down'),
+    );
     const alone = await new Group(world, [primary], { sentinels: [first] }).rest(minutes(2));
     expect(alone).toEqual(['no-replica', 'sentinel-no-candidate', 'sentinel-no-quorum']);
     await primary.stop('SIGKILL');
