@@ -3,7 +3,7 @@ import { runErrors } from '../../errors.ts';
 import type { Tools } from '../../tools.ts';
 import { sentinelFailover } from './sentinel-failover.ts';
 
-interface Trouble {
+interface Faults {
   /** From and until when the Sentinel is in TILT, in ms. */
   tilt?: [number, number];
   /** How many failovers it aborts. */
@@ -15,7 +15,7 @@ interface Trouble {
 const roundMs = 4000;
 
 /** A primary on port 1, and a Sentinel that needs one round outside TILT to promote the replica on port 2. */
-function group({ tilt: [tiltFrom, tiltUntil] = [0, 0], aborts = 0, hasReplica = true }: Trouble) {
+function group({ tilt: [tiltFrom, tiltUntil] = [0, 0], aborts = 0, hasReplica = true }: Faults) {
   const seen = { now: 0, pausedAt: Number.NaN, pausedUntil: 0, requests: 0, hadTwoPrimaries: false };
   vi.spyOn(performance, 'now').mockImplementation(() => seen.now);
   let [port, isStarted] = ['1', false];
