@@ -2,6 +2,7 @@ import type { Page } from 'playwright-core';
 import type { StepSettings } from '../../config/schema/verify-browser.ts';
 import { milliseconds } from '../../report/layout.ts';
 import { field, find, target, words } from './find.ts';
+import { openPage } from './open-page.ts';
 import type { Site } from './site.ts';
 import type { AppUser } from './users.ts';
 
@@ -47,7 +48,7 @@ const verbs = {
     if (address !== href) refuseStranger(address, site);
     // Without what `$TOKEN` stands for.
     const shown = `${origin}${pathname}`;
-    const response = await page.goto(address, { timeout: withinMs }).catch(({ name, message }: Error) => {
+    const response = await openPage(page, address, { timeout: withinMs }).catch(({ name, message }: Error) => {
       if (name === 'TimeoutError') throw new StepFailed(`${shown} doesn't load within ${milliseconds(withinMs)}.`);
       const [code = 'the browser refuses'] = /ERR_\w+/.exec(message) ?? [];
       throw new StepFailed(`${shown} can't be opened (${code}).`);

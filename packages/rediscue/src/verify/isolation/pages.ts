@@ -2,6 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { Browser, Page } from 'playwright-core';
 import type { StepSettings } from '../../config/schema/verify-browser.ts';
 import { evidence } from '../browser/evidence.ts';
+import { openPage } from '../browser/open-page.ts';
 import type { AppUser } from '../browser/users.ts';
 import { Visitor } from '../browser/visitor.ts';
 import { CheckFailed } from '../proof.ts';
@@ -58,7 +59,7 @@ async function visit(reader: Visitor, writer: Visitor, addresses: ReadonlyMap<Vi
   // A page that doesn't exist may repeat its address.
   if (address === addresses.get(reader) || address.toLowerCase().includes(writer.word)) return;
   // Being refused is what should happen.
-  await reader.page.goto(address).catch(() => undefined);
+  await openPage(reader.page, address).catch(() => undefined);
 }
 
 /** Looks for a word in everything that a page receives. */
