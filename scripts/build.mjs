@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { copyFile, mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { copyFile, cp, mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { builtinModules, createRequire } from 'node:module';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -332,6 +332,11 @@ await copyFile(join(root, 'node_modules/node-sqlite3-wasm/dist', webAssembly), j
 // Scripts that `render` writes unchanged.
 for (const path of await readdir(source('stack/render'), { recursive: true }))
   if (path.endsWith('.sh')) await copyFile(source(`stack/render/${path}`), join(draft, basename(path)));
+
+// What the runtime of a watched app loads.
+const isHook = (path) => !/\.ts$|__pycache__/.test(path);
+if (existsSync(source('diagnose/app/hooks')))
+  await cp(source('diagnose/app/hooks'), join(draft, 'hooks'), { recursive: true, filter: isHook });
 
 await rm(dist, { recursive: true, force: true });
 await rename(draft, dist);

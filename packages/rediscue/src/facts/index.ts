@@ -7,6 +7,7 @@ import { asSavedToday } from './earlier-facts.ts';
 import * as host from './host.ts';
 import * as kubernetes from './kubernetes.ts';
 import { ObjectsFact } from './objects.ts';
+import { ObservedFact } from './observed.ts';
 import * as place from './place.ts';
 import * as project from './project.ts';
 import * as server from './server.ts';
@@ -61,6 +62,7 @@ export const factSchemas = {
   neighbours: app.NeighboursFact,
   appLog: app.AppLogFact,
   loggedAddresses: app.LoggedAddressesFact,
+  observed: ObservedFact,
   switchedOff: app.SwitchedOffFact,
   program: project.ProgramFact,
   dangling: project.DanglingFact,

@@ -82,6 +82,10 @@ export const surroundings = {
         return list([`${url} ${outcome} after ${milliseconds(ms)}`, quoted(close?.reason ?? body)], ': ');
       }),
     ),
+  observed: ({ run, connections }) => {
+    const total = connections.reduce((sum, { count }) => sum + count, 0);
+    return `${plural(total, 'connection')} to Redis in ${milliseconds(run.durationMs)}`;
+  },
   loggedAddresses: ({ addresses }) =>
     list(
       addresses.map(({ address, ping, lines }) => {

@@ -1,0 +1,163 @@
+import { z } from 'zod';
+import { AppLogFact } from './app.ts';
+import { FilePlace } from './shared.ts';
+
+/** Where in the app something happened. */
+export const CallSite = z.object({
+  /** The project's own frames, innermost first, relative to its folder. Empty if only libraries were on the stack. */
+  frames: z.array(FilePlace),
+  /** The package that the first own frame called, such as `bullmq`. Without own frames: the outermost package. */
+  through: z.string().nullable(),
+});
+export type CallSite = z.infer<typeof CallSite>;
+
+/** All times count in ms from the start of the app. */
+const time = z.number();
+const count = z.number().int();
+
+/** The clients that one line of the app made with one library. */
+const ObservedClient = z.object({
+  id: count,
+  /** The package that has the client's class, such as `ioredis`. */
+  library: z.string().nullable(),
+  madeAt: CallSite,
+  firstAtMs: time,
+  count,
+  /** How many of them the app closed, and where it closed the first one. */
+  closed: count,
+  closedAt: CallSite.nullable(),
+  /** The app gave a command to a client that it had closed, and the command failed. */
+  usedAfterClose: z.object({ calledAt: CallSite, count, firstAtMs: time }).nullable(),
+});
+export type ObservedClient = z.infer<typeof ObservedClient>;
+
+/** How far a connection got. */
+export const connectionResults = [
+  'replied', // Redis replied, if only with an error
+  'connected', // it was accepted, and no reply came: the app sent nothing, or the server is silent
+  'connecting', // neither accepted nor refused
+  'refused',
+  'name-not-found',
+  'timed-out',
+  'unreachable',
+  'no-socket', // the socket file doesn't exist
+  'tls-failed', // the handshake failed, or the certificate was refused
+  'dropped', // the server closed or reset it before any reply
+  'not-redis', // the answer is not RESP
+  'failed', // any other error: see `errorCode`
+] as const;
+export type ConnectionResult = (typeof connectionResults)[number];
+
+/** Equal error replies to one command from one line. The reply's text is not kept: it may quote keys and values. */
+const ObservedRefusal = z.object({
+  /** In upper case, with its subcommand: `GET`, `CONFIG SET`. Null if the reply came without a command. */
+  command: z.string().nullable(),
+  /** The first word of the reply: `NOPERM`, `WRONGPASS`, `ERR`. */
+  prefix: z.string(),
+  /** Its ID in the table of errors. */
+  error: z.string().nullable(),
+  /** Where MOVED or ASK sends the client, as `host:port`. */
+  redirect: z.string().nullable(),
+  calledAt: CallSite.nullable(),
+  count,
+  firstAtMs: time,
+  lastAtMs: time,
+  /** False for errors that healthy apps get and handle: BUSYGROUP, NOSCRIPT, those of CLIENT SETINFO. */
+  isFault: z.boolean(),
+  /** The same command, or the login, worked later; or the client followed the redirect. */
+  isHealed: z.boolean(),
+});
+export type ObservedRefusal = z.infer<typeof ObservedRefusal>;
+
+/** Connections with the same client, address, login and result. Only those that are meant for Redis are kept. */
+const ObservedConnection = z.object({
+  id: count,
+  /** The ID in `clients`. */
+  client: count.nullable(),
+  /** The stack of the first connect, if it has own frames. */
+  openedAt: CallSite.nullable(),
+  /** As the app gave it, masked: it may be a whole URL. Null for a socket file, and if only the IP address was seen. */
+  host: z.string().nullable(),
+  /** The IP addresses that were tried. */
+  addresses: z.array(z.string()),
+  port: count.nullable(),
+  path: z.string().nullable(),
+  tls: z.boolean(),
+  /** Why it counts as Redis: RESP was sent, a Redis library opened it, or only its port or name says so. */
+  knownBy: z.enum(['protocol', 'library', 'address']),
+  result: z.enum(connectionResults),
+  /** The system's or the TLS library's code: `ECONNREFUSED`, `DEPTH_ZERO_SELF_SIGNED_CERT`. */
+  errorCode: z.string().nullable(),
+  /** What the server spoke, for `not-redis`. */
+  answeredWith: z.enum(['tls', 'http', 'other']).nullable(),
+  /** Null if the app sent no AUTH. An empty password is a password. */
+  login: z.object({ user: z.string().nullable() }).nullable(),
+  /** The argument of SELECT. */
+  database: count.nullable(),
+  /** The app sent SENTINEL commands here. */
+  isSentinel: z.boolean(),
+  /** Whether the app sent any command. */
+  hasSent: z.boolean(),
+  /** Replies that are no errors. Those to the handshake (HELLO, AUTH, CLIENT, SELECT) are in `handshakeReplies`. */
+  goodReplies: count,
+  handshakeReplies: count,
+  refusals: z.array(ObservedRefusal),
+  count,
+  /** How many were open when watching stopped, or when their process exited. */
+  stillOpen: count,
+  firstAtMs: time,
+  lastAtMs: time,
+  /** It failed, and later a connection to the same address, or of the same client, worked. */
+  isHealed: z.boolean(),
+});
+export type ObservedConnection = z.infer<typeof ObservedConnection>;
+
+/** The first time that a line read or set a variable. Values are never kept. */
+const ObservedVariable = z.object({
+  name: z.string(),
+  action: z.enum(['read', 'set']),
+  /** Whether it had a value just before. */
+  wasSet: z.boolean(),
+  at: CallSite,
+  atMs: time,
+  /** Numbers the processes and threads, each of which has its own variables. */
+  process: count,
+});
+export type ObservedVariable = z.infer<typeof ObservedVariable>;
+
+export const observers = ['output', 'node', 'python', 'ruby', 'strace'] as const;
+export type Observer = (typeof observers)[number];
+
+/** What an app did while Rediscue watched it. It has no password and no value. Subject: this machine. */
+export const ObservedFact = z.object({
+  run: z.object({
+    /** Masked. */
+    command: z.array(z.string()),
+    /**
+     * What reported. `output` is always there; if it is alone, no connection could be seen. A hook counts only in a
+     * process that is the app: `npm` loads the hook of Node.js too, also when it starts a Go program.
+     */
+    seenBy: z.array(z.enum(observers)),
+    startedAt: z.iso.datetime(),
+    /** How long it was watched. */
+    durationMs: time,
+    /** `exit`: by itself. `verdict`: the answer was known. `time`: nothing was seen in time. `user`: Ctrl-C. */
+    endedBy: z.enum(['exit', 'verdict', 'time', 'user']),
+    /** The app's exit code, or the signal that stopped it. */
+    status: count.nullable(),
+    signal: z.string().nullable(),
+    /** It didn't exit after SIGTERM, and got SIGKILL. */
+    wasKilled: z.boolean(),
+    /** There were too many different clients, connections, variables or files to keep them all. */
+    isCutShort: z.boolean(),
+  }),
+  clients: z.array(ObservedClient),
+  connections: z.array(ObservedConnection),
+  /** In the order in which it happened. */
+  variables: z.array(ObservedVariable),
+  /** The project's files that the app opened, without source code and packages. Relative to its folder. */
+  files: z.array(z.string()),
+  /** The errors in the app's output, until watching stopped. */
+  said: AppLogFact,
+});
+export type ObservedFact = z.infer<typeof ObservedFact>;
