@@ -1,4 +1,5 @@
 import type { AskedProbe, CloudFact, Fact, FactData, Facts, ObjectKind, ObjectOf, ProbeName } from '../facts/index.ts';
+import { isPlaceholder } from '../facts/info.ts';
 import { outsideOf } from './causes/cloud/cloud.ts';
 import type { EndpointView, ProgramView, ProjectView, TargetView } from './causes/view.ts';
 import { thisMachine } from './subjects.ts';
@@ -16,7 +17,11 @@ function endpointView(subject: string, target: TargetView, get: Getter): Endpoin
     const data = get(probe) as { state: string; value?: unknown } | undefined;
     return data?.state === 'ok' ? (data.value as never) : undefined;
   };
-  const info = (field: string): string | undefined => (value('info') as Record<string, string> | undefined)?.[field];
+  const info = (field: string): string | undefined => {
+    const text = (value('info') as Record<string, string> | undefined)?.[field];
+    // Saved facts may have one.
+    return text === undefined || isPlaceholder(field, text) ? undefined : text;
+  };
   const config = (name: string): string | undefined =>
     (value('config') as { values: Record<string, string> } | undefined)?.values[name];
   return {

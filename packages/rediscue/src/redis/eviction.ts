@@ -1,3 +1,5 @@
+import { infoNumber, sumOfReported } from '../facts/info.ts';
+
 /** Settings by name, as CONFIG GET shows them. */
 type Settings = ReadonlyMap<string, string>;
 type Change = readonly [name: string, value: string];
@@ -45,7 +47,8 @@ export function tightensEviction(info: Settings, settings: Settings, changes: re
 }
 
 export interface Eviction {
-  usedBytes: number;
+  /** Null: INFO doesn't say, so any number of keys may go. */
+  usedBytes: number | null;
   limitBytes: number;
   /** How much a larger replication backlog takes from the keys. */
   backlogBytes: number;
@@ -60,8 +63,9 @@ export function evictionBy(info: Settings, settings: Settings, changes: readonly
   const [before, after] = [ruleOf(settings, info), ruleOf(changed, info)];
   const limitBytes = Number(changed.get('maxmemory'));
   const backlogBytes = Math.max(0, limitBytes - after.room - (Number(settings.get('maxmemory') ?? 0) - before.room));
-  const usedBytes = Number(info.get('used_memory') ?? 0);
-  const over = usedBytes - Number(info.get('mem_not_counted_for_evict') ?? 0) + backlogBytes - limitBytes;
+  const usedBytes = infoNumber(info, 'used_memory');
+  if (usedBytes === undefined) return { usedBytes: null, limitBytes, backlogBytes, keys: null };
+  const over = usedBytes - sumOfReported(info, 'mem_not_counted_for_evict') + backlogBytes - limitBytes;
   if (over <= -headroomBytes) return null;
   const databases = [...info].flatMap(([field, text]) => (/^db\d+$/.test(field) ? [text] : []));
   // An empty server lists no database either: only the caller can ask which it is.
@@ -70,7 +74,7 @@ export function evictionBy(info: Settings, settings: Settings, changes: readonly
   const all = count(/keys=(\d+)/);
   const candidates = after.scope === 2 ? all : count(/expires=(\d+)/);
   if (candidates === 0) return null;
-  const needed = Math.ceil((all * over) / (Number(info.get('used_memory_dataset')) || usedBytes || 1));
+  const needed = Math.ceil((all * over) / (infoNumber(info, 'used_memory_dataset') || usedBytes || 1));
   return { usedBytes, limitBytes, backlogBytes, keys: Math.min(Math.max(1, needed), candidates) };
 }
 

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import { isRediscueError } from '../common/errors.ts';
+import { infoNumber, isAbove } from '../facts/info.ts';
 import type { RunServer } from './server.ts';
 
 /** A file that a server couldn't write. */
@@ -57,5 +58,5 @@ export async function followerOf(at: RunServer, names: readonly string[]): Promi
 async function isReplicated(at: RunServer): Promise<boolean> {
   if (await at.setting('masterauth')) return true;
   const info = await at.info();
-  return info.get('role') === 'slave' || Number(info.get('connected_slaves')) > 0;
+  return info.get('role') === 'slave' || isAbove(infoNumber(info, 'connected_slaves'), 0);
 }

@@ -100,4 +100,5 @@ export const stampOf = (ms: number): string => `${new Date(ms).toISOString().sli
 
 /** Data that a server loads in a second, at least. */
 const loadedBytes = 100 * 1024 ** 2;
-export const secondsFor = (bytes: number): number => 1 + Math.round(bytes / loadedBytes);
+export const secondsFor = (bytes: number | undefined): number =>
+  1 + (bytes === undefined ? 0 : Math.round(bytes / loadedBytes));

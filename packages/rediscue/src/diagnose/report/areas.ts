@@ -2,6 +2,7 @@ import { bytes } from '../../common/bytes.ts';
 import { numberText } from '../../common/number-text.ts';
 import { age, milliseconds } from '../../common/text/layout.ts';
 import type { FactData } from '../../facts/index.ts';
+import { dataSizeIn, roleNamed } from '../../facts/info.ts';
 import { type Gathered, median } from './figures.ts';
 
 export const unknown = 'unknown';
@@ -47,8 +48,7 @@ export function roleOf(at: Gathered): string | undefined {
   if (role !== undefined) return role;
   const word = at.info('role');
   if (at.info('redis_mode') === 'sentinel') return 'sentinel';
-  if (word === 'master') return 'primary';
-  return word === 'slave' ? 'replica' : word;
+  return roleNamed(word) ?? word;
 }
 
 /** `Valkey 8.0.1` or `Redis 7.2.5`. */
@@ -108,8 +108,7 @@ function connectivity(at: Gathered): Figure[] {
 }
 
 function memory(at: Gathered): Figure[] {
-  const used = at.number('used_memory');
-  const limit = at.number('maxmemory');
+  const { usedBytes: used, limitBytes: limit } = dataSizeIn({ get: at.info });
   return [
     figure('used', number(used, bytes)),
     figure('peak', number(at.number('used_memory_peak'), bytes)),

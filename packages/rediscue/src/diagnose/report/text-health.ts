@@ -1,6 +1,7 @@
 import { bytes } from '../../common/bytes.ts';
 import { numberText } from '../../common/number-text.ts';
 import { age, clean, milliseconds, plural, wrap } from '../../common/text/layout.ts';
+import { dataSizeIn } from '../../facts/info.ts';
 import { writtenName } from '../../facts/source-name.ts';
 import { pingMs, roleOf, serverOf, share } from './areas.ts';
 import type { Report } from './contract.ts';
@@ -98,8 +99,7 @@ function identity(at: Gathered): string | undefined {
 }
 
 function memory(at: Gathered): string | undefined {
-  const used = at.number('used_memory');
-  const limit = at.number('maxmemory');
+  const { usedBytes: used, limitBytes: limit } = dataSizeIn({ get: at.info });
   if (used === undefined) return undefined;
   if (limit === undefined) return bytes(used);
   return limit === 0 ? `${bytes(used)}, no limit` : `${bytes(used)} of ${bytes(limit)} (${share(used / limit)})`;

@@ -1,3 +1,4 @@
+import { isPlaceholder } from '../../facts/info.ts';
 import { type Reply, text } from '../resp.ts';
 import { clip, colonLines, numberOf } from './shape.ts';
 
@@ -6,13 +7,14 @@ const most = 100_000;
 
 /**
  * INFO: fields by name, sections left out; Valkey's `server_mode` also by its older name `redis_mode`. Undefined when
- * the reply has no field at all.
+ * the reply has no field at all. Read it through `facts/info.ts`: any field may be missing.
  */
 export function parseInfo(reply: Reply): Map<string, string> | undefined {
   const whole = text(reply);
   if (whole === undefined || typeof reply === 'number' || typeof reply === 'bigint') return undefined;
   const named = new Map<string, string>();
-  for (const [name, value] of colonLines(whole, most)) named.set(clip(name, 128), value);
+  for (const [name, value] of colonLines(whole, most))
+    if (!isPlaceholder(name, value)) named.set(clip(name, 128), value);
   const mode = named.get('server_mode');
   if (mode !== undefined && !named.has('redis_mode')) named.set('redis_mode', mode);
   return named.size > 0 ? named : undefined;

@@ -25,6 +25,11 @@ export function parseRole(reply: Reply): Role | undefined {
         ? undefined
         : { role: 'primary', offset, replicas: replicas.slice(0, 1000).flatMap(parseReplica) };
     }
+    // KeyDB's copies another server, and takes writes too. Its reply has the form of a replica's.
+    case 'active-replica': {
+      const offset = number(parts?.[4]);
+      return offset === undefined ? undefined : { role: 'primary', offset, replicas: [] };
+    }
     case 'slave':
     case 'replica': {
       const [primaryHost, primaryPort, state, offset] = [

@@ -1,5 +1,6 @@
 import { bytes } from '../../common/bytes.ts';
 import { plural } from '../../common/plural.ts';
+import { infoNumber } from '../../facts/info.ts';
 import {
   affectsEviction,
   type Eviction,
@@ -43,6 +44,8 @@ export async function evictionText(servers: readonly RunServer[], values: NewVal
     const eviction = await evictionOn(at, values);
     if (eviction === null) continue;
     const { usedBytes, limitBytes, backlogBytes } = eviction;
+    if (usedBytes === null)
+      return `${at.name} doesn't report its memory, and may delete keys to stay below ${bytes(limitBytes)}`;
     const backlog = backlogBytes > 0 ? ` needs ${bytes(backlogBytes)} more for its replication backlog,` : '';
     return `${at.name} uses ${bytes(usedBytes)} now,${backlog} and would delete keys to stay below ${bytes(limitBytes)}`;
   }
@@ -76,9 +79,10 @@ export async function withoutEviction(
 /** Servers that don't report the number are left out. */
 export async function evictionCounts(servers: readonly RunServer[]): Promise<EvictionCount[]> {
   const infos = await Promise.all(servers.map((at) => at.info()));
-  return infos.flatMap((info) =>
-    info.has('evicted_keys') ? [{ run: info.get('run_id') ?? '', keys: Number(info.get('evicted_keys')) }] : [],
-  );
+  return infos.flatMap((info, index) => {
+    const keys = infoNumber(info, 'evicted_keys');
+    return keys === undefined ? [] : [{ run: info.get('run_id') ?? servers[index]?.name ?? '', keys }];
+  });
 }
 
 /** How many keys the servers have evicted since `before`, which journals of earlier releases lack. */

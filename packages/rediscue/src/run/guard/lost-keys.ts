@@ -1,7 +1,8 @@
 import { plural } from '../../common/plural.ts';
+import { infoNumber, roleNamed, sumOfReported } from '../../facts/info.ts';
 import { tightensEviction } from '../../redis/eviction.ts';
 import { parseKeyspace } from '../../redis/index.ts';
-import { countIn, type Info, type Reading } from './reading.ts';
+import { type Info, idOf, type Reading } from './reading.ts';
 import { isEvictingCache } from './refusing.ts';
 
 /** Commands that can remove a key, as INFO commandstats names them. */
@@ -9,7 +10,6 @@ const removing = /^cmdstat_.*(del|unlink|pop|rem|trim|move|rename|store|migrate|
 /** Fewer keys may be those of a queue that has run empty. */
 const leastKeys = 100;
 
-const idOf = ({ info }: Reading): string | undefined => info.get('run_id');
 const limitsIn = (info: Info): Map<string, string> =>
   new Map([
     ['maxmemory', info.get('maxmemory') ?? '0'],
@@ -24,13 +24,17 @@ function riseOf(now: Reading, before: readonly Reading[], count: (info: Info) =>
   if (same !== undefined) return Math.max(0, count(now.info) - count(same.info));
   const earlier = before.find(({ name }) => name === now.name);
   // Behind a proxy, the same name may lead to another server that has run for long.
-  const isRestarted = earlier !== undefined && startOf(now.info) > startOf(earlier.info) + uptimeOf(earlier.info) - 2;
-  return isRestarted ? count(now.info) : 0;
+  return earlier !== undefined && hasStartedSince(earlier.info, now.info) ? count(now.info) : 0;
 }
 
-const uptimeOf = (info: Info): number => countIn(info, 'uptime_in_seconds');
-const startOf = (info: Info): number => countIn(info, 'server_time_usec') / 1e6 - uptimeOf(info);
-const evictedIn = (info: Info): number => countIn(info, 'evicted_keys');
+/** False where the server doesn't report its clock and its uptime. */
+function hasStartedSince(earlier: Info, now: Info): boolean {
+  const [then, time] = [infoNumber(earlier, 'server_time_usec'), infoNumber(now, 'server_time_usec')];
+  const uptime = infoNumber(now, 'uptime_in_seconds');
+  return then !== undefined && time !== undefined && uptime !== undefined && uptime < (time - then) / 1e6 + 2;
+}
+
+const evictedIn = (info: Info): number => sumOfReported(info, 'evicted_keys');
 
 /**
  * Keys that servers have evicted because of the change: it made their limits stricter, or added data. A cache that is
@@ -49,7 +53,7 @@ export function evictedKeys(before: readonly Reading[], after: readonly Reading[
 }
 
 const primariesOf = (readings: readonly Reading[]): Reading[] =>
-  readings.filter(({ info }) => info.get('role') === 'master');
+  readings.filter(({ info }) => roleNamed(info.get('role')) === 'primary');
 
 /** A primary has restarted, or another server is the primary now. */
 export const hasOtherPrimary = (before: readonly Reading[], after: readonly Reading[]): boolean =>

@@ -1,8 +1,9 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { isApplication, isOwnName, watchName } from '../../diagnose/probes/server/own-traces.ts';
+import { infoNumber, isAbove } from '../../facts/info.ts';
 import { parseClientList } from '../../redis/index.ts';
 import type { RunServer } from '../server.ts';
-import { countIn, errorsIn, type Readers, type Reading } from './reading.ts';
+import { errorsIn, idOf, type Readers, type Reading } from './reading.ts';
 import { writersAt } from './readonly.ts';
 import { refusalsOf, wasInState } from './refusing.ts';
 
@@ -57,11 +58,11 @@ export async function newErrorsOn(first: Reading, watch: Watch): Promise<{ codes
       count > (earlier.get(code) ?? 0) && isNew(code) ? code : [],
     );
   };
-  const start = before.find(({ info }) => info.get('run_id') === first.info.get('run_id'));
+  const start = before.find((each) => idOf(each) === idOf(first));
   const isRefusing = (reading: Reading) => [...refusalsOf(reading).keys()].some(isNew);
   const hasReason = isRefusing(first) || risen(start, first).length > 0;
   const hasApps = async () =>
-    countIn(first.info, 'connected_clients') > mostClients ||
+    isAbove(infoNumber(first.info, 'connected_clients'), mostClients) ||
     (await readers.ask(endpoint, (at) => hasActiveApp(at, 5)));
   if (!hasReason && !(await hasApps())) return { codes: [], last: first };
   const began = performance.now();

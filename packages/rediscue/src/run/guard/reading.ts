@@ -29,7 +29,8 @@ const answerMs = 2000;
 /** Servers that are read at most. */
 const most = 64;
 
-export const countIn = (info: Info, field: string): number => Number(info.get(field) ?? 0) || 0;
+/** Which server it is: its `run_id`, or its name where it has none. */
+export const idOf = ({ info, name }: Reading): string => info.get('run_id') ?? name;
 
 /** The error replies since the server started, by their first word. */
 export const errorsIn = (info: Info): Map<string, number> =>
@@ -74,7 +75,6 @@ export class Readers implements AsyncDisposable {
     await Promise.all([...known, ...entries].map(visit));
     const all = [...found.values()].filter((each) => each !== null && each !== 'sentinel');
     // A server may have two names, or be behind a proxy.
-    const idOf = ({ info, name }: Reading) => info.get('run_id') ?? name;
     const readings = all.filter((one, index) => all.findIndex((other) => idOf(other) === idOf(one)) === index);
     // One Sentinel that answers names all servers.
     const hasSentinel = [...found.values()].includes('sentinel');

@@ -1,13 +1,16 @@
 import { bytes } from '../../common/bytes.ts';
 import { plural } from '../../common/plural.ts';
+import { dataSizeIn, infoNumber, isAbove, sumOfReported } from '../../facts/info.ts';
 import { headroomBytes } from '../../redis/eviction.ts';
 import { parseKeyspace } from '../../redis/index.ts';
-import { countIn, type Info, type Reading } from './reading.ts';
+import type { Info, Reading } from './reading.ts';
 
-/** How much more a server takes before it reaches its memory limit. */
-export const roomIn = (info: Info): number =>
-  (countIn(info, 'maxmemory') || Number.POSITIVE_INFINITY) -
-  (countIn(info, 'used_memory') - countIn(info, 'mem_not_counted_for_evict'));
+/** How much more a server takes before it reaches its memory limit. Infinite where no limit is known. */
+export function roomIn(info: Info): number {
+  const { usedBytes, limitBytes } = dataSizeIn(info);
+  if (usedBytes === undefined || !limitBytes) return Number.POSITIVE_INFINITY;
+  return limitBytes - (usedBytes - sumOfReported(info, 'mem_not_counted_for_evict'));
+}
 
 /** Its policy lets it evict keys, and it has such keys. */
 export function canEvict(info: Info): boolean {
@@ -17,23 +20,22 @@ export function canEvict(info: Info): boolean {
   );
 }
 
-const isNearlyFull = (info: Info): boolean => roomIn(info) < Math.max(headroomBytes, countIn(info, 'maxmemory') / 10);
+const isNearlyFull = (info: Info): boolean =>
+  roomIn(info) < headroomBytes || isAbove(dataSizeIn(info).limitBytes, roomIn(info) * 10);
 
 /** A cache that is full and has evicted keys before: it does so all the time. */
 export const isEvictingCache = (info: Info): boolean =>
-  canEvict(info) && countIn(info, 'evicted_keys') > 0 && isNearlyFull(info);
+  canEvict(info) && isAbove(infoNumber(info, 'evicted_keys'), 0) && isNearlyFull(info);
 
 /** Why a server refuses writes, by the error that clients get. */
 export function refusalsOf({ info, neededReplicas }: Pick<Reading, 'info' | 'neededReplicas'>): Map<string, string> {
   const found = new Map<string, string>();
   if (info.get('role') === 'slave') return found;
-  if (roomIn(info) < headroomBytes && !canEvict(info))
-    found.set(
-      'OOM',
-      `it uses ${bytes(countIn(info, 'used_memory'))}, and its limit is ${bytes(countIn(info, 'maxmemory'))}`,
-    );
-  const good = countIn(info, 'min_slaves_good_slaves');
-  if (neededReplicas !== null && neededReplicas > good)
+  const { usedBytes, limitBytes } = dataSizeIn(info);
+  if (usedBytes !== undefined && limitBytes !== undefined && roomIn(info) < headroomBytes && !canEvict(info))
+    found.set('OOM', `it uses ${bytes(usedBytes)}, and its limit is ${bytes(limitBytes)}`);
+  const good = infoNumber(info, 'min_slaves_good_slaves');
+  if (neededReplicas !== null && good !== undefined && neededReplicas > good)
     found.set('NOREPLICAS', `it needs ${plural(neededReplicas, 'replica')}, and has ${good}`);
   return found;
 }

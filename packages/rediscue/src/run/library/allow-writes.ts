@@ -1,5 +1,6 @@
 import { roleOf } from '../../diagnose/causes/live/topology.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
+import { sumOfReported } from '../../facts/info.ts';
 import { runErrors } from '../errors.ts';
 import type { Operation } from '../operation.ts';
 import { setConfig } from '../operations/set-config.ts';
@@ -44,7 +45,9 @@ async function stepsFor(at: EndpointView, situation: Situation): Promise<{ opera
     operations.push(setConfig({ server, settings, title: `Accept writes on ${server}`, lasting }));
   if (wasStopped || at.get('write')?.error === 'NOREPLICAS') {
     // A replica has no replicas of its own, and may get some once it is the primary.
-    const good = roleOf(at) === 'primary' ? (at.infoNumber('min_slaves_good_slaves') ?? 0) : Number.POSITIVE_INFINITY;
+    // Only replicas that a primary reports count.
+    const reported = sumOfReported({ get: at.info }, 'min_slaves_good_slaves');
+    const good = roleOf(at) === 'primary' ? reported : Number.POSITIVE_INFINITY;
     const settings = takingWrites(now, good, server, situation.project);
     set(settings, wasStopped);
     if (!wasStopped) notes.push('Writes are lost if this server is lost before its replicas are back.');

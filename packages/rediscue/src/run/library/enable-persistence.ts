@@ -1,6 +1,7 @@
 import { bytes } from '../../common/bytes.ts';
 import { canRewrite } from '../../diagnose/causes/fixes/server.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
+import { sumOfReported } from '../../facts/info.ts';
 import { runErrors } from '../errors.ts';
 import { saveData } from '../operations/save-data.ts';
 import { setConfig } from '../operations/set-config.ts';
@@ -36,7 +37,7 @@ export const enablePersistence = defineRunbook({
           server: at.subject,
           what: 'snapshot',
           runId: at.info('run_id') ?? null,
-          seconds: Math.ceil((at.infoNumber('used_memory') ?? 0) / bytesPerSecond),
+          seconds: Math.ceil(sumOfReported({ get: at.info }, 'used_memory') / bytesPerSecond),
         }),
         setConfig({
           server: at.subject,
@@ -59,7 +60,9 @@ export const enablePersistence = defineRunbook({
 /** It needs room for a snapshot and for the append-only file. */
 function refuseFullDisk(at: EndpointView): void {
   const free = at.get('data')?.freeBytes ?? null;
-  const needed = 2 * (at.infoNumber('used_memory_dataset') ?? at.infoNumber('used_memory') ?? 0);
+  const size = at.infoNumber('used_memory_dataset') ?? at.infoNumber('used_memory');
+  if (size === undefined) return;
+  const needed = 2 * size;
   if (free !== null && free < needed)
     throw runErrors.notPossible({
       why: `the disk of ${at.subject} has ${bytes(free)} free, and saving may need ${bytes(needed)}`,

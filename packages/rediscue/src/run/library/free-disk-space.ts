@@ -6,6 +6,7 @@ import { quoted } from '../../common/quoted.ts';
 import { isSystemError, reason } from '../../common/system-error.ts';
 import { serverContainer } from '../../diagnose/causes/live/containers.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
+import { sumOfReported } from '../../facts/info.ts';
 import { runErrors } from '../errors.ts';
 import { leftoversIn, sizeOf, sizeOfAll } from '../leftovers.ts';
 import { deleteFiles } from '../operations/delete-files.ts';
@@ -95,7 +96,7 @@ async function savingOf(at: EndpointView, { tools }: Situation) {
   return {
     what: isLog ? ('log' as const) : ('snapshot' as const),
     runId: info.get('run_id') ?? null,
-    seconds: Math.ceil(Number(info.get('used_memory') ?? 0) / bytesPerSecond),
+    seconds: Math.ceil(sumOfReported(info, 'used_memory') / bytesPerSecond),
   };
 }
 

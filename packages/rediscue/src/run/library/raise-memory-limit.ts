@@ -25,10 +25,7 @@ export const raiseMemoryLimit = defineRunbook({
     if (to !== undefined && wanted === null)
       throw runErrors.badParameter({ why: `to can't be "${to}"`, right: 'For example: --set to=3GiB' });
     const servers = limited(situation);
-    const limits = servers.map((at) => {
-      const limit = at.infoNumber('maxmemory') ?? 0;
-      return { at, limit, raised: raisedLimit(at, limit, wanted) };
-    });
+    const limits = servers.map((each) => ({ ...each, raised: raisedLimit(each, wanted) }));
     const [first] = limits;
     return {
       title: `Raise the memory limit of ${servers.length === 1 ? first?.at.subject : `${servers.length} servers`}`,
@@ -45,15 +42,26 @@ export const raiseMemoryLimit = defineRunbook({
   },
 });
 
+interface Limited {
+  at: EndpointView;
+  limit: number;
+  used: number;
+}
+
 /** Data servers of the target that have a limit: replicas too, as one of them may become the primary. */
-function limited({ view, target }: Situation): EndpointView[] {
+function limited({ view, target }: Situation): Limited[] {
   const data = view.endpoints.filter((at) => at.info('role') !== undefined && at.get('speak')?.state === 'resp');
   if (data.length === 0)
     throw runErrors.notPossible({
       why: `no server of ${target.fact.name} answers, so its memory limit can't be changed`,
       instead: 'Find out why: rediscue diagnose',
     });
-  const found = data.filter((at) => (at.infoNumber('maxmemory') ?? 0) > 0);
+  const found = data.flatMap((at) => {
+    const [limit, used] = [at.infoNumber('maxmemory'), at.infoNumber('used_memory')];
+    if (limit === undefined || used === undefined)
+      throw runErrors.notPossible({ why: `${at.subject} doesn't report its memory and its limit`, instead: null });
+    return limit > 0 ? [{ at, limit, used }] : [];
+  });
   if (found.length === 0)
     throw runErrors.notPossible({
       why: `${data.map(({ subject }) => subject).join(' and ')} ${data.length === 1 ? 'has' : 'have'} no memory limit`,
@@ -63,8 +71,7 @@ function limited({ view, target }: Situation): EndpointView[] {
 }
 
 /** Never below what is used, and never more than the machine and the container have room for. */
-function raisedLimit(at: EndpointView, limit: number, wanted: number | null): number {
-  const used = at.infoNumber('used_memory') ?? 0;
+function raisedLimit({ at, limit, used }: Limited, wanted: number | null): number {
   const free = room(at);
   const most = free === null ? null : Math.max(limit, used) + free;
   const proposed = raisedMebibytes(at, limit);

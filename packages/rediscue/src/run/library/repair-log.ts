@@ -28,7 +28,7 @@ export const repairLog = defineRunbook({
             server: at.subject,
             what: 'log',
             runId: at.info('run_id') ?? null,
-            seconds: secondsFor(at.infoNumber('used_memory') ?? 0),
+            seconds: secondsFor(at.infoNumber('used_memory')),
           }),
         ],
         notes: [`${at.subject} still has all its data in memory. Nothing is lost.`],

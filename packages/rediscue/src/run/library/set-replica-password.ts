@@ -2,6 +2,7 @@ import { addressText } from '../../common/address.ts';
 import { plural } from '../../common/plural.ts';
 import { printable } from '../../common/printable.ts';
 import { canRewrite } from '../../diagnose/causes/fixes/server.ts';
+import { sourceOf } from '../../diagnose/causes/live/topology.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
 import { parseKeyspace } from '../../redis/index.ts';
 import { runErrors } from '../errors.ts';
@@ -52,7 +53,10 @@ export const setReplicaPassword = defineRunbook({
 
 async function planFor(at: EndpointView, file: string | null, { tools, target, project }: Situation) {
   const server = at.subject;
-  const primary = addressText({ host: at.info('master_host') ?? '', port: at.infoNumber('master_port') ?? 0 });
+  const source = sourceOf(at);
+  if (source === undefined)
+    throw runErrors.notPossible({ why: `${server} doesn't say which server is its primary`, instead: null });
+  const primary = addressText(source);
   await replicationPassword(await tools.server(server), primary, file, { ...tools, target });
   const keysOf = async (name: string) =>
     parseKeyspace(await (await tools.server(name)).info()).reduce((sum, { keys }) => sum + keys, 0);

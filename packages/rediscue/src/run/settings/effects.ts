@@ -25,9 +25,10 @@ type Said = string | Consequence | null;
 /** What clients and data notice at once, or when it matters: in a sentence each. */
 const effects: Readonly<Record<string, (effect: Effect) => Said>> = {
   maxmemory: ({ at, to, from, after }) => {
-    const [limit, used] = [Number(to), at.infoNumber('used_memory') ?? 0];
+    const [limit, used] = [Number(to), at.infoNumber('used_memory')];
     if (limit === 0) return `Without a limit, ${at.subject} can use all memory of its machine.`;
-    if (used > limit) return overLimit(at, after);
+    if (used === undefined) return `${at.subject} doesn't report its memory, so the data may not fit the new limit.`;
+    if (used > limit) return overLimit(at, used, after);
     const free = room(at);
     const more = limit - Math.max(Number(from), used);
     return free !== null && more > free
@@ -44,11 +45,10 @@ const effects: Readonly<Record<string, (effect: Effect) => Said>> = {
     return `When memory is full, Redis deletes keys that have a TTL: ${expiring} of ${all}.`;
   },
   'min-replicas-to-write': ({ at, to }) => {
-    const [needed, good] = [
-      Number(to),
-      at.infoNumber('min_slaves_good_slaves') ?? at.infoNumber('connected_slaves') ?? 0,
-    ];
+    const [needed, good] = [Number(to), at.infoNumber('min_slaves_good_slaves') ?? at.infoNumber('connected_slaves')];
     if (needed === 0) return `${at.subject} accepts writes even if no replica gets them.`;
+    if (good === undefined)
+      return { text: `${at.subject} doesn't report its replicas, so it may refuse writes at once.`, harm: 'stops' };
     return needed > good
       ? {
           text: `${at.subject} refuses all writes at once: it needs ${plural(needed, 'replica')}, and has ${good}.`,
@@ -57,17 +57,18 @@ const effects: Readonly<Record<string, (effect: Effect) => Said>> = {
       : `Writes stop while fewer than ${plural(needed, 'replica')} of ${at.subject} are up to date (now ${good}).`;
   },
   appendonly: ({ at, to }) => {
-    const size = at.infoNumber('used_memory_dataset') ?? at.infoNumber('used_memory') ?? 0;
+    const size = at.infoNumber('used_memory_dataset') ?? at.infoNumber('used_memory');
     const free = at.get('data')?.freeBytes ?? null;
     const ofDisk = free === null ? '' : ` of ${bytes(free)} free`;
-    if (to === 'yes') return `${at.subject} writes all its data to disk first: up to ${bytes(size)}${ofDisk}.`;
+    const amount = size === undefined ? '' : `: up to ${bytes(size)}${ofDisk}`;
+    if (to === 'yes') return `${at.subject} writes all its data to disk first${amount}.`;
     return persists(at) === true && (at.config('save') ?? '') !== ''
       ? `If ${at.subject} crashes, writes since its last snapshot are lost.`
       : `${at.subject} saves nothing any more: a restart loses all data.`;
   },
   maxclients: ({ at, to }) => {
-    const connected = at.infoNumber('connected_clients') ?? 0;
-    return connected >= Number(to)
+    const connected = at.infoNumber('connected_clients');
+    return connected !== undefined && connected >= Number(to)
       ? `${at.subject} refuses new connections: it has ${numberText(connected)} already.`
       : null;
   },
@@ -83,17 +84,19 @@ const effects: Readonly<Record<string, (effect: Effect) => Said>> = {
 };
 
 /** A server that has more data than its new limit refuses writes if it has nothing to evict. */
-function overLimit(at: EndpointView, after: Effect['after']): Consequence | null {
+function overLimit(at: EndpointView, usedBytes: number, after: Effect['after']): Consequence | null {
   const policy = after('maxmemory-policy');
   const { keys = 0, expires = 0 } = keyCounts(at) ?? {};
   if (policy !== 'noeviction' && (policy.startsWith('volatile-') ? expires : keys) > 0) return null;
-  const used = bytes(at.infoNumber('used_memory') ?? 0);
+  const used = bytes(usedBytes);
   return { text: `${at.subject} refuses writes at once: it uses ${used}, more than the new limit.`, harm: 'stops' };
 }
 
 function deletion({ at, settings, eviction }: ServerChanges): Consequence[] {
   if (eviction === null) return [];
   const { keys, usedBytes, limitBytes, backlogBytes } = eviction;
+  if (usedBytes === null)
+    return [{ text: `${at.subject} doesn't report its memory, and may delete keys at once.`, harm: 'deletes' }];
   const isNew = settings.some(({ name, from, to }) => name === 'maxmemory' && from !== to);
   const limit = isNew ? 'the new limit' : `its limit of ${bytes(limitBytes)}`;
   const what = `${at.subject} deletes ${keys === null ? 'keys' : `about ${plural(keys, 'key')}`}`;

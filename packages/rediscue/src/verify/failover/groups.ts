@@ -2,6 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { isRediscueError } from '../../common/errors.ts';
 import { ConnectionLost, parseClusterNodes, parseInfo } from '../../redis/index.ts';
 import { announcedAt, type Endpoint } from '../../redis/target/index.ts';
+import { CheckFailed } from '../proof.ts';
 import type { Subject } from '../subject.ts';
 import type { UsedRedis } from '../used-redis.ts';
 
@@ -9,7 +10,10 @@ import type { UsedRedis } from '../used-redis.ts';
 export async function serverId(redis: UsedRedis, index = 0): Promise<string> {
   const [first, ...others] = await redis.writable();
   const endpoint = others[index - 1] ?? first;
-  return parseInfo(await redis.ask(endpoint, ['INFO', 'server']))?.get('run_id') ?? '';
+  const id = parseInfo(await redis.ask(endpoint, ['INFO', 'server']))?.get('run_id');
+  if (id === undefined)
+    throw new CheckFailed(`${endpoint.subject} doesn't say which server it is: INFO has no run_id.`);
+  return id;
 }
 
 const everyMs = 100;

@@ -1,5 +1,6 @@
 import { bytes } from '../../common/bytes.ts';
-import { numberOf, parseInfo } from '../../redis/index.ts';
+import { dataSizeIn, type InfoFields } from '../../facts/info.ts';
+import { parseInfo } from '../../redis/index.ts';
 import { defineCheck } from '../check.ts';
 import { forEachRedis } from '../for-each-redis.ts';
 
@@ -20,12 +21,17 @@ export default defineCheck({
           const connection = await redis.asApp(endpoint);
           await connection.call(['PING'], { timeoutMs: 5000, signal: subject.signal });
           connection.close();
-          const info = parseInfo(await redis.ask(endpoint, ['INFO', 'memory']));
-          const limit = numberOf(info?.get('maxmemory')) ?? 0;
-          const use = bytes(numberOf(info?.get('used_memory')) ?? 0);
-          used.push(`${endpoint.subject} uses ${use}${limit === 0 ? ', without a limit' : ` of ${bytes(limit)}`}.`);
+          const info = parseInfo(await redis.ask(endpoint, ['INFO']));
+          used.push(`${endpoint.subject} ${memoryText(info)}.`);
         }
       });
       return { summary: used.join(' '), servers };
     }),
 });
+
+function memoryText(info: InfoFields | undefined): string {
+  const { usedBytes, limitBytes } = dataSizeIn(info);
+  if (usedBytes === undefined) return "doesn't report its memory";
+  if (limitBytes === undefined) return `uses ${bytes(usedBytes)}`;
+  return `uses ${bytes(usedBytes)}${limitBytes === 0 ? ', without a limit' : ` of ${bytes(limitBytes)}`}`;
+}

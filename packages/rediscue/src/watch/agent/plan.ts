@@ -1,5 +1,6 @@
 import { networkInterfaces } from 'node:os';
 import { isOwnMachine } from '../../common/own-machine.ts';
+import { isPlaceholder } from '../../facts/info.ts';
 import { type Endpoint, endpointAt, reachedPort, type Target } from '../../redis/target/index.ts';
 import type { Subject } from '../subject.ts';
 import { type Known, nothingKnown } from './known.ts';
@@ -82,7 +83,7 @@ export function plan(found: readonly ProjectTarget[], known: Known, machine: str
 /** Also under another name. One that has never answered is known by its address alone. */
 const isSame = (one: Seen, other: Seen): boolean =>
   one.endpoint.subject === other.endpoint.subject ||
-  (one.runId !== null && one.runId === other.runId) ||
+  (one.runId !== null && !isPlaceholder('run_id', one.runId) && one.runId === other.runId) ||
   (one.endpoint.path === null &&
     reachedPort(one.endpoint) === reachedPort(other.endpoint) &&
     one.addresses.some((each) => other.addresses.includes(each)));

@@ -1,3 +1,4 @@
+import { dataSizeIn } from '../../facts/info.ts';
 import { type FieldReader, ownCopy, type ParsedInfo, readerOf } from './info-line.ts';
 import { replicationSamples } from './replication.ts';
 import type { Sample } from './sample.ts';
@@ -52,12 +53,29 @@ export const metricsOfClusterInfo = (text: string): Sample[] => read(text).sampl
 
 /** The metrics of `INFO all`. */
 export function metricsOfInfo(info: string): InfoMetrics {
-  const { samples, texts } = read(info);
+  const { samples: all, texts } = read(info);
+  const samples = corrected(all, texts);
   const mode = texts.get('redis_mode') ?? texts.get('server_mode');
   if (mode === 'sentinel') samples.push(...sentinelSamples(texts));
   else if (texts.has('role')) samples.push(...replicationSamples(texts));
   if (texts.size > 0) samples.push({ name: 'redis_instance_info', labels: instanceLabels(texts, mode), value: 1 });
   return { samples, texts };
+}
+
+const [usedBytes, maxBytes] = ['redis_memory_used_bytes', 'redis_memory_max_bytes'];
+
+/** Without numbers that only fill a field, and with the provider's own for the size of the data and its limit. */
+function corrected(samples: Sample[], texts: ReadonlyMap<string, string>): Sample[] {
+  // Kvrocks shows 0 keys until it is asked to count them.
+  if (texts.has('kvrocks_version'))
+    return samples.filter(({ name, value }) => value !== 0 || !name.startsWith('redis_db_'));
+  const size = dataSizeIn(texts);
+  if (!size.isQuota) return size.usedBytes === undefined ? samples.filter(({ name }) => name !== usedBytes) : samples;
+  return [
+    ...samples.filter(({ name }) => name !== usedBytes && name !== maxBytes),
+    ...(size.usedBytes === undefined ? [] : [{ name: usedBytes, value: size.usedBytes }]),
+    ...(size.limitBytes === undefined ? [] : [{ name: maxBytes, value: size.limitBytes }]),
+  ];
 }
 
 const labelled = [

@@ -1,3 +1,5 @@
+import { isPlaceholder } from '../../facts/info.ts';
+import { kindFields } from '../../facts/server-kind.ts';
 import { metricOfField } from './fields.ts';
 import type { Sample } from './sample.ts';
 
@@ -135,7 +137,7 @@ export const ownCopy = (part: string): string => Buffer.from(part).toString();
 const keep =
   (field: string): FieldReader =>
   (value, { texts }) => {
-    texts.set(field, ownCopy(value));
+    if (!isPlaceholder(field, value)) texts.set(field, ownCopy(value));
   };
 
 const both =
@@ -153,6 +155,8 @@ const texts = new Set(
     'role run_id redis_version valkey_version valkey_release_stage redis_build_id redis_mode server_mode os tcp_port',
     'maxmemory_policy master_replid slave_read_only cluster_enabled loading total_commands_processed maxclients',
     'uptime_in_seconds process_id connected_clients acl_access_denied_cmd executable config_file',
+    'total_data_size max_data_size',
+    ...kindFields,
   ].flatMap((line) => line.split(' ')),
 );
 

@@ -1,4 +1,5 @@
 import { isOwnName } from '../../diagnose/probes/server/own-traces.ts';
+import { infoNumber } from '../../facts/info.ts';
 import { isAtLeast, parseClientList, type Reply, text } from '../../redis/index.ts';
 import { type ClientGroup, clientGroups } from '../clients/group.ts';
 import { metricsOfClusterInfo } from '../metrics/from-info.ts';
@@ -87,7 +88,9 @@ const latency: Question = {
 const clients: Question = {
   everyMs: 60_000,
   commands: (known) =>
-    isServer(known) && Number(known.texts.get('connected_clients')) <= fewClients ? [['CLIENT', 'LIST']] : [],
+    isServer(known) && (infoNumber(known.texts, 'connected_clients') ?? Number.POSITIVE_INFINITY) <= fewClients
+      ? [['CLIENT', 'LIST']]
+      : [],
   read: ([reply = null], known) => {
     const lines = parseClientList(reply);
     known.clients = lines === undefined ? null : clientGroups(lines);

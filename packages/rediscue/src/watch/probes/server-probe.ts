@@ -1,6 +1,6 @@
 import { ownTime, unanswered } from '../../common/own-time.ts';
 import { pause } from '../../diagnose/probes/wire/stage.ts';
-import { type Command, ConnectionLost, RedisError, type Reply, text } from '../../redis/index.ts';
+import { type Command, ConnectionLost, hasKeyspaceSection, RedisError, type Reply, text } from '../../redis/index.ts';
 import type { Endpoint, Target } from '../../redis/target/index.ts';
 import type { ClientGroup } from '../clients/group.ts';
 import { emptyDatabases, metricsOfInfo } from '../metrics/from-info.ts';
@@ -60,7 +60,7 @@ export class ServerProbe {
   readonly #answerTimes = new AnswerTimes();
   #running: Promise<ProbeResult> | null = null;
   #wasUp = false;
-  #earlier: Earlier = { state: unknownState, commands: 0 };
+  #earlier: Earlier = { state: unknownState, commands: undefined };
   #known: Known = { state: unknownState, texts: new Map(), databases: 1, clients: null };
 
   constructor({ endpoint, target, isSentinel, limitMs = 1000, renewMs = 4000, now = Date.now }: ServerProbeOptions) {
@@ -151,8 +151,8 @@ export class ServerProbe {
     this.#known = { ...this.#known, state: this.#earlier.state, texts, clients };
     // Each answer takes long while it loads.
     if (texts.get('loading') !== '1') await this.#book.put(this.#known, () => performance.now(), ask);
-    const { role } = this.#known.state;
-    const empty = role === 'sentinel' || role === null ? [] : emptyDatabases(samples, this.#known.databases);
+    const countsKeys = hasKeyspaceSection(reply ?? null) && !texts.has('kvrocks_version');
+    const empty = countsKeys ? emptyDatabases(samples, this.#known.databases) : [];
     return [...samples, ...empty, ...this.#book.samples];
   }
 

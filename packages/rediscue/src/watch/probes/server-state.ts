@@ -1,3 +1,4 @@
+import { isAbove, roleNamed } from '../../facts/info.ts';
 import { type InfoReplica, parseInfoReplicas } from '../../redis/index.ts';
 import { numberIn } from '../metrics/info-line.ts';
 import { type MonitoredPrimary, monitoredPrimaries } from '../metrics/sentinel.ts';
@@ -37,30 +38,24 @@ export const unknownState: ServerState = {
   countersSince: null,
 };
 
-const roles: Readonly<Record<string, ServerState['role']>> = {
-  master: 'primary',
-  slave: 'replica',
-  sentinel: 'sentinel',
-};
-
 export interface Earlier {
   state: ServerState;
-  commands: number;
+  commands: number | undefined;
 }
 
 /** The state that the texts of INFO tell. `earlier` is from the last INFO. */
 export function stateOf(texts: ReadonlyMap<string, string>, at: number, earlier: Earlier): Earlier {
   const number = (field: string) => numberIn(texts.get(field) ?? '');
   const isSentinel = (texts.get('redis_mode') ?? texts.get('server_mode')) === 'sentinel';
-  const role = isSentinel ? 'sentinel' : (roles[texts.get('role') ?? ''] ?? null);
+  const role = isSentinel ? 'sentinel' : (roleNamed(texts.get('role')) ?? null);
   const runId = texts.get('run_id') ?? null;
   const isSameRun = runId !== null && runId === earlier.state.runId;
   const uptime = number('uptime_in_seconds');
-  const commands = number('total_commands_processed') ?? 0;
+  const commands = number('total_commands_processed');
   // Worked out once a run: the uptime has whole seconds, and each answer would give another start.
   const ownStart = uptime === undefined ? null : at - uptime * 1000;
   const startedAt = isSameRun ? earlier.state.startedAt : ownStart;
-  const resetAt = commands < earlier.commands ? at : earlier.state.countersSince;
+  const resetAt = commands !== undefined && isAbove(earlier.commands, commands) ? at : earlier.state.countersSince;
   const [host, port] = [texts.get('master_host'), number('master_port')];
   const state: ServerState = {
     role,

@@ -1,4 +1,5 @@
-import type { Watched } from './family.ts';
+import { roleNamed } from '../../facts/info.ts';
+import type { Labels, Watched } from './family.ts';
 
 /**
  * `rediscue:unavailable`: 1 while no server of a group says that it is the primary (in a cluster: and that all keys are
@@ -10,7 +11,7 @@ export function unavailable(servers: ReadonlySet<Watched>, at: number): 0 | 1 | 
   for (const server of servers) {
     const roles = currentOf(server, 'redis_instance_info', at);
     const isBrokenCluster = numberOf(server, 'redis_cluster_state', at) === 0;
-    if (roles?.some(({ labels }) => labels.role === 'master') && !isBrokenCluster) return 0;
+    if (roles?.some(({ labels }) => mayTakeWrites(labels)) && !isBrokenCluster) return 0;
     const up = numberOf(server, 'redis_up', at);
     if (up === undefined || (up > 0 && roles === undefined)) isKnown = false;
     isAnyDown ||= up === 0;
@@ -22,6 +23,10 @@ export function unavailable(servers: ReadonlySet<Watched>, at: number): 0 | 1 | 
   // A replica that is connected to its primary, or copies from it, proves that there is one, even if nobody watches it.
   return isAnyDown || !hasLink ? 1 : 0;
 }
+
+/** A server that names no role, as at Upstash, is no replica: nothing shows that its group lacks a primary. */
+const mayTakeWrites = ({ role, redis_mode: mode }: Labels): boolean =>
+  role ? roleNamed(role) === 'primary' : mode !== 'sentinel';
 
 export const answers = (server: Watched, at: number): boolean => (numberOf(server, 'redis_up', at) ?? 0) > 0;
 

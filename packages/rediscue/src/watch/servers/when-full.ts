@@ -26,7 +26,9 @@ export function whenFull(samples: readonly Sample[]): WhenFull | null {
   const [policy, limit] = [labelOf(samples, 'maxmemory_policy'), numberOf(samples, 'redis_memory_max_bytes')];
   if (policy === null || limit === null) return null;
   if (limit === 0) return { says: 'has no limit of its own: it takes the memory of the machine', isCache: false };
-  const isRemoving = policy.startsWith('allkeys-') || (numberOf(samples, 'redis_db_keys_expiring') ?? 0) > 0;
+  const expiring = numberOf(samples, 'redis_db_keys_expiring');
+  if (policy.startsWith('volatile-') && expiring === null) return null;
+  const isRemoving = !policy.startsWith('volatile-') || expiring !== 0;
   if (policy !== 'noeviction' && !isRemoving) return { says: 'refuses writes, as no key has a TTL', isCache: false };
   return { says: policies[policy] ?? policy, isCache: policy !== 'noeviction' };
 }

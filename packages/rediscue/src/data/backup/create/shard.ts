@@ -1,3 +1,4 @@
+import { infoNumber } from '../../../facts/info.ts';
 import { type Connection, parseInfo } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { compressed } from '../compression.ts';
@@ -94,5 +95,5 @@ export async function saveShard(
 /** Undefined if the account may not ask. */
 async function usedMemoryOf(connection: Connection, signal: AbortSignal): Promise<number | undefined> {
   const info = parseInfo(await connection.call(['INFO', 'memory'], { timeoutMs: answerMs, signal }));
-  return Number(info?.get('used_memory')) || undefined;
+  return infoNumber(info, 'used_memory') || undefined;
 }

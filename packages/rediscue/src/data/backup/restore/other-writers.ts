@@ -1,5 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { usualCommands } from '../../../common/usual-commands.ts';
+import { infoNumber } from '../../../facts/info.ts';
 import { type Connection, parseInfo } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { askPrimaries } from '../sources/ask-primaries.ts';
@@ -26,14 +27,12 @@ export interface WriteCounts {
   evicted: number;
 }
 
-/** Null if the user may not ask. */
+/** Null if the user may not ask, or the server doesn't count them. */
 export async function writeCountsOf(connection: Connection, signal: AbortSignal): Promise<WriteCounts | null> {
   const options = { timeoutMs: answerMs, signal };
   const commands = countIn(parseInfo(await connection.call(['INFO', 'commandstats'], options)));
-  const stats = parseInfo(await connection.call(['INFO', 'stats'], options));
-  return commands === null || stats === undefined
-    ? null
-    : { commands, evicted: Number(stats.get('evicted_keys') ?? 0) };
+  const evicted = infoNumber(parseInfo(await connection.call(['INFO', 'stats'], options)), 'evicted_keys');
+  return commands === null || evicted === undefined ? null : { commands, evicted };
 }
 
 /** `cmdstat_set:calls=12,usec=30,…` */

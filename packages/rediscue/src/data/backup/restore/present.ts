@@ -1,3 +1,4 @@
+import { infoNumber } from '../../../facts/info.ts';
 import { type Ask, parseInfo, totalKeys } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { askPrimaries } from '../sources/ask-primaries.ts';
@@ -18,7 +19,7 @@ export async function presentIn(target: Target, signal: AbortSignal): Promise<Pr
     if (info === undefined) return { keys: null, libraries: 0 };
     const keys = totalKeys(await usedDatabases());
     present.keys = keys === null || present.keys === null ? null : present.keys + keys;
-    const libraries = Number(info.get('number_of_libraries') ?? (await countLibraries(ask)));
+    const libraries = infoNumber(info, 'number_of_libraries') ?? (await countLibraries(ask));
     present.libraries = Math.max(present.libraries, libraries);
   }
   return present;

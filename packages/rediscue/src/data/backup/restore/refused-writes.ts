@@ -1,3 +1,4 @@
+import { infoNumber } from '../../../facts/info.ts';
 import { parseConfig, parseInfo } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { askPrimaries } from '../sources/ask-primaries.ts';
@@ -17,7 +18,8 @@ export async function refusedWrites(target: Target, signal: AbortSignal): Promis
     const info = parseInfo(replies[0] ?? null);
     const [needed, stops, savePoints] = settings.map((name, at) => parseConfig(replies[at + 1] ?? null)?.get(name));
     const server = endpoint.subject;
-    if (Number(info?.get('min_slaves_good_slaves')) < Number(needed)) return { server, why: 'too-few-replicas' };
+    if ((infoNumber(info, 'min_slaves_good_slaves') ?? Number.POSITIVE_INFINITY) < Number(needed))
+      return { server, why: 'too-few-replicas' };
     if (
       (info?.get('rdb_last_bgsave_status') === 'err' && stops === 'yes' && savePoints) ||
       (info?.get('aof_enabled') === '1' && info.get('aof_last_write_status') === 'err')

@@ -1,4 +1,5 @@
 import { dirname } from 'node:path';
+import { infoNumber } from '../../../facts/info.ts';
 import { parseInfo } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { layout } from '../../../stack/layout.ts';
@@ -19,7 +20,7 @@ export async function settleLossOf(target: Target, signal: AbortSignal): Promise
     const stack = readState<Stack>(layout(folder).stack);
     // Another machine may have a folder of the same name.
     const members = stack === null ? [] : [...findMembers(layout(folder), stack).values()];
-    if (members.some(({ pid }) => pid === Number(server?.get('process_id')))) return acceptLoss(folder);
+    if (members.some(({ pid }) => pid === infoNumber(server, 'process_id'))) return acceptLoss(folder);
   }
 }
 

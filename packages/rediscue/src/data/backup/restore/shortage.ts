@@ -1,6 +1,7 @@
 import { totalmem } from 'node:os';
 import { freeMemory } from '../../../common/os/memory.ts';
 import { isOwnMachine } from '../../../common/own-machine.ts';
+import { dataSizeIn, infoNumber, sumOfReported } from '../../../facts/info.ts';
 import { parseInfo } from '../../../redis/index.ts';
 import { SnapshotReader } from '../../../redis/rdb/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
@@ -49,7 +50,7 @@ export async function shortageBeside(
   neededBytes: number,
   signal: AbortSignal,
 ): Promise<Shortage | null> {
-  const rooms = await roomsOf(target, (info) => count(info, 'used_memory'), signal);
+  const rooms = await roomsOf(target, (info) => dataSizeIn(info).usedBytes, signal);
   const smallest = smallestOf(rooms);
   const bytes = sumOf(rooms);
   return smallest === undefined || neededBytes <= bytes
@@ -58,12 +59,17 @@ export async function shortageBeside(
 }
 
 /** Per primary. Empty if one doesn't say. */
-async function roomsOf(target: Target, keptIn: typeof usedWhenEmpty, signal: AbortSignal): Promise<Room[]> {
+async function roomsOf(
+  target: Target,
+  keptIn: (info: ReadonlyMap<string, string>) => number | undefined,
+  signal: AbortSignal,
+): Promise<Room[]> {
   const rooms: Room[] = [];
-  for await (const { endpoint, replies } of askPrimaries(target, [['INFO', 'memory']], signal)) {
+  for await (const { endpoint, replies } of askPrimaries(target, [['INFO']], signal)) {
     const info = parseInfo(replies[0] ?? null);
-    if (info === undefined) return [];
-    rooms.push(roomOf(info, endpoint.host, keptIn(info)));
+    const kept = info && keptIn(info);
+    if (info === undefined || kept === undefined) return [];
+    rooms.push(roomOf(info, endpoint.host, kept));
   }
   return rooms;
 }
@@ -86,21 +92,19 @@ async function shortageIn(
   return { ...smallest, bytes: Math.max(0, bytes), usedBytes };
 }
 
-const count = (info: ReadonlyMap<string, string>, field: string): number => Number(info.get(field) ?? 0) || 0;
-
 /** What a server uses without any key. */
 const usedWhenEmpty = (info: ReadonlyMap<string, string>): number =>
-  count(info, 'used_memory_startup') + count(info, 'mem_replication_backlog') + count(info, 'mem_clients_normal');
+  sumOfReported(info, 'used_memory_startup', 'mem_replication_backlog', 'mem_clients_normal');
 /** The same for a server that does not run yet: 0.9 MiB, measured on 7.0.15. */
 const emptyServerBytes = 1024 * 1024;
 
 /** `kept`: the memory that the server goes on using. */
 function roomOf(info: ReadonlyMap<string, string>, host: string, kept: number): Room {
-  const machineBytes = count(info, 'total_system_memory') || Number.POSITIVE_INFINITY;
+  const machineBytes = infoNumber(info, 'total_system_memory') || Number.POSITIVE_INFINITY;
   // A tunnel to another machine has a local address, too.
   const isHere = isOwnMachine(host) && machineBytes === totalmem();
-  const machine = isHere ? freeMemory() + count(info, 'used_memory') - kept : machineBytes;
-  const setting = (count(info, 'maxmemory') || Number.POSITIVE_INFINITY) - kept;
+  const machine = isHere ? freeMemory() + sumOfReported(info, 'used_memory') - kept : machineBytes;
+  const setting = (dataSizeIn(info).limitBytes || Number.POSITIVE_INFINITY) - kept;
   return {
     bytes: Math.min(setting, machine),
     limit: setting <= machine ? 'maxmemory' : 'machine',

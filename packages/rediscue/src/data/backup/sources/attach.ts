@@ -1,5 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { openServer } from '../../../diagnose/probes/open-server.ts';
+import { infoNumber, isAbove } from '../../../facts/info.ts';
 import { type Connection, parseInfo } from '../../../redis/index.ts';
 import { type GreetingOptions, Replica } from '../../../redis/replication/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
@@ -78,7 +79,7 @@ async function writtenOffset(
   try {
     const { connection } = await openServer(primary.endpoint, target, signal, replicaMs);
     const info = await replicationInfo(connection, signal).finally(() => connection.close());
-    return Number(info?.get('master_repl_offset') ?? Number.NaN) || null;
+    return infoNumber(info, 'master_repl_offset') || null;
   } catch {
     // Its replicas are all that is left of it.
     signal.throwIfAborted();
@@ -103,7 +104,7 @@ export async function assertFollows(
     const isSame = replicationId === null || info?.get('master_replid') === replicationId;
     if (info?.get('role') !== 'slave' || info.get('master_link_status') !== 'up' || !isSame)
       throw new Error('it does not follow the primary');
-    if (written === null || Number(info.get('slave_repl_offset')) >= written) return;
+    if (written === null || isAbove(infoNumber(info, 'slave_repl_offset'), written - 1)) return;
     if (isLast) throw new Error('it is behind the primary');
   }
 }

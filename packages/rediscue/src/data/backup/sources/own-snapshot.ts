@@ -1,4 +1,5 @@
 import { isRediscueError } from '../../../common/errors.ts';
+import { infoNumber, isAbove } from '../../../facts/info.ts';
 import { ConnectionLost, parseConfig, parseInfo } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { backupErrors } from '../errors.ts';
@@ -29,8 +30,9 @@ export async function assertNoneLost(
     )) {
       const info = parseInfo(replies[0] ?? null);
       if (info === undefined || (await usedDatabases())?.length) return;
-      const startedAt = Date.now() / 1000 - Number(info.get('uptime_in_seconds'));
-      const hasSaved = Number(info.get('rdb_last_save_time')) > startedAt + sameMomentSeconds;
+      const uptime = infoNumber(info, 'uptime_in_seconds');
+      const savedAt = infoNumber(info, 'rdb_last_save_time');
+      const hasSaved = uptime !== undefined && isAbove(savedAt, Date.now() / 1000 - uptime + sameMomentSeconds);
       const isDiskless = parseConfig(replies[1] ?? null)?.get('repl-diskless-sync') !== 'no';
       if (info.get('aof_enabled') === '1' && !hasSaved && !isDiskless) endangered ??= endpoint.subject;
     }

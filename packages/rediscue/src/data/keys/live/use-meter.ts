@@ -1,3 +1,4 @@
+import { infoNumber } from '../../../facts/info.ts';
 import { parseInfo } from '../../../redis/index.ts';
 import type { Governor } from './governor.ts';
 import type { LiveServer } from './server.ts';
@@ -40,18 +41,13 @@ export class UseMeter {
         ['INFO', 'stats'],
       ])
     ).map(parseInfo);
-    const busyMs =
-      1000 * (Number(cpu?.get('used_cpu_user_main_thread')) + Number(cpu?.get('used_cpu_sys_main_thread')));
-    const reading = {
-      at,
-      busyMs,
-      commands: Number(stats?.get('total_commands_processed')),
-      own: this.#server.commands,
-    };
-    if (Number.isNaN(busyMs + reading.commands)) {
+    const [user, system] = [infoNumber(cpu, 'used_cpu_user_main_thread'), infoNumber(cpu, 'used_cpu_sys_main_thread')];
+    const commands = infoNumber(stats, 'total_commands_processed');
+    if (user === undefined || system === undefined || commands === undefined) {
       this.#dueAt = Number.POSITIVE_INFINITY;
       return;
     }
+    const reading = { at, busyMs: 1000 * (user + system), commands, own: this.#server.commands };
     if (this.#last !== null) this.#governor.onOthers(useByOthers(this.#last, reading));
     this.#last = reading;
   }

@@ -67,7 +67,9 @@ function withEviction(at: EndpointView, different: readonly Difference[], action
     (name) => different.find((each) => each.name === name)?.file,
   );
   if (limit === undefined && policy === undefined) return action;
-  return evicting(at, action, (limit === undefined ? at.infoNumber('maxmemory') : bytesIn(limit)) ?? 0, policy);
+  const limitBytes =
+    (limit === undefined ? at.infoNumber('maxmemory') : bytesIn(limit)) ?? at.configNumber('maxmemory');
+  return limitBytes === undefined ? action : evicting(at, action, limitBytes, policy);
 }
 
 /** Settings that take effect only at a start. */

@@ -6,7 +6,8 @@ import { bytesIn, type Difference } from './own-file.ts';
 /** Settings of the file that would make writes fail or evict keys: a limit without room, `noeviction` when full. */
 export function withTooLittleMemory(at: EndpointView, different: readonly Difference[]): Difference[] {
   const [limit, policy] = ['maxmemory', 'maxmemory-policy'].map((name) => different.find((each) => each.name === name));
-  const live = at.infoNumber('maxmemory') ?? 0;
+  const live = at.infoNumber('maxmemory') ?? at.configNumber('maxmemory');
+  if (live === undefined) return [];
   const wanted = limit === undefined ? live : (bytesIn(limit.file) ?? 0);
   const isLower = limit !== undefined && (live === 0 || wanted < live);
   // A higher limit may still be below what is used, but it harms nobody.
@@ -16,8 +17,8 @@ export function withTooLittleMemory(at: EndpointView, different: readonly Differ
 }
 
 /** A sentence to add to a summary; empty if there are no such settings. */
-export const tooLittleMemoryText = (at: EndpointView, harmful: readonly Difference[]): string =>
-  harmful.length === 0
-    ? ''
-    : ` Redis uses ${bytes(at.infoNumber('used_memory') ?? 0)}, too much for ` +
-      `${harmful.map(({ name, file }) => `${name} ${file}`).join(' and ')}.`;
+export const tooLittleMemoryText = (at: EndpointView, harmful: readonly Difference[]): string => {
+  const used = at.infoNumber('used_memory');
+  if (harmful.length === 0 || used === undefined) return '';
+  return ` Redis uses ${bytes(used)}, too much for ${harmful.map(({ name, file }) => `${name} ${file}`).join(' and ')}.`;
+};

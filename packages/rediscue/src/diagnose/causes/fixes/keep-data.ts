@@ -1,4 +1,5 @@
 import { numberText } from '../../../common/number-text.ts';
+import { isAbove } from '../../../facts/info.ts';
 import { savesNothing } from '../declared/server.ts';
 import type { EndpointView } from '../define.ts';
 import type { Container } from '../live/containers.ts';
@@ -86,7 +87,7 @@ export function evicting(
   limitBytes: number,
   policy = at.info('maxmemory_policy'),
 ): Action {
-  const isOver = limitBytes > 0 && (at.infoNumber('used_memory') ?? 0) > limitBytes;
+  const isOver = limitBytes > 0 && isAbove(at.infoNumber('used_memory'), limitBytes);
   return isOver && policy !== undefined && policy !== 'noeviction'
     ? losingData(action, `The data doesn't fit, so Redis deletes keys at once (${policy})`)
     : action;

@@ -1,3 +1,4 @@
+import { isAbove } from '../../../facts/info.ts';
 import { defineCause, type EndpointView } from '../define.ts';
 import { serverProcess } from '../example-parts.ts';
 import { fix, run, type Step } from '../fixes/index.ts';
@@ -20,7 +21,7 @@ function overcommit(at: EndpointView): Setting | null {
   const resident = at.get('process')?.residentBytes ?? at.infoNumber('used_memory_rss') ?? null;
   if (value === null || resident === null || total === null || !refusesFork(value, resident, total)) return null;
   // Saving and full copies to replicas fork; a cache that does neither does not care.
-  if (persists(at) !== true && !((at.infoNumber('connected_slaves') ?? 0) > 0)) return null;
+  if (persists(at) !== true && !isAbove(at.infoNumber('connected_slaves'), 0)) return null;
   return {
     setting: 'vm.overcommit_memory',
     value,

@@ -1,6 +1,7 @@
 import { type Address, addressText } from '../../../common/address.ts';
 import { isOwnMachine } from '../../../common/own-machine.ts';
 import type { Answer } from '../../../facts/index.ts';
+import { isAbove, roleNamed } from '../../../facts/info.ts';
 import type { EndpointView, TargetView } from '../define.ts';
 import { hostOf, isSentinel, isSocket, portOf } from './reach.ts';
 import { lastEvent } from './server.ts';
@@ -10,11 +11,7 @@ export type MonitoredPrimary = Answer<'sentinel'>['primaries'][number];
 /** What a server is, by its own word. Undefined: it did not say. */
 export function roleOf(at: EndpointView): 'primary' | 'replica' | 'sentinel' | undefined {
   if (isSentinel(at)) return 'sentinel';
-  const role = at.value('role')?.role;
-  if (role !== undefined) return role;
-  const word = at.info('role');
-  if (word === 'master') return 'primary';
-  return word === 'slave' ? 'replica' : undefined;
+  return at.value('role')?.role ?? roleNamed(at.info('role'));
 }
 
 /** Where a replica copies from, by its own word. */
@@ -133,7 +130,7 @@ export const hasReplicas = (at: EndpointView): boolean => {
   const readers = Object.entries(at.value('info') ?? {}).filter(
     ([field, text]) => /^slave\d+$/.test(field) && !isPort(Number(/port=(\d+)/.exec(text)?.[1])),
   ).length;
-  return (at.infoNumber('connected_slaves') ?? 0) > readers;
+  return isAbove(at.infoNumber('connected_slaves'), readers);
 };
 
 /** Seconds that a restarted replica may take until its link is expected to be up: a diskless copy alone waits 5 s. */

@@ -18,9 +18,8 @@ function held(
   if (entries === undefined) {
     const normal = at.infoNumber('mem_clients_normal');
     // Each client may be receiving a large reply, and only the sum is known.
-    return normal === undefined
-      ? null
-      : { total: normal - readSoon * (at.infoNumber('connected_clients') ?? 0), worst: null };
+    const clients = at.infoNumber('connected_clients');
+    return normal === undefined || clients === undefined ? null : { total: normal - readSoon * clients, worst: null };
   }
   const worst = entries.toSorted((a, b) => b.outputBufferBytes - a.outputBufferBytes)[0];
   return {

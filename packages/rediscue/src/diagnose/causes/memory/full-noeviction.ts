@@ -1,4 +1,5 @@
 import { bytes, mebibyte } from '../../../common/bytes.ts';
+import { sumOfReported } from '../../../facts/info.ts';
 import { defineCause, type EndpointView } from '../define.ts';
 import { call, changeSettings, fix } from '../fixes/index.ts';
 import { keyCounts } from '../live/index.ts';
@@ -60,7 +61,7 @@ export default defineCause({
     const policy = at.info('maxmemory_policy') ?? at.config('maxmemory-policy');
     const reason = whyNothing(at, policy);
     const isRefused = write?.error === 'OOM';
-    const uncounted = at.infoNumber('mem_not_counted_for_evict') ?? 0;
+    const uncounted = sumOfReported({ get: at.info }, 'mem_not_counted_for_evict');
     const isOver =
       write?.state !== 'ok' &&
       at.info('role') === 'master' &&

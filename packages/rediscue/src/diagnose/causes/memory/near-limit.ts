@@ -1,6 +1,7 @@
 import { bytes, parseBytes } from '../../../common/bytes.ts';
+import { dataSizeIn } from '../../../facts/info.ts';
 import { defineCause } from '../define.ts';
-import { call, changeSettings, fix, infoLines } from '../fixes/index.ts';
+import { call, changeSettings, fix, infoLines, run } from '../fixes/index.ts';
 import { thresholds } from '../thresholds.ts';
 import { raised } from './room.ts';
 
@@ -9,18 +10,30 @@ export default defineCause({
   title: 'Memory is more than 80 % full',
   meaning: 'With a little more data, or a burst of client buffers, writes are refused or keys are evicted.',
   detection:
-    'INFO: `used_memory` is above 80 % of `maxmemory`. If every key may be evicted, a full memory is normal ' +
-    'for a cache and only `info`. Whether it hurts is `memory/eviction-churn`.',
+    'INFO: `used_memory` is above 80 % of `maxmemory` (at Upstash: `total_data_size` of `max_data_size`). ' +
+    'If every key may be evicted, a full memory is normal for a cache and only `info`. Whether it hurts is `memory/eviction-churn`.',
   advice: 'Raise the limit in time, let keys expire, or remove what uses the most memory.',
   source: 'redis.io, "Key eviction"',
   needs: ['info'],
   detect: (at) => {
-    const used = at.infoNumber('used_memory');
-    const limit = at.infoNumber('maxmemory') ?? at.configNumber('maxmemory');
+    const { usedBytes: used, limitBytes, isQuota } = dataSizeIn({ get: at.info });
+    const limit = limitBytes ?? (isQuota ? undefined : at.configNumber('maxmemory'));
     if (used === undefined || !limit || used <= limit * thresholds.memoryShare) return null;
     const policy = at.info('maxmemory_policy') ?? at.config('maxmemory-policy') ?? '';
-    const more = raised(at, limit);
     const isCache = policy.startsWith('allkeys-');
+    if (isQuota)
+      return {
+        summary:
+          `${at.subject} holds ${Math.round((used / limit) * 100)} % of the data that its plan allows ` +
+          `(${bytes(used)} of ${bytes(limit)}).${policy === 'noeviction' ? ' At 100 %, writes fail.' : ''}`,
+        evidence: ['info'],
+        severity: policy !== 'noeviction' && policy !== '' && 'info',
+        remedies: [
+          fix('Change to a larger plan, or let keys expire earlier'),
+          fix('See what takes the space', run('rediscue', 'keys')),
+        ],
+      };
+    const more = raised(at, limit);
     return {
       summary:
         `The memory of ${at.subject} is ${Math.round((used / limit) * 100)} % full (${bytes(used)} of ` +
@@ -42,9 +55,20 @@ export default defineCause({
     };
   },
   examples: {
-    bad: [{ name: '90 % under noeviction', facts: { info: { value: { used_memory: '966367641' } } } }],
+    bad: [
+      { name: '90 % under noeviction', facts: { info: { value: { used_memory: '966367641' } } } },
+      {
+        name: "90 % of an Upstash plan's size",
+        facts: { info: { value: { total_data_size: '900', max_data_size: '1000' } } },
+        says: 'that its plan allows',
+      },
+    ],
     good: [
       { name: 'half full', facts: { info: { value: { used_memory: '536870912' } } } },
+      {
+        name: 'Upstash with a full cache in front of little data',
+        facts: { info: { value: { used_memory: '966367641', total_data_size: '100', max_data_size: '1000' } } },
+      },
       { name: 'no limit is set', facts: { info: { value: { used_memory: '966367641', maxmemory: '0' } } } },
     ],
   },

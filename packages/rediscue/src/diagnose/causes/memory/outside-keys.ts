@@ -1,4 +1,5 @@
 import { bytes } from '../../../common/bytes.ts';
+import { dataSizeIn, sumOfReported } from '../../../facts/info.ts';
 
 /** What a server says of its memory: fields of INFO, in bytes. */
 export interface ServerMemory {
@@ -20,7 +21,8 @@ const parts: readonly (readonly [field: string, name: string])[] = [
 
 /** Says that the keys are less than half of what fills the memory, and what is more; null where they are it. */
 export function memoryOutsideKeys(keyBytes: number, servers: readonly ServerMemory[]): string | null {
-  const sum = (field: string) => servers.reduce((total, { info }) => total + (Number(info.get(field)) || 0), 0);
+  const sum = (field: string) => servers.reduce((total, { info }) => total + sumOfReported(info, field), 0);
+  if (servers.some(({ info }) => dataSizeIn(info).isQuota || !info.has('used_memory_startup'))) return null;
   const used = sum('used_memory');
   const outside = used - sum('used_memory_startup') - keyBytes;
   if (outside < leastBytes || outside <= used / 2) return null;

@@ -1,4 +1,5 @@
 import { bytes, parseBytes } from '../../../common/bytes.ts';
+import { isAbove } from '../../../facts/info.ts';
 import { compose } from '../compose-examples.ts';
 import { type DeclaredConnection, declaredConnections } from '../declared/connections.ts';
 import { about, inServers, programs } from '../declared/faults.ts';
@@ -29,10 +30,9 @@ function stopEvicting(at: EndpointView): Action[] {
   // Without INFO, nobody knows how full it is.
   if (at.infoNumber('used_memory') === undefined)
     return [fix('Move caches to a server of their own. Then set `noeviction`, if the memory is far from full')];
-  const title =
-    (at.infoNumber('evicted_keys') ?? 0) > 0
-      ? 'This server has been full before, so move caches to a server of their own first. Then turn eviction off'
-      : 'Refuse writes when memory is full, and move caches to a server of their own';
+  const title = isAbove(at.infoNumber('evicted_keys'), 0)
+    ? 'This server has been full before, so move caches to a server of their own first. Then turn eviction off'
+    : 'Refuse writes when memory is full, and move caches to a server of their own';
   return changeSettings(at, { 'maxmemory-policy': 'noeviction' }, { title });
 }
 

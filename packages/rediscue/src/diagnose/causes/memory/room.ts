@@ -1,4 +1,5 @@
 import { mebibyte } from '../../../common/bytes.ts';
+import { isAbove } from '../../../facts/info.ts';
 import type { EndpointView } from '../define.ts';
 import { thresholds } from '../thresholds.ts';
 
@@ -30,11 +31,11 @@ const leastStep = 4 * mebibyte;
  * machine has no room. It grows from the limit in large steps, so it stays the same while the used memory varies.
  */
 export function raisedMebibytes(at: EndpointView, limit: number): number | null {
-  const used = at.infoNumber('used_memory') ?? 0;
+  const used = at.infoNumber('used_memory');
   let wanted = Math.max(limit * 1.5, limit + leastStep);
   // A limit that was lowered may lie far below what is used.
-  while (used > wanted * (thresholds.memoryShare - 0.02)) wanted *= 1.5;
-  const now = Math.max(limit, used);
+  while (isAbove(used, wanted * (thresholds.memoryShare - 0.02))) wanted *= 1.5;
+  const now = Math.max(limit, used ?? limit);
   const most = now + (room(at) ?? Number.POSITIVE_INFINITY);
   if (wanted <= most) return Math.ceil(wanted / mebibyte);
   const step = Math.max(mebibyte, limit / 20);
@@ -54,4 +55,4 @@ export const fitsBelow = (at: EndpointView, limit: number): boolean =>
 
 /** The server is full or nearly full with this limit. 0 is no limit. */
 export const isNearlyFull = (at: EndpointView, limit: number): boolean =>
-  limit > 0 && (at.infoNumber('used_memory') ?? 0) > limit * thresholds.memoryShare;
+  limit > 0 && isAbove(at.infoNumber('used_memory'), limit * thresholds.memoryShare);

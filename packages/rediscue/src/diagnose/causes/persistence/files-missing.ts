@@ -1,5 +1,6 @@
 import { plural } from '../../../common/plural.ts';
 import type { DataFact } from '../../../facts/index.ts';
+import { isAbove } from '../../../facts/info.ts';
 import { type CauseFinding, defineCause, type EndpointView } from '../define.ts';
 import { dataOf, fileOf } from '../example-servers.ts';
 import { administer, fix, infoLines, run } from '../fixes/index.ts';
@@ -78,7 +79,7 @@ function logFinding(at: EndpointView, log: NonNullable<DataFact['appendOnly']>):
 /** A snapshot that this server has written, and that is no longer there. */
 function snapshotFinding(at: EndpointView, snapshot: DataFact['snapshot']): CauseFinding | null {
   const name = at.config('dbfilename') ?? 'dump.rdb';
-  const wrote = (at.infoNumber('rdb_saves') ?? 0) > 0 && name === (directive(at, 'dbfilename') ?? 'dump.rdb');
+  const wrote = isAbove(at.infoNumber('rdb_saves'), 0) && name === (directive(at, 'dbfilename') ?? 'dump.rdb');
   const isSaving = !isIdle(at, 'rdb_bgsave_in_progress') || at.info('rdb_last_bgsave_status') !== 'ok';
   if (snapshot?.state !== 'missing' || !at.config('save')?.trim() || !wrote || isSaving || !keyCounts(at)?.keys)
     return null;

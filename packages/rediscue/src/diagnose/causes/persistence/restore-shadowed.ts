@@ -15,10 +15,12 @@ const timeOf = (iso: string | null | undefined): number | undefined =>
 /** Keys that were deleted or expired since the start: so many may be missing although the snapshot was loaded. */
 function gone(at: EndpointView): number {
   const calls = (command: string) => Number(/calls=(\d+)/.exec(at.info(`cmdstat_${command}`) ?? '')?.[1] ?? 0);
+  const [expired, evicted] = [at.infoNumber('expired_keys'), at.infoNumber('evicted_keys')];
+  if (expired === undefined || evicted === undefined) return Number.POSITIVE_INFINITY;
   if (calls('flushall') + calls('flushdb') + calls('swapdb') > 0) return Number.POSITIVE_INFINITY;
   return (
-    (at.infoNumber('expired_keys') ?? 0) +
-    (at.infoNumber('evicted_keys') ?? 0) +
+    expired +
+    evicted +
     calls('del') +
     calls('unlink') +
     calls('getdel') +

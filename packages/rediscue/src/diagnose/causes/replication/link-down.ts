@@ -1,4 +1,5 @@
 import { type Address, addressText } from '../../../common/address.ts';
+import { isAbove } from '../../../facts/info.ts';
 import { agedText } from '../backup/backups.ts';
 import { cite, defineCause, type EndpointView } from '../define.ts';
 import { unconnected } from '../example-parts.ts';
@@ -172,7 +173,7 @@ function isAhead(replica: EndpointView, primary: EndpointView): boolean {
   if (keyCounts(replica)?.keys === 0) return false;
   const [id, offset = 0] = [replica.info('master_replid'), replica.infoNumber('slave_repl_offset')];
   if (id === primary.info('master_replid')) return offset > (primary.infoNumber('master_repl_offset') ?? offset);
-  return id !== primary.info('master_replid2') || offset >= (primary.infoNumber('second_repl_offset') ?? 0);
+  return id !== primary.info('master_replid2') || !isAbove(primary.infoNumber('second_repl_offset'), offset);
 }
 
 function follow(at: EndpointView, successor: EndpointView): Action {

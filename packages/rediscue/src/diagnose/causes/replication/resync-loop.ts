@@ -205,8 +205,11 @@ function isOver(at: EndpointView, copies: readonly LogEvent[]): boolean {
 /** As large as the remedy makes them: the reason of the former copies is gone. */
 function hasRoom(at: EndpointView): boolean {
   const hard = /(?:replica|slave) (\d+)/.exec(at.config('client-output-buffer-limit') ?? '')?.[1];
-  const backlog = at.infoNumber('repl_backlog_size') ?? 0;
-  return backlog >= 64 * mebibyte || (hard !== undefined && (Number(hard) === 0 || Number(hard) >= 1024 * mebibyte));
+  const backlog = at.infoNumber('repl_backlog_size');
+  return (
+    (backlog !== undefined && backlog >= 64 * mebibyte) ||
+    (hard !== undefined && (Number(hard) === 0 || Number(hard) >= 1024 * mebibyte))
+  );
 }
 
 function onPrimary(at: EndpointView): CauseFinding | null {

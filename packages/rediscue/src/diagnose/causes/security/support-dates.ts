@@ -1,4 +1,5 @@
 import { months } from '../../../common/months.ts';
+import { serverKind } from '../../../facts/server-kind.ts';
 /**
  * The last day on which a version gets fixes from its authors. As of 2026-12-20. Only certain dates are listed: other
  * versions get no finding. A distribution may still fix its own package of an old version.
@@ -62,22 +63,18 @@ export interface Version {
   number: string;
 }
 
-const managed =
-  /\.(amazonaws\.com|cache\.windows\.net|redis\.azure\.net|redis-cloud\.com|redislabs\.com|upstash\.io|aivencloud\.com|ondigitalocean\.com|render\.com|rlwy\.net|memorystore\.[\w.-]+|googleapis\.com)$/i;
+/** Providers that upgrade the server too, although `serverKind` can't name their service. */
+const hosted = /\.(amazonaws\.com|ondigitalocean\.com|render\.com|rlwy\.net|memorystore\.[\w.-]+|googleapis\.com)$/i;
 
 /**
  * The version of a server whose owner has to upgrade it, by its INFO and host. Undefined for other products, and for
  * managed services.
  */
 export function maintainedVersion(info: (field: string) => string | undefined, host: string): Version | undefined {
-  if (managed.test(host) || /amazon/i.test(info('os') ?? '')) return undefined;
+  if (hosted.test(host) || serverKind({ host, info: { get: info } }) !== null) return undefined;
   const valkey = info('valkey_version');
   if (valkey !== undefined) return { product: 'Valkey', number: valkey };
   const redis = info('redis_version');
-  const isOther =
-    (info('server_name') ?? 'redis') !== 'redis' ||
-    ['dragonfly_version', 'keydb_version', 'garnet_version', 'kvrocks_version'].some(
-      (field) => info(field) !== undefined,
-    );
+  const isOther = (info('server_name') ?? 'redis') !== 'redis';
   return redis === undefined || isOther ? undefined : { product: 'Redis', number: redis };
 }

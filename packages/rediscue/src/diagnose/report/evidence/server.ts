@@ -6,6 +6,8 @@ import { answered, fields, list, type Say } from './words.ts';
 /** The fields that a family of causes uses. */
 const infoFields: Record<string, readonly string[]> = {
   memory: [
+    'total_data_size',
+    'max_data_size',
     'used_memory',
     'maxmemory',
     'maxmemory_policy',

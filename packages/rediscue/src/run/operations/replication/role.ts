@@ -1,5 +1,6 @@
 import { addressText, parseAddress } from '../../../common/address.ts';
 import { isRediscueError } from '../../../common/errors.ts';
+import { infoNumber, roleNamed } from '../../../facts/info.ts';
 import { runErrors } from '../../errors.ts';
 import type { RunServer } from '../../server.ts';
 import type { Tools } from '../../tools.ts';
@@ -7,9 +8,9 @@ import type { Tools } from '../../tools.ts';
 /** The primary that a server copies, as `127.0.0.1:6379`; null if it is a primary itself. */
 export async function primaryOf(server: RunServer): Promise<string | null> {
   const info = await server.info();
-  return info.get('role') === 'slave'
-    ? addressText({ host: info.get('master_host') ?? '', port: Number(info.get('master_port')) })
-    : null;
+  if (roleNamed(info.get('role')) !== 'replica') return null;
+  const [host, port] = [info.get('master_host'), infoNumber(info, 'master_port')];
+  return host === undefined || port === undefined ? 'a primary that it does not name' : addressText({ host, port });
 }
 
 /** Host and port, as Redis commands take them. */

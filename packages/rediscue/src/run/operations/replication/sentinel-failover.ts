@@ -2,6 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { z } from 'zod';
 import { addressText } from '../../../common/address.ts';
 import { isRediscueError } from '../../../common/errors.ts';
+import { infoNumber } from '../../../facts/info.ts';
 import {
   parseInfoReplicas,
   parseSentinelAddress,
@@ -172,7 +173,8 @@ async function allKnow(sentinels: readonly RunServer[], name: string, old: strin
 /** All connected replicas have every write. */
 async function hasCopies(primary: RunServer): Promise<boolean> {
   const info = await primary.info();
-  const offset = Number(info.get('master_repl_offset'));
+  const offset = infoNumber(info, 'master_repl_offset');
+  if (offset === undefined) return false;
   const online = parseInfoReplicas(info).filter(({ state }) => state === 'online').length;
   const offsets = [...info].flatMap(([field, value]) =>
     /^slave\d+$/.test(field) ? Number(/offset=(\d+)/.exec(value)?.[1]) : [],

@@ -48,7 +48,9 @@ const records = [
     record: 'rediscue:no_primary',
     expr: [
       '1 - clamp_max(count by (group) (',
-      '  redis_instance_info{role="master"} unless on (group, instance) redis_cluster_state == 0',
+      // KeyDB's active replicas take writes, and Upstash names no role.
+      '  redis_instance_info{role=~"master|active-replica|",redis_mode!="sentinel"}',
+      '  unless on (group, instance) redis_cluster_state == 0',
       '), 1)',
       'or clamp_max(count by (group) (redis_up), 1)',
       'unless on (group) (',

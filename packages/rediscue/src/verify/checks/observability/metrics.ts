@@ -70,7 +70,12 @@ async function executedBy(redis: UsedRedis, endpoint: Endpoint, signal: AbortSig
   await connection.call(['PING'], options);
   connection.close();
   const info = parseInfo(await redis.ask(endpoint, ['INFO', 'all']));
-  return { id: info?.get('run_id') ?? '', executed: numberOf(info?.get('total_commands_processed')) ?? 0 };
+  const [id, executed] = [info?.get('run_id'), numberOf(info?.get('total_commands_processed'))];
+  if (id === undefined || executed === undefined)
+    throw new CheckFailed(
+      `The metrics of ${endpoint.subject} can't be checked: its INFO has no run_id or no count of commands.`,
+    );
+  return { id, executed };
 }
 
 /** 0: there is none. */

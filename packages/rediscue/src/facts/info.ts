@@ -1,0 +1,49 @@
+/**
+ * The fields of INFO. Managed services and proxies leave out most of them, so each function here returns `undefined`
+ * for a field that is missing. That means unknown: never zero, empty or "no primary".
+ */
+export interface InfoFields {
+  get(field: string): string | undefined;
+}
+
+export function infoNumber(info: InfoFields | undefined, field: string): number | undefined {
+  const text = info?.get(field)?.trim();
+  return text && Number.isFinite(Number(text)) ? Number(text) : undefined;
+}
+
+/** The number is known, and above the limit. */
+export const isAbove = (value: number | undefined, limit: number): boolean => value !== undefined && value > limit;
+
+/** The sum of those of the fields that the server reports: a lower bound. */
+export const sumOfReported = (info: InfoFields, ...fields: string[]): number =>
+  fields.flatMap((field) => infoNumber(info, field) ?? []).reduce((sum, value) => sum + value, 0);
+
+/** A value that a service prints only to have the field. Every ElastiCache Serverless cache has `run_id:0`. */
+export const isPlaceholder = (field: string, value: string): boolean => field === 'run_id' && /^0*$/.test(value);
+
+/** KeyDB's `active-replica` copies another server, and takes writes too. */
+const roles = new Map<string | undefined, 'primary' | 'replica'>([
+  ['master', 'primary'],
+  ['active-replica', 'primary'],
+  ['slave', 'replica'],
+]);
+
+/** What the word in the field `role` means. Upstash has no such field. */
+export const roleNamed = (word: string | undefined): 'primary' | 'replica' | undefined => roles.get(word);
+
+export interface DataSize {
+  usedBytes: number | undefined;
+  /** 0: there is no limit. */
+  limitBytes: number | undefined;
+  /** The limit is that of the provider's plan, and not `maxmemory`. */
+  isQuota: boolean;
+}
+
+/** How much a server holds and may hold. At Upstash, `used_memory` and `maxmemory` only describe a cache in front. */
+export function dataSizeIn(info: InfoFields | undefined): DataSize {
+  const isQuota = info?.get('total_data_size') !== undefined;
+  const used = infoNumber(info, isQuota ? 'total_data_size' : 'used_memory');
+  const limitBytes = infoNumber(info, isQuota ? 'max_data_size' : 'maxmemory');
+  // No running server uses no memory at all.
+  return { usedBytes: used === 0 && !isQuota ? undefined : used, limitBytes, isQuota };
+}

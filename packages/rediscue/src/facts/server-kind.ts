@@ -1,0 +1,164 @@
+import type { CloudFact } from './cloud.ts';
+import type { InfoFields } from './info.ts';
+
+/** A Redis that a provider runs. It has no redis.conf, and its settings and users are changed in the provider's way. */
+interface ManagedService {
+  provider: CloudFact['instances'][number]['provider'];
+  /** Completes "Change it …". */
+  settings: string;
+  /** Completes "Manage users …". */
+  users: string;
+  /** Each command counts towards the bill, or towards a limit of the plan. */
+  countsCommands?: true;
+}
+
+/** What answers at an address, if it is not an ordinary Redis or Valkey. */
+export interface ServerKind {
+  product: string;
+  /** Null: a program that its users run themselves. */
+  service: ManagedService | null;
+  /** `seen`: the server, or its provider's API, names it. `guessed`: from the host name, or from the form of INFO. */
+  basis: 'seen' | 'guessed';
+}
+
+/** What is known of a server. Everything may be missing. */
+export interface ServerSigns {
+  host?: string | undefined;
+  info?: InfoFields | undefined;
+  /** Its error replies. */
+  replies?: readonly string[];
+}
+
+interface Row extends Omit<ServerKind, 'basis'> {
+  host?: RegExp;
+  /** Its INFO names it. */
+  isNamedIn?: (info: InfoFields) => boolean;
+  /** Its INFO has this form, which others may have too. */
+  hasFormOf?: (info: InfoFields) => boolean;
+  reply?: RegExp;
+}
+
+const has = (field: string) => (info: InfoFields) => info.get(field) !== undefined;
+const isAtAws = (info: InfoFields): boolean => /^Amazon ElastiCache/i.test(info.get('os') ?? '');
+/** One shard, and about ten fields. */
+const isServerless = (info: InfoFields): boolean =>
+  info.get('redis_mode') === 'cluster' &&
+  has('arch_bits')(info) &&
+  ['run_id', 'process_id', 'used_memory'].every((field) => info.get(field) === undefined);
+
+const inConsole = (provider: ManagedService['provider'], where: string): ManagedService => ({
+  provider,
+  settings: `in ${where}`,
+  users: `in ${where}`,
+});
+const awsUsers = 'with the users and user groups of ElastiCache (aws elasticache create-user)';
+
+/** Of two rows that fit equally well, the first counts. */
+const rows: readonly Row[] = [
+  {
+    product: 'Upstash',
+    service: { ...inConsole('upstash', 'the Upstash console (https://console.upstash.com)'), countsCommands: true },
+    host: /\.upstash\.io$/i,
+    isNamedIn: has('upstash_version'),
+    reply: /\bupstash\.com\//i,
+  },
+  {
+    product: 'ElastiCache Serverless',
+    service: {
+      provider: 'aws',
+      settings: 'in the AWS console, which offers only usage limits and snapshots for a serverless cache',
+      users: awsUsers,
+      countsCommands: true,
+    },
+    host: /\.serverless\..*\.cache\.amazonaws\.com(\.cn)?$/i,
+    isNamedIn: (info) => isAtAws(info) && isServerless(info),
+    hasFormOf: isServerless,
+  },
+  {
+    product: 'MemoryDB',
+    service: {
+      provider: 'aws',
+      settings: "in the cluster's parameter group",
+      users: 'with the users and ACLs of MemoryDB (aws memorydb create-user)',
+    },
+    host: /\.memorydb\..*amazonaws\.com(\.cn)?$/i,
+    isNamedIn: (info) => /^Amazon MemoryDB/i.test(info.get('os') ?? ''),
+  },
+  {
+    product: 'ElastiCache',
+    service: { provider: 'aws', settings: "in the cache's parameter group", users: awsUsers },
+    host: /\.cache\.amazonaws\.com(\.cn)?$/i,
+    isNamedIn: isAtAws,
+  },
+  {
+    product: 'Azure Cache for Redis',
+    service: inConsole('azure', 'the Azure portal'),
+    host: /\.redis\.cache\.windows\.net$/i,
+  },
+  {
+    product: 'Azure Managed Redis',
+    service: inConsole('azure', 'the Azure portal'),
+    host: /\.(redis\.azure|redisenterprise\.cache\.azure)\.net$/i,
+  },
+  {
+    product: 'Redis Cloud',
+    service: inConsole('redis-cloud', 'the Redis Cloud console (https://cloud.redis.io)'),
+    host: /\.(redislabs\.com|redis-cloud\.com|rlrcp\.com|db\.redis\.io)$/i,
+  },
+  // Redis Cloud and Azure Managed Redis run it too. Its proxy has no clock for eviction, and no program file.
+  {
+    product: 'Redis Cloud or Redis Software',
+    service: inConsole('other', "the database's console"),
+    hasFormOf: (info) => info.get('lru_clock') === '0' && info.get('config_file') === '' && !has('executable')(info),
+  },
+  { product: 'Aiven', service: inConsole('other', 'the Aiven console'), host: /\.aivencloud\.com$/i },
+  {
+    product: 'DigitalOcean',
+    service: inConsole('other', 'the DigitalOcean control panel'),
+    host: /\.db\.ondigitalocean\.com$/i,
+  },
+  {
+    product: 'Render Key Value',
+    service: inConsole('other', 'the Render dashboard'),
+    host: /-(redis|keyvalue)\.render\.com$/i,
+  },
+  { product: 'Dragonfly', service: null, isNamedIn: has('dragonfly_version') },
+  { product: 'Garnet', service: null, isNamedIn: has('garnet_version') },
+  { product: 'Kvrocks', service: null, isNamedIn: has('kvrocks_version') },
+  {
+    product: 'KeyDB',
+    service: null,
+    isNamedIn: (info) => has('keydb_version')(info) || info.get('role') === 'active-replica',
+  },
+];
+
+/**
+ * What kind of server this is. Null: an ordinary Redis or Valkey, as far as anything shows. A service that runs one of
+ * the other programs is still that service, so its host name comes before their INFO.
+ */
+export function serverKind({ host = '', info, replies = [] }: ServerSigns): ServerKind | null {
+  const isNamed = ({ isNamedIn, reply }: Row) =>
+    (info !== undefined && isNamedIn?.(info) === true) || replies.some((each) => reply?.test(each));
+  const row =
+    rows.find((each) => each.service !== null && isNamed(each)) ??
+    rows.find((each) => each.host?.test(host.replace(/\.$/, ''))) ??
+    rows.find(isNamed) ??
+    rows.find(({ hasFormOf }) => info !== undefined && hasFormOf?.(info));
+  return row ? { product: row.product, service: row.service, basis: isNamed(row) ? 'seen' : 'guessed' } : null;
+}
+
+/** The kind of an instance that its provider's API has described. */
+export function kindOfInstance(provider: ManagedService['provider'], product: string): ServerKind {
+  const service = rows.find((row) => row.product === product)?.service;
+  return { product, service: service ?? inConsole(provider, `the console of ${product}`), basis: 'seen' };
+}
+
+/** "cache:6379 is Upstash", or "cache:6379 seems to be Upstash". */
+export const kindText = (name: string, { product, basis }: Pick<ServerKind, 'product' | 'basis'>): string =>
+  `${name} ${basis === 'seen' ? 'is' : 'seems to be'} ${product}`;
+
+/** The fields of INFO that `serverKind` reads, for readers that don't keep them all. */
+export const kindFields: readonly string[] = [
+  ...['upstash_version', 'dragonfly_version', 'garnet_version', 'kvrocks_version', 'keydb_version', 'os', 'role'],
+  ...['redis_mode', 'arch_bits', 'run_id', 'process_id', 'used_memory', 'lru_clock', 'config_file', 'executable'],
+];
