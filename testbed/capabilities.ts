@@ -10,6 +10,7 @@ const works = (command: string, ...args: string[]) =>
 /** For programs that take long to start. */
 const isInstalled = (program: string) =>
   (process.env.PATH ?? '').split(delimiter).some((folder) => existsSync(join(folder, program)));
+const pythonModules = JSON.stringify(['redis', 'hiredis', 'gevent', 'eventlet', 'uvloop']);
 const isRoot = process.getuid?.() === 0;
 
 /** What a test may need besides Node.js: whether it is there, and how to get it. */
@@ -43,6 +44,19 @@ export const capabilities = {
   tracer: {
     has: () => works('strace', '-f', '-o', '/dev/null', 'true'),
     how: 'install strace (Debian: apt-get install strace)',
+  },
+  pythonClients: {
+    has: () =>
+      works('/usr/bin/python3', '-c', `import importlib.util as u; exit(not all(map(u.find_spec, ${pythonModules})))`),
+    how: 'on Debian: apt-get install python3-redis python3-hiredis python3-gevent python3-eventlet python3-uvloop',
+  },
+  rubyClients: {
+    has: () => works('ruby', '-e', '%w[redis hiredis bundler].each { |name| gem name }'),
+    how: 'on Debian: apt-get install ruby-redis ruby-hiredis bundler',
+  },
+  phpClients: {
+    has: () => works('php', '-r', 'exit(class_exists("Redis") && stream_resolve_include_path("Predis") ? 0 : 1);'),
+    how: 'on Debian: apt-get install php-cli php-redis php-predis',
   },
   postgresql: {
     has: () => postgresqlFolder() !== null && (!isRoot || works('setpriv', '--reuid=65534', 'true')),

@@ -73,6 +73,7 @@ export function installTestPackages() {
     netavark: 'netavark',
     'aardvark-dns': 'aardvark-dns',
     jq: 'jq',
+    strace: 'strace',
     'chromium-headless-shell': 'chromium-headless-shell',
     promtool: 'prometheus',
     amtool: 'prometheus-alertmanager',
@@ -80,9 +81,17 @@ export function installTestPackages() {
     'prometheus-node-exporter': 'prometheus-node-exporter',
     'prometheus-blackbox-exporter': 'prometheus-blackbox-exporter',
   };
+  // Real clients, for the tests of `diagnose -- COMMAND`. They have no program to look for.
+  const libraries = [
+    ...['redis', 'hiredis', 'gevent', 'eventlet', 'uvloop'].map((name) => `python3-${name}`),
+    ...['ruby-redis', 'ruby-hiredis', 'bundler', 'php-cli', 'php-redis', 'php-predis'],
+  ];
+  const isInstalled = (name) =>
+    spawnSync('dpkg-query', ['--status', name], { encoding: 'utf8' }).stdout?.includes('Status: install ok installed');
   const missing = Object.entries(wanted)
     .filter(([program]) => !onPath(program))
     .map(([, name]) => name)
+    .concat(libraries.filter((name) => !isInstalled(name)))
     .concat(hasServer() ? [] : apt.server);
   // A machine of CI is thrown away, so dpkg need not wait for the disk after each file.
   const hurried = { ...apt, install: [...apt.install, '-o', 'Dpkg::Options::=--force-unsafe-io'] };
