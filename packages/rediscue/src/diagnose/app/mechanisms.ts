@@ -1,6 +1,7 @@
 import type { HookEvent } from './events.ts';
 import { pythonHook } from './python-hook.ts';
 import { rubyHook } from './ruby-hook.ts';
+import { strace } from './strace/index.ts';
 
 /** How the app will be started. */
 export interface Launch {
@@ -35,4 +36,4 @@ export interface Prepared extends Partial<Launch> {
 export type Mechanism = (launch: Launch, context: MechanismContext) => Prepared | null | Promise<Prepared | null>;
 
 /** Those that wrap the command come last. */
-export const mechanisms: readonly Mechanism[] = [pythonHook, rubyHook];
+export const mechanisms: readonly Mechanism[] = [pythonHook, rubyHook, strace];

@@ -1,0 +1,62 @@
+import { constants, open, readFile } from 'node:fs/promises';
+import { basename, join } from 'node:path';
+
+const naming = (names: string) => new RegExp(`(?:^|[\\s/"'(;&|=])(?:${names})(?=$|[\\s"');&|])`);
+const hooked = naming(
+  'node(?:js)?|np[mx]|yarn|pnpm|python[\\d.]*|uvx?|poetry|pipenv|celery|gunicorn|uvicorn|flask|rq|' +
+    'ruby[\\d.]*|bundle|rails|sidekiq|puma|pyenv|rbenv',
+);
+const withoutHook = naming('java|mvnw?|gradlew?|go|air|php[\\d.]*|php-fpm[\\d.]*|dotnet|cargo|bun|deno|mix|perl');
+/** Python ignores PYTHONPATH with these options. */
+const isolatedPython = /python[\d.]* +-[A-Za-z]*[IES]/;
+/** A traced program can't gain privileges, and what these start runs outside their own processes anyway. */
+const untraceable = naming('sudo|doas|su|ssh|docker|docker-compose|podman|podman-compose|kubectl|strace|gdb|dlv');
+const starters = /^(?:(?:ba|da|z)?sh|env|time|timeout|nice|nohup|exec|dotenv|make|foreman|honcho)$/;
+const commandFiles = new Map(Object.entries({ make: ['Makefile'], foreman: ['Procfile'], honcho: ['Procfile'] }));
+
+/**
+ * Whether to run the command under strace, which makes its start much slower: not if a hook will see the app. For a
+ * script or `npm run`, the programs that its text names decide.
+ */
+export async function needsStrace(command: readonly string[], program: string, cwd: string): Promise<boolean> {
+  const [name, words] = [basename(program), command.slice(1)];
+  const start = await startOf(program);
+  const [firstLine = ''] = start.startsWith('#!') ? start.split('\n', 1) : [];
+  let text = `${name} ${firstLine}`;
+  if (/^(?:npm|yarn|pnpm)$/.test(name)) text += ` ${await scriptsNamed(words, cwd)}`;
+  else if (name.startsWith('python')) text = `${name} ${words[0]}`;
+  else if (starters.test(name)) {
+    const files = [...words, ...(commandFiles.get(name) ?? [])];
+    const scripts = await Promise.all(files.map((file) => startOf(file.startsWith('/') ? file : join(cwd, file))));
+    text = [...words, ...scripts.filter((each) => !each.includes('\0')).map(shellLines)].join(' ');
+  } else if (!hooked.test(text) && firstLine !== '') text += ` ${shellLines(start)}`;
+  if (untraceable.test(text)) return false;
+  return withoutHook.test(text) || isolatedPython.test(text) || !hooked.test(text);
+}
+
+/** Of a script in another language, only the first line counts. */
+function shellLines(text: string): string {
+  const [firstLine = ''] = text.split('\n', 1);
+  return firstLine.startsWith('#!') && !/sh\b/.test(firstLine) ? firstLine : text.replace(/^\s*#.*$/gm, '');
+}
+
+async function startOf(path: string): Promise<string> {
+  // Without O_NONBLOCK, a named pipe would hang here.
+  const file = await open(path, constants.O_RDONLY | constants.O_NONBLOCK).catch(() => null);
+  try {
+    if (!(await file?.stat())?.isFile()) return '';
+    const read = await file?.read(Buffer.alloc(16_384));
+    return read?.buffer.toString('utf8', 0, read.bytesRead) ?? '';
+  } finally {
+    await file?.close();
+  }
+}
+
+async function scriptsNamed(words: readonly string[], cwd: string): Promise<string> {
+  try {
+    const { scripts } = JSON.parse(await readFile(join(cwd, 'package.json'), 'utf8'));
+    return words.map((word) => (typeof scripts[word] === 'string' ? scripts[word] : '')).join(' ');
+  } catch {
+    return '';
+  }
+}
