@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { chromiumProgram } from './browser.ts';
 import { canLimitCpu } from './cpu-group.ts';
+import { findProgram } from './managed/programs.ts';
 import { postgresqlFolder } from './postgresql.ts';
 
 const works = (command: string, ...args: string[]) =>
@@ -61,6 +62,14 @@ export const capabilities = {
   postgresql: {
     has: () => postgresqlFolder() !== null && (!isRoot || works('setpriv', '--reuid=65534', 'true')),
     how: 'install PostgreSQL (Debian: apt-get install postgresql); as root with setpriv (util-linux)',
+  },
+  kvrocks: {
+    has: () => findProgram('kvrocks') !== undefined,
+    how: 'install Kvrocks (micromamba create -p ~/.cache/rediscue-tests/kvrocks -c conda-forge kvrocks)',
+  },
+  twemproxy: {
+    has: () => findProgram('nutcracker') !== undefined,
+    how: 'install twemproxy (Debian: apt-get install nutcracker)',
   },
   jq: { has: () => works('jq', '--version'), how: 'install jq (Debian: apt-get install jq)' },
   systemd: { has: () => works('systemd-analyze', '--version'), how: 'install systemd' },

@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
 
 const onPath = (program) =>
@@ -74,6 +75,7 @@ export function installTestPackages() {
     'aardvark-dns': 'aardvark-dns',
     jq: 'jq',
     strace: 'strace',
+    nutcracker: 'nutcracker',
     'chromium-headless-shell': 'chromium-headless-shell',
     promtool: 'prometheus',
     amtool: 'prometheus-alertmanager',
@@ -96,6 +98,18 @@ export function installTestPackages() {
   // A machine of CI is thrown away, so dpkg need not wait for the disk after each file.
   const hurried = { ...apt, install: [...apt.install, '-o', 'Dpkg::Options::=--force-unsafe-io'] };
   if (missing.length > 0) install(hurried, missing);
+  installKvrocks();
+}
+
+/** Debian has no Kvrocks, and conda-forge has. Without it, its tests are skipped and say so. */
+function installKvrocks() {
+  const folder = join(homedir(), '.cache/rediscue-tests/kvrocks');
+  if (onPath('kvrocks') || existsSync(join(folder, 'bin/kvrocks')) || !onPath('micromamba')) return;
+  console.error(`Installing Kvrocks in ${folder}`);
+  if (
+    !run('micromamba', ['create', '-y', '-q', '-p', folder, '-c', 'conda-forge', 'kvrocks=2.14'], { timeout: 300_000 })
+  )
+    console.error('Kvrocks could not be installed.');
 }
 
 function install(manager, packages) {
