@@ -32,7 +32,7 @@ export interface CallOptions {
 /** The words of one command. */
 export type Command = readonly (string | Buffer)[];
 
-type Outcome = Reply | ConnectionLost;
+export type Outcome = Reply | ConnectionLost;
 type Settle = (outcome: Outcome) => void;
 
 const headBytes = 256;
@@ -47,8 +47,9 @@ const looks = 10;
  * After a rejection the connection is closed: a late answer could be taken for another command's.
  */
 export class Connection {
-  readonly #socket: Socket;
-  readonly #decoder: RespDecoder;
+  #socket: Socket;
+  #decoder: RespDecoder;
+  #bounds: Bounds | undefined;
   readonly #waiting: Settle[] = [];
   #lost: ConnectionLost | null = null;
   #head: Buffer = Buffer.alloc(0);
@@ -63,11 +64,9 @@ export class Connection {
 
   constructor(socket: Socket, bounds?: Bounds) {
     this.#socket = socket;
+    this.#bounds = bounds;
     this.#decoder = new RespDecoder(bounds);
-    socket.on('data', this.#onData);
-    socket.on('error', this.#onError);
-    socket.on('end', this.#onClosed);
-    socket.on('close', this.#onClosed);
+    this.#listen('on');
   }
 
   get lost(): ConnectionLost | null {
@@ -91,16 +90,16 @@ export class Connection {
    * `limitAll` says how long to wait.
    */
   async pipeline(commands: readonly Command[], options?: CallOptions): Promise<Reply[]> {
-    const outcomes = await (options === undefined ? this.#send(commands) : this.ask(commands, options));
-    // After a loss, nothing is answered.
-    const last = outcomes.at(-1);
-    if (last instanceof ConnectionLost) throw last;
+    const outcomes = await this.ask(commands, options);
+    const loss = this.#lost && outcomes.find((outcome) => outcome instanceof ConnectionLost);
+    if (loss) throw loss;
     return outcomes as Reply[];
   }
 
   /** As `pipeline`, but never rejects: what was answered before the connection was lost is kept. */
-  async ask(commands: readonly Command[], { timeoutMs, signal }: CallOptions): Promise<Outcome[]> {
-    if (this.#lost || commands.length === 0) return this.#send(commands);
+  async ask(commands: readonly Command[], options?: CallOptions): Promise<Outcome[]> {
+    if (options === undefined || this.#lost || commands.length === 0) return this.#send(commands);
+    const { timeoutMs, signal } = options;
     const timer = deadline(Math.min(timeoutMs, longestTimer), () => this.#giveUp(timeoutMs));
     const stopListening = this.#endWith(signal);
     try {
@@ -138,6 +137,12 @@ export class Connection {
     };
   }
 
+  /** Other limits for the replies from now on. All earlier replies must have arrived. */
+  allow(bounds: Bounds): void {
+    this.#bounds = bounds;
+    this.#decoder = new RespDecoder(bounds);
+  }
+
   close(): void {
     this.#end('closed', 'closed by us');
   }
@@ -150,13 +155,33 @@ export class Connection {
     if (this.#lost) throw this.#lost;
     this.#removeLimit?.();
     this.#socket.pause();
-    this.#socket
-      .off('data', this.#onData)
-      .off('error', this.#onError)
-      .off('end', this.#onClosed)
-      .off('close', this.#onClosed);
+    this.#listen('off');
     this.#lost = new ConnectionLost('closed', 'the socket was given away', this.#head);
     return this.#socket;
+  }
+
+  /** Takes a new socket in the place of the one that was lost. */
+  protected continueOn(socket: Socket): void {
+    this.#listen('off');
+    this.#socket.on('error', () => undefined);
+    this.#socket = socket;
+    this.#decoder = new RespDecoder(this.#bounds);
+    this.#lost = null;
+    this.#listen('on');
+    socket.resume();
+  }
+
+  /** Closes it. `lost` is this loss from now on. */
+  protected giveUpWith(loss: ConnectionLost): void {
+    this.#end(loss.kind, loss.message);
+    this.#lost = loss;
+  }
+
+  #listen(method: 'on' | 'off'): void {
+    this.#socket[method]('data', this.#onData);
+    this.#socket[method]('error', this.#onError);
+    this.#socket[method]('end', this.#onClosed);
+    this.#socket[method]('close', this.#onClosed);
   }
 
   readonly #onData = (chunk: Buffer) => this.#receive(chunk);

@@ -1,4 +1,5 @@
 import type { Command } from './connection.ts';
+import { isErrorOf } from './errors/reply.ts';
 import { parseInfo, parseKeyspace } from './replies/info.ts';
 import { RedisError, type Reply, text } from './resp.ts';
 
@@ -101,7 +102,8 @@ const isEmptyPage = (page: Reply): page is Reply[] =>
   Array.isArray(page) && Array.isArray(page[1]) && page[1].length === 0;
 
 /** "DB index is out of range" and "not allowed in cluster mode" end the search. A missing right or a busy server don't. */
-const isAbsent = ({ code }: RedisError, database: number): boolean => database > 0 && code === 'ERR';
+const isAbsent = (error: RedisError, database: number): boolean =>
+  database > 0 && error.code === 'ERR' && !isErrorOf(error, 'quota', 'busy', 'unavailable', 'login', 'no-right');
 
 /** Runs a command in each database, in one round trip that ends in the database in which it began. */
 async function askEach(
@@ -123,7 +125,8 @@ async function askEach(
   );
 }
 
-async function ignoresSelect(ask: Ask, selected: number): Promise<boolean> {
+/** Whether all database numbers mean the same database. */
+export async function ignoresSelect(ask: Ask, selected: number): Promise<boolean> {
   const [reply] = await ask([select(impossibleDatabase), select(selected)]);
   return !(reply instanceof RedisError);
 }

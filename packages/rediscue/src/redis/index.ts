@@ -1,5 +1,12 @@
 export { type Command, Connection, ConnectionLost } from './connection.ts';
-export { type Ask, findUsedDatabases, hasKeyspaceSection, totalKeys, type UsedDatabase } from './databases.ts';
+export {
+  type Ask,
+  findUsedDatabases,
+  hasKeyspaceSection,
+  ignoresSelect,
+  totalKeys,
+  type UsedDatabase,
+} from './databases.ts';
 export { encodeCommand, encodeCommands } from './encode.ts';
 export { type KeyPattern, keyPattern } from './key-pattern.ts';
 export * from './replies/index.ts';

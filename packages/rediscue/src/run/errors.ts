@@ -1,5 +1,6 @@
 import { defineErrors } from '../common/errors.ts';
 import { quoted } from '../common/quoted.ts';
+import { needsOtherUser } from '../redis/errors/reply.ts';
 
 /** With the commands that confirm or undo it. */
 interface Unconfirmed {
@@ -64,7 +65,7 @@ export const runErrors = defineErrors({
     say: ({ server, command, reply }: { server: string; command: string; reply: string }) =>
       `${server} refused ${command}: ${reply}`,
     hint: ({ reply }: { server: string; command: string; reply: string }) =>
-      /^(NOPERM|NOAUTH|WRONGPASS)/.test(reply) ? 'Set REDIS_ADMIN_URL to the URL of an administrator.' : null,
+      needsOtherUser(reply) ? 'Set REDIS_ADMIN_URL to the URL of an administrator.' : null,
   },
   noServer: {
     code: 'run/no-server',

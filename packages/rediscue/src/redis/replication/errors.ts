@@ -1,4 +1,5 @@
 import { defineErrors } from '../../common/errors.ts';
+import { replyClass, withoutArguments } from '../errors/reply.ts';
 
 interface Refusal {
   /** The reply, as the server wrote it. */
@@ -12,17 +13,14 @@ const advice: Readonly<Record<string, string>> = {
   LOADING: 'The server is still loading its data. Try again soon.',
 };
 
-/** The server has no such command, whoever asks. */
-export const isWithoutReplication = (reply: string): boolean => /unknown command/i.test(reply);
-
 export const replicationErrors = defineErrors({
   refused: {
     code: 'replication/refused',
     exit: 3,
     when: 'The server refuses replication.',
-    say: ({ reply }: Refusal) => `the server refuses replication: ${reply}`,
+    say: ({ reply }: Refusal) => `the server refuses replication: ${withoutArguments(reply)}`,
     hint: ({ reply }: Refusal) =>
-      isWithoutReplication(reply)
+      replyClass(reply) === 'unknown-command'
         ? 'Managed services often allow none, so they have no archive. `rediscue backup create` works without it.'
         : (advice[/^[A-Z]+/.exec(reply)?.[0] ?? ''] ?? null),
   },

@@ -1,4 +1,5 @@
 import { defineErrors } from '../../common/errors.ts';
+import { needsOtherUser } from '../../redis/errors/reply.ts';
 
 export const aclErrors = defineErrors({
   badRule: {
@@ -21,7 +22,7 @@ export const aclErrors = defineErrors({
     when: 'A server doesn’t let us see or change its users.',
     say: ({ server, reply }: { server: string; reply: string }) => `${server} refused to show its users: ${reply}`,
     hint: ({ reply }: { server: string; reply: string }) =>
-      /NOPERM|NOAUTH|permission/.test(reply)
+      needsOtherUser(reply)
         ? 'Set REDIS_ADMIN_URL to the URL of an administrator.'
         : 'Some providers only let you change users in their console or API.',
   },

@@ -4,6 +4,7 @@ import { printable } from '../../common/printable.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
 import { checkDirective } from '../../diagnose/files/redis-conf/check-directive.ts';
 import { canonicalName } from '../../diagnose/probes/server/settings.ts';
+import { isErrorOf } from '../../redis/errors/reply.ts';
 import type { Eviction } from '../../redis/eviction.ts';
 import { isSecretSetting, parseConfig, RedisError } from '../../redis/index.ts';
 import { runErrors } from '../errors.ts';
@@ -123,6 +124,6 @@ async function refuseFixed(server: RunServer, name: string, now: string): Promis
       why: `${server.name} reads ${name} only when it starts`,
       instead: 'Set it where the server is started, or in its configuration file. Then: rediscue run restart-redis',
     });
-  if (/protected config|NOPERM|unknown (sub)?command|not allowed/i.test(text))
+  if (isErrorOf(reply, 'no-right', 'unknown-command', 'login', 'quota'))
     throw runErrors.refused({ server: server.name, command: 'CONFIG SET', reply: text });
 }

@@ -1,3 +1,4 @@
+import { isErrorOf } from '../../redis/errors/reply.ts';
 import { RedisError, text } from '../../redis/index.ts';
 import { CheckFailed } from '../proof.ts';
 import type { Subject } from '../subject.ts';
@@ -14,7 +15,7 @@ type Use = (redis: UsedRedis, shard: Shard, subject: Subject) => Promise<'works'
 /** Whether the server refuses a command as such. Any other error, such as OOM, fails the check. */
 function isMissing(reply: unknown, command: string, shard: Shard, redis: UsedRedis): boolean {
   if (!(reply instanceof RedisError)) return false;
-  if (reply.code === 'NOPERM' || /unknown command|unsupported|not supported/i.test(reply.text)) return true;
+  if (isErrorOf(reply, 'no-right', 'unknown-command')) return true;
   throw refused(shard.endpoint.subject, [command], reply, redis);
 }
 

@@ -36,7 +36,7 @@ function silence(members: readonly Member[]): string | null {
   if (first === undefined) return null;
   const reason = silent.find(({ last }) => last?.failure)?.last?.failure?.reason;
   const who = silent.length === members.length ? '' : ` of ${first.planned.subject.instance}`;
-  return `No data${who}${reason === undefined ? '' : `: ${failureText[reason]}`}`;
+  return `No data${who}${reason === undefined ? '' : `: ${failureText({ reason })}`}`;
 }
 
 /** What some servers say is not all: those that are silent may be the reason. */

@@ -34,7 +34,7 @@ export function serversOf(members: readonly Member[]): Server[] {
 export function serverOf({ planned, last }: Member): Server {
   const about = { instance: planned.subject.instance, role: last?.role ?? null };
   if (last === null) return { ...about, state: 'unknown', says: 'not asked yet' };
-  if (!last.isUp) return { ...about, state: 'broken', says: last.failure ? failureText[last.failure.reason] : 'down' };
+  if (!last.isUp) return { ...about, state: 'broken', says: last.failure ? failureText(last.failure) : 'down' };
   const value = (name: string) => last.samples.find((sample) => sample.name === name)?.value;
   if (last.role === 'replica') {
     const isLinked = value('redis_master_link_up');

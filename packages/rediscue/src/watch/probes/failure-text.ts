@@ -1,7 +1,7 @@
-import type { FailureReason } from './failure.ts';
+import type { FailureReason, ProbeFailure } from './failure.ts';
 
 /** Why a server is not up, in a table. */
-export const failureText: Readonly<Record<FailureReason, string>> = {
+const reasonTexts: Readonly<Record<FailureReason, string>> = {
   'name-unknown': 'its name is unknown',
   refused: 'nothing is running there',
   unreachable: 'no route to it',
@@ -26,4 +26,9 @@ export const failureText: Readonly<Record<FailureReason, string>> = {
   busy: 'busy with a script',
   'cannot-save': "it can't save, and refuses writes",
   'primary-link-down': 'a replica without its primary',
+  'over-quota': 'a limit of its plan is reached',
+  'error-reply': 'it answers with an error',
 };
+
+export const failureText = ({ reason, reply }: Pick<ProbeFailure, 'reason' | 'reply'>): string =>
+  reply === undefined ? reasonTexts[reason] : `${reasonTexts[reason]} (${reply})`;

@@ -1,3 +1,5 @@
+import { isTooManyClients, replyClass } from '../../redis/errors/reply.ts';
+
 /** Why a server does not count as up. `failure-text.ts` has the words for people. */
 export type FailureReason =
   // On the way to it
@@ -27,12 +29,16 @@ export type FailureReason =
   | 'loading'
   | 'busy'
   | 'cannot-save'
-  | 'primary-link-down';
+  | 'primary-link-down'
+  | 'over-quota'
+  | 'error-reply';
 
 export interface ProbeFailure {
   reason: FailureReason;
   /** What the system, OpenSSL or the server calls it: `ECONNREFUSED`, `CERT_HAS_EXPIRED`, `LOADING`. */
   code: string | null;
+  /** The server's own words, where the reason doesn't say it all. */
+  reply?: string;
 }
 
 export const failure = (reason: FailureReason, code: string | null = null): ProbeFailure => ({ reason, code });
@@ -48,9 +54,15 @@ const standstills: Readonly<Record<string, FailureReason>> = {
   DENIED: 'protected-mode',
 };
 
-/** Null for an error that only says what this account may not do. */
+const longestReply = 200;
+
+/** Null for an error that only says that this user may not run the command, or that the server doesn't have it. */
 export function failureOfReply({ code, text }: { code: string; text: string }): ProbeFailure | null {
-  if (/max number of clients/i.test(text)) return failure('too-many-clients');
   const reason = standstills[code];
-  return reason === undefined ? null : failure(reason, code);
+  if (reason !== undefined) return failure(reason, code);
+  if (isTooManyClients(text)) return failure('too-many-clients');
+  const kind = replyClass(text);
+  if (kind === 'no-right' || kind === 'unknown-command') return null;
+  const reply = text.replace(/[\x00-\x1f\x7f]+/g, ' ').slice(0, longestReply);
+  return { reason: kind === 'quota' ? 'over-quota' : 'error-reply', code, reply };
 }

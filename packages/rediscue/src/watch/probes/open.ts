@@ -7,7 +7,8 @@ import { connect } from '../../diagnose/probes/wire/connect.ts';
 import { entitled, withheldBecause } from '../../diagnose/probes/wire/entitled.ts';
 import { alertOf, handshake } from '../../diagnose/probes/wire/handshake.ts';
 import { standIn } from '../../diagnose/probes/wire/resolve.ts';
-import { Connection, ConnectionLost, RedisError, text } from '../../redis/index.ts';
+import { type Connection, ConnectionLost, RedisError, text } from '../../redis/index.ts';
+import { ReopeningConnection } from '../../redis/reopening-connection.ts';
 import { type Credentials, type Endpoint, noTlsFiles, type Target, type TlsFiles } from '../../redis/target/index.ts';
 import { type FailureReason, failure, failureOfReply, type ProbeFailure } from './failure.ts';
 import { addressesOf } from './names.ts';
@@ -53,6 +54,24 @@ const roundTrips = 10;
  * to.
  */
 export async function openConnection(options: OpenOptions): Promise<OpenedConnection | ProbeFailure> {
+  const opened = await openSocket(options);
+  if ('reason' in opened) return opened;
+  const connection = new ReopeningConnection(opened.socket, async () => {
+    const again = await openSocket(options);
+    return 'reason' in again ? null : again.socket;
+  });
+  const refused = options.logsIn
+    ? await logIn(connection, entitled(options.endpoint, options.target), opened.steps)
+    : null;
+  if (refused === null || refused === 'admin')
+    return { connection, certificateUntil: opened.certificateUntil, isAdminRefused: refused === 'admin' };
+  connection.close();
+  return refused;
+}
+
+async function openSocket(
+  options: OpenOptions,
+): Promise<{ socket: Socket; certificateUntil: number | null; steps: OpenSteps } | ProbeFailure> {
   const { endpoint, signal, limitMs } = options;
   const left = countdown(limitMs);
   const target = entitled(endpoint, options.target);
@@ -75,12 +94,7 @@ export async function openConnection(options: OpenOptions): Promise<OpenedConnec
     secured.socket.destroy();
     return failure('password-withheld');
   }
-  const connection = new Connection(secured.socket);
-  const refused = options.logsIn ? await logIn(connection, target, steps) : null;
-  if (refused === null || refused === 'admin')
-    return { connection, certificateUntil: secured.certificateUntil, isAdminRefused: refused === 'admin' };
-  connection.close();
-  return refused;
+  return { ...secured, steps };
 }
 
 const connectReasons: Readonly<Record<string, FailureReason>> = {

@@ -1,3 +1,4 @@
+import { isErrorOf } from '../../redis/errors/reply.ts';
 import { type Command, RedisError, type Reply } from '../../redis/index.ts';
 import type { Sample } from '../metrics/sample.ts';
 import { failureOfReply } from './failure.ts';
@@ -79,4 +80,4 @@ export class QuestionBook {
   }
 }
 
-const isForbidden = (reply: Reply): boolean => reply instanceof RedisError && reply.code === 'NOPERM';
+const isForbidden = (reply: Reply): boolean => isErrorOf(reply, 'no-right');

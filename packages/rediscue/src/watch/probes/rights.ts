@@ -1,15 +1,18 @@
+import { isUnknownCommand } from '../../redis/errors/reply.ts';
 import { RedisError, type Reply } from '../../redis/index.ts';
 import { failureOfReply, type ProbeFailure } from './failure.ts';
 
-type Asked = 'name' | 'ping' | 'info';
+type Asked = 'name' | 'ping' | 'info' | 'key';
 
 /** A command that was refused is sent again after this: rights change. */
 export const refusedMs = 3_600_000;
 
-/** What this account may not do. It is not tried again with each probe: servers count refusals. */
+/** What this account may not do, or the server doesn't have. It is not tried again with each probe: servers count refusals. */
 export class Rights {
   /** By the monotonic clock, in ms. */
   readonly #refusedAt = new Map<Asked, number>();
+  /** It has no INFO for anybody, as a proxy. */
+  lacksInfo = false;
 
   mayAsk(what: Asked): boolean {
     return performance.now() - (this.#refusedAt.get(what) ?? Number.NEGATIVE_INFINITY) >= refusedMs;
@@ -17,6 +20,7 @@ export class Rights {
 
   /** The failure that an error means. Null if it is only about rights, which are then remembered. */
   judge(what: Asked, reply: Reply | undefined): ProbeFailure | null {
+    if (what === 'info') this.lacksInfo = isUnknownCommand(reply);
     if (!(reply instanceof RedisError)) return null;
     const found = failureOfReply(reply);
     if (found === null) this.#refusedAt.set(what, performance.now());

@@ -1,5 +1,6 @@
 import { ownTime, unanswered } from '../../common/own-time.ts';
 import { pause } from '../../diagnose/probes/wire/stage.ts';
+import { isErrorOf } from '../../redis/errors/reply.ts';
 import { type Command, ConnectionLost, hasKeyspaceSection, RedisError, type Reply, text } from '../../redis/index.ts';
 import type { Endpoint, Target } from '../../redis/target/index.ts';
 import type { ClientGroup } from '../clients/group.ts';
@@ -60,6 +61,8 @@ export class ServerProbe {
   readonly #answerTimes = new AnswerTimes();
   #running: Promise<ProbeResult> | null = null;
   #wasUp = false;
+  #hasSeenInfo = false;
+  #infoFailure: ProbeFailure | null = null;
   #earlier: Earlier = { state: unknownState, commands: undefined };
   #known: Known = { state: unknownState, texts: new Map(), databases: 1, clients: null };
 
@@ -130,6 +133,7 @@ export class ServerProbe {
         standstill = reply instanceof RedisError ? failureOfReply(reply) : null;
       }
       const samples = await this.#askInfo(at, ask);
+      standstill ??= this.#infoFailure ?? (await this.#readKey(ask));
       return { failure: problem ?? standstill, latencyMs, samples };
     } catch (error) {
       if (!(error instanceof ConnectionLost)) throw error;
@@ -137,12 +141,25 @@ export class ServerProbe {
     }
   }
 
+  /** A proxy answers PING by itself. Only a command for a key shows whether a server is behind it. */
+  async #readKey(ask: Ask): Promise<ProbeFailure | null> {
+    if (!this.#rights.lacksInfo || !this.#rights.mayAsk('key')) return null;
+    const [reply] = await ask([['EXISTS', 'rediscue:probe:watch']]);
+    return isErrorOf(reply, 'wrong-server') ? null : this.#rights.judge('key', reply);
+  }
+
   /** INFO, and whatever else is due. */
   async #askInfo(at: number, ask: Ask): Promise<Sample[]> {
+    this.#infoFailure = null;
     if (!this.#rights.mayAsk('info')) return [];
     const [reply] = await ask([['INFO', 'all']]);
     const { samples, texts } = metricsOfInfo(text(reply) ?? '');
-    if (this.#rights.judge('info', reply) !== null || texts.size === 0) return [];
+    const failure = this.#rights.judge('info', reply);
+    // An unknown error may be a service's own way to say that it has no INFO. PING decides then.
+    const mayLackInfo = failure?.reason === 'error-reply' && !this.#hasSeenInfo && this.#rights.mayAsk('ping');
+    if (!mayLackInfo) this.#infoFailure = failure;
+    if (failure !== null || texts.size === 0) return [];
+    this.#hasSeenInfo = true;
     const { runId } = this.#earlier.state;
     this.#earlier = stateOf(texts, at, this.#earlier);
     const isSameRun = runId === this.#earlier.state.runId;

@@ -15,7 +15,7 @@ export function conditionOf(
   now: number,
 ): Condition {
   if (last === null) return { state: 'unknown', says: 'No data: not asked yet' };
-  if (!last.isUp) return { state: 'broken', says: sentence(last.failure ? failureText[last.failure.reason] : 'down') };
+  if (!last.isUp) return { state: 'broken', says: sentence(last.failure ? failureText(last.failure) : 'down') };
   const { instance } = planned.subject;
   const problem = problems.find(({ instances }) => instances.includes(instance));
   if (problem !== undefined) return { state: problem.state, says: problem.says };

@@ -1,8 +1,9 @@
 import { stopwatch, type Wait } from '../../../common/own-time.ts';
-import { type Command, type Connection, RedisError } from '../../../redis/index.ts';
+import { isErrorOf } from '../../../redis/errors/reply.ts';
+import type { Command, Connection } from '../../../redis/index.ts';
 import type { ProbeContext } from '../context.ts';
 import type { Reached } from '../interface.ts';
-import { isUnknownCommand, NotAsked, type Outcome } from './question.ts';
+import { NotAsked, type Outcome } from './question.ts';
 
 /** Longest wait for one batch of commands. A slower server has a finding of its own by then. */
 const roundMs = 4000;
@@ -99,6 +100,4 @@ export class Asker {
 
 /** Refused for lack of rights, hidden from this user, or the connection was lost. */
 const worthAnotherTry = (outcome: Outcome | undefined): boolean =>
-  outcome instanceof Error ||
-  (outcome instanceof RedisError &&
-    (outcome.code === 'NOPERM' || outcome.code === 'NOAUTH' || isUnknownCommand(outcome)));
+  outcome instanceof Error || isErrorOf(outcome, 'no-right', 'login', 'unknown-command');

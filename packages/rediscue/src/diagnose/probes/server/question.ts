@@ -1,4 +1,5 @@
 import type { Asked, FactData, ProbeName } from '../../../facts/index.ts';
+import { isUnknownCommand, withoutArguments } from '../../../redis/errors/reply.ts';
 import { type Command, ConnectionLost, RedisError, type Reply } from '../../../redis/index.ts';
 import type { ServerView } from './server-view.ts';
 
@@ -56,22 +57,12 @@ export function answer<T>(outcome: Outcome | undefined, parse: (reply: Reply) =>
     return { state: 'failed', why: outcome.message.slice(0, 200) };
   }
   if (outcome instanceof RedisError)
-    return { state: isUnknownCommand(outcome) ? 'unknown-command' : 'refused', reply: withoutEcho(outcome.text) };
+    return {
+      state: isUnknownCommand(outcome) ? 'unknown-command' : 'refused',
+      reply: withoutArguments(outcome.text).slice(0, 200),
+    };
   const value = parse(outcome);
   return value === undefined ? { state: 'failed', why: 'the reply was not understood' } : { state: 'ok', value };
-}
-
-/** The server echoes our arguments after "unknown command". Drop the echo. */
-const withoutEcho = (reply: string): string => reply.replace(/, with args beginning with:.*$/s, '').slice(0, 200);
-
-/** The command was renamed, is too new, or is missing in a managed service. Messages of all versions. */
-export function isUnknownCommand(error: RedisError): boolean {
-  return (
-    error.code === 'ERR' &&
-    /unknown (command|subcommand)|unknown sentinel subcommand|command is not available|unsupported command|command not supported|not supported command/i.test(
-      error.text,
-    )
-  );
 }
 
 /** Copies the state of an unanswered question, for one that depends on it. */

@@ -49,6 +49,8 @@ test('nothing else logs in: except for our own stack, and a run that checks the 
   expect(senders.toSorted()).toEqual([
     'diagnose/probes/wire/auth.ts',
     'diagnose/probes/wire/login.ts',
+    // It only repeats the login of its connection, at the same address.
+    'redis/reopening-connection.ts',
     'run/operations/replication/stack-failover.ts',
     'run/operations/try-old-passwords.ts',
     // The group's own passwords, to its own primary.

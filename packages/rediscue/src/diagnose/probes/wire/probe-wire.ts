@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import type { SpeakFact } from '../../../facts/index.ts';
-import { Connection, ConnectionLost } from '../../../redis/index.ts';
+import { ConnectionLost } from '../../../redis/index.ts';
 import { type Endpoint, reachedPort, type Target } from '../../../redis/target/index.ts';
 import type { ProbeContext } from '../context.ts';
 import type { Reached, WireProbe } from '../interface.ts';
@@ -8,6 +8,7 @@ import { withheldLogin } from './auth.ts';
 import { connect, localAddressTowards } from './connect.ts';
 import { entitled, withheldBecause } from './entitled.ts';
 import { alertOf, reasonOf } from './handshake.ts';
+import { connectionOn } from './login.ts';
 import { peerOf } from './open.ts';
 import type { OwnTls } from './own-files.ts';
 import { resolveHost, standIn } from './resolve.ts';
@@ -47,7 +48,7 @@ export const probeWire: WireProbe = async (endpoint, declared, context) => {
     if (fact.outcome === 'withheld') context.skip(`${target.fact.name} with its password`, withheld);
     return { ...nothing, ...addresses, speaks: 'data' };
   }
-  const connection = new Connection(socket);
+  const connection = connectionOn(socket, stage, own);
   socket.resume();
   try {
     return { ...addresses, ...(await startSession(connection, spoken, { own, isTrusted }, stage)) };

@@ -20,7 +20,3 @@ function shown(reply: Reply | undefined): string {
 }
 
 export const errorCode = (reply: Reply | undefined): string | null => (reply instanceof RedisError ? reply.code : null);
-
-/** The server does not have the command: it was renamed, is too new, or is missing in a managed service. */
-export const isUnknownCommand = (reply: Reply | undefined): boolean =>
-  reply instanceof RedisError && /^ERR (unknown (sub)?command|.*unknown subcommand)/i.test(reply.text);

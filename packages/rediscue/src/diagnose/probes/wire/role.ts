@@ -1,6 +1,7 @@
 import type { FactData } from '../../../facts/index.ts';
+import { isUnknownCommand } from '../../../redis/errors/reply.ts';
 import { parseRole, RedisError, type Reply } from '../../../redis/index.ts';
-import { isUnknownCommand, replyText } from './reply-text.ts';
+import { replyText } from './reply-text.ts';
 
 export type Role = FactData<'role'>;
 

@@ -1,5 +1,6 @@
 import { stopwatch } from '../../../common/own-time.ts';
 import type { AuthFact, SpeakFact } from '../../../facts/index.ts';
+import { isTooManyClients } from '../../../redis/errors/reply.ts';
 import { type Connection, ConnectionLost, RedisError, text } from '../../../redis/index.ts';
 import type { Credentials } from '../../../redis/target/index.ts';
 import type { Reached } from '../interface.ts';
@@ -16,7 +17,10 @@ type Session = Pick<Reached, 'speaks' | 'connection' | 'adminConnection'>;
 
 /** The server accepts commands without a login: its answer to PING was no demand for one. */
 export const isOpen = ({ error, reply }: SpeakFact): boolean =>
-  error !== 'NOAUTH' && !/operation not permitted|max number of clients/i.test(reply ?? '') && error !== 'DENIED';
+  error !== 'NOAUTH' &&
+  error !== 'DENIED' &&
+  !/operation not permitted/i.test(reply ?? '') &&
+  !isTooManyClients(reply ?? '');
 
 /**
  * Everything after the first answer: login, role, database, a test write and the time of a PING. `isTrusted`: the
@@ -31,7 +35,7 @@ export async function startSession(
   const { clock } = stage.context;
   const open = isOpen(spoken);
   const given = credentialsFor(stage, open);
-  const refusesAll = spoken.error === 'DENIED' || /max number of clients/i.test(spoken.reply ?? '');
+  const refusesAll = spoken.error === 'DENIED' || isTooManyClients(spoken.reply ?? '');
   if (refusesAll || !isTrusted) {
     if (!refusesAll) stage.record('auth', withoutLogin(open, given, false) as AuthFact, clock.tick());
     connection.close();

@@ -607,7 +607,7 @@ export const replyRows = rowsOf('reply', [
   {
     id: 'reply/not-a-cluster',
     class: 'unknown-command',
-    says: ['instance has cluster support disabled', 'Cluster mode is not enabled on this node'],
+    says: ['instance has cluster support disabled', 'Cluster mode is not enabled'],
     title: 'The client expects a cluster, but the server is none',
     meaning: 'A cluster client first asks for the slots, and this server has none.',
     causes: [
@@ -749,7 +749,12 @@ export const replyRows = rowsOf('reply', [
   {
     id: 'reply/syntax',
     class: 'bad-request',
-    says: ['ERR syntax error', 'ResponseError: syntax error', "wrong number of arguments for '*' command"],
+    says: [
+      'ERR syntax error',
+      'ResponseError: syntax error',
+      'ERR wrong number of arguments',
+      "wrong number of arguments for '*' command",
+    ],
     title: "The server doesn't accept the arguments of this command",
     meaning: 'The connection works, and the command was not run.',
     causes: [
