@@ -1,6 +1,7 @@
 import { defineErrors } from '../../common/errors.ts';
 import { plural } from '../../common/plural.ts';
 import { quoted } from '../../common/quoted.ts';
+import { replyClass } from '../../redis/errors/reply.ts';
 import { shortId } from './identity.ts';
 
 interface Damaged {
@@ -294,8 +295,8 @@ export const backupErrors = defineErrors({
       isCluster
         ? 'Nothing was changed. To restore only database 0, start the cluster, and use --to with --db 0. To get all ' +
           "databases, restore to a server that isn't a cluster node."
-        : 'Nothing was changed. Raise `databases` in redis.conf, and restart the server. To restore only some ' +
-          'databases, use --to with --db.',
+        : 'Nothing was changed. Raise `databases` if the server has that setting, and restart it. To restore only ' +
+          'some databases, use --to with --db.',
   },
   notRestored: {
     code: 'backup/not-restored',
@@ -331,9 +332,19 @@ export const backupErrors = defineErrors({
     when: 'The server allows neither replication nor reading its keys one by one.',
     say: ({ server, reply }: { server: string; reply: string }) =>
       `${server} allows no replication, and refuses to give its keys: ${reply}`,
-    hint:
-      'The user needs access to all keys, and +scan +dump +pttl +select +info +dbsize +time. Many services can also ' +
-      'export a snapshot: `rediscue backup restore dump.rdb --to …` restores it.',
+    hint: ({ reply }: { server: string; reply: string }) =>
+      replyClass(reply) === 'unknown-command'
+        ? 'No user or right changes that. If this is a proxy, back up the servers behind it.'
+        : 'The user needs access to all keys, and +scan +dump +pttl +select +info +dbsize +time. Many services can ' +
+          'also export a snapshot: `rediscue backup restore dump.rdb --to …` restores it.',
+  },
+  notDumped: {
+    code: 'backup/not-dumped',
+    exit: 3,
+    when: 'The server allows no replication, and has a value that neither DUMP nor other commands give.',
+    say: ({ server, what, reply }: { server: string; what: string; reply: string }) =>
+      `${server} allows no replication, and has ${what} that it doesn't DUMP: ${reply}`,
+    hint: "A backup without that key would be incomplete, so none was made. Use the server's own backups.",
   },
   notInLog: {
     code: 'backup/not-in-log',

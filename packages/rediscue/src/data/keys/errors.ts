@@ -1,4 +1,16 @@
 import { defineErrors } from '../../common/errors.ts';
+import { replyClass } from '../../redis/errors/reply.ts';
+
+function hintFor(reply: string): string {
+  const kind = replyClass(reply);
+  if (kind === 'unknown-command')
+    return 'No user or right changes that. If this is a proxy, use the servers behind it.';
+  if (kind !== 'no-right' && kind !== null) return 'Find out why: rediscue diagnose';
+  return (
+    'To read keys, the user needs +select +scan +type +pttl +memory|usage +object|encoding +info +dbsize, and ' +
+    'access to the keys. To delete keys, add +unlink +dump; to expire them, +pexpire; to restore them, +restore.'
+  );
+}
 
 export const keysErrors = defineErrors({
   refused: {
@@ -6,9 +18,7 @@ export const keysErrors = defineErrors({
     exit: 3,
     when: "The user isn't allowed to list or change keys.",
     say: ({ server, reply }: { server: string; reply: string }) => `${server} refuses: ${reply}`,
-    hint:
-      'To read keys, the user needs +select +scan +type +pttl +memory|usage +object|encoding +info +dbsize, and ' +
-      'access to the keys. To delete keys, add +unlink +dump; to expire them, +pexpire; to restore them, +restore.',
+    hint: ({ reply }: { server: string; reply: string }) => hintFor(reply),
   },
   lost: {
     code: 'keys/server-lost',

@@ -81,7 +81,7 @@ export const restoreServer = defineOperation<typeof Input, { keptAs: string | nu
 
 function comparisonOf({ missing, isCompared, isUnreadable }: RestoredData): string {
   if (missing !== null) return 'and programs were writing to it during the restore';
-  if (isUnreadable) return "but they couldn't be compared: the server allows neither replication nor DUMP";
+  if (isUnreadable) return "but they couldn't be compared: the server has no replication, and won't DUMP all keys";
   return isCompared === false ? "but values of modules couldn't be compared" : 'as in the backup';
 }
 

@@ -8,7 +8,6 @@ import type { Manifest, Shard } from '../manifest.ts';
 import type { Pace } from '../pace.ts';
 import type { SourceGroup } from '../sources/find.ts';
 import { openSnapshot } from '../sources/open-snapshot.ts';
-import { notOneTime } from '../sources/scan.ts';
 import type { BackupStore } from '../stores/index.ts';
 import { createErrors } from './errors.ts';
 
@@ -50,7 +49,7 @@ export async function saveShard(
   opened: Promise<OpenedShard>,
   { store, file, encrypt, pace, onBytes, signal }: ShardOptions,
 ): Promise<SavedShard> {
-  const { replica, endpoint, role, isScanned, usedBytes, slots } = await opened;
+  const { replica, endpoint, role, notSaved, usedBytes, slots } = await opened;
   using _ = replica;
   // Loaded while the server already works.
   const { Examination } = await import('../examination.ts');
@@ -88,7 +87,7 @@ export async function saveShard(
       slots,
     },
     server,
-    notSaved: isScanned ? [notOneTime] : [],
+    notSaved: notSaved(),
   };
 }
 

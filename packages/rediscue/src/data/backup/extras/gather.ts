@@ -1,5 +1,6 @@
 import { isRediscueError } from '../../../common/errors.ts';
 import { type OpenedServer, openServer } from '../../../diagnose/probes/open-server.ts';
+import { withoutArguments } from '../../../redis/errors/reply.ts';
 import { type Command, type ConnectionLost, RedisError, type Reply } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import type { Extra } from '../manifest.ts';
@@ -92,6 +93,6 @@ async function answers(
 }
 
 function whyNot(answer: Answer | undefined): string {
-  if (answer instanceof RedisError) return answer.text;
+  if (answer instanceof RedisError) return withoutArguments(answer.text);
   return answer instanceof Error ? answer.message : 'the answer is invalid';
 }

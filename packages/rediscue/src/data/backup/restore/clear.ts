@@ -1,5 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { clearing } from '../../../common/clearings.ts';
+import { isErrorOf, isUnknownCommand } from '../../../redis/errors/reply.ts';
 import {
   type Command,
   type Connection,
@@ -27,23 +28,26 @@ export async function clear(connection: Connection, server: string, signal: Abor
     if (reply instanceof RedisError) throw backupErrors.notCleared({ server, reply: reply.text });
     return reply;
   };
-  const reply = await call([flushAll, 'ASYNC']);
+  // Kvrocks knows no ASYNC, and doesn't need it.
+  const flush = async (name: string): Promise<Reply> => {
+    const first = await call([name, 'ASYNC']);
+    return isErrorOf(first, 'bad-request') ? call([name]) : first;
+  };
+  const reply = await flush(flushAll);
   if (!(reply instanceof RedisError)) return;
-  if (!isUnknown(reply)) throw backupErrors.notCleared({ server, reply: reply.text });
+  if (!isUnknownCommand(reply)) throw backupErrors.notCleared({ server, reply: reply.text });
   // `rename-command` keeps people from emptying the server by mistake. This isn't one.
   const used = await findUsedDatabases((commands) => connection.pipeline(commands, { timeoutMs: answerMs, signal }), 0);
   if (used === null) throw backupErrors.notCleared({ server, reply: "it doesn't say which databases have keys" });
   for (const { database } of used) {
     await must(['SELECT', String(database)]);
-    const flushed = await call([flushOne, 'ASYNC']);
+    const flushed = await flush(flushOne);
     if (!(flushed instanceof RedisError)) continue;
-    if (!isUnknown(flushed)) throw backupErrors.notCleared({ server, reply: flushed.text });
-    await removeKeys(must, isUnknown(await call([unlink])) ? remove : unlink);
+    if (!isUnknownCommand(flushed)) throw backupErrors.notCleared({ server, reply: flushed.text });
+    await removeKeys(must, isUnknownCommand(await call([unlink])) ? remove : unlink);
   }
   await must(['SELECT', '0']);
 }
-
-const isUnknown = (reply: Reply): boolean => reply instanceof RedisError && /unknown command/i.test(reply.text);
 
 async function removeKeys(must: (command: Command) => Promise<Reply>, name: string): Promise<void> {
   for (let cursor = ''; cursor !== '0'; ) {

@@ -37,7 +37,7 @@ export async function assertHolds(
     let isExact = true;
     for (const group of groups) {
       const primaries = { ...group, candidates: group.candidates.filter(({ role }) => role === 'primary') };
-      const { replica, hasExactExpiry } = await openSnapshot(primaries, target, signal);
+      const { replica, hasExactExpiry, streamRefusal } = await openSnapshot(primaries, target, signal);
       using _ = replica;
       isExact &&= hasExactExpiry;
       const report = await readSnapshot(replica.snapshot(), {
@@ -45,6 +45,9 @@ export async function assertHolds(
         onLibrary: (code) => libraries.found.add(code.toString('latin1')),
         signal,
       });
+      const reply = streamRefusal();
+      // Its counters and times would differ.
+      if (reply !== null) throw backupErrors.notScanned({ server: target.fact.name, reply });
       const { damage } = report;
       if (isNewerThanReader(report))
         throw backupErrors.different({ what: 'the server has data that is newer than this version of Rediscue' });

@@ -1,6 +1,6 @@
 import { isRediscueError } from '../../../common/errors.ts';
 import { openServer } from '../../../diagnose/probes/open-server.ts';
-import { RedisError } from '../../../redis/index.ts';
+import { ignoresSelect, RedisError } from '../../../redis/index.ts';
 import type { KeyRecord } from '../../../redis/rdb/index.ts';
 import type { Endpoint, Target } from '../../../redis/target/index.ts';
 import { backupErrors } from '../errors.ts';
@@ -103,7 +103,8 @@ export async function restoreToServer({
     const proof = await assertHolds(groups, target, readable, manifest, transfer, signal).then(
       ({ isCompared }) => ({ missing: null, ...(!isCompared && { isCompared }) }),
       async (error: unknown) => {
-        if (isRediscueError(error) && error.code === backupErrors.table.notScanned.code) {
+        const { notScanned, notDumped } = backupErrors.table;
+        if (isRediscueError(error) && (error.code === notScanned.code || error.code === notDumped.code)) {
           const deleted = await evictedSince(destinations, before, signal);
           if (deleted > 0) throw backupErrors.memoryFull({ server: target.fact.name, deleted });
           return { missing: null, isCompared: false, isUnreadable: true as const };
@@ -200,8 +201,17 @@ export async function openDestination(
 ): Promise<Destination> {
   const endpoint = primaryOf(group, target);
   const { connection } = await openServer(endpoint, target, signal);
+  const last = Math.max(0, ...databases);
+  if (
+    last > 0 &&
+    (await ignoresSelect((commands) => connection.pipeline(commands, { timeoutMs: answerMs, signal }), 0))
+  ) {
+    connection.close();
+    const reply = 'it accepts every SELECT, and has only one database';
+    throw backupErrors.noSuchDatabase({ server: endpoint.subject, database: last, reply, isCluster: false });
+  }
   // The database of the URL was selected, and writers begin in the first.
-  for (const database of [Math.max(0, ...databases), 0]) {
+  for (const database of [last, 0]) {
     const reply = await connection.call(['SELECT', String(database)], { timeoutMs: answerMs, signal });
     if (!(reply instanceof RedisError)) continue;
     connection.close();

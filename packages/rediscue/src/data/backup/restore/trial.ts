@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { mebibyte } from '../../../common/bytes.ts';
+import { isErrorOf, isUnknownCommand } from '../../../redis/errors/reply.ts';
 import { type Command, type Connection, parseConfig, RedisError, slotOf } from '../../../redis/index.ts';
 import { DumpReader, type KeyRecord, moduleTypeOf, moduleWith, type ValueType } from '../../../redis/rdb/index.ts';
 import { backupErrors } from '../errors.ts';
@@ -10,6 +11,8 @@ import type { BackupToRead } from './dumps.ts';
 import { isIn } from './stray-keys.ts';
 
 const answerMs = 60_000;
+/** The TTL of a key that the trial writes. It is deleted at once. */
+const trialKeyMs = '5000';
 /** Beside the value, a dump has its type, the version of the format, and a checksum. */
 const frameBytes = 11;
 /** `proto-max-bulk-len`, unless it was changed. Managed services often don't say. */
@@ -129,10 +132,20 @@ export async function trySamples(
   for (const { server, connection, slots } of servers) {
     const limits = parseConfig(await connection.call(['CONFIG', 'GET', 'proto-max-bulk-len'], options));
     found.bulkBytes = Math.min(found.bulkBytes, Number(limits?.get('proto-max-bulk-len') ?? usualBulkBytes));
+    // Kvrocks doesn't read a value that has expired, so it accepts even nonsense. There the trial has to write.
+    const control = ['RESTORE', unusedKey(slots), '1', 'no dump', 'ABSTTL'];
+    const mustWrite = kinds.size > 0 && !((await connection.call(control, options)) instanceof RedisError);
     for (const [kind, { dump }] of kinds) {
       // The server would close the connection.
       if (dump.length > found.bulkBytes) continue;
-      const reply = await connection.call(['RESTORE', unusedKey(slots), '1', dump, 'ABSTTL'], options);
+      const key = unusedKey(slots);
+      const trial: Command[] = mustWrite
+        ? [
+            ['RESTORE', key, trialKeyMs, dump],
+            ['DEL', key],
+          ]
+        : [['RESTORE', key, '1', dump, 'ABSTTL']];
+      const [reply] = await connection.pipeline(trial, options);
       if (!(reply instanceof RedisError)) continue;
       if (reply.code === 'OOM') found.isFull = true;
       else if (isRefusal(reply)) found.dumps.set(kind, reasonFor(reply, dump));
@@ -150,8 +163,9 @@ export async function trySamples(
 }
 
 /** Other codes are about the state of the server, such as NOREPLICAS or MISCONF. No other command would help. */
-const isRefusal = ({ code }: RedisError): boolean => code === 'ERR' || code === 'NOPERM';
-const isUnknown = ({ text }: RedisError): boolean => /unknown (sub)?command/i.test(text);
+const isRefusal = (reply: RedisError): boolean =>
+  (reply.code === 'ERR' || reply.code === 'NOPERM') &&
+  !isErrorOf(reply, 'quota', 'busy', 'unavailable', 'writes-blocked');
 
 /** A transaction checks each command as it is queued, and runs none if it is discarded. */
 async function whyRefused(connection: Connection, commands: Command[], signal: AbortSignal): Promise<string | null> {
@@ -167,7 +181,7 @@ async function whyRefused(connection: Connection, commands: Command[], signal: A
   for (const [index, [name]] of commands.entries()) {
     const reply = replies[index];
     if (!(reply instanceof RedisError)) continue;
-    if (isUnknown(reply)) return `it has no ${name}`;
+    if (isUnknownCommand(reply)) return `it has no ${name}`;
     if (reply.code === 'NOPERM') return `the user may not run ${name}`;
     if (canQueue && isRefusal(reply)) return `it refuses ${name} (${reply.text})`;
   }
@@ -176,7 +190,7 @@ async function whyRefused(connection: Connection, commands: Command[], signal: A
 
 function reasonFor(reply: RedisError, dump: Buffer): string {
   const { text } = reply;
-  if (isUnknown(reply)) return 'it has no RESTORE';
+  if (isUnknownCommand(reply)) return 'it has no RESTORE';
   if (reply.code === 'NOPERM') return 'the user may not run RESTORE on all keys';
   if (/syntax/i.test(text)) return 'it is older than Redis 5.0, and its RESTORE has no ABSTTL';
   if (/payload version/i.test(text)) return whyOtherDump(dump);

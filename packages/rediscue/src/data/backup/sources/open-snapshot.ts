@@ -1,22 +1,52 @@
 import { isRediscueError } from '../../../common/errors.ts';
-import { isWithoutReplication, replicationErrors } from '../../../redis/replication/errors.ts';
+import { replyClass } from '../../../redis/errors/reply.ts';
+import { replicationErrors } from '../../../redis/replication/errors.ts';
 import type { Target } from '../../../redis/target/index.ts';
+import { backupErrors } from '../errors.ts';
+import type { Manifest } from '../manifest.ts';
 import { type Attached, attach } from './attach.ts';
 import type { SourceGroup } from './find.ts';
 import { type ScannedServer, scanServer } from './scan.ts';
 
-/** The snapshot of a group of servers, as they send it to a replica, or key by key where there is no replication. */
+type OpenedSnapshot = (Attached | ScannedServer) &
+  Pick<ScannedServer, 'hasExactExpiry' | 'streamRefusal'> & {
+    /** Once the snapshot was read: what it lacks because the keys were read one by one. */
+    notSaved(): Manifest['notSaved'];
+  };
+
+/** The snapshot of a group of servers, as they send it to a replica, or key by key where that is refused. */
 export async function openSnapshot(
   group: SourceGroup,
   target: Target,
   signal: AbortSignal,
   greeting?: Parameters<typeof attach>[3],
-): Promise<(Attached | ScannedServer) & { isScanned: boolean; hasExactExpiry: boolean }> {
+): Promise<OpenedSnapshot> {
   try {
-    return { ...(await attach(group, target, signal, greeting)), isScanned: false, hasExactExpiry: true };
+    return {
+      ...(await attach(group, target, signal, greeting)),
+      notSaved: () => [],
+      streamRefusal: () => null,
+      hasExactExpiry: true,
+    };
   } catch (error) {
-    const isRefused = isRediscueError(error) && error.code === replicationErrors.table.refused.code;
-    if (!isRefused || !isWithoutReplication(error.message)) throw error;
-    return { ...(await scanServer(group, target, signal)), isScanned: true };
+    if (!isRediscueError(error) || error.code !== replicationErrors.table.refused.code) throw error;
+    const kind = replyClass(error.message);
+    // A replica that has lost its primary may have old keys, or none.
+    if (kind === 'unavailable') throw error;
+    try {
+      const scanned = await scanServer(group, target, signal);
+      return { ...scanned, notSaved: () => lacksOf(scanned, error.message) };
+    } catch (second) {
+      // Where replication exists, its refusal says best what is in the way.
+      const isRefusedToo = isRediscueError(second) && second.code === backupErrors.table.notScanned.code;
+      throw isRefusedToo && kind !== 'unknown-command' ? error : second;
+    }
   }
 }
+
+const lacksOf = ({ functionsRefusal, streamRefusal }: ScannedServer, refusal: string): Manifest['notSaved'] =>
+  Object.entries({
+    'a single point in time': `its keys were read one after the other while programs could write, because ${refusal}`,
+    functions: functionsRefusal,
+    'how many entries were ever added to streams, and read by their groups': streamRefusal(),
+  }).flatMap(([what, why]) => (why === null ? [] : [{ what, why }]));

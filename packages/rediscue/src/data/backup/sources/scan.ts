@@ -1,18 +1,13 @@
 import { numberText } from '../../../common/number-text.ts';
 import { openServer } from '../../../diagnose/probes/open-server.ts';
-import {
-  type Command,
-  type Connection,
-  findUsedDatabases,
-  parseInfo,
-  RedisError,
-  type Reply,
-  text,
-} from '../../../redis/index.ts';
+import { isUnknownCommand, withoutArguments } from '../../../redis/errors/reply.ts';
+import { type Command, findUsedDatabases, parseInfo, RedisError, type Reply, text } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { backupErrors } from '../errors.ts';
 import type { Attached } from './attach.ts';
+import { lengthOf, stringOf, timeOf } from './encode-rdb.ts';
 import type { SourceGroup } from './find.ts';
+import { type EncodedValue, readValue, type ValueSource, valueTypes } from './read-value.ts';
 
 const answerMs = 60_000;
 /** Few enough for others not to wait. */
@@ -25,18 +20,30 @@ const footerBytes = 10;
 const [functions, auxiliary, expires, selects, ends] = [0xf5, 0xfa, 0xfc, 0xfe, 0xff];
 /** Valkey counts on from here, and writes its own name. */
 const firstOfValkey = 80;
+/** That of Redis 5.0, the first with streams. Kvrocks calls its dumps older than they are. */
+const oldestFormat = 9;
+/** A reply is a whole value here, however large. */
+const wholeValues = { replyBytes: 2 ** 31, replyValues: 2 ** 26, depth: 16 };
 
 export type ScannedServer = Pick<Attached, 'endpoint' | 'role'> & {
   replica: Pick<Attached['replica'], 'start' | 'snapshotBytes' | 'snapshot'> & Disposable;
   /** Servers before 7.0 say only how long a key has left: its time of expiry is then a few milliseconds off. */
   hasExactExpiry: boolean;
+  /** How it refuses to show its functions, if it may have some. */
+  functionsRefusal: string | null;
+  /** Once the snapshot was read: how it refused to DUMP a stream, which other commands give only in part. */
+  streamRefusal(): string | null;
 };
 
-/** What a backup that was read so can't promise. */
-export const notOneTime = {
-  what: 'a single point in time',
-  why: "the server doesn't allow replication, so its keys were read one after the other while programs could write",
-};
+interface Scan extends ValueSource {
+  server: string;
+  /** That of the connection. */
+  selected: number;
+  hasExactExpiry: boolean;
+  streamRefusal: string | null;
+  /** Never throws on an error reply. */
+  pipeline(commands: readonly Command[]): Promise<Reply[]>;
+}
 
 /**
  * Reads a server that refuses replication, as managed services do: every key by itself. The result is a snapshot like
@@ -51,44 +58,62 @@ export async function scanServer(
   if (candidate === undefined) throw new Error('there is no server to read');
   const { connection } = await openServer(candidate.endpoint, target, signal);
   const server = candidate.endpoint.subject;
-  const ask = async (...commands: Command[]): Promise<Reply[]> => {
-    const replies = await connection.pipeline(commands, { timeoutMs: answerMs, signal });
+  connection.allow(wholeValues);
+  const pipeline: Scan['pipeline'] = (commands) => connection.pipeline(commands, { timeoutMs: answerMs, signal });
+  const call: Scan['call'] = async (command) => (await pipeline([command]))[0] ?? null;
+  const ask: Scan['ask'] = async (...commands) => {
+    const replies = await pipeline(commands);
     const refusal = replies.find((reply) => reply instanceof RedisError);
     if (refusal !== undefined) throw backupErrors.notScanned({ server, reply: refusal.text });
     return replies;
   };
-  const probe = await connection.call(['PEXPIRETIME', 'key'], { timeoutMs: answerMs, signal });
-  const hasExactExpiry = !(probe instanceof RedisError);
+  let hasExactExpiry: boolean;
+  let libraries: Reply;
+  try {
+    await ask(['SCAN', '0', 'COUNT', '1']);
+    hasExactExpiry = !((await call(['PEXPIRETIME', 'key'])) instanceof RedisError);
+    libraries = await call(['FUNCTION', 'LIST', 'WITHCODE']);
+  } catch (error) {
+    connection.close();
+    throw error;
+  }
+  const scan: Scan = {
+    server,
+    selected: target.fact.database ?? 0,
+    hasExactExpiry,
+    streamRefusal: null,
+    pipeline,
+    call,
+    ask,
+  };
   return {
     ...candidate,
     hasExactExpiry,
+    functionsRefusal: libraries instanceof RedisError && !isUnknownCommand(libraries) ? libraries.text : null,
+    streamRefusal: () => scan.streamRefusal,
     replica: {
       start: { replicationId: '', offset: 0 },
       snapshotBytes: null,
-      snapshot: () =>
-        snapshotBy(ask, connection, { server, database: target.fact.database ?? 0, hasExactExpiry }, signal),
+      snapshot: () => snapshotBy(scan, libraries),
       [Symbol.dispose]: () => connection.close(),
     },
   };
 }
 
-async function* snapshotBy(
-  ask: (...commands: Command[]) => Promise<Reply[]>,
-  connection: Connection,
-  { server, database: selected, hasExactExpiry }: { server: string; database: number; hasExactExpiry: boolean },
-  signal: AbortSignal,
-): AsyncGenerator<Buffer, void, undefined> {
-  const options = { timeoutMs: answerMs, signal };
-  const used = await findUsedDatabases((commands) => connection.pipeline(commands, options), selected);
+async function* snapshotBy(scan: Scan, libraries: Reply): AsyncGenerator<Buffer, void, undefined> {
+  const { server, ask } = scan;
+  const used = await findUsedDatabases(scan.pipeline, scan.selected);
   if (used === null) throw backupErrors.notScanned({ server, reply: "it doesn't say which databases have keys" });
-  const [about = null] = await ask(['INFO']);
-  const info = parseInfo(about) ?? new Map<string, string>();
-  // The format of an empty value is that of all others.
-  let head: Buffer | null = await headOf(connection, info, signal);
+  let { selected } = scan;
+  const select = async (database: number): Promise<void> => {
+    // Some services have no SELECT.
+    if (database !== selected) await ask(['SELECT', String(database)]);
+    selected = database;
+  };
+  await select(used[0]?.database ?? selected);
+  yield await headOf(scan, libraries);
   for (const { database, keys: before } of used) {
-    await ask(['SELECT', String(database)]);
-    if (head !== null) yield head;
-    head = null;
+    await select(database);
     yield Buffer.concat([Buffer.from([selects]), lengthOf(database)]);
     // The server may give a key twice, and no server loads such a snapshot.
     const seen = new Set<string>();
@@ -99,10 +124,10 @@ async function* snapshotBy(
         cursor = String(next);
         const keys = found.filter((key) => !seen.has(key.toString('latin1')));
         for (const key of keys) seen.add(key.toString('latin1'));
-        if (keys.length > 0) yield Buffer.concat(await valuesOf(keys, hasExactExpiry, ask));
+        if (keys.length > 0) yield Buffer.concat(await valuesOf(keys, scan));
       }
       if (before === null || seen.size * 2 >= before) break;
-      const after = await connection.call(['DBSIZE'], options);
+      const after = await scan.call(['DBSIZE']);
       if (typeof after !== 'number' || seen.size * 2 >= after) break;
       if (scans === mostScans) {
         const reply = `SCAN lists ${numberText(seen.size)} of the ${numberText(after)} keys of database ${database}`;
@@ -110,49 +135,59 @@ async function* snapshotBy(
       }
     }
   }
-  if (head !== null) yield head;
   yield Buffer.concat([Buffer.from([ends]), Buffer.alloc(8)]);
 }
 
-async function valuesOf(
-  keys: readonly Buffer[],
-  hasExactExpiry: boolean,
-  ask: (...commands: Command[]) => Promise<Reply[]>,
-): Promise<Buffer[]> {
+async function valuesOf(keys: readonly Buffer[], scan: Scan): Promise<Buffer[]> {
+  const { server, hasExactExpiry } = scan;
   const expiry = hasExactExpiry ? 'PEXPIRETIME' : 'PTTL';
-  const [time, ...replies] = await ask(
+  const [time, ...replies] = await scan.pipeline([
     ['TIME'],
     ...keys.flatMap((key): Command[] => [
       [expiry, key],
       ['DUMP', key],
     ]),
-  );
-  const [seconds, microseconds] = (time as Buffer[]).map(Number) as [number, number];
-  const now = hasExactExpiry ? 0 : seconds * 1000 + Math.floor(microseconds / 1000);
+  ]);
+  // Without the server's clock, ours has to do.
+  const nowMs = Array.isArray(time) ? Number(time[0]) * 1000 + Math.floor(Number(time[1]) / 1000) : Date.now();
   const pieces: Buffer[] = [];
   for (const [index, key] of keys.entries()) {
-    const [left, dump] = [Number(replies[2 * index]), replies[2 * index + 1]];
+    const [left, dump] = [replies[2 * index], replies[2 * index + 1] ?? null];
+    if (left instanceof RedisError) throw backupErrors.notScanned({ server, reply: left.text });
+    const value = await encodedValue(key, dump, scan);
     // It was deleted meanwhile.
-    if (!Buffer.isBuffer(dump)) continue;
-    if (left >= 0) {
-      const field = Buffer.alloc(9, expires);
-      field.writeBigInt64LE(BigInt(now + left), 1);
-      pieces.push(field);
-    }
-    pieces.push(dump.subarray(0, 1), stringOf(key), dump.subarray(1, -footerBytes));
+    if (value === null) continue;
+    if (Number(left) >= 0) pieces.push(Buffer.from([expires]), timeOf(Number(left) + (hasExactExpiry ? 0 : nowMs)));
+    pieces.push(Buffer.from([value.type]), stringOf(key), value.body);
   }
   return pieces;
 }
 
+async function encodedValue(key: Buffer, dump: Reply, scan: Scan): Promise<EncodedValue | null> {
+  if (Buffer.isBuffer(dump)) return { type: dump.readUInt8(0), body: dump.subarray(1, -footerBytes) };
+  if (!(dump instanceof RedisError)) return null;
+  const value = await readValue(key, scan);
+  if (typeof value === 'string')
+    throw backupErrors.notDumped({ server: scan.server, what: value, reply: withoutArguments(dump.text) });
+  if (value?.type === valueTypes.stream) scan.streamRefusal ??= withoutArguments(dump.text);
+  return value;
+}
+
 /** The beginning of the file, with the functions. */
-async function headOf(connection: Connection, info: ReadonlyMap<string, string>, signal: AbortSignal): Promise<Buffer> {
-  const options = { timeoutMs: answerMs, signal };
+async function headOf({ call }: Scan, libraries: Reply): Promise<Buffer> {
+  const info = parseInfo(await call(['INFO'])) ?? new Map<string, string>();
   const valkey = info.get('valkey_version');
   const server = ['redis-ver', valkey ?? info.get('redis_version') ?? ''];
-  const dumped = await connection.call(['FUNCTION', 'DUMP'], options);
-  // Servers before 7.0 have no functions, and their format is older than 10.
-  const version = Buffer.isBuffer(dumped) ? dumped.readUInt16LE(dumped.length - footerBytes) : 9;
-  const libraries = await connection.call(['FUNCTION', 'LIST', 'WITHCODE'], options);
+  // Every dump has the version of the format. Servers before 7.0, and some services, have no functions to dump.
+  let dumped = await call(['FUNCTION', 'DUMP']);
+  if (!Buffer.isBuffer(dumped)) {
+    const key = await call(['RANDOMKEY']);
+    if (Buffer.isBuffer(key)) dumped = await call(['DUMP', key]);
+  }
+  const version = Math.max(
+    oldestFormat,
+    Buffer.isBuffer(dumped) ? dumped.readUInt16LE(dumped.length - footerBytes) : 0,
+  );
   const codes = (Array.isArray(libraries) ? libraries : []).flatMap((library) => {
     const fields = Array.isArray(library) ? library : [];
     const code = fields[fields.findIndex((field) => text(field) === 'library_code') + 1];
@@ -166,15 +201,4 @@ async function headOf(connection: Connection, info: ReadonlyMap<string, string>,
     ...(valkey === undefined ? server : ['valkey-ver', valkey]).map((word) => stringOf(Buffer.from(word))),
     ...codes,
   ]);
-}
-
-const stringOf = (bytes: Buffer): Buffer => Buffer.concat([lengthOf(bytes.length), bytes]);
-
-/** A length in 6, 14 or 32 bits, as the format writes it. */
-function lengthOf(length: number): Buffer {
-  if (length < 0x40) return Buffer.from([length]);
-  if (length < 0x4000) return Buffer.from([0x40 | (length >> 8), length & 0xff]);
-  const long = Buffer.alloc(5, 0x80);
-  long.writeUInt32BE(length, 1);
-  return long;
 }

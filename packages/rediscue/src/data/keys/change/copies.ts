@@ -1,5 +1,6 @@
 import { isRediscueError } from '../../../common/errors.ts';
-import { type Command, isAtLeast, RedisError, type Reply } from '../../../redis/index.ts';
+import { isErrorOf, isUnknownCommand } from '../../../redis/errors/reply.ts';
+import { type Command, isAtLeast, RedisError, type Reply, text } from '../../../redis/index.ts';
 import { keysErrors } from '../errors.ts';
 import type { LiveServer } from '../live/server.ts';
 import type { Ask } from './pages.ts';
@@ -48,9 +49,16 @@ export async function* copiesOf(
       onTooBig();
       return [];
     });
-  for (const some of piecesOf(small(keys, sizes), pieceBytes)) {
+  const rough = sizes.some(isUnknownCommand) ? await estimatedSizes(ask, keys) : sizes;
+  const roughOf = new Map(keys.map((key, index) => [key, rough[index] ?? null]));
+  for (const some of piecesOf(small(keys, rough), pieceBytes)) {
     // What seems to be small has few enough elements to measure them all: one of them may be big.
-    const exact = await ask(some.map((key) => [...sizeOf(key), 'SAMPLES', '0']));
+    const measured = rough === sizes ? await ask(some.map((key) => [...sizeOf(key), 'SAMPLES', '0'])) : [];
+    // Kvrocks knows no SAMPLES.
+    const exact = some.map((key, index) => {
+      const bytes = measured[index];
+      return bytes === undefined || isErrorOf(bytes, 'bad-request') ? (roughOf.get(key) ?? null) : bytes;
+    });
     for (const piece of piecesOf(small(some, exact), pieceBytes)) {
       const replies = await dumpsOf(ask, piece, onTooBig);
       const now = Date.now();
@@ -65,6 +73,21 @@ export async function* copiesOf(
       if (copies.keys.length > 0) yield copies;
     }
   }
+}
+
+const lengthCommands = new Map(
+  Object.entries({ string: 'STRLEN', list: 'LLEN', set: 'SCARD', zset: 'ZCARD', hash: 'HLEN', stream: 'XLEN' }),
+);
+/** A generous guess. */
+const elementBytes = 100;
+
+/** Sizes by lengths, for a server without MEMORY USAGE, such as ElastiCache Serverless. */
+async function estimatedSizes(ask: Ask, keys: readonly Buffer[]): Promise<Reply[]> {
+  const types = (await ask(keys.map((key) => ['TYPE', key]))).map((type) => text(type) ?? '');
+  const lengths = await ask(keys.map((key, index) => [lengthCommands.get(types[index] ?? '') ?? 'EXISTS', key]));
+  return lengths.map((length, index) =>
+    typeof length === 'number' && types[index] !== 'string' ? length * elementBytes : length,
+  );
 }
 
 /**

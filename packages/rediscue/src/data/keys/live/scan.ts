@@ -1,5 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { isRediscueError } from '../../../common/errors.ts';
+import { withoutArguments } from '../../../redis/errors/reply.ts';
 import { type Command, RedisError, type Reply, text } from '../../../redis/index.ts';
 import { keysErrors } from '../errors.ts';
 import type { KeyFacts } from '../key-facts.ts';
@@ -77,7 +78,7 @@ export async function scanDatabase(
       if (type instanceof RedisError) unseen.hidden++;
       // It was removed or has expired since it was listed.
       if (typeof type !== 'string' || type === 'none' || leftMs === -2) continue;
-      if (memory instanceof RedisError) unseen.noMemory ??= memory.text;
+      if (memory instanceof RedisError) unseen.noMemory ??= withoutArguments(memory.text);
       facts.keyBuffer = key;
       facts.keyEnd = key.length;
       facts.type = type;

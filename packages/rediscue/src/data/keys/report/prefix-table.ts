@@ -10,6 +10,9 @@ import type { Screen } from './screen.ts';
 const [widestBar, narrowestBar] = [12, 4];
 const leastName = 16;
 
+/** Every key has a size, so a sum of 0 means that the server gave none. */
+export const hasSizes = ({ keys, bytes }: Pick<KeysReport, 'keys' | 'bytes'>): boolean => keys === 0 || bytes > 0;
+
 /** What uses the memory: a line for each prefix, and one for everything else. */
 export function prefixTable(report: KeysReport, screen: Screen, most: number): string[] {
   const rows = tableRows(report, most);
@@ -23,6 +26,8 @@ export function prefixTable(report: KeysReport, screen: Screen, most: number): s
     toRight(['KEYS', ...rows.map(({ keys }) => grouped(keys))]),
     toLeft(['EXPIRES', ...rows.map(expiryText)]),
   ];
+  if (!hasSizes(report))
+    return tableOf([...before, toLeft(names.map((name) => cut(name, screen.width / 2))), ...after.slice(1)]);
   const used = [...before, sizes, ...after].reduce((sum, column) => sum + widthOf(column) + 2, 0);
   const room = screen.width - used - 4;
   const barWidth = Math.min(widestBar, Math.max(narrowestBar, room - widthOf(names)));

@@ -7,7 +7,7 @@ import { grouped } from './bar.ts';
 import { biggestKeys } from './biggest-keys.ts';
 import type { KeysReport } from './contract.ts';
 import { detailBlocks } from './details.ts';
-import { prefixTable } from './prefix-table.ts';
+import { hasSizes, prefixTable } from './prefix-table.ts';
 import { type Screen, section } from './screen.ts';
 
 const shortRows = 7;
@@ -59,7 +59,7 @@ const overview = (report: KeysReport, screen: Screen, most: { rows: number; keys
   return [
     head(report, screen, paint),
     headings === undefined ? [] : [paint('dim', headings), ...rows],
-    section('  Biggest keys', biggestKeys(report, screen, most.keys), paint),
+    section('  Biggest keys', hasSizes(report) ? biggestKeys(report, screen, most.keys) : [], paint),
   ];
 };
 
@@ -69,7 +69,7 @@ function head({ source, keys, bytes: total, sample }: KeysReport, { width }: Scr
     ...(sample === null ? [] : [`estimated from ${grouped(sample.keys)} random keys`]),
     ...(source.kind === 'snapshot' || source.kind === 'backup' ? [`as of ${at}`] : []),
   ].join(', ');
-  const sum = `${plural(keys, 'key')}, ${bytes(total)}`;
+  const sum = `${plural(keys, 'key')}${hasSizes({ keys, bytes: total }) ? `, ${bytes(total)}` : ' of unknown size'}`;
   return [
     `${paint('bold', sum)} in ${cut(source.name, Math.max(leastName, width - sum.length - 4))}`,
     ...(notes === ''

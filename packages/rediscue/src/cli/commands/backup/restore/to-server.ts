@@ -167,7 +167,8 @@ export async function runRestoreToServer(
 
 function proofText({ missing, isCompared = true, isUnreadable, losses }: RestoredData): string {
   if (missing !== null) return 'Programs were writing to it, so some data differs from the backup.';
-  if (isUnreadable) return 'It accepted every write. Nothing was compared: it allows neither replication nor DUMP.';
+  if (isUnreadable)
+    return "It accepted every write. Nothing was compared: it has no replication, and won't DUMP all keys.";
   if (!isCompared) return "Values of modules couldn't be compared. All other data matches the backup.";
   return losses
     ? 'The restore is incomplete. Apart from the following, all data matches the backup.'
