@@ -335,8 +335,7 @@ for (const path of await readdir(source('stack/render'), { recursive: true }))
 
 // What the runtime of a watched app loads.
 const isHook = (path) => !/\.ts$|__pycache__/.test(path);
-if (existsSync(source('diagnose/app/hooks')))
-  await cp(source('diagnose/app/hooks'), join(draft, 'hooks'), { recursive: true, filter: isHook });
+await cp(source('diagnose/app/hooks'), join(draft, 'hooks'), { recursive: true, filter: isHook });
 
 await rm(dist, { recursive: true, force: true });
 await rename(draft, dist);

@@ -26,7 +26,7 @@ const ObservedClient = z.object({
   /** How many of them the app closed, and where it closed the first one. */
   closed: count,
   closedAt: CallSite.nullable(),
-  /** The app gave a command to a client that it had closed, and the command failed. */
+  /** The app gave a command to a client that it had closed. Without `closedAt`: to one that it never connected. */
   usedAfterClose: z.object({ calledAt: CallSite, count, firstAtMs: time }).nullable(),
 });
 export type ObservedClient = z.infer<typeof ObservedClient>;
@@ -114,6 +114,7 @@ export type ObservedConnection = z.infer<typeof ObservedConnection>;
 
 /** The first time that a line read or set a variable. Values are never kept. */
 const ObservedVariable = z.object({
+  /** `*`: the app copied all variables, so it may use any of them without another read. */
   name: z.string(),
   action: z.enum(['read', 'set']),
   /** Whether it had a value just before. */

@@ -10,7 +10,7 @@ import { observers } from '../../facts/observed.ts';
  *   fork. It writes one JSON object per line, in UTF-8, at most 64 KiB each. The first one is `hello`. Nothing is ever
  *   sent back. When the connection closes, the process counts as exited.
  * - A hook writes each event at once, with a blocking write, so that it arrives although the app crashes next. If a
- *   write fails, or blocks for a second, the hook stops reporting, and the app goes on. It writes no file.
+ *   write fails, or blocks for some seconds, the hook stops reporting, and the app goes on. It writes no file.
  * - IDs are whole numbers that the hook chooses. They count only within one connection to the socket. An ID that was
  *   never announced is ignored. So is a line that doesn't fit this file.
  * - Events have no time: it is taken when they arrive.
@@ -79,6 +79,8 @@ export const HookEvent = z.discriminatedUnion('event', [
 
   /** The first bytes that the app sent are a RESP command. Once per connection. Others are not followed further. */
   event('sent', { connection: id, command }),
+  /** The first bytes that the app sent are not RESP, and not a TLS handshake. The connection is forgotten. */
+  event('other-protocol', { connection: id }),
   /** The app sent AUTH, or HELLO with AUTH. Before the event of its reply. */
   event('login', { connection: id, user: z.string().optional(), password: z.string() }),
   /** The app sent SELECT. */
@@ -90,7 +92,9 @@ export const HookEvent = z.discriminatedUnion('event', [
   event('replied', { connection: id, command, count: id.positive().optional() }),
   /**
    * An error reply, without its `-`, cut to 300 characters. No `command`: the server sent it unasked. The stack is
-   * that of the app's call. After the first 20 of one command on a connection, a hook may leave some out.
+   * that of the app's call. After the first 20 of one command on a connection, a hook may leave some out. A null
+   * in reply to `SENTINEL GET-MASTER-ADDR-BY-NAME` is reported as `ERR No such master with that name`, as Sentinel
+   * says it to its other commands.
    */
   event('refused', { connection: id, command: command.optional(), reply: z.string(), stack: stack.optional() }),
   /** The answer to a RESP command is not RESP. `tls`: its first byte is 0x15 or 0x16. `http`: it starts with `HTTP/`. */
@@ -98,7 +102,8 @@ export const HookEvent = z.discriminatedUnion('event', [
 
   /**
    * The app read or set an environment variable; `wasSet`: it had a value just before. Report the first read of each
-   * name, and the first one after each change. Copying all variables is no read. A few frames are enough.
+   * name, and the first one after each change. Copying all variables is no read of each, but may be reported as
+   * a read of `*`. A few frames are enough.
    */
   event('variable', { name: z.string().max(200), action: z.enum(['read', 'set']), wasSet: z.boolean(), stack }),
   /** The app opened a file in the project's folder for reading. Absolute path, once per file. */

@@ -1,4 +1,5 @@
 import type { HookEvent } from './events.ts';
+import { nodeHook } from './node-hook.ts';
 import { pythonHook } from './python-hook.ts';
 import { rubyHook } from './ruby-hook.ts';
 import { strace } from './strace/index.ts';
@@ -36,4 +37,4 @@ export interface Prepared extends Partial<Launch> {
 export type Mechanism = (launch: Launch, context: MechanismContext) => Prepared | null | Promise<Prepared | null>;
 
 /** Those that wrap the command come last. */
-export const mechanisms: readonly Mechanism[] = [pythonHook, rubyHook, strace];
+export const mechanisms: readonly Mechanism[] = [nodeHook, pythonHook, rubyHook, strace];

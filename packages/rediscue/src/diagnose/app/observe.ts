@@ -1,9 +1,22 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
+import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { findProgram } from '../../common/find-program.ts';
 import { refuseOnWindows } from '../../common/os/windows.ts';
-import { maskArguments, maskSecrets } from '../../common/secrets/index.ts';
+import { maskArguments } from '../../common/secrets/index.ts';
 import type { ObservedFact } from '../../facts/observed.ts';
-import { readAppLog } from '../probes/app/log/index.ts';
+import { AppOutput } from './app-output.ts';
+import { type AppProcess, startApp } from './app-process.ts';
+import { Collector } from './collector.ts';
+import { appErrors } from './errors.ts';
+import { projectVariable, socketVariable } from './events.ts';
+import { listenForHooks } from './hook-socket.ts';
+import { Secrets } from './masked-stream.ts';
+import { type Launch, type MechanismContext, mechanisms } from './mechanisms.ts';
+import { ProcessGroups } from './process-groups.ts';
+import { Said } from './said.ts';
+import { reasonToStop, type Times, usualTimes } from './when-to-stop.ts';
 
 export interface ObserveRequest {
   /** The program and its arguments, as the user typed them. No shell reads them. */
@@ -35,7 +48,7 @@ export interface ObserveRequest {
   /** A second Ctrl-C: SIGKILL at once. */
   killSignal?: AbortSignal;
   /** By default 3 s after the deciding event, 30 s without one, and 30 s between SIGTERM and SIGKILL. */
-  times?: { settleMs?: number; limitMs?: number; graceMs?: number };
+  times?: Partial<Times>;
 }
 
 export interface Observation {
@@ -46,40 +59,213 @@ export interface Observation {
   hosts: ReadonlyMap<number, string>;
 }
 
+type EndedBy = ObservedFact['run']['endedBy'];
+
+/** An app that has been started, and all that follows it. */
+interface Watched {
+  app: AppProcess;
+  groups: ProcessGroups;
+  output: AppOutput;
+  collector: Collector;
+  said: Said;
+  times: Times;
+  now(): number;
+}
+
+const tickMs = 25;
+/** How often new process groups are searched for. Without /proc, that starts `ps`. */
+const searchMs = 1000;
+/** The wait for what should be there at once: the exit after SIGKILL, and the last output. */
+const lastWaitMs = 2000;
+
 /** Starts the app, watches what it does with Redis, and stops it. */
 export async function observeApp(request: ObserveRequest): Promise<Observation> {
-  refuseOnWindows('Watching an app');
-  const startedAt = new Date();
-  const [program = '', ...words] = request.command;
-  const child = spawn(program, words, {
-    cwd: request.cwd,
-    env: request.environment,
-    stdio: ['ignore', 'pipe', 'pipe'],
-    timeout: request.times?.limitMs ?? 30_000,
+  refuseOnWindows('watching an app');
+  const project = realpathSync(request.project);
+  const redisAddresses = request.redisAddresses ?? [];
+  const secrets = new Secrets();
+  for (const secret of request.secrets ?? []) secrets.add(secret);
+  let began = performance.now();
+  const now = (): number => Math.round(performance.now() - began);
+  const collector = new Collector({
+    ...{ project, redisAddresses, now },
+    onPassword: (password) => secrets.add(password),
+    mask: (text) => secrets.mask(text),
   });
-  let text = '';
-  for (const stream of ['stdout', 'stderr'] as const)
-    child[stream].setEncoding('utf8').on('data', (chunk: string) => {
-      text += chunk;
-      request.onOutput(stream, maskSecrets(chunk));
+  const said = new Said({ secrets: secrets.values, redisAddresses });
+  const openSource = () => collector.openSource();
+
+  const folder = privateFolder();
+  const socket = join(folder, 'events');
+  const cleanUps: (() => unknown)[] = [() => rmSync(folder, { recursive: true, force: true })];
+  try {
+    const hooks = await listenForHooks(socket, openSource);
+    cleanUps.push(hooks.close);
+    const groups = new ProcessGroups(folder, `${socketVariable}=${socket}`, hooks.pids);
+    cleanUps.push(() => groups.close());
+    const { launch, finish } = await prepare(request, socket, { project, cwd: request.cwd, folder, openSource });
+    cleanUps.push(finish);
+
+    const startedAt = new Date().toISOString();
+    began = performance.now();
+    const onGroup = (group: number) => groups.add(group);
+    const app = await startApp(launch, { cwd: request.cwd, folder, input: request.input ?? 'none', onGroup });
+    cleanUps.push(app.close);
+    let isWatching = true;
+    const output = new AppOutput(app, secrets, {
+      raw: (stream, text) => isWatching && said.add(stream, text),
+      masked: request.onOutput,
     });
-  const [status, signal] = (await once(child, 'close')) as [number | null, string | null];
-  const run: ObservedFact['run'] = {
-    command: maskArguments(request.command).shown,
-    seenBy: ['output'],
-    startedAt: startedAt.toISOString(),
-    durationMs: Date.now() - startedAt.getTime(),
-    endedBy: child.killed ? 'time' : 'exit',
-    status,
-    signal,
-    wasKilled: false,
-    isCutShort: false,
+    cleanUps.push(() => output.end());
+
+    const watched = { app, groups, output, collector, said, now, times: { ...usualTimes, ...request.times } };
+    const endedBy = await watch(watched, request);
+    const durationMs = now();
+    let wasKilled = false;
+    if (endedBy !== 'exit') {
+      await hooks.drain();
+      collector.stop();
+      isWatching = false;
+      wasKilled = await stop(watched, request);
+    }
+    await waitFor(() => output.isComplete && app.exit !== null, lastWaitMs);
+    await finish();
+    await hooks.drain();
+
+    const { seenBy, isCutShort, passwords, hosts, ...seen } = collector.result();
+    const command = maskArguments(request.command).shown.map((word) => secrets.hide(word));
+    const exit = app.exit ?? { status: null, signal: null };
+    const run = { command, seenBy, startedAt, durationMs, endedBy, ...exit, wasKilled, isCutShort };
+    return { fact: { run, ...seen, said: said.read() }, passwords, hosts };
+  } finally {
+    for (const cleanUp of cleanUps.reverse()) await cleanUp();
+  }
+}
+
+/** A socket's path has about 100 bytes at most, and some variables that load hooks can't have spaces. */
+function privateFolder(): string {
+  const parent = /^\/[\w./-]{0,60}$/.test(tmpdir()) ? tmpdir() : '/tmp';
+  return mkdtempSync(join(parent, 'rediscue-'));
+}
+
+async function prepare(
+  { command, environment, cwd }: ObserveRequest,
+  socket: string,
+  context: MechanismContext,
+): Promise<{ launch: Launch; finish(): Promise<void> }> {
+  // Checked here, because a mechanism that wraps the command would report it as the app's own failure.
+  const [program = ''] = command;
+  const path = (environment.PATH ?? '/usr/bin:/bin').split(':').map((folder) => resolve(cwd, folder));
+  if (program === '' || (!program.includes('/') && (await findProgram(program, path.join(':'))) === null))
+    throw appErrors.cannotStart({ program: maskArguments([program]).shown.join(), code: 'ENOENT' });
+  let launch: Launch = {
+    command,
+    environment: { ...environment, [socketVariable]: socket, [projectVariable]: context.project },
   };
-  const said = readAppLog(
-    "the app's output",
-    { text, skippedBytes: 0, skippedLines: 0 },
-    { secrets: request.secrets ?? [], redisAddresses: request.redisAddresses ?? [], from: 'argument' },
-  );
-  const fact = { run, clients: [], connections: [], variables: [], files: [], said };
-  return { fact, passwords: new Map(), hosts: new Map() };
+  const finishers: (() => Promise<void>)[] = [];
+  for (const mechanism of mechanisms) {
+    const { finish, ...changes } = (await mechanism(launch, context)) ?? {};
+    launch = { ...launch, ...changes };
+    if (finish !== undefined) finishers.push(finish);
+  }
+  return {
+    launch,
+    finish: async () => {
+      for (const finish of finishers.splice(0)) await finish();
+    },
+  };
+}
+
+/** Returns when the app has exited, or should be stopped. */
+async function watch(watched: Watched, { keep = false, mayStop, signal }: ObserveRequest): Promise<EndedBy> {
+  const { app, collector, said, now, times } = watched;
+  const hasExited = exitCheck(watched);
+  let isKept = keep;
+  for (; !signal?.aborted; await sleep(app.exit === null ? 4 * tickMs : tickMs)) {
+    if (await hasExited()) return 'exit';
+    if (isKept) continue;
+    const progress = collector.progress();
+    // What was seen on the wire outranks the app's words: it may not print that an error is over.
+    const failingSinceMs = progress.failingSinceMs ?? (progress.hasConnections ? null : said.failingSinceMs(now()));
+    const reason = reasonToStop({ ...progress, failingSinceMs }, now(), times);
+    if (reason === null) continue;
+    if (reason === 'fails' || mayStop === undefined || (await ask(watched, (over) => mayStop(reason, over), signal)))
+      return reason === 'time' ? 'time' : 'verdict';
+    isKept = true;
+  }
+  return 'user';
+}
+
+/** The app has exited when all its processes have: the first one may only have started the others. */
+function exitCheck({ app, groups, now }: Watched): () => Promise<boolean> {
+  let searchedAtMs = 0;
+  let knewExit = false;
+  return async () => {
+    const knowsExit = app.exit !== null;
+    if (knowsExit === knewExit && now() < searchedAtMs + (knowsExit ? searchMs / 5 : searchMs)) return false;
+    knewExit = knowsExit;
+    searchedAtMs = now();
+    return !(await groups.update()) && knowsExit;
+  };
+}
+
+/** False also if the app exits, or the signal aborts, before the answer. */
+async function ask(
+  watched: Watched,
+  question: (signal: AbortSignal) => Promise<boolean>,
+  signal: AbortSignal | undefined,
+): Promise<boolean> {
+  const over = new AbortController();
+  const hasExited = exitCheck(watched);
+  const interruption = async (): Promise<false> => {
+    while (!over.signal.aborted && !signal?.aborted && !(await hasExited())) await sleep(4 * tickMs);
+    return false;
+  };
+  watched.output.hold(true);
+  watched.app.passInput(false);
+  try {
+    return await Promise.race([question(over.signal), interruption()]);
+  } finally {
+    over.abort();
+    // The question gives the terminal back when it sees the abort.
+    await sleep(0);
+    watched.app.passInput(true);
+    watched.output.hold(false);
+  }
+}
+
+/** SIGTERM, and SIGKILL if the app is still there after its time. Returns whether that was needed. */
+async function stop({ groups, output, times }: Watched, { onStep, killSignal }: ObserveRequest): Promise<boolean> {
+  const isGone = async (): Promise<boolean> => !(await groups.update());
+  const isOver = async (): Promise<boolean> => killSignal?.aborted || isGone();
+  const say = (step: 'stopping' | 'waiting' | 'killing'): void => {
+    output.flush();
+    onStep?.(step);
+  };
+  if (await isGone()) return false;
+  say('stopping');
+  groups.signal('SIGTERM');
+  // A process that is stopped doesn't handle signals.
+  groups.signal('SIGCONT');
+  if (!(await waitFor(isOver, Math.min(lastWaitMs, times.graceMs))) && times.graceMs > lastWaitMs) {
+    say('waiting');
+    await waitFor(isOver, times.graceMs - lastWaitMs);
+  }
+  if (await isGone()) return false;
+  say('killing');
+  await waitFor(() => {
+    groups.signal('SIGKILL');
+    return isGone();
+  }, lastWaitMs);
+  return true;
+}
+
+/** False if the time is over first. */
+async function waitFor(condition: () => boolean | Promise<boolean>, ms: number): Promise<boolean> {
+  const end = performance.now() + ms;
+  for (let pauseMs = 5; !(await condition()); pauseMs = Math.min(2 * pauseMs, 4 * tickMs)) {
+    if (performance.now() >= end) return false;
+    await sleep(pauseMs);
+  }
+  return true;
 }

@@ -1,0 +1,41 @@
+import { execFile } from 'node:child_process';
+import { hasProc, processIds, procPath, readProc } from './proc.ts';
+import { withSystemTools } from './shell.ts';
+
+export interface ProcessRow {
+  pid: number;
+  parent: number;
+  group: number;
+}
+
+/** The processes that have not exited. Null if there is neither /proc nor a `ps` that works. */
+export async function processTable(): Promise<ProcessRow[] | null> {
+  return hasProc() ? processIds().flatMap(rowFromProc) : tableFromPs();
+}
+
+/** Source: proc(5), fields 3 to 5 of `stat`. */
+function rowFromProc(pid: number): ProcessRow[] {
+  const stat = readProc(procPath(pid, 'stat'));
+  if (stat === null) return [];
+  const [state = 'X', parent, group] = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+  return 'ZXx'.includes(state) ? [] : [{ pid, parent: Number(parent), group: Number(group) }];
+}
+
+/** These options are the same on macOS, the BSDs and Linux. */
+export function tableFromPs(): Promise<ProcessRow[] | null> {
+  const command = withSystemTools('ps -A -o pid= -o ppid= -o pgid= -o stat=');
+  return new Promise((resolve) => {
+    execFile('/bin/sh', ['-c', command], { timeout: 5000, maxBuffer: 2 ** 24 }, (error, text) => {
+      const rows = [...text.matchAll(/^\s*(\d+)\s+(\d+)\s+(\d+)\s+[^Z\s]/gm)].map(([, pid, parent, group]) => ({
+        pid: Number(pid),
+        parent: Number(parent),
+        group: Number(group),
+      }));
+      resolve(error === null && rows.length > 0 ? rows : null);
+    });
+  });
+}
+
+/** Whether a process was started with this `NAME=value`. Only Linux says. */
+export const wasStartedWith = (pid: number, variable: string): boolean =>
+  readProc(procPath(pid, 'environ'))?.split('\0').includes(variable) ?? false;

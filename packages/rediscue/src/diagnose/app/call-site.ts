@@ -1,0 +1,46 @@
+import { isAbsolute, relative } from 'node:path';
+import type { CallSite } from '../../facts/observed.ts';
+import type { Stack } from './events.ts';
+
+const maxOwnFrames = 8;
+
+/** Where package managers put packages. The first group is the package's name. */
+const packageFolders = [
+  /^(?:.*\/)?node_modules\/((?:@[^/]+\/)?[^/]+)/,
+  /(?:^|\/)(?:site|dist)-packages\/([^/.]+)/,
+  /^(?:.*\/)?gems\/([^/]+?)-\d[^/]*\//,
+  /\/vendor_ruby\/([^/.]+)/,
+  /(?:^|\/)vendor\/([^/]+\/[^/]+)\//,
+];
+
+/** The path within the project; null for a file outside of it. */
+export function inProject(project: string, file: string): string | null {
+  const path = isAbsolute(file) ? relative(project, file) : '';
+  return path === '' || path === '..' || path.startsWith('../') ? null : path;
+}
+
+export function packageOf(file: string): string | null {
+  for (const folder of packageFolders) {
+    const name = folder.exec(file)?.[1];
+    if (name !== undefined) return name.slice(0, 100);
+  }
+  return null;
+}
+
+/** `packages` are those before the first own frame, innermost first. */
+export function readStack(project: string, stack: Stack): { site: CallSite; packages: string[] } {
+  const frames: CallSite['frames'] = [];
+  const packages: string[] = [];
+  for (const [file, line] of stack) {
+    // The project itself may be in a folder of packages.
+    const own = inProject(project, file);
+    const name = packageOf(own ?? file);
+    if (name !== null) {
+      if (frames.length === 0) packages.push(name);
+    } else if (own !== null && own.length <= 500 && line > 0 && frames.length < maxOwnFrames) {
+      const last = frames.at(-1);
+      if (last?.file !== own || last.line !== line) frames.push({ file: own, line });
+    }
+  }
+  return { site: { frames, through: packages.at(-1) ?? null }, packages };
+}

@@ -1,0 +1,12 @@
+import { defineErrors } from '../../common/errors.ts';
+
+export const appErrors = defineErrors({
+  cannotStart: {
+    code: 'diagnose/cannot-start-app',
+    exit: 2,
+    when: "The command after `--` can't be started.",
+    say: ({ program, code }: { program: string; code: string }) =>
+      `can't start ${program}: ${{ ENOENT: 'there is no such program', EACCES: 'it is not executable' }[code] ?? code}`,
+    hint: () => 'Give the command that starts your app. For example: rediscue diagnose -- npm start',
+  },
+});

@@ -1,0 +1,114 @@
+'use strict';
+// What all parts of the hook use: the way to Rediscue, stacks, and wrapping without harm.
+const { writeSync } = require('node:fs');
+const { connect } = require('node:net');
+const { dirname } = require('node:path');
+const { fileURLToPath } = require('node:url');
+
+const hookFolder = `${dirname(__dirname)}/`;
+const maxBlockedMs = 5000;
+const maxFrames = 40;
+const { stringify } = JSON;
+let channel = null;
+let isBusy = false;
+
+/** The system connects a unix socket at once, so its descriptor can be written to before the event loop runs. */
+function open(path) {
+  channel = connect({ path });
+  channel.on('error', () => {});
+  channel.unref();
+}
+
+/** Writes an event before it returns. False if Rediscue is gone. */
+function send(event) {
+  // Asked for each time: after the socket has closed, the number may belong to a file of the app.
+  const descriptor = channel?._handle?.fd ?? -1;
+  if (descriptor < 0) return false;
+  const bytes = Buffer.from(`${stringify(event)}\n`);
+  for (let written = 0, blockedMs = 0; written < bytes.length; ) {
+    try {
+      written += writeSync(descriptor, bytes, written);
+    } catch (error) {
+      if (error.code !== 'EAGAIN' || ++blockedMs > maxBlockedMs) {
+        channel.destroy();
+        channel = null;
+        return false;
+      }
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1);
+    }
+  }
+  return true;
+}
+
+/** Runs the hook's own code. Its errors never reach the app, and what it causes itself is not reported. */
+function safely(work) {
+  if (isBusy || channel === null) return undefined;
+  isBusy = true;
+  try {
+    return work();
+  } catch {
+    return undefined;
+  } finally {
+    isBusy = false;
+  }
+}
+
+/** Replaces a method with `make(original)`, which keeps its name, length and other properties. */
+function wrap(owner, name, make) {
+  const original = owner[name];
+  if (typeof original !== 'function') return;
+  const { prototype: _, arguments: _a, caller: _c, ...properties } = Object.getOwnPropertyDescriptors(original);
+  const value = Object.defineProperties(make(original), properties);
+  const enumerable = Object.getOwnPropertyDescriptor(owner, name)?.enumerable ?? false;
+  Object.defineProperty(owner, name, { value, enumerable, writable: true, configurable: true });
+}
+
+/** Calls `look(this, args)` before each call of a method. */
+function before(owner, name, look) {
+  wrap(
+    owner,
+    name,
+    (original) =>
+      function (...args) {
+        safely(() => look(this, args));
+        return Reflect.apply(original, this, args);
+      },
+  );
+}
+
+/** Remembers the stack. That is cheap: most of the work is done when `framesOf` reads it. */
+function capture(limit = maxFrames) {
+  const usual = Error.stackTraceLimit;
+  Reflect.set(Error, 'stackTraceLimit', limit);
+  const trace = new Error();
+  Reflect.set(Error, 'stackTraceLimit', usual);
+  return trace;
+}
+
+/** The text of a stack is read, and not its call sites, because only the text has passed the app's source maps. */
+function framesOf(trace) {
+  const frames = [];
+  for (const text of String(trace.stack).split('\n')) {
+    const match = /^\s+at (async )?(?:.*? \()??((?:file:\/\/|node:|\/).*?):(\d+):\d+\)?$/.exec(text);
+    if (match === null) continue;
+    const file = match[2].startsWith('file:') ? fileURLToPath(match[2]) : match[2];
+    const isHook = file.startsWith(hookFolder);
+    if (isHook && frames.length === 0) continue;
+    frames.push({
+      file,
+      line: Number(match[3]),
+      isAsync: match[1] !== undefined,
+      isHook,
+      isNode: file.startsWith('node:'),
+      package: /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(file)?.[1] ?? null,
+    });
+  }
+  return frames;
+}
+
+const isCode = ({ isHook, isNode }) => !isHook && !isNode;
+
+/** As events have it. */
+const stackOf = (frames) => frames.filter(isCode).map(({ file, line }) => [file, line]);
+
+module.exports = { before, capture, framesOf, isCode, open, safely, send, stackOf, wrap };

@@ -1,0 +1,104 @@
+import { type ChildProcess, spawn } from 'node:child_process';
+import { hasProc } from '../../common/os/proc.ts';
+import { type ProcessRow, processTable, wasStartedWith } from '../../common/os/process-table.ts';
+
+/**
+ * Stops the app if Rediscue is killed. It reads the list of groups, a line for each change, until its input closes,
+ * which the system does however Rediscue exits. The app gets 5 s, because nobody reads its output any more.
+ */
+const guardScript = `
+PATH="\${PATH:+$PATH:}/usr/bin:/bin"
+trap '' HUP INT
+groups=
+while read -r line; do groups=$line; done
+signal() { left=; for group in $groups; do kill -s "$1" -- "-$group" && left="$left $group"; done; groups=$left; }
+signal TERM
+signal CONT
+for turn in 1 2 3 4 5; do [ -n "$groups" ] && sleep 1 && signal 0; done
+signal KILL
+rm -rf "$0"
+`;
+
+/**
+ * The process groups of the app: its first one, and those that its children made. A group's ID is given to no other
+ * process as long as the group has a member, and an empty group is forgotten at the next `update`.
+ */
+export class ProcessGroups {
+  readonly #guard: ChildProcess;
+  readonly #marker: string;
+  readonly #hookPids: () => number[];
+  #groups = new Set<number>();
+  #checked = new Set<number>();
+
+  /** `marker` is a `NAME=value` that only the app's processes have. The guard removes `folder` in the end. */
+  constructor(folder: string, marker: string, hookPids: () => number[]) {
+    this.#marker = marker;
+    this.#hookPids = hookPids;
+    this.#guard = spawn('/bin/sh', ['-c', guardScript, folder], {
+      cwd: '/',
+      detached: true,
+      env: { PATH: process.env.PATH },
+      stdio: ['pipe', 'ignore', 'ignore'],
+    });
+    // Without a guard, the app is still stopped in the usual way.
+    this.#guard.on('error', () => undefined);
+    this.#guard.stdin?.on('error', () => undefined);
+    this.#guard.unref();
+  }
+
+  add(group: number): void {
+    this.#keep(new Set([...this.#groups, group]));
+  }
+
+  /** Finds new groups. Returns whether any process of the app is left. */
+  async update(): Promise<boolean> {
+    const table = await processTable();
+    // With /proc, a hook may be in another namespace, where its ID means another process.
+    const reporting = hasProc() ? [] : this.#hookPids();
+    if (table === null) this.#keep(new Set([...this.#groups, ...reporting].filter((group) => signalGroup(group, 0))));
+    else this.#keep(this.#groupsIn(table, reporting));
+    return this.#groups.size > 0;
+  }
+
+  signal(signal: NodeJS.Signals): void {
+    for (const group of this.#groups) signalGroup(group, signal);
+  }
+
+  /** The guard stops whatever is left, and exits. */
+  close(): void {
+    this.#guard.stdin?.end();
+  }
+
+  #groupsIn(table: readonly ProcessRow[], reporting: readonly number[]): Set<number> {
+    const own = table.find(({ pid }) => pid === process.pid)?.group;
+    const others = table.filter(({ group }) => group > 1 && group !== own);
+    // A daemon has left its parent and its group, but it still has its environment.
+    const isOfApp = ({ pid, group }: ProcessRow): boolean =>
+      this.#groups.has(group) ||
+      reporting.includes(pid) ||
+      (!this.#checked.has(pid) && wasStartedWith(pid, this.#marker));
+    const groups = new Set(others.filter(isOfApp).map(({ group }) => group));
+    this.#checked = new Set(others.filter(({ group }) => !groups.has(group)).map(({ pid }) => pid));
+    for (let size = 0; size < groups.size; ) {
+      size = groups.size;
+      const members = new Set(others.filter(({ group }) => groups.has(group)).map(({ pid }) => pid));
+      for (const { parent, group } of others) if (members.has(parent)) groups.add(group);
+    }
+    return groups;
+  }
+
+  #keep(groups: Set<number>): void {
+    const line = [...groups].join(' ');
+    if (line !== [...this.#groups].join(' ')) this.#guard.stdin?.write(`${line}\n`);
+    this.#groups = groups;
+  }
+}
+
+/** False if there is no such group, or none that this user may signal. */
+function signalGroup(group: number, signal: NodeJS.Signals | 0): boolean {
+  try {
+    return process.kill(-group, signal);
+  } catch {
+    return false;
+  }
+}
