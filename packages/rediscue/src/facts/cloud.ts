@@ -76,6 +76,8 @@ const Instance = z.object({
   group: text.default(null),
   /** Whether it takes its access keys as passwords. */
   accessKeys: z.boolean().nullable().default(null),
+  /** Clients log in with a token of the provider's IAM: it has no passwords. */
+  iamOnly: z.boolean().optional(),
   /** Its entrances in other networks; null: not known. */
   privateEndpoints: z
     .array(z.object({ id: z.string(), state: z.enum(['approved', 'pending', 'rejected']) }))

@@ -1,4 +1,4 @@
-import { sendTestAlert } from '../../watch/notices/test-alert.ts';
+import { resolveTestAlert, sendTestAlert } from '../../watch/notices/test-alert.ts';
 import { CheckFailed } from '../proof.ts';
 import type { Subject } from '../subject.ts';
 import { waitForArrival } from './arrival.ts';
@@ -7,12 +7,16 @@ import { waitForArrival } from './arrival.ts';
 export async function alertByChannels(subject: Subject): Promise<string> {
   const sentAt = Date.now();
   const sent = await sendTestAlert(subject.channels, sentAt);
-  for (const { name, delivery } of sent)
-    if (!delivery.ok)
-      throw new CheckFailed(
-        `The channel ${name} gets no alerts: ${delivery.why}.`,
-        'See `watch.notify` in rediscue.yaml.',
-      );
-  const names = sent.map(({ name }) => name).join(', ');
-  return waitForArrival(`test-${sentAt}`, `A test alert was accepted by ${names}.`, subject);
+  try {
+    for (const { name, delivery } of sent)
+      if (!delivery.ok)
+        throw new CheckFailed(
+          `The channel ${name} gets no alerts: ${delivery.why}.`,
+          'See `watch.notify` in rediscue.yaml.',
+        );
+    const names = sent.map(({ name }) => name).join(', ');
+    return await waitForArrival(`test-${sentAt}`, `A test alert was accepted by ${names}.`, subject);
+  } finally {
+    await resolveTestAlert(subject.channels, sent, sentAt, subject.signal);
+  }
 }

@@ -1,20 +1,26 @@
 import { version } from '../../common/version.ts';
 import { type Observed, otlpRequest } from './otlp.ts';
+import { encodeRequest, rejectedIn } from './otlp-protobuf.ts';
 import type { OtlpSettings } from './otlp-settings.ts';
 
 /** Subjects in one request: few enough to be written within a few milliseconds. */
 const perRequest = 10;
 
+/** Gets why a round failed, or null. */
+type OnRound = (failure: string | null) => void;
+
 /** Sends metrics at an interval. What fails is not sent again: the next round has newer numbers. */
 export class OtlpSender {
   readonly #settings: OtlpSettings;
   readonly #observe: () => Iterable<Observed>;
+  readonly #onRound: OnRound;
   readonly #stop = new AbortController();
   #timer: NodeJS.Timeout | null = null;
   /** Why the last round failed; null when it was accepted. */
   failure: string | null = null;
 
-  constructor(settings: OtlpSettings, observe: () => Iterable<Observed>) {
+  constructor(settings: OtlpSettings, observe: () => Iterable<Observed>, onRound: OnRound = () => undefined) {
+    this.#onRound = onRound;
     this.#settings = settings;
     this.#observe = observe;
   }
@@ -40,31 +46,59 @@ export class OtlpSender {
     for (let at = 0; at < all.length && problem === null; at += perRequest)
       problem = await this.#post(all.slice(at, at + perRequest));
     this.failure = problem;
+    if (all.length > 0 && !this.#stop.signal.aborted) this.#onRound(problem);
   }
 
   async #post(observed: readonly Observed[]): Promise<string | null> {
-    const { url, headers, timeoutMs, resource } = this.#settings;
+    const { protocol, timeoutMs, resource } = this.#settings;
+    const signal = AbortSignal.any([this.#stop.signal, AbortSignal.timeout(timeoutMs)]);
     try {
-      const response = await fetch(url, {
-        method: 'POST',
-        headers: { ...headers, 'content-type': 'application/json' },
-        body: JSON.stringify(otlpRequest(observed, resource, version)),
-        // Headers may hold a key, which belongs to this address alone.
-        redirect: 'error',
-        signal: AbortSignal.any([this.#stop.signal, AbortSignal.timeout(timeoutMs)]),
-      });
-      const answer = (await response.json().catch(() => null)) as Answer | null;
-      if (!response.ok) return `The receiver answered with HTTP status ${response.status}.`;
-      const rejected = Number(answer?.partialSuccess?.rejectedDataPoints ?? 0);
+      const post = protocol === 'grpc' ? byGrpc : byHttp;
+      const rejected = await post(otlpRequest(observed, resource, version), this.#settings, signal);
+      if (typeof rejected === 'string') return rejected;
       return rejected > 0 ? `The receiver rejected ${rejected} values.` : null;
     } catch (error) {
-      const { cause, name } = error as { cause?: NodeJS.ErrnoException; name: string };
+      const { cause, code, name } = error as NodeJS.ErrnoException & { cause?: NodeJS.ErrnoException };
       return name === 'TimeoutError'
         ? 'The receiver does not answer.'
-        : `The receiver can't be reached (${cause?.code ?? name}).`;
+        : `The receiver can't be reached (${cause?.code ?? code ?? name}).`;
     }
   }
 }
+
+/** Resolves with the number of rejected values, or with why the whole request was refused. */
+type Post = (
+  request: ReturnType<typeof otlpRequest>,
+  settings: OtlpSettings,
+  signal: AbortSignal,
+) => Promise<number | string>;
+
+const byHttp: Post = async (request, { url, headers, protocol }, signal) => {
+  const isJson = protocol === 'http/json';
+  const response = await fetch(url, {
+    method: 'POST',
+    headers: { ...headers, 'content-type': isJson ? 'application/json' : 'application/x-protobuf' },
+    body: isJson ? JSON.stringify(request) : new Uint8Array(encodeRequest(request)),
+    // Headers may hold a key, which belongs to this address alone.
+    redirect: 'error',
+    signal,
+  });
+  if (!response.ok) {
+    await response.body?.cancel();
+    const hint = response.status === 415 && isJson ? ' It may need OTEL_EXPORTER_OTLP_PROTOCOL=http/protobuf.' : '';
+    return `The receiver answered with HTTP status ${response.status}.${hint}`;
+  }
+  if (!isJson) return rejectedIn(Buffer.from(await response.arrayBuffer()));
+  const answer = (await response.json().catch(() => null)) as Answer | null;
+  return Number(answer?.partialSuccess?.rejectedDataPoints ?? 0);
+};
+
+const byGrpc: Post = async (request, { url, headers }, signal) => {
+  const { exportByGrpc } = await import('./otlp-grpc.ts');
+  const { httpStatus, status, message } = await exportByGrpc(url, headers, encodeRequest(request), signal);
+  if (status === null) return `The receiver answered with HTTP status ${httpStatus}, and not in gRPC.`;
+  return status === 0 ? rejectedIn(message) : `The receiver answered with gRPC status ${status}.`;
+};
 
 interface Answer {
   partialSuccess?: { rejectedDataPoints?: string | number };

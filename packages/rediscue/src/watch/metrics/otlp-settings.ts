@@ -2,6 +2,7 @@ import { watchErrors } from '../errors.ts';
 
 export interface OtlpSettings {
   url: string;
+  protocol: 'http/json' | 'http/protobuf' | 'grpc';
   headers: Readonly<Record<string, string>>;
   everyMs: number;
   timeoutMs: number;
@@ -21,20 +22,20 @@ export function otlpSettings(environment: Environment): OtlpSettings | null {
   const endpoint = read('ENDPOINT');
   if (!endpoint || environment.OTEL_SDK_DISABLED === 'true' || environment.OTEL_METRICS_EXPORTER === 'none')
     return null;
-  if (read('PROTOCOL') === 'grpc')
-    throw watchErrors.otlpUnusable({
-      why: 'the protocol grpc is not supported',
-      hint: 'Use http/json, usually on port 4318.',
-    });
+  const protocol = (['http/protobuf', 'grpc'] as const).find((each) => each === read('PROTOCOL')) ?? 'http/json';
+  // For gRPC, a host and a port are enough.
+  const scheme =
+    protocol !== 'grpc' || endpoint.includes('://') ? '' : `http${read('INSECURE') === 'true' ? '' : 's'}://`;
   // The endpoint of one signal is used as it is; that of all has a path for each.
   const isForMetrics = Boolean(environment.OTEL_EXPORTER_OTLP_METRICS_ENDPOINT);
-  const url = URL.canParse(endpoint) ? new URL(endpoint) : null;
+  const url = URL.canParse(scheme + endpoint) ? new URL(scheme + endpoint) : null;
   if (url === null || !/^https?:$/.test(url.protocol))
     throw watchErrors.otlpUnusable({ why: "the endpoint isn't a URL", hint: 'For example: http://localhost:4318' });
   if (!isForMetrics) url.pathname = `${url.pathname.replace(/\/+$/, '')}/v1/metrics`;
   const { OTEL_SERVICE_NAME: service, OTEL_RESOURCE_ATTRIBUTES: attributes } = environment;
   return {
     url: url.href,
+    protocol,
     headers: pairsOf(read('HEADERS'), 'OTEL_EXPORTER_OTLP_HEADERS'),
     everyMs: milliseconds(environment.OTEL_METRIC_EXPORT_INTERVAL, 60_000),
     timeoutMs: milliseconds(read('TIMEOUT'), 10_000),

@@ -93,7 +93,6 @@ test('a receiver that refuses or is gone is reported, without what the headers h
 
 test.each([
   [{ OTEL_EXPORTER_OTLP_ENDPOINT: 'localhost:4318' }, "isn't a URL"],
-  [{ OTEL_EXPORTER_OTLP_ENDPOINT: 'http://a', OTEL_EXPORTER_OTLP_PROTOCOL: 'grpc' }, 'grpc'],
   [{ OTEL_EXPORTER_OTLP_ENDPOINT: 'http://a', OTEL_EXPORTER_OTLP_HEADERS: 's3cret' }, "isn't a list of pairs"],
 ])('%o cannot be used', (environment, why) => {
   expect(() => otlpSettings(environment)).toThrow(why);

@@ -62,6 +62,8 @@ export class ChannelQueue {
   readonly entries = new Map<string, Entry>();
   /** Why it fails, once that was reported; null while it works. */
   problem: string | null = null;
+  /** Settings for the next try of a message that has reached some of its recipients. */
+  readonly #retries = new WeakMap<Notice, object>();
   readonly #by: Surroundings;
   #failures = 0;
   #failingSince = 0;
@@ -192,7 +194,8 @@ export class ChannelQueue {
     if (newest === null) return;
     if (entry.attempts === 0) entry.since = startedAt;
     const notice = waiting === null ? newest : { ...newest, event: eventFor(newest, sent) };
-    const delivery = await deliver(this.channel, this.#withLink(notice), sent, {
+    const settings = { ...this.channel.settings, ...this.#retries.get(newest) };
+    const delivery = await deliver({ ...this.channel, settings }, this.#withLink(notice), sent, {
       now: startedAt,
       signal: this.#by.signal,
     });
@@ -209,6 +212,7 @@ export class ChannelQueue {
       if (waiting !== null) this.#by.sent(this, notice, now);
       this.#works(now);
     } else {
+      if (delivery.retryWith) this.#retries.set(newest, delivery.retryWith);
       const isLost = !delivery.mayRetry || now - entry.since > giveUpMs;
       if (isLost && isNewest) entry.waiting = null;
       entry.attempts += 1;

@@ -42,6 +42,17 @@ export function channelsOf(entries: NotifySettings, around: Around): Channel[] {
   });
 }
 
+/** Channels that get tickets because nobody has set `wake`, at services that wake somebody for those too. */
+export function wakeWarnings(entries: NotifySettings): string[] {
+  const names = channelNames(entries);
+  return entries.flatMap(({ service, wake }, index) =>
+    wake === undefined && (services[service] as Service).pages
+      ? `${names[index]} also gets warnings, and may wake people for them. Set \`wake: page\` for it in rediscue.yaml, ` +
+        'or `wake: [page, ticket]` to keep them.'
+      : [],
+  );
+}
+
 /** Where the heartbeat goes, or why there is none: without it, the agent still has to watch. */
 export function heartbeatOf(settings: HeartbeatSettings, around: Around): { address: string } | { problem: string } {
   try {

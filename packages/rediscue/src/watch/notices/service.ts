@@ -13,6 +13,8 @@ export interface Service<Settings = object, Message = unknown> {
   };
   /** It knows incidents alone: a summary would wake somebody. */
   incidentsOnly?: true;
+  /** Each message opens an incident that calls people, and escalates until it is resolved. */
+  pages?: true;
   /** An incident that is open is sent again after this time: the service takes silence for its end. */
   repeatMs?: number;
   /** `before` is what it was told last of the same incident. */
@@ -34,6 +36,8 @@ export interface Refusal {
   why: string;
   /** Whether the same message may arrive later: not with a wrong key. */
   mayRetry: boolean;
+  /** Other settings for the next try of this message, where a part of it has arrived. */
+  retryWith?: object;
   waitMs?: number;
 }
 

@@ -5,7 +5,10 @@ import fc from 'fast-check';
 import { SMTPServer, type SMTPServerOptions } from 'smtp-server';
 import { afterEach, expect, it } from 'vitest';
 import { Authority } from '../../../../../testbed/certificates.ts';
+import { eventually } from '../../../../../testbed/eventually.ts';
 import { World } from '../../../../../testbed/world.ts';
+import { Notices } from '../../../src/watch/notices/queue.ts';
+import type { Service } from '../../../src/watch/notices/service.ts';
 import email from '../../../src/watch/notices/services/email.ts';
 import { anyNotice, notice } from './notices.ts';
 
@@ -75,6 +78,24 @@ it('reports recipients that are refused, and does not send again to the others',
   const delivery = await send({ ...settings, to: ['ops@example.com', 'nobody@elsewhere.example'] });
   expect(delivery).toEqual({ ok: false, why: 'it refuses 1 of the recipients', mayRetry: false });
   expect(mails).toHaveLength(1);
+});
+
+it('sends the mail again to a recipient that was greylisted, and to no other', async () => {
+  let isKnown = false;
+  const { mails, settings } = await mailServer({
+    onRcptTo: ({ address }, _, done) => {
+      if (address !== 'new@example.com' || isKnown) return done();
+      isKnown = true;
+      done(Object.assign(new Error('Greylisted'), { responseCode: 450 }));
+    },
+  });
+  const to = ['ops@example.com', 'new@example.com'];
+  const channel = { name: 'mail', service: email as Service, settings: { ...settings, to }, problem: null };
+  const notices = new Notices({ channels: [{ ...channel, wake: ['page', 'ticket'] }] });
+  world.defer(() => notices.stop());
+  notices.tell(notice);
+  await eventually('both have the mail', () => mails.length === 2);
+  expect(mails.map(({ recipients }) => recipients)).toEqual([['ops@example.com'], ['new@example.com']]);
 });
 
 it('tries again when the server is busy, and not when it refuses', async () => {

@@ -17,6 +17,28 @@ export const heartbeatProblem = (why: string): OwnProblem => ({
   next: 'Correct watch.heartbeat in rediscue.yaml, or its variable, and restart `rediscue watch`.',
 });
 
+/**
+ * Follows the rounds of the export of metrics. The first failure is printed. A second one in a row is added to
+ * `problems`, and stays there until a round is accepted.
+ */
+export function followExport(problems: OwnProblem[], log: (text: string) => void): (failure: string | null) => void {
+  let since: number | null = null;
+  return (failure) => {
+    const known = problems.findIndex(({ id }) => id === 'otlp');
+    if (known !== -1) problems.splice(known, 1);
+    if (failure === null) {
+      if (since !== null) log('Metrics are sent to OpenTelemetry again.');
+      since = null;
+      return;
+    }
+    const headline = `Metrics can't be sent to OpenTelemetry. ${failure}`;
+    const next = 'Check the receiver, and OTEL_EXPORTER_OTLP_ENDPOINT, _PROTOCOL and _HEADERS of `rediscue watch`.';
+    if (since === null) log(headline);
+    else problems.push({ id: 'otlp', since, headline, cause: null, next });
+    since ??= Date.now();
+  };
+}
+
 /** The agent can't write its state. It keeps watching, and writes again as soon as it can. */
 export class StoreProblem {
   #since: number | null = null;

@@ -9,9 +9,9 @@ import { parseShard, type Shard } from '../../../watch/agent/shard.ts';
 import { statusOf } from '../../../watch/agent/status.ts';
 import { OtlpSender } from '../../../watch/metrics/otlp-sender.ts';
 import { otlpSettings } from '../../../watch/metrics/otlp-settings.ts';
-import { channelsOf, heartbeatOf } from '../../../watch/notices/channels.ts';
+import { channelsOf, heartbeatOf, wakeWarnings } from '../../../watch/notices/channels.ts';
 import { startHeartbeat } from '../../../watch/notices/heartbeat.ts';
-import { sendTestAlert } from '../../../watch/notices/test-alert.ts';
+import { resolveTestAlert, sendTestAlert } from '../../../watch/notices/test-alert.ts';
 import { demoFile } from '../../../watch/server/dashboard/assets.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import { sentences } from '../../sentences.ts';
@@ -19,7 +19,7 @@ import { pauseText } from '../pause/show.ts';
 import { type Assembled, assemble } from './assemble.ts';
 import { aroundOf } from './channels.ts';
 import type { options as known, testAlertOptions } from './options.ts';
-import { heartbeatProblem } from './own-problems.ts';
+import { followExport, heartbeatProblem } from './own-problems.ts';
 import { portOf, serve } from './serve.ts';
 import { newsText, onceDocument, onceText, startText } from './show.ts';
 
@@ -95,7 +95,7 @@ async function stay(
   const { agent, schedule, settings, around, problems, pauses } = assembled;
   const server = await serve(assembled, port, log);
   const otlp = otlpSettings(world.environment);
-  const sender = otlp === null ? null : new OtlpSender(otlp, () => agent.measured());
+  const sender = otlp === null ? null : new OtlpSender(otlp, () => agent.measured(), followExport(problems, log));
   sender?.start();
   await schedule?.start();
   const isAlive = () => agent.problem === null;
@@ -103,6 +103,7 @@ async function stay(
   if (heartbeat && 'problem' in heartbeat) problems.push(heartbeatProblem(heartbeat.problem));
   const stopHeartbeat =
     heartbeat && 'address' in heartbeat ? startHeartbeat({ address: heartbeat.address, isAlive, log }) : undefined;
+  for (const warning of wakeWarnings(settings.notify ?? [])) log(warning);
   for (const pause of pauses.all) log(pauseText(pause));
   const started = startText(agent, server.loginUrl(), (settings.notify ?? []).length > 0, json);
   world.print(json ? started : shownOn(world.stdout, started));
@@ -133,21 +134,31 @@ export async function runTestAlert({ options }: Call<typeof testAlertOptions>, w
       ...{ option: '--channel', value: printable(wanted) },
       right: `The channels are ${channels.map(({ name }) => name).join(', ') || 'missing in rediscue.yaml'}.`,
     });
-  const sent = await sendTestAlert(chosen);
-  const status = sent.length > 0 && sent.every(({ delivery }) => delivery.ok) ? 0 : 1;
+  const sentAt = Date.now();
+  const sent = await sendTestAlert(chosen, sentAt);
+  using _ = world.progress(() => 'The test alert was sent, and is resolved in a moment');
+  const resolved = await resolveTestAlert(chosen, sent, sentAt, world.signal);
+  const resolutionOf = (name: string) => resolved.find((each) => each.name === name)?.delivery;
+  const status = sent.length > 0 && [...sent, ...resolved].every(({ delivery }) => delivery.ok) ? 0 : 1;
   if (options.json) {
     const channels = sent.map(({ name, delivery }) => ({
       name,
       isAccepted: delivery.ok,
       why: delivery.ok ? null : delivery.why,
+      ...(resolutionOf(name) && { isResolved: resolutionOf(name)?.ok }),
     }));
     return { status, stdout: `${JSON.stringify({ schema: 1, channels }, null, 2)}\n` };
   }
   if (sent.length === 0)
     return { status, stdout: 'No channel is configured. Add one under watch.notify in rediscue.yaml.\n' };
-  const lines = sent.map(({ name, delivery }) =>
-    delivery.ok ? `✔ ${name} accepted the message.` : `✖ ${name}: ${delivery.why}`,
-  );
+  const lines = sent.map(({ name, delivery }) => {
+    const resolution = resolutionOf(name);
+    if (!delivery.ok) return `✖ ${name}: ${delivery.why}`;
+    if (resolution?.ok === false)
+      return `✖ ${name} accepted the message, but its incident is still open: ${resolution.why}. Resolve it there.`;
+    return `✔ ${name} accepted the message${resolution ? ', and its incident is resolved again' : ''}.`;
+  });
+  lines.push(...wakeWarnings(settings?.notify ?? []).map((warning) => `! ${warning}`));
   return {
     status,
     stdout: shownOn(

@@ -7,6 +7,7 @@ export default defineCommand({
   details: [
     'Check that the messages arrive: some services accept messages that they never show. Exit status 1 means ' +
       'that a channel refused one.',
+    'At PagerDuty and GoAlert, the test wakes whoever is on call. Its incident is resolved after 15 seconds.',
   ],
   arguments: [],
   options: testAlertOptions,

@@ -31,6 +31,28 @@ describe('documents', () => {
     expect(read(text).instances.map(({ name }) => name)).toEqual(['cache', 'shop-cache']);
   });
 
+  it('Memorystore for Valkey has connections of both kinds, and its modes for TLS and logins', () => {
+    const connections = [
+      { pscAutoConnection: { ipAddress: '10.0.0.3', port: 6379 } },
+      { pscConnection: { ipAddress: '10.8.0.5', port: 6379 } },
+    ];
+    const valkey = (modes: object) =>
+      read(
+        json({
+          ...{ name: 'projects/shop/locations/europe-west1/instances/cache', engineVersion: 'VALKEY_8_0' },
+          ...{ state: 'ACTIVE', endpoints: [{ connections }], ...modes },
+        }),
+      ).instances[0];
+    expect(valkey({ transitEncryptionMode: 'SERVER_AUTHENTICATION', authorizationMode: 'IAM_AUTH' })).toMatchObject({
+      endpoints: [{ host: '10.0.0.3' }, { host: '10.8.0.5' }],
+      tls: true,
+      iamOnly: true,
+    });
+    expect(valkey({ transitEncryptionMode: 'TRANSIT_ENCRYPTION_DISABLED' })?.tls).toBe(false);
+    expect(valkey({})?.tls).toBeNull();
+    expect(valkey({ authorizationMode: 'AUTH_DISABLED' })?.iamOnly).toBeUndefined();
+  });
+
   it('several files are joined, the later one counts', () => {
     const { instances } = read(json(memorystore({ state: 'CREATING' })), json(memorystore()));
     expect(instances).toMatchObject([{ name: 'cache', state: 'ready', place: { file: '1.json', line: 1 } }]);

@@ -75,13 +75,20 @@ function memorystore(document: Json, own: Own, kind: string, into: Keeper): bool
   const status = text(document, 'state');
   const endpoints: Part<'instances'>['endpoints'] = [];
   const add = (host: string | null, port: number | null) =>
-    host !== null && endpoints.push({ host, port: port ?? 6379 });
+    host !== null &&
+    !endpoints.some((each) => each.host === host && each.port === (port ?? 6379)) &&
+    endpoints.push({ host, port: port ?? 6379 });
   add(text(document, 'host'), portIn(document, 'port'));
   add(text(document, 'readEndpoint'), portIn(document, 'readEndpointPort'));
   for (const each of list(document, 'discoveryEndpoints')) add(text(each, 'address'), portIn(each, 'port'));
-  for (const each of list(document, 'endpoints'))
-    for (const way of list(each, 'connections'))
-      add(text(way, 'pscAutoConnection', 'ipAddress'), portIn(way, 'pscAutoConnection', 'port'));
+  // Google makes a `pscAutoConnection`, and the owner of a network makes a `pscConnection`.
+  const connections = [...list(document, 'endpoints'), ...list(document, 'clusterEndpoints')]
+    .flatMap((each) => list(each, 'connections'))
+    .flatMap((way) => [at(way, 'pscAutoConnection'), at(way, 'pscConnection')].filter(isObject))
+    .concat(list(document, 'pscAutoConnections'));
+  for (const each of connections) add(text(each, 'ipAddress') ?? text(each, 'address'), portIn(each, 'port'));
+  const encryption = text(document, 'transitEncryptionMode') ?? '';
+  const authorization = text(document, 'authorizationMode') ?? '';
   const [psc] = [
     ...list(document, 'discoveryEndpoints').map((each) => text(each, 'pscConfig', 'network')),
     ...list(document, 'pscConfigs').map((each) => text(each, 'network')),
@@ -98,6 +105,9 @@ function memorystore(document: Json, own: Own, kind: string, into: Keeper): bool
     endpoints,
     network: last(text(document, 'authorizedNetwork') ?? psc ?? null),
     reach: 'network',
+    // Each of the three products has its own prefixes for these modes.
+    tls: /SERVER_AUTHENTICATION$/.test(encryption) || (/DISABLED$/.test(encryption) ? false : null),
+    ...(/IAM_AUTH$/.test(authorization) && { iamOnly: true }),
     passwords: [text(document, 'authString')].flatMap((each) => each ?? []),
   });
 }

@@ -68,6 +68,10 @@ const Instance = z.strictObject({
   firewalls,
   nodeOf: text('The replication group of AWS that it is a node of.'),
   group: text('The resource group of Azure that it is in.'),
+  iamOnly: z
+    .boolean()
+    .optional()
+    .meta({ description: "Clients log in with a token of the provider's IAM, and not with a password." }),
   accessKeys: yesNo('It takes its access keys as passwords.'),
   privateEndpoints: z
     .array(z.strictObject({ id: z.string(), state: z.enum(['approved', 'pending', 'rejected']) }))

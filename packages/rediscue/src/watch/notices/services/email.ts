@@ -86,12 +86,18 @@ export default defineService({
     });
     try {
       const mail = { ...message, from, to: [to].flat(), headers: { 'auto-submitted': 'auto-generated' } };
-      const { rejected } = await Promise.race([transport.sendMail(mail), tooLate]);
+      const { rejected, rejectedErrors } = await Promise.race([transport.sendMail(mail), tooLate]);
       if (rejected.length === 0) return { ok: true };
-      return { ok: false, why: `it refuses ${rejected.length} of the recipients`, mayRetry: false };
+      return (
+        deferral(rejectedErrors) ?? {
+          ok: false,
+          why: `it refuses ${rejected.length} of the recipients`,
+          mayRetry: false,
+        }
+      );
     } catch (error) {
       if (error instanceof DOMException) return { ok: false, why: reasonOf(error), mayRetry: true };
-      return refusal(error as MailError);
+      return deferral((error as MailError).rejectedErrors) ?? refusal(error as MailError);
     } finally {
       transport.close();
     }
@@ -105,6 +111,22 @@ interface MailError extends Error {
   /** What the server answered. */
   responseCode?: number;
   response?: string;
+  /** One for each recipient that was refused. */
+  rejectedErrors?: readonly RecipientError[];
+}
+
+interface RecipientError {
+  recipient?: string | undefined;
+  responseCode?: number | undefined;
+}
+
+/** Recipients that the server refuses only for now, as with greylisting. They alone get the mail again. */
+function deferral(errors: readonly RecipientError[] = []): Refusal | null {
+  const to = errors.flatMap(({ recipient, responseCode = 500 }) => (responseCode < 500 && recipient) || []);
+  if (to.length === 0) return null;
+  const refused = errors.length > to.length ? `, and refuses ${errors.length - to.length}` : '';
+  const why = `it asks to try ${to.length} of the recipients again later${refused}`;
+  return { ok: false, why, mayRetry: true, retryWith: { to } };
 }
 
 const reasons: Readonly<Record<string, string>> = {

@@ -16,6 +16,7 @@ export default defineService({
   name: 'goalert',
   limits: { everyMs: 100 },
   incidentsOnly: true,
+  pages: true,
   message(notice) {
     const { incident, event } = notice;
     // GoAlert changes white space and control characters, and finds nothing by an empty one.

@@ -10,7 +10,7 @@ const summaryLength = 1_024;
 const keyLength = 255;
 const detailBytes = 100_000;
 
-/** High urgency wakes somebody: only a page does that. */
+/** The severity sets the urgency only in a service with dynamic notifications. Others wake somebody for each. */
 const severities = { page: 'critical', ticket: 'warning', log: 'info' } as const;
 
 export default defineService({
@@ -18,6 +18,7 @@ export default defineService({
   // Its limits change with the load, says the same page: 429 then.
   limits: { everyMs: 100 },
   incidentsOnly: true,
+  pages: true,
   message(notice) {
     const { incident, event, wake, since, subject, group, rule, cause } = notice;
     const isKey = incident.length > 0 && incident.length <= keyLength;

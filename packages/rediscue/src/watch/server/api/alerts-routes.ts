@@ -1,7 +1,7 @@
 import { parseDuration } from '../../../common/duration.ts';
 import { alertsOf, type Known } from '../../alerts/document.ts';
 import type { Channel } from '../../notices/channels.ts';
-import { sendTestAlert } from '../../notices/test-alert.ts';
+import { resolveTestAlert, sendTestAlert } from '../../notices/test-alert.ts';
 import { currentPauses, writePause } from '../../pauses/files.ts';
 import { endSilence, makeSilence, matchers, readSilences } from '../../silences/files.ts';
 import { json } from '../answer.ts';
@@ -87,7 +87,9 @@ export function alertsRoutes({ agent, store, home, status, channels, silences, .
       ...{ method: 'POST', path: '/api/v1/channels/test', isSlow: true },
       answer: async ({ body }) => {
         const name = new Fields(await body(), ['channel']).text('channel');
-        const sent = await sendTestAlert(channels().filter((channel) => name === null || channel.name === name));
+        const [chosen, sentAt] = [channels().filter((channel) => name === null || channel.name === name), Date.now()];
+        const sent = await sendTestAlert(chosen, sentAt);
+        void resolveTestAlert(chosen, sent, sentAt);
         const shown = sent.map(({ name: channel, delivery }) => ({
           ...{ name: channel, isAccepted: delivery.ok, why: delivery.ok ? null : delivery.why },
         }));
