@@ -1,6 +1,7 @@
 // Runs commands one after another, as its parent process asks: each after the first takes a tenth of the time.
 // The parent sends a `Request`, and gets a `Reply` with its number.
 import { knownPasswords } from '../common/secrets/known-passwords.ts';
+import { countingCommands } from '../redis/sent-commands.ts';
 import '../common/older-node.ts';
 import { isRediscueError } from '../common/errors.ts';
 import { forgetSecrets } from '../common/secrets/known-secrets.ts';
@@ -18,7 +19,10 @@ async function reply(question: Question): Promise<Result> {
     if ('argv' in question) {
       const { argv, lostReplicas = [], folder, environment } = question;
       const { signal } = new AbortController();
-      return { answer: await answerUnattended(argv, { folder, environment, signal, lostReplicas }) };
+      const [answer, sent] = await countingCommands(() =>
+        answerUnattended(argv, { folder, environment, signal, lostReplicas }),
+      );
+      return { answer, sent };
     }
     if ('wants' in question && question.wants === 'runbooks') return { runbooks: await runbooksIn(question.folder) };
     if ('wants' in question) return { settings: (await loadConfig(question.folder))?.settings ?? {} };

@@ -1,4 +1,6 @@
 import type { AskedProbe, NotChecked, ProbeName } from '../facts/index.ts';
+import { kindText } from '../facts/server-kind.ts';
+import { managedBy } from './causes/cloud/managed.ts';
 import type { Cause } from './causes/define.ts';
 import type { EndpointView, ProjectView } from './causes/view.ts';
 
@@ -43,9 +45,12 @@ function whyUnseen(endpoint: EndpointView, probe: AskedProbe, grant: string): st
   const data = endpoint.get(probe) as { state?: string; reply?: string; afterMs?: number; why?: string } | undefined;
   switch (data?.state) {
     case 'refused':
-      return `the server refused: ${data.reply}. Use a user with ${grant} to check it`;
-    case 'unknown-command':
-      return `the server does not support it: ${data.reply}. Use a user with ${grant} to check it`;
+      return `the server refused: ${data.reply}. ${rightsHint(endpoint, grant)}`;
+    case 'unknown-command': {
+      const managed = managedBy(endpoint.target);
+      const who = managed === null ? 'the server' : `${kindText('this', managed)}, which`;
+      return `${who} does not support it: ${data.reply}`;
+    }
     case 'timed-out':
       return `no answer after ${data.afterMs} ms`;
     case 'failed':
@@ -53,4 +58,11 @@ function whyUnseen(endpoint: EndpointView, probe: AskedProbe, grant: string): st
     default:
       return null;
   }
+}
+
+/** At a managed service, nobody can write an ACL rule into a file, and some commands are closed to every user. */
+function rightsHint({ target }: EndpointView, grant: string): string {
+  const managed = managedBy(target);
+  if (managed === null) return `Use a user with ${grant} to check it`;
+  return `If ${managed.product} allows it at all, add ${grant} to the user in ${managed.service.users}`;
 }

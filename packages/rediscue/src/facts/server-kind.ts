@@ -2,14 +2,18 @@ import type { CloudFact } from './cloud.ts';
 import type { InfoFields } from './info.ts';
 
 /** A Redis that a provider runs. It has no redis.conf, and its settings and users are changed in the provider's way. */
-interface ManagedService {
+export interface ManagedService {
   provider: CloudFact['instances'][number]['provider'];
-  /** Completes "Change it …". */
-  settings: string;
-  /** Completes "Manage users …". */
+  /** Where its size, its servers and its snapshots are managed: `the Azure portal`. */
+  console: string;
+  /** Where settings are changed. Null: it has none. */
+  settings: string | null;
+  /** Where users and passwords are changed. */
   users: string;
   /** Each command counts towards the bill, or towards a limit of the plan. */
   countsCommands?: true;
+  /** PING and INFO don't count. */
+  hasFreeChecks?: true;
 }
 
 /** What answers at an address, if it is not an ordinary Redis or Valkey. */
@@ -48,28 +52,31 @@ const isServerless = (info: InfoFields): boolean =>
 
 const inConsole = (provider: ManagedService['provider'], where: string): ManagedService => ({
   provider,
-  settings: `in ${where}`,
-  users: `in ${where}`,
+  console: where,
+  settings: where,
+  users: where,
 });
-const awsUsers = 'with the users and user groups of ElastiCache (aws elasticache create-user)';
+const atAws = {
+  ...inConsole('aws', 'the AWS console'),
+  users: "ElastiCache's user groups (aws elasticache create-user)",
+};
 
 /** Of two rows that fit equally well, the first counts. */
 const rows: readonly Row[] = [
   {
     product: 'Upstash',
-    service: { ...inConsole('upstash', 'the Upstash console (https://console.upstash.com)'), countsCommands: true },
+    service: {
+      ...inConsole('upstash', 'the Upstash console (https://console.upstash.com)'),
+      countsCommands: true,
+      hasFreeChecks: true,
+    },
     host: /\.upstash\.io$/i,
     isNamedIn: has('upstash_version'),
     reply: /\bupstash\.com\//i,
   },
   {
     product: 'ElastiCache Serverless',
-    service: {
-      provider: 'aws',
-      settings: 'in the AWS console, which offers only usage limits and snapshots for a serverless cache',
-      users: awsUsers,
-      countsCommands: true,
-    },
+    service: { ...atAws, settings: null, countsCommands: true },
     host: /\.serverless\..*\.cache\.amazonaws\.com(\.cn)?$/i,
     isNamedIn: (info) => isAtAws(info) && isServerless(info),
     hasFormOf: isServerless,
@@ -77,16 +84,16 @@ const rows: readonly Row[] = [
   {
     product: 'MemoryDB',
     service: {
-      provider: 'aws',
-      settings: "in the cluster's parameter group",
-      users: 'with the users and ACLs of MemoryDB (aws memorydb create-user)',
+      ...atAws,
+      settings: "the cluster's parameter group",
+      users: "MemoryDB's ACLs (aws memorydb create-user)",
     },
     host: /\.memorydb\..*amazonaws\.com(\.cn)?$/i,
     isNamedIn: (info) => /^Amazon MemoryDB/i.test(info.get('os') ?? ''),
   },
   {
     product: 'ElastiCache',
-    service: { provider: 'aws', settings: "in the cache's parameter group", users: awsUsers },
+    service: { ...atAws, settings: "the cache's parameter group" },
     host: /\.cache\.amazonaws\.com(\.cn)?$/i,
     isNamedIn: isAtAws,
   },
@@ -147,11 +154,10 @@ export function serverKind({ host = '', info, replies = [] }: ServerSigns): Serv
   return row ? { product: row.product, service: row.service, basis: isNamed(row) ? 'seen' : 'guessed' } : null;
 }
 
-/** The kind of an instance that its provider's API has described. */
-export function kindOfInstance(provider: ManagedService['provider'], product: string): ServerKind {
-  const service = rows.find((row) => row.product === product)?.service;
-  return { product, service: service ?? inConsole(provider, `the console of ${product}`), basis: 'seen' };
-}
+/** The service of an instance that its provider's API has described. */
+export const serviceNamed = (provider: ManagedService['provider'], product: string): ManagedService =>
+  rows.find((row) => row.product === product)?.service ??
+  inConsole(provider, provider === 'google' ? 'the Google Cloud console' : `the console of ${product}`);
 
 /** "cache:6379 is Upstash", or "cache:6379 seems to be Upstash". */
 export const kindText = (name: string, { product, basis }: Pick<ServerKind, 'product' | 'basis'>): string =>

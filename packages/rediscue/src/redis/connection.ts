@@ -2,6 +2,7 @@ import type { Socket } from 'node:net';
 import { type Deadline, deadline } from '../common/deadline.ts';
 import { encodeCommands } from './encode.ts';
 import { type Bounds, ProtocolError, Push, RedisError, type Reply, RespDecoder } from './resp.ts';
+import { noteSent } from './sent-commands.ts';
 
 /** The connection ended, or the time for an answer ran out, before the reply was there. */
 export class ConnectionLost extends Error {
@@ -202,6 +203,7 @@ export class Connection {
       };
       for (let index = 0; index < commands.length; index++) this.#waiting.push(settle);
       this.commands += commands.length;
+      noteSent(this.#socket, commands.length);
       this.sentBytes += bytes.length;
       this.#socket.write(bytes);
     });

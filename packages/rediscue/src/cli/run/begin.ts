@@ -1,9 +1,11 @@
 import { errors } from '../../common/errors.ts';
+import { managedBy } from '../../diagnose/causes/cloud/managed.ts';
 import type { Target } from '../../redis/target/index.ts';
 import { runErrors } from '../../run/errors.ts';
 import { checkAhead } from '../../run/guard/before.ts';
 import { Journal } from '../../run/journal.ts';
 import { lockProject } from '../../run/lock.ts';
+import { refuseAtProvider, withUsersWay } from '../../run/managed.ts';
 import { type RunStart, readRuns, runsOf } from '../../run/records.ts';
 import type { Plan, Runbook, Situation } from '../../run/runbook.ts';
 import { openTools } from '../../run/tools.ts';
@@ -94,7 +96,11 @@ async function planFor<Made extends Plan>(
       return view ?? missing();
     },
   };
-  const made = await runbook.plan(situation, given);
+  if (view !== null) refuseAtProvider(view, runbook.name);
+  const made = await runbook.plan(situation, given).catch((error) => {
+    throw view === null ? error : withUsersWay(error, view.entries[0]?.subject ?? view.name, managedBy(view));
+  });
+  if (view !== null) refuseAtProvider(view, runbook.name, made.operations);
   const warnings = await checkAhead(made.operations, tools);
   const plan = warnings.length === 0 ? made : { ...made, notes: [...(made.notes ?? []), ...warnings] };
   if (plan.operations.length === 0)

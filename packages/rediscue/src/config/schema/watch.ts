@@ -57,8 +57,18 @@ export const Watch = z
         )
         .optional()
         .meta({
-          description: 'How often to check each server. Default: 1s, or 15s for more than 50 servers.',
+          description:
+            'How often to check each server. Default: 1s, 5s where commands are billed, or 15s for more than 50 servers.',
           examples: ['5s'],
+        }),
+      saveCommands: z
+        .boolean({ error: 'true or false' })
+        .optional()
+        .meta({
+          description:
+            'Ask less often where commands are billed or limited (Upstash, ElastiCache Serverless). With false, such ' +
+            'a server is watched like any other.',
+          default: true,
         }),
       port: z.int({ error: port }).min(0, { error: port }).max(65_535, { error: port }).optional().meta({
         description: 'Port of the web server, with metrics and the API. 0 uses a free port.',

@@ -86,6 +86,8 @@ interface Observation {
 /** A fix as a value. Nothing in it is a secret. */
 export interface Action {
   title: string;
+  /** The title at a managed service, where the other one speaks of the server's files. `{console}` is filled in. */
+  atProvider?: string;
   /** Has to answer without an error before anything is done. */
   precondition?: Step;
   /** Copies of what is overwritten. */

@@ -1,7 +1,9 @@
+import { parseAddress } from '../../common/address.ts';
 import { bytes } from '../../common/bytes.ts';
 import { numberText } from '../../common/number-text.ts';
 import { age, clean, milliseconds, plural, wrap } from '../../common/text/layout.ts';
 import { dataSizeIn } from '../../facts/info.ts';
+import { serverKind } from '../../facts/server-kind.ts';
 import { writtenName } from '../../facts/source-name.ts';
 import { pingMs, roleOf, serverOf, share } from './areas.ts';
 import type { Report } from './contract.ts';
@@ -42,6 +44,7 @@ function listOf(report: Report, target: string): Row[] {
   const rows: [string, string | undefined][] = [
     [labelOf(report, target), `${target}${source?.kind === 'environment' ? ' (environment)' : place}`],
     ['Server', at && identity(at)],
+    ['Kind', at && kindOf(at)],
     ['Servers', endpoints.length > 1 ? `${endpoints.length} checked` : undefined],
     ['Memory', at && memory(at)],
     ['Clients', at && clients(at)],
@@ -96,6 +99,12 @@ function identity(at: Gathered): string | undefined {
     ...(role === undefined ? [] : [`${role}${at.info('redis_mode') === 'cluster' ? ' in a cluster' : ''}`]),
     ...(uptime === undefined ? [] : [`up ${age(uptime)}`]),
   ].join(', ');
+}
+
+/** Only where it isn't an ordinary Redis or Valkey. */
+function kindOf(at: Gathered): string | undefined {
+  const kind = serverKind({ host: parseAddress(at.subject)?.host, info: at.value('info') && { get: at.info } });
+  return kind === null ? undefined : `${kind.product}${kind.basis === 'guessed' ? ' (a guess)' : ''}`;
 }
 
 function memory(at: Gathered): string | undefined {

@@ -1,9 +1,11 @@
 import { configName, loadConfig } from '../../config/load.ts';
+import { managedBy } from '../../diagnose/causes/cloud/managed.ts';
 import { differences, isComparable, ownFile } from '../../diagnose/causes/config/own-file.ts';
 import { isContainer } from '../../diagnose/causes/declared/server.ts';
 import type { EndpointView, FilePlace, TargetView } from '../../diagnose/causes/define.ts';
 import { ownStackOf } from '../../diagnose/causes/fixes/own-stack.ts';
 import { roleOf } from '../../diagnose/causes/live/topology.ts';
+import { kindText } from '../../facts/server-kind.ts';
 import { isSecretSetting } from '../../redis/index.ts';
 import { planUp } from '../../stack/plan-up.ts';
 import { isSentinel } from '../../stack/stack.ts';
@@ -88,6 +90,11 @@ function driftsOf(at: EndpointView): Drift[] {
 /** Why no file can be compared with a server; null if one can. */
 function reasonNot(at: EndpointView): string | null {
   if (at.get('speak')?.state !== 'resp') return "it doesn't answer";
+  const managed = at.config('dir') === undefined ? managedBy(at.target) : null;
+  if (managed !== null) {
+    const { settings } = managed.service;
+    return `${kindText('it', managed)}, which ${settings === null ? 'has no settings' : `keeps its settings in ${settings}`}`;
+  }
   if (at.value('config') === undefined) return 'it refuses CONFIG GET';
   const [start, own] = [startOf(at), ownFile(at)];
   const declared = start !== null && isContainer(start) ? start.server : null;

@@ -1,4 +1,5 @@
 import { normalize, relative } from 'node:path';
+import { managedBy } from '../../diagnose/causes/cloud/managed.ts';
 import { ownFile } from '../../diagnose/causes/config/own-file.ts';
 import { imageFamily, isContainer } from '../../diagnose/causes/declared/server.ts';
 import { ownStackOf } from '../../diagnose/causes/fixes/own-stack.ts';
@@ -6,6 +7,7 @@ import { canRewrite } from '../../diagnose/causes/fixes/server.ts';
 import { declaredStart } from '../../diagnose/causes/fixes/steps.ts';
 import { serverContainer } from '../../diagnose/causes/live/containers.ts';
 import type { EndpointView, ProgramView } from '../../diagnose/causes/view.ts';
+import { kindText } from '../../facts/server-kind.ts';
 
 /** Where a setting has to be written so that it survives a restart of its server. */
 export type Lasting =
@@ -17,7 +19,7 @@ export type Lasting =
   /** The command of a compose service. */
   | { by: 'command'; file: string; service: string; program: string | null }
   /** A person has to change it. `hasFile`: in a file, and not in the command that starts the server. */
-  | { by: 'hand'; why: string; hasFile: boolean };
+  | { by: 'hand'; why: string; hasFile: boolean /** A provider may save it. */; isUnknown?: true };
 
 /** What the project's files start as this server: of several, that with the name of its container's service. */
 export function startOf(at: EndpointView): ProgramView | null {
@@ -47,6 +49,14 @@ const fileOf = (at: EndpointView): string => {
 
 function inOwnFile(at: EndpointView, name: string, project: string): Lasting {
   const file = fileOf(at);
+  const managed = file === '' || file === '-' ? managedBy(at.target) : null;
+  if (managed !== null)
+    return {
+      by: 'hand',
+      why: `${kindText(at.subject, managed)}, which decides whether it lasts`,
+      hasFile: false,
+      isUnknown: true,
+    };
   // A file of the project keeps its form, and gets nothing else.
   const own = ownFile(at);
   const line = own?.directives.findLast((each) => each.name.toLowerCase() === name)?.place;

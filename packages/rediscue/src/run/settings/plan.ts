@@ -1,12 +1,13 @@
-import { managedBy, providersWay } from '../../diagnose/causes/cloud/managed.ts';
+import { clientOf } from '../../diagnose/causes/cloud/clients/index.ts';
+import { changeSetting, managedBy, wayOf } from '../../diagnose/causes/cloud/managed.ts';
 import { differences, differencesText, ownFile } from '../../diagnose/causes/config/own-file.ts';
 import { listed } from '../../diagnose/causes/declared/server.ts';
-import { administer, fix } from '../../diagnose/causes/fixes/steps.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
-import { shellLine } from '../../diagnose/fixes/shell.ts';
+import { shellLines } from '../../diagnose/fixes/shell.ts';
+import { kindText } from '../../facts/server-kind.ts';
+import { parseConfig } from '../../redis/index.ts';
 import { runErrors } from '../errors.ts';
 import { isStillUnsaved } from '../guard/saving.ts';
-import { dataServers } from '../library/steps/servers.ts';
 import { readRuns, runsOf } from '../records.ts';
 import type { Plan, PresentCause, Situation } from '../runbook.ts';
 import { type AskedSetting, askedSettings } from './asked.ts';
@@ -85,7 +86,7 @@ async function plannedServers(
   situation: Situation,
   asked: readonly AskedSetting[],
 ): Promise<{ servers: PlannedServer[]; silent: string[] }> {
-  refuseManaged(dataServers(situation), asked, situation);
+  await refuseManaged(asked, situation);
   const { servers: group, silent } = await groupOf(situation);
   const planned: PlannedServer[] = [];
   const runs = readRuns(runsOf(situation.project));
@@ -107,19 +108,27 @@ async function plannedServers(
   return { servers: planned, silent };
 }
 
-/** A service that refuses CONFIG is changed with the tools of its provider. */
-function refuseManaged(servers: readonly EndpointView[], asked: readonly AskedSetting[], { view }: Situation): void {
+/** A managed service is changed with the tools of its provider, except for the few settings that CONFIG shows. */
+async function refuseManaged(asked: readonly AskedSetting[], { view, tools }: Situation): Promise<void> {
   const managed = managedBy(view);
-  const [first] = servers;
-  if (managed === null || first === undefined || first.get('config')?.state === 'ok') return;
-  const commands = asked.flatMap(({ name, text }) =>
-    providersWay(fix('', administer(first, 'CONFIG', 'SET', name, text)), view).steps.flatMap((step) =>
-      step.do === 'run' ? [shellLine(step)] : [],
-    ),
-  );
+  const first = view.entries.find((at) => at.get('speak')?.state === 'resp');
+  if (managed === null || first === undefined) return;
+  const server = await tools.server(first.subject);
+  const replies = await server.all(asked.map(({ name }) => ['CONFIG', 'GET', name]));
+  const hidden = asked.filter((_, index) => !parseConfig(replies[index] ?? null)?.size);
+  // An ordinary server shows its folder, and knows why it lacks a setting.
+  if (hidden.length === 0 || first.config('dir') !== undefined) return;
+  const ways = hidden.map(({ name, text }) => ({
+    name,
+    commands: shellLines(changeSetting(view, managed, name, text)),
+  }));
+  const warning = ways.some(({ commands }) => commands.length > 0) ? clientOf(managed).settingWarning : null;
   throw runErrors.notPossible({
-    why: `${managed.product} refuses CONFIG: its provider has these settings`,
-    instead: commands.length === 0 ? 'Change them in the console of the provider.' : commands.join('\n'),
+    why: `${kindText(first.subject, managed)}, which doesn't let CONFIG change ${listed(hidden.map(({ name }) => name))}`,
+    instead: [
+      ...(warning === null ? [] : [`${warning}.`]),
+      ...ways.flatMap(({ name, commands }) => (commands.length > 0 ? commands : `${wayOf(managed, name)}.`)),
+    ].join('\n'),
   });
 }
 

@@ -63,7 +63,12 @@ export async function stepsFor(
       const { lasting } = setting;
       const isKept = isWritten(setting) || (isLive(setting) && !isMissed(setting));
       return lasting.by === 'hand' && !isKept
-        ? [{ text: `A restart undoes this: ${lasting.why}.`, hasFile: lasting.hasFile }]
+        ? [
+            {
+              text: `A restart ${lasting.isUnknown ? 'may undo' : 'undoes'} this: ${lasting.why}.`,
+              hasFile: lasting.hasFile,
+            },
+          ]
         : [];
     }),
   );

@@ -77,7 +77,7 @@ function notesOn({ user, servers, absent }: UserChange): string[] {
     isOff && `Open connections of ${user} keep working. --disconnect closes them.`,
     drifted && `The file of ${drifted} has other rights for ${user} now. They are replaced.`,
     unsaved.length > 0 &&
-      `A restart undoes this on ${among(({ storage }) => storage.by === null)}: ${unsaved[0]?.storage.text}.`,
+      `A restart ${unsaved[0]?.storage.isUnknown ? 'may undo' : 'undoes'} this on ${among(({ storage }) => storage.by === null)}: ${unsaved[0]?.storage.text}.`,
     absent.length > 0 && `${listed(absent)} can't be reached, and keeps the old rights. Run this again later.`,
   ].flatMap((note) => note || []);
 }

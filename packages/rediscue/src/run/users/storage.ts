@@ -4,12 +4,15 @@ import { resolve } from 'node:path';
 import { sharesOurFiles } from '../../common/os/local-server.ts';
 import { hasProc, procPath } from '../../common/os/proc.ts';
 import { isOwnMachine } from '../../common/own-machine.ts';
+import { kindText, serverKind } from '../../facts/server-kind.ts';
 import { splitWords } from '../../redis/index.ts';
 import { rightsText, tryRights } from '../acl/index.ts';
 import type { GroupServer } from './group.ts';
 
 /** Where a server reads its users when it starts. */
 export interface Storage {
+  /** A provider may save its users. */
+  isUnknown?: true;
   /** `ACL SAVE` writes users.acl, and `CONFIG REWRITE` redis.conf. Null: a restart undoes each change. */
   by: 'ACL SAVE' | 'CONFIG REWRITE' | null;
   /** The file, or why there is none. */
@@ -29,6 +32,14 @@ export async function storageOf(server: GroupServer, user: string): Promise<Stor
   const setting = async (name: string) => (await at.setting(name).catch(() => null)) ?? '';
   const aclFile = await setting('aclfile');
   const configFile = info.get('config_file') ?? '';
+  const kind = serverKind({ host: server.endpoint.host, info });
+  if (aclFile === '' && configFile === '' && kind?.service)
+    return {
+      by: null,
+      text: `${kindText('it', kind)}, which decides whether it lasts`,
+      saved: undefined,
+      isUnknown: true,
+    };
   if (aclFile === '' && configFile === '') return { by: null, text: 'it has no configuration file', saved: undefined };
   const by = aclFile === '' ? 'CONFIG REWRITE' : 'ACL SAVE';
   const file = aclFile === '' ? configFile : resolve('/', await setting('dir'), aclFile);

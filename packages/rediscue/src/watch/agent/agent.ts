@@ -9,12 +9,14 @@ import type { ScrapeTarget } from '../metrics/scrape-target.ts';
 import type { Acknowledger } from '../on-call/acknowledged.ts';
 import { isAnswering } from '../probes/answering.ts';
 import type { ProbeResult } from '../probes/server-probe.ts';
+import { sparing } from '../probes/sparing.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import { chooseTargets } from './choose-targets.ts';
 import { agentClock, repeat } from './clock.ts';
+import { costText, DiagnosisCommands, perMonth } from './command-cost.ts';
 import { DeclaredChanges } from './declared-changes.ts';
 import { Diagnoses } from './diagnoses.ts';
-import { diagnosisInterval } from './diagnosis-interval.ts';
+import { diagnosisInterval, usualDiagnosisMs } from './diagnosis-interval.ts';
 import { mayFollowHost } from './hosts.ts';
 import { IncidentDesk } from './incident-desk.ts';
 import { hasLostPrimary, type Known, learn } from './known.ts';
@@ -52,6 +54,9 @@ export class Agent {
   readonly #applicationErrors = new ApplicationErrors();
   readonly #brokenLinks = new BrokenLinks();
   readonly #roles = new Roles();
+  readonly #diagnosisCommands = new DiagnosisCommands();
+  /** Servers whose cost was reported. */
+  readonly #costed = new Set<string>();
   #known: Known = {};
   #planned: readonly Planned[] = [];
   #isOwn: ReturnType<typeof ownership> = () => true;
@@ -81,18 +86,20 @@ export class Agent {
       applications: [],
       shard: null,
       waitsForTarget: false,
+      savesCommands: true,
       clock: agentClock,
       network,
       onNews: nothing,
       log: nothing,
       ...options,
     };
-    const { clock, everyMs, session, folder, environment, targets, store, isPaused } = this.#options;
+    const { clock, savesCommands, session, folder, environment, targets, store, isPaused } = this.#options;
     this.#incidents = new IncidentDesk({ ...this.#options, waiting: this.#waiting });
     this.#now = new NowRecord(store);
     this.#recorder = new Recorder({ store, isPaused, members: () => this.#members });
     this.#members = new Members({
-      everyMs: (servers) => everyMs ?? (servers > closelyWatched ? 15_000 : 1_000),
+      everyMs: (servers, member) => this.#probeEveryMs(servers, member),
+      savesCommands,
       onResult: (member, before) => this.#heard(member, before),
       onLate: () => this.#diagnoses.soon(),
       onReturned: () => this.#diagnoses.soon(),
@@ -115,9 +122,13 @@ export class Agent {
             [...this.#members].flatMap(({ failures, planned }) => (failures > 0 ? planned.targets : [])),
           ),
         }),
+      spared: () => this.#spared(),
       lostReplicas: () => lostReplicas(this.#members),
       onTargets: (found) => this.#watch(found),
-      onDiagnosis: (diagnosis, found) => this.#diagnosed(diagnosis, found),
+      onDiagnosis: (diagnosis, found, sent) => {
+        this.#diagnosed(diagnosis, found);
+        this.#diagnosisCommands.update(sent, this.#planned, this.#known);
+      },
       onFailure: (why) => this.#failed(why),
     });
   }
@@ -246,11 +257,50 @@ export class Agent {
     this.#judge();
   }
 
+  #probeEveryMs(servers: number, { last }: Member): number {
+    const { everyMs, savesCommands } = this.#options;
+    if (everyMs !== null) return everyMs;
+    if (servers > closelyWatched) return 15_000;
+    return savesCommands && last?.billing ? sparing.checkEveryMs : 1_000;
+  }
+
+  /** Targets where commands count, that work, and that were diagnosed not long ago. */
+  #spared(): Set<string> {
+    const { savesCommands, clock } = this.#options;
+    const members = savesCommands ? [...this.#members] : [];
+    const billed = new Set(members.flatMap(({ last, planned }) => (last?.billing ? planned.targets : [])));
+    for (const { last, planned } of billed.size > 0 ? members : []) {
+      const isPaging = this.open.some(({ group, wake }) => wake === 'page' && group === planned.subject.group);
+      if (last?.isUp === false || isPaging) for (const name of planned.targets) billed.delete(name);
+    }
+    for (const { target, severity } of this.#diagnosis?.report.rootCauses ?? [])
+      if (target !== null && severity === 'critical') billed.delete(target);
+    const since = clock.now() - sparing.diagnoseEveryMs;
+    return new Set([...billed].filter((name) => (this.#known[name]?.at ?? 0) > since));
+  }
+
+  /** Says once what a server's commands add up to, as soon as a probe and a diagnosis were counted. */
+  #reportCost(member: Member): void {
+    const { instance } = member.planned.subject;
+    const billing = member.last?.isUp ? member.last.billing : undefined;
+    const commands = billing && this.#diagnosisCommands.of(instance);
+    if (billing === undefined || commands === undefined || this.#costed.has(instance)) return;
+    this.#costed.add(instance);
+    const checkEveryMs = this.#probeEveryMs(this.#members.size, member);
+    const diagnoseEveryMs = this.#options.savesCommands ? sparing.diagnoseEveryMs : usualDiagnosisMs;
+    const checksPerMonth = perMonth([{ commands: billing.checks, everyMs: checkEveryMs }]);
+    const others = billing.routines.map((each) => ({ ...each, everyMs: Math.max(each.everyMs, checkEveryMs) }));
+    const all = checksPerMonth + perMonth([...others, { commands, everyMs: diagnoseEveryMs }]);
+    const { kind } = billing;
+    this.#options.log(costText({ instance, kind, checkEveryMs, diagnoseEveryMs, perMonth: all, checksPerMonth }));
+  }
+
   #heard(member: Member, before: ProbeResult | null): void {
     const { planned, last } = member;
     if (last === null) return;
     this.#hasHeard = true;
     this.#recorder.recordProbe(planned, last, before);
+    if (this.#timers.length > 0) this.#reportCost(member);
     const events = this.#roles.update(planned.subject, before, last);
     for (const event of events) this.#options.store.addEvent(event).catch(() => undefined);
     // A server that refused writes and then stops answering has a second fault.

@@ -1,6 +1,7 @@
 import { type FailureStatus, RediscueError } from '../../common/errors.ts';
 import type { LostReplica } from '../../diagnose/probes/lost-replica.ts';
 import type { ErrorDocument, Report } from '../../diagnose/report/contract.ts';
+import type { SentCommands } from '../../redis/sent-commands.ts';
 import { watchErrors } from '../errors.ts';
 import type { Diagnosis } from '../incidents/root-cause.ts';
 import { type Choose, mostAtOnce } from './choose-targets.ts';
@@ -18,10 +19,12 @@ interface Options {
   /** How many targets there are, as far as is known before they are found. */
   expected: number;
   choose: Choose;
+  /** Targets that a routine diagnosis leaves out for now, to save commands. */
+  spared: () => ReadonlySet<string>;
   lostReplicas: () => LostReplica[];
   /** Of many targets, before the first of them are diagnosed. */
   onTargets: (found: readonly ProjectTarget[]) => void;
-  onDiagnosis: (diagnosis: Diagnosis, found: readonly ProjectTarget[]) => void;
+  onDiagnosis: (diagnosis: Diagnosis, found: readonly ProjectTarget[], sent: SentCommands) => void;
   /** Why none could be made; it is tried again. */
   onFailure: (why: RediscueError) => void;
   clock: AgentClock;
@@ -86,8 +89,9 @@ export class Diagnoses {
     const { session, folder, environment, targets, lostReplicas, clock, onDiagnosis, onFailure } = this.#options;
     this.#startedAt = clock.steady();
     const at = clock.now();
-    const some = this.#count > mostAtOnce ? await this.#someTargets() : null;
-    if (this.#isClosed) return;
+    const spared = this.#isUrgent ? new Set<string>() : this.#options.spared();
+    const some = this.#count > mostAtOnce || spared.size > 0 ? await this.#someTargets(spared) : null;
+    if (this.#isClosed || some?.length === 0) return;
     const argv = ['diagnose', ...(some?.map(({ text }) => text) ?? targets), '--json', '--budget', budget];
     const reply = await session.ask({ folder, environment, argv, lostReplicas: lostReplicas() }, limitMs);
     if (this.#isClosed) return;
@@ -96,7 +100,7 @@ export class Diagnoses {
     if (report === undefined) return onFailure(error ?? noDiagnosis({ error: reply.answer.stderr.trim() }));
     const found = await this.#find();
     if (this.#isClosed || found === null) return;
-    onDiagnosis({ at, report, ...(some && { only: new Set(some.map(({ name }) => name)) }) }, found);
+    onDiagnosis({ at, report, ...(some && { only: new Set(some.map(({ name }) => name)) }) }, found, reply.sent ?? {});
   }
 
   async #find(): Promise<readonly ProjectTarget[] | null> {
@@ -117,12 +121,13 @@ export class Diagnoses {
   }
 
   /** All at once would keep a processor busy for longer than until the next time. Null: all of them. */
-  async #someTargets() {
+  async #someTargets(spared: ReadonlySet<string>) {
     const { choose, onTargets } = this.#options;
     const found = await this.#find();
-    if (found === null || found.length <= mostAtOnce) return null;
+    const due = found?.filter(({ target }) => !spared.has(target.fact.name)) ?? [];
+    if (found === null || (found.length <= mostAtOnce && due.length === found.length)) return null;
     onTargets(found);
-    return choose(found, this.#isUrgent);
+    return choose(due, this.#isUrgent);
   }
 }
 

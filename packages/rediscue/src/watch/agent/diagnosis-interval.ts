@@ -1,7 +1,7 @@
 import type { Known } from './known.ts';
 import type { Planned } from './plan.ts';
 
-const usualMs = 60_000;
+export const usualDiagnosisMs = 60_000;
 /** While something is missing that only a diagnosis finds, such as the new address of a container that came back. */
 const incompleteMs = 10_000;
 /** While some of many targets were never diagnosed. It leaves most of a processor to the probes. */
@@ -18,7 +18,7 @@ interface Situation {
 export function diagnosisInterval({ hasFailed, known, planned }: Situation): number {
   if (hasFailed) return incompleteMs;
   if (Object.values(known).some(({ at }) => at === 0)) return newTargetsMs;
-  return hasSentinelsAlone(planned) || planned.some(({ isAbsent }) => isAbsent) ? incompleteMs : usualMs;
+  return hasSentinelsAlone(planned) || planned.some(({ isAbsent }) => isAbsent) ? incompleteMs : usualDiagnosisMs;
 }
 
 /** On a busy machine, a diagnosis may find the Sentinels before the servers that they monitor. */

@@ -38,7 +38,8 @@ interface Watching extends Member {
 
 interface Options {
   /** Between two probes of a server that answers. */
-  everyMs: (servers: number) => number;
+  everyMs: (servers: number, member: Member) => number;
+  savesCommands?: boolean;
   onResult: (member: Member, before: ProbeResult | null) => void;
   /** An answer is missing that used to come at once: it may still come. */
   onLate: () => void;
@@ -83,7 +84,7 @@ export class Members {
   readonly #all = new Map<string, Watching>();
 
   constructor(options: Options) {
-    this.#options = { network, ...options };
+    this.#options = { network, savesCommands: true, ...options };
   }
 
   [Symbol.iterator](): Iterator<Member> {
@@ -117,7 +118,7 @@ export class Members {
     }
     const added = planned.filter(({ subject }) => !this.#all.has(subject.instance));
     for (const [index, each] of added.entries()) {
-      const probe = this.#options.network.probeOf(each, this.#options.clock);
+      const probe = this.#options.network.probeOf(each, this.#options.clock, this.#options.savesCommands);
       const state = {
         last: null,
         failures: 0,
@@ -190,7 +191,7 @@ export class Members {
       for (const [index, other] of this.#neighboursOf(member).entries()) this.#hurry(other, index * neighboursApartMs);
     }
     const isFailing = [member, ...others].some(({ failures }) => failures > 0 && failures <= failuresToFollow);
-    const usualMs = this.#options.everyMs(this.#all.size);
+    const usualMs = this.#options.everyMs(this.#all.size, member);
     const everyMs = result.isUp && !isFailing ? usualMs : Math.min(usualMs, this.#failingEveryMs());
     this.#schedule(member, everyMs - (clock.steady() - began));
   }

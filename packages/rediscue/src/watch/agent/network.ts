@@ -8,7 +8,7 @@ export type Probe = Pick<ServerProbe, 'probe' | 'close'>;
 
 /** All that the agent does with servers. A simulation has servers of its own. */
 export interface Network {
-  probeOf(planned: Planned, clock: AgentClock): Probe;
+  probeOf(planned: Planned, clock: AgentClock, savesCommands?: boolean): Probe;
   /** Whether a connection opens. It sends nothing, so no credentials either. */
   isAnswering(planned: Planned): Promise<boolean>;
 }
@@ -16,7 +16,8 @@ export interface Network {
 const limitMs = 1000;
 
 export const network: Network = {
-  probeOf: ({ endpoint, target, isSentinel }, { now }) => new ServerProbe({ endpoint, target, isSentinel, now }),
+  probeOf: ({ endpoint, target, isSentinel }, { now }, savesCommands = true) =>
+    new ServerProbe({ endpoint, target, isSentinel, now, savesCommands }),
   async isAnswering({ endpoint }) {
     const peer = { address: endpoint.via?.address ?? endpoint.host, port: reachedPort(endpoint), path: endpoint.path };
     const { socket } = await open(peer, limitMs, new AbortController().signal);

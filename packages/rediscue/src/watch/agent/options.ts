@@ -32,6 +32,8 @@ export interface AgentOptions extends Partial<Surroundings> {
   applications?: readonly string[];
   /** Between two probes of a server; null: by their number. */
   everyMs: number | null;
+  /** Whether servers that bill or limit commands are asked less often. */
+  savesCommands?: boolean;
   session: Surroundings['session'];
   store: Store;
   notices: Pick<Notices, 'tell'>;

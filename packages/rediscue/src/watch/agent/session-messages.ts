@@ -1,6 +1,7 @@
 import type { RediscueError } from '../../common/errors.ts';
 import type { Settings } from '../../config/schema/index.ts';
 import type { LostReplica } from '../../diagnose/probes/lost-replica.ts';
+import type { SentCommands } from '../../redis/sent-commands.ts';
 import type { ReachedTarget } from '../../redis/target/index.ts';
 import type { RunbooksDocument } from '../../run/contract.ts';
 
@@ -45,7 +46,7 @@ export interface Failure {
 
 /** `targets` and `settings` hold secrets: they are for the parent alone. */
 export type Result =
-  | { answer: Answer }
+  | { answer: Answer; sent?: SentCommands }
   | { targets: ProjectTarget[] }
   | { settings: Settings }
   | { runbooks: RunbooksDocument }

@@ -10,7 +10,7 @@ interface LastingOptions {
   target: Target;
   isSentinel: boolean;
   limitMs: number;
-  renewMs: number;
+  renewMs: () => number;
   now: () => number;
 }
 
@@ -34,6 +34,8 @@ export class LastingConnection {
   #adminRejectedUntil = 0;
   /** How long the last connecting took. */
   connectMs: number | null = null;
+  /** How many commands the last connecting took. */
+  greetings = 0;
   /** Until when the server's certificates are valid; null without TLS. */
   certificateUntil: number | null = null;
 
@@ -61,7 +63,7 @@ export class LastingConnection {
    */
   async renew(): Promise<ProbeFailure | null> {
     const began = performance.now();
-    if (this.current !== null && began - this.#openedAt < this.#options.renewMs) return this.#expired();
+    if (this.current !== null && began - this.#openedAt < this.#options.renewMs()) return this.#expired();
     const rejected = this.#rejected !== null && began < this.#rejected.until ? this.#rejected.failure : null;
     const opened = await openConnection({
       ...this.#options,
@@ -86,6 +88,7 @@ export class LastingConnection {
     }
     this.#current?.close();
     this.#current = connection;
+    this.greetings = connection.commands;
     this.#openedAt = performance.now();
     this.connectMs = this.#openedAt - began;
     this.certificateUntil = certificateUntil;

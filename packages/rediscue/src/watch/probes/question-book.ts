@@ -4,6 +4,7 @@ import type { Sample } from '../metrics/sample.ts';
 import { failureOfReply } from './failure.ts';
 import { type Known, type Question, questions } from './questions.ts';
 import { refusedMs } from './rights.ts';
+import { type Routine, sparing } from './sparing.ts';
 
 interface Entry {
   question: Question;
@@ -11,6 +12,8 @@ interface Entry {
   dueAt: number;
   isAllowed: boolean;
   samples: Sample[];
+  /** As it was last put. */
+  routine?: Routine;
 }
 
 /**
@@ -42,6 +45,10 @@ export class QuestionBook {
     return this.#entries.flatMap(({ samples }) => samples);
   }
 
+  get routines(): Routine[] {
+    return this.#entries.flatMap(({ routine }) => routine ?? []);
+  }
+
   /** Another server may answer now: what the last one said is no longer true. */
   forget(): void {
     for (const entry of this.#entries) Object.assign(entry, { samples: [], dueAt: Math.min(entry.dueAt, 0) });
@@ -68,13 +75,16 @@ export class QuestionBook {
     entry.samples = [];
     entry.question.forget?.(known);
     if (first === undefined) return;
-    entry.dueAt = now + entry.question.everyMs;
+    const everyMs = Math.max(entry.question.everyMs, known.isSparing ? sparing.questionEveryMs : 0);
+    entry.dueAt = now + everyMs;
+    entry.routine = { commands: replies.length, everyMs };
     if (first instanceof RedisError && failureOfReply(first) !== null) return;
     entry.isAllowed = !(first instanceof RedisError) && !replies.some(isForbidden);
     if (entry.isAllowed) {
       entry.samples = entry.question.read(replies, known);
     } else {
       entry.dueAt = now + refusedMs;
+      entry.routine.everyMs = refusedMs;
       this.#refusals.push(now);
     }
   }

@@ -22,6 +22,8 @@ export interface Known {
   texts: ReadonlyMap<string, string>;
   /** How many databases there are: one, as far as is known. */
   databases: number;
+  /** Its commands are billed or limited, so it is asked less often. */
+  isSparing?: boolean;
   /** Who is connected; null: nothing is known. These are no metrics: each name would be another series. */
   clients: readonly ClientGroup[] | null;
 }

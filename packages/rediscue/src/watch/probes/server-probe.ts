@@ -1,6 +1,7 @@
 import { ownTime, unanswered } from '../../common/own-time.ts';
 import { pause } from '../../diagnose/probes/wire/stage.ts';
 import { isErrorOf } from '../../redis/errors/reply.ts';
+import { type ServerKind, serverKind } from '../../facts/server-kind.ts';
 import { type Command, ConnectionLost, hasKeyspaceSection, RedisError, type Reply, text } from '../../redis/index.ts';
 import type { Endpoint, Target } from '../../redis/target/index.ts';
 import type { ClientGroup } from '../clients/group.ts';
@@ -14,6 +15,7 @@ import { QuestionBook } from './question-book.ts';
 import type { Known } from './questions.ts';
 import { Rights } from './rights.ts';
 import { type Earlier, type ServerState, stateOf, unknownState } from './server-state.ts';
+import { countsCommands, type Routine, sparing } from './sparing.ts';
 
 export interface ProbeResult extends ServerState {
   /** When it began, in ms since 1970. */
@@ -27,6 +29,16 @@ export interface ProbeResult extends ServerState {
   clients: readonly ClientGroup[] | null;
   /** What is known now: after a failure, little more than `redis_up`. */
   samples: readonly Sample[];
+  /** Only at a service that bills or limits commands. */
+  billing?: Billing;
+}
+
+interface Billing {
+  kind: ServerKind;
+  /** How many commands each probe sends. */
+  checks: number;
+  /** What is sent besides, at most once in each probe. */
+  routines: readonly Routine[];
 }
 
 export interface ServerProbeOptions {
@@ -39,6 +51,8 @@ export interface ServerProbeOptions {
   limitMs?: number;
   /** After this, in ms, a new connection takes the place of the old one. */
   renewMs?: number;
+  /** Whether a service that bills or limits commands is asked less often. Default: true. */
+  savesCommands?: boolean;
   now?: () => number;
 }
 
@@ -53,6 +67,9 @@ type Attempt = Pick<ProbeResult, 'failure' | 'latencyMs' | 'samples'>;
 
 /** Asks one server, Sentinel or cluster node how it is, on one lasting connection. */
 export class ServerProbe {
+  readonly #host: string;
+  readonly #savesCommands: boolean;
+  readonly #renewMs: () => number;
   readonly #limitMs: number;
   readonly #now: () => number;
   readonly #rights = new Rights();
@@ -63,17 +80,29 @@ export class ServerProbe {
   #wasUp = false;
   #hasSeenInfo = false;
   #infoFailure: ProbeFailure | null = null;
+  #kind: ServerKind | null = null;
   #earlier: Earlier = { state: unknownState, commands: undefined };
   #known: Known = { state: unknownState, texts: new Map(), databases: 1, clients: null };
 
-  constructor({ endpoint, target, isSentinel, limitMs = 1000, renewMs = 4000, now = Date.now }: ServerProbeOptions) {
+  constructor({
+    endpoint,
+    target,
+    isSentinel,
+    limitMs = 1000,
+    renewMs = 4000,
+    now = Date.now,
+    savesCommands = true,
+  }: ServerProbeOptions) {
+    this.#host = endpoint.host;
+    this.#savesCommands = savesCommands;
+    this.#renewMs = () => (this.#known.isSparing ? sparing.reconnectEveryMs : renewMs);
     const { kind, addresses } = target.fact;
     const isNamed = addresses.some(({ host, port }) => host === endpoint.host && port === endpoint.port);
     const options = {
       endpoint,
       target,
       limitMs,
-      renewMs,
+      renewMs: this.#renewMs,
       now,
       isSentinel: isSentinel ?? (kind === 'sentinel' && isNamed),
     };
@@ -106,7 +135,14 @@ export class ServerProbe {
     this.#wasUp = attempt.failure === null;
     const samples = [...attempt.samples, ...this.#ownSamples(attempt, (performance.now() - began) / 1000)];
     const clients = attempt.samples.length > 0 ? this.#known.clients : null;
-    return { at, isUp: this.#wasUp, ...this.#earlier.state, ...attempt, clients, samples };
+    return { at, isUp: this.#wasUp, ...this.#earlier.state, ...attempt, clients, samples, ...this.#billing() };
+  }
+
+  #billing(): { billing?: Billing } {
+    if (this.#kind === null || !countsCommands(this.#kind)) return {};
+    const checks = Math.max(1, (['ping', 'info'] as const).filter((each) => this.#rights.mayAsk(each)).length);
+    const connecting = { commands: this.#connection.greetings, everyMs: this.#renewMs() };
+    return { billing: { kind: this.#kind, checks, routines: [connecting, ...this.#book.routines] } };
   }
 
   async #attempt(at: number): Promise<Attempt> {
@@ -165,7 +201,9 @@ export class ServerProbe {
     const isSameRun = runId === this.#earlier.state.runId;
     if (!isSameRun) this.#book.forget();
     const clients = isSameRun ? this.#known.clients : null;
-    this.#known = { ...this.#known, state: this.#earlier.state, texts, clients };
+    if (this.#known.texts.size === 0 || !isSameRun) this.#kind = serverKind({ host: this.#host, info: texts });
+    const isSparing = this.#savesCommands && countsCommands(this.#kind);
+    this.#known = { ...this.#known, state: this.#earlier.state, texts, clients, isSparing };
     // Each answer takes long while it loads.
     if (texts.get('loading') !== '1') await this.#book.put(this.#known, () => performance.now(), ask);
     const countsKeys = hasKeyspaceSection(reply ?? null) && !texts.has('kvrocks_version');

@@ -169,6 +169,7 @@ export async function assemble(
     waitsForTarget,
     declared: Object.keys(all.targets ?? {}).length,
     everyMs: every === undefined ? null : parseDuration(every),
+    savesCommands: settings.saveCommands ?? true,
     // Several agents would all say the same of them.
     applications: shard === null || shard.number === 1 ? (settings.applications ?? []) : [],
     link,

@@ -1,6 +1,8 @@
+import { serverKind } from '../../../facts/server-kind.ts';
 import type { Target } from '../../../redis/target/index.ts';
+import { withUsersWay } from '../../../run/managed.ts';
 import { openTools, type Tools } from '../../../run/tools.ts';
-import { type Group, openGroup } from '../../../run/users/group.ts';
+import { type Group, type GroupServer, openGroup } from '../../../run/users/group.ts';
 import type { World } from '../../command.ts';
 import { oneTarget } from '../../one-target.ts';
 
@@ -23,5 +25,9 @@ export async function withGroup<Result>(
   };
   const { environment, folder: project, signal } = world;
   await using tools = openTools({ project, environment, folder: '', target, signal, progress });
-  return await work({ group: await openGroup(tools), target, signal, progress });
+  const group = await openGroup(tools);
+  const { at, info } = group.servers.at(-1) as GroupServer;
+  return await work({ group, target, signal, progress }).catch((error) => {
+    throw withUsersWay(error, at.name, serverKind({ host: target.fact.addresses[0]?.host, info }));
+  });
 }

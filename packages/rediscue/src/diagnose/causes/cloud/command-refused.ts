@@ -1,3 +1,4 @@
+import { kindText } from '../../../facts/server-kind.ts';
 import { defineCause } from '../define.ts';
 import { fix } from '../fixes/index.ts';
 import { describe } from './cloud.ts';
@@ -18,7 +19,7 @@ export default defineCause({
     'Some settings cannot be changed at all.',
   detection:
     'The server does not know CONFIG, or refuses it for a reason other than missing permissions, and it belongs ' +
-    'to a cloud provider. Rediscue knows this from the cloud facts (`--cloud-facts`) or from the host name. ' +
+    'to a cloud provider. Rediscue knows this from the cloud facts (`--cloud-facts`), INFO or the host name. ' +
     "Fixes then use the provider's commands instead of `CONFIG SET`.",
   advice: "Read and change settings with the provider's command line or console.",
   source:
@@ -34,12 +35,13 @@ export default defineCause({
       return null;
     const managed = managedBy(at.target);
     if (managed === null) return null;
+    const { settings } = managed.service;
     return {
       summary:
-        `${at.subject} is ${managed.product}, which does not allow CONFIG. Change its settings with the provider's ` +
-        'own commands.',
+        `${kindText(at.subject, managed)}, which does not allow CONFIG. ` +
+        (settings === null ? 'It has no settings to change.' : `Its settings are in ${settings}.`),
       evidence: ['config'],
-      remedies: fix(`Change settings with the command line or the console of ${managed.product}`, [], {
+      remedies: fix(`Manage it in ${managed.service.console}, or with the provider's command line`, [], {
         verify: describe(managed),
       }),
     };

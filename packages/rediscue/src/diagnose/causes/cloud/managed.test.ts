@@ -59,16 +59,28 @@ test.each([
   ],
 ])('%s: its own command in place of CONFIG SET', (_, subject, cloud, expected) => {
   const { commands, verify, risk } = fixed(subject, undefined, cloud);
-  expect(commands).toHaveLength(1);
-  expect(commands[0]).toContain(expected);
-  expect(`${verify} ${commands[0]}`).not.toContain('CONFIG');
+  expect(commands.at(-1)).toContain(expected);
+  expect(`${verify} ${commands}`).not.toContain('CONFIG');
   expect(risk).not.toBe('safe');
 });
 
 test('what a provider does not let be changed has no command', () => {
   expect(fixed('shop.redis.cache.windows.net:6380', 'appendfsync')).toMatchObject({
     commands: [],
-    title: expect.stringContaining('console'),
+    title: expect.stringContaining('the Azure portal'),
+  });
+});
+
+test('at AWS, the fix shows who shares the parameter group, and says that a default group is fixed', () => {
+  const { title, commands } = fixed('c.abc123.ng.0001.use1.cache.amazonaws.com:6379');
+  expect(title).toMatch(/every cache with the same parameter group.*`default/);
+  expect(commands).toEqual([expect.stringContaining('CacheParameterGroupName]'), expect.stringContaining('modify')]);
+});
+
+test('the memory limit of a service is its size, and no parameter', () => {
+  expect(fixed('c.abc123.ng.0001.use1.cache.amazonaws.com:6379', 'maxmemory')).toMatchObject({
+    commands: [],
+    title: 'Change it. Choose a larger size or plan in the AWS console',
   });
 });
 

@@ -1,13 +1,13 @@
-import type { TargetView } from '../define.ts';
+import { type ManagedService, type ServerKind, serverKind, serviceNamed } from '../../../facts/server-kind.ts';
+import { allOf, type TargetView } from '../define.ts';
 import { type Action, diagnoseTarget, fix, type Step } from '../fixes/index.ts';
-import { clientOf, clients } from './clients/index.ts';
+import { clientOf } from './clients/index.ts';
 import { type CloudInstance, instanceOf, isOnThisMachine, isSeenWorking, nameInHost } from './cloud.ts';
 
 /** A Redis that a provider runs: it refuses CONFIG and similar commands, and is changed with the provider's tools. */
-export interface Managed {
+export interface Managed extends ServerKind {
   provider: CloudInstance['provider'];
-  /** The name of the service. */
-  product: string;
+  service: ManagedService;
   name: string | null;
   region: string | null;
   project: string | null;
@@ -15,19 +15,21 @@ export interface Managed {
   id?: string | null;
 }
 
-/**
- * The provider that runs the Redis of a target, by the cloud facts or by its host name; null where neither shows it.
- */
+/** The service that runs the Redis of a target, by the cloud facts or by `serverKind`; null where nothing shows one. */
 export function managedBy(target: TargetView): Managed | null {
   const instance = instanceOf(target);
-  if (instance) return instance;
-  const host = target.declared?.addresses[0]?.host ?? '';
-  const [known] = Object.entries(clients).flatMap(([provider, { hosts }]) =>
-    hosts.flatMap(([pattern, product]) =>
-      pattern.test(host) ? { provider: provider as Managed['provider'], product } : [],
+  if (instance) return { ...instance, service: serviceNamed(instance.provider, instance.product), basis: 'seen' };
+  const at = target.entries.find((each) => each.value('info') !== undefined) ?? target.entries[0];
+  const kind = serverKind({
+    host: target.declared?.addresses[0]?.host,
+    info: at?.value('info') && { get: at.info },
+    replies: [at?.get('speak'), at?.get('role'), at?.get('config'), at?.get('slowlog')].flatMap((fact) =>
+      fact && 'reply' in fact && fact.reply ? fact.reply : [],
     ),
-  );
-  return known ? { ...known, name: null, region: null, project: null } : null;
+  });
+  if (kind?.service == null) return null;
+  const { service } = kind;
+  return { ...kind, service, provider: service.provider, name: null, region: null, project: null };
 }
 
 /** It doesn't work, and may lead to an instance of this provider that the facts don't show. */
@@ -39,15 +41,34 @@ export function mayLeadTo(provider: CloudInstance['provider'], target: TargetVie
 /** Where an application can get its password, if the provider told of its database. */
 export function seePassword(target: TargetView): Action | null {
   const instance = instanceOf(target);
+  if (instance?.iamOnly)
+    return fix(
+      `${instance.name} has no password. Send an access token of IAM in its place, and renew it before it expires`,
+    );
   const shown = instance && clientOf(instance).showPassword(instance);
   if (!instance || !shown) return null;
   return fix(`See the password of ${instance.name}`, shown, { verify: shown });
 }
 
-/** The command by which a provider changes a setting; null where it can't, or the instance is not known. */
-function changeSetting(target: TargetView, managed: Managed, setting: string, value: string): Step | null {
+/** Settings that follow from the size or the plan, and those that a service has other switches for. */
+const isSize = (setting: string): boolean => /^(maxmemory|maxclients)$/.test(setting);
+const isLogin = (setting: string): boolean => /^(requirepass|masterauth|masteruser|aclfile)$/.test(setting);
+const isOfServer = (setting: string): boolean =>
+  /^(save|append\w+|dir|dbfilename|stop-writes-on-bgsave-error|bind|port|protected-mode|tls-.+)$/.test(setting);
+
+/** The commands by which a provider changes a setting; none where it can't, or the instance is not known. */
+export function changeSetting(target: TargetView, managed: Managed, setting: string, value: string): Step[] {
+  if (isSize(setting) || isLogin(setting) || isOfServer(setting)) return [];
   const name = managed.name ?? nameInHost(target.declared?.addresses[0]?.host ?? '');
-  return clientOf(managed).set({ ...managed, name }, setting, value);
+  return allOf(clientOf(managed).set({ ...managed, name }, setting, value));
+}
+
+/** Where a person changes a setting of this service, as a sentence without its full stop. */
+export function wayOf({ product, service }: Managed, setting: string): string {
+  if (isSize(setting)) return `Choose a larger size or plan in ${service.console}`;
+  if (isLogin(setting)) return `Change users and passwords in ${service.users}`;
+  if (service.settings === null) return `${product} doesn't let you change ${setting}`;
+  return `Change ${setting} in ${isOfServer(setting) ? service.console : service.settings}, if ${product} offers it`;
 }
 
 /** Commands that managed services refuse; with a list, those of their subcommands. */
@@ -66,23 +87,42 @@ function isRefused(step?: Step | string): boolean {
   return rule === true || (rule?.includes(subcommand) ?? false);
 }
 
-/** A fix as the provider lets it be done, where it needs a command that a managed service refuses. */
-export function providersWay(action: Action, target: TargetView): Action {
-  const managed = [...action.steps, action.verify].some(isRefused) ? managedBy(target) : null;
+/** The setting and its value, if the step is CONFIG SET. */
+function settingIn(step: Step): [name: string, value: string | undefined] | null {
+  const [command, verb, name, value] = step.do === 'command' ? step.words : [];
+  return `${command} ${verb}`.toUpperCase() === 'CONFIG SET' && name !== undefined ? [name, value] : null;
+}
+
+/** What a person does in place of a refused step that the provider has no command for. */
+function wayInstead(step: Step, managed: Managed): string {
+  const setting = settingIn(step);
+  if (setting !== null) return wayOf(managed, setting[0]);
+  const isForUsers = step.do === 'command' && step.words[0]?.toUpperCase() === 'ACL';
+  return `${managed.product} allows this only in ${isForUsers ? managed.service.users : `${managed.service.console}, if at all`}`;
+}
+
+/** A fix as the provider lets it be done, where it needs a command or a file that a managed service doesn't offer. */
+export function providersWay({ atProvider, ...action }: Action, target: TargetView): Action {
+  const isOwn = atProvider !== undefined || [...action.steps, action.verify].some(isRefused);
+  const managed = isOwn ? managedBy(target) : null;
   if (managed === null) return action;
-  const steps = action.steps.flatMap((step) => {
-    if (step.do !== 'command' || !isRefused(step)) return [step];
-    const [command = '', verb = '', setting = '', value = ''] = step.words;
-    const isSetting = command.toUpperCase() === 'CONFIG' && verb.toUpperCase() === 'SET' && step.secret === undefined;
-    return (isSetting && changeSetting(target, managed, setting, value)) || [];
+  if (atProvider !== undefined) return { ...action, title: atProvider.replace('{console}', managed.service.console) };
+  const replaced = action.steps.map((step) => {
+    if (!isRefused(step)) return { step, instead: [step] };
+    const [name, value] = settingIn(step) ?? [];
+    return { step, instead: name && value !== undefined ? changeSetting(target, managed, name, value) : [] };
   });
+  const isChanged = replaced.some(({ step, instead }) => isRefused(step) && instead.length > 0);
+  const left = replaced.filter(({ instead }) => instead.length === 0).map(({ step }) => step);
+  // Saving a change is the provider's job, so only what was to be changed needs a word.
+  const main = left.find((step) => settingIn(step) !== null) ?? (isChanged ? undefined : left[0]);
+  const notes = [main && wayInstead(main, managed), isChanged && clientOf(managed).settingWarning];
   return {
     ...action,
-    title:
-      steps.length > 0 || action.steps.length === 0
-        ? action.title
-        : `${action.title}. ${managed.product} allows this only in its console, if at all`,
-    steps,
+    title: [action.title, ...notes].filter(Boolean).join('. '),
+    steps: replaced.flatMap(({ instead }) => instead),
+    // A runbook would send the refused commands.
+    ...(action.steps.some(isRefused) && { runbook: null }),
     ...(isRefused(action.verify) && { verify: diagnoseTarget(target) }),
   };
 }

@@ -1,3 +1,4 @@
+import { managedBy } from '../cloud/managed.ts';
 import { inServers, programs } from '../declared/faults.ts';
 import { covers } from '../declared/server.ts';
 import { declaredReplicas, sentinelsBeside, sourceOfReplica } from '../declared/topology.ts';
@@ -101,7 +102,8 @@ export default defineCause({
   detect: (at) => {
     if (isSentinel(at)) return null;
     const found = hindrance(at);
-    if (!found) return null;
+    // A provider keeps the settings of its servers itself.
+    if (!found || managedBy(at.target) !== null) return null;
     return {
       severity: found.severity,
       summary:

@@ -1,4 +1,6 @@
+import { serverKind } from '../../../facts/server-kind.ts';
 import type { EndpointView } from '../define.ts';
+import { hostOf } from '../live/reach.ts';
 import { directive } from '../live/server.ts';
 import { lossBy } from './keep-data.ts';
 import { type Action, administer, composeUp, declaredStart, edit, fix, type Step, serverAt } from './steps.ts';
@@ -28,6 +30,8 @@ export function changeSettings(at: EndpointView, settings: Readonly<Record<strin
   const { title, ...more } = change;
   const now = Object.entries(settings).map(([name, value]) => administer(at, 'CONFIG', 'SET', name, value));
   const lines = Object.entries(settings).map(([name, value]) => `${name} ${value === '' ? '""' : value}`);
+  // There is no file or command line to add them to. `providersWay` turns the commands into the provider's.
+  if (serverKind({ host: hostOf(at), info: { get: at.info } })?.service) return [fix(title, now, more)];
   const start = declaredStart(at);
   if (start !== null && start.runs !== 'host') {
     const place = start.command?.place ?? start.image?.place ?? start.place;

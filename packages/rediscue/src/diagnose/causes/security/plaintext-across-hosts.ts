@@ -1,5 +1,6 @@
 import { addressText } from '../../../common/address.ts';
 import { isOwnMachine, isPrivateIpv4 } from '../../../common/own-machine.ts';
+import { serverKind } from '../../../facts/server-kind.ts';
 import { inConnections } from '../declared/faults.ts';
 import { editDeclared, placeOf, sourceText } from '../declared/places.ts';
 import { isForTrial } from '../declared/purpose.ts';
@@ -35,6 +36,7 @@ export default defineCause({
         'Turn on TLS on the server (`tls-port`, `tls-cert-file`, `tls-key-file`), then use rediss:// in ' +
           `${sourceText(target)}`,
         editDeclared(target),
+        { atProvider: `Turn on TLS in {console}, then use rediss:// in ${sourceText(target)}` },
       ),
     };
   },
@@ -58,11 +60,12 @@ export default defineCause({
       (program && isForTrial(program))
     )
       return null;
+    const service = serverKind({ host: address.host })?.service;
     return {
       which: name,
       summary: `${name} sends its password unencrypted to ${addressText(address)}, which is on another machine.`,
       where: placeOf(target, 'host'),
-      fix: 'Turn on TLS on the server (tls-port, tls-cert-file, tls-key-file), then use rediss:// here',
+      fix: `Turn on TLS ${service ? `in ${service.console}` : 'on the server (tls-port, tls-cert-file, tls-key-file)'}, then use rediss:// here`,
     };
   }),
   examples: {

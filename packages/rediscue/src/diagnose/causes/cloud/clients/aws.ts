@@ -88,27 +88,37 @@ function show({ name, product = '', ...at }: Described): Step {
   return run('aws', 'elasticache', 'describe-replication-groups', ...named('--replication-group-id'));
 }
 
-/** Settings belong to a group of parameters, whose name the instance knows. */
-function set({ name, product, ...at }: Described, setting: string, value: string): Step | null {
-  if (name === null) return null;
+/** Settings belong to a parameter group, whose name the instance knows. The first step shows who shares it. */
+function set({ name, product, ...at }: Described, setting: string, value: string): Step[] {
+  if (name === null) return [];
   const parameters = ['--parameter-name-values', `ParameterName=${setting},ParameterValue=${value}`];
   if (product === 'ElastiCache') {
     const group =
       `CacheClusters[?ReplicationGroupId=='${name}' || CacheClusterId=='${name}'] | ` +
       '[0].CacheParameterGroup.CacheParameterGroupName';
-    return through(
-      run('aws', 'elasticache', 'describe-cache-clusters', ...where(at), '--output', 'text', '--query', group),
-      words`xargs aws elasticache modify-cache-parameter-group ${where(at)} ${parameters} --cache-parameter-group-name`,
-    );
+    const query = (text: string) =>
+      run('aws', 'elasticache', 'describe-cache-clusters', ...where(at), '--output', 'text', '--query', text);
+    return [
+      query('CacheClusters[].[CacheClusterId,CacheParameterGroup.CacheParameterGroupName]'),
+      through(
+        query(group),
+        words`xargs aws elasticache modify-cache-parameter-group ${where(at)} ${parameters} --cache-parameter-group-name`,
+      ),
+    ];
   }
-  if (product !== 'MemoryDB') return null;
-  return through(
+  if (product !== 'MemoryDB') return [];
+  return [
     run(
-      ...words`aws memorydb describe-clusters --cluster-name ${name} ${where(at)} --output text`,
-      ...['--query', 'Clusters[0].ParameterGroupName'],
+      ...words`aws memorydb describe-clusters ${where(at)} --output text --query Clusters[].[Name,ParameterGroupName]`,
     ),
-    words`xargs aws memorydb update-parameter-group ${where(at)} ${parameters} --parameter-group-name`,
-  );
+    through(
+      run(
+        ...words`aws memorydb describe-clusters --cluster-name ${name} ${where(at)} --output text`,
+        ...['--query', 'Clusters[0].ParameterGroupName'],
+      ),
+      words`xargs aws memorydb update-parameter-group ${where(at)} ${parameters} --parameter-group-name`,
+    ),
+  ];
 }
 
 /** `arn:aws:sts::1:assumed-role/NAME/SESSION` is the role at work. */
@@ -143,11 +153,9 @@ function grant({ kind, name, identity, project, region, permission }: Refusal): 
 /** `aws`: docs.aws.amazon.com/cli/latest/reference. */
 export const aws: ProviderClient = {
   ...unable,
-  hosts: [
-    [/\.serverless\..*\.cache\.amazonaws\.com(\.cn)?$/i, 'ElastiCache Serverless'],
-    [/\.cache\.amazonaws\.com(\.cn)?$/i, 'ElastiCache'],
-    [/\.memorydb\..*amazonaws\.com(\.cn)?$/i, 'MemoryDB'],
-  ],
+  settingWarning:
+    'This changes every cache with the same parameter group: the first command lists them. A group named ' +
+    "`default.…` can't be changed, so give the cache a group of its own first",
   otherAccount: 'set cloud.aws.profile in rediscue.yaml to a profile of the account that has it',
   isRegional: true,
   currentVersion: 'AWSCURRENT',

@@ -130,10 +130,6 @@ function grant({ scope, identity, permission }: Refusal): Step | null {
 /** `az`: learn.microsoft.com/cli/azure/reference-index. */
 export const azure: ProviderClient = {
   ...unable,
-  hosts: [
-    [/\.redis\.cache\.windows\.net$/i, 'Azure Cache for Redis'],
-    [/\.(redis\.azure|redisenterprise\.cache\.azure)\.net$/i, 'Azure Managed Redis'],
-  ],
   otherAccount: 'set cloud.azure.subscription in rediscue.yaml to the subscription that has it',
   namesPorts: true,
 

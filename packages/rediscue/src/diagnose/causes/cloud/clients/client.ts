@@ -54,8 +54,8 @@ interface Opening {
  * command needs.
  */
 export interface ProviderClient {
-  /** Hosts that belong to its Redis alone, with the name of the service. */
-  hosts: readonly (readonly [RegExp, string])[];
+  /** What a person has to know before `set`. */
+  settingWarning: string | null;
   /** What Terraform calls an instance of its own Redis. */
   terraformType: string | null;
   /** How to choose another account. */
@@ -72,7 +72,7 @@ export interface ProviderClient {
   showPassword(instance: Instance): Step | null;
   create(instance: WantedInstance, cloud: CloudFact): Some<Step>;
   /** Changes what Redis calls so. */
-  set(instance: Described, setting: string, value: string): Step | null;
+  set(instance: Described, setting: string, value: string): Some<Step>;
   /** Makes an instance usable again that is stopped or failed. */
   revive(instance: Instance): Some<Action>;
   /** Lets an instance do more than its plan allows. */
@@ -138,7 +138,7 @@ const cannot = (): null => null;
 
 /** What providers take over, and then say what they can do. */
 export const unable: ProviderClient = {
-  hosts: [],
+  settingWarning: null,
   terraformType: null,
   otherAccount: 'log in to the account that it belongs to',
   isRegional: false,

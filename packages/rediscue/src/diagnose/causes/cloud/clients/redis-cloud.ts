@@ -24,7 +24,6 @@ const subscriptionOf = (id: string): string => id.replace(/\/databases\/.*$/, ''
 /** It has no client of its own. Its API: redis.io/docs/latest/operate/rc/api/api-reference. */
 export const redisCloud: ProviderClient = {
   ...unable,
-  hosts: [[/\.(redislabs\.com|redis-cloud\.com|rlrcp\.com|db\.redis\.io)$/i, 'Redis Cloud']],
   // The description of a single database holds its password.
   show: ({ id }) => request('GET', id == null ? 'subscriptions' : `${subscriptionOf(id)}/databases`),
   showPassword: ({ id }) => (id === null ? null : request('GET', id)),

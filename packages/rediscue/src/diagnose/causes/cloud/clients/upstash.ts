@@ -7,7 +7,6 @@ const login = [{ format: 'user = "%s:%s"', variables: ['UPSTASH_EMAIL', 'UPSTASH
 /** Commands of its client: github.com/upstash/cli. */
 export const upstash: ProviderClient = {
   ...unable,
-  hosts: [[/\.upstash\.io$/i, 'Upstash']],
   show: ({ id }) =>
     id == null ? run('upstash', 'redis', 'list') : run('upstash', 'redis', 'get', '--db-id', id, '--hide-credentials'),
   showPassword: ({ id }) => (id === null ? null : run('upstash', 'redis', 'get', '--db-id', id)),

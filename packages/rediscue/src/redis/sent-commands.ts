@@ -1,0 +1,34 @@
+import { channel } from 'node:diagnostics_channel';
+import type { Socket } from 'node:net';
+import type { TLSSocket } from 'node:tls';
+
+/** Numbers of commands by `host:port`. The host is the name that TLS was given, or else the IP address. */
+export type SentCommands = Readonly<Record<string, number>>;
+
+interface Sent {
+  socket: Socket;
+  commands: number;
+}
+
+const sent = channel('rediscue:commands');
+
+/** Every connection reports here what it sends. It costs nothing unless somebody counts. */
+export function noteSent(socket: Socket, commands: number): void {
+  if (sent.hasSubscribers) sent.publish({ socket, commands } satisfies Sent);
+}
+
+/** Runs `work`, and counts what this process sends meanwhile. */
+export async function countingCommands<Result>(work: () => Promise<Result>): Promise<[Result, SentCommands]> {
+  const counts: Record<string, number> = {};
+  const count = (message: unknown) => {
+    const { socket, commands } = message as Sent;
+    const key = `${(socket as TLSSocket).servername || socket.remoteAddress}:${socket.remotePort}`;
+    counts[key] = (counts[key] ?? 0) + commands;
+  };
+  sent.subscribe(count);
+  try {
+    return [await work(), counts];
+  } finally {
+    sent.unsubscribe(count);
+  }
+}
