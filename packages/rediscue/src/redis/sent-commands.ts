@@ -1,12 +1,11 @@
 import { channel } from 'node:diagnostics_channel';
 import type { Socket } from 'node:net';
-import type { TLSSocket } from 'node:tls';
 
 /** Numbers of commands by `host:port`. The host is the name that TLS was given, or else the IP address. */
 export type SentCommands = Readonly<Record<string, number>>;
 
 interface Sent {
-  socket: Socket;
+  socket: Socket & { servername?: string | false | null };
   commands: number;
 }
 
@@ -22,7 +21,7 @@ export async function countingCommands<Result>(work: () => Promise<Result>): Pro
   const counts: Record<string, number> = {};
   const count = (message: unknown) => {
     const { socket, commands } = message as Sent;
-    const key = `${(socket as TLSSocket).servername || socket.remoteAddress}:${socket.remotePort}`;
+    const key = `${socket.servername || socket.remoteAddress}:${socket.remotePort}`;
     counts[key] = (counts[key] ?? 0) + commands;
   };
   sent.subscribe(count);

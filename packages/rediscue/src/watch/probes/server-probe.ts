@@ -1,7 +1,7 @@
 import { ownTime, unanswered } from '../../common/own-time.ts';
 import { pause } from '../../diagnose/probes/wire/stage.ts';
-import { isErrorOf } from '../../redis/errors/reply.ts';
 import { type ServerKind, serverKind } from '../../facts/server-kind.ts';
+import { isErrorOf } from '../../redis/errors/reply.ts';
 import { type Command, ConnectionLost, hasKeyspaceSection, RedisError, type Reply, text } from '../../redis/index.ts';
 import type { Endpoint, Target } from '../../redis/target/index.ts';
 import type { ClientGroup } from '../clients/group.ts';
@@ -80,7 +80,7 @@ export class ServerProbe {
   #wasUp = false;
   #hasSeenInfo = false;
   #infoFailure: ProbeFailure | null = null;
-  #kind: ServerKind | null = null;
+  #kind: ServerKind | null;
   #earlier: Earlier = { state: unknownState, commands: undefined };
   #known: Known = { state: unknownState, texts: new Map(), databases: 1, clients: null };
 
@@ -95,6 +95,8 @@ export class ServerProbe {
   }: ServerProbeOptions) {
     this.#host = endpoint.host;
     this.#savesCommands = savesCommands;
+    this.#kind = serverKind({ host: endpoint.host });
+    this.#known.isSparing = savesCommands && countsCommands(this.#kind);
     this.#renewMs = () => (this.#known.isSparing ? sparing.reconnectEveryMs : renewMs);
     const { kind, addresses } = target.fact;
     const isNamed = addresses.some(({ host, port }) => host === endpoint.host && port === endpoint.port);
