@@ -12,7 +12,7 @@ export type { Described, Limit, SecretAt } from './client.ts';
 type Provider = CloudFact['instances'][number]['provider'];
 
 /** One client for each provider: what it can do, in its own commands. */
-export const clients: Readonly<Record<Provider, ProviderClient>> = {
+const clients: Readonly<Record<Provider, ProviderClient>> = {
   google,
   aws,
   azure,
