@@ -115,6 +115,12 @@ describe.skipIf(!can('pythonClients') && !process.env.CI)(
       expect((await run(app('plain', `host='127.0.0.1', port=${port}`))).all('not-resp')[0]?.looksLike).toBe('http');
     });
 
+    it('forgets a connection with another protocol', async () => {
+      const { port } = await listen(world, strangers.silent);
+      const { all } = await run(`import socket; socket.create_connection(('127.0.0.1', ${port})).sendall(b'GET /')`);
+      expect([all('other-protocol').length, all('sent').length]).toEqual([1, 0]);
+    });
+
     it('takes waiting for messages for no failure, and matches the replies of a pipeline', async () => {
       const { all, output } = await run(`import os, redis
 client = redis.Redis(port=int(os.environ['PORT']))
@@ -166,7 +172,8 @@ os.environ['CACHE_URL'] = open('.env').read()
 os.environ['CACHE_URL']; os.environ['CACHE_URL']`,
         { '.env': 'private-value' },
       );
-      const own = all('variable').filter(placeOf);
+      const own = all('variable').filter((event) => placeOf(event) && event.name !== '*');
+      expect(all('variable').map(({ name }) => name)).toContain('*');
       expect(own.map((event) => [event.name, event.action, event.wasSet, placeOf(event)])).toEqual([
         ['CACHE_URL', 'read', false, 'app.py:3'],
         ['CACHE_URL', 'set', false, 'app.py:4'],

@@ -108,6 +108,7 @@ ENV['CACHE_URL']; ENV['CACHE_URL']; File.read('a.yml', encoding: 'UTF-8')`,
     );
     const own = all('variable').filter(placeOf);
     expect(own.map((event) => [event.name, event.action, event.wasSet, placeOf(event)])).toEqual([
+      ['*', 'read', true, 'app.rb:1'],
       ['CACHE_URL', 'read', false, 'app.rb:2'],
       ['CACHE_URL', 'set', false, 'app.rb:3'],
       ['CACHE_URL', 'read', true, 'app.rb:4'],

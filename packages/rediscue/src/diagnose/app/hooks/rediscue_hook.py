@@ -69,7 +69,7 @@ class Reporter:
                     self.close()
                     self.socket = raw_socket(_socket.AF_UNIX)
                     self.inode = os.fstat(self.socket.fileno()).st_ino
-                    self.socket.settimeout(1)
+                    self.socket.settimeout(5)
                     self.socket.connect(socket_path)
                     hello = {'event': 'hello', 'by': 'python', 'pid': os.getpid(), 'isLauncher': is_launcher()}
                     line = as_json(hello) + '\n' + line
@@ -317,7 +317,9 @@ class Connection:
         if not self.is_followed or not data:
             return
         if not self.has_sent and not self.commands.first and data[:1] != b'*':
-            self.is_followed = False
+            # A TLS library that is not wrapped, such as pyOpenSSL, starts its handshake.
+            self.report('tls' if data[:2] == b'\x16\x03' else 'other-protocol')
+            self.end()
             return
         self.call = frames_of_call()
         try:
@@ -755,6 +757,9 @@ def before_iteration(_):
     while frame.f_code.co_filename == HOOK_FILE or frame.f_code.co_name == '__iter__':
         frame = frame.f_back
     copying[thread_id()] = (id(frame), frame.f_lasti)
+    if (frame.f_code, frame.f_lasti) not in reporter.variables:
+        reporter.variables.add((frame.f_code, frame.f_lasti))
+        reporter.send('variable', name='*', action='read', wasSet=True, stack=as_stack(frames(), 6))
 
 
 def patch_variables():

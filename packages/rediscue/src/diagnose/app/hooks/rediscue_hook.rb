@@ -60,7 +60,7 @@ module RediscueHook
         size = @socket.write_nonblock(text, exception: false)
         next text = text.byteslice(size..-1) if size.is_a?(Integer)
 
-        IO.select(nil, [@socket], nil, 1) or raise IOError
+        IO.select(nil, [@socket], nil, 5) or raise IOError
       end
     end
 
@@ -186,7 +186,12 @@ module RediscueHook
     def on_sent(data)
       on_connected
       return if !@is_followed || data.empty?
-      return @is_followed = false unless @has_bytes || data.getbyte(0) == 42
+
+      unless @has_bytes || data.getbyte(0) == 42
+        report(:'other-protocol', {})
+        @phase, @is_followed = :over, false
+        return
+      end
 
       @has_bytes = true
       @call = caller_locations
@@ -396,7 +401,7 @@ module RediscueHook
       return if action == :read && reporter.variables[name]
 
       reporter.variables[name] = action == :read
-      was_set = !ENV.values_at(name).first.to_s.empty?
+      was_set = name == '*' || !ENV.values_at(name).first.to_s.empty?
       reporter.report(:variable, name: name[0, 200], action: action, wasSet: was_set, stack: stack(caller_locations, 6))
     end
 
@@ -621,6 +626,10 @@ module RediscueHook
         quietly { variable(action, args.first) }
         original.call
       end
+    end
+    wrap(ENV.singleton_class, :to_h, :to_hash, :each, :each_pair) do |_, _args, original|
+      quietly { variable(:read, '*') }
+      original.call
     end
     wrap(ENV.singleton_class, :update, :merge!) do |_, args, original|
       quietly { args.flat_map(&:keys).each { |name| variable(:set, name) } }

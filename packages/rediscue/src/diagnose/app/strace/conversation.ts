@@ -115,6 +115,7 @@ export class Conversation {
       this.#protocol = bytes[0] === 0x2a ? 'resp' : 'other';
       if (bytes[0] === 0x16 && bytes[1] === 3) this.#protocol = 'tls';
       if (this.#protocol === 'tls') this.#send({ event: 'tls', connection: this.#connection });
+      if (this.#protocol === 'other') this.#send({ event: 'other-protocol', connection: this.#connection });
     }
     if (this.#protocol !== 'resp') return;
     if (this.#lost !== null) {

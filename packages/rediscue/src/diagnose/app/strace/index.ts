@@ -28,27 +28,31 @@ export const strace: Mechanism = async ({ command, environment }, { project, cwd
 
   const output = new Socket({ fd: openSync(pipe, constants.O_RDONLY | constants.O_NONBLOCK), writable: false });
   // Without a writer, the pipe would end before strace has opened it.
-  const writer = openSync(pipe, constants.O_WRONLY | constants.O_NONBLOCK);
+  const writers = [openSync(pipe, constants.O_WRONLY | constants.O_NONBLOCK)];
+  const closeWriter = (): void => writers.splice(0).forEach(closeSync);
   const source = openSource();
   const trace = new Trace({ project, cwd, hookSocket: environment[socketVariable], send: (e) => source.send(e) });
   const closed = new Promise((done) => output.on('error', done).on('close', done));
   output.setEncoding('latin1');
-  output.once('data', (text: string) => source.send({ event: 'hello', by: 'strace', pid: Number.parseInt(text, 10) }));
+  output.once('data', (text: string) => {
+    closeWriter();
+    source.send({ event: 'hello', by: 'strace', pid: Number.parseInt(text, 10) });
+  });
   output.on('data', (text: string) => trace.feed(text, performance.now()));
+  // strace exits after all that it traces. If it died sooner, their reads and writes fail from now on.
+  output.on('end', () => trace.running.forEach(kill));
   const timer = setInterval(() => trace.flush(performance.now()), 100);
 
   return {
     command: [tracer, ...options, ...format, '-o', pipe, '--', ...command],
     async finish() {
-      closeSync(writer);
+      closeWriter();
       const limit = setTimeout(() => output.destroy(), drainMs);
       await closed;
       clearTimeout(limit);
       clearInterval(timer);
       trace.flush(Number.POSITIVE_INFINITY);
       source.close();
-      // strace exits after all that it traces. If it died sooner, their reads and writes fail from now on.
-      if (output.readableEnded) for (const thread of trace.running) kill(thread);
     },
   };
 };
