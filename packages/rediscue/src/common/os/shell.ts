@@ -4,3 +4,7 @@ export const withSystemTools = (command: string): string => `PATH="\${PATH:+$PAT
 /** A shell command that kills a process only if it works in the shell's folder. Without /proc it kills nothing. */
 export const killIfInFolder = (pid: string): string =>
   `case $(readlink "/proc/${pid}/cwd") in "$(pwd -P)"*) kill -KILL "${pid}" ;; esac`;
+
+/** A shell command that prints the IDs of the processes that were started with this `NAME=value`. It needs /proc. */
+export const pidsStartedWith = (variable: string): string =>
+  `grep -lsF -e "${variable}" /proc/[0-9]*/environ | cut -d / -f 3`;

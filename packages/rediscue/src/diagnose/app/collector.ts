@@ -79,6 +79,8 @@ interface Open {
   connection: Connection;
   needsLogin: boolean;
   isWorking: boolean;
+  /** What its client's `serverReply` was before it began to work. */
+  earlierServerReply: number;
 }
 
 interface Reporter {
@@ -301,7 +303,7 @@ export class Collector {
     };
     if (isOfLibrary) this.#markAsRedis(connection, 'library');
     else if (this.#isRedisAddress(connection)) this.#markAsRedis(connection, 'address');
-    reporter.open.set(event.connection, { connection, needsLogin: true, isWorking: false });
+    reporter.open.set(event.connection, { connection, needsLogin: true, isWorking: false, earlierServerReply: 0 });
     this.#open.add(connection);
   }
 
@@ -394,7 +396,8 @@ export class Collector {
 
   #addReply(open: Open, { command, count = 1 }: EventOf<'replied'>): void {
     const { connection } = open;
-    this.#markAsAnswered(connection, command);
+    this.#markAsAnswered(open, command);
+    if (!open.isWorking) open.earlierServerReply = connection.owner.serverReply;
     const isHandshake = handshake.test(command);
     const added = Math.min(count, 1e9);
     if (isHandshake) connection.handshakeReplies += added;
@@ -427,7 +430,7 @@ export class Collector {
     const command = event.command ?? null;
     const read = readRefusal(command, event.reply);
     if (command === null && read.error === null && connection.knownBy === null) return;
-    this.#markAsAnswered(connection, command ?? '');
+    this.#markAsAnswered(open, command ?? '');
     if (read.healedBy === 'login') open.needsLogin = true;
     const { site } = readStack(this.#options.project, event.stack ?? []);
     const calledAt = site.frames.length > 0 ? site : null;
@@ -436,13 +439,25 @@ export class Collector {
     addRefusal(connection.refusals, key, { command, ...read, calledAt, count: 1, ...times, owner: connection.owner });
   }
 
-  #markAsAnswered(connection: Connection, command: string): void {
+  #markAsAnswered(open: Open, command: string): void {
+    const { connection } = open;
     this.#markAsRedis(connection, 'protocol');
     Object.assign(connection, { result: 'replied', errorCode: null, answeredWith: null });
     connection.hasSent ||= command !== '';
     connection.isSentinel ||= command.startsWith('SENTINEL');
     connection.owner.usesSentinel ||= connection.isSentinel;
     connection.owner.usesCluster ||= command.startsWith('CLUSTER');
+    if (!connection.isSentinel || !open.isWorking) return;
+    // Its first replies, such as that to INFO, were taken for those of a server.
+    connection.owner.serverReply = open.earlierServerReply;
+    this.#stopWorking(open);
+  }
+
+  #stopWorking(open: Open): void {
+    if (!open.isWorking) return;
+    open.isWorking = false;
+    open.connection.owner.working -= 1;
+    this.#working.now -= 1;
   }
 
   #close(reporter: Reporter, id: number, wasOpen: boolean): void {
@@ -451,10 +466,7 @@ export class Collector {
     const { connection } = open;
     reporter.open.delete(id);
     this.#open.delete(connection);
-    if (open.isWorking) {
-      connection.owner.working -= 1;
-      this.#working.now -= 1;
-    }
+    this.#stopWorking(open);
     if (!wasOpen || hasFailed(connection.result)) connection.stillOpen = 0;
     this.#mergeInto(this.#closed, connection);
   }

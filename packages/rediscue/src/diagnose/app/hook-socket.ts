@@ -15,13 +15,20 @@ export interface HookSocket {
 }
 
 /** Takes the connections of hooks, and passes their events on. */
-export async function listenForHooks(path: string, openSource: () => Source): Promise<HookSocket> {
+export async function listenForHooks(
+  path: string,
+  openSource: () => Source,
+  onPid: (pid: number) => void,
+): Promise<HookSocket> {
   const sockets = new Map<Socket, number | null>();
   let activity = 0;
   const server = createServer((socket) => {
     const source = openSource();
     const read = eventReader((event) => {
-      if (event.event === 'hello' && event.pid > 1) sockets.set(socket, event.pid);
+      if (event.event === 'hello' && event.pid > 1) {
+        sockets.set(socket, event.pid);
+        onPid(event.pid);
+      }
       source.send(event);
     });
     activity += 1;

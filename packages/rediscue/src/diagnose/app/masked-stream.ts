@@ -75,7 +75,8 @@ export class MaskedStream {
   /** For a line that stays unfinished, such as a question. Its last word may be the start of a secret, so that waits. */
   peek(): string {
     if (this.#line.length > maxPiece) return '';
-    const line = this.#secrets.hide(stripVTControlCharacters(this.#line));
+    const withoutUnfinishedColour = this.#line.replace(/\x1b[[\d;]*$/, '');
+    const line = this.#secrets.hide(stripVTControlCharacters(withoutUnfinishedColour));
     const safe = line.slice(0, this.#secrets.startOfUnfinished(line));
     const masked = maskLine(safe.slice(0, safe.lastIndexOf(' ') + 1));
     if (!masked.startsWith(this.#shown)) return '';

@@ -99,9 +99,9 @@ export async function observeApp(request: ObserveRequest): Promise<Observation> 
   const socket = join(folder, 'events');
   const cleanUps: (() => unknown)[] = [() => rmSync(folder, { recursive: true, force: true })];
   try {
-    const hooks = await listenForHooks(socket, openSource);
+    const hooks = await listenForHooks(socket, openSource, (pid) => groups.addReporting(pid));
     cleanUps.push(hooks.close);
-    const groups = new ProcessGroups(folder, `${socketVariable}=${socket}`, hooks.pids);
+    const groups: ProcessGroups = new ProcessGroups(folder, `${socketVariable}=${socket}`, hooks.pids);
     cleanUps.push(() => groups.close());
     const { launch, finish } = await prepare(request, socket, { project, cwd: request.cwd, folder, openSource });
     cleanUps.push(finish);

@@ -1,6 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { hasProc } from '../../common/os/proc.ts';
 import { type ProcessRow, processTable, wasStartedWith } from '../../common/os/process-table.ts';
+import { pidsStartedWith } from '../../common/os/shell.ts';
 
 /**
  * Stops the app if Rediscue is killed. It reads the list of groups, a line for each change, until its input closes,
@@ -11,11 +12,22 @@ PATH="\${PATH:+$PATH:}/usr/bin:/bin"
 trap '' HUP INT
 groups=
 while read -r line; do groups=$line; done
-signal() { left=; for group in $groups; do kill -s "$1" -- "-$group" && left="$left $group"; done; groups=$left; }
+signal() {
+  left=
+  for group in $groups; do kill -s "$1" -- "-$group" && left="$left $group"; done
+  groups=$left
+  pids=$(${pidsStartedWith('$marker')})
+}
+marker=$1
 signal TERM
 signal CONT
-for turn in 1 2 3 4 5; do [ -n "$groups" ] && sleep 1 && signal 0; done
+for turn in 1 2 3 4 5; do
+  [ -n "$groups$pids" ] && sleep 1 && signal 0
+  # What is left after its groups has left them before Rediscue noticed.
+  [ -z "$groups" ] && for pid in $pids; do kill -s TERM "$pid"; done
+done
 signal KILL
+for pid in $pids; do kill -s KILL "$pid"; done
 rm -rf "$0"
 `;
 
@@ -34,7 +46,7 @@ export class ProcessGroups {
   constructor(folder: string, marker: string, hookPids: () => number[]) {
     this.#marker = marker;
     this.#hookPids = hookPids;
-    this.#guard = spawn('/bin/sh', ['-c', guardScript, folder], {
+    this.#guard = spawn('/bin/sh', ['-c', guardScript, folder, marker], {
       cwd: '/',
       detached: true,
       env: { PATH: process.env.PATH },
@@ -50,13 +62,21 @@ export class ProcessGroups {
     this.#keep(new Set([...this.#groups, group]));
   }
 
+  /** Without /proc, a hook is the only sign of a process that has left its parent. It may lead a group of its own. */
+  addReporting(pid: number): void {
+    if (!hasProc()) this.add(pid);
+  }
+
   /** Finds new groups. Returns whether any process of the app is left. */
   async update(): Promise<boolean> {
+    const earlier = new Set(this.#groups);
     const table = await processTable();
+    // These were added while `ps` ran, so the table may lack them.
+    const added = [...this.#groups].filter((group) => !earlier.has(group));
     // With /proc, a hook may be in another namespace, where its ID means another process.
     const reporting = hasProc() ? [] : this.#hookPids();
-    if (table === null) this.#keep(new Set([...this.#groups, ...reporting].filter((group) => signalGroup(group, 0))));
-    else this.#keep(this.#groupsIn(table, reporting));
+    if (table === null) this.#keep(new Set([...this.#groups].filter((group) => signalGroup(group, 0))));
+    else this.#keep(new Set([...this.#groupsIn(table, reporting), ...added]));
     return this.#groups.size > 0;
   }
 
