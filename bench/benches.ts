@@ -20,6 +20,11 @@ export const benches: Readonly<Record<string, Bench>> = {
   'dead-ends': bench('time until the reason for a fault is shown', async () =>
     (await import('./dead-ends.ts')).deadEnds(),
   ),
+  'watched-app': bench(
+    "an app's start under `diagnose -- COMMAND`, and the time from its failure to the report",
+    async ({ runs }) => (await import('./watched-app.ts')).watchedApp(runs),
+    alternating,
+  ),
   overload: bench(
     'what `diagnose` says of a healthy server on an overloaded core',
     async (values) => (await import('./overload.ts')).overload(values),
