@@ -1,4 +1,4 @@
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import {
@@ -390,6 +390,24 @@ describe('the hook', () => {
       (await observed(folder, { command: ['npm', 'run', script], environment })).fact.run.seenBy;
     expect(await seenBy('start')).toContain('node');
     expect(await seenBy('other')).not.toContain('node');
+  });
+
+  test('stays in a script that sets NODE_OPTIONS, and stays out of one that may not read it', async () => {
+    await using world = new World();
+    const scripts = {
+      start: 'npm run --silent inner',
+      inner: 'NODE_OPTIONS=--no-deprecation node app.js',
+      strict: 'node --permission -p 42',
+    };
+    const app = "console.log(process.noDeprecation, process.env.PATH.includes(process.env.REDISCUE_OBSERVE_SOCKET.replace('events', 'node')));";
+    const folder = appFolder(world, { 'package.json': JSON.stringify({ scripts }), 'app.js': app });
+    // The folder of this project's packages has a `node` of its own.
+    rmSync(join(folder, 'node_modules'));
+    const environment = { npm_config_update_notifier: 'false' };
+    const run = (script: string) => observed(folder, { command: ['npm', 'run', '--silent', script], environment });
+    const { fact, output } = await run('start');
+    expect([output, fact.run.seenBy]).toEqual(['true false\n', expect.arrayContaining(['node'])]);
+    expect((await run('strict')).output).toBe('42\n');
   });
 
   test('does no harm if Rediscue is not there or goes away, also in a folder with a space', async () => {

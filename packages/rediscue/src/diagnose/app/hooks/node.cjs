@@ -18,7 +18,12 @@ function install() {
   const isLauncher =
     launchers.test(script) && (!script.startsWith(`${project}/`) || /\/(?:node_modules|\.yarn)\//.test(script));
   open(socket);
-  if (!send({ event: 'hello', by: 'node', pid: process.pid, isLauncher }) || isLauncher) return;
+  if (!send({ event: 'hello', by: 'node', pid: process.pid, isLauncher })) return;
+  if (isLauncher) {
+    // See `standIn` in `../node-hook.ts`. Where that folder is missing, the PATH works as before.
+    if (process.env.PATH) process.env.PATH = `${require('node:path').dirname(socket)}/node:${process.env.PATH}`;
+    return;
+  }
   safely(() => require('./node/clients.cjs').watchClients());
   safely(() => require('./node/sockets.cjs').watchSockets());
   safely(() => require('./node/settings.cjs').watchFiles(project));
