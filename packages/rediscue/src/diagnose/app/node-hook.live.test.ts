@@ -33,6 +33,7 @@ describe('clients', () => {
   test.each([
     ['node-redis with RESP2', '@redis/client', () => nodeRedis(2)],
     ['node-redis with RESP3', '@redis/client', () => nodeRedis(3)],
+    ['node-redis 4', '@redis/client', () => nodeRedis(2).replace('@redis/client', npmPackage('redis', '4.7.1'))],
     ['ioredis', 'ioredis', () => "new (require('ioredis'))(process.env.URL)"],
     [
       'iovalkey',
@@ -101,17 +102,17 @@ describe('clients', () => {
         "const { Queue, Worker } = require('bullmq');",
         `const queue = new Queue('mail', { connection: { host: '127.0.0.1', port: ${server.port} } });`,
         "queue.add('welcome', {}).then(() =>",
-        `  new Worker('mail', async () => {}, { connection: { host: '127.0.0.1', port: ${port} } }).on('error', () => {}));`,
+        `  new Worker('mail', async () => {}, { connection: { host: '127.0.0.1', port: ${port} } })`,
+        "    .on('error', () => process.exit()));",
       ),
     });
-    const { fact } = await observed(folder);
+    const { fact } = await observed(folder, { keep });
     const lineOf = (id: number | null) => at(fact.clients.find((client) => client.id === id)?.madeAt);
     const results = fact.connections.filter(({ result }) => result !== 'connecting');
     expect(new Set(results.map(({ client, result }) => `${lineOf(client)} ${result}`))).toEqual(
       new Set(['app.js:2 replied', 'app.js:4 refused']),
     );
     expect(fact.clients[0]).toMatchObject({ library: 'ioredis', madeAt: { through: 'bullmq' } });
-    expect(fact.run.endedBy).toBe('verdict');
   });
 
   test.each([
@@ -399,7 +400,8 @@ describe('the hook', () => {
       inner: 'NODE_OPTIONS=--no-deprecation node app.js',
       strict: 'node --permission -p 42',
     };
-    const app = "console.log(process.noDeprecation, process.env.PATH.includes(process.env.REDISCUE_OBSERVE_SOCKET.replace('events', 'node')));";
+    const app =
+      "console.log(process.noDeprecation, process.env.PATH.includes(process.env.REDISCUE_OBSERVE_SOCKET.replace('events', 'node')));";
     const folder = appFolder(world, { 'package.json': JSON.stringify({ scripts }), 'app.js': app });
     // The folder of this project's packages has a `node` of its own.
     rmSync(join(folder, 'node_modules'));

@@ -31,6 +31,14 @@ describe('when the app is stopped', () => {
     expect([steps[0], output, fact.said.events]).toEqual(['stopping', expect.stringContaining('ECONNREFUSED'), []]);
   });
 
+  test('after a failure that does not heal, without a question', async () => {
+    await using world = new World();
+    const folder = appFolder(world, { 'app.js': `${client(await freePort())} redis.on('error', () => {});` });
+    const { fact } = await observed(folder, { mayStop: () => Promise.reject(new Error('asked')) });
+    expect(fact.run).toMatchObject({ endedBy: 'verdict', signal: 'SIGTERM' });
+    expect(fact.connections[0]).toMatchObject({ result: 'refused', isHealed: false });
+  });
+
   test('a failure that heals is none', async () => {
     await using world = new World();
     const port = await freePort();

@@ -84,6 +84,11 @@ function wrapMethods(owner) {
   for (const name of ['close', 'destroy', 'disconnect', 'end', 'quit', 'QUIT'].filter(has))
     before(owner, name, onClose);
   if (has('sendCommand')) before(owner, 'sendCommand', (object, [command]) => onCommand(object, command));
+  // In node-redis 4, the methods of commands don't call `sendCommand`.
+  if (has('commandsExecutor'))
+    for (const name of Object.getOwnPropertyNames(owner))
+      if (has(name) && has(name.toUpperCase()) && !/^(?:quit|multi)$/i.test(name))
+        before(owner, name, (object, [first]) => onCommand(object, [name, first]));
   // The transactions and pipelines of node-redis.
   for (const name of ['_executeMulti', '_executePipeline'].filter(has))
     before(owner, name, (object, [commands]) => {
