@@ -63,6 +63,9 @@ function primary({ members }: Around): Said {
   const disputed = disputedBy(answering);
   const [first] = primaries;
   if (disputed !== null) return { state: 'broken', says: `Sentinels disagree: ${listed(disputed)}` };
+  const unnamed = answering.find(({ last, planned }) => last?.role === null && !planned.isSentinel);
+  if (first === undefined && unnamed !== undefined)
+    return unknown(`${unnamed.planned.subject.instance} doesn't report its role`);
   if (first === undefined)
     return answering.length === 0
       ? unknown(silence(members) ?? 'No data')

@@ -38,7 +38,8 @@ export interface Question {
   forget?(known: Known): void;
 }
 
-const isServer = ({ state }: Known): boolean => state.role === 'primary' || state.role === 'replica';
+/** Also one that names no role. */
+const isServer = ({ state }: Known): boolean => state.role !== 'sentinel';
 /** Listing more connections than this would hold up the others. */
 const fewClients = 1000;
 /** Primaries of one Sentinel: each costs three commands. */

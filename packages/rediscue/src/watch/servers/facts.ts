@@ -40,7 +40,8 @@ function roleText(last: Member['last']): string {
   if (last === null || last.role === null) return 'no data';
   const { role, replicas, primary, monitored } = last;
   if (role === 'sentinel') return `Sentinel of ${monitored.map(({ name }) => name).join(', ') || 'no primary'}`;
-  if (role === 'replica') return `replica of ${primary === null ? 'no server' : `${primary.host}:${primary.port}`}`;
+  if (role === 'replica')
+    return `replica of ${primary === null ? 'an unknown server' : `${primary.host}:${primary.port}`}`;
   if (replicas.length === 0) return 'primary, without a replica';
   const inSync = replicas.filter(({ state }) => state === 'online').length;
   const all = plural(replicas.length, 'replica');

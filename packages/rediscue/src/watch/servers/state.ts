@@ -30,7 +30,7 @@ const words = [
   ['primary', 'primary', 'primaries'],
   ['replica', 'replica', 'replicas'],
   ['sentinel', 'Sentinel', 'Sentinels'],
-  [null, 'server that never answered', 'servers that never answered'],
+  [null, 'server of unknown role', 'servers of unknown role'],
 ] as const;
 
 /** `1 primary, 2 replicas, 3 Sentinels` */
