@@ -32,7 +32,7 @@ const ObservedClient = z.object({
 export type ObservedClient = z.infer<typeof ObservedClient>;
 
 /** How far a connection got. */
-export const connectionResults = [
+const connectionResults = [
   'replied', // Redis replied, if only with an error
   'connected', // it was accepted, and no reply came: the app sent nothing, or the server is silent
   'connecting', // neither accepted nor refused

@@ -8,7 +8,7 @@ import { isInForeground } from '../../common/os/own-process.ts';
 import { withSystemTools } from '../../common/os/shell.ts';
 import { maskArguments } from '../../common/secrets/index.ts';
 import { appErrors } from './errors.ts';
-import type { Launch } from './mechanisms.ts';
+import type { Launch } from './mechanism.ts';
 
 export interface AppProcess {
   stdout: Readable;

@@ -14,7 +14,7 @@ import {
   type World,
 } from '../../../../../testbed/index.ts';
 import { HookEvent, projectVariable, socketVariable } from './events.ts';
-import type { Mechanism } from './mechanisms.ts';
+import type { Mechanism } from './mechanism.ts';
 
 type Named<Name> = Extract<HookEvent, { event: Name }>;
 

@@ -1,6 +1,6 @@
 import { copyFile, mkdir, writeFile } from 'node:fs/promises';
 import { delimiter, join } from 'node:path';
-import type { Mechanism } from './mechanisms.ts';
+import type { Mechanism } from './mechanism.ts';
 
 /** Python imports `sitecustomize` at its start. Ours gets its own folder, so that it hides no module of the app. */
 export const pythonHook: Mechanism = async ({ environment }, { folder }) => {

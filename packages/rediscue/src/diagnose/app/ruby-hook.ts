@@ -1,6 +1,6 @@
 import { copyFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Mechanism } from './mechanisms.ts';
+import type { Mechanism } from './mechanism.ts';
 
 /** RUBYOPT has no quotes, so the hook is copied to a path without spaces. It comes first, to see what the others do. */
 export const rubyHook: Mechanism = async ({ environment }, { folder }) => {

@@ -4,7 +4,7 @@ import { Socket } from 'node:net';
 import { join, resolve } from 'node:path';
 import { findProgram } from '../../../common/find-program.ts';
 import { socketVariable } from '../events.ts';
-import type { Mechanism } from '../mechanisms.ts';
+import type { Mechanism } from '../mechanism.ts';
 import { needsStrace } from './needed.ts';
 import { Trace, tracedCalls } from './trace.ts';
 

@@ -1,0 +1,33 @@
+import type { HookEvent } from './events.ts';
+
+/** How the app will be started. */
+export interface Launch {
+  command: readonly string[];
+  /** It already has the variables of `events.ts`. */
+  environment: Readonly<Record<string, string | undefined>>;
+}
+
+export interface MechanismContext {
+  /** The real path of the project's folder. */
+  project: string;
+  /** The folder in which the app starts. */
+  cwd: string;
+  /** A private folder with a short path without spaces, for links and named pipes. It is removed afterwards. */
+  folder: string;
+  /** For a mechanism that runs inside Rediscue: the same as a hook's connection to the socket. Send `hello` first. */
+  openSource(): { send(event: HookEvent): void; close(): void };
+}
+
+interface Prepared extends Partial<Launch> {
+  /** Called when the app has exited, to read what is left and close. It must not wait for long. */
+  finish?(): Promise<void>;
+}
+
+/**
+ * A way to see what an app does. It returns the whole environment with its additions, or the command wrapped in
+ * another one, or null if it doesn't apply. Each one gets the result of those before it.
+ *
+ * A hook is a plain file in `hooks/`. The build copies that folder into `dist/`, so a file of this folder finds it at
+ * `join(import.meta.dirname, 'hooks', NAME)`.
+ */
+export type Mechanism = (launch: Launch, context: MechanismContext) => Prepared | null | Promise<Prepared | null>;
