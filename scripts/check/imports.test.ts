@@ -15,6 +15,7 @@ const diagnose: Rules = {
   'diagnose/cloud': ['facts'],
   'diagnose/probes': ['facts', 'redis', 'diagnose/files'],
   'diagnose/app': ['facts', 'redis', 'diagnose/files', 'diagnose/probes'],
+  'diagnose/traffic': ['facts', 'redis', 'diagnose/probes'],
   'diagnose/fixes': ['facts'],
   'diagnose/error-text': ['facts', 'redis'],
   'diagnose/causes': ['facts', 'redis/errors', 'redis/rdb', 'diagnose/clients', 'diagnose/fixes'],

@@ -19,6 +19,7 @@ it('reads a line of 2.8 and leaves unknown what it does not show', () => {
       idleSeconds: 2,
       command: 'client',
       outputBufferBytes: 0,
+      patterns: 0,
       queryBufferBytes: 0,
       totalBytes: undefined,
       bytesReceived: undefined,

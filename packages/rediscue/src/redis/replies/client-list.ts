@@ -19,6 +19,8 @@ export interface ClientLine {
   bytesReceived: number | undefined;
   bytesSent: number | undefined;
   commands: number | undefined;
+  /** `psub`: its PSUBSCRIBE patterns. */
+  patterns: number | undefined;
   flags: string;
   library: string;
 }
@@ -62,6 +64,7 @@ export function parseClientLine(line: string): ClientLine | undefined {
     bytesReceived: count('tot-net-in'),
     bytesSent: count('tot-net-out'),
     commands: count('tot-cmds'),
+    patterns: count('psub'),
     flags: clip(parts.get('flags') ?? '', 32),
     library: clip([parts.get('lib-name'), parts.get('lib-ver')].filter(Boolean).join(' '), 128),
   };
