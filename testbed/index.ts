@@ -13,7 +13,7 @@ export { KubernetesServer } from './kubernetes/server.ts';
 export { leaksIn } from './leaks.ts';
 export { listenApart } from './listen-apart.ts';
 export { type Listener, listen, listenHttp, listenNames, listenSlowly, strangers } from './listeners.ts';
-export { imitations, type Managed, type ManagedName, startImitation, startManaged } from './managed/index.ts';
+export { type Managed, type ManagedName, startImitation, startManaged } from './managed/index.ts';
 export { Stranger, startEngineDouble } from './neighbours.ts';
 export { type Namespace, namespace, smallDisk } from './network.ts';
 export { nodeOf, npmPackage } from './npm-packages.ts';

@@ -1,5 +1,5 @@
 import { connect, type Socket } from 'node:net';
-import { encodeCommand, RespDecoder } from '../../packages/rediscue/src/redis/index.ts';
+import { encodeCommand, ProtocolError, RespDecoder } from '../../packages/rediscue/src/redis/index.ts';
 import type { Imitation, Situation, Value } from './imitation.ts';
 
 export interface Front extends Omit<Situation, 'field'> {
@@ -32,7 +32,7 @@ export function serve(client: Socket, front: Front): void {
   const waiting: Step[] = [];
   const decoder = new RespDecoder({ replyBytes: 2 ** 29, replyValues: 2 ** 23, depth: 2 });
   client.on('data', (chunk: Buffer) => {
-    for (const command of decoder.push(chunk) as Buffer[][]) {
+    for (const command of commandsIn(chunk, decoder)) {
       const step = stepFor(command.map(String), front);
       waiting.push(step);
       backend.write(encodeCommand(step.send ?? command));
@@ -49,6 +49,16 @@ export function serve(client: Socket, front: Front): void {
       received = received.subarray(end);
     }
   });
+}
+
+/** Empty for bytes that are no RESP, such as the TLS greeting that `diagnose` sends to a slow server. */
+function commandsIn(chunk: Buffer, decoder: RespDecoder): Buffer[][] {
+  try {
+    return decoder.push(chunk).filter(Array.isArray) as Buffer[][];
+  } catch (error) {
+    if (!(error instanceof ProtocolError)) throw error;
+    return [];
+  }
 }
 
 function stepFor(command: readonly string[], front: Front): Step {

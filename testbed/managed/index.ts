@@ -11,6 +11,7 @@ import { azure } from './services/azure.ts';
 import { dragonfly } from './services/dragonfly.ts';
 import { elasticache } from './services/elasticache.ts';
 import { serverless } from './services/elasticache-serverless.ts';
+import { memorydb } from './services/memorydb.ts';
 import { memorystore } from './services/memorystore.ts';
 import { redisCloud } from './services/redis-cloud.ts';
 import { upstash } from './services/upstash.ts';
@@ -18,6 +19,7 @@ import { upstash } from './services/upstash.ts';
 export const imitations = {
   elasticache,
   serverless,
+  memorydb,
   azure,
   upstash,
   'redis-cloud': redisCloud,

@@ -101,6 +101,7 @@ const rows: readonly Row[] = [
     product: 'Azure Cache for Redis',
     service: inConsole('azure', 'the Azure portal'),
     host: /\.redis\.cache\.windows\.net$/i,
+    hasFormOf: has('maxfragmentationmemory_reservation'),
   },
   {
     product: 'Azure Managed Redis',
@@ -167,4 +168,5 @@ export const kindText = (name: string, { product, basis }: Pick<ServerKind, 'pro
 export const kindFields: readonly string[] = [
   ...['upstash_version', 'dragonfly_version', 'garnet_version', 'kvrocks_version', 'keydb_version', 'os', 'role'],
   ...['redis_mode', 'arch_bits', 'run_id', 'process_id', 'used_memory', 'lru_clock', 'config_file', 'executable'],
+  'maxfragmentationmemory_reservation',
 ];

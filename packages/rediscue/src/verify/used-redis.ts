@@ -1,5 +1,7 @@
 import { findSources } from '../data/backup/sources/find.ts';
 import { openServer } from '../diagnose/probes/open-server.ts';
+import { kindText, serverKind } from '../facts/server-kind.ts';
+import { isUnknownCommand } from '../redis/errors/reply.ts';
 import {
   type Command,
   type Connection,
@@ -7,6 +9,7 @@ import {
   infoParts,
   numberOf,
   parseInfo,
+  RedisError,
   type Reply,
 } from '../redis/index.ts';
 import { type Endpoint, reachedPort, render, type Target } from '../redis/target/index.ts';
@@ -16,6 +19,9 @@ const answerMs = 5000;
 
 /** Calls of each command that a server has counted since it started. */
 type Calls = ReadonlyMap<string, number>;
+
+/** A known service or program that has no run ID, or no count of each command. Nothing is wrong with it. */
+class CountsNothing extends CheckFailed {}
 
 /** One Redis of the app: how the app uses it, and what its servers count meanwhile. */
 export class UsedRedis {
@@ -97,11 +103,16 @@ export class UsedRedis {
 
   /**
    * Does the work, and returns what the servers counted during it. `least` says how often each command was sent. A
-   * server that doesn't count them is no real one, or not the one that was used.
+   * server that doesn't count them is no real one, or not the one that was used. A service that is known to count
+   * nothing is judged by its replies alone, and has no servers in the result.
    */
   async counted(least: Readonly<Record<string, number>>, work: () => Promise<void>): Promise<readonly CountedServer[]> {
-    using watch = await this.watch();
+    using watch = await this.watch().catch((error: unknown) => {
+      if (error instanceof CountsNothing) return null;
+      throw error;
+    });
     await work();
+    if (watch === null) return [];
     const names = Object.keys(least);
     const { servers, counts } = await watch.end(names);
     for (const name of names) {
@@ -121,7 +132,13 @@ export class UsedRedis {
     const endpoints = await this.writable();
     // They stay open: a new connection would be counted with all that it begins with.
     const counters = await Promise.all(endpoints.map((endpoint) => this.#counter(endpoint)));
-    const before = await Promise.all(counters.map((counter) => counter.read()));
+    const close = () => {
+      for (const counter of counters) counter.close();
+    };
+    const before = await Promise.all(counters.map((counter) => counter.read())).catch((error: unknown) => {
+      close();
+      throw error;
+    });
     const end = async (names?: readonly string[]): Promise<Counted> => {
       const after = await Promise.all(counters.map((counter) => counter.read()));
       const counts = new Map<string, number>();
@@ -136,9 +153,6 @@ export class UsedRedis {
       });
       return { servers, counts };
     };
-    const close = () => {
-      for (const counter of counters) counter.close();
-    };
     return { end, [Symbol.dispose]: close };
   }
 
@@ -147,7 +161,7 @@ export class UsedRedis {
     return { read: () => this.#read(endpoint, connection), close: () => connection.close() };
   }
 
-  async #read({ subject }: Endpoint, connection: Connection): Promise<{ id: string; calls: Calls }> {
+  async #read({ subject, host }: Endpoint, connection: Connection): Promise<{ id: string; calls: Calls }> {
     const questions = [
       ['INFO', 'server'],
       ['INFO', 'commandstats'],
@@ -160,12 +174,20 @@ export class UsedRedis {
     }
     const id = parseInfo(server)?.get('run_id') ?? '';
     const calls = parseInfo(stats);
-    if (!/^[0-9a-f]{40}$/.test(id) || calls === undefined)
-      throw new CheckFailed(
-        `${subject} doesn't say which server it is and what it has executed.`,
-        'Verification needs a user that may run INFO. Set REDIS_ADMIN_URL if the app may not.',
-      );
-    return { id, calls: new Map([...calls].flatMap(([name, value]) => callsIn(name, value))) };
+    if (/^[0-9a-f]{40}$/.test(id) && calls !== undefined)
+      return { id, calls: new Map([...calls].flatMap(([name, value]) => callsIn(name, value))) };
+    const message = `${subject} doesn't say which server it is and what it has executed.`;
+    if (isUnknownCommand(server))
+      throw new CheckFailed(message, 'It has no INFO. If it is a proxy, verify the servers behind it.');
+    const [all = null] = server instanceof RedisError ? [] : await connection.ask([['INFO']], options);
+    const info = all instanceof ConnectionLost ? undefined : parseInfo(all);
+    const kind = info === undefined ? null : serverKind({ host, info });
+    if (kind !== null)
+      throw new CountsNothing(message, `${kindText(subject, kind)}, which doesn't report that. This check needs it.`);
+    throw new CheckFailed(
+      message,
+      'Verification needs a user that may run INFO. Set REDIS_ADMIN_URL if the app may not.',
+    );
   }
 }
 

@@ -20,7 +20,8 @@ export const aclErrors = defineErrors({
     code: 'acl/refused',
     exit: 3,
     when: 'A server doesn’t let us see or change its users.',
-    say: ({ server, reply }: { server: string; reply: string }) => `${server} refused to show its users: ${reply}`,
+    say: ({ server, reply }: { server: string; reply: string }) =>
+      `${server} refused a command for its users: ${reply}`,
     hint: ({ reply }: { server: string; reply: string }) =>
       needsOtherUser(reply)
         ? 'Set REDIS_ADMIN_URL to the URL of an administrator.'

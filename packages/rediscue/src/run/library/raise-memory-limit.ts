@@ -51,6 +51,14 @@ interface Limited {
 /** Data servers of the target that have a limit: replicas too, as one of them may become the primary. */
 function limited({ view, target }: Situation): Limited[] {
   const data = view.endpoints.filter((at) => at.info('role') !== undefined && at.get('speak')?.state === 'resp');
+  const unnamed = view.endpoints.find(
+    (at) => at.get('info')?.state === 'unknown-command' || at.info('redis_version') !== undefined,
+  );
+  if (data.length === 0 && unnamed !== undefined && unnamed.info('redis_mode') !== 'sentinel')
+    throw runErrors.notPossible({
+      why: `${unnamed.subject} doesn't report its role, so it is no Redis whose memory limit a command can change`,
+      instead: "Change it in the provider's console, or at the servers behind the proxy.",
+    });
   if (data.length === 0)
     throw runErrors.notPossible({
       why: `no server of ${target.fact.name} answers, so its memory limit can't be changed`,

@@ -1,5 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { openAny } from '../../data/backup/sources/find.ts';
+import { kindText, serverKind } from '../../facts/server-kind.ts';
+import { parseInfo } from '../../redis/index.ts';
 import { type BoundOperation, bind } from '../../run/bind.ts';
 import type { Json, Operation } from '../../run/operation.ts';
 import { clusterFailover } from '../../run/operations/replication/cluster-failover.ts';
@@ -37,6 +39,7 @@ export async function failoverOf(redis: UsedRedis, subject: Subject, withinMs: n
       check: async () => null,
       undo: async () => undefined,
     };
+  await refuseHiddenReplicas(redis, initiator);
   const groups = await settledGroups(redis, subject);
   for (const { primary, replicas } of groups)
     if (replicas.length === 0)
@@ -105,4 +108,17 @@ function byOperation(operation: Operation, { target }: UsedRedis, subject: Subje
     check: () => perform((step) => step.check(saved)),
     undo: () => perform(async (step) => void (await step.undo?.(saved))),
   };
+}
+
+/** Many services keep their replicas out of INFO, so none in sight doesn't mean that there is none. */
+async function refuseHiddenReplicas(redis: UsedRedis, initiator: Initiator | null): Promise<void> {
+  if (initiator !== null) return;
+  const [primary] = await redis.writable();
+  const kind = serverKind({ host: primary.host, info: parseInfo(await redis.ask(primary, ['INFO'])) });
+  if (kind?.service)
+    throw new CheckFailed(
+      `${kindText(primary.subject, kind)}, where only the provider can start a failover.`,
+      "Name the provider's command for it in `verify.failoverCommand`, or leave this check out with your reason: " +
+        '`verify.without.failover` in rediscue.yaml.',
+    );
 }

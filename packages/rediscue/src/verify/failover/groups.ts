@@ -12,7 +12,11 @@ export async function serverId(redis: UsedRedis, index = 0): Promise<string> {
   const endpoint = others[index - 1] ?? first;
   const id = parseInfo(await redis.ask(endpoint, ['INFO', 'server']))?.get('run_id');
   if (id === undefined)
-    throw new CheckFailed(`${endpoint.subject} doesn't say which server it is: INFO has no run_id.`);
+    throw new CheckFailed(
+      `${endpoint.subject} doesn't say which server it is: INFO has no run_id.`,
+      "So a change of servers can't be seen there. Leave this check out with your reason: " +
+        '`verify.without` in rediscue.yaml.',
+    );
   return id;
 }
 

@@ -68,6 +68,7 @@ function outcome({ status, summary, servers, durationMs }: CheckResult): string 
   if (status === 'failed') return 'failed';
   if (status === 'not-reached') return 'not reached';
   if (status === 'left-out') return clean(summary);
+  if (servers.length === 0) return milliseconds(durationMs).padStart(7);
   const commands = servers.reduce((sum, server) => sum + server.commands, 0);
   // Enough of each `run_id` to tell servers apart.
   const ids = servers.map(({ id }) => id.slice(0, 8)).join(', ');

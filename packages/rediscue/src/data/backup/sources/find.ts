@@ -1,4 +1,5 @@
 import { isOwnMachine } from '../../../common/own-machine.ts';
+import { probeErrors } from '../../../diagnose/probes/errors.ts';
 import { endpointsOf, openServer } from '../../../diagnose/probes/open-server.ts';
 import {
   type Connection,
@@ -68,7 +69,7 @@ export async function openAny(target: Target, signal: AbortSignal) {
       first ??= error;
     }
   }
-  throw first;
+  throw first ?? probeErrors.unusable({ server: target.fact.name, target: null, why: "it isn't a valid address" });
 }
 
 async function ofSentinel(
