@@ -86,6 +86,7 @@ const parts = {
   supervisor: source('stack/supervisor/main.ts'),
   proxy: source('stack/proxy/main.ts'),
   certificates: source('stack/certificates/issue.ts'),
+  'watched-app': source('diagnose/watched-app.ts'),
   verdict: source('diagnose/verdict.ts'),
   verify: source('cli/commands/verify/run.ts'),
   keys: source('cli/commands/keys/run-keys.ts'),

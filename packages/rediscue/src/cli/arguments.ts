@@ -24,7 +24,9 @@ export function readCall(command: Command, argv: readonly string[]): Call | 'hel
   /** The name that each option was last given by. */
   const givenAs = new Map<string, string>();
   const positionals = programAt === -1 ? [] : programIn(argv, all[programAt]);
+  let dashesAt: number | undefined;
   for (const token of tokens) {
+    if (token.kind === 'option-terminator') dashesAt = positionals.length;
     if (token.kind === 'positional') positionals.push(token.value.replace(dashed, ''));
     if (token.kind !== 'option') continue;
     const name = currentNames.get(token.name) ?? token.name;
@@ -51,7 +53,7 @@ export function readCall(command: Command, argv: readonly string[]): Call | 'hel
     }
   }
   checkArguments(command, positionals);
-  return { arguments: positionals, options: options as Call['options'] };
+  return { arguments: positionals, ...(dashesAt !== undefined && { dashesAt }), options: options as Call['options'] };
 }
 
 /** Marks a word that begins with a dash and is no option. No word of a command line has this character. */

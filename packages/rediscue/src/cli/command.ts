@@ -57,6 +57,8 @@ type Values<O extends Options> = {
 /** What the command line said, checked. */
 export interface Call<O extends Options = Options> {
   arguments: string[];
+  /** How many of the arguments came before `--`, if there is one. */
+  dashesAt?: number;
   options: Values<O>;
 }
 
@@ -84,6 +86,10 @@ export interface World {
   askSecret(question: string): Promise<string | null>;
   /** What takes back, at once, what must not stay when the person interrupts; until it is disposed of. */
   onInterrupt(undo: () => void): Disposable;
+  /** Until it is disposed of, Ctrl-C and other requests to end go to `handler` alone, and `signal` doesn't abort. */
+  catchInterrupts?(handler: (signal: string) => void): Disposable;
+  /** Writes the output of another program now, as it is. */
+  passOn?(stream: 'stdout' | 'stderr', text: string): void;
   /** Nothing may be written: not even a test key, and no earlier run is undone because its time is over. */
   isReadOnly?: true;
   /** `--budget`: how long it may take to find and check servers. */

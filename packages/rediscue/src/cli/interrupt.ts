@@ -11,6 +11,8 @@ export interface Interrupts {
   asked: Promise<void>;
   /** Runs `undo` at the first request, before anything else ends; until it is disposed of. */
   onInterrupt(undo: () => void): Disposable;
+  /** Until it is disposed of, requests to end go to `handler` alone. */
+  catchInterrupts(handler: (signal: string) => void): Disposable;
   /** From now on the command itself answers: it ends by its own work and says how it left things. */
   leaveToCommand(): void;
   /** Another program runs in this terminal, and gets the signals. */
@@ -22,9 +24,11 @@ export function listenForInterrupts(atOnce: () => void): Interrupts {
   const controller = new AbortController();
   const undoing = new Set<() => void>();
   let waitMs = graceMs;
+  let catcher: ((signal: string) => void) | null = null;
   let stopListening = () => {};
   const asked = new Promise<void>((resolve) => {
-    const onSignal = () => {
+    const onSignal = (name: string) => {
+      if (catcher !== null) return catcher(name);
       if (controller.signal.aborted) return atOnce();
       for (const undo of undoing) undo();
       controller.abort();
@@ -39,8 +43,16 @@ export function listenForInterrupts(atOnce: () => void): Interrupts {
     undoing.add(undo);
     return { [Symbol.dispose]: () => undoing.delete(undo) };
   };
+  const catchInterrupts = (handler: (signal: string) => void): Disposable => {
+    catcher = handler;
+    return {
+      [Symbol.dispose]: () => {
+        catcher = null;
+      },
+    };
+  };
   const leaveToCommand = () => {
     waitMs = tidyingMs;
   };
-  return { signal: controller.signal, asked, onInterrupt, leaveToCommand, stopListening };
+  return { signal: controller.signal, asked, onInterrupt, catchInterrupts, leaveToCommand, stopListening };
 }

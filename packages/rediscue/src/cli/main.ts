@@ -22,7 +22,7 @@ export async function main(argv: readonly string[]): Promise<never> {
     writeNow(2, '\n');
     endNow(130);
   };
-  const { signal, asked, onInterrupt, leaveToCommand, stopListening } = listenForInterrupts(atOnce);
+  const { signal, asked, onInterrupt, catchInterrupts, leaveToCommand, stopListening } = listenForInterrupts(atOnce);
   const world: World = {
     environment: process.env,
     folder: process.cwd(),
@@ -47,6 +47,8 @@ export async function main(argv: readonly string[]): Promise<never> {
     },
     askSecret: async (question) => (await import('./ask.ts')).askSecret(question, signal),
     onInterrupt,
+    catchInterrupts,
+    passOn: (stream, text) => void process[stream].write(hideSecrets(text)),
     answer: answerUnattended,
     commands: loadAll,
   };

@@ -1,16 +1,23 @@
 import { quoted } from '../common/quoted.ts';
+import { maskArguments } from '../common/secrets/index.ts';
 
 /** Options that decide what a report is about. */
 const kept = ['project', 'context', 'namespace', 'log', 'facts', 'cloud-facts', 'cloud', 'baseline'] as const;
 
 interface GivenCall {
   arguments: readonly string[];
-  options: Partial<Record<(typeof kept)[number], string | string[] | undefined>>;
+  options: Partial<Record<(typeof kept)[number], string | string[] | undefined>> & { keep?: boolean };
 }
 
 /** The command as it was typed, ready for one more option; null where that would show a password, or need the input. */
-export function repeatedCall(command: string, { arguments: words, options }: GivenCall): string | null {
+export function repeatedCall(
+  command: string,
+  { arguments: words, options }: GivenCall,
+  app: readonly string[] = [],
+): string | null {
   const given = kept.flatMap((name) => [options[name] ?? []].flat().flatMap((value) => [`--${name}`, value]));
   if (given.includes('-') || words.some((word) => /[@?]/.test(word))) return null;
-  return ['rediscue', command, ...words, ...given].map(quoted).join(' ');
+  if (maskArguments(app).hasSecret) return null;
+  const run = app.length === 0 ? [] : [...(options.keep ? ['--keep'] : []), '--', ...app];
+  return ['rediscue', command, ...words, ...given, ...run].map(quoted).join(' ');
 }

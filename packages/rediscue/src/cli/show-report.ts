@@ -1,8 +1,10 @@
 import { resolve } from 'node:path';
 import { errors } from '../common/errors.ts';
 import { clean } from '../common/text/layout.ts';
+import { startCommandIn } from '../diagnose/files/start-command.ts';
 import type { Report, RootCause } from '../diagnose/report/contract.ts';
 import { type Format, formats, type RenderOptions, renderers } from '../diagnose/report/index.ts';
+import { isAppUnknown } from '../diagnose/report/verdict-line.ts';
 import type { Outcome, World } from './command.ts';
 import type { FixOptions } from './fix/options.ts';
 import { pathInRepository } from './in-repository.ts';
@@ -56,7 +58,8 @@ export async function fixAndShow(
   const then: World = { ...world, ask: (question) => world.ask(question, { changed }) };
   const fixed = isDone ? { report: rest, text: '' } : await fix(rest, folder, options, then, again);
   const text = `${answered?.text ?? ''}${fixed.text}`;
-  const outcome = await showReport(fixed.report, options, world, manual, []);
+  const shown = await showReport(fixed.report, options, world, manual, []);
+  const outcome = isAppUnknown(fixed.report) ? { ...shown, status: 3 } : shown;
   if (!options.json && options.format === undefined) return { ...outcome, stdout: `${text}\n${outcome.stdout}` };
   return { ...outcome, stderr: `${outcome.stderr ?? ''}${text}` };
 }
@@ -87,6 +90,8 @@ export async function showReport(
     ...(options.again !== undefined && { again: options.again }),
     ...(resolve(options.folder) !== resolve(world.folder) && { elsewhere: options.folder }),
   };
+  if (report.app === 'not-seen' && report.look === 'live' && options.facts === undefined)
+    screen.startCommand = startCommandIn(options.folder);
   if (format === 'sarif' || format === 'junit') screen.within = await pathInRepository(options.folder);
   const render = (as: Format, how: RenderOptions) => renderers[as](report, manual ? { ...how, manual } : how);
   let shown: Format = format;

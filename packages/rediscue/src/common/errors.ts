@@ -186,10 +186,51 @@ export const errors = defineErrors({
     code: 'diagnose/no-target',
     exit: 2,
     when: 'You named no Redis, and no URL was found in the environment or in the project.',
-    say: () => 'no Redis URL found in the environment or in this project',
-    hint:
+    say: (_: { startCommand?: string | null }) => 'no Redis URL found in the environment or in this project',
+    hint: ({ startCommand }: { startCommand?: string | null }) =>
       'Add a URL, such as redis://127.0.0.1:6379, set REDIS_URL, or run this in your project folder. Put the ' +
-      'password in REDIS_PASSWORD.',
+      `password in REDIS_PASSWORD.${startCommand ? ` Or see where your app connects: rediscue diagnose -- ${startCommand}` : ''}`,
+  },
+  appNotSeen: {
+    code: 'diagnose/app-not-seen',
+    exit: 3,
+    when:
+      'The app that was watched got no reply from Redis, and showed no error of Redis. With `--json`, the report ' +
+      'comes with the error.',
+    say: ({ why }: { why: string }) => `can't say whether your app works: ${why}`,
+  },
+  appNotFound: {
+    code: 'diagnose/no-such-program',
+    exit: 2,
+    when: 'The first word after `--` is neither a program nor a target.',
+    say: ({ name }: { name: string; isVariable: boolean }) => `${name} is not a program that can be run`,
+    hint: ({ isVariable }: { name: string; isVariable: boolean }) =>
+      isVariable
+        ? 'Put variables before `rediscue`. Your app gets them, too.'
+        : "Check that the file is in the project's folder, and that it is executable.",
+  },
+  appInContainer: {
+    code: 'diagnose/app-in-container',
+    exit: 2,
+    when: 'The command after `--` would run the app in a container.',
+    say: ({ program }: { program: string }) =>
+      `can't watch an app that ${program} starts: Rediscue's hooks don't reach into containers`,
+    hint:
+      'Nothing was started. Start the containers yourself, and run `rediscue diagnose`: it reads their settings ' +
+      'and logs. Or pipe a log into `rediscue diagnose --log -`.',
+  },
+  appNotTyped: {
+    code: 'diagnose/app-not-typed',
+    exit: 2,
+    when: 'The agent or an assistant gave `diagnose` a command to run.',
+    say: () => 'an app is started only if you type its command yourself',
+  },
+  keepWithoutCommand: {
+    code: 'diagnose/no-command',
+    exit: 2,
+    when: '`--keep` was given without a command, or the first word after `--` is no program.',
+    say: () => '--keep needs a program to watch',
+    hint: "Add your app's start command: rediscue diagnose --keep -- npm start",
   },
   severalTargets: {
     code: 'cli/several-targets',

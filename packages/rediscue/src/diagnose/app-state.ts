@@ -1,9 +1,12 @@
+import { gotGoodReply } from '../facts/connection-state.ts';
 import type { NotChecked } from '../facts/index.ts';
 import { isFailure, loggedErrors } from './causes/app/logged-errors.ts';
 import { isGiven, lineText, logOf, reportsRedisWorks } from './causes/app/looks.ts';
+import { attemptsOf, observedOf } from './causes/app/watched/attempts.ts';
 import type { ProjectView } from './causes/view.ts';
 import type { JudgedFinding } from './findings.ts';
 import type { Report } from './report/contract.ts';
+import { isOfWatchedApp } from './seen-wins.ts';
 
 /** Findings that the application's own URL or log shows. `loggedErrors` has the rest. */
 const symptoms: readonly string[] = ['app/endpoint-failing', 'app/readiness-timeout', 'app/pool-exhausted'];
@@ -16,13 +19,15 @@ export function appState(
   const serious = findings.map(({ finding }) => finding).filter(isFailure);
   const has = (code: string) => serious.some(({ cause }) => cause.code === code);
   const errors = has('app/logged-error') ? loggedErrors(project).filter(isFailure) : [];
-  const fails = symptoms.some(has) || errors.some(({ row }) => row.origin !== 'server-log');
+  const fails =
+    symptoms.some(has) || serious.some(isOfWatchedApp) || errors.some(({ row }) => row.origin !== 'server-log');
   const log = logOf(project);
   const gaveUp = log?.events.findLast(
     ({ kind, isRedis, isOver }) => kind === 'readiness-timeout' && isRedis && !isOver,
   );
   const event = errors[0]?.event ?? (has('app/readiness-timeout') ? gaveUp : undefined);
-  const otherwise = reportsRedisWorks(project) ? 'works' : 'not-seen';
+  const gotReply = attemptsOf(project).some(({ connection }) => gotGoodReply(connection));
+  const otherwise = gotReply || reportsRedisWorks(project) ? 'works' : 'not-seen';
   const app = fails ? 'fails' : otherwise;
   if (log === undefined || event?.error === undefined) return { app };
   const by = errors[0]?.row.origin === 'server-log' ? 'server' : 'app';
@@ -34,13 +39,15 @@ export function appState(
 export function unclearInLog(project: ProjectView): NotChecked[] {
   const log = logOf(project);
   if (log === undefined || !isGiven(log) || loggedErrors(project).some(isFailure)) return [];
-  const what = log.file === '-' ? 'the log' : log.file;
+  const isWatched = observedOf(project) !== undefined;
+  const unnamed = isWatched ? "your app's output" : 'the log';
+  const what = log.file === '-' ? unnamed : log.file;
   const [unknown] = log.unknown ?? [];
   const other = log.events.findLast(({ isRedis, isOver }) => !isRedis && !isOver);
   if (unknown !== undefined) return [{ what, why: `Rediscue doesn't know this error: ${unknown}` }];
   if (other !== undefined)
     return [{ what: lineText(log, other), why: `this error doesn't seem to be about Redis: ${other.text}` }];
-  return project.targets.length > 0
+  return project.targets.length > 0 || isWatched
     ? []
     : [{ what, why: 'it has no current failure of Redis, and no Redis URL was found to check' }];
 }

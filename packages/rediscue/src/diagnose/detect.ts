@@ -1,3 +1,5 @@
+import { observedOf } from './causes/app/watched/attempts.ts';
+import { appFindings } from './causes/app/watched/index.ts';
 import { savedFaults } from './causes/declared/faults.ts';
 import { isForTests } from './causes/declared/purpose.ts';
 import { allOf, type Cause, type CauseFinding, type Finding, type Undecided, type Verdict } from './causes/define.ts';
@@ -44,8 +46,48 @@ export function liveAnswers(cause: Cause, project: ProjectView): CauseAnswer[] {
       target.endpoints.flatMap((endpoint) => answers(cause.detect(endpoint), target, endpoint)),
     );
   };
-  const all = seen();
+  const all = withWatchedApp(seen(), cause, project);
   return cause.inCloud === undefined || all.some(isFinding) ? all : [...all, ...answers(cause.inCloud(project))];
+}
+
+/**
+ * Adds what a watched app shows of this cause. If a check from here has found the same, the two become one finding,
+ * with the check's fixes. A mistake of the app itself replaces that check, which has only repeated it.
+ */
+function withWatchedApp(checked: CauseAnswer[], cause: Cause, project: ProjectView): CauseAnswer[] {
+  const observed = observedOf(project);
+  if (observed === undefined) return checked;
+  const verify = run('rediscue', 'diagnose', '--', ...observed.run.command);
+  let all = checked;
+  for (const { code, ...finding } of appFindings(project)) {
+    if (code !== cause.code) continue;
+    const says = asFinding(finding, verify);
+    // Two findings that explained each other would both be left out of the root causes.
+    if (says.causedBy) says.causedBy = says.causedBy.filter((each) => each !== code && !isExplainedBy(each, cause));
+    const same = all
+      .filter(isFinding)
+      .filter(({ target, endpoint }) => target !== null && target.name === says.target && endpoint?.isEntry !== false);
+    const [first] = same;
+    const own: CauseAnswer = { cause, says, target: null, endpoint: null, isRead: false };
+    if (first === undefined || says.isAppsOwn) all = [...all.filter((each) => !same.some((one) => one === each)), own];
+    else all = all.map((each) => (each === first ? { ...first, says: joined(first.says, says, cause) } : each));
+  }
+  return all;
+}
+
+export const isExplainedBy = (code: string, { explains }: Cause): boolean =>
+  explains.some((pattern) => pattern === code || (pattern.endsWith('/*') && code.startsWith(pattern.slice(0, -1))));
+
+function joined(checked: Finding, ofApp: Finding, cause: Cause): Finding {
+  const severities = [checked, ofApp].map(({ severity }) => severity ?? cause.severity);
+  return {
+    ...checked,
+    ...(ofApp.why !== undefined && { why: ofApp.why }),
+    basis: 'seen',
+    severity: (['critical', 'error'] as const).find((each) => severities.includes(each)) ?? 'warning',
+    evidence: [...checked.evidence, ...ofApp.evidence],
+    where: [...(checked.where ?? []), ...(ofApp.where ?? [])],
+  };
 }
 
 /**

@@ -1,4 +1,5 @@
 import type { Severity } from './causes/define.ts';
+import { isExplainedBy } from './detect.ts';
 import type { JudgedFinding } from './findings.ts';
 
 export const severityRank: Record<Severity, number> = { critical: 0, error: 1, warning: 2, info: 3 };
@@ -14,13 +15,26 @@ export function explanations(findings: readonly JudgedFinding[]): Explanations {
       findings.filter(
         (deep) =>
           deep !== shallow &&
-          ((declares(deep, shallow) && connected(deep, shallow)) ||
+          shallow.found.isAppsOwn !== true &&
+          (isRepeatedMistake(deep, shallow) ||
+            (declares(deep, shallow) && connected(deep, shallow)) ||
             isNamedBy(shallow, deep) ||
             isOfItsFile(deep, shallow)),
       ),
     ]),
   );
 }
+
+/** Faults of a connection. Others, such as full memory, are there whoever connects. */
+const ofConnection = /^(?:config|network|tls|auth|container)\/|^process\/not-running$|^app\/redis-error$/;
+
+/** The check connected as the app did, so it ran into the app's own mistake. */
+const isRepeatedMistake = (deep: JudgedFinding, shallow: JudgedFinding): boolean =>
+  deep.found.isAppsOwn === true &&
+  deep.target !== null &&
+  deep.target === shallow.target &&
+  shallow.isEntry &&
+  ofConnection.test(shallow.cause.code);
 
 /** What is read in a file that its own program refuses may only seem to be so. */
 export const isOfItsFile = (deep: JudgedFinding, shallow: JudgedFinding): boolean =>
@@ -38,13 +52,7 @@ const isNamedBy = (shallow: JudgedFinding, deep: JudgedFinding): boolean =>
 
 function declares(deep: JudgedFinding, shallow: JudgedFinding): boolean {
   const code = shallow.cause.code;
-  return (
-    deep.cause.code !== code &&
-    deep.found.explainsNothing !== true &&
-    deep.cause.explains.some(
-      (pattern) => pattern === code || (pattern.endsWith('/*') && code.startsWith(pattern.slice(0, -1))),
-    )
-  );
+  return deep.cause.code !== code && deep.found.explainsNothing !== true && isExplainedBy(code, deep.cause);
 }
 
 function connected(deep: JudgedFinding, shallow: JudgedFinding): boolean {

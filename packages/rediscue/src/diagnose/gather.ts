@@ -33,6 +33,7 @@ export async function gather(
   const run: Run = { model, context, cluster, unfinished: new Set(), unanswered: new Set() };
   using waited = stopwatch();
   if (model !== null) recordDeclared(model, context);
+  if (options.said) context.record('appLog', thisMachine, null, options.said, context.clock.tick());
   const declared = new Map(model?.targets.map((one) => [one.target, one]));
   const all = Promise.all([
     ...targets.map((target) => checkWithRivals(target, declared.get(target) ?? null, run)),

@@ -12,7 +12,7 @@ import type { Report } from './report/contract.ts';
 import type { DiagnoseRequest } from './request.ts';
 import { stopsProject } from './stops-project.ts';
 import { theCloud, thisMachine } from './subjects.ts';
-import { targetsOf } from './targets.ts';
+import { type ChosenTargets, targetsOf } from './targets.ts';
 
 /** No target was given and none is declared: there is no server to check. */
 export class NoTarget extends Error {
@@ -45,7 +45,8 @@ const lacksEnvFile = ({ programs, dangling }: ProjectModel): boolean =>
 /** Share of the budget that the servers get in any case. */
 const serversShare = 0.5;
 
-async function factsFor(request: DiagnoseRequest, signal: AbortSignal): Promise<Facts> {
+/** `given`: the targets, if they are chosen already. */
+export async function factsFor(request: DiagnoseRequest, signal: AbortSignal, given?: ChosenTargets): Promise<Facts> {
   const started = performance.now();
   // However long the files took: a server that is given no time looks as if it were down.
   const left = () => Math.max(request.budgetMs * serversShare, request.budgetMs - (performance.now() - started));
@@ -54,32 +55,32 @@ async function factsFor(request: DiagnoseRequest, signal: AbortSignal): Promise<
     : null;
   const cluster = joined?.cluster ?? null;
   try {
-    const chosen = await targetsOf({ ...request, budgetMs: left() }, cluster, signal);
+    const chosen = given ?? (await targetsOf({ ...request, budgetMs: left() }, cluster, signal));
+    const isWatched = request.said !== undefined;
     const { model, layers, opened } = chosen;
     // Targets that are declared for other machines can't be checked from here, but their files can be judged.
-    const isElsewhere = chosen.targets.length === 0 && model !== null;
+    const isElsewhere = chosen.targets.length === 0 && model !== null && !isWatched;
     const targets = isElsewhere ? model.targets.map(({ target }) => target) : chosen.targets;
     // What the providers say is judged even if nothing can be contacted.
     const isStopped = model !== null && (model.objects.some(stopsProject) || lacksEnvFile(model));
-    const hasMore = request.cloud !== undefined || request.log !== undefined;
+    const hasMore = request.cloud !== undefined || request.log !== undefined || isWatched;
     if (targets.length === 0 && !hasMore && !isStopped && !chosen.isCutShort) throw new NoTarget(chosen.notChecked);
     const cloud = typeof request.cloud === 'function' ? request.cloud(hostsOf(targets)) : request.cloud;
-    const app =
+    const appSettings = () =>
       isElsewhere && targets.length > 0
-        ? await logAlone(targets, request)
-        : await settingsOf(configuredApp(request.config), layers, targets, request, model, () =>
-            podLog(cluster, model),
-          );
+        ? logAlone(targets, request)
+        : settingsOf(configuredApp(request.config), layers, targets, request, model, () => podLog(cluster, model));
+    const app = isWatched ? null : await appSettings();
     const onWindow = () => void import('./verdict.ts');
     const options = { ...request, ...opened, budgetMs: left(), onWindow, app };
     const facts = await gather(targets, options, signal, model, cluster);
     const backups = await request.backups;
-    add(facts, 'cloud', theCloud, await cloud);
-    add(facts, 'ownStack', thisMachine, request.ownStack?.fact);
-    add(facts, 'backups', thisMachine, backups);
+    addFact(facts, 'cloud', theCloud, await cloud);
+    addFact(facts, 'ownStack', thisMachine, request.ownStack?.fact);
+    addFact(facts, 'backups', thisMachine, backups);
     const otherStores = await request.otherStores;
-    add(facts, 'otherStores', thisMachine, otherStores);
-    add(facts, 'switchedOff', thisMachine, request.switchedOff);
+    addFact(facts, 'otherStores', thisMachine, otherStores);
+    addFact(facts, 'switchedOff', thisMachine, request.switchedOff);
     const unread = [backups, ...(otherStores?.stores ?? [])].flatMap((each) =>
       each?.unreadable ? [{ what: `the backups in ${each.store}`, why: each.unreadable }] : [],
     );
@@ -103,7 +104,12 @@ const hostsOf = (targets: readonly Target[]): string[] =>
   targets.flatMap(({ fact }) => fact.addresses.map(({ host }) => host));
 
 /** Keeps what was known before anything was asked. */
-function add<K extends ProbeName>(facts: Facts, probe: K, subject: string, data: FactData<K> | undefined): void {
+export function addFact<K extends ProbeName>(
+  facts: Facts,
+  probe: K,
+  subject: string,
+  data: FactData<K> | undefined,
+): void {
   if (data === undefined) return;
   const id = `e${facts.facts.length + 1}`;
   facts.facts.push({ id, probe, subject, target: null, at: facts.takenAt, durationMs: 0, data } as Fact<K> as Fact);

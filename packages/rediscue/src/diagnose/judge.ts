@@ -1,5 +1,7 @@
 import type { Facts, NotChecked } from '../facts/index.ts';
-import { unclearInLog } from './app-state.ts';
+import { appState, unclearInLog } from './app-state.ts';
+import { unseenOfApp } from './app-unseen.ts';
+import { observedOf } from './causes/app/watched/attempts.ts';
 import type { Cause, Severity } from './causes/define.ts';
 import { families, familyOf } from './causes/families.ts';
 import type { ProjectView } from './causes/view.ts';
@@ -9,6 +11,7 @@ import { isJudged, nothingDeclared } from './judged.ts';
 import { outsiders } from './outsiders.ts';
 import type { Report } from './report/contract.ts';
 import { urgencyOf, urgencyRank } from './report/urgency.ts';
+import { closedToUs, isOfWatchedApp, isOnlyClosedToUs, withoutContradicted } from './seen-wins.ts';
 import { isOutOfTime, unanswered } from './unanswered.ts';
 import { unseen } from './unseen.ts';
 import { doubted, unusable } from './unusable.ts';
@@ -36,7 +39,8 @@ export interface Judgement {
 /** Same facts, same verdict: finds, explains, and chooses the root causes. Pure. */
 export function judge(facts: Facts, causes: readonly Cause[]): Judgement {
   const project = projectView(facts);
-  const { findings, undecided } = detectAll(facts, project, causes);
+  const { findings: detected, undecided } = detectAll(facts, project, causes);
+  const findings = withoutContradicted(detected, project);
   const by = explanations(findings);
   const roots = findings
     .filter((finding) => (by.get(finding) ?? []).length === 0)
@@ -45,7 +49,9 @@ export function judge(facts: Facts, causes: readonly Cause[]): Judgement {
       severity: effective(finding, by),
       chain: chainTo(finding, by),
       weight: explained(finding, by).length,
-      isLogged: [finding, ...explained(finding, by)].some(({ cause }) => cause.code === 'app/logged-error'),
+      isLogged: [finding, ...explained(finding, by)].some(
+        (each) => each.cause.code === 'app/logged-error' || isOfWatchedApp(each),
+      ),
     }))
     .filter((root) => severityRank[root.severity] <= severityRank.warning)
     .toSorted(
@@ -60,19 +66,31 @@ export function judge(facts: Facts, causes: readonly Cause[]): Judgement {
     );
   const worst = roots[0]?.severity;
   const isExplained = facts.look === 'files' || worst === 'critical' || worst === 'error';
-  const unexplained = isExplained ? [] : unusable(project.targets.filter((target) => !isOutOfTime(target, facts)));
+  const unexplained = isExplained
+    ? []
+    : unusable(project.targets.filter((target) => !isOutOfTime(target, facts) && !isOnlyClosedToUs(target)));
   // A cause that keeps the application from a target says why its servers didn't answer.
   const unknown = unanswered(project, facts).filter(
     ({ target }) => !roots.some(({ finding, severity }) => severity === 'critical' && finding.target === target),
   );
   const isIncomplete = unknown.length > 0 || (facts.look === 'files' && facts.isCutShort === true);
+  const judged = findings.map((finding) => ({ finding, explainedBy: nearest(finding, by) }));
+  const status = statusOf(worst, unexplained.length > 0, project, isIncomplete);
+  const observed = observedOf(project);
+  // A server that the app was seen to connect to, and that is down, is an answer even without a reply.
+  const isAppUnknown =
+    observed !== undefined &&
+    appState(project, judged).app === 'not-seen' &&
+    (observed.connections.length === 0 || status !== 'down');
   return {
     project,
-    status: statusOf(worst, unexplained.length > 0, project, isIncomplete),
+    status: isAppUnknown ? 'unknown' : status,
     unanswered: unknown.map(({ target }) => target),
     roots: roots.map(({ finding, severity, chain }) => ({ finding, severity, chain })),
-    findings: findings.map((finding) => ({ finding, explainedBy: nearest(finding, by) })),
+    findings: judged,
     notChecked: [
+      ...unseenOfApp(project, isAppUnknown),
+      ...closedToUs(project),
       ...nothingDeclared(project, facts.filesRead),
       ...unexplained,
       ...unknown.map(({ note }) => note),

@@ -1,3 +1,4 @@
+import { gotGoodReply } from '../facts/connection-state.ts';
 import type { NotChecked } from '../facts/index.ts';
 import { isOfProject } from './causes/cloud/cloud.ts';
 import type { ProjectView } from './causes/view.ts';
@@ -18,6 +19,7 @@ const aboutRedis = [
 /** Something was there to be judged. Where nothing was, that no fault was found means nothing. */
 export function isJudged(project: ProjectView): boolean {
   if (project.look === 'files') return isAboutRedis(project);
+  if (project.machine.get('observed')?.connections.some(gotGoodReply)) return true;
   const { instances, listings } = project.cloud;
   // Who describes one instance means it. The only one of a whole account may be somebody else's.
   const isMeant = instances.length === 1 && !listings.some(({ kind }) => kind === 'instance');

@@ -31,6 +31,8 @@ export interface DiagnoseRequest {
   /** The project's rediscue.yaml. */
   config?: Config | null;
   log?: ApplicationLog;
+  /** The errors in the output of an app that was watched. It has stopped, so its URLs and other logs aren't checked. */
+  said?: AppLogFact;
   /** Whether an address that only a log names may get a PING: only if a person has started this run. */
   mayPingLogged?: boolean;
   /** What the providers say of instances, services and secrets. */

@@ -5,6 +5,7 @@ import type { JudgedFinding } from './findings.ts';
 import type { Judgement } from './judge.ts';
 import { type ReadFile, remediesOf } from './remedies.ts';
 import type { Report } from './report/contract.ts';
+import { isOfWatchedApp } from './seen-wins.ts';
 import { wasLookedAt } from './unusable.ts';
 
 /** The judgement in the words of the contract. */
@@ -47,7 +48,7 @@ export function toReport(
       basis: finding.basis,
       target: finding.target,
       summary: summaryOf(finding),
-      where: where(finding),
+      where: withAppPlaces(where(finding), chain),
       chain: chain.map((link) => ({
         code: link.cause.code,
         why: link.found.why ?? summaryOf(link),
@@ -81,6 +82,16 @@ export function toReport(
     notChecked,
     ...(facts.isCutShort && { isCutShort: true }),
   };
+}
+
+/** A cause also names the lines where a watched app ran into it. */
+function withAppPlaces(own: FilePlace[], chain: readonly JudgedFinding[]): FilePlace[] {
+  const ofApp = chain.filter(isOfWatchedApp).flatMap(({ found }) => found.where ?? []);
+  if (ofApp.length === 0) return own;
+  const all = [...own, ...ofApp];
+  return all.filter(
+    (place, index) => all.findIndex(({ file, line }) => file === place.file && line === place.line) === index,
+  );
 }
 
 const summaryOf = ({ found, basis }: JudgedFinding): string => worded(found.summary, basis);

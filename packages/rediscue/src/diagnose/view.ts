@@ -1,3 +1,4 @@
+import { watchedApp } from '../facts/connection-state.ts';
 import type { AskedProbe, CloudFact, Fact, FactData, Facts, ObjectKind, ObjectOf, ProbeName } from '../facts/index.ts';
 import { isPlaceholder } from '../facts/info.ts';
 import { outsideOf } from './causes/cloud/cloud.ts';
@@ -102,10 +103,12 @@ export function projectView(facts: Facts): ProjectView {
   const machine = { get: getter(null, thisMachine), platform: facts.platform };
   const nowMs = Date.parse(facts.takenAt);
   const targets: TargetView[] = [];
+  const unused: TargetView[] = [];
   const objects = dataOf(facts, 'objects').flatMap(({ data }) => data.objects);
   const project: ProjectView = {
     look: facts.look,
     targets,
+    unused,
     programs: dataOf(facts, 'program').map(({ subject, data }) => programView(subject, data, targets)),
     dangling: dataOf(facts, 'dangling').flatMap(({ data }) => data.names),
     objects: <K extends ObjectKind>(kind: K) => objects.filter((each): each is ObjectOf<K> => each.kind === kind),
@@ -160,6 +163,7 @@ export function projectView(facts: Facts): ProjectView {
     all.push(target);
     // A declaration that lost is seen through the one that won, and never judged itself.
     if (!declared?.shadowOf) targets.push(target);
+    if (declared?.shadowOf === watchedApp) unused.push(target);
   }
   return project;
 }

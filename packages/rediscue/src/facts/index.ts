@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import * as app from './app.ts';
+import { AppTraceFact } from './app-trace.ts';
 import { BackupsFact, OtherStoresFact } from './backups.ts';
 import { CloudFact } from './cloud.ts';
 import { ContainerFact } from './containers.ts';
@@ -63,6 +64,7 @@ export const factSchemas = {
   appLog: app.AppLogFact,
   loggedAddresses: app.LoggedAddressesFact,
   observed: ObservedFact,
+  appTrace: AppTraceFact,
   switchedOff: app.SwitchedOffFact,
   program: project.ProgramFact,
   dangling: project.DanglingFact,

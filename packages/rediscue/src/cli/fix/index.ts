@@ -1,5 +1,7 @@
 import { errors } from '../../common/errors.ts';
+import { clean } from '../../common/text/layout.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
+import { observedIn } from '../../diagnose/report/text-watched.ts';
 import type { World } from '../command.ts';
 import { hasConsent } from '../consent.ts';
 import { sentences } from '../sentences.ts';
@@ -57,13 +59,17 @@ export async function fix(
   const asked = `${question.reasons.map((reason) => `${reason}\n`).join('')}\n${diff}\n${question.asks}?`;
   if (!(await hasConsent(asked, options, errors.noConsent({ what: files }), world)))
     return end('declined', 'Nothing was changed.\n');
-  const { after, kept, remaining, id } = await tryOut(question, folder, report, world, again);
+  const { after, kept, against, remaining, id } = await tryOut(question, folder, report, world, again);
+  const isWatched = observedIn(report) !== undefined;
   if (kept === null) {
+    const still = isWatched && against[0] ? `With the change: ${clean(against[0].summary)}\n` : '';
     const restored = `, so ${files} ${plan.changes.length === 1 ? 'was' : 'were'} restored`;
     const unrestored = remaining.map((sentence) => `${sentence}\n`).join('');
-    return end('taken-back', `It did not help${remaining.length === 0 ? restored : ''}.\n${unrestored}`);
+    return end('taken-back', `It did not help${remaining.length === 0 ? restored : ''}.\n${still}${unrestored}`);
   }
-  const proof = notChecked(after) ?? 'A second check shows that it helped.';
+  const proof =
+    notChecked(after) ??
+    (isWatched ? 'Your app now gets good replies from Redis.' : 'A second check shows that it helped.');
   const saved = `The old ${kept.length === 1 ? 'file is' : 'files are'} saved as ${kept.join(', ')}.`;
   return end('helped', `Changed ${files}. ${proof}\n${saved}\n${undoText(id, folder, world)}`, {
     report: after,

@@ -1,12 +1,13 @@
 import { clean } from '../../common/text/layout.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import { isUnexplained } from '../../diagnose/report/status.ts';
+import { observedIn } from '../../diagnose/report/text-watched.ts';
 import { isSerious } from '../../diagnose/report/verdict-line.ts';
 import type { World } from '../command.ts';
 import { sentences } from '../sentences.ts';
 import type { FixOptions } from './options.ts';
 import { planIn } from './plan.ts';
-import { type FileQuestion, filesOf, problemsIn } from './question.ts';
+import { andRunAgain, type FileQuestion, filesOf, problemsIn, stillFailing } from './question.ts';
 import { tryOut, undoText } from './try-out.ts';
 
 interface Answered {
@@ -36,12 +37,14 @@ export async function otherPort(
   if (changes.length === 0) return null;
   const use = sendsPassword ? ' and log in there with your password' : '';
   return {
-    asks: `Change the port in ${filesOf({ changes })} to ${port}${use}`,
+    asks: `Change the port in ${filesOf({ changes })} to ${port}${use}${andRunAgain(report)}`,
     reasons: [clean(root.summary), text],
     port,
     changes,
     causes: problemsIn([root]),
     against: (after) => {
+      const failing = stillFailing(after);
+      if (failing.length > 0) return failing;
       const fault = after.rootCauses.find(
         (cause) =>
           isSerious(cause) &&
@@ -75,6 +78,6 @@ export async function askForPort(
     return { report, text: `Port ${port} doesn't work either. ${why}\n${state}\n`, kept: [] };
   }
   const saved = `The old file is saved as ${kept.join(', ')}.`;
-  const done = `The port is now ${port}, and Redis works there.\n${saved}\n${undoText(id, folder, world)}`;
+  const done = `The port is now ${port}, and ${after.app === 'works' && observedIn(after) ? 'your app got a good reply' : 'Redis works'} there.\n${saved}\n${undoText(id, folder, world)}`;
   return { report: after, text: sentences(done, world.stdout), kept };
 }

@@ -1,4 +1,6 @@
 import type { Report } from '../../diagnose/report/contract.ts';
+import { commandText, observedIn } from '../../diagnose/report/text-watched.ts';
+import { isSerious } from '../../diagnose/report/verdict-line.ts';
 import type { RunStart } from '../../run/records.ts';
 import type { FileChange } from './plan.ts';
 
@@ -19,6 +21,16 @@ export interface FileQuestion {
 
 export const problemsIn = (causes: Report['rootCauses']): Problems =>
   causes.map(({ key, summary }) => ({ key, summary }));
+
+/** The end of a question about a watched app: a yes also runs it again. */
+export function andRunAgain(report: Report): string {
+  const observed = observedIn(report);
+  return observed ? `, and run ${commandText(observed)} again` : '';
+}
+
+/** A change for a watched app hasn't helped if the app still fails, for whatever reason. */
+export const stillFailing = (after: Report): Problems =>
+  after.app === 'fails' && observedIn(after) !== undefined ? problemsIn(after.rootCauses.filter(isSerious)) : [];
 
 export const filesOf = ({ changes }: Pick<FileQuestion, 'changes'>): string =>
   changes.map(({ file }) => file).join(', ');

@@ -1,5 +1,6 @@
 import { errors, isRediscueError, RediscueError } from '../../common/errors.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
+import { observedIn } from '../../diagnose/report/text-watched.ts';
 import { perform } from '../../run/engine.ts';
 import { fileFix } from '../../run/file-fix.ts';
 import type { Journal } from '../../run/journal.ts';
@@ -65,8 +66,13 @@ export async function tryOut(
 }
 
 /** What a second check could not show; null if it showed everything. */
-export const notChecked = ({ status }: Report): string | null =>
-  status === 'unknown' ? 'No problem is left in these files. The server itself could not be checked from here.' : null;
+export function notChecked(after: Report): string | null {
+  if (observedIn(after) !== undefined && after.app !== 'works')
+    return "The error didn't come again, but no good reply to your app was seen, so the fix isn't proven.";
+  return after.status === 'unknown'
+    ? 'No problem is left in these files. The server itself could not be checked from here.'
+    : null;
+}
 
 /** `run undo` looks for runs of the folder that it is started in. */
 export const undoText = (id: string | null, project: string, { folder }: World): string =>

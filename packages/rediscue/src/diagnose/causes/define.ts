@@ -74,6 +74,11 @@ export interface Finding {
   causedBy?: readonly string[];
   /** It is no failure, so it doesn't explain what its cause otherwise does. */
   explainsNothing?: boolean;
+  /**
+   * A watched app was seen to make this mistake itself. Nothing explains it, and it explains what a check finds that
+   * repeats the app's connection.
+   */
+  isAppsOwn?: boolean;
   /** What may be behind it, the most likely first. None of it is proven. */
   likely?: readonly string[];
   remedies?: Action[];
@@ -201,4 +206,8 @@ type JudgedInFiles = Omit<CauseFile<'project'>, 'scope' | 'detect'> & Required<P
 
 /** A cause that only files show. */
 export const defineFileCause = (cause: JudgedInFiles): Cause<'project'> =>
+  defineCause({ scope: 'project', detect: () => null, ...cause });
+
+/** A cause that only a watched app shows. Its rules are in `app/watched/`, with those that other causes have for one. */
+export const defineWatchedCause = (cause: Omit<CauseFile<'project'>, 'scope' | 'detect'>): Cause<'project'> =>
   defineCause({ scope: 'project', detect: () => null, ...cause });

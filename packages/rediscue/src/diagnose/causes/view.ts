@@ -77,6 +77,8 @@ export interface ProjectView {
   /** `files`: nothing was contacted, so that nothing can be said of what is live. */
   readonly look: 'live' | 'files';
   readonly targets: readonly TargetView[];
+  /** Declared targets that a watched app didn't use as they are written. Only whether they work is known. */
+  readonly unused: readonly TargetView[];
   readonly programs: readonly ProgramView[];
   readonly dangling: readonly FactData<'dangling'>['names'][number][];
   /** Other things that files declare, of one kind. */

@@ -17,6 +17,8 @@ const unused =
 const comment = /^\s*(?:#|\/\/|\/?\*|;|--\s|<!--)/;
 /** `|| 'localhost'`, `getenv('HOST', '127.0.0.1')`, `${HOST:-localhost}`. */
 const fallback = /(?:(?:\|\||\?[?:]|\bor|,)\s*['"]|\w:-?)(?:localhost|127\.0\.0\.1)['"}]/;
+/** `'redis://'` and `'redis:///1'` mean the client's default. */
+const withoutHost = /[=:(,]\s*(['"])redis:\/\/(?:\/\d+)?\1\s*(?:[,)]|$)/m;
 const redisName = /redis|valkey/i;
 
 /** For each address, the lines of a project that have it. `log` is the file that named them. */
@@ -46,7 +48,8 @@ export function linesWith(address: string, files: Pick<Files, 'paths' | 'text'>)
     .map(({ place, namesRedis }) => ({ place, namesRedis }));
 }
 
-function isInUse(path: string): boolean {
+/** Whether an application may take a setting from this file. */
+export function isInUse(path: string): boolean {
   const name = path.slice(path.lastIndexOf('/') + 1);
   return isOwnSource(path) && !unused.test(name) && !isTemplateName(name) && !isCopyName(name);
 }
@@ -72,6 +75,7 @@ function ranker(address: string): (text: string) => number {
   return (text) => {
     if (port !== null && (isWord ? whole.test(text) : hasHost.test(text) && hasPort.test(text))) return 2;
     if (port === 6379 && inUrl.test(text)) return 2;
+    if (isLocal && port === 6379 && withoutHost.test(text)) return 1;
     if (port === 5672 && text.includes('amqp://')) return 1;
     if (!isLocal && (isWord ? asHost : hasHost).test(text)) return 1;
     // Many things are on localhost, and many on the usual port.

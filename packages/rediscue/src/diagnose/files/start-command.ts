@@ -1,3 +1,6 @@
+import { join } from 'node:path';
+import { bytesOf } from '../../common/bytes-of.ts';
+
 /** The text of a file in the project's top folder; null if there is none. */
 type ReadText = (file: string) => string | null;
 
@@ -35,6 +38,9 @@ export function startCommand(read: ReadText): string | null {
     })?.[2];
   return byConvention(frameworks) ?? packageScript(read) ?? procfileLine(read) ?? byConvention(others) ?? null;
 }
+
+export const startCommandIn = (folder: string): string | null =>
+  startCommand((file) => bytesOf(join(folder, file))?.toString() ?? null);
 
 function packageScript(read: ReadText): string | null {
   const scripts = scriptsIn(read('package.json'));

@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import { availableParallelism, loadavg } from 'node:os';
 import { signalWithin } from '../../common/deadline.ts';
-import type { Fact, FactData, NotChecked, ProbeName } from '../../facts/index.ts';
+import type { AppLogFact, Fact, FactData, NotChecked, ProbeName } from '../../facts/index.ts';
 import { factWithoutTokens } from '../../facts/without-tokens.ts';
 import type { AppSettings } from '../files/app/index.ts';
 import type { LostReplica } from './lost-replica.ts';
@@ -35,6 +35,8 @@ export interface ProbeOptions {
   named?: string;
   /** What the user said about the application: its URLs, its log, its other servers. */
   app?: AppSettings | null;
+  /** The errors in the output of an app that was watched. */
+  said?: AppLogFact;
   /** The targets that were named, as they were typed. */
   targets?: readonly string[];
   /** Whether an address that only a log names may get a PING. */

@@ -2,6 +2,7 @@ import { addressText } from '../../common/address.ts';
 import { plural } from '../../common/text/layout.ts';
 import type { FactData, FilePlace } from '../../facts/index.ts';
 import type { Report, RootCause } from './contract.ts';
+import { observedIn } from './text-watched.ts';
 
 type Source = FactData<'target'>['sources'][number];
 
@@ -29,7 +30,9 @@ export const inWords = ({ file, line }: FilePlace): string => (line === undefine
 export function setIn(report: Report, root: RootCause): string | null {
   const [first, ...more] = root.where;
   const sources = sourcesOf(report, root.target);
-  if (first === undefined) {
+  // The lines of a watched app's clients are shown above, and the setting isn't.
+  const isOnlyClient = sources[0]?.kind === 'environment' && observedIn(report) !== undefined;
+  if (first === undefined || (isOnlyClient && !root.summary.includes(first.file))) {
     const [source] = sources;
     const isOfAddress = /^(?:network|tls|auth|config)\//.test(root.code);
     // The sentence may name the variable itself, or another one that matters more.

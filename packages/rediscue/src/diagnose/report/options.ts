@@ -14,6 +14,8 @@ export interface RenderOptions {
    * it: `rediscue diagnose` or `rediscue audit`.
    */
   again?: string | null;
+  /** The command that probably starts the project's app. */
+  startCommand?: string | null;
   /** Warnings fail the run, so none is folded away. */
   failsOnWarnings?: boolean;
   /** False: no command of ours makes the changes, so a person does. */
@@ -34,5 +36,9 @@ export interface ManualEntry {
 
 /** Renders a report. Pure: the same text for the same report. */
 export type Render = (report: Report, options: RenderOptions) => string;
+
+/** The command with one more option, which has to come before the app's own command. */
+export const withOption = (again: string, option: string): string =>
+  again.includes(' -- ') ? again.replace(' -- ', ` ${option} -- `) : `${again} ${option}`;
 
 export const plain: RenderOptions = { colour: false, unicode: true, width: 100, verbose: false };

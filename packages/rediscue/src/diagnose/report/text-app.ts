@@ -3,6 +3,7 @@ import { clean, wrap } from '../../common/text/layout.ts';
 import type { AppLogFact } from '../../facts/index.ts';
 import type { Report, RootCause } from './contract.ts';
 import type { RenderOptions } from './options.ts';
+import { observedIn } from './text-watched.ts';
 
 /** The error that the report is about, as the log has it. */
 export function loggedError({ loggedError: error }: Report, { width }: RenderOptions): string[] {
@@ -23,15 +24,18 @@ export function likelyCauses({ likely = [] }: RootCause, { width }: RenderOption
 }
 
 /** A green tick is about Redis. This says what it covers of the app. */
-export function appNotSeen({ status, look, app, evidence }: Report, { width }: RenderOptions): string[] {
-  if (status !== 'healthy' || look !== 'live' || app === undefined) return [];
+export function appNotSeen(report: Report, { width, startCommand }: RenderOptions): string[] {
+  const { status, look, app, evidence } = report;
+  if (status !== 'healthy' || look !== 'live' || app === undefined || observedIn(report) !== undefined) return [];
   const text = (line: string) => wrap(clean(line), width - 2, '  ');
   if (app === 'works') return text("Your app's health URL says that it can use Redis.");
   const log = evidence.find(({ probe }) => probe === 'appLog')?.data as AppLogFact | undefined;
   if (log === undefined)
     return [
-      ...text('Your app itself was not checked. If it fails, add its log:'),
-      '    rediscue diagnose --log app.log',
+      ...text(
+        `Your app itself was not checked. If it fails, ${startCommand ? 'run it like this' : 'add its start command, such as'}:`,
+      ),
+      `    rediscue diagnose -- ${startCommand ?? 'npm start'}`,
     ];
   const name = log.file === '-' ? 'The log' : log.file;
   const [unknown] = log.unknown ?? [];

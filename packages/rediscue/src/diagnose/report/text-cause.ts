@@ -3,7 +3,7 @@ import type { Paint } from '../../common/text/paint.ts';
 import { byHand, isInTitle, needed } from './by-hand.ts';
 import type { Report, RootCause } from './contract.ts';
 import { setIn } from './declared-at.ts';
-import type { RenderOptions } from './options.ts';
+import { type RenderOptions, withOption } from './options.ts';
 import { needsPassword, runCommand } from './run-command.ts';
 import { type CauseItem, firstFix } from './same-cause.ts';
 import { likelyCauses } from './text-app.ts';
@@ -110,7 +110,7 @@ function runsOf(report: Report, roots: readonly RootCause[], options: RenderOpti
 /** `rediscue diagnose --fix     change the port in .env` */
 function withFix(what: string, { again, width, canFix = true }: RenderOptions, paint: Paint): string[] {
   if (!canFix) return [];
-  const command = again ? `${again} --fix` : 'add --fix';
+  const command = again ? withOption(again, '--fix') : 'add --fix';
   const isShort = command.length + what.length + 9 <= width;
   return [`    ${paint('cyan', command)}${isShort ? `     ${clean(what)}` : ''}`];
 }

@@ -2,7 +2,7 @@ import { ascii, clean, milliseconds, place, plural, wrap } from '../../common/te
 import { type Paint, painter } from '../../common/text/paint.ts';
 import type { Report, RootCause } from './contract.ts';
 import { foldedLine, isFolded } from './folded.ts';
-import type { Render, RenderOptions } from './options.ts';
+import { type Render, type RenderOptions, withOption } from './options.ts';
 import { type CauseItem, firstFix, itemsOf } from './same-cause.ts';
 import { isUnexplained } from './status.ts';
 import { appNotSeen, loggedError } from './text-app.ts';
@@ -10,8 +10,9 @@ import { cause } from './text-cause.ts';
 import { details } from './text-details.ts';
 import { allUnchecked, allWarnings, fullCause } from './text-full.ts';
 import { health } from './text-health.ts';
+import { watchedApp } from './text-watched.ts';
 import { urgencyOf } from './urgency.ts';
-import { isSerious, verdictLine } from './verdict-line.ts';
+import { isAppUnknown, isSerious, verdictLine } from './verdict-line.ts';
 
 /** Marks of the verdicts, with and without UTF-8. */
 const marks = {
@@ -29,7 +30,7 @@ const maxReasons = 6;
 export const renderText: Render = (report, given) => {
   const options = { again: `rediscue ${report.look === 'files' ? 'audit' : 'diagnose'}`, ...given };
   const paint = painter(options);
-  const head = [verdict(report, options, paint), loggedError(report, options)];
+  const head = [verdict(report, options, paint), watchedApp(report, options), loggedError(report, options)];
   const blocks = [...head, ...(options.verbose ? full : brief)(report, options, paint)];
   const text = blocks
     .filter((block) => block.some((line) => line !== ''))
@@ -81,7 +82,9 @@ const isHappening = ({ root }: CauseItem): boolean =>
   [root, ...root.chain].some(({ code }) => urgencyOf(code) === 'now');
 
 /** Why targets could not be checked or used; where nothing is said of them, everything that was not checked. */
-function reasonsOf({ targets, notChecked }: Report): Report['notChecked'] {
+function reasonsOf(report: Report): Report['notChecked'] {
+  const { targets, notChecked } = report;
+  if (isAppUnknown(report)) return notChecked.filter(({ what }) => what.startsWith('your app'));
   const own = notChecked.filter(({ what }) => targets.some(({ name }) => what.includes(name)));
   return own.length > 0 ? own : notChecked;
 }
@@ -120,7 +123,7 @@ function footer(
   ];
   const lines = [counts.join(' '), folded].flatMap((line) => (line ? wrap(line, width - 2, '  ') : []));
   if (lines.length === 0 && !isMore) return [];
-  const command = again ? `${again} -v` : 'add -v';
+  const command = again ? withOption(again, '-v') : 'add -v';
   return [...lines, `  Details: ${command}`].map((line) => paint('dim', line));
 }
 
@@ -131,7 +134,7 @@ function full(report: Report, options: RenderOptions, paint: Paint): string[][] 
   const isFixable = report.rootCauses.some(({ remedies }) => remedies.some(({ edits = [] }) => edits.length > 0));
   const hints = [
     ...(first ? [`  About a code: rediscue explain ${first.code}`] : []),
-    ...(isFixable ? [`  Change the files: ${options.again ?? 'add'} --fix`] : []),
+    ...(isFixable ? [`  Change the files: ${withOption(options.again ?? 'add', '--fix')}`] : []),
   ];
   return [
     ...(serious.length === 0 ? [health(report, options)] : []),

@@ -2,10 +2,34 @@ import { plural } from '../../common/text/layout.ts';
 import type { Report, RootCause } from './contract.ts';
 import { isSwitchedOff } from './declared-at.ts';
 import { itemsOf } from './same-cause.ts';
+import { observedIn } from './text-watched.ts';
 
 /** The first line of a report, in the words of a colleague. */
 export function verdictLine(report: Report): string {
-  return ofLog(report) ?? (report.look === 'files' || isOnlyRead(report) ? ofFiles(report) : ofTargets(report));
+  return (
+    ofApp(report) ??
+    ofLog(report) ??
+    (report.look === 'files' || isOnlyRead(report) ? ofFiles(report) : ofTargets(report))
+  );
+}
+
+/** An app was watched, and neither worked nor failed. */
+export const isAppUnknown = (report: Report): boolean =>
+  report.status === 'unknown' && report.app === 'not-seen' && observedIn(report) !== undefined;
+
+function ofApp(report: Report): string | null {
+  const { app, status, rootCauses } = report;
+  if (observedIn(report) === undefined) return null;
+  if (isAppUnknown(report)) return "Your app wasn't seen to use Redis";
+  if (app === 'works' && status === 'healthy') return 'Your app works with Redis';
+  if (app === 'works' && status !== 'unknown')
+    return `Your app got good replies, but ${need(counts(report).reduce((a, b) => a + b))}`;
+  if (app !== 'fails') return null;
+  const fatal = rootCauses.filter(({ severity }) => severity === 'critical');
+  if (status === 'down') return `Your app can't ${lostBy(fatal)} Redis`;
+  return rootCauses[0]?.code === 'app/other-address'
+    ? 'Your app uses another Redis than the configured one'
+    : 'Your app gets errors when it uses Redis';
 }
 
 /** What a log shows comes before what was checked or read. */

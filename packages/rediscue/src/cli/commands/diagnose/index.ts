@@ -10,6 +10,9 @@ export default defineCommand({
       'last two (sentinels://, clusters://), with user, password and database as in a Redis URL; or the name of a ' +
       'target in rediscue.yaml. Without a target, it checks those in rediscue.yaml, or else those in the ' +
       'environment and the files of this project.',
+    'With `-- COMMAND`, it starts your real app, sees where it connects and what Redis answers, and stops it when ' +
+      'the answer is known. It sees the connections of Node.js, Python and Ruby, and on Linux with strace those of ' +
+      'any language. Otherwise it reads the output.',
     'Give a password in REDIS_PASSWORD or REDISCLI_AUTH, or in a file named by REDIS_PASSWORD_FILE. Passwords are ' +
       'never printed, logged or saved.',
     'To test writes, it sets one key of its own, which expires within a minute. --no-write skips this test. ' +
@@ -18,6 +21,7 @@ export default defineCommand({
   arguments: [{ name: 'TARGET', what: 'The URL that your app uses, or its error message in quotes.', many: true }],
   options,
   examples: [
+    { command: 'rediscue diagnose -- npm start', what: 'Run your app, and see what it does with Redis.' },
     { command: 'rediscue diagnose redis://cache.internal:6379/0', what: 'Check one server.' },
     {
       command: 'REDIS_PASSWORD=… rediscue diagnose rediss://app@cache.internal:6380 --json',

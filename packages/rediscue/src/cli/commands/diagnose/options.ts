@@ -10,6 +10,10 @@ export const options = {
     complete: 'folder',
     what: "Your app's folder. Default: the current one.",
   },
+  keep: {
+    type: 'boolean',
+    what: 'With a command: watch the app until it exits or you press Ctrl-C. For apps that connect only when used.',
+  },
   budget: {
     type: 'string',
     value: 'DURATION',

@@ -1,39 +1,34 @@
 import { errors } from '../../../common/errors.ts';
 import { milliseconds, plural } from '../../../common/text/layout.ts';
+import { startCommandIn } from '../../../diagnose/files/start-command.ts';
 import { diagnose, NoTarget } from '../../../diagnose/index.ts';
 import type { Report } from '../../../diagnose/report/contract.ts';
+import { isAppUnknown } from '../../../diagnose/report/verdict-line.ts';
+import type { DiagnoseRequest } from '../../../diagnose/request.ts';
 import type { Facts } from '../../../facts/index.ts';
 import type { Outcome, World } from '../../command.ts';
 import { failureJson, failureText } from '../../failure.ts';
 import { repeatedCall } from '../../repeated-call.ts';
 import { fixAndShow, formatOf, showReport } from '../../show-report.ts';
+import { appCommand } from './app-command.ts';
 import { withErrorText } from './error-text.ts';
 import { saveFacts } from './facts-file.ts';
 import type { DiagnoseCall } from './options.ts';
 import { requestOf } from './request.ts';
+import { watchApp } from './watch-app.ts';
 
 // The agent asks for both, and they need the same code.
 export { findTargets } from '../../find-targets.ts';
 
 export async function runDiagnose(typed: DiagnoseCall, world: World): Promise<Outcome> {
-  const { call, pasted } = await withErrorText(typed);
-  formatOf(call.options);
+  const command = await appCommand(typed, world);
+  const { call, pasted } = command ? { call: { ...typed, arguments: [] }, pasted: null } : await withErrorText(typed);
+  const isForProgram = formatOf(call.options) !== 'text';
   const request = await requestOf(call, world, pasted);
-  const options = { ...call.options, again: repeatedCall('diagnose', call), folder: request.project };
-  const started = performance.now();
-  using _ = options.quiet
-    ? null
-    : world.progress(
-        () =>
-          'Checking ' +
-          `${call.arguments.length === 0 ? "this project's Redis" : plural(call.arguments.length, 'target')}: ` +
-          `${milliseconds(performance.now() - started)} of at most ${milliseconds(request.budgetMs)}`,
-      );
-  const { report, facts } = await diagnose(request, world.signal).catch((thrown: unknown) => {
-    if (!(thrown instanceof NoTarget)) throw thrown;
-    for (const { what, why } of thrown.notChecked.slice(0, 3)) world.note(`Not checked: ${what}: ${why}\n`);
-    throw errors.noTarget({}, { cause: thrown });
-  });
+  const options = { ...call.options, again: repeatedCall('diagnose', call, command ?? []), folder: request.project };
+  const watch = (app: string[], isAgain: boolean) =>
+    watchApp(app, request, { keep: options.keep, isForProgram, isAgain }, world);
+  const { report, facts } = await (command ? watch(command, false) : check(call, request, world));
   // An interrupted diagnosis is no verdict.
   if (world.signal.aborted) throw errors.interrupted({});
   const notes: string[] = [];
@@ -46,8 +41,25 @@ export async function runDiagnose(typed: DiagnoseCall, world: World): Promise<Ou
   if (report.status === 'unknown' && options.facts === undefined)
     return unchecked(report, facts, await showReport(report, options, world, manual, notes), options, world);
   if (!options.fix) return showReport(report, options, world, manual, notes);
-  const again = async () => (await diagnose(request, world.signal)).report;
+  const again = async () => (await (command ? watch(command, true) : diagnose(request, world.signal))).report;
   return fixAndShow(report, request.project, options, world, manual, again);
+}
+
+async function check(call: DiagnoseCall, request: DiagnoseRequest, world: World): ReturnType<typeof diagnose> {
+  const started = performance.now();
+  using _ = call.options.quiet
+    ? null
+    : world.progress(
+        () =>
+          'Checking ' +
+          `${call.arguments.length === 0 ? "this project's Redis" : plural(call.arguments.length, 'target')}: ` +
+          `${milliseconds(performance.now() - started)} of at most ${milliseconds(request.budgetMs)}`,
+      );
+  return await diagnose(request, world.signal).catch((thrown: unknown) => {
+    if (!(thrown instanceof NoTarget)) throw thrown;
+    for (const { what, why } of thrown.notChecked.slice(0, 3)) world.note(`Not checked: ${what}: ${why}\n`);
+    throw errors.noTarget({ startCommand: startCommandIn(request.project) }, { cause: thrown });
+  });
 }
 
 /** No target could be checked. The error document holds the report, which shows what the files say. */
@@ -59,6 +71,15 @@ function unchecked(
   world: World,
 ): Outcome {
   const { targets, notChecked } = report;
+  if (isAppUnknown(report)) {
+    const failure = errors.appNotSeen({ why: notChecked[0]?.why ?? 'nothing was seen' });
+    // The text of the report already says why.
+    return {
+      ...shown,
+      status: failure.exit,
+      ...(formatOf(options) === 'json' && { stdout: failureJson(failure, report) }),
+    };
+  }
   // Without a target, its files could not be read in time.
   const reason = notChecked.find(
     ({ what }) => targets.length === 0 || targets.some(({ name }) => what.startsWith(name)),

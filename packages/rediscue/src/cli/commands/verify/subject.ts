@@ -88,6 +88,7 @@ const ofDiagnosis = {
   facts: undefined,
   'fail-on': 'error',
   fix: false,
+  keep: false,
   'dry-run': false,
   yes: false,
   verbose: false,

@@ -1,29 +1,17 @@
 import { hostAndPort } from '../../../redis/errors/used-address.ts';
-import { type CauseCode, catalogue } from '../catalogue.ts';
 import { placeOf, placeText } from '../declared/places.ts';
-import { type CauseFinding, defineCause, refusedLogins } from '../define.ts';
+import { type CauseFinding, defineCause } from '../define.ts';
 import { type Action, fix, run } from '../fixes/index.ts';
-import { stopsApplications } from '../symptoms.ts';
 import { event, withLog } from './example-looks.ts';
-import { isFailure, isOfConnection, type LoggedError, loggedErrors, namesOf } from './logged-errors.ts';
+import { explainingCodes, isFailure, type LoggedError, loggedErrors, namesOf } from './logged-errors.ts';
 import { difference, likelyOf, pingText, sentences } from './logged-words.ts';
 import { eventPlaces, eventText, follow, lineText, stateOf, usedEndpoints } from './looks.ts';
 
 /** The codes that explain this very error. Another fault of the same server is another thing. */
 function causesOf({ row, address, targets, isOtherAddress }: LoggedError): string[] {
   if (isOtherAddress) return ['app/other-address'];
-  if (address !== null && targets.length === 0) return [];
-  const own = [...(row.code === undefined ? [] : [row.code]), ...(row.related ?? [])];
-  const stopping = (Object.keys(catalogue) as CauseCode[]).filter(stopsApplications);
-  if (row.level === 'vague' && row.origin !== 'server-log')
-    return [...own, ...stopping.filter((code) => !/^app\/(?:logged-error|readiness-timeout)/.test(code))];
-  if (row.kind === 'tls') return [...own, ...stopping.filter((code) => code.startsWith('tls/'))];
-  // A server that is gone refuses, is silent or loses its name, depending on where and when a client asks.
-  if (isOfConnection(row)) return [...own, ...stopping.filter((code) => ofConnections.test(code))];
-  return row.class === 'login' ? [...own, ...refusedLogins] : own;
+  return address !== null && targets.length === 0 ? [] : explainingCodes(row);
 }
-
-const ofConnections = /^(?:config|cloud|container|process|network|sentinel)\//;
 
 const doubts = {
   'server-came-later': 'Redis started while this log was written, and the log goes on without the error.',

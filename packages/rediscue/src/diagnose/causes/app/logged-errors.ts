@@ -4,8 +4,10 @@ import type { AppLogEvent, AppLogFact, LoggedAddress } from '../../../facts/inde
 import type { ErrorRow } from '../../../redis/errors/row.ts';
 import { errorRow } from '../../../redis/errors/table/index.ts';
 import { hostAndPort, usedAddress } from '../../../redis/errors/used-address.ts';
+import { type CauseCode, catalogue } from '../catalogue.ts';
 import { problemsOf } from '../declared/places.ts';
 import type { EndpointView, ProjectView, Severity, TargetView } from '../define.ts';
+import { refusedLogins, stopsApplications } from '../symptoms.ts';
 import { isGiven, isOld, logOf, mayBeOver, reportsRedisWorks, stateOf } from './looks.ts';
 
 /** An error of Redis in a log that no later line ends, beside what was checked. */
@@ -55,12 +57,28 @@ export const isFailure = ({ severity }: { severity: Severity }): boolean =>
 export const isOfConnection = ({ origin, level }: ErrorRow): boolean =>
   origin === 'connection' || (origin === 'client' && level === 'vague');
 
+/** The causes that may be behind an error, if they are found for the same server. */
+export function explainingCodes(row: ErrorRow): string[] {
+  const own = [...(row.code === undefined ? [] : [row.code]), ...(row.related ?? [])];
+  const stopping = (Object.keys(catalogue) as CauseCode[]).filter(stopsApplications);
+  if (row.level === 'vague' && row.origin !== 'server-log')
+    return [...own, ...stopping.filter((code) => !/^app\/(?:logged-error|readiness-timeout)/.test(code))];
+  if (row.kind === 'tls') return [...own, ...stopping.filter((code) => code.startsWith('tls/'))];
+  // A server that is gone refuses, is silent or loses its name, depending on where and when a client asks.
+  if (isOfConnection(row)) return [...own, ...stopping.filter((code) => ofConnections.test(code))];
+  return row.class === 'login' ? [...own, ...refusedLogins] : own;
+}
+
+const ofConnections = /^(?:config|cloud|container|process|network|sentinel)\//;
+
 function judged(event: AppLogEvent, log: AppLogFact, project: ProjectView): LoggedError | null {
   const row = errorRow(event.error ?? '');
   // A start that gave up has a cause of its own.
   if (row === undefined || row.kind === 'readiness-timeout') return null;
   const address = usedAddress(event);
-  const own = project.targets.filter(({ endpoints }) => address === null || endpoints.some((at) => has(at, address)));
+  const own = project.targets.filter(
+    ({ endpoints }) => address === null || endpoints.some((at) => hasAddress(at, address)),
+  );
   // A client's default that the files predict is no setting, if a Redis that is set works.
   const isSet = (target: TargetView) => !isDefault(target) || stateOf(target) === 'healthy';
   const hasOther = project.targets.some(
@@ -85,7 +103,7 @@ function judged(event: AppLogEvent, log: AppLogFact, project: ProjectView): Logg
 export const isDefault = ({ declared }: TargetView): boolean => declared?.sources[0]?.implicit === 'address';
 
 /** Whether an address of a log may be this server's. Clients often log the IP address of a name. */
-function has(at: EndpointView, address: string): boolean {
+export function hasAddress(at: EndpointView, address: string): boolean {
   const [logged, own] = [hostAndPort(address), hostAndPort(at.subject)];
   if (logged === null || own === null) return address === at.subject;
   if (logged.port !== null && logged.port !== own.port) return false;
@@ -181,6 +199,8 @@ const pastedLines = 30;
 /** An error that doesn't say whose it is counts if it is what the person has given us. */
 function isMeant({ log, event, row, address }: LoggedError, project: ProjectView): boolean {
   if (!isGiven(log) || event.isRedis || event.dependency !== null || row.origin === 'app') return false;
+  // Nobody has picked the output of a watched app.
+  if (project.machine.get('observed') !== undefined) return false;
   if (log.lines > pastedLines && log.lastEntry !== event.lastLine) return false;
   // Beside a known Redis, another address is another service's, unless its name suggests otherwise.
   return address === null || project.targets.length === 0 || /cache|\bkv\b/i.test(address);

@@ -77,3 +77,10 @@ function whatElse({ row, address }: LoggedError, { declared, entries: [at] }: Ta
 
 /** What its names and numbers say comes before the usual causes. */
 export const likelyOf = ({ event, row }: LoggedError): string[] => [...(event.notes ?? []), ...row.causes];
+
+/** Why a client uses its default, although an address is set. */
+export const lostSettings = [
+  'The setting is loaded after the client is created, or not at all.',
+  'The code reads it under another name.',
+  'The client gets it in a form that it ignores, or one of several clients gets no options.',
+];

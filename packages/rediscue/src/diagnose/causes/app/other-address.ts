@@ -3,14 +3,8 @@ import { type CauseFinding, defineCause, type ProjectView } from '../define.ts';
 import { change } from '../fixes/index.ts';
 import { event, withLog } from './example-looks.ts';
 import { isDefault, isFailure, type LoggedError, loggedErrors, wentToDefaultBroker } from './logged-errors.ts';
-import { addressOf, isClientDefault, likelyOf, pingText, sentences, settingOf } from './logged-words.ts';
+import { addressOf, isClientDefault, likelyOf, lostSettings, pingText, sentences, settingOf } from './logged-words.ts';
 import { stateOf, usedEndpoints } from './looks.ts';
-
-const lostSettings = [
-  'The setting is loaded after the client is created, or not at all.',
-  'The code reads it under another name.',
-  'The client gets it in a form that it ignores, or one of several clients gets no options.',
-];
 
 function findingOf(error: LoggedError, project: ProjectView): CauseFinding | null {
   const { event, row, address, looked, severity } = error;
@@ -64,7 +58,8 @@ export default defineCause({
   detection:
     'A current error in the log names an address that no target and none of their servers has. Rediscue searches ' +
     'the project for it, and sends it one PING without credentials. It sends nothing to a link-local address, to an ' +
-    'address in the log of a container or pod, or when `watch` or MCP asks.',
+    'address in the log of a container or pod, or when `watch` or MCP asks. With `rediscue diagnose -- COMMAND`, ' +
+    'the connection itself is seen, and so is a variable that is read too early or has no value.',
   advice: 'Change the line that has the address. If there is none, find out why the setting does not reach the client.',
   explains: ['network/nothing-listening', 'process/not-running'],
   detect: (project) =>

@@ -15,7 +15,7 @@ export function doubtOf(target: TargetView): Doubt | null {
   const { consumers, entries, project } = target;
   const [first] = consumers;
   if (first === undefined || !consumers.every(({ doubt, authorityAt }) => doubt ?? authorityAt)) return null;
-  if (isInLog(target)) return null;
+  if (isInLog(target) || wasSeenInUse(target)) return null;
   if (first.authorityAt && consumers.every(({ authorityAt }) => authorityAt) && entries.some(isOnlyUntrusted))
     return { kind: 'authority', place: first.authorityAt };
   if (first.doubt === undefined || entries.some(answers) || !consumers.every(({ doubt }) => doubt)) return null;
@@ -36,6 +36,9 @@ function isOnlyUntrusted(at: EndpointView): boolean {
   if (!tls?.asked || tls.verificationOff || tls.ownFileProblem || tls.nameMismatch) return false;
   return isUntrusted(tls) && !/EXPIRED|NOT_YET_VALID|REVOKED/.test(tls.verifyError ?? '');
 }
+
+const wasSeenInUse = ({ machine, name }: TargetView): boolean =>
+  machine.get('appTrace')?.connections.some(({ target }) => target === name) ?? false;
 
 const isInLog = ({ machine, entries }: TargetView): boolean =>
   (machine.get('appLog')?.events ?? []).some(

@@ -1,5 +1,7 @@
 // Generated from the folders beside this one by `node scripts/docs.ts`; not to be edited.
 import type { Cause, Scope } from '../define.ts';
+import appClientClosed from '../app/client-closed.ts';
+import appClientLeak from '../app/client-leak.ts';
 import appEndpointFailing from '../app/endpoint-failing.ts';
 import appLeftWithoutRedis from '../app/left-without-redis.ts';
 import appLoggedError from '../app/logged-error.ts';
@@ -9,6 +11,7 @@ import appOtherAddress from '../app/other-address.ts';
 import appPoolExhausted from '../app/pool-exhausted.ts';
 import appReadinessBlind from '../app/readiness-blind.ts';
 import appReadinessTimeout from '../app/readiness-timeout.ts';
+import appRedisError from '../app/redis-error.ts';
 import appWrongVariable from '../app/wrong-variable.ts';
 import authChannelDenied from '../auth/channel-denied.ts';
 import authCommandDenied from '../auth/command-denied.ts';
@@ -369,6 +372,9 @@ export const causes: readonly Cause[] = [
   appEndpointFailing as Cause<Scope>,
   appLoggedError as Cause<Scope>,
   appOtherAddress as Cause<Scope>,
+  appRedisError as Cause<Scope>,
+  appClientClosed as Cause<Scope>,
+  appClientLeak as Cause<Scope>,
   appReadinessTimeout as Cause<Scope>,
   appMetricsMissing as Cause<Scope>,
   appReadinessBlind as Cause<Scope>,

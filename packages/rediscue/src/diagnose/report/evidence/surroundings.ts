@@ -86,6 +86,10 @@ export const surroundings = {
     const total = connections.reduce((sum, { count }) => sum + count, 0);
     return `${plural(total, 'connection')} to Redis in ${milliseconds(run.durationMs)}`;
   },
+  appTrace: ({ connections }) =>
+    list([
+      ...new Set(connections.flatMap(({ lines }) => lines.map((line) => `the address is in ${place(line.place)}`))),
+    ]),
   loggedAddresses: ({ addresses }) =>
     list(
       addresses.map(({ address, ping, lines }) => {

@@ -1,0 +1,49 @@
+import { statSync } from 'node:fs';
+import { basename, resolve } from 'node:path';
+import { errors } from '../../../common/errors.ts';
+import { findProgram } from '../../../common/find-program.ts';
+import { printable } from '../../../common/printable.ts';
+import { loadConfig } from '../../../config/load.ts';
+import type { World } from '../../command.ts';
+import type { DiagnoseCall } from './options.ts';
+
+/** These run the app in a container or on another machine, where the hooks of this one aren't loaded. */
+const runsElsewhere = /^(?:docker|podman|nerdctl|finch)(?:-compose)?$|^(?:kubectl|oc|skaffold|tilt)$/;
+
+/** The command after `--`. Null if there is none, or if these words are targets. */
+export async function appCommand(call: DiagnoseCall, world: World): Promise<string[] | null> {
+  const { options, dashesAt = call.arguments.length } = call;
+  const command = call.arguments.slice(dashesAt);
+  const [name] = command;
+  if (name === undefined || !(await isProgram(name, resolve(world.folder, options.project ?? '.'), world))) {
+    if (options.keep) throw errors.keepWithoutCommand({});
+    return null;
+  }
+  if (world.isUnattended) throw errors.appNotTyped({});
+  if (runsElsewhere.test(basename(name))) throw errors.appInContainer({ program: basename(name) });
+  const others = {
+    TARGET: dashesAt > 0,
+    '--log': options.log !== undefined,
+    '--facts': options.facts !== undefined,
+    '--context': options.context !== undefined || options.namespace !== undefined,
+  };
+  const [other] = Object.entries(others).find(([, isGiven]) => isGiven) ?? [];
+  if (other !== undefined)
+    throw errors.conflictingOptions({
+      options: `${other} and a command`,
+      why: 'With a command, Rediscue checks what that app connects to.',
+    });
+  return command;
+}
+
+/** Throws for a word that can't be a target either. */
+async function isProgram(name: string, project: string, { environment }: World): Promise<boolean> {
+  const path = await findProgram(name.includes('/') ? resolve(project, name) : name, environment.PATH ?? '');
+  // Folders and sockets can be executable, too.
+  if (path !== null && statSync(path).isFile())
+    return !Object.hasOwn((await loadConfig(project))?.settings.targets ?? {}, name);
+  if (/^\w+=/.test(name)) throw errors.appNotFound({ name: `${name.split('=', 1)[0]}=…`, isVariable: true });
+  if (/^(?:\.\.?|bin)\//.test(name) && path === null)
+    throw errors.appNotFound({ name: printable(name), isVariable: false });
+  return false;
+}

@@ -1,0 +1,82 @@
+import { errors, isRediscueError } from '../../../common/errors.ts';
+import { quoted } from '../../../common/quoted.ts';
+import { maskArguments } from '../../../common/secrets/index.ts';
+import type { Report } from '../../../diagnose/report/contract.ts';
+import type { DiagnoseRequest } from '../../../diagnose/request.ts';
+import type { Facts } from '../../../facts/index.ts';
+import type { World } from '../../command.ts';
+
+interface WatchOptions {
+  keep: boolean;
+  /** Standard output is for the report alone. */
+  isForProgram: boolean;
+  /** It runs a second time, to check a fix. */
+  isAgain: boolean;
+}
+
+const questions = {
+  works: 'Your app gets good replies from Redis.',
+  time: "Your app hasn't been seen to use Redis yet.",
+} as const;
+
+const steps = {
+  stopping: null,
+  waiting: 'Waiting for your app to exit. Press Ctrl-C to kill it.\n',
+  killing: "Your app didn't exit after SIGTERM, so it gets SIGKILL.\n",
+} as const;
+
+/** Runs the app for a person: shows its output, asks before it stops one that may be at work, and handles Ctrl-C. */
+export async function watchApp(
+  command: readonly string[],
+  request: DiagnoseRequest,
+  { keep, isForProgram, isAgain }: WatchOptions,
+  world: World,
+): Promise<{ report: Report; facts: Facts }> {
+  const { diagnoseApp } = await import('../../../diagnose/watched-app.ts');
+  const [stop, kill] = [new AbortController(), new AbortController()];
+  let endsByCtrlC = keep;
+  let isStopping = false;
+  let isCancelled = false;
+  const onInterrupt = (signal: string) => {
+    isCancelled ||= signal !== 'SIGINT' || (!endsByCtrlC && !isStopping);
+    (isStopping ? kill : stop).abort();
+    isStopping = true;
+  };
+  const mayStop = async (why: keyof typeof questions, withdrawn: AbortSignal): Promise<boolean> => {
+    try {
+      const asked = `${questions[why]} If it keeps running, Ctrl-C stops it later.\nStop it now?`;
+      endsByCtrlC = (await world.ask(asked, { withdrawn })) === false;
+      return !endsByCtrlC;
+    } catch (error) {
+      if (!isRediscueError(error)) throw error;
+      isCancelled = true;
+      return true;
+    }
+  };
+  const shown = `\`${maskArguments(command).shown.map(quoted).join(' ')}\``;
+  const until = keep ? ' Press Ctrl-C for the report.' : '';
+  world.note(
+    isAgain
+      ? `Running ${shown} again, to check the change.${until}\n`
+      : `Running ${shown}. This is your real app: it may take real jobs.${until}\n`,
+  );
+  using _ = world.catchInterrupts?.(onInterrupt);
+  const run: Parameters<typeof diagnoseApp>[1] = {
+    command,
+    keep,
+    mayStop,
+    // At a terminal, the keys are for our questions.
+    input: world.stdin?.() ? 'inherit' : 'none',
+    onOutput: (stream, text) => world.passOn?.(isForProgram ? 'stderr' : stream, text),
+    onStep: (step) => {
+      isStopping = true;
+      if (steps[step] !== null) world.note(steps[step]);
+    },
+    signal: stop.signal,
+    killSignal: kill.signal,
+    isCancelled: () => isCancelled,
+  };
+  const result = await diagnoseApp(request, run, world.signal);
+  if (result === null || isCancelled) throw errors.interrupted({});
+  return result;
+}

@@ -1,0 +1,66 @@
+import { milliseconds } from '../common/text/layout.ts';
+import { connectionAddress, gotGoodReply } from '../facts/connection-state.ts';
+import type { NotChecked } from '../facts/index.ts';
+import type { ObservedFact } from '../facts/observed.ts';
+import { addressOf, sentences, settingOf } from './causes/app/logged-words.ts';
+import { stateOf } from './causes/app/looks.ts';
+import { attemptsOf, observedOf } from './causes/app/watched/attempts.ts';
+import { placeText } from './causes/declared/places.ts';
+import type { ProjectView } from './causes/view.ts';
+
+/** What watching an app didn't show, and what would show it. `isUnknown`: it neither worked nor failed. */
+export function unseenOfApp(project: ProjectView, isUnknown: boolean): NotChecked[] {
+  const observed = observedOf(project);
+  if (observed === undefined) return [];
+  const limits = limitsOf(observed, project.machine.platform);
+  const unused = project.unused.filter(
+    (target) => !attemptsOf(project).some(({ declaredAlike }) => declaredAlike.includes(target)),
+  );
+  return [
+    ...(isUnknown ? [{ what: 'your app', why: whyUnknown(observed, project) }] : []),
+    ...(limits === null ? [] : [{ what: "your app's connections", why: limits }]),
+    ...unused.map((target) => ({
+      what: settingOf(target) ?? target.name,
+      why: `your app didn't connect to ${addressOf(target)} while it was watched${
+        stateOf(target) === 'failing' ? ", and Redis doesn't work there" : ''
+      }`,
+    })),
+  ];
+}
+
+function whyUnknown({ run, connections, clients }: ObservedFact, { targets }: ProjectView): string {
+  const silent = connections.find((each) => !each.isHealed && !gotGoodReply(each));
+  if (silent !== undefined)
+    return `it connected to ${connectionAddress(silent)}, but no reply was seen. It may be idle, or wait for a job`;
+  const isBlind = run.seenBy.every((each) => each === 'output');
+  const time = milliseconds(run.durationMs);
+  const how = run.status === null ? `on ${run.signal}` : `with code ${run.status}`;
+  const ran = run.endedBy === 'exit' ? `it exited ${how} after ${time}` : `it ran for ${time}`;
+  const [made] = clients.flatMap(({ madeAt }) => madeAt.frames);
+  const working = targets.find((target) => stateOf(target) === 'healthy');
+  const setting = working && settingOf(working);
+  return sentences(
+    `${ran}, and ${isBlind ? 'printed no error of Redis' : 'no connection to Redis was seen'}.`,
+    made && `It created a client in ${placeText(made)}.`,
+    working && `Redis works from here at ${addressOf(working)}${setting ? `, with ${setting}` : ''}.`,
+    run.endedBy === 'time' && 'Many apps connect only when they need to: add `--keep`, and do what fails.',
+    run.endedBy === 'exit' && run.status !== 0 && 'Its output may say why it failed.',
+  ).replace(/\.$/, '');
+}
+
+const hooked = 'Node.js, Python and Ruby';
+
+/** Null if everything could be seen. */
+function limitsOf({ run, connections }: ObservedFact, platform: string | undefined): string | null {
+  if (run.isCutShort) return 'there were too many different ones to keep them all';
+  if (run.seenBy.some((each) => each !== 'output' && each !== 'strace')) return null;
+  if (run.seenBy.includes('strace'))
+    return connections.some(({ tls }) => tls)
+      ? `system calls don't show what is sent inside TLS. That is seen only in ${hooked}`
+      : `system calls don't show the lines of your code. These are seen only in ${hooked}`;
+  const more =
+    platform === 'linux'
+      ? 'For other languages, install strace, and run this again'
+      : 'For other languages, run this on Linux, with strace installed';
+  return `only the app's output was seen. Connections are seen in ${hooked}, unless the command drops its environment, as sudo does. ${more}`;
+}

@@ -1,0 +1,91 @@
+import { isSourceCode } from '../../common/source-code.ts';
+import type { ConnectionTrace } from '../../facts/app-trace.ts';
+import { connectionAddress, hostFault, isAtDefault } from '../../facts/connection-state.ts';
+import type { FilePlace } from '../../facts/index.ts';
+import type { ObservedConnection, ObservedFact } from '../../facts/observed.ts';
+import { isInUse, linesWith } from '../files/find-address.ts';
+import { passwordsIn, type WrittenPassword } from '../files/find-password.ts';
+import type { Files } from '../files/reading.ts';
+
+const maxLines = 3;
+const maxLength = 500;
+const comment = /^\s*(?:#|\/\/|\/?\*|;)/;
+const settingsFile = /(?:^|\/)\.env(?:\.local)?$|\.(?:json|ya?ml|toml|ini|conf|cfg|properties|env)$/;
+/** How the usual clients of languages without hooks are created. */
+const createsClient =
+  /\bnew \\?(?:Predis\\Client|Redis|RedisCluster|Jedis\w*)\(|\b(?:redis|valkey|rueidis)\.(?:New\w*Client|Dial\w*)\(|\bRedisClient\.create\(|\bRedisson\.create\(|\bConnectionMultiplexer\.Connect|\bClient::open\(|\bRedix\.start_link\(/;
+
+/** Finds the lines of a project that have what a watched app used. Files that the app opened come first. */
+export class ProjectSearch {
+  readonly #text: Files['text'];
+  readonly #paths: readonly string[];
+  readonly #opened: readonly string[];
+
+  constructor({ paths, text }: Pick<Files, 'paths' | 'text'>, { files }: ObservedFact) {
+    this.#text = text;
+    this.#opened = files.filter(isInUse);
+    this.#paths = [...new Set([...this.#opened, ...paths.filter(isInUse)])];
+  }
+
+  /** `host` is the connection's host before it was masked. */
+  linesOf(connection: ObservedConnection, host: string | undefined): ConnectionTrace['lines'] {
+    const places =
+      hostFault(connection) === null
+        ? this.withAddress(connectionAddress(connection), isAtDefault(connection))
+        : this.#withValue(host ?? '');
+    return places.map((place) => ({ place, usesTls: /\b(?:redis|valkey)s:\/\//.test(this.#line(place)) }));
+  }
+
+  /** Many files have a common address, so then only source code and opened files count. */
+  withAddress(address: string, isCommon = false): FilePlace[] {
+    const others = this.#paths.filter((path) => !this.#opened.includes(path) && (!isCommon || isSourceCode(path)));
+    return [this.#opened, others]
+      .flatMap((paths) => linesWith(address, { paths, text: this.#text }).map(({ place }) => place))
+      .slice(0, maxLines);
+  }
+
+  withDatabase(database: number): FilePlace | null {
+    const number = new RegExp(
+      String.raw`(?:db|database)\w*["']?\s*(?:=>|[=:])\s*["']?${database}\b|(?:redis|valkey)s?://[^\s"']*/${database}\b`,
+      'i',
+    );
+    return this.#matching(this.#paths, (line) => number.test(line))[0] ?? null;
+  }
+
+  clients(): FilePlace[] {
+    return this.#matching(this.#paths.filter(isSourceCode), (line) => createsClient.test(line));
+  }
+
+  passwords(): WrittenPassword[] {
+    const paths = this.#paths.filter((path) => this.#opened.includes(path) || settingsFile.test(path));
+    return paths.filter((path) => !isSourceCode(path)).flatMap((path) => passwordsIn(path, this.#text(path) ?? ''));
+  }
+
+  /** The line of an ES module that imports dotenv, if no module of the project is imported before it. */
+  dotenvImport(file: string): FilePlace | null {
+    const lines = (this.#text(file) ?? '').split('\n');
+    const index = lines.findIndex((line) => /^import .* from ["']dotenv["'];?\s*$/.test(line));
+    const isFirst = !lines.slice(0, index).some((line) => /(?:from|import) ["'][.#~@]/.test(line));
+    return index !== -1 && isFirst ? { file, line: index + 1 } : null;
+  }
+
+  #withValue(value: string): FilePlace[] {
+    const text = value.trim();
+    // `undefined` and `null` are in every file.
+    return /^[a-z]*$/i.test(text) ? [] : this.#matching(this.#paths, (line) => line.includes(text));
+  }
+
+  #line({ file, line = 1 }: FilePlace): string {
+    return this.#text(file)?.split('\n')[line - 1] ?? '';
+  }
+
+  #matching(paths: readonly string[], matches: (line: string) => boolean): FilePlace[] {
+    const found: FilePlace[] = [];
+    for (const file of paths) {
+      for (const [index, line] of (this.#text(file) ?? '').split('\n').entries())
+        if (line.length <= maxLength && !comment.test(line) && matches(line)) found.push({ file, line: index + 1 });
+      if (found.length >= maxLines) break;
+    }
+    return found.slice(0, maxLines);
+  }
+}

@@ -1,0 +1,131 @@
+import { rememberPassword } from '../../common/secrets/known-secrets.ts';
+import type { ConnectionTrace, DeclaredPassword } from '../../facts/app-trace.ts';
+import { clientFrames, faultsOf, hasFailed } from '../../facts/connection-state.ts';
+import type { FilePlace } from '../../facts/index.ts';
+import type { ObservedConnection } from '../../facts/observed.ts';
+import { writtenName } from '../../facts/source-name.ts';
+import { buildTarget, type Environment, partsOfTarget, type Target } from '../../redis/target/index.ts';
+import { comparePasswords, type WrittenPassword } from '../files/find-password.ts';
+import type { Observation } from './observe.ts';
+import type { ProjectSearch } from './project-search.ts';
+import { asUnused, freeName, hasAddress, isUsedAsDeclared, targetOfConnection } from './seen-targets.ts';
+
+/** What to check after an app was watched. */
+export interface Traced {
+  /** What the app used. A declared target is the same object as before. */
+  used: Target[];
+  /** For each declared target that the app didn't use, its copy that only shows whether it works. */
+  unused: Map<Target, Target>;
+  connections: ConnectionTrace[];
+  clientsAt: FilePlace[];
+}
+
+/** Each target is checked with all servers of its group, and a client of a cluster connects to every node. */
+const maxTargets = 6;
+/** Connections beyond this many are judged without a search of the project. */
+const maxSearched = 20;
+
+/** Turns the app's connections into targets, and compares them with what is declared. */
+export function traceConnections(
+  { fact, passwords, hosts }: Observation,
+  declared: readonly Target[],
+  search: ProjectSearch,
+  environment: Environment,
+): Traced {
+  const isBad = (connection: ObservedConnection) => hasFailed(connection, fact) || faultsOf(connection).length > 0;
+  const current = fact.connections
+    .filter(({ isHealed }) => !isHealed)
+    .toSorted((a, b) => Number(isBad(b)) - Number(isBad(a)))
+    .slice(0, maxSearched);
+  const lacksStack = current.some((each) => isBad(each) && clientFrames(each, fact).length === 0);
+  const clientsAt = lacksStack ? search.clients() : [];
+  const used: Target[] = [];
+  const seen = current.map((connection) => {
+    const password = passwords.get(connection.id) ?? null;
+    if (password !== null) rememberPassword(password);
+    const lines = search.linesOf(connection, hosts.get(connection.id));
+    const isUsed = (each: Target) => isUsedAsDeclared(each, connection, password);
+    let target = declared.find(isUsed) ?? used.find(isUsed) ?? null;
+    if (target === null && used.length < maxTargets) {
+      const place = lines[0]?.place ?? clientFrames(connection, fact)[0] ?? clientsAt[0];
+      const atAddress = declared.find((each) => hasAddress(each, connection));
+      target = targetOfConnection(connection, { password, place, isWritten: lines.length > 0, declared: atAddress });
+    }
+    if (target !== null && !used.includes(target)) used.push(target);
+    return { connection, password, lines, target };
+  });
+  const asDeclared = used.filter((target) => declared.includes(target));
+  const named = [...asDeclared];
+  for (const target of used.filter((each) => !asDeclared.includes(each))) {
+    target.fact.name = freeName(target.fact.name, named);
+    named.push(target);
+  }
+  const unused = new Map<Target, Target>();
+  const check = (target: Target): string => {
+    if (used.includes(target)) return target.fact.name;
+    const copy = unused.get(target) ?? asUnused(target, freeName(target.fact.name, [...used, ...unused.values()]));
+    unused.set(target, copy);
+    return copy.fact.name;
+  };
+  for (const target of declared) check(target);
+  const connections = seen.map(({ connection, password, lines, target }): ConnectionTrace => {
+    const errors = faultsOf(connection).map(({ error }) => error ?? '');
+    const login = { connection, password, lines, target, declared, check };
+    return {
+      id: connection.id,
+      target: target?.fact.name ?? null,
+      isDeclared: target !== null && declared.includes(target),
+      lines,
+      databaseAt: connection.database && errors.length > 0 ? search.withDatabase(connection.database) : null,
+      password: errors.some((error) => /auth|pass/.test(error))
+        ? declaredPassword(login, [...search.passwords(), ...passwordVariables(environment)])
+        : null,
+    };
+  });
+  return { used, unused, connections, clientsAt };
+}
+
+const passwordVariables = (environment: Environment): WrittenPassword[] =>
+  Object.entries(environment).flatMap(([name, value]) =>
+    value && /(?:redis|valkey).*pass(?:word)?$/i.test(name) ? [{ name, value, place: null }] : [],
+  );
+
+interface RefusedLogin {
+  connection: ObservedConnection;
+  password: string | null;
+  lines: ConnectionTrace['lines'];
+  target: Target | null;
+  declared: readonly Target[];
+  /** Has a target checked, and returns the name under which it is. */
+  check(target: Target): string;
+}
+
+/** A password this close to the address belongs to the same block of settings. */
+const nearLines = 4;
+
+/** The declared password that a refused connection was meant to send, and what it sent instead. */
+function declaredPassword(login: RefusedLogin, written: readonly WrittenPassword[]): DeclaredPassword | null {
+  const { connection, password, lines, target, check } = login;
+  const compared = (value: string) => (password === null ? 'not-sent' : comparePasswords(password, value));
+  const isNear = ({ file, line = 0 }: FilePlace) =>
+    lines.some(({ place }) => place.file === file && Math.abs((place.line ?? 0) - line) <= nearLines);
+  const ofRedis = written.filter(({ name, place }) => /redis|valkey/i.test(name ?? '') || (place && isNear(place)));
+  const declared = login.declared.find((each) => hasAddress(each, connection) && each.credentials.password);
+  if (declared !== undefined && declared !== target) {
+    const { sources } = declared.fact;
+    const source = sources.find(({ part, name }) => part === 'password' || /pass/i.test(name ?? '')) ?? sources[0];
+    const sent = compared(declared.credentials.password ?? '');
+    return { sent, name: source ? writtenName(source) : null, place: source?.place ?? null, target: check(declared) };
+  }
+  const isLike = ({ value }: WrittenPassword) => !['not-sent', 'other'].includes(compared(value));
+  const isSame = ({ value }: WrittenPassword) => compared(value) === 'same';
+  const meant = ofRedis.find(isSame) ?? ofRedis.find(isLike) ?? written.find(isSame) ?? ofRedis[0];
+  if (meant === undefined) return null;
+  const { value, name, place } = meant;
+  rememberPassword(value);
+  const sent = compared(value);
+  // The app itself sent this password there, although damaged. Any other one may be for another server.
+  const isMeantForIt = target !== null && isLike(meant) && sent !== 'same';
+  const whole = isMeantForIt ? buildTarget({ ...partsOfTarget(target), password: value, problems: [] }) : null;
+  return { sent, name, place, target: whole && check(whole) };
+}

@@ -1,0 +1,43 @@
+import type { ProjectView } from '../../define.ts';
+import { noAddress, otherAddress, otherFamily } from './addresses.ts';
+import { type AppFinding, type Attempt, attemptsOf } from './attempts.ts';
+import { closedClients, leakedClients } from './clients.ts';
+import { connectionError, refusals } from './errors.ts';
+import { noPassword, otherLogin, otherScheme } from './logins.ts';
+
+/** Ways in which an app differs from its settings. The first that fits explains all errors of a connection. */
+const rules = [noAddress, otherFamily, otherAddress, otherScheme, noPassword, otherLogin];
+
+function findingsOf(attempt: Attempt): AppFinding[] {
+  for (const rule of rules) {
+    const finding = rule(attempt);
+    if (finding !== null) return [finding];
+  }
+  const failed = connectionError(attempt);
+  return failed === null ? refusals(attempt) : [failed];
+}
+
+/** Every cause asks for them. */
+const known = new WeakMap<ProjectView, AppFinding[]>();
+
+/** All that a watched app shows, under the codes of many causes. It doesn't matter how the app was seen. */
+export function appFindings(project: ProjectView): AppFinding[] {
+  const findings = known.get(project) ?? judged(project);
+  known.set(project, findings);
+  return findings;
+}
+
+function judged(project: ProjectView): AppFinding[] {
+  const leaks = leakedClients(project);
+  const isLeak = ({ connection }: Attempt) =>
+    leaks.some(({ client, isAppsOwn }) => isAppsOwn && client === connection.client);
+  const all = [
+    ...attemptsOf(project)
+      .filter((attempt) => !isLeak(attempt))
+      .flatMap(findingsOf),
+    ...closedClients(project),
+    ...leaks.map(({ client: _, ...leak }) => leak),
+  ];
+  const keys = all.map(({ code, which }) => JSON.stringify([code, which]));
+  return all.filter((_, index) => keys.indexOf(keys[index] ?? '') === index);
+}

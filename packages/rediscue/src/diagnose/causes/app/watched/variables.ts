@@ -1,0 +1,92 @@
+import type { ObservedVariable } from '../../../../facts/observed.ts';
+import { writtenName } from '../../../../facts/source-name.ts';
+import { placeText } from '../../declared/places.ts';
+import type { FilePlace, TargetView } from '../../define.ts';
+import { type Action, change } from '../../fixes/index.ts';
+import type { Attempt } from './attempts.ts';
+
+/** Why a setting didn't reach a client, as the app's use of its variables shows. */
+export interface LostSetting {
+  sentence: string;
+  places: FilePlace[];
+  remedy: Action;
+  /** The order of events proves that it is a mistake. Otherwise the app may be meant to do without the variable. */
+  isProven: boolean;
+}
+
+/** Names of variables that may hold the address of a Redis. */
+const addressName = /(?:REDIS|VALKEY|CACHE|BROKER|QUEUE|STORE|KV)\w*(?:UR[IL]|DSN|HOST|PORT|ADDR\w*)$|^REDIS$/i;
+
+const lineOf = ({ at }: ObservedVariable): FilePlace | undefined => at.frames[0];
+const lineText = (variable: ObservedVariable): string => {
+  const line = lineOf(variable);
+  return line ? placeText(line) : (variable.at.through ?? 'your app');
+};
+const placesOf = (...variables: ObservedVariable[]): FilePlace[] => variables.flatMap((each) => lineOf(each) ?? []);
+
+/** The variable that the app read before it was set, and only then. */
+export function readTooEarly({ observed, connection, search }: Attempt): LostSetting | null {
+  const { variables } = observed;
+  for (const read of variables) {
+    const { name, action, wasSet, process } = read;
+    if (action !== 'read' || wasSet || !addressName.test(name) || read.atMs > connection.firstAtMs) continue;
+    const later = variables.slice(variables.indexOf(read)).filter((each) => each.name === name);
+    const set = later.find((each) => each.action === 'set' && each.process === process);
+    // A loader reads each variable just before it sets it.
+    if (set === undefined || lineText(set) === lineText(read)) continue;
+    if (later.some((each) => each.wasSet && each.action === 'read' && lineText(each) === lineText(read))) continue;
+    const loader = search?.dotenvImports.find(({ file }) => file === lineOf(set)?.file);
+    return {
+      sentence: `${lineText(read)} reads ${name} before ${lineText(set)} sets it.`,
+      places: placesOf(read, set),
+      remedy: loader
+        ? change(`Add \`import 'dotenv/config'\` below ${placeText(loader)}, so that it runs first`, loader, {
+            insertBelow: "import 'dotenv/config';",
+          })
+        : change(`Load your settings before ${lineText(read)} runs`, lineOf(set)),
+      isProven: true,
+    };
+  }
+  return null;
+}
+
+/** The app read a variable that has no value: the declared one, which nothing loads, or one with another name. */
+export function readUnset({ observed, connection }: Attempt, declared: TargetView | undefined): LostSetting | null {
+  const [source] = declared?.declared?.sources ?? [];
+  const name = source ? writtenName(source) : null;
+  const before = observed.variables.filter(({ atMs }) => atMs <= connection.firstAtMs);
+  const hadValue = (wanted: string) => before.some((each) => each.name === wanted && each.wasSet);
+  const unset = before.filter(
+    (each) =>
+      each.action === 'read' &&
+      addressName.test(each.name) &&
+      !hadValue(each.name) &&
+      !before.some((other) => other.name === each.name && other.action === 'set'),
+  );
+  const own = unset.find((each) => each.name === name);
+  if (own !== undefined && source?.place) {
+    const { file } = source.place;
+    return {
+      sentence: `${lineText(own)} reads ${name}, but it isn't set: the app doesn't load ${file}.`,
+      places: placesOf(own),
+      remedy: change(`Load ${file} when the app starts, or export ${name}`, lineOf(own)),
+      isProven: true,
+    };
+  }
+  // Libraries try many names, so a read by the app's own line says more.
+  const other = unset.findLast(({ at }) => at.through === null) ?? unset.at(-1);
+  if (other === undefined || (name !== null && hadValue(name) && other.at.through !== null)) return null;
+  return {
+    sentence: `${lineText(other)} reads ${other.name}, which isn't set.`,
+    places: placesOf(other),
+    remedy: change(`Set ${other.name}${name === null ? '' : `, or read ${name} instead`}`, lineOf(other)),
+    isProven: false,
+  };
+}
+
+/** The line that read the declared variable when it had its value. */
+export function readAt({ observed }: Attempt, declared: TargetView | undefined): FilePlace | undefined {
+  const name = declared?.declared?.sources[0]?.name;
+  const read = observed.variables.findLast((each) => each.name === name && each.action === 'read' && each.wasSet);
+  return read && lineOf(read);
+}

@@ -1,0 +1,70 @@
+import { numberText } from '../../common/number-text.ts';
+import { quoted } from '../../common/quoted.ts';
+import { clean, milliseconds, place, plural, wrap } from '../../common/text/layout.ts';
+import { clientFrames, connectionAddress, faultsOf } from '../../facts/connection-state.ts';
+import type { ConnectionResult, ObservedConnection, ObservedFact } from '../../facts/observed.ts';
+import type { Report } from './contract.ts';
+import type { RenderOptions } from './options.ts';
+
+/** What was seen of the app, if one was watched. */
+export const observedIn = ({ evidence }: Report): ObservedFact | undefined =>
+  evidence.find(({ probe }) => probe === 'observed')?.data as ObservedFact | undefined;
+
+export const commandText = ({ run }: ObservedFact): string => `\`${run.command.map(quoted).join(' ')}\``;
+
+const results: Readonly<Record<Exclude<ConnectionResult, 'replied'>, string>> = {
+  connected: 'connected, no reply seen',
+  connecting: 'no answer',
+  refused: 'refused',
+  'name-not-found': 'name not found',
+  'timed-out': 'timed out',
+  unreachable: 'no route',
+  'no-socket': 'no such socket',
+  'tls-failed': 'TLS failed',
+  dropped: 'closed by the server',
+  'not-redis': "the answer isn't from Redis",
+  failed: 'failed',
+};
+
+function resultText(connection: ObservedConnection): string {
+  const { result, count, isHealed, goodReplies, handshakeReplies } = connection;
+  if (result !== 'replied') {
+    const times = count > 1 ? ` (${numberText(count)} times)` : '';
+    return `${results[result]}${times}${isHealed ? ', but only at first' : ''}`;
+  }
+  const [fault] = faultsOf(connection);
+  if (fault !== undefined) return `${fault.prefix}${fault.command === null ? '' : ` for ${fault.command}`}`;
+  if (goodReplies > 0) return 'good replies';
+  return handshakeReplies > 0 ? 'connected, no command yet' : `only errors${isHealed ? ', but only at first' : ''}`;
+}
+
+const maxRows = 5;
+
+/** How the app ran, and a line for each kind of connection. */
+export function watchedApp(report: Report, { width, verbose }: RenderOptions): string[] {
+  const observed = observedIn(report);
+  if (observed === undefined) return [];
+  const { endedBy, status, signal, durationMs } = observed.run;
+  const exit = `until it exited ${status === null ? `on ${signal}` : `with code ${status}`}`;
+  const head = `Watched ${commandText(observed)} for ${milliseconds(durationMs)}, ${
+    endedBy === 'exit' ? exit : 'then stopped it'
+  }${observed.connections.length === 0 ? '.' : ':'}`;
+  const cells = observed.connections.map((each) => {
+    const [made] = clientFrames(each, observed);
+    return [made ? place(made) : '', connectionAddress(each), resultText(each)].map(clean);
+  });
+  const rows = [...new Map(cells.map((row) => [row.join('\n'), row])).values()];
+  const shown = verbose ? rows : rows.slice(0, maxRows);
+  const widths = [0, 1].map((column) => Math.max(0, ...shown.map((row) => row[column]?.length ?? 0)));
+  const line = (row: string[]) =>
+    row.map((cell, column) => (widths[column] ? cell.padEnd(widths[column] + 3) : cell)).join('');
+  return [
+    ...wrap(clean(head), width - 2, '  '),
+    ...shown.flatMap((row) =>
+      line(row).length + 4 <= width
+        ? `    ${line(row)}`
+        : wrap(row.filter(Boolean).join(', '), width - 6, '      ', '    '),
+    ),
+    ...(rows.length > shown.length ? [`    … and ${plural(rows.length - shown.length, 'more line')} with -v`] : []),
+  ];
+}

@@ -1,0 +1,60 @@
+import { gotGoodReply } from '../facts/connection-state.ts';
+import type { NotChecked } from '../facts/index.ts';
+import { reportsRedisWorks } from './causes/app/looks.ts';
+import { type Attempt, attemptsOf } from './causes/app/watched/attempts.ts';
+import { answers } from './causes/declared/doubt.ts';
+import type { ProjectView, TargetView } from './causes/view.ts';
+import type { JudgedFinding } from './findings.ts';
+
+/** Guesses about how the app connects. Others, such as a password in a file, hold whatever the app does. */
+const aboutUse = /^(?:config|network|tls|auth|process|app|cluster|sentinel|replication)\/|^container\/never-created$/;
+
+/** These say that the app can't connect, log in or use this kind of server. */
+const keepsAppOut =
+  /^(?:config|network|tls|auth|container)\/(?!connection-limit)|^process\/not-running$|^cluster\/client-not-cluster-aware$|^replication\/write-to-replica$|^sentinel\/asked-as-redis$/;
+/** These depend on credentials and certificates that only the app has. */
+const needsAppsSettings = /^auth\/|^tls\/(?:untrusted-issuer|name-mismatch|client-certificate-required)$/;
+
+const attemptsAt = (project: ProjectView, target: string | null): Attempt[] =>
+  attemptsOf(project).filter((attempt) => attempt.target !== undefined && attempt.target.name === target);
+
+const isFaultless = ({ hasFailed }: Attempt): boolean => !hasFailed;
+const gotIn = (attempts: readonly Attempt[]): boolean =>
+  attempts.every(isFaultless) && attempts.some(({ connection }) => gotGoodReply(connection));
+/** Nothing shows with which password and certificates it connects. */
+const isOpaque = (attempts: readonly Attempt[]): boolean =>
+  attempts.length > 0 &&
+  attempts.every((each) => isFaultless(each) && !each.connection.hasSent && !each.trace?.isDeclared);
+
+export const isOfWatchedApp = ({ found }: JudgedFinding): boolean => found.evidence.includes('observed');
+
+/** What was seen of the app wins over guesses from its code, and over a check that connects otherwise than it does. */
+export function withoutContradicted(findings: readonly JudgedFinding[], project: ProjectView): JudgedFinding[] {
+  const wasSeen = attemptsOf(project).length > 0;
+  if (!wasSeen && !reportsRedisWorks(project)) return [...findings];
+  const ofApp = findings.filter(isOfWatchedApp);
+  return findings.flatMap((finding) => {
+    const { cause, basis, severity, target, isEntry, isRead } = finding;
+    if (basis === 'inferred' && aboutUse.test(cause.code)) return [];
+    if (!wasSeen || isOfWatchedApp(finding)) return finding;
+    // The files may be about another way to run the app, such as in a container.
+    if (isRead) return severity === 'critical' || severity === 'error' ? { ...finding, severity: 'warning' } : finding;
+    if (!isEntry || severity !== 'critical') return finding;
+    const attempts = attemptsAt(project, target);
+    const isNamed = ofApp.some((each) => each.target === target && each.found.causedBy?.includes(cause.code));
+    if (gotIn(attempts) && !isNamed && keepsAppOut.test(cause.code)) return [];
+    return isOpaque(attempts) && needsAppsSettings.test(cause.code) ? [] : finding;
+  });
+}
+
+/** The check from here didn't get in, but that says nothing about the app. */
+export function isOnlyClosedToUs(target: TargetView): boolean {
+  const attempts = attemptsAt(target.project, target.name);
+  return (gotIn(attempts) || isOpaque(attempts)) && !target.entries.some(answers);
+}
+
+export const closedToUs = ({ targets }: ProjectView): NotChecked[] =>
+  targets.filter(isOnlyClosedToUs).map(({ name }) => ({
+    what: `the server behind ${name}`,
+    why: "Rediscue can't connect as your app does. If the app has its own CA, set REDIS_TLS_CA_FILE to it",
+  }));

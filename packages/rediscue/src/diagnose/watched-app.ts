@@ -1,0 +1,115 @@
+// Loaded only when an app is watched: see decision 5.
+
+import { join } from 'node:path';
+import { addressText } from '../common/address.ts';
+import { bytesOf } from '../common/bytes-of.ts';
+import type { AppTraceFact } from '../facts/app-trace.ts';
+import type { AppLogFact, Fact, Facts } from '../facts/index.ts';
+import type { ObservedFact } from '../facts/observed.ts';
+import type { Target } from '../redis/target/index.ts';
+import { type Observation, type ObserveRequest, observeApp } from './app/observe.ts';
+import { ProjectSearch } from './app/project-search.ts';
+import { type Traced, traceConnections } from './app/trace.ts';
+import { filesIn } from './files/project/files.ts';
+import { addFact, factsFor } from './index.ts';
+import type { Report } from './report/contract.ts';
+import type { DiagnoseRequest } from './request.ts';
+import { thisMachine } from './subjects.ts';
+import { type ChosenTargets, targetsOf } from './targets.ts';
+
+/** How to run the app. Only a command that a person has typed may be given. */
+interface AppRun extends Omit<ObserveRequest, 'cwd' | 'project' | 'environment' | 'redisAddresses' | 'secrets'> {
+  /** The person no longer wants a report. */
+  isCancelled?(): boolean;
+}
+
+/** Runs the app in the project's folder, and then checks and judges what it connected to. Null if it was cancelled. */
+export async function diagnoseApp(
+  request: DiagnoseRequest,
+  run: AppRun,
+  signal: AbortSignal,
+): Promise<{ report: Report; facts: Facts } | null> {
+  const started = performance.now();
+  const { project, environment } = request;
+  const chosen = await targetsOf(request, null, signal);
+  if (run.isCancelled?.()) return null;
+  const judging = import('./verdict.ts');
+  const observation = await observeApp({
+    ...run,
+    cwd: project,
+    project,
+    environment,
+    redisAddresses: chosen.targets.flatMap(({ fact }) => fact.path ?? fact.addresses.map(addressText)),
+    secrets: chosen.targets.flatMap(({ credentials }) => credentials.password ?? []),
+  });
+  if (run.isCancelled?.()) return null;
+  const facts = await factsOfObservation(observation, request, chosen, signal);
+  const read = (file: string) => bytesOf(join(project, file));
+  return { report: (await judging).verdictOn(facts, performance.now() - started, read), facts };
+}
+
+/** Share of the budget in which the project is searched. */
+const searchShare = 0.2;
+
+/** The app's connections replace the declared targets. If none was seen, the declared ones are checked as usual. */
+async function factsOfObservation(
+  observation: Observation,
+  request: DiagnoseRequest,
+  chosen: ChosenTargets,
+  signal: AbortSignal,
+): Promise<Facts> {
+  const { fact } = observation;
+  const asked = { ...request, said: outputAsLog(fact) };
+  if (fact.connections.length === 0) {
+    const facts = await factsFor(asked, signal, chosen);
+    addFact(facts, 'observed', thisMachine, fact);
+    return facts;
+  }
+  const until = performance.now() + request.budgetMs * searchShare;
+  const search = new ProjectSearch(filesIn(request.project, { stop: () => performance.now() > until }), fact);
+  const traced = traceConnections(observation, declaredHere(chosen), search, request.environment);
+  const facts = await factsFor({ ...asked, mayPingLogged: false }, signal, withTraced(chosen, traced));
+  const setters = fact.variables.flatMap(({ action, at }) => (action === 'set' ? (at.frames[0]?.file ?? []) : []));
+  addFact(facts, 'observed', thisMachine, fact);
+  addFact(facts, 'appTrace', thisMachine, {
+    connections: traced.connections,
+    clientsAt: traced.clientsAt,
+    otherServers: otherServers(facts, search),
+    dotenvImports: [...new Set(setters)].flatMap((file) => search.dotenvImport(file) ?? []),
+  });
+  return facts;
+}
+
+/** The output is no file, so its lines are no places. */
+function outputAsLog({ said, run }: ObservedFact): AppLogFact {
+  const fromMs = Date.parse(run.startedAt);
+  return { ...said, file: '-', from: 'argument', written: { fromMs, untilMs: fromMs + run.durationMs } };
+}
+
+/** What is set for an app on this machine. A client's default is only a prediction, and no setting. */
+const declaredHere = ({ targets, model }: ChosenTargets): Target[] =>
+  targets.filter(
+    (target) =>
+      target.fact.sources[0]?.implicit !== 'address' &&
+      !model?.targets.some((each) => each.target === target && (each.runs !== 'host' || each.isLoginUnknown)),
+  );
+
+/** An unused target keeps what the files say about it, as that decides whether its server may get its password. */
+const withTraced = (chosen: ChosenTargets, { used, unused }: Traced): ChosenTargets => ({
+  ...chosen,
+  targets: [...used, ...unused.values()],
+  model: chosen.model && {
+    ...chosen.model,
+    targets: chosen.model.targets.map((each) => ({ ...each, target: unused.get(each.target) ?? each.target })),
+  },
+});
+
+/** Of the servers that were found on other ports, those that the project mentions. */
+const otherServers = ({ facts }: Facts, search: ProjectSearch): AppTraceFact['otherServers'] =>
+  facts
+    .filter((fact): fact is Fact<'elsewhere'> => fact.probe === 'elsewhere')
+    .flatMap(({ data }) => data.candidates)
+    .flatMap(({ host, port }) => {
+      const [place] = search.withAddress(addressText({ host, port }), port === 6379);
+      return place ? [{ host, port, place }] : [];
+    });

@@ -1,0 +1,51 @@
+import { addressText } from '../common/address.ts';
+import { isLoopback } from '../common/own-machine.ts';
+import type { ObservedConnection, ObservedFact, ObservedRefusal } from './observed.ts';
+import type { FilePlace } from './shared.ts';
+
+/** `shadowOf` of a declared target that the watched app didn't use as it is written. */
+export const watchedApp = 'the watched app';
+
+export const hostOf = ({ host, addresses }: ObservedConnection): string => host ?? addresses[0] ?? 'localhost';
+
+/** Why what the app gave as a host is no host name; null if it is one. */
+export function hostFault({ host }: ObservedConnection): 'url' | 'with-port' | 'quotes' | 'unset' | null {
+  if (host === null) return null;
+  if (/^["'\s]|["'\s]$/.test(host)) return 'quotes';
+  if (/[/@]/.test(host)) return 'url';
+  if (/^(?:undefined|null|none|nil)$|[${}%]/i.test(host)) return 'unset';
+  return /^[^:]+:\d+$/.test(host) ? 'with-port' : null;
+}
+
+/** `cache:6379`, `cache` if only its look-up was seen, or the path of a socket. */
+export function connectionAddress(connection: ObservedConnection): string {
+  const { path, port } = connection;
+  const host = hostOf(connection);
+  return path ?? (port === null || hostFault(connection) !== null ? host : addressText({ host, port }));
+}
+
+/** Where nearly every client goes if it gets no address. */
+export const isAtDefault = (connection: ObservedConnection): boolean =>
+  connection.path === null && connection.port === 6379 && isLoopback(hostOf(connection));
+
+/** A shorter wait says nothing: the app may have been stopped just after it began to connect. */
+const pendingMs = 2500;
+
+/** It never got a reply, for a reason that was seen, and no later connection made up for it. */
+export function hasFailed({ result, isHealed, firstAtMs }: ObservedConnection, { run }: ObservedFact): boolean {
+  if (isHealed || result === 'replied' || result === 'connected') return false;
+  return result !== 'connecting' || run.durationMs - firstAtMs >= pendingMs;
+}
+
+/** Error replies that healthy apps don't get, and that didn't stop. */
+export const faultsOf = ({ refusals, isHealed }: ObservedConnection): ObservedRefusal[] =>
+  isHealed ? [] : refusals.filter((refusal) => refusal.isFault && !refusal.isHealed);
+
+export const gotGoodReply = ({ goodReplies, handshakeReplies }: ObservedConnection): boolean =>
+  goodReplies + handshakeReplies > 0;
+
+/** The project's own lines that created its client, or else those that opened it. Innermost first. */
+export function clientFrames(connection: ObservedConnection, { clients }: ObservedFact): FilePlace[] {
+  const frames = clients.find(({ id }) => id === connection.client)?.madeAt.frames ?? [];
+  return frames.length > 0 ? frames : (connection.openedAt?.frames ?? []);
+}
