@@ -21,7 +21,7 @@ export { type ObjectStore, startObjectStore } from './object-store.ts';
 export { type Service, services } from './object-store-rules.ts';
 export { freePort, freePortBlock } from './ports.ts';
 export { startPostgresql } from './postgresql.ts';
-export { projectFolder } from './project.ts';
+export { nodeProject, projectFolder } from './project.ts';
 export { startProxy } from './proxy.ts';
 export { faultsAgainst } from './published-schema.ts';
 export { runFolders } from './run-folders.ts';

@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { World } from './world.ts';
 
@@ -10,5 +10,12 @@ export function projectFolder(world: World, files: Record<string, string> = {}, 
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), text);
   }
+  return folder;
+}
+
+/** The same for a Node.js app that really runs. It can import this checkout's packages, such as ioredis. */
+export function nodeProject(world: World, files: Record<string, string>): string {
+  const folder = projectFolder(world, files);
+  symlinkSync(join(import.meta.dirname, '../node_modules'), join(folder, 'node_modules'));
   return folder;
 }

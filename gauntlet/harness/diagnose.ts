@@ -39,13 +39,13 @@ const limitMs = 30_000;
 
 /** Runs the built program as a user would, and reads its output. */
 export async function runDiagnose(
-  { command: name = 'diagnose', targets = [], env = {}, project, options = [], through = [] }: Partial<Arranged>,
+  { command: name = 'diagnose', targets = [], env = {}, project, options = [], app, through = [] }: Partial<Arranged>,
   cwd: string,
 ): Promise<Run> {
   const where = project && name === 'diagnose' ? ['--project', project] : [];
   const file = join(tmpdir(), `rediscue-facts-${randomUUID()}.json`);
   const saved = name === 'diagnose' ? ['--save-facts', file] : [];
-  const argv = [name, ...targets, ...where, '--json', ...saved, ...options];
+  const argv = [name, ...targets, ...where, '--json', ...saved, ...options, ...(app ? ['--', ...app] : [])];
   const folder = project ?? cwd;
   const started = performance.now();
   const reply = await runProgram(argv, { folder, home: cwd, env, through });
@@ -67,7 +67,8 @@ export function runProgram(
   { folder, home, env = {}, through = [] }: Surroundings,
 ): Promise<Printed | null> {
   const environment = environmentOf(env, home);
-  const isPlain = !Object.keys(env).some((each) => readByNode.test(each));
+  // Only a person may start an app, and a session is none.
+  const isPlain = !argv.includes('--') && !Object.keys(env).some((each) => readByNode.test(each));
   return isPlain && process.env.GAUNTLET_PROGRAM === undefined
     ? runInSession({ argv, folder, environment }, limitMs, through)
     : runAlone([...through, process.execPath, program, ...argv], folder, environment);

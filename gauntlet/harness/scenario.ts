@@ -28,6 +28,8 @@ export interface Arranged {
   project?: string;
   /** More options. */
   options?: string[];
+  /** The command of an app to watch. */
+  app?: string[];
   /** Prefix that runs the command elsewhere, such as `ip netns exec`. */
   through?: string[];
   expect: Expectation;

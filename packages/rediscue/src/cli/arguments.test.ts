@@ -36,6 +36,7 @@ describe('readCall', () => {
   it('reads arguments, values and switches in any order', () => {
     expect(readCall(command, ['a', '--json', 'b', '--budget=5s', '-l', '-', '--', '--c'])).toEqual({
       arguments: ['a', 'b', '--c'],
+      dashesAt: 2,
       options: {
         budget: '5s',
         format: undefined,

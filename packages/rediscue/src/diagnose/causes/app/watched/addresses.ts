@@ -16,6 +16,7 @@ import {
   clientPlaces,
   clientText,
   guessedClientText,
+  isBroken,
 } from './attempts.ts';
 import { readAt, readTooEarly, readUnset } from './variables.ts';
 
@@ -97,15 +98,15 @@ function meantServer(attempt: Attempt): Meant | null {
 
 /** The app connects to another address than the one that is set. */
 export function otherAddress(attempt: Attempt): AppFinding | null {
-  const { connection, address, lines, hasFailed, faults } = attempt;
+  const { connection, address, lines, hasFailed } = attempt;
   const isDefault = isAtDefault(connection);
-  const isBroken = hasFailed || faults.length > 0;
+  const fails = isBroken(attempt);
   if (connection.isSentinel || (!isDefault && !hasFailed)) return null;
   const meant = meantServer(attempt);
   if (meant === null) return null;
   const lost = isDefault || lines.length > 0 ? (readTooEarly(attempt) ?? readUnset(attempt, meant.declared)) : null;
   // A Redis that happens to run on the default port hides the mistake. Source code doesn't show that it is one.
-  if (!isBroken && !lost?.isProven && (meant.declared === undefined || isInCode(meant.declared))) return null;
+  if (!fails && !lost?.isProven && (meant.declared === undefined || isInCode(meant.declared))) return null;
   const [line] = lines;
   const read = isDefault && lost === null ? readAt(attempt, meant.declared) : undefined;
   const written = lost?.isProven ? [...lost.places, ...lines] : [...lines, ...(lost?.places ?? [])];
@@ -115,9 +116,9 @@ export function otherAddress(attempt: Attempt): AppFinding | null {
   return {
     ...about(attempt),
     code: 'app/other-address',
-    isAppsOwn: isBroken,
-    explainsNothing: !isBroken,
-    severity: isBroken ? 'critical' : ifWorking,
+    isAppsOwn: fails,
+    explainsNothing: !fails,
+    severity: fails ? 'critical' : ifWorking,
     summary: sentences(
       `${clientText(attempt)} connects to ${address}${isDefault && line === undefined ? ', its default' : ''}.`,
       lost?.sentence,

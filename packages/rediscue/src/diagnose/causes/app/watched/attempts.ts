@@ -65,6 +65,8 @@ export function attemptsOf(project: ProjectView): Attempt[] {
     });
 }
 
+export const isBroken = ({ hasFailed, faults }: Attempt): boolean => hasFailed || faults.length > 0;
+
 /** Where its client is created. */
 export const clientPlaces = ({ frames, guessedClient }: Attempt): FilePlace[] =>
   guessedClient ? [guessedClient] : frames;

@@ -4,29 +4,40 @@ import { placeText } from '../../declared/places.ts';
 import type { FilePlace, ProjectView } from '../../define.ts';
 import { change } from '../../fixes/index.ts';
 import { sentences } from '../logged-words.ts';
-import { type AppFinding, attemptsOf, observedOf } from './attempts.ts';
+import { type AppFinding, attemptsOf, isBroken, observedOf } from './attempts.ts';
 
 const lineText = (line: FilePlace | undefined): string => (line ? placeText(line) : 'your app');
 const namesOf = ({ madeAt, library }: ObservedClient): string[] => [madeAt.frames[0]?.file ?? library ?? 'client'];
 
-/** The app gives a command to a client that it has closed. */
+/** The app gives a command to a client that it has closed, or has never connected. */
 export const closedClients = (project: ProjectView): AppFinding[] =>
   (observedOf(project)?.clients ?? []).flatMap((client): AppFinding[] => {
     if (client.usedAfterClose === null) return [];
     const [used] = client.usedAfterClose.calledAt.frames;
+    const [made] = client.madeAt.frames;
     const [closed] = client.closedAt?.frames ?? [];
+    const user = used ? placeText(used) : 'Your app';
+    const common = { which: namesOf(client), basis: 'seen', isAppsOwn: true, evidence: ['observed'] } as const;
+    // A client whose connection fails isn't open either.
+    if (attemptsOf(project).some((each) => each.connection.client === client.id && isBroken(each))) return [];
+    if (client.closedAt === null)
+      return [
+        {
+          ...common,
+          code: 'app/never-connected',
+          concerns: [],
+          summary: `${user} uses a client that isn't connected, so the command never reaches Redis.`,
+          where: [made, used],
+          remedies: change('Await `connect()` before the first command', made),
+        },
+      ];
     return [
       {
+        ...common,
         code: 'app/client-closed',
-        which: namesOf(client),
-        basis: 'seen',
-        isAppsOwn: true,
         concerns: [],
-        summary:
-          `${used ? placeText(used) : 'Your app'} uses a client after ${lineText(closed)} has closed it, so the ` +
-          'command never reaches Redis.',
-        evidence: ['observed'],
-        where: [closed, used, client.madeAt.frames[0]],
+        summary: `${user} uses a client after ${lineText(closed)} has closed it, so the command never reaches Redis.`,
+        where: [closed, used, made],
         remedies: change('Close the client only after all its commands have finished', closed),
       },
     ];
