@@ -199,15 +199,12 @@ export const errors = defineErrors({
       'comes with the error.',
     say: ({ why }: { why: string }) => `can't say whether your app works: ${why}`,
   },
-  appNotFound: {
-    code: 'diagnose/no-such-program',
+  variableAsProgram: {
+    code: 'diagnose/variable-as-program',
     exit: 2,
-    when: 'The first word after `--` is neither a program nor a target.',
-    say: ({ name }: { name: string; isVariable: boolean }) => `${name} is not a program that can be run`,
-    hint: ({ isVariable }: { name: string; isVariable: boolean }) =>
-      isVariable
-        ? 'Put variables before `rediscue`. Your app gets them, too.'
-        : "Check that the file is in the project's folder, and that it is executable.",
+    when: 'The command after `--` begins with a variable, as in `PORT=3000 npm start`.',
+    say: ({ name }: { name: string }) => `can't set ${name} after \`--\`: no shell reads the command`,
+    hint: 'Put variables before `rediscue`. Your app gets them, too.',
   },
   appInContainer: {
     code: 'diagnose/app-in-container',

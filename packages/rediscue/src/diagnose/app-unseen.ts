@@ -40,7 +40,7 @@ function whyUnknown({ run, connections, clients }: ObservedFact, { targets }: Pr
   const working = targets.find((target) => stateOf(target) === 'healthy');
   const setting = working && settingOf(working);
   return sentences(
-    `${ran}, and ${isBlind ? 'printed no error of Redis' : 'no connection to Redis was seen'}.`,
+    `${ran}, and ${isBlind ? 'printed no error of Redis that Rediscue knows' : 'no connection to Redis was seen'}.`,
     made && `It created a client in ${placeText(made)}.`,
     working && `Redis works from here at ${addressOf(working)}${setting ? `, with ${setting}` : ''}.`,
     run.endedBy === 'time' && 'Many apps connect only when they need to: add `--keep`, and do what fails.',
@@ -48,12 +48,18 @@ function whyUnknown({ run, connections, clients }: ObservedFact, { targets }: Pr
   ).replace(/\.$/, '');
 }
 
+const hadHook = ({ seenBy }: ObservedFact['run']): boolean =>
+  seenBy.some((each) => each !== 'output' && each !== 'strace');
+
+/** Only a hook sees every try. System calls miss a look-up that fails before it is sent. */
+export const neverConnected = ({ run, connections }: ObservedFact): boolean => hadHook(run) && connections.length === 0;
+
 const hooked = 'Node.js, Python and Ruby';
 
 /** Null if everything could be seen. */
 function limitsOf({ run, connections }: ObservedFact, platform: string | undefined): string | null {
   if (run.isCutShort) return 'there were too many different ones to keep them all';
-  if (run.seenBy.some((each) => each !== 'output' && each !== 'strace')) return null;
+  if (hadHook(run)) return null;
   if (run.seenBy.includes('strace'))
     return connections.some(({ tls }) => tls)
       ? `system calls don't show what is sent inside TLS. That is seen only in ${hooked}`

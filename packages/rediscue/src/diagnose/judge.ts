@@ -1,6 +1,6 @@
 import type { Facts, NotChecked } from '../facts/index.ts';
 import { appState, unclearInLog } from './app-state.ts';
-import { unseenOfApp } from './app-unseen.ts';
+import { neverConnected, unseenOfApp } from './app-unseen.ts';
 import { observedOf } from './causes/app/watched/attempts.ts';
 import type { Cause, Severity } from './causes/define.ts';
 import { families, familyOf } from './causes/families.ts';
@@ -77,11 +77,9 @@ export function judge(facts: Facts, causes: readonly Cause[]): Judgement {
   const judged = findings.map((finding) => ({ finding, explainedBy: nearest(finding, by) }));
   const status = statusOf(worst, unexplained.length > 0, project, isIncomplete);
   const observed = observedOf(project);
-  // A server that the app was seen to connect to, and that is down, is an answer even without a reply.
-  const isAppUnknown =
-    observed !== undefined &&
-    appState(project, judged).app === 'not-seen' &&
-    (observed.connections.length === 0 || status !== 'down');
+  const isAppUnseen = observed !== undefined && appState(project, judged).app === 'not-seen';
+  // A server that is down is an answer even so, unless the app is known not to have tried it.
+  const isAppUnknown = isAppUnseen && (status !== 'down' || neverConnected(observed));
   return {
     project,
     status: isAppUnknown ? 'unknown' : status,
@@ -89,7 +87,7 @@ export function judge(facts: Facts, causes: readonly Cause[]): Judgement {
     roots: roots.map(({ finding, severity, chain }) => ({ finding, severity, chain })),
     findings: judged,
     notChecked: [
-      ...unseenOfApp(project, isAppUnknown),
+      ...unseenOfApp(project, isAppUnseen),
       ...closedToUs(project),
       ...nothingDeclared(project, facts.filesRead),
       ...unexplained,

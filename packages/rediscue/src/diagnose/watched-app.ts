@@ -1,6 +1,7 @@
 // Loaded only when an app is watched: see decision 5.
 
-import { join } from 'node:path';
+import { realpathSync } from 'node:fs';
+import { join, relative, resolve } from 'node:path';
 import { addressText } from '../common/address.ts';
 import { bytesOf } from '../common/bytes-of.ts';
 import type { AppTraceFact } from '../facts/app-trace.ts';
@@ -59,7 +60,7 @@ async function factsOfObservation(
   signal: AbortSignal,
 ): Promise<Facts> {
   const { fact } = observation;
-  const asked = { ...request, said: outputAsLog(fact) };
+  const asked = { ...request, said: outputAsLog(fact, request.project) };
   if (fact.connections.length === 0) {
     const facts = await factsFor(asked, signal, chosen);
     addFact(facts, 'observed', thisMachine, fact);
@@ -80,10 +81,15 @@ async function factsOfObservation(
   return facts;
 }
 
-/** The output is no file, so its lines are no places. */
-function outputAsLog({ said, run }: ObservedFact): AppLogFact {
+/** The output is no file, so its lines are no places. Neither are the lines of libraries outside the project. */
+function outputAsLog({ said, run }: ObservedFact, project: string): AppLogFact {
+  const root = realpathSync(project);
+  const events = said.events.map(({ source, ...event }) => {
+    const file = source && relative(root, resolve(root, source.file));
+    return { ...event, source: file === null || file.startsWith('..') ? null : { ...source, file } };
+  });
   const fromMs = Date.parse(run.startedAt);
-  return { ...said, file: '-', from: 'argument', written: { fromMs, untilMs: fromMs + run.durationMs } };
+  return { ...said, events, file: '-', from: 'argument', written: { fromMs, untilMs: fromMs + run.durationMs } };
 }
 
 /** What is set for an app on this machine. A client's default is only a prediction, and no setting. */

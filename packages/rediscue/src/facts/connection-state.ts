@@ -32,9 +32,14 @@ export const isAtDefault = (connection: ObservedConnection): boolean =>
 const pendingMs = 2500;
 
 /** It never got a reply, for a reason that was seen, and no later connection made up for it. */
-export function hasFailed({ result, isHealed, firstAtMs }: ObservedConnection, { run }: ObservedFact): boolean {
+export function hasFailed(connection: ObservedConnection, { run, connections }: ObservedFact): boolean {
+  const { result, isHealed, stillOpen, firstAtMs, lastAtMs } = connection;
   if (isHealed || result === 'replied' || result === 'connected') return false;
-  return result !== 'connecting' || run.durationMs - firstAtMs >= pendingMs;
+  if (result !== 'connecting') return true;
+  // Another try at the same address shows more than one that the app gave up, or that was still under way.
+  const address = connectionAddress(connection);
+  if (connections.some((each) => each.result !== 'connecting' && connectionAddress(each) === address)) return false;
+  return (stillOpen > 0 ? run.durationMs : lastAtMs) - firstAtMs >= pendingMs;
 }
 
 /** Error replies that healthy apps don't get, and that didn't stop. */

@@ -179,7 +179,8 @@ test('nothing is started for a container, beside a log, by a program, or for the
   const typed = async (...words: string[]) => codeOf(await rediscue(world, ['diagnose', '--json', ...words], options));
   expect(await typed('--', 'docker', 'compose', 'up')).toBe('diagnose/app-in-container');
   expect(await typed('--log', '-', '--', 'web')).toBe('cli/conflicting-options');
-  expect(await typed('--', './missing')).toBe('diagnose/no-such-program');
+  expect(await typed('--', './missing')).toBe('diagnose/cannot-start-app');
+  expect(await typed('--', 'PORT=3000', 'web')).toBe('diagnose/variable-as-program');
   expect(await typed('--keep')).toBe('diagnose/no-command');
   expect(await typed(...budget, '--', 'cache')).toBeUndefined();
   if (!process.env.RUN_PROGRAM)

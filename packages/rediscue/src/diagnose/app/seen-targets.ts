@@ -35,6 +35,7 @@ interface SeenAs {
   /** The line that most likely decides where it goes, and whether that line has the address. */
   place: FilePlace | undefined;
   isWritten: boolean;
+  databaseAt: FilePlace | null;
   /** A declared target at the same address, for its certificates. */
   declared: Target | undefined;
 }
@@ -57,7 +58,9 @@ export function targetOfConnection(connection: ObservedConnection, seen: SeenAs)
     password: seen.password,
     database,
     tls: seen.declared?.tls ?? {},
-    sources: [source],
+    sources: seen.databaseAt
+      ? [source, { kind: 'file', name: null, place: seen.databaseAt, part: 'database', implicit: 'name' }]
+      : [source],
   });
 }
 

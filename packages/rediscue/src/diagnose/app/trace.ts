@@ -44,15 +44,16 @@ export function traceConnections(
     const password = passwords.get(connection.id) ?? null;
     if (password !== null) rememberPassword(password);
     const lines = search.linesOf(connection, hosts.get(connection.id));
+    const databaseAt = connection.database && isBad(connection) ? search.withDatabase(connection.database) : null;
     const isUsed = (each: Target) => isUsedAsDeclared(each, connection, password);
     let target = declared.find(isUsed) ?? used.find(isUsed) ?? null;
     if (target === null && used.length < maxTargets) {
       const place = lines[0]?.place ?? clientFrames(connection, fact)[0] ?? clientsAt[0];
       const atAddress = declared.find((each) => hasAddress(each, connection));
-      target = targetOfConnection(connection, { password, place, isWritten: lines.length > 0, declared: atAddress });
+      target = targetOfConnection(connection, { password, place, isWritten: lines.length > 0, databaseAt, declared: atAddress });
     }
     if (target !== null && !used.includes(target)) used.push(target);
-    return { connection, password, lines, target };
+    return { connection, password, lines, databaseAt, target };
   });
   const asDeclared = used.filter((target) => declared.includes(target));
   const named = [...asDeclared];
@@ -68,7 +69,7 @@ export function traceConnections(
     return copy.fact.name;
   };
   for (const target of declared) check(target);
-  const connections = seen.map(({ connection, password, lines, target }): ConnectionTrace => {
+  const connections = seen.map(({ connection, password, lines, databaseAt, target }): ConnectionTrace => {
     const errors = faultsOf(connection).map(({ error }) => error ?? '');
     const login = { connection, password, lines, target, declared, check };
     return {
@@ -76,7 +77,7 @@ export function traceConnections(
       target: target?.fact.name ?? null,
       isDeclared: target !== null && declared.includes(target),
       lines,
-      databaseAt: connection.database && errors.length > 0 ? search.withDatabase(connection.database) : null,
+      databaseAt,
       password: errors.some((error) => /auth|pass/.test(error))
         ? declaredPassword(login, [...search.passwords(), ...passwordVariables(environment)])
         : null,

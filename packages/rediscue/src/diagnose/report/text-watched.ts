@@ -1,7 +1,7 @@
 import { numberText } from '../../common/number-text.ts';
 import { quoted } from '../../common/quoted.ts';
 import { clean, milliseconds, place, plural, wrap } from '../../common/text/layout.ts';
-import { clientFrames, connectionAddress, faultsOf } from '../../facts/connection-state.ts';
+import { clientFrames, connectionAddress, faultsOf, hasFailed } from '../../facts/connection-state.ts';
 import type { ConnectionResult, ObservedConnection, ObservedFact } from '../../facts/observed.ts';
 import type { Report } from './contract.ts';
 import type { RenderOptions } from './options.ts';
@@ -49,7 +49,8 @@ export function watchedApp(report: Report, { width, verbose }: RenderOptions): s
   const head = `Watched ${commandText(observed)} for ${milliseconds(durationMs)}, ${
     endedBy === 'exit' ? exit : 'then stopped it'
   }${observed.connections.length === 0 ? '.' : ':'}`;
-  const cells = observed.connections.map((each) => {
+  const telling = observed.connections.filter((each) => each.result !== 'connecting' || hasFailed(each, observed));
+  const cells = (telling.length > 0 ? telling : observed.connections).map((each) => {
     const [made] = clientFrames(each, observed);
     return [made ? place(made) : '', connectionAddress(each), resultText(each)].map(clean);
   });

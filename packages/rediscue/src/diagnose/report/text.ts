@@ -71,12 +71,16 @@ function brief(report: Report, options: RenderOptions, paint: Paint): string[][]
     ...(serious.length === 0 ? [health(report, options)] : []),
     current.flatMap(({ root, others }) => warning(root, others.length, options, paint)),
     ...serious.map((item, index) => cause(report, item, serious.length > 1 ? index + 1 : null, options, paint)),
-    reasons.flatMap(({ what, why }) => wrap(`${clean(what)}: ${clean(why)}`, options.width - 4, '    ', '  ')),
+    ...(isAppUnknown(report)
+      ? reasons.map(({ why }) => wrap(asSentences(clean(why)), options.width - 2, '  '))
+      : [reasons.flatMap(({ what, why }) => wrap(`${clean(what)}: ${clean(why)}`, options.width - 4, '    ', '  '))]),
     warnings.flatMap(({ root, others }) => warning(root, others.length, options, paint)),
     appNotSeen(report, options),
     footer(hidden, warnings.length + current.length > 0, options, paint),
   ];
 }
+
+const asSentences = (clause: string): string => `${clause.charAt(0).toUpperCase()}${clause.slice(1).replace(/\.?$/, '.')}`;
 
 const isHappening = ({ root }: CauseItem): boolean =>
   [root, ...root.chain].some(({ code }) => urgencyOf(code) === 'now');

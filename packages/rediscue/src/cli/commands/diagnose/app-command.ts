@@ -1,9 +1,10 @@
-import { statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { errors } from '../../../common/errors.ts';
 import { findProgram } from '../../../common/find-program.ts';
 import { printable } from '../../../common/printable.ts';
 import { loadConfig } from '../../../config/load.ts';
+import { appErrors } from '../../../diagnose/app/errors.ts';
 import type { World } from '../../command.ts';
 import type { DiagnoseCall } from './options.ts';
 
@@ -42,8 +43,9 @@ async function isProgram(name: string, project: string, { environment }: World):
   // Folders and sockets can be executable, too.
   if (path !== null && statSync(path).isFile())
     return !Object.hasOwn((await loadConfig(project))?.settings.targets ?? {}, name);
-  if (/^\w+=/.test(name)) throw errors.appNotFound({ name: `${name.split('=', 1)[0]}=…`, isVariable: true });
+  const variable = /^(\w+)=/.exec(name)?.[1];
+  if (variable !== undefined) throw errors.variableAsProgram({ name: variable });
   if (/^(?:\.\.?|bin)\//.test(name) && path === null)
-    throw errors.appNotFound({ name: printable(name), isVariable: false });
+    throw appErrors.cannotStart({ program: printable(name), code: existsSync(resolve(project, name)) ? 'EACCES' : 'ENOENT' });
   return false;
 }

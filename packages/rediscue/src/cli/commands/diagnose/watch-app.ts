@@ -65,8 +65,7 @@ export async function watchApp(
     command,
     keep,
     mayStop,
-    // At a terminal, the keys are for our questions.
-    input: world.stdin?.() ? 'inherit' : 'none',
+    input: 'inherit',
     onOutput: (stream, text) => world.passOn?.(isForProgram ? 'stderr' : stream, text),
     onStep: (step) => {
       isStopping = true;

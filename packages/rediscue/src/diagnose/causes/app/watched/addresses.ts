@@ -64,8 +64,8 @@ const isInCode = (target: TargetView): boolean => isSourceCode(placeOf(target, '
 
 function asMeant(declared: TargetView): Meant {
   const address = addressOf(declared);
-  const setting = (settingOf(declared) ?? 'the setting').replace(/^the /, 'The ');
-  const sentence = `${setting} is set to ${address}${isHealthy(declared) ? ', where Redis works' : ''}.`;
+  const setting = (settingOf(declared) ?? 'Your stack').replace(/^the address in /, '');
+  const sentence = `${setting} has ${address}${isHealthy(declared) ? ', where Redis works' : ''}.`;
   return { address, sentence, place: placeOf(declared, 'host'), declared };
 }
 
@@ -120,9 +120,9 @@ export function otherAddress(attempt: Attempt): AppFinding | null {
     explainsNothing: !fails,
     severity: fails ? 'critical' : ifWorking,
     summary: sentences(
-      `${clientText(attempt)} connects to ${address}${isDefault && line === undefined ? ', its default' : ''}.`,
-      lost?.sentence,
+      `${clientText(attempt)} connects to ${address}${isDefault && line === undefined ? ', the default' : ''}.`,
       line && !lost?.isProven && `That address is in ${placeText(line)}.`,
+      lost?.sentence,
       meant.sentence,
       read && `${placeText(read)} reads it, but the client doesn't get it.`,
       isUnexplained && guessedClientText(attempt),

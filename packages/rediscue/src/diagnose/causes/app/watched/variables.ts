@@ -17,6 +17,9 @@ export interface LostSetting {
 /** Names of variables that may hold the address of a Redis. */
 const addressName = /(?:REDIS|VALKEY|CACHE|BROKER|QUEUE|STORE|KV)\w*(?:UR[IL]|DSN|HOST|PORT|ADDR\w*)$|^REDIS$/i;
 
+/** Packages that read the variables that the app or its settings name. */
+const readsForApp = /^(?:erb|psych|jinja2?|environs?|decouple|envalid|env-var|convict|config|@nestjs\/config)$/;
+
 const lineOf = ({ at }: ObservedVariable): FilePlace | undefined => at.frames[0];
 const lineText = (variable: ObservedVariable): string => {
   const line = lineOf(variable);
@@ -40,7 +43,7 @@ export function readTooEarly({ observed, connection, search }: Attempt): LostSet
       sentence: `${lineText(read)} reads ${name} before ${lineText(set)} sets it.`,
       places: placesOf(read, set),
       remedy: loader
-        ? change(`Add \`import 'dotenv/config'\` below ${placeText(loader)}, so that it runs first`, loader, {
+        ? change("Run dotenv before your app's own modules", loader, {
             insertBelow: "import 'dotenv/config';",
           })
         : change(`Load your settings before ${lineText(read)} runs`, lineOf(set)),
@@ -51,7 +54,7 @@ export function readTooEarly({ observed, connection, search }: Attempt): LostSet
 }
 
 /** The app read a variable that has no value: the declared one, which nothing loads, or one with another name. */
-export function readUnset({ observed, connection }: Attempt, declared: TargetView | undefined): LostSetting | null {
+export function readUnset({ observed, connection, lines }: Attempt, declared: TargetView | undefined): LostSetting | null {
   const [source] = declared?.declared?.sources ?? [];
   const name = source ? writtenName(source) : null;
   const before = observed.variables.filter(({ atMs }) => atMs <= connection.firstAtMs);
@@ -73,13 +76,16 @@ export function readUnset({ observed, connection }: Attempt, declared: TargetVie
       isProven: true,
     };
   }
-  // Libraries try many names, so a read by the app's own line says more.
-  const other = unset.findLast(({ at }) => at.through === null) ?? unset.at(-1);
-  if (other === undefined || (name !== null && hadValue(name) && other.at.through !== null)) return null;
+  // Libraries try many names. That matters only if nothing else explains the address.
+  const isExplained = lines.length > 0 || (name !== null && hadValue(name));
+  const other =
+    unset.findLast(({ at }) => at.through === null || readsForApp.test(at.through)) ??
+    (isExplained ? undefined : unset.at(-1));
+  if (other === undefined) return null;
   return {
     sentence: `${lineText(other)} reads ${other.name}, which isn't set.`,
     places: placesOf(other),
-    remedy: change(`Set ${other.name}${name === null ? '' : `, or read ${name} instead`}`, lineOf(other)),
+    remedy: change(`Set ${other.name}${name === null ? '' : `, or read ${name} instead`}`, lines[0] ?? lineOf(other)),
     isProven: false,
   };
 }
