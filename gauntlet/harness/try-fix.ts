@@ -93,7 +93,15 @@ interface Pasted {
 async function edit(arranged: Arranged, home: string): Promise<Pasted> {
   const { command = 'diagnose', env = {}, through = [], project = home, targets = [], options = [] } = arranged;
   const where = command === 'audit' ? [] : ['--project', project];
-  const argv = [command, ...targets, ...where, ...options, '--fix', '--yes', ...(arranged.app ? ['--', ...arranged.app] : [])];
+  const argv = [
+    command,
+    ...targets,
+    ...where,
+    ...options,
+    '--fix',
+    '--yes',
+    ...(arranged.app ? ['--', ...arranged.app] : []),
+  ];
   const printed = await runProgram(argv, { folder: project, home, env, through });
   return { output: `${printed?.stdout}${printed?.stderr}`, exported: {} };
 }

@@ -1,7 +1,15 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { Authority, freePort, nodeProject, projectFolder, startServer, tlsOnly, World } from '../../../../testbed/index.ts';
+import {
+  Authority,
+  freePort,
+  nodeProject,
+  projectFolder,
+  startServer,
+  tlsOnly,
+  World,
+} from '../../../../testbed/index.ts';
 import type { Report } from '../../src/diagnose/report/contract.ts';
 import { onTerminal } from '../on-terminal.ts';
 import { rediscue, runCommand } from '../run.ts';
@@ -75,7 +83,9 @@ test('a refused command names the calling line, although other commands work', a
   const folder = nodeProject(world, {
     'app.cjs': `${head}const redis = new Redis(process.env.REDIS_URL, once);\nredis.on('ready', () => redis.keys('*').catch(() => process.exit()));\n`,
   });
-  const { status, root, where } = await watch(folder, { REDIS_URL: `redis://shop:${password}@127.0.0.1:${server.port}` });
+  const { status, root, where } = await watch(folder, {
+    REDIS_URL: `redis://shop:${password}@127.0.0.1:${server.port}`,
+  });
   expect([status, root?.code]).toEqual([1, 'auth/command-denied']);
   expect(where).toContain('app.cjs:3');
 });
@@ -83,12 +93,15 @@ test('a refused command names the calling line, although other commands work', a
 test("an app with its own CA works, although Rediscue doesn't trust the certificate", async () => {
   const authority = new Authority(world);
   const port = await freePort();
-  const login = { tls: { ca: readFileSync(authority.certificate) } };
+  const login = { tls: { ca: authority.certificate } };
   const server = await startServer(world, { port, config: tlsOnly(port, authority, authority.issue('redis')), login });
   const folder = nodeProject(world, {
     'app.cjs': `${head}const tls = { ['c' + 'a']: fs.readFileSync(process.env.TRUSTED) };\nconst redis = new Redis(process.env.REDIS_URL, { ...once, tls });\n${use}`,
   });
-  const { status, report } = await watch(folder, { REDIS_URL: `rediss://localhost:${server.port}`, TRUSTED: authority.certificate });
+  const { status, report } = await watch(folder, {
+    REDIS_URL: `rediss://localhost:${server.port}`,
+    TRUSTED: authority.certificate,
+  });
   expect([status, report.status, report.app]).toEqual([0, 'healthy', 'works']);
   expect(report.findings.map(({ code }) => code)).not.toContain('tls/untrusted-issuer');
 });
@@ -115,21 +128,24 @@ test('of a program whose connections are not seen, the output counts', async () 
 
 /** An app that takes an old port from a file, and then runs `then`. */
 async function withOldPort(then: string) {
-  const [server, oldPort] = [await startServer(world, { config: { user: 'default on nopass ~* &* +@all -keys' } }), await freePort()];
+  const [server, oldPort] = [
+    await startServer(world, { config: { user: 'default on nopass ~* &* +@all -keys' } }),
+    await freePort(),
+  ];
   const before = `port = ${oldPort}\n`;
   const folder = nodeProject(world, {
     '.env': `REDIS_URL=redis://127.0.0.1:${server.port}\n`,
-    'cache.conf': before,
-    'app.cjs': `${head}const redis = new Redis(Number(setting('cache.conf')), '127.0.0.1', once);\n${then}`,
+    'cache.port': before,
+    'app.cjs': `${head}const redis = new Redis(Number(setting('cache.port')), '127.0.0.1', once);\n${then}`,
   });
-  return { folder, before, port: server.port, now: () => readFileSync(join(folder, 'cache.conf'), 'utf8') };
+  return { folder, before, port: server.port, now: () => readFileSync(join(folder, 'cache.port'), 'utf8') };
 }
 
 test('--fix says that it runs the app again, and proves the change by a good reply', async () => {
   const { folder, port, now } = await withOldPort(use);
   const { status, text } = await onTerminal(world, folder, ['diagnose', '--fix', ...budget, ...app], { keys: 'y\n' });
   const said = text.replace(/\s+/g, ' ');
-  expect(said).toMatch(/Make this change in cache\.conf, and run `.*app\.cjs` again\?/);
+  expect(said).toMatch(/Make this change in cache\.port, and run `.*app\.cjs` again\?/);
   expect(said).toContain('Your app now gets good replies from Redis.');
   expect([status, now()]).toEqual([0, `port = ${port}\n`]);
 });
@@ -137,26 +153,18 @@ test('--fix says that it runs the app again, and proves the change by a good rep
 test('--fix undoes a change after which the app still fails', async () => {
   const { folder, before, now } = await withOldPort(use.replace("incr('hits')", "keys('*')"));
   const { status, stdout } = await rediscue(world, ['diagnose', '--fix', '--yes', ...budget, ...app], { folder });
-  expect(stdout.replace(/\s+/g, ' ')).toMatch(/It did not help, so cache\.conf was restored\. With the change: .*KEYS/);
+  expect(stdout.replace(/\s+/g, ' ')).toMatch(/It did not help, so cache\.port was restored\. With the change: .*KEYS/);
   expect([status, now()]).toEqual([1, before]);
 });
 
 test('on a terminal, an app that works keeps running after a no, and Ctrl-C then brings the report', async () => {
   const server = await startServer(world);
-  const folder = nodeProject(world, {
-    'app.cjs': `${head}const redis = new Redis(process.env.REDIS_URL);\nsetInterval(() => redis.ping().then(() => fs.existsSync('asked') && console.log('still here')), 100);\n`,
-  });
-  const reaction = {
-    get keys() {
-      writeFileSync(join(folder, 'asked'), '');
-      return 'n\n';
-    },
-  };
-  const { status, text } = await onTerminal(world, folder, ['diagnose', ...budget, ...app], reaction, '[y/N]', {
+  const folder = nodeProject(world, { 'app.cjs': `${head}new Redis(process.env.REDIS_URL).ping();\n` });
+  const { status, text } = await onTerminal(world, folder, ['diagnose', ...budget, ...app], { keys: 'n\n' }, '[y/N]', {
     environment: { REDIS_URL: `redis://127.0.0.1:${server.port}` },
-    next: { cue: 'still here', keys: '\x03' },
+    next: { cue: 'Still watching', keys: '\x03' },
   });
-  expect(text).toMatch(/Stop it now\?[\s\S]*still here[\s\S]*Your app works with Redis/);
+  expect(text).toMatch(/Stop it now\?[\s\S]*Still watching[\s\S]*Your app works with Redis/);
   expect(status).toBe(0);
 });
 
@@ -172,8 +180,11 @@ test('without --keep, Ctrl-C stops the app and gives no verdict', async () => {
 
 test('nothing is started for a container, beside a log, by a program, or for the name of a target', async () => {
   const server = await startServer(world);
-  const folder = projectFolder(world, { 'rediscue.yaml': `targets:\n  cache:\n    url: redis://127.0.0.1:${server.port}\n` });
-  for (const name of ['docker', 'cache', 'web']) writeFileSync(join(folder, name), '#!/bin/sh\n: > started\n', { mode: 0o755 });
+  const folder = projectFolder(world, {
+    'rediscue.yaml': `targets:\n  cache:\n    url: redis://127.0.0.1:${server.port}\n`,
+  });
+  for (const name of ['docker', 'cache', 'web'])
+    writeFileSync(join(folder, name), '#!/bin/sh\n: > started\n', { mode: 0o755 });
   const options = { folder, environment: { PATH: `${folder}:${process.env.PATH}` } };
   const codeOf = ({ stdout }: { stdout: string }) => (JSON.parse(stdout) as { error?: { code: string } }).error?.code;
   const typed = async (...words: string[]) => codeOf(await rediscue(world, ['diagnose', '--json', ...words], options));
@@ -184,7 +195,9 @@ test('nothing is started for a container, beside a log, by a program, or for the
   expect(await typed('--keep')).toBe('diagnose/no-command');
   expect(await typed(...budget, '--', 'cache')).toBeUndefined();
   if (!process.env.RUN_PROGRAM)
-    expect(codeOf(await runCommand(world, ['diagnose', '--json', '--', 'web'], options))).toBe('diagnose/app-not-typed');
+    expect(codeOf(await runCommand(world, ['diagnose', '--json', '--', 'web'], options))).toBe(
+      'diagnose/app-not-typed',
+    );
   expect(existsSync(join(folder, 'started'))).toBe(false);
 });
 

@@ -50,7 +50,13 @@ export function traceConnections(
     if (target === null && used.length < maxTargets) {
       const place = lines[0]?.place ?? clientFrames(connection, fact)[0] ?? clientsAt[0];
       const atAddress = declared.find((each) => hasAddress(each, connection));
-      target = targetOfConnection(connection, { password, place, isWritten: lines.length > 0, databaseAt, declared: atAddress });
+      target = targetOfConnection(connection, {
+        password,
+        place,
+        isWritten: lines.length > 0,
+        databaseAt,
+        declared: atAddress,
+      });
     }
     if (target !== null && !used.includes(target)) used.push(target);
     return { connection, password, lines, databaseAt, target };

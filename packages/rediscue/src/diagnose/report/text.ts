@@ -80,7 +80,8 @@ function brief(report: Report, options: RenderOptions, paint: Paint): string[][]
   ];
 }
 
-const asSentences = (clause: string): string => `${clause.charAt(0).toUpperCase()}${clause.slice(1).replace(/\.?$/, '.')}`;
+const asSentences = (clause: string): string =>
+  `${clause.charAt(0).toUpperCase()}${clause.slice(1).replace(/\.?$/, '.')}`;
 
 const isHappening = ({ root }: CauseItem): boolean =>
   [root, ...root.chain].some(({ code }) => urgencyOf(code) === 'now');

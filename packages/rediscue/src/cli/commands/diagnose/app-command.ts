@@ -46,6 +46,9 @@ async function isProgram(name: string, project: string, { environment }: World):
   const variable = /^(\w+)=/.exec(name)?.[1];
   if (variable !== undefined) throw errors.variableAsProgram({ name: variable });
   if (/^(?:\.\.?|bin)\//.test(name) && path === null)
-    throw appErrors.cannotStart({ program: printable(name), code: existsSync(resolve(project, name)) ? 'EACCES' : 'ENOENT' });
+    throw appErrors.cannotStart({
+      program: printable(name),
+      code: existsSync(resolve(project, name)) ? 'EACCES' : 'ENOENT',
+    });
   return false;
 }

@@ -44,8 +44,9 @@ export async function watchApp(
   };
   const mayStop = async (why: keyof typeof questions, withdrawn: AbortSignal): Promise<boolean> => {
     try {
-      const asked = `${questions[why]} If it keeps running, Ctrl-C stops it later.\nStop it now?`;
+      const asked = `${questions[why]} Stop it now?`;
       endsByCtrlC = (await world.ask(asked, { withdrawn })) === false;
+      if (endsByCtrlC) world.note('Still watching, until it exits. Press Ctrl-C for the report.\n');
       return !endsByCtrlC;
     } catch (error) {
       if (!isRediscueError(error)) throw error;

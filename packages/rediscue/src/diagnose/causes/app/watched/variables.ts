@@ -54,7 +54,10 @@ export function readTooEarly({ observed, connection, search }: Attempt): LostSet
 }
 
 /** The app read a variable that has no value: the declared one, which nothing loads, or one with another name. */
-export function readUnset({ observed, connection, lines }: Attempt, declared: TargetView | undefined): LostSetting | null {
+export function readUnset(
+  { observed, connection, lines }: Attempt,
+  declared: TargetView | undefined,
+): LostSetting | null {
   const [source] = declared?.declared?.sources ?? [];
   const name = source ? writtenName(source) : null;
   const before = observed.variables.filter(({ atMs }) => atMs <= connection.firstAtMs);
