@@ -4,7 +4,7 @@ import type { NotChecked } from '../facts/index.ts';
 import type { ObservedFact } from '../facts/observed.ts';
 import { addressOf, sentences, settingOf } from './causes/app/logged-words.ts';
 import { stateOf } from './causes/app/looks.ts';
-import { attemptsOf, observedOf } from './causes/app/watched/attempts.ts';
+import { attemptsOf, isInCode, observedOf } from './causes/app/watched/attempts.ts';
 import { placeText } from './causes/declared/places.ts';
 import type { ProjectView } from './causes/view.ts';
 
@@ -14,7 +14,7 @@ export function unseenOfApp(project: ProjectView, isUnknown: boolean): NotChecke
   if (observed === undefined) return [];
   const limits = limitsOf(observed, project.machine.platform);
   const unused = project.unused.filter(
-    (target) => !attemptsOf(project).some(({ declaredAlike }) => declaredAlike.includes(target)),
+    (target) => !isInCode(target) && !attemptsOf(project).some(({ declaredAlike }) => declaredAlike.includes(target)),
   );
   return [
     ...(isUnknown ? [{ what: 'your app', why: whyUnknown(observed, project) }] : []),

@@ -82,6 +82,8 @@ function joined(checked: Finding, ofApp: Finding, cause: Cause): Finding {
   const severities = [checked, ofApp].map(({ severity }) => severity ?? cause.severity);
   return {
     ...checked,
+    // A server knows that it has refused a command, but not whose it was.
+    ...(/-denied$|cross-slot$/.test(cause.code) && { summary: ofApp.summary }),
     ...(ofApp.why !== undefined && { why: ofApp.why }),
     basis: 'seen',
     severity: (['critical', 'error'] as const).find((each) => severities.includes(each)) ?? 'warning',

@@ -4,6 +4,7 @@
 import { addressText } from '../common/address.ts';
 import { version } from '../common/version.ts';
 import type { Facts, NotChecked } from '../facts/index.ts';
+import type { Target } from '../redis/target/index.ts';
 import { recordConsumers, recordDeclared } from './declared-facts.ts';
 import type { SettingsLayer } from './files/app/index.ts';
 import { dotenvReader } from './files/dotenv/reader.ts';
@@ -62,6 +63,12 @@ export const withoutTemplates = (model: ProjectModel): ProjectModel => ({
   ...model,
   targets: model.targets.filter(({ variant }) => variant !== templateVariant),
 });
+
+/** What the environment and the env files set, also where the code doesn't seem to read it. */
+export const targetsOfVariables = (files: Files): Target[] =>
+  withoutTemplates(projectModel(files, [dotenvReader]))
+    .targets.filter(isLive)
+    .map(({ target }) => target);
 
 const development = /^(?:dev|devel|develop|development|local)$/i;
 

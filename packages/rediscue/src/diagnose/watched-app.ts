@@ -11,7 +11,6 @@ import type { Target } from '../redis/target/index.ts';
 import { type Observation, type ObserveRequest, observeApp } from './app/observe.ts';
 import { ProjectSearch } from './app/project-search.ts';
 import { type Traced, traceConnections } from './app/trace.ts';
-import { filesIn } from './files/project/files.ts';
 import { addFact, factsFor } from './index.ts';
 import type { Report } from './report/contract.ts';
 import type { DiagnoseRequest } from './request.ts';
@@ -66,9 +65,16 @@ async function factsOfObservation(
     addFact(facts, 'observed', thisMachine, fact);
     return facts;
   }
+  const { filesIn, targetsOfVariables } = await import('./project.ts');
+  const { project, environment } = request;
   const until = performance.now() + request.budgetMs * searchShare;
-  const search = new ProjectSearch(filesIn(request.project, { stop: () => performance.now() > until }), fact);
-  const traced = traceConnections(observation, declaredHere(chosen), search, request.environment);
+  const files = filesIn(project, { environment, stop: () => performance.now() > until });
+  const known = [...chosen.targets, ...(chosen.model?.targets.map(({ target }) => target) ?? [])];
+  const unread = targetsOfVariables(files).filter(
+    ({ fact: { name } }) => !known.some((each) => each.fact.name === name),
+  );
+  const search = new ProjectSearch(files, fact);
+  const traced = traceConnections(observation, [...declaredHere(chosen), ...unread], search, environment);
   const facts = await factsFor({ ...asked, mayPingLogged: false }, signal, withTraced(chosen, traced));
   const setters = fact.variables.flatMap(({ action, at }) => (action === 'set' ? (at.frames[0]?.file ?? []) : []));
   addFact(facts, 'observed', thisMachine, fact);

@@ -1,6 +1,5 @@
 import { addressText } from '../../../../common/address.ts';
 import { isLoopback, plainAddress } from '../../../../common/own-machine.ts';
-import { isSourceCode } from '../../../../common/source-code.ts';
 import { gotGoodReply, hostFault, hostOf, isAtDefault } from '../../../../facts/connection-state.ts';
 import { placeOf, placeText } from '../../declared/places.ts';
 import type { FilePlace, TargetView } from '../../define.ts';
@@ -17,6 +16,7 @@ import {
   clientText,
   guessedClientText,
   isBroken,
+  isInCode,
 } from './attempts.ts';
 import { readAt, readTooEarly, readUnset } from './variables.ts';
 
@@ -60,7 +60,6 @@ interface Meant {
 }
 
 const isHealthy = (target: TargetView): boolean => stateOf(target) === 'healthy';
-const isInCode = (target: TargetView): boolean => isSourceCode(placeOf(target, 'host')?.file ?? '');
 
 function asMeant(declared: TargetView): Meant {
   const address = addressOf(declared);

@@ -1,3 +1,4 @@
+import { isSourceCode } from '../../../../common/source-code.ts';
 import type { AppTraceFact, ConnectionTrace } from '../../../../facts/app-trace.ts';
 import { clientFrames, connectionAddress, faultsOf, hasFailed } from '../../../../facts/connection-state.ts';
 import type { ObservedConnection, ObservedFact, ObservedRefusal } from '../../../../facts/observed.ts';
@@ -66,6 +67,9 @@ export function attemptsOf(project: ProjectView): Attempt[] {
 }
 
 export const isBroken = ({ hasFailed, faults }: Attempt): boolean => hasFailed || faults.length > 0;
+
+/** Its address was read from source code, so it is a prediction, and no setting. */
+export const isInCode = (target: TargetView): boolean => isSourceCode(placeOf(target, 'host')?.file ?? '');
 
 /** Where its client is created. */
 export const clientPlaces = ({ frames, guessedClient }: Attempt): FilePlace[] =>
