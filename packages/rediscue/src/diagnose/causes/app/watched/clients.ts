@@ -1,4 +1,5 @@
 import { numberText } from '../../../../common/number-text.ts';
+import { gotGoodReply } from '../../../../facts/connection-state.ts';
 import type { ObservedClient } from '../../../../facts/observed.ts';
 import { placeText } from '../../declared/places.ts';
 import type { FilePlace, ProjectView } from '../../define.ts';
@@ -51,7 +52,14 @@ export function leakedClients(project: ProjectView): (AppFinding & { client: num
   const attempts = attemptsOf(project);
   return (observedOf(project)?.clients ?? []).flatMap((client) => {
     const own = attempts.filter(({ connection }) => connection.client === client.id);
-    const full = own.find(({ faults }) => faults.some(({ error }) => error === 'reply/max-clients'));
+    const refused = own.find(({ faults }) => faults.some(({ error }) => error === 'reply/max-clients'));
+    const served = own.reduce((sum, { connection }) => sum + (gotGoodReply(connection) ? connection.count : 0), 0);
+    // A full server closes the connection at once, so a client that is still writing never reads the error.
+    const dropped = own.find(({ connection, hasFailed }) => hasFailed && connection.result === 'dropped');
+    const full = refused ?? (served >= manyClients.refused ? dropped : undefined);
+    const refuses = refused
+      ? 'refuses more connections (maxclients)'
+      : 'closes new connections, as it does at maxclients';
     const open = own.reduce((sum, { connection }) => sum + connection.stillOpen, 0);
     const kept = client.count - client.closed;
     // An app that crashes may close its connections on the way out.
@@ -70,7 +78,7 @@ export function leakedClients(project: ProjectView): (AppFinding & { client: num
       summary: sentences(
         `${made ? placeText(made) : 'Your app'} created ${numberText(client.count)} clients, and ` +
           `${client.closed === 0 ? 'none was' : `only ${numberText(client.closed)} were`} closed.`,
-        full ? `${full.address} refuses more connections (maxclients).` : `${numberText(open)} connections are open.`,
+        full ? `${full.address} ${refuses}.` : `${numberText(open)} connections are open.`,
       ),
       evidence: ['observed'],
       where: client.madeAt.frames.slice(0, 3),
