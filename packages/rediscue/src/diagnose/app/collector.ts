@@ -25,6 +25,8 @@ export interface CollectorOptions {
   /** Gets each password that the app sends, before anything else is done with it. */
   onPassword(password: string): void;
   mask(text: string): string;
+  /** Whether one of these files of the project has this port or host as a setting for Redis. */
+  isRedisSetting?(value: string, files: Iterable<string>): boolean;
 }
 
 /** One process or thread that reports. */
@@ -320,6 +322,11 @@ export class Collector {
     );
   }
 
+  #isSetForRedis({ host, port, path }: Connection): boolean {
+    const value = path ?? port ?? host;
+    return value !== null && this.#options.isRedisSetting?.(String(value), this.#files) === true;
+  }
+
   #markAsRedis(connection: Connection, knownBy: Connection['knownBy']): void {
     if (connection.knownBy === null) {
       const { path, host, addresses, port } = connection;
@@ -350,6 +357,7 @@ export class Collector {
         return;
       case 'failed':
         connection.addresses = ipAddresses([...connection.addresses, ...(event.addresses ?? [])]);
+        if (connection.knownBy === null && this.#isSetForRedis(connection)) this.#markAsRedis(connection, 'address');
         if (this.#fail(connection, event.during === 'tls' ? 'tls-failed' : resultOf(event.code), event.code))
           this.#close(reporter, event.connection, false);
         return;

@@ -16,6 +16,7 @@ import { Secrets } from './masked-stream.ts';
 import type { Launch, MechanismContext } from './mechanism.ts';
 import { mechanisms } from './mechanisms.ts';
 import { ProcessGroups } from './process-groups.ts';
+import { redisSettingsIn } from './redis-setting.ts';
 import { Said } from './said.ts';
 import { reasonToStop, type Times, usualTimes } from './when-to-stop.ts';
 
@@ -92,6 +93,7 @@ export async function observeApp(request: ObserveRequest): Promise<Observation> 
     ...{ project, redisAddresses, now },
     onPassword: (password) => secrets.add(password),
     mask: (text) => secrets.mask(text),
+    isRedisSetting: redisSettingsIn(project),
   });
   const said = new Said({ secrets: secrets.values, redisAddresses });
   const openSource = () => collector.openSource();

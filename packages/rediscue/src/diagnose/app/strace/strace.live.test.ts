@@ -1,8 +1,9 @@
 import { chmodSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { can, capabilities, listen, strangers, World } from '../../../../../../testbed/index.ts';
+import { can, capabilities, freePort, listen, strangers, World } from '../../../../../../testbed/index.ts';
 import { eventsOf, serverForApps } from '../events.fixture.ts';
+import { appFolder, observed } from '../observe.fixture.ts';
 import { strace } from './index.ts';
 
 const phpredis = (target: string) => `<?php
@@ -56,6 +57,16 @@ describe.skipIf(!isThere && !process.env.CI)(`strace (${capabilities.phpClients.
     const failures = all('failed').filter(({ connection }) => connection === attempts[0]?.connection);
     expect(failures).toMatchObject([{ code: 'ECONNREFUSED', during: 'connect' }]);
     expect(status).toBe(255);
+  });
+
+  it('takes a refused port for Redis only if a file that the app opened says so', async () => {
+    const folder = appFolder(world, {
+      'app.ini': `[redis]\nport = ${variables.CLOSED_PORT}\n[metrics]\nport = ${await freePort()}`,
+      'app.php': "<?php foreach (parse_ini_file('app.ini', true) as $each) @fsockopen('127.0.0.1', $each['port']);",
+    });
+    const { fact } = await observed(folder, { command: ['php', 'app.php'] });
+    expect(fact.run.seenBy).toEqual(['output', 'strace']);
+    expect(fact.connections).toMatchObject([{ port: Number(variables.CLOSED_PORT), result: 'refused' }]);
   });
 
   it('sees that TLS starts, and nothing inside it', async () => {
