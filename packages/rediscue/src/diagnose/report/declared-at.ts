@@ -47,6 +47,9 @@ export function setIn(report: Report, root: RootCause): string | null {
     const text = source.implicit === 'name' ? fixedText(source, factOf(report, root.target)) : '';
     return `${text === '' ? 'In' : 'Set in'} ${inWords(first)}${text}`;
   }
+  // A question about the port is about the port's line, if the host has another.
+  const port = root.question && source?.part === 'host' ? sources.find(({ part }) => part === 'port') : undefined;
+  if (port?.place && !port.implicit) return `Set in ${inWords(port.place)}${settingText(port, root)}`;
   if (source) return `Set in ${inWords(first)}${settingText(source, root)}`;
   return `In ${inWords(first)}${more.length === 0 ? '' : `, and ${plural(more.length, 'more place')}`}`;
 }
