@@ -63,7 +63,7 @@ function parseCall(thread: number, text: string): TraceLine | null {
 const bytesOf = (hex: string) => Buffer.from(hex.replaceAll('\\x', ''), 'hex');
 
 /** Older versions print paths without escapes. */
-export const unescaped = (text: string): string => (text.startsWith('\\x') ? bytesOf(text).toString() : text);
+const unescaped = (text: string): string => (text.startsWith('\\x') ? bytesOf(text).toString() : text);
 
 /** What the descriptors among the arguments refer to. */
 export const descriptorsOf = (args: string, count = 1): string[] =>
