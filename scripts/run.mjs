@@ -4,6 +4,7 @@ import { spawn } from 'node:child_process';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { installDependencies, pinnedNode } from './setup/dependencies.mjs';
+import { installKubernetes, kubernetesFolder } from './setup/kubernetes.mjs';
 import { installServer, installTestPackages } from './setup/packages.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');
@@ -26,6 +27,10 @@ const tasks = {
   jobs: { needs: [installServer], run: [['scripts/build.mjs'], ['packages/rediscue/test/stack/jobs/run.ts', ...args]] },
   kills: { needs: [installServer], run: [['scripts/build.mjs'], ['scripts/kills.ts', ...args]] },
   stores: { needs: [installServer], run: [built, ['scripts/stores.ts', ...args]] },
+  kubernetes: {
+    needs: [installKubernetes, installServer],
+    run: [built, ['testbed/cluster/run.ts', kubernetesFolder, ...args]],
+  },
   bench: { needs: [installServer], run: [['scripts/build.mjs'], ['bench/run.ts', ...args]] },
   build: { needs: [], run: [['scripts/build.mjs', ...args]] },
   docs: { needs: [], run: [built, ['scripts/docs.ts', ...args]] },

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
 
-const onPath = (program) =>
+export const onPath = (program) =>
   (process.env.PATH ?? '')
     .split(delimiter)
     .concat('/usr/sbin', '/sbin', '/usr/lib/podman', ...versionsOfPostgresql())
@@ -14,7 +14,7 @@ const versionsOfPostgresql = () => {
   return existsSync(folder) ? readdirSync(folder).map((version) => join(folder, version, 'bin')) : [];
 };
 const hasServer = () => onPath('redis-server') || onPath('valkey-server');
-const run = (command, args, options = {}) =>
+export const run = (command, args, options = {}) =>
   spawnSync(command, args, { stdio: ['ignore', 2, 2], ...options }).status === 0;
 
 /** Supported package managers, with their names of the packages. */
@@ -110,6 +110,16 @@ function installKvrocks() {
     !run('micromamba', ['create', '-y', '-q', '-p', folder, '-c', 'conda-forge', 'kvrocks=2.14'], { timeout: 300_000 })
   )
     console.error('Kvrocks could not be installed.');
+}
+
+/** Installs the packages of the programs that are missing. `wanted` has the package of each program. */
+export function installFromDebian(wanted) {
+  const missing = Object.entries(wanted).filter(([program]) => !onPath(program));
+  if (missing.length > 0)
+    install(
+      managers[0],
+      missing.map(([, name]) => name),
+    );
 }
 
 function install(manager, packages) {

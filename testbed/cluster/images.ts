@@ -1,0 +1,57 @@
+import { execFileSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { copyBusybox, copyProgram, rootIn } from '../container-image.ts';
+
+/** How an image is started. */
+export interface ImageSettings {
+  entrypoint?: readonly string[];
+  /** `uid:gid`. Default: root. */
+  user?: string;
+  environment?: Readonly<Record<string, string>>;
+  workingFolder?: string;
+}
+
+/** Puts the files of an image into an empty folder. */
+export type ImageBuilder = (root: string) => ImageSettings;
+
+export const busyboxImage: ImageBuilder = (root) => {
+  copyBusybox(rootIn(root, {}));
+  return {};
+};
+
+/** Like the official image, with glibc instead of musl. The programs are those on the PATH, or in `folder`. */
+export function redisImage(root: string, folder = ''): ImageSettings {
+  copyBusybox(rootIn(root, { '/data': '999:1000' }));
+  for (const program of ['redis-server', 'redis-cli']) copyProgram(root, join(folder, program), program);
+  writeFileSync(join(root, 'etc/passwd'), 'root:x:0:0:root:/:/bin/sh\nredis:x:999:1000::/data:/bin/sh\n');
+  // The programs of conda-forge look for their libraries beside their own folder.
+  const libraries = execFileSync('find', ['.', '-name', 'libssl.so*', '-printf', '/%h:'], { cwd: root }).toString();
+  return {
+    entrypoint: ['redis-server'],
+    workingFolder: '/data',
+    environment: { LD_LIBRARY_PATH: libraries.replace(/:$/, '') },
+  };
+}
+
+/** Writes an image with one layer as `docker save` would, and returns the path of the archive. */
+export function imageArchive(folder: string, name: string, build: ImageBuilder): string {
+  const { entrypoint, user, environment, workingFolder } = build(join(folder, 'root'));
+  const tar = (...args: string[]) => execFileSync('tar', ['--numeric-owner', ...args], { cwd: folder });
+  tar('-cf', 'layer.tar', '-C', 'root', '.');
+  const layer = createHash('sha256').update(readFileSync(join(folder, 'layer.tar')));
+  const Env = Object.entries({ PATH: '/bin', ...environment }).map((pair) => pair.join('='));
+  const files = {
+    'config.json': {
+      architecture: process.arch === 'x64' ? 'amd64' : process.arch,
+      os: 'linux',
+      config: { Entrypoint: entrypoint, User: user, Env, WorkingDir: workingFolder },
+      rootfs: { type: 'layers', diff_ids: [`sha256:${layer.digest('hex')}`] },
+    },
+    'manifest.json': [{ Config: 'config.json', RepoTags: [name], Layers: ['layer.tar'] }],
+  };
+  for (const [file, content] of Object.entries(files)) writeFileSync(join(folder, file), JSON.stringify(content));
+  tar('-cf', 'image.tar', 'layer.tar', ...Object.keys(files));
+  return join(folder, 'image.tar');
+}
