@@ -40,13 +40,13 @@ services:
       default:
         ipv4_address: 10.209.88.10
     mem_limit: 512mb
-    stop_grace_period: 60s
+    stop_grace_period: 120s
     healthcheck:
       test: [CMD, sh, /etc/rediscue/probe.sh, ready]
       interval: 5s
       timeout: 3s
       retries: 5
-      start_period: 30s
+      start_period: 180s
     extra_hosts: *hosts
   shop-redis-2:
     <<: *always
@@ -69,13 +69,13 @@ services:
       default:
         ipv4_address: 10.209.88.11
     mem_limit: 512mb
-    stop_grace_period: 60s
+    stop_grace_period: 120s
     healthcheck:
       test: [CMD, sh, /etc/rediscue/probe.sh, ready]
       interval: 5s
       timeout: 3s
       retries: 5
-      start_period: 30s
+      start_period: 180s
     extra_hosts: *hosts
   shop-redis-3:
     <<: *always
@@ -98,13 +98,13 @@ services:
       default:
         ipv4_address: 10.209.88.12
     mem_limit: 512mb
-    stop_grace_period: 60s
+    stop_grace_period: 120s
     healthcheck:
       test: [CMD, sh, /etc/rediscue/probe.sh, ready]
       interval: 5s
       timeout: 3s
       retries: 5
-      start_period: 30s
+      start_period: 180s
     extra_hosts: *hosts
   shop-redis-sentinel-1:
     <<: *always

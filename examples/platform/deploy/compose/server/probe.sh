@@ -12,7 +12,7 @@ if [ -f "$REDISCUE_DATA/waiting" ]; then
   [ "$1" != ready ]
   exit
 fi
-ask "127.0.0.1:$REDISCUE_PORT" PING
+ask "$loopback" PING
 answer=${reply#OK"$line"}
 case $answer in
   PONG) ;;
@@ -22,8 +22,17 @@ case $answer in
   *) fail "${answer:-No answer.}" ;;
 esac
 if [ "$1" != ready ]; then exit; fi
-ask "127.0.0.1:$REDISCUE_PORT" INFO
-case $reply in
-  *"${line}role:slave"*"${line}master_link_status:up"*) ;;
-  *"${line}role:slave"*) fail 'The replica has not got all data yet.' ;;
-esac
+ask "$loopback" INFO
+field role
+if [ "$value" != slave ]; then exit; fi
+field master_link_status
+if [ "$value" != up ]; then fail 'The replica has not got all data yet.'; fi
+# After a copy, the writes since its beginning are still to come. A busy primary is always a little ahead.
+primary_in_reply
+patience=1
+ask "$value" 'INFO replication'
+field master_repl_offset
+goal=${value:-0}
+ask "$loopback" 'INFO replication'
+field slave_repl_offset
+if [ $((goal - ${value:-$goal})) -gt 1048576 ]; then fail "The replica is $((goal - value)) bytes behind its primary."; fi

@@ -26,38 +26,6 @@ recall() {
   was=${was:-$self}
 }
 
-# Sets `primary`. When that is unknown, leaves it empty and sets `why`.
-find_primary() {
-  ask_sentinels
-  if [ -n "$primary" ] && { [ "$primary" != "$self" ] || has_data; }; then return; fi
-  agreed=$primary primary=
-  ask_nodes
-  if [ -n "$leading" ]; then
-    primary=$leading
-  elif [ -z "$agreed" ] && [ -n "$was" ] && [ "$was" != "$self" ]; then
-    primary=$was
-  elif [ -z "$agreed" ] && [ -n "$followed" ] && [ "$followed" != "$self" ]; then
-    primary=$followed
-  elif [ -z "$agreed$was" ] && [ "$self" != "$first" ]; then
-    # A new server without a known primary: as a replica it has no data to lose.
-    primary=$first
-  elif has_data; then
-    # Another primary only takes writes while enough replicas are connected. Unless more servers than that are silent,
-    # one of the others would know it.
-    setting min-replicas-to-write
-    if [ "$nodes_silent" -le "$value" ]; then primary=$self; else why="Waiting for a Sentinel or$silent: another server may be the primary."; fi
-  elif [ -n "$holding" ]; then
-    why="This server has no data, but$holding has. Waiting until the Sentinels make another server the primary."
-  elif [ "$nodes_silent" -eq 0 ] || is_cache; then
-    primary=$self
-  elif [ "$sentinels_answering" -eq 0 ] && [ $((nodes_silent * 2)) -lt "$nodes" ]; then
-    # More than half of the servers are empty, and no Sentinel has ever seen a primary: this is the first start.
-    primary=$self
-  else
-    why="This server has no data. Waiting for$silent, which may have."
-  fi
-}
-
 # Sets `before` to the value of `appendonly` in the server's own file, and `value` to the rendered one.
 log_settings() {
   before=$(sed -nE 's/^appendonly (yes|no)$/\1/p' "$conf" 2>/dev/null | tail -n 1)
@@ -93,72 +61,82 @@ configuration() {
     if [ -n "$REDISCUE_TLS" ]; then echo 'tls-cluster yes'; fi
   fi
   if keeps_log; then echo 'appendonly yes'; fi
-  echo "$stamp"
 }
 
-# Its own copy of the configuration, which server and Sentinels write to. Their changes stay until the stack is rendered
-# again. Only what has changed is written, so a server can restart on a full disk.
+# Valkey may call the password `primaryauth`.
+is_usable() { is_whole "$conf" dir aclfile '[a-z]*auth' && recall && [ "$was" = "$primary" ]; }
+
+# Builds its own copy of the configuration, which server and Sentinels write to.
 configure() {
-  discard
   role=
-  if [ "$primary" != "$self" ]; then role="${line}replicaof ${primary%:*} ${primary##*:}"; fi
-  # Valkey may call the password `primaryauth`.
-  if is_current "$conf" "$REDISCUE_CONFIG/redis.conf" "$REDISCUE_CONFIG/users.acl" &&
-    is_whole "$conf" dir aclfile '[a-z]*auth' && has_users "$REDISCUE_CONFIG/users.acl"; then
-    recall
-    if [ "$was" = "$primary" ]; then return; fi
-    text=$(grep -v '^replicaof ' "$conf") || stop "Can't read $conf."
-    stage "$conf" "$text$role"
-  else
-    text=$(users "$REDISCUE_CONFIG/users.acl") || exit 1
-    stage "$REDISCUE_DATA/users.acl" "$text"
-    text=$(configuration) || exit 1
-    stage "$conf" "$text$role"
-    if keeps_log; then say 'Keeping the append-only log. To end it, send CONFIG SET appendonly no and CONFIG REWRITE.'; fi
-    carry_over
-  fi
+  if [ "$primary" != "$self" ]; then role="replicaof ${primary%:*} ${primary##*:}"; fi
+  text=$(configuration) || exit 1
+  stage "$REDISCUE_CONFIG/users.acl" "$text" "$role"
+  if keeps_log; then say 'Keeping the append-only log. To end it, send CONFIG SET appendonly no and CONFIG REWRITE.'; fi
+  if [ -f "$conf.new" ]; then carry_over; fi
   commit
 }
 
-# Every five seconds. Sentinels need up to 20 seconds to demote a primary that was isolated or frozen. Until then it
-# would take writes that are lost.
-watch() {
-  ask "$self" INFO
-  field role
-  if [ "$value" != master ]; then return; fi
-  field connected_slaves
-  replicas=$value
-  ask_sentinels
-  if [ -n "$primary" ] && [ "$primary" != "$self" ] && [ -z "$failing_over" ]; then
-    replacement=$primary
-    ask "$replacement" INFO
-    field role
-    if [ "$value" != master ]; then return; fi
-    say "$replacement is the primary now. Following it."
-    # In one transaction, as Sentinel does it: the clients are disconnected before one of them gets READONLY.
-    ask "$self" "$(printf '%s\n' MULTI 'CLIENT KILL TYPE normal' 'CLIENT KILL TYPE pubsub' \
-      "REPLICAOF ${replacement%:*} ${replacement##*:}" 'CONFIG REWRITE' EXEC)" sentinel
-  elif [ -z "$primary" ] && [ "$replicas" = 0 ]; then
-    say 'Neither the Sentinels nor a replica can be reached. Holding writes back: another server may be the primary.'
-    ask "$self" 'CLIENT PAUSE 9000 WRITE' admin
-  fi
+# check aof|rdb FILE: whether the file is intact. The server's program is also the checker, when it has that name.
+check() {
+  ln -sf "$program" "$REDISCUE_DATA/redis-check-$1" || return 0
+  "$REDISCUE_DATA/redis-check-$1" "$2" > /dev/null 2>&1 < /dev/null
+  result=$?
+  rm -f "$REDISCUE_DATA/redis-check-$1"
+  # 137: it ran out of memory, which says nothing about the file.
+  [ "$result" -eq 0 ] || [ "$result" -eq 137 ]
 }
+
+# Whether the file that the server loads is damaged.
+is_damaged() {
+  if grep -q '^appendonly yes' "$conf"; then
+    for log in "$REDISCUE_DATA"/appendonlydir/*.aof.manifest "$REDISCUE_DATA/appendonly.aof"; do
+      if [ -f "$log" ]; then
+        ! check aof "$log"
+        return
+      fi
+    done
+    return 1
+  fi
+  [ -f "$REDISCUE_DATA/dump.rdb" ] && ! check rdb "$REDISCUE_DATA/dump.rdb"
+}
+
+# After the server has failed: moves damaged files aside, if its primary runs and has data to copy. Deletes nothing.
+put_aside() {
+  find_source
+  if [ -z "$source" ] || [ "$source" = "$self" ] || ! is_damaged; then return 1; fi
+  ask "$source" INFO
+  case $reply in
+    *"${line}loading:0"*"${line}role:master"*"${line}db"[0-9]*:keys=*) ;;
+    *)
+      say "The data files are damaged. They stay, because $source doesn't answer as a primary with data."
+      return 1
+      ;;
+  esac
+  aside=$REDISCUE_DATA/damaged-$(date +%s)
+  mkdir "$aside" || not_written "$aside"
+  for file in dump.rdb appendonly.aof appendonlydir; do
+    if [ -e "$REDISCUE_DATA/$file" ]; then mv "$REDISCUE_DATA/$file" "$aside" || not_written "$aside"; fi
+  done
+  say "The data files are damaged, and are now in $aside. Copying the data from $source."
+}
+
+# Sets `source` to the primary that this server copies.
+find_source() { source=$primary; }
 
 is_cluster() { setting cluster-enabled && [ "$value" = yes ]; }
 
-primary=$self
+primary=$self held=
+share_passwords
 if [ "$REDISCUE_NODES" = "$self" ]; then
-  watch() { :; }
+  :
 elif is_cluster; then
   . "${0%/*}/cluster.sh"
   if [ ! -f "$REDISCUE_DATA/nodes.conf" ]; then wait_for_successor; fi
 else
-  recall
-  find_primary
-  while [ -z "$primary" ]; do
-    waiting "$why"
-    find_primary
-  done
+  . "${0%/*}/replicated.sh"
+  . "${0%/*}/hand-over.sh"
+  wait_for_role
 fi
 if is_cluster; then
   say 'Starting as a node of the cluster.'
@@ -168,4 +146,7 @@ else
   say "Starting as a replica of $primary."
 fi
 configure
-run "$conf"
+# No stack has this many replicas, so the server refuses writes until `settle` allows them.
+run "$conf" ${held:+--min-replicas-to-write 1000 --min-replicas-max-lag 10}
+if [ "$status" -ne 0 ] && [ "$status" -ne 137 ] && [ -z "$stopping" ] && put_aside; then exec sh "$0"; fi
+exit "$status"

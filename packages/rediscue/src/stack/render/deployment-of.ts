@@ -28,6 +28,7 @@ export function deploymentOf(settings: StackSettings, project: Project = emptyPr
     profile: profiles[profile],
     tls,
     cache,
+    passwords: { version: 1, previous: [] },
     image: deploy.image ?? defaultImage,
     memoryBytes: sizeOf(deploy.memory ?? '2gb'),
     storageBytes: sizeOf(deploy.storage ?? '10gb'),

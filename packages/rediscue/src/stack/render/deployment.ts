@@ -16,6 +16,13 @@ export interface Deployment {
   tls: boolean;
   /** Every key may be lost at any time, so nothing is written to disk. */
   cache: boolean;
+  /** From the output folder: see `renderChange`. */
+  passwords: {
+    /** Counts their changes, from 1. */
+    version: number;
+    /** Users whose old password is still accepted. */
+    previous: readonly string[];
+  };
   /** With its version. */
   image: string;
   memoryBytes: number;

@@ -36,6 +36,13 @@ export const renderErrors = defineErrors({
     say: ({ setting, why }: { setting: string; why: string; right: string }) => `${setting}: ${why}`,
     hint: ({ right }: { setting: string; why: string; right: string }) => right,
   },
+  needsStop: {
+    code: 'render/needs-stop',
+    exit: 2,
+    when: "The output folder has a stack that can't take this change while it runs, one server at a time.",
+    say: ({ why }: { why: string; right: string }) => why,
+    hint: ({ right }: { why: string; right: string }) => `Nothing was changed. ${right}`,
+  },
   unknownValues: {
     code: 'render/unknown-values',
     exit: 2,

@@ -15,6 +15,8 @@ export interface RenderedFile {
   mounted?: true;
   /** A secret that is replaced regularly, such as a certificate. The rendered file overwrites the existing one. */
   renewed?: true;
+  /** Rendering's own bookkeeping, which reports leave out. */
+  unlisted?: true;
 }
 
 /** The existing content of a file in the output folder; null when it is missing. */
@@ -46,4 +48,24 @@ export interface Format {
   render(deployment: Deployment, existing?: SecretReader): Rendered;
   /** Certificates, which need the existing files: they are renewed before they expire. */
   certificates?(deployment: Deployment, kept: SecretReader): Promise<RenderedFile[]>;
+  /** For formats that run the servers. */
+  stack?: StackFormat;
+}
+
+/** How a stack that was rendered in this format is changed. */
+export interface StackFormat {
+  /** Where the start scripts are, relative to the output folder. */
+  serverFolder: string;
+  /** The stack in the output folder; null when it has none. */
+  earlier(existing: SecretReader, deployment: Deployment): EarlierStack | null;
+  /** The commands that stop all servers and Sentinels, and keep their data. */
+  stop(deployment: Deployment): string[];
+  /** What the user has to know to change a running stack, one sentence each. */
+  rollingSteps?(deployment: Deployment, earlier: EarlierStack): string[];
+}
+
+export interface EarlierStack {
+  servers: number;
+  tls: boolean;
+  passwordsVersion?: number;
 }

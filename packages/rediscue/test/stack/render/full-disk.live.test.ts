@@ -154,17 +154,19 @@ describe.each(['server', 'Sentinel'])('a %s', (kind) => {
       }
   });
 
-  test('keeps what was changed while it ran, wherever its checksum is', async () => {
+  test('starts with the rendered settings and users, and keeps only users that were added', async () => {
     const member = await running(kind);
     const change =
       kind === 'server' ? 'CONFIG SET maxclients 777\nCONFIG REWRITE' : 'SENTINEL SET primary parallel-syncs 777';
-    member.ask('admin', `${change}\nACL SETUSER report on nopass\nACL SAVE`);
+    member.ask('admin', `${change}\nACL SETUSER report on nopass\nACL SETUSER app off\nACL SAVE`);
+    expect(member.read(member.conf)).toContain(' 777\n');
     for (const isBeside of [false, true]) {
       await member.stop();
       if (isBeside) member.moveChecksum();
       await member.start();
-      expect(member.read(member.conf)).toContain(' 777\n');
+      expect(member.read(member.conf)).not.toContain(' 777\n');
       expect(member.ask('admin', 'ACL USERS')).toContain('report');
+      expectWorking(member);
     }
   });
 

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -46,6 +46,22 @@ test.skipIf(!can('mounts'))('install.sh leaves the installed files whole when th
   await expect(writeFile(join(root, 'filler'), Buffer.alloc(256 * 1024))).rejects.toThrow('ENOSPC');
   expect(install).toThrow();
   expect(installed()).toBe(before);
+});
+
+test('install.sh leaves out members that were removed, and old passwords', async () => {
+  const folder = await rendered('shrunk', { replicas: 4 });
+  const root = join(world.folder, 'shrunk-root');
+  await rendered('shrunk', {});
+  const home = join(root, 'etc/rediscue/redis');
+  await mkdir(join(home, 'secrets'), { recursive: true });
+  await writeFile(join(home, 'secrets/app.previous'), 'old');
+  world.run('env', [`DESTDIR=${root}`, 'sh', join(folder, 'install.sh')]);
+  expect(readdirSync(home).filter((name) => name.startsWith('node'))).toEqual([
+    'node-1.env',
+    'node-2.env',
+    'node-3.env',
+  ]);
+  expect(readdirSync(join(home, 'secrets'))).not.toContain('app.previous');
 });
 
 describe('what a unit runs', () => {

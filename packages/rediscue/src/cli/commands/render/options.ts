@@ -24,6 +24,10 @@ export const options = {
     what: 'The folder with rediscue.yaml. Default: the current one.',
   },
   'dry-run': { type: 'boolean', what: 'Show what would be written, but write nothing.' },
+  stopped: {
+    type: 'boolean',
+    what: "Allow a change that a running stack can't take, such as switching TLS on. You stop the stack for it.",
+  },
   yes: {
     type: 'boolean',
     short: 'y',

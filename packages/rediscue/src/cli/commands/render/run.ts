@@ -12,6 +12,7 @@ import {
   formats,
   planFiles,
   projectIn,
+  renderChange,
   renderErrors,
   writeFiles,
 } from '../../../stack/render/index.ts';
@@ -41,7 +42,9 @@ export async function runRender({ arguments: names, options }: Call<typeof known
     // Formats have files of the same name.
     return resolve(world.folder, options.out, chosen.length > 1 ? format.name : '.');
   };
-  const planned = await Promise.all(chosen.map((format) => plan(format, deployment, folderOf(format), world.folder)));
+  const planned = await Promise.all(
+    chosen.map((format) => plan(format, deployment, folderOf(format), world.folder, options.stopped === true)),
+  );
   const edited = planned.flatMap(({ folder, files }) =>
     files.filter(({ state }) => state === 'edited').map((file) => ({ ...file, path: join(folder, file.path) })),
   );
@@ -65,9 +68,15 @@ export async function runRender({ arguments: names, options }: Call<typeof known
   return { status: 0, stdout: `${planned.map((each) => summary(each, true)).join('\n')}${copies}${taken}` };
 }
 
-async function plan(format: Format, deployment: Deployment, folder: string, from: string): Promise<Planned> {
+async function plan(
+  format: Format,
+  deployment: Deployment,
+  folder: string,
+  from: string,
+  isStopped: boolean,
+): Promise<Planned> {
   const existing = (path: string) => textOf(join(folder, path));
-  const rendered = format.render(deployment, existing);
+  const rendered = renderChange(format, deployment, existing, { isStopped });
   const certificates = (await format.certificates?.(deployment, existing)) ?? [];
   const shown = relative(from, folder) || '.';
   const next =

@@ -33,7 +33,7 @@ const states = [
 export function summary({ format, folder, files, rendered }: Planned, isDone: boolean): string {
   const column = 15;
   const rows = states.flatMap(({ state, done, planned }) => {
-    const paths = files.filter((file) => file.state === state).map(({ path }) => path);
+    const paths = files.filter((file) => file.state === state && !file.unlisted).map(({ path }) => path);
     if (paths.length === 0) return [];
     const what =
       state === 'same' || state === 'kept'
@@ -61,7 +61,7 @@ export function asJson(planned: readonly Planned[], written: boolean, from: Conv
   const formats = planned.map(({ format, folder, files, rendered }) => ({
     format: format.name,
     folder,
-    files: files.map(({ path, state }) => ({ path, state })),
+    files: files.filter(({ unlisted }) => !unlisted).map(({ path, state }) => ({ path, state })),
     byHand: rendered.byHand,
     next: rendered.next,
   }));

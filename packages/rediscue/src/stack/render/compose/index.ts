@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { certificateFiles } from '../certificates.ts';
 import type { Container } from '../container.ts';
 import type { Deployment } from '../deployment.ts';
@@ -16,6 +18,11 @@ export const compose: Format = {
   render: (deployment) => ({
     files: [
       { path: 'compose.yaml', text: composeFile(deployment, containersOf(deployment)) },
+      {
+        path: 'restart.sh',
+        text: readFileSync(join(import.meta.dirname, 'restart.sh'), 'utf8'),
+        executable: true as const,
+      },
       ...serverFiles(deployment),
       ...postgresFiles(deployment),
       ...(deployment.monitoring ? monitoringFiles(deployment) : []),
@@ -25,6 +32,18 @@ export const compose: Format = {
     byHand: deployment.monitoring ? monitoringByHand(deployment) : [],
     next: ['docker compose -f deploy/compose/compose.yaml up -d --wait'],
   }),
+  stack: {
+    serverFolder: 'server',
+    earlier: (existing) => {
+      const text = existing('compose.yaml') ?? '';
+      const servers = text.match(/\/start-node\.sh/g)?.length ?? 0;
+      return servers === 0 ? null : { servers, tls: text.includes('REDISCUE_TLS') };
+    },
+    stop: () => ['docker compose -f deploy/compose/compose.yaml down --remove-orphans'],
+    rollingSteps: () => [
+      'If the stack is running, run restart.sh in this folder instead of `up`. It restarts one server at a time.',
+    ],
+  },
   certificates: async (deployment, kept) =>
     deployment.tls ? certificateFiles(deployment.name, namesOf(serverContainers(deployment)), kept) : [],
 };

@@ -39,7 +39,7 @@ export function securityPage(deployment: Deployment): string {
     tls || !isOwn
       ? 'Every connection is encrypted.'
       : 'Connections are not encrypted. That is safe only in a network that nobody else uses. To encrypt them, set ' +
-          '`stack.tls: true` in rediscue.yaml and render again.',
+          '`stack.tls: true` in rediscue.yaml and render again with `--stopped`: the stack has to stop once.',
     '## When a password got out',
     newPassword(deployment),
     'Then give it to your application and deploy that. Connections that were open before stay open until their ' +
@@ -54,7 +54,7 @@ const reachableAt = {
 };
 
 /** How to replace the application's password. */
-function newPassword({ name, cloud, app }: Deployment): string {
+function newPassword({ cloud, app }: Deployment): string {
   if (cloud?.provider === 'aws')
     return commands('terraform -chdir=deploy/terraform apply -replace=random_password.redis');
   if (cloud !== null)
@@ -63,17 +63,10 @@ function newPassword({ name, cloud, app }: Deployment): string {
       `${cloud.provider === 'google' ? 'Google Cloud (AUTH off, then on)' : 'Upstash'}, and run \`terraform ` +
       'refresh`.'
     );
-  if (app.runsOn === 'compose')
-    return commands(
-      'cd deploy/compose',
-      'openssl rand -hex 32 > secrets/app',
-      'for each in $(docker compose config --services); do docker compose up --detach --no-deps --force-recreate ' +
-        '--wait "$each"; done',
-    );
+  const format = app.runsOn ?? 'kubernetes';
   return commands(
-    'openssl rand -hex 32 > deploy/kubernetes/secrets/app',
-    `kubectl --namespace ${name} delete secret ${name}-passwords`,
-    'kubectl apply --kustomize deploy/kubernetes',
-    `kubectl --namespace ${name} rollout restart statefulset`,
+    `rm deploy/${format}/secrets/app`,
+    `rediscue render ${format}`,
+    format === 'compose' ? 'deploy/compose/restart.sh' : 'kubectl apply --kustomize deploy/kubernetes',
   );
 }

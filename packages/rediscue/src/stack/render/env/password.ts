@@ -6,5 +6,5 @@ export function passwordIn({ name, cloud, app }: Deployment): string {
     return 'Terraform prints its password: terraform -chdir=deploy/terraform output -raw redis_password';
   return app.runsOn === 'compose'
     ? 'Its password is in deploy/compose/secrets/app.'
-    : `Its password is in the Secret ${name}-passwords of the namespace ${name}, under the key app.`;
+    : `Its password is in the Secret ${name}-passwords of the namespace ${name}, under the key app. A change of passwords adds a number to that name.`;
 }

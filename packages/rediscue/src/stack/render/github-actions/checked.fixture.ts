@@ -19,6 +19,7 @@ export interface Step {
   if?: string;
   uses?: string;
   run?: string;
+  'timeout-minutes'?: number;
   with?: Record<string, unknown>;
   env?: Record<string, string>;
 }

@@ -35,8 +35,9 @@ connect_to() {
 
 # One server at a time, so that another can take over. Each starts with its own files.
 restart_servers='for each in $(docker compose config --services); do
-  docker compose up --detach --no-deps --force-recreate --wait --wait-timeout 60 "$each"
-done'
+  docker compose up --detach --no-deps --force-recreate --wait "$each"
+done
+docker compose up --detach --no-recreate --remove-orphans'
 
 # redis.pending stays until all servers have restarted, so that the next deployment finishes what this one could not.
 configure() {

@@ -74,7 +74,20 @@ test.each([
   expect(workflowProblems(textOf().replace(right, wrong))).not.toEqual([]);
 });
 
-test('rights are the least, and the deployment has five minutes', () => {
+test('the time for Redis grows with its data, and the application has five more minutes', () => {
+  const limits = (memory: string) => {
+    const text = rendered({}, { deploy: { memory } }).files[0]?.text ?? '';
+    const { steps = [], 'timeout-minutes': job } = workflowOf(text).jobs.deploy ?? {};
+    return { job, redis: steps.find(({ run }) => run?.endsWith(' configure'))?.['timeout-minutes'] };
+  };
+  expect(['2gb', '16gb', '512gb'].map(limits)).toEqual([
+    { job: 29, redis: 24 },
+    { job: 113, redis: 108 },
+    { job: 360, redis: 355 },
+  ]);
+});
+
+test('rights are the least', () => {
   const { jobs } = workflowOf(textOf());
   expect(Object.fromEntries(Object.entries(jobs).map(([name, { permissions }]) => [name, permissions]))).toEqual({
     test: undefined,
@@ -83,7 +96,6 @@ test('rights are the least, and the deployment has five minutes', () => {
     deploy: undefined,
     report: undefined,
   });
-  expect(jobs.deploy?.['timeout-minutes']).toBe(5);
 });
 
 test.each<[string, Parameters<typeof rendered>, string]>([

@@ -10,10 +10,10 @@ connect_to() {
   kubectl get "$app" --output 'jsonpath={.metadata.annotations.deployment\.kubernetes\.io/revision}' > "$state/revision"
 }
 
-# Servers restart one at a time, and only if their settings have changed.
+# Servers restart one at a time, and only if their settings have changed. The workflow limits the time of this step.
 configure() {
   kubectl apply --kustomize deploy/kubernetes/base
-  for set in $REDIS_SETS; do redis rollout status "statefulset/$set" --timeout=100s; done
+  for set in $REDIS_SETS; do redis rollout status "statefulset/$set" --timeout=0; done
 }
 
 # In a pod like the application's, with the new image. Of its labels it gets only the one for the network policy of

@@ -11,7 +11,7 @@ export function redisForTests(deployment: Deployment): RenderedFile[] {
   const reach = inProduction(here);
   const lines = (all: readonly string[]) => `${all.join('\n')}\n`;
   return [
-    ...compose.render(here).files.filter(({ secret }) => !secret),
+    ...compose.render(here).files.filter(({ secret, path }) => !secret && path !== 'restart.sh'),
     // Servers announce the names of their containers, so these have to resolve.
     { path: 'hosts', text: lines(serverContainers(here).map(({ name }) => `127.0.0.1 ${name}`)) },
     { path: 'variables', text: lines(reach === null ? [] : connectionVariables(reach)) },

@@ -1,4 +1,5 @@
 import type { Deployment } from '../deployment.ts';
+import { rolloutSeconds } from '../server/times.ts';
 import { yamlText } from '../yaml.ts';
 import { use, withVersions } from './actions.ts';
 import type { Commands } from './commands.ts';
@@ -168,6 +169,8 @@ const targets = {
 
 function deployJob(deployment: Deployment, { migrate }: Commands) {
   const { secrets, variables } = targets[deployment.app.runsOn ?? 'kubernetes'](deployment);
+  // GitHub ends a job after six hours.
+  const redisMinutes = deployment.cloud === null ? Math.min(355, Math.ceil(rolloutSeconds(deployment) / 60)) : 0;
   const step = (name: string, word: string, more: Step = {}): Step => ({
     name,
     id: word,
@@ -178,7 +181,8 @@ function deployJob(deployment: Deployment, { migrate }: Commands) {
     needs: ['image', 'try'],
     if: expression("github.ref == 'refs/heads/main'"),
     'runs-on': machine,
-    'timeout-minutes': 5,
+    // Five minutes are for the application, and for rolling it back.
+    'timeout-minutes': 5 + redisMinutes,
     environment: { name: 'production', url: expression('vars.APP_URL') },
     // One deployment at a time, whatever started it.
     concurrency: { group: 'production', 'cancel-in-progress': false },
@@ -189,7 +193,9 @@ function deployJob(deployment: Deployment, { migrate }: Commands) {
       step('Connect, and keep what runs now', 'connect', {
         env: Object.fromEntries(secrets.map((name) => [name, expression(`secrets.${name}`)])),
       }),
-      ...(deployment.cloud === null ? [step('Apply the settings of Redis', 'configure')] : []),
+      ...(deployment.cloud === null
+        ? [step('Apply the settings of Redis', 'configure', { 'timeout-minutes': redisMinutes })]
+        : []),
       ...(migrate === null ? [] : [step('Migrate the database', 'migrate', { env: { MIGRATE: migrate } })]),
       step('Deploy the image', 'release'),
       step('Check production', 'smoke'),

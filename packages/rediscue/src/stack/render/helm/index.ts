@@ -3,6 +3,7 @@ import { certificateFiles } from '../certificates.ts';
 import type { Deployment } from '../deployment.ts';
 import type { Format, RenderedFile } from '../format.ts';
 import { hostNames, rendersCertificate, servedFiles } from '../kubernetes/certificates.ts';
+import { inCluster } from '../kubernetes/changes.ts';
 import { clientLabel, namesOf } from '../kubernetes/names.ts';
 import { partsOf } from '../kubernetes/parts.ts';
 import { passwordFiles } from '../passwords.ts';
@@ -18,7 +19,7 @@ export const helm: Format = {
   name: 'helm',
   what: 'A Helm chart of the same objects',
   folder,
-  render: (deployment) => {
+  render: (deployment, existing) => {
     const { name } = deployment;
     const create = (secret: string, ...from: string[]) =>
       [
@@ -44,10 +45,11 @@ export const helm: Format = {
         `kubectl create namespace ${name}`,
         create(passwords, 'secrets'),
         ...(rendersCertificate(deployment) ? [create(certificate, ...servedFiles.map(besideSecrets))] : []),
-        `helm install ${name} ${folder}/chart --namespace ${name}`,
+        `helm ${existing?.('chart/Chart.yaml') ? 'upgrade --install' : 'install'} ${name} ${folder}/chart --namespace ${name}`,
       ],
     };
   },
+  stack: inCluster('chart/templates/servers.yaml', 'chart/server'),
   certificates: async (deployment, kept) => {
     if (!rendersCertificate(deployment)) return [];
     const files = await certificateFiles(

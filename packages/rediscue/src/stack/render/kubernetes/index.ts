@@ -4,6 +4,7 @@ import { passwordFiles } from '../passwords.ts';
 import { serverFiles } from '../server/index.ts';
 import { yamlText } from '../yaml.ts';
 import { hostNames, rendersCertificate } from './certificates.ts';
+import { inCluster } from './changes.ts';
 import { baseKustomization, rootKustomization } from './kustomizations.ts';
 import { withTemplateLabels } from './labels.ts';
 import { monitoringParts } from './monitoring.ts';
@@ -30,16 +31,15 @@ export const kubernetes: Format = {
       }),
     );
     const configuration = serverFiles(deployment).map((each) => ({ ...each, path: `base/${each.path}` }));
-    const secrets = passwordFiles();
     const [label] = Object.entries(clientLabel(deployment.name)).map(([name, value]) => `${name}: "${value}"`);
     return {
       files: [
-        rootKustomization(deployment, secrets),
+        rootKustomization(deployment),
         baseKustomization(deployment, resources, configuration, hasNamespace),
         ...resources,
         ...configuration,
         ...(monitoring && !hasPrometheusOperator(deployment) ? monitoringParts(deployment) : []),
-        ...secrets,
+        ...passwordFiles(),
         { path: 'secrets/.gitignore', text: '*\n' },
       ],
       byHand: [
@@ -55,6 +55,7 @@ export const kubernetes: Format = {
       next: [...steps.next, `kubectl apply -k ${folder}`, `kubectl get pods --namespace ${deployment.name} --watch`],
     };
   },
+  stack: inCluster('base/servers.yaml', 'base/server'),
   certificates: async (deployment, kept) =>
     rendersCertificate(deployment)
       ? certificateFiles(deployment.name, hostNames({ ...deployment, namespace: deployment.name }), kept)

@@ -1,6 +1,7 @@
 import { basename } from 'node:path/posix';
 import type { Deployment } from '../deployment.ts';
 import type { RenderedFile } from '../format.ts';
+import { secretFilesOf } from '../passwords.ts';
 import { yamlText } from '../yaml.ts';
 import { rendersCertificate, servedFiles } from './certificates.ts';
 import { objectLabels } from './labels.ts';
@@ -28,7 +29,7 @@ const file = (path: string, kustomization: Kustomization, comment: string): Rend
 });
 
 /** The kustomization with secrets. It can't be built when their files are missing. */
-export function rootKustomization(deployment: Deployment, secrets: readonly RenderedFile[]): RenderedFile {
+export function rootKustomization(deployment: Deployment): RenderedFile {
   const { passwords, certificate } = namesOf(deployment);
   return file(
     'kustomization.yaml',
@@ -40,7 +41,7 @@ export function rootKustomization(deployment: Deployment, secrets: readonly Rend
       secretGenerator: [
         {
           name: passwords,
-          files: secrets.map(({ path }) => path),
+          files: secretFilesOf(deployment).map((name) => `secrets/${name}`),
           options: { disableNameSuffixHash: true, immutable: true },
         },
         ...(rendersCertificate(deployment)

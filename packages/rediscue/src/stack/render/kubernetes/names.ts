@@ -6,12 +6,13 @@ export interface ClusterDeployment extends Deployment {
 }
 
 /** Names of the objects in a cluster, derived from the stack's name. */
-export const namesOf = ({ name }: Pick<Deployment, 'name'>) => ({
+export const namesOf = ({ name, passwords }: Pick<Deployment, 'name' | 'passwords'>) => ({
   /** The servers, and the Service that gives each of them a name. */
   servers: name,
   sentinels: `${name}-sentinel`,
   configuration: `${name}-configuration`,
-  passwords: `${name}-passwords`,
+  /** A kubelet keeps its copy of an immutable Secret while any pod uses that name, so other passwords get a new one. */
+  passwords: `${name}-passwords${passwords.version > 1 ? `-${passwords.version}` : ''}`,
   certificate: `${name}-certificate`,
   exporter: `${name}-exporter`,
   authority: `${name}-authority`,

@@ -1,6 +1,7 @@
 import type { IPodSpec } from 'kubernetes-models/v1/PodSpec';
 import type { IProbe } from 'kubernetes-models/v1/Probe';
 import type { Deployment } from '../deployment.ts';
+import { stopSeconds } from '../server/times.ts';
 import { type Component, hostsOf, namesOf, ports, selectorLabels } from './names.ts';
 import { quantity } from './quantity.ts';
 
@@ -52,8 +53,7 @@ export const lockedDown = {
 
 export const podOf = (members: Members, deployment: Deployment): IPodSpec => ({
   ...lockedDown.pod({ user, group }),
-  // When a server stops, it waits for its replicas and writes a snapshot.
-  terminationGracePeriodSeconds: 120,
+  terminationGracePeriodSeconds: stopSeconds,
   affinity: apart(selectorLabels(deployment.name, members.component)),
   containers: [containerOf(members, deployment)],
   volumes: volumesOf(members, deployment),

@@ -123,3 +123,40 @@ watch() {
     fi
   done
 }
+
+# A primary that is told to stop lets a replica take over first. The replica waits for all writes.
+leave() {
+  table "$loopback"
+  own=$(printf '%s\n' "$reply" | awk '$3 ~ /myself,master/ && $9 != "" { print $1 }')
+  if [ -z "$own" ]; then return; fi
+  for each in $REDISCUE_NODES; do
+    if [ "$each" = "$self" ]; then continue; fi
+    ask "$each" "INFO replication${line}CLUSTER NODES"
+    case $reply in *master_link_status:up*" myself,slave $own "*) ;; *) continue ;; esac
+    ask "$each" 'CLUSTER FAILOVER' admin
+    # The cluster gives up after five seconds.
+    limit=$(($(date +%s) + 6))
+    while [ "$(date +%s)" -le "$limit" ]; do
+      ask "$loopback" ROLE
+      case $reply in "OK${line}slave"*)
+        say "$each is the primary now."
+        return
+        ;;
+      esac
+      sleep 0.1
+    done
+  done
+  say 'No replica took over.'
+}
+
+# Sets `source` to the primary that this server copies, by its saved cluster table.
+find_source() {
+  source=
+  copied=$(awk '$3 ~ /myself,slave/ { print $4 }' "$REDISCUE_DATA/nodes.conf" 2>/dev/null)
+  if [ -z "$copied" ]; then return; fi
+  for each in $REDISCUE_NODES; do
+    if [ "$each" = "$self" ]; then continue; fi
+    table "$each"
+    if printf '%s\n' "$reply" | grep -q "^$copied .* myself,master "; then source=$each; fi
+  done
+}

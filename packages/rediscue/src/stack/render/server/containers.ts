@@ -1,6 +1,7 @@
 import type { Container } from '../container.ts';
 import type { Deployment } from '../deployment.ts';
-import { secretNames } from '../passwords.ts';
+import { secretFilesOf } from '../passwords.ts';
+import { startSeconds, stopSeconds } from './times.ts';
 
 /** The user of the official images, who owns their data folder. */
 const user = '999:1000';
@@ -19,7 +20,7 @@ export function serverContainers(deployment: Deployment): Container[] {
   const shared = {
     image,
     user,
-    secrets: secretNames,
+    secrets: secretFilesOf(deployment),
     files: [
       { source: 'server', target: configuration },
       ...(tls
@@ -50,8 +51,8 @@ export function serverContainers(deployment: Deployment): Container[] {
       ...member(node, 'start-node.sh', index),
       volumes: [{ name: `${node.host}-data`, target: '/data', sizeBytes: storageBytes }],
       memoryBytes,
-      // It writes a snapshot first.
-      stopSeconds: 60,
+      health: { ...shared.health, startSeconds: startSeconds(deployment) },
+      stopSeconds,
     })),
     ...watchers.map((watcher, index) => ({
       ...member(watcher, 'start-sentinel.sh', nodes.length + index),

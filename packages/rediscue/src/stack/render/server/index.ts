@@ -18,7 +18,7 @@ export function serverFiles(deployment: Deployment): RenderedFile[] {
       ? [
           { path: 'sentinel.conf', text: sentinelConfiguration(deployment) },
           { path: 'sentinel-users.acl', text: usersOf('sentinel', deployment) },
-          script('start-sentinel.sh'),
+          ...['start-sentinel.sh', 'replicated.sh', 'hand-over.sh'].map(script),
         ]
       : []),
   ];

@@ -7,6 +7,7 @@ import type { Format, RenderedFile } from '../format.ts';
 import { passwordFiles } from '../passwords.ts';
 import { sentinelMemory } from '../server/containers.ts';
 import { serverFiles } from '../server/index.ts';
+import { startSeconds } from '../server/times.ts';
 import { unitText } from './units.ts';
 
 const folder = 'deploy/systemd';
@@ -41,11 +42,7 @@ export const systemd: Format = {
         ...serverFiles(deployment).map((file) =>
           isLocal ? { ...file, text: file.text.replace(/^bind .*$/m, 'bind 127.0.0.1 -::1') } : file,
         ),
-        {
-          path: 'install.sh',
-          text: readFileSync(join(import.meta.dirname, 'install.sh'), 'utf8').replace(/^name=.*$/m, `name=${name}`),
-          executable: true,
-        },
+        installer(deployment),
         ...passwordFiles(),
         { path: '.gitignore', text: 'secrets/\n' },
       ],
@@ -58,8 +55,36 @@ export const systemd: Format = {
         : [...hosts.map((host) => `scp -r ${folder} ${host}: && ssh -t ${host} sudo sh systemd/install.sh ${host}`)],
     };
   },
+  stack: {
+    serverFolder: 'server',
+    earlier: (existing, { name, hosts }) => {
+      const [, nodes] = /^REDISCUE_NODES="(.*)"$/m.exec(existing(`machines/${hosts[0]}/node-1.env`) ?? '') ?? [];
+      const unit = existing(`${name}-node@.service`);
+      if (nodes === undefined || unit === null) return null;
+      return { servers: nodes.split(' ').length, tls: unit.includes('REDISCUE_TLS=%d') };
+    },
+    stop: ({ name, hosts }) => {
+      const stop = `sudo systemctl stop '${name}-sentinel@*' '${name}-node@*'`;
+      return hosts.every(isLoopback) ? [stop] : hosts.map((host) => `ssh -t ${host} "${stop}"`);
+    },
+  },
   certificates: async ({ tls, name, hosts }, kept) => (tls ? certificateFiles(name, hosts, kept) : []),
 };
+
+function installer(deployment: Deployment): RenderedFile {
+  const values = {
+    name: deployment.name,
+    members: `'${environments(deployment)
+      .map(({ path }) => path)
+      .join(' ')}'`,
+    start_seconds: startSeconds(deployment),
+  };
+  const text = Object.entries(values).reduce(
+    (filled, [name, value]) => filled.replace(new RegExp(`^${name}=.*$`, 'm'), `${name}=${value}`),
+    readFileSync(join(import.meta.dirname, 'install.sh'), 'utf8'),
+  );
+  return { path: 'install.sh', text, executable: true };
+}
 
 interface Member {
   name: string;

@@ -1,14 +1,19 @@
 #!/bin/sh
 # Installs and starts the services of one machine: sudo sh install.sh MACHINE
-# Run it again after rendering again: it restarts the services of this machine. Do one machine after the other.
+# Run it again after rendering again: it restarts the services of this machine one by one. Do one machine after the other.
 set -eu
 cd "$(dirname "$0")"
+# Rendering fills these in. The folder may still have files of members that were removed.
 name=redis
+members=
+start_seconds=300
 machine=${1:-127.0.0.1}
 if [ ! -d "machines/$machine" ]; then
   echo "There is no machine $machine. Known: $(ls machines | tr '\n' ' ')" >&2
   exit 2
 fi
+own=
+for file in $members; do case $file in "machines/$machine"/*) own="$own $file" ;; esac; done
 # For packages, DESTDIR is set. Then nothing is started.
 root=${DESTDIR:-}
 mkdir -p "$root/etc/rediscue/$name/server" "$root/etc/rediscue/$name/secrets" "$root/etc/systemd/system"
@@ -18,7 +23,7 @@ chmod 700 "$root/etc/rediscue/$name/secrets"
 each_file() {
   for file in server/*; do "$1" 644 "$file" "$root/etc/rediscue/$name/server"; done
   for file in secrets/*; do "$1" 600 "$file" "$root/etc/rediscue/$name/secrets"; done
-  for file in "machines/$machine"/*.env; do "$1" 644 "$file" "$root/etc/rediscue/$name"; done
+  for file in $own; do "$1" 644 "$file" "$root/etc/rediscue/$name"; done
   for file in ./*.service; do "$1" 644 "$file" "$root/etc/systemd/system"; done
 }
 stage() { install -m "$1" "$2" "$3/.${2##*/}.new"; }
@@ -27,11 +32,49 @@ discard() { rm -f "$3/.${2##*/}.new"; }
 trap 'each_file discard' EXIT
 each_file stage
 each_file commit
+for file in "$root/etc/rediscue/$name"/secrets/*.previous; do
+  if [ ! -f "secrets/${file##*/}" ]; then rm -f "$file"; fi
+done
 if [ -n "$root" ]; then exit; fi
-systemctl daemon-reload
-for file in "machines/$machine"/*.env; do
-  member=$(basename "$file" .env)
+
+# member_of FILE: sets `member` and `unit`.
+member_of() {
+  member=$(basename "$1" .env)
   unit="$name-${member%-*}@$member.service"
+}
+
+is_ready() (
+  set -a
+  . "/etc/rediscue/$name/$member.env"
+  REDISCUE_SECRETS=/etc/rediscue/$name/secrets REDISCUE_DATA=/var/lib/rediscue/$name/$member REDISCUE_TLS=
+  if grep -q 'REDISCUE_TLS=%d' "$name-node@.service"; then REDISCUE_TLS=$REDISCUE_SECRETS; fi
+  sh "/etc/rediscue/$name/server/probe.sh" ready > /dev/null 2>&1
+)
+
+systemctl daemon-reload
+for file in $own; do
+  member_of "$file"
   systemctl enable "$unit"
+  # In a new stack, it may have to wait for other machines.
+  if ! systemctl is-active --quiet "$unit" || [ -f "/var/lib/rediscue/$name/$member/waiting" ]; then
+    systemctl restart "$unit"
+    continue
+  fi
   systemctl restart "$unit"
+  limit=$(($(date +%s) + start_seconds))
+  until is_ready; do
+    if [ "$(date +%s)" -ge "$limit" ]; then
+      echo "$unit is not ready after $start_seconds seconds. Don't restart another server yet: journalctl -u $unit" >&2
+      exit 1
+    fi
+    sleep 1
+  done
+done
+# The data of removed members stays in /var/lib/rediscue.
+for file in "/etc/rediscue/$name"/node-*.env "/etc/rediscue/$name"/sentinel-*.env; do
+  case "$own " in *"/${file##*/} "*) continue ;; esac
+  if [ ! -f "$file" ]; then continue; fi
+  member_of "$file"
+  systemctl disable --now "$unit"
+  rm "$file"
 done

@@ -1,11 +1,12 @@
 import type { Deployment } from '../deployment.ts';
-import { secretNames } from '../passwords.ts';
+import { secretFilesOf } from '../passwords.ts';
+import { stopSeconds } from '../server/times.ts';
 
 /** For every service: only the rights that it needs, and a restart when it exits or the machine restarts. */
 const always = `\
 Restart=always
 RestartSec=1
-TimeoutStopSec=60
+TimeoutStopSec=${stopSeconds}
 KillMode=mixed
 LimitNOFILE=65536
 UMask=0077
@@ -45,9 +46,10 @@ interface Unit {
 /**
  * A template: `%i` is the member, `node-1`. systemd reads the passwords and keys, and only this service can see them.
  */
-export function unitText({ name, tls }: Pick<Deployment, 'name' | 'tls'>, { what, script, memoryBytes }: Unit): string {
+export function unitText(deployment: Deployment, { what, script, memoryBytes }: Unit): string {
+  const { name, tls } = deployment;
   const home = `/etc/rediscue/${name}`;
-  const credentials = [...secretNames, ...(tls ? ['ca.crt', 'tls.crt', 'tls.key'] : [])];
+  const credentials = [...secretFilesOf(deployment), ...(tls ? ['ca.crt', 'tls.crt', 'tls.key'] : [])];
   return `\
 [Unit]
 Description=${what} %i of the stack ${name}

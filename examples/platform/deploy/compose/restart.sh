@@ -1,0 +1,10 @@
+#!/bin/sh
+# Restarts a running stack with the present files, one container at a time, so that another server can take over.
+# `docker compose up` would restart all at once, or none: it doesn't notice a change of a mounted file.
+set -eu
+cd "$(dirname "$0")"
+for each in $(docker compose config --services); do
+  docker compose up --detach --no-deps --force-recreate --wait "$each"
+done
+# Last, so that a primary that was removed from the stack finds the others ready to take over.
+docker compose up --detach --no-recreate --remove-orphans

@@ -1,0 +1,96 @@
+import { describe, expect, test } from 'vitest';
+import type { StackSettings } from '../../config/schema/index.ts';
+import { renderChange } from './changes.ts';
+import { deploymentOf } from './deployment-of.ts';
+import type { Format } from './format.ts';
+import { formats } from './formats.ts';
+
+/** An output folder in memory. */
+function folderOf(name: string, settings: StackSettings = {}) {
+  const format = formats.find((each) => each.name === name) as Format;
+  const files = new Map<string, string>();
+  const render = (wanted = settings, isStopped = false) => {
+    const rendered = renderChange(format, deploymentOf(wanted), (path) => files.get(path) ?? null, { isStopped });
+    for (const { path, text, secret, renewed } of rendered.files)
+      if (!secret || renewed || !files.has(path)) files.set(path, text);
+    return rendered;
+  };
+  const retire = (user: string) => {
+    files.set(`secrets/${user}.previous`, files.get(`secrets/${user}`) as string);
+    files.delete(`secrets/${user}`);
+  };
+  render();
+  return { files, render, retire };
+}
+
+describe.each(['compose', 'systemd', 'kubernetes', 'helm'])('%s', (name) => {
+  test.each<[string, StackSettings, StackSettings]>([
+    ['stack.tls', {}, { tls: true }],
+    ['stack.tls', { tls: true, topology: 'cluster' }, { topology: 'cluster' }],
+    ['stack.topology', {}, { topology: 'cluster' }],
+    ['stack.topology', {}, { topology: 'standalone' }],
+    ['stack.topology', { topology: 'standalone' }, { topology: 'cluster' }],
+    ['stack.primaries', { topology: 'cluster' }, { topology: 'cluster', primaries: 4 }],
+    ['stack.replicas', { topology: 'cluster', replicas: 2 }, { topology: 'cluster', replicas: 1 }],
+    ['stack.replicas', {}, { replicas: 1 }],
+  ])('%s from %j to %j needs a stop', (setting, before, after) => {
+    const { render } = folderOf(name, before);
+    expect(() => render(after)).toThrow(setting);
+    expect(render(after, true).next[0]).toMatch(/ (down|stop|delete statefulset) /);
+    expect(() => render(after)).not.toThrow();
+  });
+
+  test.each<[StackSettings, StackSettings]>([
+    [{ tls: true }, { tls: true, quorum: 3, deploy: { monitoring: true } }],
+    [{ replicas: 4, sentinels: 5 }, {}],
+    [{ replicas: 1 }, { replicas: 3 }],
+    [{ topology: 'standalone' }, {}],
+    [{ topology: 'standalone' }, { topology: 'standalone', tls: true }],
+    [
+      { topology: 'cluster', primaries: 4 },
+      { topology: 'cluster', primaries: 4, replicas: 2 },
+    ],
+  ])('%j to %j needs none', (before, after) => {
+    expect(folderOf(name, before).render(after).next.join()).not.toMatch(/ (down|stop|delete) /);
+  });
+
+  test('a password that the servers use themselves only changes while they accept the old one', () => {
+    const { files, render } = folderOf(name);
+    const old = files.get('secrets/replication') as string;
+    files.set('secrets/replication', 'another');
+    expect(() => render()).toThrow('secrets/replication has changed');
+    files.set('secrets/replication.previous', 'wrong');
+    expect(() => render()).toThrow('secrets/replication has changed');
+    files.set('secrets/replication.previous', `${old}\n`);
+    const { byHand, files: rendered } = render();
+    expect(byHand.join()).toContain('delete secrets/replication.previous');
+    // With Helm, the Secret is created from the whole folder.
+    if (name !== 'helm')
+      expect(rendered.some(({ text, secret }) => !secret && text.includes('secrets/replication.previous'))).toBe(true);
+  });
+
+  test("the app's password can be revoked at once, with a warning", () => {
+    const { files, render } = folderOf(name);
+    files.delete('secrets/app');
+    expect(render().byHand.join()).toContain('old password stops working');
+    expect(render().byHand.join()).not.toContain('old password');
+  });
+});
+
+test.each([
+  ['kubernetes', 'base/servers.yaml'],
+  ['helm', 'chart/templates/servers.yaml'],
+])('%s: each change of passwords renames the Secret, and a fresh clone does not', (name, path) => {
+  const { files, render, retire } = folderOf(name);
+  const secret = () => render() && /-(passwords[-\d]*)/.exec(files.get(path) ?? '')?.[1];
+  expect(secret()).toBe('passwords');
+  files.delete('secrets/.checksums');
+  expect(secret()).toBe('passwords');
+  files.delete('secrets/.checksums');
+  retire('admin');
+  expect([secret(), secret()]).toEqual(['passwords-2', 'passwords-2']);
+  files.delete('secrets/admin.previous');
+  expect(secret()).toBe('passwords-3');
+  for (const each of files.keys()) if (each.startsWith('secrets/')) files.delete(each);
+  expect(secret()).toBe('passwords-3');
+});

@@ -1,0 +1,111 @@
+import type { Topology } from '../stack.ts';
+import type { Deployment } from './deployment.ts';
+import { renderErrors } from './errors.ts';
+import type { EarlierStack, Format, Rendered, SecretReader, StackFormat } from './format.ts';
+import { checksumsFile, type PasswordChanges, passwordChanges } from './passwords.ts';
+
+/**
+ * Renders into a folder whose stack may be running. Throws `render/needs-stop` for a change that can't be made one
+ * server at a time, unless the user stops the stack for it.
+ */
+export function renderChange(
+  format: Format,
+  description: Deployment,
+  existing: SecretReader,
+  { isStopped = false } = {},
+): Rendered {
+  const { stack } = format;
+  if (stack === undefined) return format.render(description, existing);
+  const earlier = stack.earlier(existing, description);
+  const passwords = passwordChanges(existing);
+  const version = (earlier?.passwordsVersion ?? 1) + (earlier !== null && passwords.isChanged ? 1 : 0);
+  const deployment = { ...description, passwords: { version, previous: passwords.previous } };
+  const rendered = format.render(deployment, existing);
+  const files = [...rendered.files, checksumsFile(deployment, rendered.files, existing)];
+  if (earlier === null) return { ...rendered, files };
+
+  const obstacle = obstacleOf(shapeOf(earlier, stack, existing), deployment, passwords);
+  if (obstacle !== null && !isStopped) throw renderErrors.needsStop(obstacle);
+  return {
+    files,
+    byHand: [
+      ...rendered.byHand,
+      ...passwordSteps(passwords),
+      ...(earlier.tls === deployment.tls
+        ? []
+        : [`Switch TLS ${deployment.tls ? 'on' : 'off'} in your app when the servers start again.`]),
+      ...(obstacle === null ? (stack.rollingSteps?.(deployment, earlier) ?? []) : []),
+    ],
+    next: [...(obstacle === null ? [] : stack.stop(deployment)), ...rendered.next],
+  };
+}
+
+interface Shape extends EarlierStack {
+  topology: Topology;
+  primaries: number;
+}
+
+function shapeOf(earlier: EarlierStack, { serverFolder }: StackFormat, existing: SecretReader): Shape {
+  if (!/^cluster-enabled yes$/m.test(existing(`${serverFolder}/redis.conf`) ?? ''))
+    return { ...earlier, topology: earlier.servers > 1 ? 'replicated' : 'standalone', primaries: 1 };
+  const [, primaries = '3'] = /^primaries=(\d+)$/m.exec(existing(`${serverFolder}/cluster.sh`) ?? '') ?? [];
+  return { ...earlier, topology: 'cluster', primaries: Number(primaries) };
+}
+
+const moveData =
+  'Render a second stack with another stack.deploy.name into another folder (--out), and move the data with ' +
+  '`rediscue backup create` and `rediscue backup restore`. If this stack has never run, add --stopped.';
+const stopFirst = 'Add --stopped. It prints the commands that stop the stack and start it again with its data.';
+
+/** The first reason why the servers can't restart one by one, and what to do instead. */
+function obstacleOf(
+  earlier: Shape,
+  { topology, primaries, replicas, tls }: Deployment,
+  { revoked }: PasswordChanges,
+): { why: string; right: string } | null {
+  const servers = primaries * (1 + replicas);
+  if (earlier.topology !== topology && (earlier.topology !== 'standalone' || topology === 'cluster'))
+    return { why: `stack.topology: a ${earlier.topology} stack can't become a ${topology} one`, right: moveData };
+  if (earlier.primaries !== primaries)
+    return {
+      why: `stack.primaries: the cluster has ${earlier.primaries}, and rendering doesn't move keys to other primaries`,
+      right: moveData,
+    };
+  if (topology === 'cluster' && servers < earlier.servers)
+    return { why: 'stack.replicas: the removed servers may hold all copies of some keys', right: moveData };
+  // A single server can't restart without an outage anyway.
+  if (earlier.servers === 1) return null;
+  if (earlier.tls !== tls)
+    return { why: "stack.tls: servers with TLS and servers without it can't connect to each other", right: stopFirst };
+  if (earlier.servers > 2 && servers === 2)
+    return {
+      why: 'stack.replicas: the running primary would refuse writes while its only replica restarts',
+      right: `Make sure that one of the first two servers is the primary. ${stopFirst}`,
+    };
+  const [user] = revoked.filter((name) => name !== 'app');
+  if (user === undefined) return null;
+  return {
+    why: `secrets/${user} has changed, and the running servers only know the old password`,
+    right:
+      `Put the old password into secrets/${user}.previous, and render again: then both work while the servers ` +
+      'restart. Or add --stopped, and stop the stack first.',
+  };
+}
+
+function passwordSteps({ previous, revoked }: PasswordChanges): string[] {
+  const files = previous.map((name) => `secrets/${name}.previous`).join(', ');
+  return [
+    ...(revoked.includes('app')
+      ? [
+          "Your app's old password stops working as the servers restart. To keep it until the app has the new one, " +
+            'put it into secrets/app.previous and render again.',
+        ]
+      : []),
+    ...(previous.length === 0
+      ? []
+      : [
+          'The old passwords still work. When all servers and Sentinels have restarted and every client has the new ' +
+            `ones, delete ${files}, render again, and apply that too.`,
+        ]),
+  ];
+}
