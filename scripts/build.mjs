@@ -45,6 +45,7 @@ const parts = {
   'cloud-google': source('diagnose/cloud/google/index.ts'),
   'cloud-aws': source('diagnose/cloud/aws/index.ts'),
   'cloud-azure': source('diagnose/cloud/azure/index.ts'),
+  'cloud-tokens': source('diagnose/tokens/from-provider.ts'),
   'cloud-railway': source('diagnose/cloud/railway/index.ts'),
   'cloud-upstash': source('diagnose/cloud/upstash/index.ts'),
   'cloud-redis-cloud': source('diagnose/cloud/redis-cloud/index.ts'),

@@ -5,6 +5,7 @@ import { printable } from '../common/printable.ts';
 import { hideSecrets, rememberSecretsIn } from '../common/secrets/known-secrets.ts';
 import { version } from '../common/version.ts';
 import type { Answer } from '../watch/agent/session-messages.ts';
+import { askingToAllow, withoutAllowOption } from './allow-commands.ts';
 import { readCall } from './arguments.ts';
 import { budget, withBudget } from './budget-option.ts';
 import type { Call, Command, Outcome, World } from './command.ts';
@@ -93,13 +94,14 @@ async function run(argv: readonly string[], world: World, onCommand: (command: C
   }
   const { rest } = called;
   onCommand(command);
-  return call(command, rest, world);
+  return askingToAllow(() => call(command, rest, world), world);
 }
 
 /** They start or use the local stack, which Windows can't run. */
 const stackCommands = new Set(['up', 'status', 'exec', 'cli', 'logs', 'connect', 'failover', 'down', 'watch unit']);
 
-async function call(command: Command, rest: readonly string[], world: World): Promise<Outcome> {
+async function call(command: Command, given: readonly string[], around: World): Promise<Outcome> {
+  const { words: rest, world } = withoutAllowOption(given, around);
   const read = readCall(command, rest);
   if (read === 'help') return { status: 0, stdout: commandHelp(command, await world.commands(), world.stdout) };
   if (stackCommands.has(command.name)) refuseOnWindows(`\`rediscue ${command.name}\``);

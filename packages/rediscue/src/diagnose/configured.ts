@@ -13,7 +13,7 @@ export function configuredTargets(
   config: Config,
   around: Around,
   model: ProjectModel,
-): { target: Target; declared: DeclaredTarget | null }[] {
+): { name: string; target: Target; declared: DeclaredTarget | null }[] {
   const found = names.flatMap((name) => {
     // The password may be set only where the application's own declaration has it.
     const variable = (variableName: string) => around.variable(variableName) ?? passwordNamed(variableName, model);
@@ -126,7 +126,13 @@ function completedBy(twin: Target, target: Target, hasTls: boolean): Target {
     database,
     sentinelCredentials: parts.sentinelCredentials ?? twin.sentinelCredentials,
   });
-  return { ...built, fact: { ...built.fact, adminGiven: target.fact.adminGiven }, admin: target.admin };
+  const { credentialsProvider } = twin.fact;
+  const fact = {
+    ...built.fact,
+    adminGiven: target.fact.adminGiven,
+    ...(credentialsProvider && { credentialsProvider }),
+  };
+  return { ...built, fact, admin: target.admin };
 }
 
 /** A password that a container is given under that name. */

@@ -8,6 +8,7 @@ import { behindProxy, type OwnStack, withStack } from './own-stack.ts';
 import type { Cluster } from './probes/kubernetes/cluster.ts';
 import { type ProjectFiles, readProjectFiles } from './project-files.ts';
 import type { DiagnoseRequest } from './request.ts';
+import { withToken } from './tokens/index.ts';
 
 /** What is to be checked, and what the files say beside it. */
 export interface ChosenTargets extends Omit<ProjectFiles, 'model' | 'opened'>, Partial<Pick<ProjectFiles, 'opened'>> {
@@ -39,19 +40,26 @@ export async function targetsOf(
   const files = await readProjectFiles(request, cluster, signal);
   if (!config || configured.length === 0) return declaredIn(files, cluster, ownStack);
   const chosen = named.length === 0 ? configured : named.filter((text) => configured.includes(text));
-  return configuredIn(files, config, chosen, typed, request);
+  return configuredIn(files, config, chosen, typed, request, signal);
 }
 
 /** Targets of rediscue.yaml. Who names some of them asks about nothing else. */
-function configuredIn(
+async function configuredIn(
   { model, layers, notChecked, opened }: ProjectFiles,
   config: Config,
   names: readonly string[],
   typed: readonly Target[],
   { targets: named, environment, project }: DiagnoseRequest,
-): ChosenTargets {
+  signal: AbortSignal,
+): Promise<ChosenTargets> {
   const variable = variablesOf(environment, layers);
   const configured = configuredTargets(names, config, { folder: project, environment, variable }, model);
+  for (const each of configured) {
+    const target = await withToken(each.name, each.target, config, { folder: project, environment }, signal);
+    if (target === each.target) continue;
+    each.target = target;
+    each.declared &&= { ...each.declared, target, isLoginUnknown: false };
+  }
   const isWhole = named.length === 0;
   return {
     targets: [...configured.map(({ target }) => target), ...typed],

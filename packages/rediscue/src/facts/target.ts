@@ -85,6 +85,10 @@ export const TargetFact = z.object({
   ),
   clientCertificate: z.object({ given: z.boolean(), file: z.string().nullable() }),
   authority: z.object({ given: z.boolean(), file: z.string().nullable() }),
+  /** The password is a token from this source, as a noun phrase. */
+  passwordFrom: z.string().optional(),
+  /** It has no password in any file, and here the app's code gives its client a credentials provider. */
+  credentialsProvider: FilePlace.optional(),
   /** A second credential with more rights (`REDIS_ADMIN_URL`) was given for this target. */
   adminGiven: z.boolean().default(false),
   /**

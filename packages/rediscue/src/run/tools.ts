@@ -1,7 +1,7 @@
 import { duration } from '../common/duration.ts';
 import { errors } from '../common/errors.ts';
+import { type Finished, runProgram } from '../common/run-program.ts';
 import type { Target } from '../redis/target/index.ts';
-import { type Finished, runProgram } from './program.ts';
 import { type HeldServers, type RunServer, RunServers } from './server.ts';
 
 /** What operations may use. Everything ends with `signal`. */

@@ -1,6 +1,6 @@
+import { runProgram } from '../common/run-program.ts';
 import { hideSecrets } from '../common/secrets/known-secrets.ts';
 import { milliseconds } from '../common/text/layout.ts';
-import { runProgram } from '../run/program.ts';
 import { CheckFailed } from './proof.ts';
 import type { Subject } from './subject.ts';
 import type { UsedRedis } from './used-redis.ts';

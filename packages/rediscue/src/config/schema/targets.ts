@@ -32,7 +32,7 @@ const Tls = z
 
 /** The one of these that is given says where the server is. */
 const placeKeys = ['url', 'urlEnv', 'host', 'sentinels', 'nodes'] as const;
-const passwordKeys = ['passwordEnv', 'passwordFile', 'password'] as const;
+const passwordKeys = ['passwordEnv', 'passwordFile', 'password', 'passwordCommand', 'passwordFrom'] as const;
 
 const TargetSettings = z
   .strictObject(
@@ -79,6 +79,28 @@ const TargetSettings = z
       password: text('a text, in quotation marks where it looks like a number')
         .optional()
         .meta({ description: 'The password. Better: passwordEnv or passwordFile.' }),
+      passwordCommand: text('a shell command')
+        .optional()
+        .meta({
+          description:
+            'A shell command that prints the password or a token. It runs again before the token expires. You have ' +
+            'to allow it once.',
+          examples: ['vault kv get -field=password secret/redis'],
+        }),
+      passwordFrom: z
+        .enum(['aws-iam', 'microsoft-entra', 'google-iam'], { error: 'aws-iam, microsoft-entra or google-iam' })
+        .optional()
+        .meta({
+          description: "Log in with a token of this machine's cloud login. You have to allow it once.",
+          examples: ['aws-iam'],
+        }),
+      cacheName: text('the name of a cache')
+        .optional()
+        .meta({ description: "With `passwordFrom: aws-iam`: the name of the cache, if the host doesn't show it." }),
+      serverless: flag().optional().meta({
+        description: "With `passwordFrom: aws-iam`: it is a serverless cache, if the host doesn't show that.",
+        default: false,
+      }),
       sentinelUsername: text('a text')
         .optional()
         .meta({ description: 'The ACL user for the Sentinels, if they need another one.' }),
@@ -111,6 +133,9 @@ const TargetSettings = z
     if (second !== undefined) issue([second], `removed, because ${first} is set too`);
     const [, again] = passwordKeys.filter((key) => target[key] !== undefined);
     if (again !== undefined) issue([again], `removed: use only one of ${passwordKeys.join(', ')}`);
+    for (const key of ['cacheName', 'serverless'] as const)
+      if (target[key] !== undefined && target.passwordFrom !== 'aws-iam')
+        issue([key], 'removed, or used together with passwordFrom: aws-iam');
     if (first !== undefined && target.port !== undefined && target.host === undefined)
       issue(['port'], 'removed, or used together with host');
     if (first !== undefined && target.primary !== undefined && target.sentinels === undefined)

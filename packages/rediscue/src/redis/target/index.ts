@@ -23,5 +23,7 @@ export {
   reachedPort,
   type Target,
   type TlsFiles,
+  type TokenProvider,
+  type TokenSource,
 } from './types.ts';
 export { readDatabase } from './where.ts';

@@ -30,6 +30,30 @@ export interface Rival extends Omit<RivalsFact['overridden'][number], 'name'> {
 export interface Credentials {
   username: string | null;
   password: string | null;
+  /** The password is a token that expires, and this gives the next one. */
+  source?: TokenSource;
+}
+
+export type TokenProvider = 'aws-iam' | 'microsoft-entra' | 'google-iam';
+
+/** Plain data, so that it can go from one process of the agent to another. */
+export interface TokenSource {
+  from:
+    | { command: string }
+    | {
+        provider: TokenProvider;
+        cacheName: string | null;
+        serverless: boolean;
+        scope: { profile?: string | undefined; region?: string | undefined; subscription?: string | undefined };
+      };
+  /** Its name in rediscue.yaml. */
+  target: string;
+  /** All addresses that get the token, as a text. */
+  server: string;
+  host: string;
+  username: string | null;
+  folder: string;
+  environment: Readonly<Record<string, string | undefined>>;
 }
 
 /** Paths, as given; `serverName` null means: the host of the endpoint. */

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { quoted } from '../../common/quoted.ts';
+import type { Finished } from '../../common/run-program.ts';
 import { runErrors } from '../errors.ts';
 import { defineOperation } from '../operation.ts';
-import type { Finished } from '../program.ts';
 
 const Words = z.array(z.string()).min(1);
 const Input = z.object({

@@ -1,6 +1,6 @@
+import { runProgram } from '../../common/run-program.ts';
 import { rememberSecret } from '../../common/secrets/known-secrets.ts';
 import type { AppUserSettings } from '../../config/schema/verify-browser.ts';
-import { runProgram } from '../../run/program.ts';
 import { withSecrets } from '../../watch/notices/channels.ts';
 import { CheckFailed } from '../proof.ts';
 import type { Subject } from '../subject.ts';

@@ -1,6 +1,6 @@
 import { addressText, parseAddress } from '../../common/address.ts';
+import { runProgram } from '../../common/run-program.ts';
 import type { VerifySettings } from '../../config/schema/index.ts';
-import { runProgram } from '../../run/program.ts';
 import { CheckFailed } from '../proof.ts';
 import type { Subject } from '../subject.ts';
 

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseDuration } from '../../common/duration.ts';
+import { runProgram } from '../../common/run-program.ts';
 import { milliseconds } from '../../common/text/layout.ts';
-import { runProgram } from '../../run/program.ts';
 import { CheckFailed } from '../proof.ts';
 import type { Subject } from '../subject.ts';
 

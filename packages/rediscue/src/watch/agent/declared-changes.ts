@@ -35,6 +35,6 @@ function declaredIn({ target: { fact, credentials } }: ProjectTarget): [source: 
     place === null ? [] : [`${name ?? 'Redis'} in ${place.file}`],
   );
   const address = JSON.stringify([fact.kind, fact.addresses, fact.path, fact.database]);
-  const login = JSON.stringify(credentials);
+  const login = JSON.stringify(credentials.source?.from ?? credentials);
   return files.length === 0 ? [] : [[[...new Set(files)].join(' and '), { target: fact.name, address, login }]];
 }

@@ -236,7 +236,8 @@ const connectionOf = ({ endpoint, target, isSentinel, isAbsent }: Planned): stri
     endpoint.host,
     endpoint.port,
     endpoint.path,
-    target.credentials,
+    // A probe renews its token itself.
+    target.credentials.source ?? target.credentials,
     target.sentinelCredentials,
     target.admin,
     target.tls,

@@ -17,6 +17,7 @@ const reasonTexts: Readonly<Record<FailureReason, string>> = {
   'password-missing': 'it needs a password',
   'password-rejected': 'it refuses the password',
   'password-withheld': 'this may be another server, so it got no password',
+  'no-token': "Rediscue can't get a new token for it",
   'too-many-clients': 'it has too many clients',
   'protected-mode': 'it only accepts clients on its own machine',
   'no-answer': 'no answer',

@@ -20,6 +20,7 @@ export type FailureReason =
   | 'password-missing'
   | 'password-rejected'
   | 'password-withheld'
+  | 'no-token'
   | 'too-many-clients'
   | 'protected-mode'
   // It was reached, and takes no commands

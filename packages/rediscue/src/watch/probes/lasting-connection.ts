@@ -1,4 +1,5 @@
 import { watchName } from '../../diagnose/probes/server/own-traces.ts';
+import { withFreshToken } from '../../diagnose/tokens/renew.ts';
 import { type Connection, ConnectionLost } from '../../redis/index.ts';
 import type { Endpoint, Target } from '../../redis/target/index.ts';
 import { type FailureReason, failure, type ProbeFailure } from './failure.ts';
@@ -32,6 +33,8 @@ export class LastingConnection {
   #openedAt = 0;
   #rejected: { failure: ProbeFailure; until: number } | null = null;
   #adminRejectedUntil = 0;
+  /** Of the last login. */
+  #password: string | null;
   /** How long the last connecting took. */
   connectMs: number | null = null;
   /** How many commands the last connecting took. */
@@ -42,6 +45,7 @@ export class LastingConnection {
   constructor(options: LastingOptions, rights: Rights) {
     this.#options = options;
     this.#rights = rights;
+    this.#password = options.target.credentials.password;
   }
 
   get current(): Connection | null {
@@ -63,14 +67,31 @@ export class LastingConnection {
    */
   async renew(): Promise<ProbeFailure | null> {
     const began = performance.now();
-    if (this.current !== null && began - this.#openedAt < this.#options.renewMs()) return this.#expired();
+    const target = await this.#withToken(false);
+    // A server may close a connection when its token expires.
+    const isSameLogin = target === null || target.credentials.password === this.#password;
+    const isRecent = began - this.#openedAt < this.#options.renewMs();
+    if (this.current !== null && isRecent && isSameLogin) return this.#expired();
+    if (target === null) return failure('no-token');
+    if (!isSameLogin) this.#rejected = null;
     const rejected = this.#rejected !== null && began < this.#rejected.until ? this.#rejected.failure : null;
-    const opened = await openConnection({
-      ...this.#options,
-      signal: this.signal,
-      logsIn: rejected === null,
-      usesAdmin: began >= this.#adminRejectedUntil,
-    });
+    const open = (login: Target) => {
+      this.#password = login.credentials.password;
+      const usesAdmin = began >= this.#adminRejectedUntil;
+      return openConnection({
+        ...this.#options,
+        target: login,
+        signal: this.signal,
+        logsIn: rejected === null,
+        usesAdmin,
+      });
+    };
+    let opened = await open(target);
+    if ('reason' in opened && opened.reason === 'password-rejected') {
+      // A token that doesn't say when it expires may just have done so.
+      const next = await this.#withToken(true);
+      if (next !== null && next.credentials.password !== this.#password) opened = await open(next);
+    }
     if ('reason' in opened) {
       if (opened.reason === 'password-rejected') this.#rejected = { failure: opened, until: began + rejectedMs };
       return opened;
@@ -93,6 +114,13 @@ export class LastingConnection {
     this.connectMs = this.#openedAt - began;
     this.certificateUntil = certificateUntil;
     return this.#expired();
+  }
+
+  /** The target with a token that is valid now; null if it needs one, and there is none. */
+  async #withToken(isRefused: boolean): Promise<Target | null> {
+    const { target } = this.#options;
+    const tried = { ...target, credentials: { ...target.credentials, password: this.#password } };
+    return withFreshToken(tried, this.signal, isRefused).catch(() => null);
   }
 
   /** Gives the connection its name, by which our other commands know it. Null when the server lets it in. */

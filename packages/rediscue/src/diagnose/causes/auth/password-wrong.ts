@@ -78,6 +78,18 @@ export default defineCause({
     if (seen && !(seen.exists && seen.enabled)) return null;
     const declared = at.target.declared;
     const user = declared?.username ?? 'default';
+    if (declared?.passwordFrom !== undefined)
+      return {
+        ...inSettings(at, 'password'),
+        summary: `${at.subject} refuses the token of ${declared.passwordFrom} for user ${user}.`,
+        why: `${at.subject} refuses the login`,
+        evidence: ['auth', 'target'],
+        remedies: correct(
+          at.target,
+          'Check the user name, and that the identity behind the token may connect to this cache',
+          { part: 'username' },
+        ),
+      };
     const from = sourceText(at.target, 'password');
     const altered = problemsOf(at.target, 'altered-value').find(({ part }) => part === 'password');
     const padded =
@@ -149,6 +161,11 @@ export default defineCause({
         name: 'the application reads another password than its file seems to say',
         facts: { ...loginRefused('rejected'), target: { problems: [unquoted] } },
         says: 'without quotes',
+      },
+      {
+        name: 'a token is refused',
+        facts: { ...loginRefused('rejected'), target: { passwordFrom: 'your AWS IAM login' } },
+        says: 'refuses the token of your AWS IAM login',
       },
       {
         name: 'the answer of old versions',

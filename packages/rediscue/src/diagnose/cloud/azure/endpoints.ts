@@ -10,7 +10,7 @@ export interface Endpoints {
   vaultSuffix: string;
 }
 
-export type Audience = 'resources' | 'vaults';
+export type Audience = 'resources' | 'vaults' | 'redis';
 
 /** What one kind of login knows. */
 export interface Source extends Endpoints {
@@ -49,4 +49,8 @@ export async function endpointsOfClient(around: Around): Promise<Endpoints> {
 
 /** What a token is asked for. */
 export const audienceOf = (audience: Audience, { resourceManager, vaultSuffix }: Endpoints): string =>
-  audience === 'resources' ? resourceManager : `https://${vaultSuffix.replace(/^\./, '')}`;
+  ({
+    resources: resourceManager,
+    vaults: `https://${vaultSuffix.replace(/^\./, '')}`,
+    redis: 'https://redis.azure.com',
+  })[audience];

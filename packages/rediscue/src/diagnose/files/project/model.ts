@@ -14,6 +14,7 @@ import { clientOf, tellWhatClientsDo } from './clients-of-target.ts';
 import { clientsWithoutPassword } from './clients-without-password.ts';
 import { clustersWithoutPolicies } from './clusters-without-policies.ts';
 import { type Consumer, consumersOf, lacksEnvFile, type Running } from './consumers.ts';
+import { credentialsProviderOf } from './credentials-provider.ts';
 import type { DeclaredTarget, ProjectModel } from './declared-target.ts';
 import { documentedForms } from './documented-forms.ts';
 import { doubtAbout, ownAuthority } from './doubts.ts';
@@ -192,8 +193,9 @@ function declared(
       ...(usesChannels(consumer, files) && { usesChannels: true }),
     },
   };
+  const credentialsProvider = target.credentials.password === null ? credentialsProviderOf(consumer, files) : null;
   return {
-    target,
+    target: credentialsProvider === null ? target : { ...target, fact: { ...target.fact, credentialsProvider } },
     consumers: [fact],
     server: behind?.program ?? null,
     runs: consumer.runs,

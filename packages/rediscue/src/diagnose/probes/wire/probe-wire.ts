@@ -2,6 +2,7 @@ import type { Socket } from 'node:net';
 import type { SpeakFact } from '../../../facts/index.ts';
 import { ConnectionLost } from '../../../redis/index.ts';
 import { type Endpoint, reachedPort, type Target } from '../../../redis/target/index.ts';
+import { withFreshToken } from '../../tokens/renew.ts';
 import type { ProbeContext } from '../context.ts';
 import type { Reached, WireProbe } from '../interface.ts';
 import { withheldLogin } from './auth.ts';
@@ -27,7 +28,7 @@ const nothing: Reached = {
 
 /** Connects as the application does, and stops where its client would. Each stage records one fact. */
 export const probeWire: WireProbe = async (endpoint, declared, context) => {
-  const target = entitled(endpoint, declared);
+  const target = entitled(endpoint, await withFreshToken(declared, context.signal));
   const { socket: plain, rttMs, remoteAddress, localAddress } = await reach(endpoint, target, context);
   if (!plain) return { ...nothing, remoteAddress, localAddress };
   const addresses = { remoteAddress, localAddress: plain.localAddress ?? null };

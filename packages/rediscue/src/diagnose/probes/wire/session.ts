@@ -5,7 +5,7 @@ import { type Connection, ConnectionLost, RedisError, text } from '../../../redi
 import type { Credentials } from '../../../redis/target/index.ts';
 import type { Reached } from '../interface.ts';
 import { noteStall } from '../stall.ts';
-import { authenticate, hasNone, type LoggedIn, userFrom, withoutLogin } from './auth.ts';
+import { authenticate, hasNone, type LoggedIn, userFrom, withheldLogin, withoutLogin } from './auth.ts';
 import { openAgain } from './login.ts';
 import type { OwnTls } from './own-files.ts';
 import { errorCode, replyText } from './reply-text.ts';
@@ -138,6 +138,15 @@ async function logIn(
       ready: true,
     };
   const known = withoutLogin(open, given, true);
+  const provider = stage.target.fact.credentialsProvider;
+  if (known?.outcome === 'missing' && provider !== undefined) {
+    stage.context.skip(
+      `${stage.target.fact.name} with your app's credentials`,
+      `the app gets them from a credentials provider (${provider.file}:${provider.line}). To log in the same way, ` +
+        'set `passwordFrom` or `passwordCommand` for this target in rediscue.yaml',
+    );
+    return { fact: withheldLogin(false), ready: false };
+  }
   if (known) return { fact: known, ready: open };
   return authenticate(connection, open, given, () => stage.deadline(1), stage.context.signal);
 }

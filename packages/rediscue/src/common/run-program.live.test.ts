@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runProgram } from './program.ts';
+import { runProgram } from './run-program.ts';
 
 const { signal } = new AbortController();
 const shell = (line: string, given = {}) => runProgram(['sh', '-c', line], '.', signal, given);

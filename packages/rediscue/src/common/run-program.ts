@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { refuseOnWindows } from '../common/os/windows.ts';
+import { refuseOnWindows } from './os/windows.ts';
 
 const lastWordsMs = 1000;
 
