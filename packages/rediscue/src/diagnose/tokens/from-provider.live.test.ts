@@ -21,7 +21,7 @@ test('the token of AWS is signed for the cache, its region and the user', async 
   expect(await tokenOf('aws-iam', 'shop-x4k2ab.serverless.euc1.cache.amazonaws.com', keys)).toBe(
     'shop/?Action=connect&ResourceType=ServerlessCache&User=app&X-Amz-Algorithm=AWS4-HMAC-SHA256&X-Amz-Credential=' +
       'AKIDEXAMPLE%2F20261201%2Feu-central-1%2Felasticache%2Faws4_request&X-Amz-Date=20261201T100000Z&' +
-      'X-Amz-Expires=900&X-Amz-Signature=SIGNATURE&X-Amz-SignedHeaders=host',
+      'X-Amz-Expires=900&X-Amz-Signature=798b23ee3b6d0158ece57f6381f4a7de0d49b384fc92c5fe82784229a8295cb6&' + 'X-Amz-SignedHeaders=host',
   );
   expect(await tokenOf('aws-iam', 'clustercfg.shop.x4k2ab.memorydb.eu-west-1.amazonaws.com', keys)).toMatch(
     /^shop\/\?Action=connect&User=app&.*eu-west-1%2Fmemorydb%2F/,
