@@ -8,7 +8,7 @@ import { behindProxy, type OwnStack, withStack } from './own-stack.ts';
 import type { Cluster } from './probes/kubernetes/cluster.ts';
 import { type ProjectFiles, readProjectFiles } from './project-files.ts';
 import type { DiagnoseRequest } from './request.ts';
-import { withToken } from './tokens/index.ts';
+import { withToken } from './with-token.ts';
 
 /** What is to be checked, and what the files say beside it. */
 export interface ChosenTargets extends Omit<ProjectFiles, 'model' | 'opened'>, Partial<Pick<ProjectFiles, 'opened'>> {

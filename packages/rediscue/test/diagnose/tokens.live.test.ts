@@ -92,9 +92,13 @@ test.each([
     token = await issue(newToken());
     await server.call('ACL', 'SETUSER', 'app', `<${old}`);
     const before: string[] = (await probes()) ?? [];
-    await eventually('it logs in with the new token', async () => (await probes())?.some((id) => !before.includes(id)), {
-      everyMs: 200,
-    });
+    await eventually(
+      'it logs in with the new token',
+      async () => (await probes())?.some((id) => !before.includes(id)),
+      {
+        everyMs: 200,
+      },
+    );
   }
   const file = join(folder, 'messages.jsonl');
   expect(printed + (existsSync(file) ? readFileSync(file, 'utf8') : '')).not.toMatch(/refuses|can't write|password/i);
@@ -105,7 +109,10 @@ test('an app with a credentials provider is not called broken', async () => {
   writeFileSync(join(folder, 'rediscue.yaml'), '');
   writeFileSync(join(folder, '.env'), `REDIS_URL=redis://127.0.0.1:${server.port}\n`);
   const app = (options: string) =>
-    writeFileSync(join(folder, 'app.js'), `import { createClient } from 'redis';\ncreateClient({ ${options} }).connect();\n`);
+    writeFileSync(
+      join(folder, 'app.js'),
+      `import { createClient } from 'redis';\ncreateClient({ ${options} }).connect();\n`,
+    );
   app('url: process.env.REDIS_URL, credentialsProvider');
   expect(await run('diagnose -v')).toEqual(ends(3, /credentials provider\s+\(app\.js:2\)/));
   app('url: process.env.REDIS_URL');

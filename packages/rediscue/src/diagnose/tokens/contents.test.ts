@@ -15,11 +15,13 @@ test('a web token says when it expires, and whose it is', () => {
 });
 
 test('of a signed URL, only the signature is secret', () => {
-  expect(contentsOf('shop/?Action=connect&X-Amz-Date=20261201T100000Z&X-Amz-Expires=900&X-Amz-Signature=f00d')).toEqual({
-    expiresAt: Date.parse('2026-12-01T10:15:00Z'),
-    objectId: null,
-    secret: 'f00d',
-  });
+  expect(contentsOf('shop/?Action=connect&X-Amz-Date=20261201T100000Z&X-Amz-Expires=900&X-Amz-Signature=f00d')).toEqual(
+    {
+      expiresAt: Date.parse('2026-12-01T10:15:00Z'),
+      objectId: null,
+      secret: 'f00d',
+    },
+  );
 });
 
 test('any text is a password, and gives no impossible time', () => {

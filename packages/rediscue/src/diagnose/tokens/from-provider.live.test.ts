@@ -7,7 +7,12 @@ import { googleCloud } from '../cloud/google/google-cloud.fixture.ts';
 import { token as googleToken } from '../cloud/google/project.fixture.ts';
 import { tokenOfProvider } from './from-provider.ts';
 
-function tokenOf(provider: TokenProvider, host: string, environment: Record<string, string | undefined>, username = 'app') {
+function tokenOf(
+  provider: TokenProvider,
+  host: string,
+  environment: Record<string, string | undefined>,
+  username = 'app',
+) {
   const from = { provider, cacheName: null, serverless: false, scope: {} };
   const source = { from, target: 'shop', server: host, host, username, folder: '.', environment };
   return tokenOfProvider(from, source, AbortSignal.timeout(60_000));
@@ -21,7 +26,8 @@ test('the token of AWS is signed for the cache, its region and the user', async 
   expect(await tokenOf('aws-iam', 'shop-x4k2ab.serverless.euc1.cache.amazonaws.com', keys)).toBe(
     'shop/?Action=connect&ResourceType=ServerlessCache&User=app&X-Amz-Algorithm=AWS4-HMAC-SHA256&X-Amz-Credential=' +
       'AKIDEXAMPLE%2F20261201%2Feu-central-1%2Felasticache%2Faws4_request&X-Amz-Date=20261201T100000Z&' +
-      'X-Amz-Expires=900&X-Amz-Signature=798b23ee3b6d0158ece57f6381f4a7de0d49b384fc92c5fe82784229a8295cb6&' + 'X-Amz-SignedHeaders=host',
+      'X-Amz-Expires=900&X-Amz-Signature=798b23ee3b6d0158ece57f6381f4a7de0d49b384fc92c5fe82784229a8295cb6&' +
+      'X-Amz-SignedHeaders=host',
   );
   expect(await tokenOf('aws-iam', 'clustercfg.shop.x4k2ab.memorydb.eu-west-1.amazonaws.com', keys)).toMatch(
     /^shop\/\?Action=connect&User=app&.*eu-west-1%2Fmemorydb%2F/,

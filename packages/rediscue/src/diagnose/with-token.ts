@@ -1,13 +1,13 @@
 // Logins by token: `passwordCommand` and `passwordFrom` of a target in rediscue.yaml.
 
-import { addressText } from '../../common/address.ts';
-import type { Config } from '../../config/read.ts';
-import { shapeOfPassword } from '../../facts/secret-shape.ts';
-import type { Target, TokenSource } from '../../redis/target/index.ts';
-import { consentText, isAllowed, providerTitles } from './consent.ts';
-import { contentsOf } from './contents.ts';
-import { tokenErrors } from './errors.ts';
-import { tokenOf } from './renew.ts';
+import { addressText } from '../common/address.ts';
+import type { Config } from '../config/read.ts';
+import { shapeOfPassword } from '../facts/secret-shape.ts';
+import type { Target, TokenSource } from '../redis/target/index.ts';
+import { consentText, isAllowed, providerTitles } from './tokens/consent.ts';
+import { contentsOf } from './tokens/contents.ts';
+import { tokenErrors } from './tokens/errors.ts';
+import { tokenOf } from './tokens/renew.ts';
 
 type Surroundings = Pick<TokenSource, 'folder' | 'environment'>;
 
@@ -44,7 +44,8 @@ function sourceOf(name: string, { fact, credentials }: Target, { settings }: Con
   if (typeof given !== 'object') return null;
   const { passwordCommand: command, passwordFrom: provider, cacheName = null, serverless = false } = given;
   let from: TokenSource['from'] | null = command === undefined ? null : { command };
-  if (provider !== undefined) from = { provider, cacheName, serverless, scope: settings.cloud?.[clouds[provider]] ?? {} };
+  if (provider !== undefined)
+    from = { provider, cacheName, serverless, scope: settings.cloud?.[clouds[provider]] ?? {} };
   const server = fact.path ?? fact.addresses.map(addressText).join(', ');
   // Without an address, the target's problems say what is wrong.
   if (from === null || server === '') return null;
