@@ -27,6 +27,8 @@ interface SingleStep {
   withLogin?: Target | null;
   /** As the person named the target. */
   named: string | undefined;
+  /** The user accepts that servers evict keys. */
+  acceptsDataLoss?: boolean;
   /** Puts into the run's own folder what the operation needs there. */
   prepare?: (folder: string) => Promise<void>;
   /** Removes from there what nobody needs once it is done. */
@@ -60,6 +62,7 @@ export async function performStep(given: SingleStep, world: World): Promise<Perf
     folder: journal.folder,
     target: given.withLogin ?? target,
     signal: world.signal,
+    acceptsDataLoss: given.acceptsDataLoss ?? false,
     progress: (text) => {
       doing = text;
     },

@@ -27,14 +27,15 @@ import { sentence } from './sentence.ts';
 import { waitLines } from './wait-text.ts';
 import { waitedFor } from './waited-for.ts';
 
-/** The old primary follows the new one within this time, or something is wrong with it. */
-const healedMs = 60_000;
+/** The old primary follows the new one within this time, or something is wrong with it. `--budget` can allow more. */
+const usualMs = 60_000;
 
 export async function runFailover(
   { arguments: [named], options }: Call<typeof failoverOptions>,
   world: World,
 ): Promise<Outcome> {
   const to = named ?? null;
+  const healedMs = Math.max(usualMs, world.budgetMs ?? 0);
   const { folder, stack } = openStack(options.dir, world);
   const before = await readStatus(folder, stack, world.signal);
   const { primary, heirs } = partiesOf(stack, before, to);

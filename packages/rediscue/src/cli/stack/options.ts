@@ -61,7 +61,7 @@ export const downOptions = {
   json,
 } as const satisfies Options;
 
-export const failoverOptions = { dir, 'dry-run': dryRun, yes, json } as const satisfies Options;
+export const failoverOptions = { dir, budget, 'dry-run': dryRun, yes, json } as const satisfies Options;
 
 export const cliOptions = {
   dir,

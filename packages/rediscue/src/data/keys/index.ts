@@ -5,7 +5,7 @@ export { keysErrors } from './errors.ts';
 export { type Pace, paces } from './live/governor.ts';
 export { type Holders, inspectServers } from './live/inspect.ts';
 export { LiveServer } from './live/server.ts';
-export { type LoadTarget, loadCommands, planOf } from './load/load.ts';
+export { type LoadTarget, type Lockout, loadCommands, planOf } from './load/load.ts';
 export { grouped } from './report/bar.ts';
 export type { KeysReport } from './report/contract.ts';
 export { differenceOf } from './report/difference.ts';

@@ -4,6 +4,7 @@ import { evictedKeys, hasOtherPrimary, missingKeys } from './lost-keys.ts';
 import { isKnownError, newErrorsOn } from './new-errors.ts';
 import { type Access, Readers, type Reading } from './reading.ts';
 import { refusalsOf } from './refusing.ts';
+import { dataAfterRestart } from './saved-data.ts';
 
 /** What the guard saw after a change, in whole sentences. */
 export interface Verdict {
@@ -58,15 +59,18 @@ async function judge(
       .filter(([code]) => !codes.includes(code) && !isExpected(code) && !isKnownError(code, last.name, before))
       .map(([code, why]) => `${last.name} refuses writes now (${code}): ${why}.`),
   );
+  const saved = addsData ? await dataAfterRestart(after, otherData, readers, access.signal) : noVerdict;
   return {
     harms: [
       ...lost.map((summary) => ({ key: 'run/keys-lost' as const, summary })),
       ...watched.flatMap(({ codes, last }) =>
         codes.map((code) => ({ key: 'run/new-errors' as const, summary: errorText(code, last) })),
       ),
+      ...saved.harms,
     ],
     notes: [
       ...warnings,
+      ...saved.notes,
       // One of those that were away may have been the primary.
       ...notAnswered([
         ...silent.filter((name) => names.includes(name)),

@@ -1,6 +1,8 @@
 import { bytes } from '../../common/bytes.ts';
+import type { Shortage } from '../../data/backup/restore/shortage.ts';
 import { askPrimaries } from '../../data/backup/sources/ask-primaries.ts';
 import { namedFields, parseInfo } from '../../redis/index.ts';
+import { runErrors } from '../errors.ts';
 import type { Harm } from '../operation.ts';
 import { hashOf } from '../passwords.ts';
 import { fileRefusing } from '../rotation/saved-by-hand.ts';
@@ -52,4 +54,15 @@ export async function lockoutByRestart(at: RunServer, { target }: Pick<Tools, 't
     textsOf(found?.get('flags')).includes('nopass') || textsOf(found?.get('passwords')).includes(hashOf(password));
   const file = isValid ? await fileRefusing(at, user, password) : null;
   return file === null ? null : `a restart would lock your app out: ${file} has another password for the user ${user}`;
+}
+
+/** Throws `run/not-possible` if `maxmemory` is too low for a restore. `accept`: what the user adds to try it anyway. */
+export function refuseShortage(name: string, shortage: Shortage | null, accept = '--accept-data-loss'): void {
+  if (shortage?.limit !== 'maxmemory') return;
+  throw runErrors.notPossible({
+    why:
+      `this data needs more memory than \`maxmemory\` of ${name} leaves for it (${bytes(shortage.bytes)}), so ` +
+      (shortage.policy === 'noeviction' ? 'the restore would fail halfway' : 'Redis would evict keys'),
+    instead: `Raise \`maxmemory\` first. To try it anyway, add ${accept}.`,
+  });
 }

@@ -1,7 +1,8 @@
 import { isRediscueError } from '../../common/errors.ts';
 import { listed } from '../../diagnose/causes/declared/server.ts';
+import { RedisError, text } from '../../redis/index.ts';
 import { runErrors } from '../errors.ts';
-import type { Json, Result } from '../operation.ts';
+import type { Harm, Json, Result } from '../operation.ts';
 import type { RunRecord } from '../records.ts';
 import type { RunServer } from '../server.ts';
 import type { Verdict } from './after.ts';
@@ -32,6 +33,18 @@ export async function saveSettings(server: RunServer): Promise<Pick<Result, 'tex
       unsaved: `A restart undoes this: ${server.name} couldn't save it. Make the same change in ${file ?? 'its file'}.`,
     };
   }
+}
+
+/** Warns if the server won't be able to save what an undo sets. `command`: how it saves that. */
+export async function unsavedAhead(at: RunServer, command: readonly string[] = ['CONFIG', 'REWRITE']): Promise<Harm[]> {
+  const [user] = await at.all([['ACL', 'WHOAMI']]);
+  const name = text(user ?? null);
+  if (name == null) return [];
+  const [trial] = await at.all([['ACL', 'DRYRUN', name, ...command]]);
+  // An error reply only says that the trial isn't possible.
+  if (trial instanceof RedisError || text(trial ?? null) === 'OK') return [];
+  const why = `${at.name} can't save this, so a restart brings the change back: this user may not run ${command.join(' ')}`;
+  return [{ why, unless: null }];
 }
 
 /** What a restart would undo. That is a harm if there is a file to save it in, and a note if it wasn't meant to last. */

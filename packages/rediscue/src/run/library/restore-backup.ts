@@ -12,6 +12,7 @@ import { originOf } from '../../data/backup/identity.ts';
 import type { KeptBackup, Manifest } from '../../data/backup/manifest.ts';
 import { storeAddress } from '../../data/backup/project-store.ts';
 import { presentIn } from '../../data/backup/restore/present.ts';
+import { shortageOf } from '../../data/backup/restore/shortage.ts';
 import { shardsOf, wholeClusterLines } from '../../data/backup/restore/slot-coverage.ts';
 import { assertWritable } from '../../data/backup/restore/to-server.ts';
 import { skippedLines } from '../../data/backup/skipped-lines.ts';
@@ -19,9 +20,10 @@ import { findSources } from '../../data/backup/sources/find.ts';
 import { openStore } from '../../data/backup/stores/index.ts';
 import { directive, isDown } from '../../diagnose/causes/live/server.ts';
 import { findServerProgram } from '../../stack/files/server-program.ts';
-import type { BackupSource } from '../backup-source.ts';
+import { type BackupSource, openBackup } from '../backup-source.ts';
 import { wholeTarget } from '../by-hand.ts';
 import { runErrors } from '../errors.ts';
+import { refuseShortage } from '../guard/harms.ts';
 import { restoreFolder } from '../operations/restore-folder.ts';
 import { restoreServer } from '../operations/restore-server.ts';
 import { routeTo } from '../point-in-time.ts';
@@ -50,6 +52,7 @@ export const restoreBackup = defineRunbook({
     },
     store: { what: 'Where the backups are. Default: backup.store in rediscue.yaml.', example: 's3://backups/shop' },
     identity: { what: 'File with the private key of an encrypted backup.', example: 'key.txt' },
+    'accept-data-loss': { what: 'yes: restore even if `maxmemory` is too low for the data.', example: 'yes' },
     'passphrase-file': { what: 'File with the passphrase of an encrypted backup.', example: 'passphrase.txt' },
   },
   plan: async (situation, given) => {
@@ -60,9 +63,9 @@ export const restoreBackup = defineRunbook({
     const title = source.point
       ? `Bring ${wholeTarget(target)} back to ${source.point.at}`
       : `Restore ${plural(keys, 'key')} to ${wholeTarget(target)}, from a backup that is ${made} old`;
-    const plan = view.entries.every(isDown)
-      ? await toFolder(situation, source, keys)
-      : await toServer(situation, source, keys);
+    const isStopped = view.entries.every(isDown);
+    if (!isStopped && given['accept-data-loss'] !== 'yes') await assertFits(situation, source);
+    const plan = isStopped ? await toFolder(situation, source, keys) : await toServer(situation, source, keys);
     return { title, operations: plan.operations, notes: [...notes, ...plan.notes] };
   },
 });
@@ -84,6 +87,14 @@ async function toServer({ target, project, tools }: Situation, source: BackupSou
       'Stop your apps first. They would see half the data, and their writes would mix with the restore.',
     ],
   };
+}
+
+/** The size of a point in time is only known once it is rebuilt. */
+async function assertFits({ target, tools }: Situation, source: BackupSource): Promise<void> {
+  if (source.point) return;
+  const { readable, manifest } = await openBackup(source, { ...tools, folder: '' });
+  const shortage = await shortageOf(target, readable, manifest, tools.signal);
+  refuseShortage(wholeTarget(target), shortage, '--set accept-data-loss=yes');
 }
 
 const namedProgram = async (project: string) => (await loadConfig(project))?.settings.stack?.server;

@@ -13,7 +13,7 @@ import {
   withoutEviction,
 } from '../guard/eviction.ts';
 import { refusedWith } from '../guard/harms.ts';
-import { saveSettings } from '../guard/saving.ts';
+import { saveSettings, unsavedAhead } from '../guard/saving.ts';
 import { defineOperation, type State } from '../operation.ts';
 import type { RunServer } from '../server.ts';
 import { isSameValue, shown } from '../settings/kinds.ts';
@@ -54,8 +54,11 @@ export const setConfig = defineOperation('set-config', Input, {
   isRepeatable: true,
   isAlone: true,
   // Each plan says itself what the new values do.
-  foresee: async ({ server, settings }, tools, way) =>
-    way === 'do' ? [] : refusedWith(await tools.server(server), valuesOf(settings, 'from')),
+  foresee: async ({ server, settings, lasting }, tools, way) => {
+    if (way === 'do') return [];
+    const at = await tools.server(server);
+    return [...(await refusedWith(at, valuesOf(settings, 'from'))), ...(lasting ? await unsavedAhead(at) : [])];
+  },
   objection: async ({ server, settings }, tools) =>
     tools.acceptsDataLoss ? null : evictionObjection([await tools.server(server)], valuesOf(settings, 'from')),
   save: async ({ server }, tools) => evictionCounts([await tools.server(server)]),

@@ -13,6 +13,7 @@ import { followerOf, savePasswords } from '../save-passwords.ts';
 import { type RunServer, textsOf } from '../server.ts';
 import type { Tools } from '../tools.ts';
 import { inTransaction } from '../transaction.ts';
+import { usersUnsavedAhead } from '../users/save.ts';
 
 const Input = z.object({
   server: z.string(),
@@ -105,6 +106,8 @@ export const setPasswords = defineOperation('set-passwords', Input, {
     const unsaved = unsavedText(edits.filter(({ has }) => old === 'go' || has !== 'both'));
     return { text: `${old === 'stay' ? 'both are' : 'only the new one is'} valid${text}${where}`, unsaved };
   },
+  foresee: async ({ server, savedInProject }, tools, way) =>
+    way === 'undo' && !savedInProject?.includes(server) ? usersUnsavedAhead(await tools.server(server)) : [],
   undo: async (input, tools) => {
     const at = await tools.server(input.server);
     const { users, requirepass, masterauth }: Saved = JSON.parse(

@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { rememberSecret } from '../../common/secrets/known-secrets.ts';
 import { redisCli, redisCliWithPassword } from '../by-hand.ts';
 import { runErrors } from '../errors.ts';
-import { saveSettings } from '../guard/saving.ts';
+import { saveSettings, unsavedAhead } from '../guard/saving.ts';
 import { defineOperation } from '../operation.ts';
 import { askingPassword, writePrivately } from '../passwords.ts';
 import { replicationPassword } from '../replication-password.ts';
@@ -40,6 +40,8 @@ export const setReplicaPasswordStep = defineOperation('set-replica-password', In
     seconds: 7,
   }),
   isAlone: true,
+  foresee: async ({ server, lasting }, tools, way) =>
+    way === 'undo' && lasting ? unsavedAhead(await tools.server(server)) : [],
   save: async (input, tools) => {
     const old = await (await tools.server(input.server)).setting('masterauth');
     writePrivately(tools.folder, savedAs(input), old ?? '');

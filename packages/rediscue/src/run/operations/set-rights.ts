@@ -6,7 +6,7 @@ import { runErrors } from '../errors.ts';
 import { defineOperation, type State } from '../operation.ts';
 import { type RunServer, textsOf } from '../server.ts';
 import { noteProgress, progressOn } from '../users/progress.ts';
-import { saveUsersOf } from '../users/save.ts';
+import { saveUsersOf, usersUnsavedAhead } from '../users/save.ts';
 
 export const RightsInput = z.object({ isOn: z.boolean(), rules: z.array(z.string()) });
 const Input = z.object({
@@ -40,6 +40,8 @@ export const setRights = defineOperation('set-rights', Input, {
   },
   // Servers have users of their own.
   isAlone: true,
+  foresee: async ({ server }, tools, way) =>
+    way === 'undo' && progressOn(tools, server)?.isSaved ? usersUnsavedAhead(await tools.server(server)) : [],
   objection: async ({ server, user, from }, tools) =>
     from === null ? null : losesAdministration(await tools.server(server), user, from),
   undo: async (input, tools) => {

@@ -1,4 +1,4 @@
-import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import {
@@ -210,4 +210,64 @@ test('production is named only where the way back is waived', async () => {
   expect(await server.call('EXISTS', 'b')).toBe(1);
   for (const line of ['keys delete b shop --no-keep --yes', `${restore} shop`])
     expect(await run(line), line).toMatchObject({ status: 0 });
+});
+
+test('a restore that maxmemory is too low for is refused before anything is deleted', async () => {
+  const { server, url, run } = await project();
+  await fill(server);
+  expect(await run('backup create')).toMatchObject({ status: 0 });
+  await server.call('FLUSHALL');
+  await server.call('SET', 'cart', '1');
+  await server.call('CONFIG', 'SET', 'maxmemory', '4mb');
+  const restore = `backup restore latest --to ${url} --yes`;
+  expect(await run(restore)).toEqual(ends(3, /would fail halfway.*--accept-data-loss/s));
+  await server.call('CONFIG', 'SET', 'maxmemory-policy', 'allkeys-lru');
+  for (const line of [restore, `${restore} --keys order:*`, 'run restore-backup --yes'])
+    expect(await run(line), line).toEqual(ends(3, /would evict keys.*accept-data-loss/s));
+  expect(String(await server.call('KEYS', '*'))).toBe('cart');
+});
+
+test('restored data survives a crash, or the command says that it does not', async () => {
+  const { server, folder, url, run } = await project({ config: { save: '3600 1' } });
+  await fill(server, 'order', 100);
+  await run('backup create');
+  const restore = `backup restore latest --to ${url} --yes --no-backup`;
+  expect(await run(restore)).toEqual({ status: 0, text: expect.not.stringContaining('undoes this') });
+  await server.stop('SIGKILL');
+  await server.start();
+  await eventually('it has loaded its data', async () => (await server.call('DBSIZE').catch(() => 0)) === 100);
+
+  writeFileSync(join(folder, 'more.txt'), 'INCR visits\n');
+  expect(await run('keys load more.txt --yes')).toEqual(ends(0, /A crash undoes this until the next snapshot.*BGSAVE/));
+  await server.call('CONFIG', 'SET', 'save', '');
+  expect(await run('keys load more.txt --yes')).toEqual(ends(0, /A restart undoes this: persistence is off/));
+
+  // A folder in its place keeps the server from writing its snapshot.
+  await server.call('CONFIG', 'SET', 'save', '3600 1');
+  await server.call('CONFIG', 'SET', 'stop-writes-on-bgsave-error', 'no');
+  const snapshot = join(String(((await server.call('CONFIG', 'GET', 'dir')) as string[])[1]), 'dump.rdb');
+  rmSync(snapshot);
+  mkdirSync(snapshot);
+  for (const line of [restore, 'keys load more.txt --yes'])
+    expect(await run(line), line).toEqual(ends(1, /A restart undoes this: saving fails/));
+});
+
+test('a file of commands locks nobody out, unless that is asked for', async () => {
+  const { server, folder, run } = await project();
+  await server.call('ACL', 'SETUSER', 'shop', 'on', 'nopass', '+get');
+  const lines = ['ACL SETUSER shop +set', 'ACL SETUSER new off', 'CONFIG SET hz 20', 'acl deluser shop'];
+  writeFileSync(join(folder, 'users.txt'), `${lines.join('\n')}\nCONFIG SET min-replicas-to-write 1\n`);
+  expect(await run('keys load users.txt --yes')).toEqual(ends(1, /Ran 3 commands, with 2 errors.*--break-clients/s));
+  expect(String(await server.call('ACL', 'USERS'))).toBe('default,new,shop');
+  expect(await run('keys load users.txt --yes --break-clients')).toEqual(ends(0, /Ran 5 commands/));
+  expect(String(await server.call('ACL', 'USERS'))).toBe('default,new');
+});
+
+test('the question before an undo says that it cannot be saved', async () => {
+  const { server, folder, run } = await project();
+  expect(await run('config apply hz=20 --yes')).toMatchObject({ status: 0 });
+  const question = async () => (await onTerminal(world, folder, ['run', 'undo'], { keys: 'n\n' })).text;
+  expect(await question()).not.toContain("can't save this");
+  await server.call('ACL', 'SETUSER', 'default', '-config|rewrite');
+  expect(await question()).toContain("can't save this");
 });

@@ -42,5 +42,9 @@ export const expireOptions = {
 
 export const loadOptions = {
   'accept-data-loss': { type: 'boolean', what: 'Load the file even if Redis evicts keys to make room.' },
+  'break-clients': {
+    type: 'boolean',
+    what: 'Also run commands that may lock clients out, such as ACL DELUSER or CONFIG SET requirepass.',
+  },
   ...consent,
 } as const satisfies Options;

@@ -4,13 +4,16 @@ import { errors } from '../../../common/errors.ts';
 import { plural } from '../../../common/plural.ts';
 import { clean } from '../../../common/text/layout.ts';
 import { assertWritable } from '../../../data/backup/restore/to-server.ts';
-import { grouped, keysErrors, loadCommands, planOf } from '../../../data/keys/index.ts';
+import { askPrimaries } from '../../../data/backup/sources/ask-primaries.ts';
+import { grouped, keysErrors, type Lockout, loadCommands, planOf } from '../../../data/keys/index.ts';
 import { isSnapshot } from '../../../redis/rdb/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { runErrors } from '../../../run/errors.ts';
+import type { Expected } from '../../../run/guard/expected.ts';
 import { evictionFor } from '../../../run/guard/harms.ts';
 import { withPrimaries } from '../../../run/keys/primaries.ts';
 import { readRuns, runsOf } from '../../../run/records.ts';
+import { textsOf } from '../../../run/server.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import { hasConsent } from '../../consent.ts';
 import { oneTarget } from '../../one-target.ts';
@@ -44,8 +47,9 @@ export async function runLoad(
       instead: 'Raise `maxmemory` first. If you can lose keys, or the file replaces keys, add --accept-data-loss.',
     });
   if (eviction !== null) world.note(`Warning: ${eviction}.\n`);
+  const lockout = options['break-clients'] ? null : { users: await usersOf(target, signal) };
   if (options['dry-run'] || !options.yes) {
-    const { commands, names, unfit } = await planOf(content(), signal);
+    const { commands, names, unfit } = await planOf(content(), signal, lockout);
     const list = names.slice(0, 12).map(([command, count]) => `${grouped(count)} ${clean(command)}`);
     const plan =
       `${shown} has ` +
@@ -59,9 +63,20 @@ export async function runLoad(
           : `${plan}\nNothing was changed.\n`,
       };
   }
-  return guarded(target, { addsData: true, evictions: isAccepted }, world, () =>
-    load(content(), name, target, options, world),
-  );
+  const expected: Expected = { addsData: true, evictions: isAccepted, ...(lockout === null && { errors: 'all' }) };
+  return guarded(target, expected, world, () => load(content(), name, target, { ...options, lockout }, world));
+}
+
+/** Null if a server doesn't name them. */
+async function usersOf(target: Target, signal: AbortSignal): Promise<string[] | null> {
+  const users: string[] = [];
+  for await (const {
+    replies: [reply],
+  } of askPrimaries(target, [['ACL', 'USERS']], signal)) {
+    if (!Array.isArray(reply)) return null;
+    users.push(...textsOf(reply));
+  }
+  return users;
 }
 
 /** Commands that take no memory. */
@@ -97,7 +112,7 @@ async function load(
   content: AsyncIterable<Buffer>,
   name: string,
   target: Target,
-  options: { json: boolean },
+  options: { json: boolean; lockout: Lockout },
   world: World,
 ): Promise<Outcome> {
   const { signal } = world;
@@ -108,7 +123,7 @@ async function load(
   };
   try {
     const { commands, failed, failures } = await withPrimaries(target, target.fact.database ?? 0, signal, (servers) =>
-      loadCommands(content, servers, signal, onProgress),
+      loadCommands(content, servers, signal, onProgress, options.lockout),
     );
     if (options.json)
       return { status: failed === 0 ? 0 : 1, stdout: json({ commands, failed, failures, loaded: true }) };

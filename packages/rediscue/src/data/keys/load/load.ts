@@ -1,6 +1,7 @@
 import { type Command, slotOf } from '../../../redis/index.ts';
 import type { LiveServer } from '../live/server.ts';
 import { type FileCommand, nameOf, readCommands } from './commands.ts';
+import { locksOut } from './lockout.ts';
 import { type Failure, Transaction } from './transaction.ts';
 
 export interface Loaded {
@@ -19,6 +20,9 @@ export interface LoadTarget {
 interface Part extends LoadTarget {
   transaction: Transaction;
 }
+
+/** The users that the server has, or null if it doesn't say. Without this, commands may lock clients out. */
+export type Lockout = { users: readonly string[] | null } | null;
 
 const shownFailures = 10;
 /** Unanswered commands: enough to keep the network busy, and few enough to keep in memory. */
@@ -52,8 +56,13 @@ const unfit = new Set([
 ]);
 
 /** Why a command cannot be loaded; null: it can. */
-const faultOf = ({ fault, words }: FileCommand): string | null =>
-  fault ?? (unfit.has(nameOf(words)) ? "it can't run from a file" : null);
+function faultOf({ fault, words }: FileCommand, lockout: Lockout): string | null {
+  if (fault !== null) return fault;
+  if (unfit.has(nameOf(words))) return "it can't run from a file";
+  return lockout !== null && locksOut(words, lockout.users)
+    ? 'it may lock clients out. To run it, add --break-clients'
+    : null;
+}
 
 /**
  * Sends the commands of a file and counts those that are refused; the others run all the same. A cut connection ends
@@ -64,6 +73,7 @@ export async function loadCommands(
   targets: readonly [LoadTarget, ...LoadTarget[]],
   signal: AbortSignal,
   onProgress: (commands: number) => void,
+  lockout: Lockout = null,
 ): Promise<Loaded> {
   const done: Loaded = { commands: 0, failed: 0, failures: [] };
   const fail = ({ command: { number, words }, why }: Failure) => {
@@ -94,7 +104,7 @@ export async function loadCommands(
       signal.throwIfAborted();
       done.commands++;
       const isSelection = nameOf(command.words) === 'SELECT';
-      const fault = faultOf(command) ?? (isAstray && !isSelection ? "its database can't be selected" : null);
+      const fault = faultOf(command, lockout) ?? (isAstray && !isSelection ? "its database can't be selected" : null);
       if (fault !== null) {
         fail({ command, why: fault });
         continue;
@@ -131,6 +141,7 @@ export function partOf<Part extends LoadTarget>(words: Command, parts: readonly 
 export async function planOf(
   content: AsyncIterable<Buffer>,
   signal: AbortSignal,
+  lockout: Lockout = null,
 ): Promise<{ commands: number; names: [string, number][]; unfit: number }> {
   const names = new Map<string, number>();
   let count = 0;
@@ -139,7 +150,7 @@ export async function planOf(
     for (const command of commands) {
       signal.throwIfAborted();
       count++;
-      if (faultOf(command) !== null) faults++;
+      if (faultOf(command, lockout) !== null) faults++;
       else names.set(nameOf(command.words), (names.get(nameOf(command.words)) ?? 0) + 1);
     }
   return { commands: count, names: [...names].toSorted((a, b) => b[1] - a[1]), unfit: faults };

@@ -2,6 +2,7 @@ import { parseDuration } from '../../../common/duration.ts';
 import { numberText } from '../../../common/number-text.ts';
 import { plural } from '../../../common/plural.ts';
 import { milliseconds } from '../../../common/text/layout.ts';
+import { watchChange } from '../../../run/guard/after.ts';
 import { defineCheck } from '../../check.ts';
 import { shardsOf } from '../../client/own-keys.ts';
 import { Writer } from '../../client/writer.ts';
@@ -45,6 +46,8 @@ async function goesOn(redis: UsedRedis, subject: Subject): Promise<Proof> {
   if (shard === undefined) throw new CheckFailed(`${redis.name} has no server that takes writes.`);
   await using writer = new Writer(redis, shard, subject);
   if (!(await writer.goesOn(startMs))) throw new CheckFailed(`The app can't write to ${redis.name}: ${writer.problem}`);
+  const access = { target: redis.target, folder: '', signal: subject.signal };
+  const judge = await watchChange(access, { errors: ['READONLY'] });
   await failover.start();
   try {
     await continues(writer, before, redis, { limitMs, signal: subject.signal });
@@ -64,6 +67,8 @@ async function goesOn(redis: UsedRedis, subject: Subject): Promise<Proof> {
     `failed. Of ${plural(acknowledged, 'acknowledged write')}, ${numberText(lost)} were lost.`;
   if (lost > 0) throw new CheckFailed(summary, lossy, { servers });
   if (longestMs > limitMs) throw new CheckFailed(summary, `The limit is ${milliseconds(limitMs)}.`, { servers });
+  const [harm] = (await judge()).harms;
+  if (harm !== undefined) throw new CheckFailed(harm.summary, 'See why: rediscue diagnose', { servers });
   return { summary, servers };
 }
 

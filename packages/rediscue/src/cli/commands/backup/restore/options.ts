@@ -56,6 +56,7 @@ export const restoreOptions = {
     what: "With --keys: rename the restored keys. With 'restored:', 'cart:*' becomes 'restored:*'.",
   },
   overwrite: { type: 'boolean', what: 'With --keys or --db: replace keys that exist.' },
+  'accept-data-loss': { type: 'boolean', what: 'With --to: restore even if `maxmemory` is too low for the data.' },
   ...scratchOptions,
   'safety-server': {
     type: 'string',

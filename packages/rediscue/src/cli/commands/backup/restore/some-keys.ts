@@ -11,6 +11,7 @@ import { assertWritable } from '../../../../data/backup/restore/to-server.ts';
 import { keyPattern } from '../../../../redis/index.ts';
 import type { Target } from '../../../../redis/target/index.ts';
 import { dropRebuilt } from '../../../../run/backup-source.ts';
+import { evictionFor, refuseShortage } from '../../../../run/guard/harms.ts';
 import { restoreKeysStep } from '../../../../run/operations/restore-keys.ts';
 import type { Outcome, World } from '../../../command.ts';
 import { withVerdict } from '../../../run/guarded.ts';
@@ -113,6 +114,10 @@ export async function runRestoreKeys(
       status: 0,
       stdout: options.json ? asJson({ ...document, restored: false }) : `${plan}\nNothing was changed.\n`,
     };
+  // A full cache evicts for every write anyway.
+  const isRoutine =
+    shortage !== null && shortage.policy !== 'noeviction' && (await evictionFor(bytes, { target, signal })) === null;
+  if (!options['accept-data-loss'] && !isRoutine) refuseShortage(name, shortage);
   const waiver = overwrite && options['no-backup'] ? '--no-backup' : null;
   const asking = { yes: options.yes, target: options.to, waiver, as: '--to' };
   if (
@@ -135,6 +140,7 @@ export async function runRestoreKeys(
   const { id, data, verdict } = await performStep(
     {
       ...{ runbook: 'restore-backup', operation, target, named: options.to },
+      acceptsDataLoss: options['accept-data-loss'],
       prepare: (folder) => keepRebuilt(source, folder),
       tidy: dropRebuilt,
     },

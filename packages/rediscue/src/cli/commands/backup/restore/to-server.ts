@@ -11,6 +11,7 @@ import { strayLines } from '../../../../data/backup/restore/stray-keys.ts';
 import { assertWritable, type RestoredData } from '../../../../data/backup/restore/to-server.ts';
 import type { Target } from '../../../../redis/target/index.ts';
 import { dropRebuilt } from '../../../../run/backup-source.ts';
+import { refuseShortage } from '../../../../run/guard/harms.ts';
 import { restoreServer } from '../../../../run/operations/restore-server.ts';
 import type { Outcome, World } from '../../../command.ts';
 import { withVerdict } from '../../../run/guarded.ts';
@@ -104,6 +105,7 @@ export async function runRestoreToServer(
           })
         : `${plan}\nNothing was changed.\n`,
     };
+  if (!options['accept-data-loss']) refuseShortage(name, shortage);
   if (
     !(await mayChangeData(
       `${plan}\n\n${isEmpty ? 'Restore it now?' : 'Replace all data now?'}`,
@@ -123,6 +125,7 @@ export async function runRestoreToServer(
   const { id, data, verdict } = await performStep(
     {
       ...{ runbook: 'restore-backup', operation, target, named: options.to },
+      acceptsDataLoss: options['accept-data-loss'],
       prepare: (folder) => keepRebuilt(source, folder),
       tidy: dropRebuilt,
     },

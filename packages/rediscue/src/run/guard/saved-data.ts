@@ -1,0 +1,80 @@
+import { listed } from '../../diagnose/causes/declared/server.ts';
+import { namedFields, RedisError, text } from '../../redis/index.ts';
+import { becomes } from '../becomes.ts';
+import { redisCli } from '../by-hand.ts';
+import type { Verdict } from './after.ts';
+import type { Info, Readers, Reading } from './reading.ts';
+
+/** `later`: the server saves it with its next snapshot, or when it stops. */
+type Saving = 'saved' | 'later' | 'never' | 'failed' | 'unknown';
+
+const snapshotMs = 600_000;
+
+/**
+ * Whether the primaries have restored or loaded keys again after a restart. `isReplaced`: all data was replaced. That
+ * has emptied the snapshot on disk, so a server without an append-only file is asked for a new one.
+ */
+export async function dataAfterRestart(
+  readings: readonly Reading[],
+  isReplaced: boolean,
+  readers: Readers,
+  signal: AbortSignal,
+): Promise<Verdict> {
+  const names = new Map<Saving, string[]>();
+  // One at a time: several shards may share a machine, and each snapshot needs memory.
+  for (const reading of readings.filter(({ info }) => info.get('role') !== 'slave')) {
+    let saving = await savingOf(reading, readers);
+    if (saving === 'later' && isReplaced) saving = await saveSnapshot(reading, readers, signal);
+    names.set(saving, [...(names.get(saving) ?? []), reading.name]);
+  }
+  const about = (saving: Saving, sentence: (servers: string, first: string) => string): string[] => {
+    const [first, ...others] = names.get(saving) ?? [];
+    return first === undefined ? [] : [sentence(listed([first, ...others]), first)];
+  };
+  return {
+    harms: about(
+      'failed',
+      (servers) => `A restart undoes this: saving fails on ${servers}. See why: rediscue diagnose`,
+    ).map((summary) => ({ key: 'run/not-saved', summary })),
+    notes: [
+      ...about('never', (servers) => `A restart undoes this: persistence is off on ${servers}.`),
+      ...about(
+        'later',
+        (servers, first) =>
+          `A crash undoes this until the next snapshot of ${servers}. To save now: ${redisCli(first, 'BGSAVE')}`,
+      ),
+      ...about('unknown', (servers) => `Not checked: whether the data of ${servers} survives a restart.`),
+    ],
+  };
+}
+
+async function savingOf({ info, endpoint }: Reading, readers: Readers): Promise<Saving> {
+  if (info.get('aof_enabled') === '1') return info.get('aof_last_write_status') === 'err' ? 'failed' : 'saved';
+  if (info.get('aof_enabled') !== '0') return 'unknown';
+  const replies = await readers.ask(endpoint, (at) => at.all([['CONFIG', 'GET', 'save']]));
+  const savePoints = text(namedFields(replies?.[0] ?? null)?.get('save'));
+  if (savePoints == null) return 'unknown';
+  if (savePoints === '') return 'never';
+  if (info.get('rdb_changes_since_last_save') === '0') return 'saved';
+  return hasFailed(info) ? 'failed' : 'later';
+}
+
+const hasFailed = (info: Info): boolean => info.get('rdb_last_bgsave_status') === 'err';
+
+async function saveSnapshot({ endpoint }: Reading, readers: Readers, signal: AbortSignal): Promise<Saving> {
+  const infoNow = async () => (await readers.read(endpoint))?.info;
+  const untilIdle = () =>
+    becomes(async () => (await infoNow())?.get('rdb_bgsave_in_progress') !== '1', snapshotMs, { signal }).catch(
+      (error: unknown) => {
+        if (signal.aborted) return false;
+        throw error;
+      },
+    );
+  // A snapshot that is under way may have begun before the last key was written.
+  if (!(await untilIdle())) return 'later';
+  const replies = await readers.ask(endpoint, (at) => at.all([['BGSAVE']]));
+  if (replies === null || replies[0] instanceof RedisError || !(await untilIdle())) return 'later';
+  const info = await infoNow();
+  if (info === undefined) return 'unknown';
+  return hasFailed(info) ? 'failed' : 'saved';
+}
