@@ -37,7 +37,8 @@ export async function perform(journal: Journal, tools: Tools, onStep: OnStep): P
   const ending = await doSteps(journal, tools, onStep);
   if (ending.outcome !== 'done') return { ...ending, verdict: noVerdict };
   const [seen, saved] = [await judge(), afterRestart(journal.record)];
-  return { ...ending, verdict: { harms: [...seen.harms, ...saved.harms], notes: [...seen.notes, ...saved.notes] } };
+  const verdict = { ...seen, harms: [...seen.harms, ...saved.harms], notes: [...seen.notes, ...saved.notes] };
+  return { ...ending, verdict };
 }
 
 async function doSteps(journal: Journal, tools: Tools, onStep: OnStep): Promise<Omit<Ending, 'verdict'>> {

@@ -197,7 +197,7 @@ it(
     expect(await restore(url)).toMatchObject({ status: 0, stdout: expect.stringContaining('Restored 2 keys') });
     // Reads and deletions still work then, and nothing else.
     await client.call('CONFIG', 'SET', 'maxmemory', '1');
-    const failed = await restore(url);
+    const failed = await restore(url, '--accept-data-loss');
     const [, kept] = /backup\/not-restored.*\n.*The old data is in backup (\S+)\.\n/.exec(failed.stderr) ?? [];
     expect(failed.status).toBe(3);
     await client.call('CONFIG', 'SET', 'maxmemory', '0');

@@ -81,7 +81,7 @@ it('a restore does not count keys that the server deletes again, because its mem
     await to.call('CONFIG', 'SET', name, value);
   for (const more of [some, []]) {
     expect((await plan(...more)).stdout).toContain('delete keys while they are restored');
-    expect(await restore(...more)).toMatchObject({
+    expect(await restore(...more, '--accept-data-loss')).toMatchObject({
       status: 3,
       stderr: expect.stringMatching(/Warning: .*it has deleted [\d,]+ keys again.*Raise `maxmemory`, and run/s),
     });
@@ -172,7 +172,7 @@ it('a value that is too long for the server is refused before anything is delete
   expect(await to.call('EXISTS', 'old')).toBe(1);
   await to.call('CONFIG', 'SET', 'proto-max-bulk-len', String(2 * mebibyte));
   // Nothing was saved that an undo could bring back.
-  expect(await restore('--no-backup')).toMatchObject({ status: 0, stdout: expect.not.stringContaining('undo') });
+  expect(await restore('--no-backup')).toMatchObject({ status: 0, stdout: expect.not.stringContaining('run undo') });
   for (const each of [client, to]) each.close();
 });
 

@@ -65,7 +65,8 @@ test('a damaged snapshot is cut behind its last whole key, and undo puts the dam
   const server = await start(6401);
   await server.call('DEBUG', 'POPULATE', '5000', 'order', '100');
   expect(await run(server, 'backup', 'create')).toMatchObject({ status: 0 });
-  await server.call('SAVE');
+  // The server notices only a moment later that its process for the backup has ended.
+  await eventually('it has saved', () => server.call('SAVE').catch(() => null));
   const file = join(server.folder, 'data/dump.rdb');
   await failsToStart(server, () => truncateSync(file, 60_000));
   const plan = await run(server, 'run', 'repair-snapshot', '--dry-run');

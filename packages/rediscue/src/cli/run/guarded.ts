@@ -4,12 +4,20 @@ import { type Verdict, watchChange } from '../../run/guard/after.ts';
 import type { Expected } from '../../run/guard/expected.ts';
 import type { Outcome, World } from '../command.ts';
 
-/** Adds what the guard saw to the outcome of a command that prints no run: on stderr, and as exit code 1 for a harm. */
-export function withVerdict(outcome: Outcome, { harms, notes }: Verdict): Outcome {
-  const lines = [...harms.map(({ summary }) => summary), ...notes].map((text) => `${clean(text)}\n`);
-  if (lines.length === 0) return outcome;
+/**
+ * Adds what the guard saw to the outcome of a command that prints no run: on stderr, and as exit code 1 for a harm.
+ * Whether the data survives a restart goes into the result, as a cache without persistence is no reason for a warning.
+ */
+export function withVerdict(outcome: Outcome, { harms, notes, afterRestart = [] }: Verdict, isJson = false): Outcome {
+  const linesOf = (texts: readonly string[]) => texts.map((text) => `${clean(text)}\n`).join('');
+  const warnings = [...harms.map(({ summary }) => summary), ...notes.filter((note) => !afterRestart.includes(note))];
   const status = outcome.status === 0 && harms.length > 0 ? 1 : outcome.status;
-  return { ...outcome, status, stderr: (outcome.stderr ?? '') + lines.join('') };
+  const stdout =
+    isJson && afterRestart.length > 0
+      ? `${JSON.stringify({ ...JSON.parse(outcome.stdout), afterRestart }, null, 2)}\n`
+      : outcome.stdout + linesOf(afterRestart);
+  const stderr = (outcome.stderr ?? '') + linesOf(warnings);
+  return { ...outcome, status, stdout, ...(stderr !== '' && { stderr }) };
 }
 
 /** The guard around a change that has no journal, and so doesn't go through the engine. */
@@ -18,8 +26,9 @@ export async function guarded(
   expected: Expected,
   { signal }: World,
   change: () => Promise<Outcome>,
+  isJson = false,
 ): Promise<Outcome> {
   const judge = await watchChange({ target, folder: '', signal }, expected);
   const outcome = await change();
-  return withVerdict(outcome, await judge());
+  return withVerdict(outcome, await judge(), isJson);
 }

@@ -12,6 +12,8 @@ export interface Verdict {
   harms: { key: 'run/keys-lost' | 'run/new-errors' | 'run/not-saved'; summary: string }[];
   /** Warnings, and what couldn't be checked. */
   notes: string[];
+  /** Those of the notes that say whether written data survives a restart. They are part of a command's result. */
+  afterRestart?: string[];
 }
 
 export const noVerdict: Verdict = { harms: [], notes: [] };
@@ -61,6 +63,7 @@ async function judge(
   );
   const saved = addsData ? await dataAfterRestart(after, otherData, readers, access.signal) : noVerdict;
   return {
+    afterRestart: saved.notes,
     harms: [
       ...lost.map((summary) => ({ key: 'run/keys-lost' as const, summary })),
       ...watched.flatMap(({ codes, last }) =>

@@ -64,7 +64,13 @@ export async function runLoad(
       };
   }
   const expected: Expected = { addsData: true, evictions: isAccepted, ...(lockout === null && { errors: 'all' }) };
-  return guarded(target, expected, world, () => load(content(), name, target, { ...options, lockout }, world));
+  return guarded(
+    target,
+    expected,
+    world,
+    () => load(content(), name, target, { ...options, lockout }, world),
+    options.json,
+  );
 }
 
 /** Null if a server doesn't name them. */

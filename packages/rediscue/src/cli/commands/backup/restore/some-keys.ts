@@ -156,6 +156,7 @@ export async function runRestoreKeys(
         stdout: asJson({ ...document, restored: true, keys, left, losses: restored.losses, keptAs: kept }),
       },
       verdict,
+      true,
     );
   const lines = [
     `Restored ${plural(keys, 'key')} to ${name}, from ${title}.`,

@@ -151,6 +151,7 @@ export async function runRestoreToServer(
         }),
       },
       verdict,
+      true,
     );
   }
   const lines = [
