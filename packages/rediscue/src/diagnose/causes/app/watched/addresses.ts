@@ -110,7 +110,8 @@ export function otherAddress(attempt: Attempt): AppFinding | null {
   const read = isDefault && lost === null ? readAt(attempt, meant.declared) : undefined;
   const written = lost?.isProven ? [...lost.places, ...lines] : [...lines, ...(lost?.places ?? [])];
   const where = [...written, ...clientPlaces(attempt), read, meant.place];
-  const ifWorking = lost?.isProven ? 'error' : 'warning';
+  // A setting that doesn't work from here may be meant for another place.
+  const ifWorking = lost?.isProven && meant.declared && isHealthy(meant.declared) ? 'error' : 'warning';
   const isUnexplained = isDefault && lost === null && line === undefined;
   return {
     ...about(attempt),
