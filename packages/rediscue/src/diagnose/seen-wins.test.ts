@@ -52,7 +52,11 @@ test('a variable that is read too early is the only cause, and has an exact fix'
 });
 
 test("a loader's own read is not too early, and a variable with another name is named", () => {
-  const variables = [variable('read', 'main.js'), variable('set', 'main.js'), variable('read', 'cache.js', 'CACHE_URL')];
+  const variables = [
+    variable('read', 'main.js'),
+    variable('set', 'main.js'),
+    variable('read', 'cache.js', 'CACHE_URL'),
+  ];
   const { first } = reportOn({ app: { connections: refusedLocally, variables }, used: nothingLocal, unused: {} });
   expect(first?.summary).toContain("cache.js:3 reads CACHE_URL, which isn't set");
 });
