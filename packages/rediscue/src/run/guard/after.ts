@@ -61,7 +61,9 @@ async function judge(
       .filter(([code]) => !codes.includes(code) && !isExpected(code) && !isKnownError(code, last.name, before))
       .map(([code, why]) => `${last.name} refuses writes now (${code}): ${why}.`),
   );
-  const saved = addsData ? await dataAfterRestart(after, otherData, readers, access.signal) : noVerdict;
+  const saved = addsData
+    ? await dataAfterRestart(after, otherData, readers, access.signal)
+    : { failures: [], notes: [] };
   return {
     afterRestart: saved.notes,
     harms: [
@@ -69,7 +71,7 @@ async function judge(
       ...watched.flatMap(({ codes, last }) =>
         codes.map((code) => ({ key: 'run/new-errors' as const, summary: errorText(code, last) })),
       ),
-      ...saved.harms,
+      ...saved.failures.map((summary) => ({ key: 'run/not-saved' as const, summary })),
     ],
     notes: [
       ...warnings,

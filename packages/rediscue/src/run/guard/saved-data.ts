@@ -2,7 +2,6 @@ import { listed } from '../../diagnose/causes/declared/server.ts';
 import { namedFields, RedisError, text } from '../../redis/index.ts';
 import { becomes } from '../becomes.ts';
 import { redisCli } from '../by-hand.ts';
-import type { Verdict } from './after.ts';
 import type { Info, Readers, Reading } from './reading.ts';
 
 /** `later`: the server saves it with its next snapshot, or when it stops. */
@@ -19,7 +18,7 @@ export async function dataAfterRestart(
   isReplaced: boolean,
   readers: Readers,
   signal: AbortSignal,
-): Promise<Verdict> {
+): Promise<{ failures: string[]; notes: string[] }> {
   const names = new Map<Saving, string[]>();
   // One at a time: several shards may share a machine, and each snapshot needs memory.
   for (const reading of readings.filter(({ info }) => info.get('role') !== 'slave')) {
@@ -32,10 +31,10 @@ export async function dataAfterRestart(
     return first === undefined ? [] : [sentence(listed([first, ...others]), first)];
   };
   return {
-    harms: about(
+    failures: about(
       'failed',
       (servers) => `A restart undoes this: saving fails on ${servers}. See why: rediscue diagnose`,
-    ).map((summary) => ({ key: 'run/not-saved', summary })),
+    ),
     notes: [
       ...about('never', (servers) => `A restart undoes this: persistence is off on ${servers}.`),
       ...about(
