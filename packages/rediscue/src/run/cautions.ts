@@ -4,6 +4,7 @@
  */
 export const cautions: Readonly<Record<string, string>> = {
   'contain-breach': "Closed connections can't be brought back: clients connect again.",
+  'flush-scripts': "This can't be undone: clients have to load their scripts again.",
   'free-disk-space': "It moves temporary files away, or deletes them. Deleted files can't be brought back.",
   'kill-client': "Closed connections can't be brought back: clients connect again.",
   'kill-clients': "Closed connections can't be brought back: clients connect again.",

@@ -47,6 +47,7 @@ export const expectations: Readonly<Record<string, (input: Settings, way: Way) =
   'sentinel-failover': failover,
   'stack-failover': failover,
   'delete-keys': (_, way) => ({ addsData: way === 'undo' }),
+  'trim-stream': (_, way) => ({ addsData: way === 'undo' }),
   'restore-keys': () => ({ addsData: true }),
   'restore-server': () => ({ addsData: true, otherData: true }),
   'restore-folder': () => ({ otherData: true }),

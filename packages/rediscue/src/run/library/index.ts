@@ -5,6 +5,9 @@ import { config } from './config.ts';
 import { containBreach } from './contain-breach.ts';
 import { continueProcess } from './continue-process.ts';
 import { deleteKeys } from './delete-keys.ts';
+import { denyCommand } from './deny-command.ts';
+import { flushScripts } from './flush-scripts.ts';
+import { trimStream } from './trim-stream.ts';
 import { disableRedis } from './disable-redis.ts';
 import { enablePersistence } from './enable-persistence.ts';
 import { enableRedis } from './enable-redis.ts';
@@ -40,9 +43,11 @@ export const runbooks: readonly Runbook[] = [
   containBreach,
   continueProcess,
   deleteKeys,
+  denyCommand,
   disableRedis,
   enablePersistence,
   enableRedis,
+  flushScripts,
   forensicCopy,
   freeDiskSpace,
   killClients,
@@ -66,6 +71,7 @@ export const runbooks: readonly Runbook[] = [
   setVariable,
   shortenExpiry,
   stopWrites,
+  trimStream,
 ];
 
 /** Names that earlier releases printed. */

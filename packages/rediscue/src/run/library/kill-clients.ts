@@ -3,7 +3,9 @@ import { duration, parseDuration } from '../../common/duration.ts';
 import { isOwnMachine } from '../../common/own-machine.ts';
 import { plural } from '../../common/plural.ts';
 import { printable } from '../../common/printable.ts';
-import { anyClient, type Clients, clientsOf } from '../clients.ts';
+import { listed } from '../../diagnose/causes/declared/server.ts';
+import type { ClientLine } from '../../redis/index.ts';
+import { anyClient, appNames, type Clients, clientsOf } from '../clients.ts';
 import { runErrors } from '../errors.ts';
 import { killClientsStep } from '../operations/kill-clients.ts';
 import { defineRunbook, type Plan, type Situation } from '../runbook.ts';
@@ -33,7 +35,7 @@ export const killClients = defineRunbook({
   reviewed: '2026-12-21',
   parameters: {
     who: {
-      what: 'An address, or user:NAME, or name:NAME. Default: those that cause the problem.',
+      what: 'An address, or user:NAME, or name:NAME, also name:worker-*. Default: those that cause the problem.',
       example: '10.0.0.7',
     },
     idle: { what: 'Only connections that have been idle for this long.', example: '10m' },
@@ -154,13 +156,16 @@ async function planFor(chosen: readonly Choice[], withinMs: number, { tools, ...
   const all = dataServers(situation).map(({ subject }) => subject);
   const operations = [];
   const meant = new Set<string>();
+  const closed: ClientLine[] = [];
   for (const choice of chosen)
     for (const server of choice.servers ?? all) {
       const at = await enter(server, withinMs, tools);
       const isEmpty = choice.orHolder && (await clientsOf(at, choice.clients)).length === 0;
       const { words, clients } = (isEmpty && (await holderOf(at))) || choice;
-      const count = (await clientsOf(at, clients)).length;
+      const found = await clientsOf(at, clients);
+      const count = found.length;
       if (count === 0) continue;
+      for (const client of found) closed.push(client);
       meant.add(words);
       const title = `Disconnect ${words} from ${server} (${plural(count, 'connection')})`;
       operations.push(killClientsStep({ server, title, clients, withinMs }));
@@ -174,6 +179,19 @@ async function planFor(chosen: readonly Choice[], withinMs: number, { tools, ...
   return {
     title: `Disconnect ${[...meant].join(' and ')}`,
     operations,
-    notes: ['Applications connect again by themselves. Fix what holds the connections, or it happens again.'],
+    notes: [
+      ...whoIsClosed(closed),
+      'Applications connect again by themselves. Fix what holds the connections, or it happens again.',
+    ],
   };
+}
+
+/** An address or an idle time may also match other apps, and workers that are idle because they wait. */
+function whoIsClosed(closed: readonly ClientLine[]): string[] {
+  const apps = appNames(closed);
+  const waiting = closed.filter(({ flags }) => flags.includes('b') || flags.includes('P')).length;
+  return [
+    ...(apps.length > 1 ? [`They belong to ${listed(apps)}.`] : []),
+    ...(waiting > 0 ? [`Waiting for jobs or messages, and so not leaked: ${plural(waiting, 'connection')}.`] : []),
+  ];
 }

@@ -11,6 +11,8 @@ import { deleteKeysStep } from './delete-keys.ts';
 import { editFile } from './edit-file.ts';
 import { restartService } from './hosted/restart-service.ts';
 import { setServiceVariable } from './hosted/set-service-variable.ts';
+import { flushScriptsStep } from './flush-scripts.ts';
+import { trimStreamStep } from './trim-stream.ts';
 import { killClientsStep } from './kill-clients.ts';
 import { killScriptStep } from './kill-script.ts';
 import { loadData } from './load-data.ts';
@@ -60,6 +62,7 @@ export const operationKinds: readonly OperationKind[] = [
   deleteKeysStep,
   editFile,
   failOver,
+  flushScriptsStep,
   killClientsStep,
   killScriptStep,
   loadData,
@@ -91,6 +94,7 @@ export const operationKinds: readonly OperationKind[] = [
   stackFailover,
   startAsReplica,
   startServer,
+  trimStreamStep,
   updateSentinels,
   tryOldPasswords,
   watchRefusals,
