@@ -61,7 +61,7 @@ export function clientAt(host: string, { hostNames }: AppOptions): TrafficClient
 const connectionId = ({ id, address }: ClientLine): string => `${id} ${address}`;
 
 /** `worker-*` for `worker-17`, and for a name with a process ID, a UUID or the suffix of a pod. */
-const namePattern = (name: string): string =>
+export const namePattern = (name: string): string =>
   name
     .replace(/-[b-df-hj-np-tv-z\d]{8,10}-[b-df-hj-np-tv-z\d]{5}\b/, '-*')
     .replace(/[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|\b(?=[a-f]*\d)[\da-f]{8,}\b|(?<![a-z\d])\d+(?![a-z\d])/gi, '*');

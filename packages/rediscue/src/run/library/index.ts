@@ -6,11 +6,10 @@ import { containBreach } from './contain-breach.ts';
 import { continueProcess } from './continue-process.ts';
 import { deleteKeys } from './delete-keys.ts';
 import { denyCommand } from './deny-command.ts';
-import { flushScripts } from './flush-scripts.ts';
-import { trimStream } from './trim-stream.ts';
 import { disableRedis } from './disable-redis.ts';
 import { enablePersistence } from './enable-persistence.ts';
 import { enableRedis } from './enable-redis.ts';
+import { flushScripts } from './flush-scripts.ts';
 import { forensicCopy } from './forensic-copy.ts';
 import { freeDiskSpace } from './free-disk-space.ts';
 import { killClients } from './kill-clients.ts';
@@ -34,6 +33,7 @@ import { setReplicaPassword } from './set-replica-password.ts';
 import { setVariable } from './set-variable.ts';
 import { shortenExpiry } from './shorten-expiry.ts';
 import { stopWrites } from './stop-writes.ts';
+import { trimStream } from './trim-stream.ts';
 
 /** All runbooks that come with Rediscue, by name. */
 export const runbooks: readonly Runbook[] = [

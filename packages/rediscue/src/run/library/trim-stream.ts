@@ -11,7 +11,7 @@ import { entriesOf, groupsOf, primaryOf, sizeOf } from '../streams/stream.ts';
 export const trimStream = defineRunbook({
   name: 'trim-stream',
   what: 'Trim the entries that every group has acknowledged',
-  fits: ['memory/big-key'],
+  fits: [],
   minutes: 2,
   owner: 'the maintainers of Rediscue',
   reviewed: '2026-12-26',

@@ -34,7 +34,11 @@ export const trimStreamStep = defineOperation('trim-stream', Input, {
   describe: ({ server, key, minId, entries, length, bytes: size }) => ({
     title: `Trim ${entriesText(entries)} that every group has acknowledged`,
     changes: [
-      { what: printable(withoutTokens(key)), from: entriesText(length), to: entriesText(Math.max(0, length - entries)) },
+      {
+        what: printable(withoutTokens(key)),
+        from: entriesText(length),
+        to: entriesText(Math.max(0, length - entries)),
+      },
     ],
     effect: 'destructive',
     saves: `the trimmed entries, about ${bytes(size)}`,

@@ -80,4 +80,5 @@ export async function* entriesOf(at: RunServer, key: string, end: string): Async
   }
 }
 
-export const sizeOf = (entries: readonly Entry[]): number => entries.flat().reduce((sum, { length }) => sum + length, 0);
+export const sizeOf = (entries: readonly Entry[]): number =>
+  entries.flat().reduce((sum, { length }) => sum + length, 0);
