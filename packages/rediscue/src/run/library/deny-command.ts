@@ -109,7 +109,7 @@ function chooseUser(
     });
   const others = appNames(connected.filter((each) => (each.user || 'default') === user && !isApp(each, client)));
   // An address may be that of several apps.
-  const sharing = others.length > 0 ? others : isSeveral(own, client) ? appNames(own) : [];
+  const sharing = [...others, ...(isSeveral(own, client) ? appNames(own) : [])];
   if (sharing.length > 0)
     throw runErrors.notPossible({
       why:
