@@ -1,5 +1,5 @@
 import { milliseconds } from '../common/text/layout.ts';
-import { connectionAddress, gotGoodReply } from '../facts/connection-state.ts';
+import { connectionAddress, gotGoodReply, hadHook } from '../facts/connection-state.ts';
 import type { NotChecked } from '../facts/index.ts';
 import type { ObservedFact } from '../facts/observed.ts';
 import { addressOf, sentences, settingOf } from './causes/app/logged-words.ts';
@@ -47,12 +47,6 @@ function whyUnknown({ run, connections, clients }: ObservedFact, { targets }: Pr
     run.endedBy === 'exit' && run.status !== 0 && 'Its output may say why it failed.',
   ).replace(/\.$/, '');
 }
-
-const hadHook = ({ seenBy }: ObservedFact['run']): boolean =>
-  seenBy.some((each) => each !== 'output' && each !== 'strace');
-
-/** Only a hook sees every try. System calls miss a look-up that fails before it is sent. */
-export const neverConnected = ({ run, connections }: ObservedFact): boolean => hadHook(run) && connections.length === 0;
 
 const hooked = 'Node.js, Python and Ruby';
 

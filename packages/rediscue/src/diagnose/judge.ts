@@ -1,6 +1,7 @@
+import { neverConnected } from '../facts/connection-state.ts';
 import type { Facts, NotChecked } from '../facts/index.ts';
 import { appState, unclearInLog } from './app-state.ts';
-import { neverConnected, unseenOfApp } from './app-unseen.ts';
+import { unseenOfApp } from './app-unseen.ts';
 import { observedOf } from './causes/app/watched/attempts.ts';
 import type { Cause, Severity } from './causes/define.ts';
 import { families, familyOf } from './causes/families.ts';

@@ -4,7 +4,9 @@ import { realpathSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { addressText } from '../common/address.ts';
 import { bytesOf } from '../common/bytes-of.ts';
+import { isSourceCode } from '../common/source-code.ts';
 import type { AppTraceFact } from '../facts/app-trace.ts';
+import { neverConnected } from '../facts/connection-state.ts';
 import type { AppLogFact, Fact, Facts } from '../facts/index.ts';
 import type { ObservedFact } from '../facts/observed.ts';
 import type { Target } from '../redis/target/index.ts';
@@ -61,7 +63,7 @@ async function factsOfObservation(
   const { fact } = observation;
   const asked = { ...request, said: outputAsLog(fact, request.project) };
   if (fact.connections.length === 0) {
-    const facts = await factsFor(asked, signal, chosen);
+    const facts = await factsFor(asked, signal, withoutPredicted(chosen, fact));
     addFact(facts, 'observed', thisMachine, fact);
     return facts;
   }
@@ -85,6 +87,13 @@ async function factsOfObservation(
     dotenvImports: [...new Set(setters)].flatMap((file) => search.dotenvImport(file) ?? []),
   });
   return facts;
+}
+
+/** An address that source code only predicts is not checked if the app was seen to try none. */
+function withoutPredicted(chosen: ChosenTargets, fact: ObservedFact): ChosenTargets {
+  if (!neverConnected(fact) || fact.said.events.length > 0) return chosen;
+  const isPredicted = (target: Target) => isSourceCode(target.fact.sources[0]?.place?.file ?? '');
+  return { ...chosen, targets: chosen.targets.filter((target) => !isPredicted(target)) };
 }
 
 /** The output is no file, so its lines are no places. Neither are the lines of libraries outside the project. */

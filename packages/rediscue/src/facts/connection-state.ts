@@ -54,3 +54,9 @@ export function clientFrames(connection: ObservedConnection, { clients }: Observ
   const frames = clients.find(({ id }) => id === connection.client)?.madeAt.frames ?? [];
   return frames.length > 0 ? frames : (connection.openedAt?.frames ?? []);
 }
+
+export const hadHook = ({ seenBy }: ObservedFact['run']): boolean =>
+  seenBy.some((each) => each !== 'output' && each !== 'strace');
+
+/** Only a hook sees every try. System calls miss a look-up that fails before it is sent. */
+export const neverConnected = ({ run, connections }: ObservedFact): boolean => hadHook(run) && connections.length === 0;

@@ -114,6 +114,12 @@ test('an app that never uses Redis is unknown, although its Redis works', async 
   expect(report.notChecked[0]?.why).toMatch(/exited with code 0.* Redis works from here/);
 });
 
+test('an address that only its code has is not checked for an app that never connects', async () => {
+  const code = `${head}exports.later = () => new Redis({ host: '127.0.0.1', port: ${await freePort()} });\n`;
+  const { status, report } = await watch(nodeProject(world, { 'app.cjs': code }));
+  expect([status, report.targets, serious(report)]).toEqual([3, [], []]);
+});
+
 test('of a program whose connections are not seen, the output counts', async () => {
   const [server, oldPort] = [await startServer(world), await freePort()];
   const folder = projectFolder(world, {
