@@ -14,6 +14,7 @@ export default scenario({
       await client.call('LPUSH', 'bull:mail:wait', String(i));
     }
     const worker = await server.client();
+    await worker.call('CLIENT', 'SETNAME', `bull:${Buffer.from('mail').toString('base64')}`);
     void worker.connection.call(['BZPOPMIN', 'bull:mail:marker', '0'], { timeoutMs: 600_000 }).catch(() => undefined);
     return {
       targets: [`redis://127.0.0.1:${server.port}`],

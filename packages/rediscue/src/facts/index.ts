@@ -11,6 +11,7 @@ import { ObjectsFact } from './objects.ts';
 import { ObservedFact } from './observed.ts';
 import * as place from './place.ts';
 import * as project from './project.ts';
+import { QueuesFact } from './queues.ts';
 import * as server from './server.ts';
 import type { Asked } from './shared.ts';
 import { RivalsFact, TargetFact } from './target.ts';
@@ -44,6 +45,7 @@ export const factSchemas = {
   role: server.RoleFact,
   script: server.ScriptFact,
   keys: server.KeysFact,
+  queues: QueuesFact,
   cluster: server.ClusterFact,
   sentinel: server.SentinelFact,
   process: host.ProcessFact,

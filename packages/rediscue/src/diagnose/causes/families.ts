@@ -25,6 +25,7 @@ export const families: Readonly<Record<Family, FamilyTraits>> = {
   replication: { stopsApplications: true, isProvable: true },
   memory: { stopsApplications: true, isProvable: true },
   latency: { stopsApplications: false, isProvable: true },
+  queue: { stopsApplications: false, isProvable: true },
   host: { stopsApplications: false, isProvable: true },
   app: { stopsApplications: false, isProvable: false },
   security: { stopsApplications: false, isProvable: true },

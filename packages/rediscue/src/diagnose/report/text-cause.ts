@@ -4,6 +4,7 @@ import { byHand, isInTitle, needed } from './by-hand.ts';
 import type { Report, RootCause } from './contract.ts';
 import { setIn } from './declared-at.ts';
 import { type RenderOptions, withOption } from './options.ts';
+import { queueTableOf } from './queue-table.ts';
 import { needsPassword, runCommand } from './run-command.ts';
 import { type CauseItem, firstFix } from './same-cause.ts';
 import { likelyCauses } from './text-app.ts';
@@ -27,6 +28,7 @@ export function cause(
     ...(others.length === 0 ? [] : text(`The same for ${others.map(({ name }) => name).join(', ')}.`)),
     ...(place === null ? [] : text(place)),
     '',
+    ...queueTableOf(report, root, options),
     ...likelyCauses(root, options),
     ...question(root, options, paint),
     ...fix(report, [root, ...others.map((other) => other.root)], options, paint),

@@ -4,6 +4,7 @@ import { byHand, needed } from './by-hand.ts';
 import type { Report, RootCause } from './contract.ts';
 import { evidenceLine } from './evidence-line.ts';
 import type { RenderOptions } from './options.ts';
+import { queueTableOf } from './queue-table.ts';
 import { likelyCauses } from './text-app.ts';
 
 /** Everything known about one cause, for `-v`: its code, the chain with its evidence, and every fix with its risk. */
@@ -30,6 +31,7 @@ export function fullCause(
     ...wrap(about, width, '  ').map((line) => paint('dim', line)),
     ...(root.question ? ['', ...bold(root.question.text)] : []),
     '',
+    ...queueTableOf(report, root, options),
     ...likelyCauses(root, options),
     ...why(report, root, options, paint),
     ...fixes(root, options, paint),

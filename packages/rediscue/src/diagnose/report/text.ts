@@ -3,6 +3,7 @@ import { type Paint, painter } from '../../common/text/paint.ts';
 import type { Report, RootCause } from './contract.ts';
 import { foldedLine, isFolded } from './folded.ts';
 import { type Render, type RenderOptions, withOption } from './options.ts';
+import { firstQueueTable } from './queue-table.ts';
 import { type CauseItem, firstFix, itemsOf } from './same-cause.ts';
 import { isUnexplained } from './status.ts';
 import { appNotSeen, loggedError } from './text-app.ts';
@@ -70,11 +71,13 @@ function brief(report: Report, options: RenderOptions, paint: Paint): string[][]
   return [
     ...(serious.length === 0 ? [health(report, options)] : []),
     current.flatMap(({ root, others }) => warning(root, others.length, options, paint)),
+    firstQueueTable(report, current, options),
     ...serious.map((item, index) => cause(report, item, serious.length > 1 ? index + 1 : null, options, paint)),
     ...(isAppUnknown(report)
       ? reasons.map(({ why }) => wrap(asSentences(clean(why)), options.width - 2, '  '))
       : [reasons.flatMap(({ what, why }) => wrap(`${clean(what)}: ${clean(why)}`, options.width - 4, '    ', '  '))]),
     warnings.flatMap(({ root, others }) => warning(root, others.length, options, paint)),
+    firstQueueTable(report, warnings, options),
     appNotSeen(report, options),
     footer(hidden, warnings.length + current.length > 0, options, paint),
   ];

@@ -155,6 +155,10 @@ import processLoading from '../process/loading.ts';
 import processNotRunning from '../process/not-running.ts';
 import processOpenFilesLimit from '../process/open-files-limit.ts';
 import processUnresponsive from '../process/unresponsive.ts';
+import queueBacklog from '../queue/backlog.ts';
+import queueJobsPileUp from '../queue/jobs-pile-up.ts';
+import queueNoWorker from '../queue/no-worker.ts';
+import queueUnacknowledged from '../queue/unacknowledged.ts';
 import replicationCascadeLoop from '../replication/cascade-loop.ts';
 import replicationEmptyPrimaryRisk from '../replication/empty-primary-risk.ts';
 import replicationLagging from '../replication/lagging.ts';
@@ -315,6 +319,10 @@ export const causes: readonly Cause[] = [
   memoryKeysWithoutExpiry as Cause<Scope>,
   memoryPolicyMisfit as Cause<Scope>,
   memoryNoForkHeadroom as Cause<Scope>,
+  queueNoWorker as Cause<Scope>,
+  queueBacklog as Cause<Scope>,
+  queueUnacknowledged as Cause<Scope>,
+  queueJobsPileUp as Cause<Scope>,
   latencySlowCommand as Cause<Scope>,
   latencyCpuSaturated as Cause<Scope>,
   latencyStall as Cause<Scope>,

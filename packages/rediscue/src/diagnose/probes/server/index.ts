@@ -38,12 +38,17 @@ export const questions: readonly Question[] = [
 
 type Record = <K extends ProbeName>(probe: K, data: FactData<K>, startTick: number) => void;
 
+/** Reads the queues of the app's database. `sample` is the reply to SCAN. Null if there is no sign of any. */
+type QueueProbe = (sample: Outcome | undefined, asker: Asker, server: ServerView) => Promise<FactData<'queues'> | null>;
+
 /**
  * Everything that the server reports about itself. First INFO, then all questions in one batch while rates are being
  * measured. Then INFO again, together with the sample of keys, whose look-ups would otherwise count in the rates. A
  * healthy server gets at most 25 commands, including those that a script runs inside the server.
  */
-export const probeServer: ServerProbe = async (endpoint, target, reached, context) => {
+export const probeServer = async (
+  ...[endpoint, target, reached, context, probeQueues]: [...Parameters<ServerProbe>, QueueProbe?]
+): Promise<void> => {
   if (reached.speaks === 'nothing' || (reached.connection === null && reached.adminConnection === null)) return;
   const { clock, options } = context;
   const asker = new Asker(reached, context, (wait, isLost) =>
@@ -102,6 +107,9 @@ export const probeServer: ServerProbe = async (endpoint, target, reached, contex
     askedAt,
   );
   record('keys', await readKeys(scanned, asker, server), secondTick);
+  const queuesTick = clock.tick();
+  const queues = await probeQueues?.(scanned, asker, server);
+  if (queues) record('queues', queues, queuesTick);
 };
 
 /** Names our connections, asks for the current user, and reads INFO. */

@@ -1,6 +1,7 @@
 import { addressText } from '../../../common/address.ts';
 import { bytes } from '../../../common/bytes.ts';
 import { milliseconds } from '../../../common/text/layout.ts';
+import { queueLabel } from '../../../facts/queues.ts';
 import { answered, fields, list, type Say } from './words.ts';
 
 /** The fields that a family of causes uses. */
@@ -140,6 +141,12 @@ export const server = {
       running ? `${running.name} has run for ${milliseconds(running.durationMs)}` : 'no long-running command',
     ),
   keys: (data) => answered<'keys'>(data, ({ total, sampled }) => `${total} keys, ${sampled} sampled`),
+  queues: (data) =>
+    answered<'queues'>(data, ({ queues }) =>
+      list(
+        queues.slice(0, 3).map((queue) => `${queueLabel(queue)} has ${queue.waiting ?? 'an unknown number'} waiting`),
+      ),
+    ),
   cluster: (data) =>
     answered<'cluster'>(
       data,

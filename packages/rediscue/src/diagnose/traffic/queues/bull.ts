@@ -1,0 +1,81 @@
+import { numberOf, text } from '../../../redis/index.ts';
+import { type Address, addressIn, ageOf, type Library, type Source, sum } from './library.ts';
+
+/** With the usual prefix, any key of a queue shows it, also a job's. */
+const usualKey = /^((?:.*:)?\{?bull(?:mq)?\}?):([^:]+):[^:]/;
+/** With another prefix, only names that hardly anybody else uses. */
+const ownKey = /^(.+):([^:]+):(?:stalled-check|waiting-children|meta-paused)$/;
+const typedKey = /^(.+):([^:]+):(?:wait|events)$/;
+
+/** A worker names its connection `PREFIX:NAME-IN-BASE64`, and may add `:w:` and a name of its own. */
+const workerName = ({ prefix, name }: Address): string => `${prefix}:${Buffer.from(name).toString('base64')}`;
+
+/** BullMQ and Bull: `PREFIX:NAME:wait` and its neighbours hold IDs, and each job is a hash. */
+export const bull: Library = {
+  id: 'bullmq',
+  queueOf: (key, type) =>
+    addressIn(usualKey, key) ??
+    addressIn(ownKey, key) ??
+    (type === (key.endsWith(':wait') ? 'list' : 'stream') ? addressIn(typedKey, key) : null),
+  queueOfClient(client) {
+    const found = addressIn(/^(.+?):([A-Za-z\d+/]{2,}={0,2})(?::w:.*)?$/, client);
+    if (found === null) return null;
+    const address = { ...found, name: Buffer.from(found.name, 'base64').toString() };
+    return /^[ -~]+$/.test(address.name) && client.startsWith(workerName(address)) ? address : null;
+  },
+  async read(address, source) {
+    const { lookup, nowMs } = source;
+    const keyOf = (part: string) => `${address.prefix}:${address.name}:${part}`;
+    const [id, wait, paused, prioritized, active, delayed, failed, finished, meta, isBullPaused, next] =
+      await Promise.all([
+        lookup.count('GET', keyOf('id')),
+        lookup.count('LLEN', keyOf('wait')),
+        lookup.count('LLEN', keyOf('paused')),
+        lookup.count('ZCARD', keyOf('prioritized')),
+        lookup.count('LLEN', keyOf('active')),
+        lookup.count('ZCARD', keyOf('delayed')),
+        lookup.count('ZCARD', keyOf('failed')),
+        lookup.count('ZCARD', keyOf('completed')),
+        lookup.get('HMGET', keyOf('meta'), 'paused', 'opts.maxLenEvents'),
+        lookup.exists(keyOf('meta-paused')),
+        lookup.get('LINDEX', keyOf('wait'), '-1'),
+      ]);
+    const [pausedFlag, maxEvents] = Array.isArray(meta) ? meta.map(text) : [];
+    // Both count their jobs in `id`, from the first one on.
+    if (id === null && maxEvents === undefined) return [];
+    const waiting = sum(wait, paused, prioritized);
+    const position = text(next);
+    const [created, workers] = await Promise.all([
+      position === undefined ? undefined : lookup.get('HGET', keyOf(position), 'timestamp'),
+      countWorkers(address, keyOf, source),
+    ]);
+    return [
+      {
+        library: maxEvents === undefined ? 'bull' : 'bullmq',
+        name: address.name.replace(/^\{(.+)\}$/, '$1'),
+        key: keyOf('wait'),
+        ...{ waiting, active, delayed, failed, finished, workers, position },
+        oldestMs: ageOf(numberOf(text(created)), nowMs),
+        isPaused: pausedFlag !== undefined || (paused ?? 0) > 0 || (Array.isArray(meta) ? isBullPaused : null),
+        addedTotal: id,
+      },
+    ];
+  },
+};
+
+/** Some services and cluster clients drop the names of connections. Such a worker still leaves keys that expire. */
+async function countWorkers(address: Address, keyOf: (part: string) => string, source: Source): Promise<number | null> {
+  const { lookup } = source;
+  const [clients, hasChecked, isLimited, running] = await Promise.all([
+    source.clients(),
+    lookup.exists(keyOf('stalled-check')),
+    lookup.exists(keyOf('limiter')),
+    lookup.get('LINDEX', keyOf('active'), '0'),
+  ]);
+  if (clients === null) return null;
+  const wanted = workerName(address);
+  const named = clients.filter(({ name }) => name === wanted || name.startsWith(`${wanted}:w:`)).length;
+  if (named > 0) return named;
+  if (hasChecked !== false || isLimited !== false || running === undefined) return null;
+  return running === null || (await lookup.exists(keyOf(`${text(running)}:lock`))) === false ? 0 : null;
+}

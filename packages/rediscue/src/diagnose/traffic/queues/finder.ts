@@ -1,0 +1,112 @@
+import { text } from '../../../redis/index.ts';
+import { asynq } from './asynq.ts';
+import { bull } from './bull.ts';
+import { celery } from './celery.ts';
+import { laravel } from './laravel.ts';
+import type { Address, Client, Library } from './library.ts';
+import { list } from './list.ts';
+import { type Lookup, type QueueServer, texts } from './lookup.ts';
+import { rq } from './rq.ts';
+import { sidekiq } from './sidekiq.ts';
+import { stream } from './stream.ts';
+
+/** If two libraries read the same key, the earlier one is right. */
+export const libraries: readonly Library[] = [bull, rq, asynq, sidekiq, celery, laravel, stream, list];
+
+/** One SCAN takes the server about a millisecond. */
+const stepKeys = 1000;
+const maxCandidates = 500;
+const maxRegistries = 30;
+const maxNameLength = 256;
+
+export interface Candidate extends Address {
+  library: Library;
+}
+
+/** A key that somebody has seen anyway. */
+export interface SeenKey {
+  key: string;
+  type?: string;
+}
+
+export type ScannedType = 'list' | 'stream';
+
+/** Collects what may be queues: from names of keys and connections, the libraries' own sets, and a few SCANs. */
+export class QueueFinder {
+  readonly #candidates = new Map<string, Candidate>();
+  readonly #registries = new Map<string, { library: Library; prefix: string }>();
+  readonly #cursors = { list: '0', stream: '0' };
+  readonly #searched = new Set<ScannedType>();
+
+  get candidates(): Candidate[] {
+    return [...this.#candidates.values()];
+  }
+
+  hasSearchedAll(type: ScannedType): boolean {
+    return this.#searched.has(type);
+  }
+
+  addKeys(keys: readonly SeenKey[]): void {
+    for (const { key, type } of keys) {
+      // A name that isn't text can't be sent back.
+      if (key.length > maxNameLength || key.includes('\uFFFD')) continue;
+      for (const library of libraries) {
+        this.#add(library, library.queueOf(key, type));
+        const prefix = library.registry?.pattern.exec(key)?.[1];
+        if (prefix !== undefined && this.#registries.size < maxRegistries)
+          this.#registries.set(key, { library, prefix });
+      }
+    }
+  }
+
+  addClients(clients: readonly Client[]): void {
+    for (const name of new Set(clients.map((client) => client.name)))
+      for (const library of libraries) this.#add(library, library.queueOfClient?.(name) ?? null);
+  }
+
+  /** The sets in which libraries list their queues, unless the app has given them a prefix. */
+  addUsualRegistries(): void {
+    this.addKeys(libraries.flatMap(({ registry }) => (registry ? [{ key: registry.key }] : [])));
+  }
+
+  async readRegistries(lookup: Lookup): Promise<void> {
+    await Promise.all(
+      [...this.#registries].map(async ([key, { library, prefix }]) => {
+        for (const member of (await lookup.members(key))?.members ?? []) {
+          const name = library.registry?.nameOf(member);
+          if (name && name.length <= maxNameLength) this.#add(library, { prefix, name });
+        }
+      }),
+    );
+  }
+
+  /** Goes on where the last search ended, so that a reader that stays open gets through all keys in time. */
+  async scan(server: QueueServer, type: ScannedType, steps: number): Promise<void> {
+    for (let step = 0; step < steps; step += 1) {
+      const [reply] = await server.ask([['SCAN', this.#cursors[type], 'COUNT', `${stepKeys}`, 'TYPE', type]]);
+      const cursor = Array.isArray(reply) ? text(reply[0]) : undefined;
+      if (!Array.isArray(reply) || cursor === undefined) return;
+      this.addKeys(texts(reply[1]).map((key) => ({ key, type })));
+      this.#cursors[type] = cursor;
+      if (cursor !== '0') continue;
+      this.#searched.add(type);
+      return;
+    }
+  }
+
+  /** Makes room for others. It is added again whenever it is seen again. */
+  forget(candidate: Candidate): void {
+    this.#candidates.delete(idOf(candidate));
+  }
+
+  #add(library: Library, address: Address | null): void {
+    if (address === null) return;
+    const candidate = { library, ...address };
+    // Thousands of plain lists or streams must leave room for the queues of libraries.
+    const room = library === list || library === stream ? maxCandidates / 2 : maxCandidates;
+    if (this.#candidates.size < room && !this.#candidates.has(idOf(candidate)))
+      this.#candidates.set(idOf(candidate), candidate);
+  }
+}
+
+const idOf = ({ library, prefix, name }: Candidate): string => JSON.stringify([library.id, prefix, name]);

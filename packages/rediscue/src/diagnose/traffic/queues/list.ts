@@ -1,0 +1,17 @@
+import { type Library, readList } from './library.ts';
+
+const queueName = /(?:^|[:._-])queues?(?:[:._-]|$)/i;
+/** What was done already, or is kept beside a queue. */
+const notWaiting =
+  /[:._-](?:notify|intermediate|processing|active|done|completed|finished|failed|errors?|dead|dlq|logs?|history)(?:[:._-]|$)/i;
+
+/** Any other list that is named like a queue. Its workers are unknown, and so is the side that they take jobs from. */
+export const list: Library = {
+  id: 'list',
+  queueOf: (key, type) =>
+    type === 'list' && queueName.test(key) && !notWaiting.test(key) ? { prefix: '', name: key } : null,
+  async read({ name: key }, source) {
+    const found = await readList(source, key, 'right');
+    return found.waiting === null ? [] : [{ library: 'list', name: key, key, ...found }];
+  },
+};
