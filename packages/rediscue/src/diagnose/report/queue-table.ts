@@ -77,5 +77,9 @@ export function queueTableOf(report: Report, root: RootCause, { width }: RenderO
 }
 
 /** The table for the first of these findings that has one. */
-export const firstQueueTable = (report: Report, items: readonly { root: RootCause }[], options: RenderOptions): string[] =>
+export const firstQueueTable = (
+  report: Report,
+  items: readonly { root: RootCause }[],
+  options: RenderOptions,
+): string[] =>
   items.map(({ root }) => queueTableOf(report, root, options).slice(0, -1)).find((lines) => lines.length > 0) ?? [];
