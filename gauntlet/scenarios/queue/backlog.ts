@@ -4,7 +4,7 @@ import { scenario } from '../../harness/scenario.ts';
 export default scenario({
   name: 'the jobs of a Laravel queue have been waiting since yesterday',
   arrange: async (world) => {
-    const server = await startServer(world);
+    const server = await startServer(world, { config: { appendonly: 'yes' } });
     const client = await server.client();
     const key = 'shop_database_queues:invoices';
     const createdAt = Math.round(Date.now() / 1000) - 86_400;

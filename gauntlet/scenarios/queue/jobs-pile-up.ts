@@ -4,7 +4,7 @@ import { scenario } from '../../harness/scenario.ts';
 export default scenario({
   name: 'BullMQ keeps every finished job, and they take most of the memory',
   arrange: async (world) => {
-    const server = await startServer(world);
+    const server = await startServer(world, { config: { appendonly: 'yes' } });
     const client = await server.client();
     const job = "redis.call('HSET', 'bull:mail:' .. i, 'data', string.rep('x', 1000))";
     await client.call('EVAL', `for i = 1, 12000 do ${job} redis.call('ZADD', 'bull:mail:completed', i, i) end`, '0');

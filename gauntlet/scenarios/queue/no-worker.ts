@@ -4,7 +4,7 @@ import { scenario } from '../../harness/scenario.ts';
 export default scenario({
   name: 'mails go to a Sidekiq queue that no worker listens to',
   arrange: async (world) => {
-    const server = await startServer(world);
+    const server = await startServer(world, { config: { appendonly: 'yes' } });
     const client = await server.client();
     const listenTo = (...queues: string[]) => client.call('HSET', 'host:1:a', 'info', JSON.stringify({ queues }));
     await client.call('SADD', 'queues', 'default', 'mail');
