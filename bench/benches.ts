@@ -17,6 +17,14 @@ export const benches: Readonly<Record<string, Bench>> = {
   'server-cost': bench('what `diagnose` costs a healthy server and its clients', async () =>
     (await import('./server-cost.ts')).serverCost(),
   ),
+  top: bench(
+    "a saturated server's throughput under `top` and under MONITOR, the first screen, and memory",
+    async (values) => (await import('./top.ts')).topBench(values),
+    {
+      rounds: { default: 2, about: 'rounds of throughput' },
+      clients: { default: 10_000, about: 'connected clients, for the memory' },
+    },
+  ),
   'dead-ends': bench('time until the reason for a fault is shown', async () =>
     (await import('./dead-ends.ts')).deadEnds(),
   ),

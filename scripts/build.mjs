@@ -28,6 +28,7 @@ const parts = {
   rediscue: source('cli/start.ts'),
   age: source('data/backup/encryption/age.ts'),
   diagnose: source('cli/commands/diagnose/run.ts'),
+  top: source('cli/commands/top/run.ts'),
   audit: source('cli/commands/audit/run.ts'),
   archive: source('cli/commands/archive/run.ts'),
   backup: source('cli/commands/backup/run.ts'),

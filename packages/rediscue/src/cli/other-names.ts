@@ -10,7 +10,7 @@ const meanings: readonly [meant: string, ...words: string[]][] = [
   ['down && rediscue up', 'restart', 'reload', 'reboot'],
   ['down --delete-data', 'destroy', 'remove', 'rm', 'delete', 'uninstall'],
   ['status', 'ls', 'list', 'info', 'state', 'health'],
-  ['status --watch', 'top', 'monitor'],
+  ['top', 'monitor', 'hotkeys', 'traffic', 'slowlog', 'profile'],
   ['cli', 'shell', 'sh', 'redis-cli', 'valkey-cli', 'console', 'repl'],
   ['logs', 'tail', 'events', 'journal'],
   ['failover', 'switchover', 'promote'],

@@ -8,6 +8,7 @@ import { nameOf } from './other-names.ts';
  */
 const commands = {
   diagnose: async () => (await import('./commands/diagnose/index.ts')).default,
+  top: async () => (await import('./commands/top/index.ts')).default,
   audit: async () => (await import('./commands/audit/index.ts')).default,
   up: async () => (await import('./commands/up.ts')).default,
   status: async () => (await import('./commands/status.ts')).default,

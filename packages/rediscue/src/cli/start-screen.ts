@@ -3,7 +3,7 @@ import type { Terminal } from './command.ts';
 
 /** Every command, by what a person wants to do. */
 export const commandsByPurpose = {
-  'Find a problem': ['diagnose', 'audit', 'keys', 'explain'],
+  'Find a problem': ['diagnose', 'top', 'audit', 'keys', 'explain'],
   'Run Redis here': ['up', 'status', 'exec', 'cli', 'logs', 'connect', 'failover', 'down'],
   'Fix an emergency': ['run'],
   'Change Redis': ['config', 'acl'],

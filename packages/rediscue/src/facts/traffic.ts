@@ -123,9 +123,16 @@ export type Traffic = z.infer<typeof Traffic>;
 
 export const TrafficFact = asked(Traffic);
 
-/** Copying a kilobyte from or to a socket takes a server about a microsecond, which INFO commandstats leaves out. */
-const bytesPerMicro = 1000;
-
-/** What lines are ranked by, in microseconds. Where time is unknown, each call counts as one. */
-export const costOf = (line: TrafficLine): number =>
-  (line.micros ?? line.calls) + ((line.bytesIn ?? 0) + (line.bytesOut ?? 0)) / bytesPerMicro;
+/** One server in one window of `top`. */
+export interface ServerTraffic {
+  server: string;
+  role: 'primary' | 'replica' | null;
+  /** Why it has no traffic. */
+  problem: string | null;
+  pingMs: number | null;
+  traffic: Traffic | null;
+  /** From HOTKEYS, which measures one command in about a hundred. */
+  hotKeys: { key: string; micros: number | null; bytes: number | null }[] | null;
+  /** From CLUSTER SLOT-STATS: the busiest slots, or the fullest where the server doesn't measure their time. */
+  slots: { slot: number; keys: number; micros: number | null }[] | null;
+}

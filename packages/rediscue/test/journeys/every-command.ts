@@ -125,6 +125,7 @@ export function testEveryCommand(startMachine: (world: World) => Promise<Machine
     await eventually('the server has keys', async () => (await machine.run(fill, { environment })).status === 0);
 
     await call('keys', /3 keys/);
+    await call('top --once --window 1s', /commands\/s/);
     await call('backup create', /3 keys/);
     await call('backup list', /1 backup/);
     await call('backup show latest', /3 keys/);

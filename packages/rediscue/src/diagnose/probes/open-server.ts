@@ -50,6 +50,20 @@ export async function openServer(
   });
 }
 
+/** The first address that can be used: for a Sentinel group one of the Sentinels. */
+export async function openAny(target: Target, signal: AbortSignal): Promise<OpenedServer & { endpoint: Endpoint }> {
+  let first: unknown;
+  for (const endpoint of endpointsOf(target)) {
+    try {
+      return { endpoint, ...(await openServer(endpoint, target, signal)) };
+    } catch (error) {
+      signal.throwIfAborted();
+      first ??= error;
+    }
+  }
+  throw first ?? probeErrors.unusable({ server: target.fact.name, target: null, why: "it isn't a valid address" });
+}
+
 /** The first stage that failed, in words. */
 function whyNot(endpoint: Endpoint, target: Target, context: ProbeContext): string {
   const { subject } = endpoint;

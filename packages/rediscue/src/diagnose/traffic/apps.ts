@@ -52,10 +52,23 @@ export function appsBetween(before: Reading, after: Reading, windowMs: number, o
 }
 
 /** A connection that had closed before anybody listed it. */
-export function clientAt(host: string, { hostNames }: AppOptions): TrafficClient {
+export function clientAt(host: string, given: string | null, apps: Apps, { hostNames }: AppOptions): TrafficClient {
+  const name = given === null ? null : withoutTokens(namePattern(given));
+  const listed = apps.all.find(
+    ({ client }) => name !== null && client.name !== null && namePattern(client.name) === name,
+  );
   const runsIn = hostNames?.get(host) ?? null;
-  const unknown = { name: null, library: null, user: null };
-  return { id: `at ${host}`, label: runsIn ?? host, ...unknown, runsIn, hosts: [host], hostCount: 1, connections: 0 };
+  const place = { runsIn, hosts: [host], hostCount: 1, connections: 0 };
+  return (
+    listed?.client ?? {
+      id: name ?? `at ${host}`,
+      label: name ?? runsIn ?? host,
+      name,
+      library: null,
+      user: null,
+      ...place,
+    }
+  );
 }
 
 const connectionId = ({ id, address }: ClientLine): string => `${id} ${address}`;

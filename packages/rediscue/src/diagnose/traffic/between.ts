@@ -1,14 +1,18 @@
 import { dataSizeIn, infoNumber } from '../../facts/info.ts';
-import { type CommandTraffic, costOf, type Traffic } from '../../facts/traffic.ts';
+import type { CommandTraffic, Traffic } from '../../facts/traffic.ts';
 import { parseKeyspace } from '../../redis/index.ts';
 import { type App, type AppOptions, appsBetween } from './apps.ts';
+import { costOf } from './bytes.ts';
 import { linesOf } from './lines.ts';
 import { commandsBetween, increase, type Reading, wasReset, windowMsOf } from './reading.ts';
+import type { Sightings } from './sightings.ts';
 
 export interface TrafficOptions extends AppOptions {
   /** What we sent ourselves between the readings: calls by command (`GET`, `CLIENT LIST`), and bytes. */
   ownCalls?: ReadonlyMap<string, number>;
   ownBytes?: { sent: number; received: number };
+  /** Single commands that were seen. They add keys, and make the division among clients better. */
+  sightings?: Sightings;
 }
 
 const maxLines = 50;
@@ -24,7 +28,8 @@ export function trafficBetween(before: Reading, after: Reading, options: Traffic
   const commands = commandsBetween(before, after, options.ownCalls ?? new Map());
   const apps = appsBetween(before, after, windowMs, options);
   const totals = totalsOf(before, after, windowMs, commands, options);
-  const lines = linesOf(commands ?? [], apps, totals);
+  const lines = linesOf(commands, apps, totals, windowMs, options);
+  const sample = options.sightings?.sample;
   const commandMicros = commands === null ? null : Math.round(lines.reduce((sum, line) => sum + (line.micros ?? 0), 0));
   return {
     windowMs: Math.round(windowMs),
@@ -41,7 +46,7 @@ export function trafficBetween(before: Reading, after: Reading, options: Traffic
         ...line,
         timeShare: commandMicros && line.micros !== null ? Math.min(1, line.micros / commandMicros) : null,
       })),
-    sample: null,
+    sample: sample ? { commands: sample.commands, ms: sample.ms, stoppedBy: sample.stoppedBy } : null,
   };
 }
 
@@ -81,7 +86,7 @@ function totalsOf(
     calls: commands?.reduce((sum, { calls }) => sum + calls, 0) ?? added('total_commands_processed', ownTotal),
     busyShare: user === null || system === null ? null : Math.min(1, ((user + system) * 1000) / windowMs),
     bytesIn: added('total_net_input_bytes', ownBytes?.sent),
-    bytesOut: added('total_net_output_bytes', ownBytes?.received),
+    bytesOut: added('total_net_output_bytes', (ownBytes?.received ?? 0) + (added('total_net_repl_output_bytes') ?? 0)),
     growthBytes: dataBefore === undefined || dataAfter === undefined ? null : dataAfter - dataBefore,
     newConnections: added('total_connections_received'),
     evictedKeys: added('evicted_keys'),

@@ -1,69 +1,199 @@
-import type { CommandTraffic, Traffic, TrafficLine } from '../../facts/traffic.ts';
-import type { App, Apps } from './apps.ts';
+import { clientHost } from '../../common/address.ts';
+import type { CommandTraffic, Traffic, TrafficClient, TrafficLine } from '../../facts/traffic.ts';
+import { isApplication } from '../probes/server/own-traces.ts';
+import { type App, type AppOptions, type Apps, clientAt } from './apps.ts';
+import { addBytes, type Draft, sum } from './bytes.ts';
+import { patternsOf } from './key-patterns.ts';
 import { isScript, isUpkeep } from './reading.ts';
+import type { Sighting, Sightings } from './sightings.ts';
 
-interface Sender {
-  app: App | null;
+/** A sighting of an app's command, with the pattern of its key. */
+interface Placed extends Sighting {
+  client: TrafficClient;
+  keys: string | null;
+}
+
+/** One part of a command's calls. */
+interface Part {
+  client: TrafficClient | null;
   from: TrafficLine['clientFrom'];
   weight: number;
+  sightings: readonly Placed[];
 }
 
-const sum = (numbers: readonly number[]): number => numbers.reduce((total, each) => total + each, 0);
-
-/** Divides the measured time of each command among the apps that send it. */
+/** Divides the measured time of each command among the apps that send it, and among their keys. */
 export function linesOf(
-  commands: readonly CommandTraffic[],
+  commands: readonly CommandTraffic[] | null,
   apps: Apps,
-  { newConnections }: Pick<Traffic['totals'], 'newConnections'>,
+  totals: Omit<Traffic['totals'], 'commandMicros'>,
+  windowMs: number,
+  options: AppOptions & { sightings?: Sightings },
 ): TrafficLine[] {
-  const lastSenders = (command: string, from: Sender['from']): Sender[] =>
-    apps.all.flatMap((app) => {
-      const weight = app.lastCommands.get(command);
-      return weight === undefined ? [] : [{ app, from, weight }];
-    });
-  const active = apps.all.filter((app) => app.active > 0);
-  const [only] =
-    active.length === 1 && newConnections !== null && newConnections <= sum(apps.all.map((app) => app.opened))
-      ? active
-      : [];
-  const unseen = commands.filter(({ command }) => lastSenders(command, null).length === 0);
-  const timeOf = (isIt: (command: string) => boolean) =>
-    sum(commands.filter(({ command }) => isIt(command)).map(({ micros }) => micros));
-  const candidates = unseen.filter(
+  const { sample = null, logged = [] } = options.sightings ?? {};
+  const senders = new Senders(apps, totals.newConnections, sample?.sightings ?? [], logged, options);
+  const drafts =
+    commands === null
+      ? fromSampleAlone(senders, windowMs / Math.max(1, sample?.ms ?? 1))
+      : fromCommands(commands, senders);
+  addBytes(drafts, apps.all, totals, sample !== null);
+  return drafts.map(({ line }) => line);
+}
+
+/** Who sends which command. */
+class Senders {
+  readonly sampled: readonly Placed[];
+  readonly logged: readonly Placed[];
+  readonly #byCommand: ReadonlyMap<string, Placed[]>;
+  readonly #sampledCalls: ReadonlyMap<TrafficClient, number>;
+  readonly #active: ReadonlyMap<TrafficClient, App>;
+  /** The only app that can have sent anything. */
+  readonly only: TrafficClient | null;
+
+  constructor(
+    apps: Apps,
+    newConnections: number | null,
+    sampled: readonly Sighting[],
+    logged: readonly Sighting[],
+    options: AppOptions,
+  ) {
+    const patterns = patternsOf([...sampled, ...logged].flatMap(({ key }) => key ?? []));
+    const unlisted = new Map<string, TrafficClient>();
+    const place = (sighting: Sighting): Placed[] => {
+      const { address, clientName, key } = sighting;
+      const app = apps.byAddress.get(address);
+      // The slow log has the commands of a script without a real address.
+      const isOther = options.ownAddresses?.has(address) || /^(?:\?:0)?$/.test(address);
+      if (app === null || isOther || !isApplication({ flags: '', name: clientName ?? '' })) return [];
+      const made = app?.client ?? clientAt(clientHost(address), clientName, apps, options);
+      const client = unlisted.get(made.id) ?? made;
+      unlisted.set(client.id, client);
+      return [{ ...sighting, client, keys: key === null ? null : (patterns.get(key) ?? null) }];
+    };
+    this.sampled = sampled.flatMap(place);
+    this.logged = logged.flatMap(place);
+    this.#byCommand = Map.groupBy(this.sampled, ({ command }) => command);
+    const byClient = Map.groupBy(this.sampled, ({ client }) => client);
+    this.#sampledCalls = new Map([...byClient].map(([client, { length }]) => [client, length]));
+    const active = apps.all.filter((app) => app.active > 0);
+    this.#active = new Map(active.map((app) => [app.client, app]));
+    const areAllListed = newConnections !== null && newConnections <= sum(apps.all, (app) => app.opened);
+    this.only = active.length === 1 && areAllListed ? (active[0]?.client ?? null) : null;
+  }
+
+  /** Weights are calls if the server has counted those of each sender. */
+  of(command: string): { parts: Part[]; maxCalls: number | null } {
+    const sampled = this.#byCommand.get(command) ?? [];
+    const groups = [...Map.groupBy(sampled, ({ client, keys }) => JSON.stringify([client.id, keys])).values()];
+    const seen = new Set(sampled.map(({ client }) => client));
+    const others = [...this.#active.values()].filter((app) => app.lastCommands.has(command) && !seen.has(app.client));
+    const counted = [...seen, ...others.map((app) => app.client)].map((each) => this.#active.get(each)?.calls ?? null);
+    const isCounted = !counted.includes(null);
+    const parts = [
+      ...groups.flatMap((sightings): Part[] =>
+        sightings.slice(0, 1).map(({ client }) => {
+          const scale = isCounted ? (this.#active.get(client)?.calls ?? 0) / (this.#sampledCalls.get(client) ?? 1) : 1;
+          return { client, from: 'sample', weight: sightings.length * scale, sightings };
+        }),
+      ),
+      ...others.map(({ client, lastCommands }): Part => {
+        // Who wasn't in the sample has sent less than those who were.
+        const weight = isCounted || seen.size === 0 ? (lastCommands.get(command) ?? 0) : 0.5;
+        return { client, from: 'last-command', weight, sightings: [] };
+      }),
+    ];
+    return { parts, maxCalls: isCounted && parts.length > 0 ? sum(counted, (calls) => calls ?? 0) : null };
+  }
+}
+
+function fromCommands(commands: readonly CommandTraffic[], senders: Senders): Draft[] {
+  const known = new Map(commands.map(({ command }) => [command, senders.of(command)]));
+  const isUnseen = ({ command }: CommandTraffic) =>
+    known.get(command)?.parts.length === 0 && !senders.logged.some((each) => each.command === command);
+  const scripts = commands.filter(({ command }) => isScript(command));
+  const scriptMicros = sum(scripts, ({ micros }) => micros);
+  const exec = commands.find(({ command }) => command === 'EXEC');
+  const plain = commands.filter(
     ({ command }) => !isUpkeep(command) && !isScript(command) && !/^(?:MULTI|EXEC)$/.test(command),
   );
-  const inScripts = fitting(candidates, timeOf(isScript));
+  const inScripts = fitting(plain.filter(isUnseen), scriptMicros);
   const inExec = fitting(
-    candidates.filter((each) => !inScripts.includes(each)),
-    timeOf((command) => command === 'EXEC'),
+    plain.filter((each) => isUnseen(each) && !inScripts.includes(each)),
+    exec?.micros ?? 0,
   );
+  const sampledScripts = senders.sampled.filter(({ command }) => isScript(command));
+  const execClients = new Set(known.get('EXEC')?.parts.map(({ client }) => client));
+  const allMicros = sum(commands, ({ micros }) => micros);
 
-  const lines = commands.flatMap((each): TrafficLine[] => {
-    const { command, calls } = each;
-    if (inScripts.includes(each) || (unseen.includes(each) && isUpkeep(command) && isCheap(each, commands))) return [];
-    const micros = command === 'EXEC' ? each.micros - sum(inExec.map((inner) => inner.micros)) : each.micros;
-    const seen = inExec.includes(each) ? lastSenders('EXEC', 'transaction') : lastSenders(command, 'last-command');
-    const senders =
-      seen.length > 0 ? seen : [{ app: only ?? null, from: only ? ('only-active' as const) : null, weight: 1 }];
-    const total = sum(senders.map(({ weight }) => weight));
-    return senders.map(({ app, from, weight }) => ({
-      command,
-      ...{ keys: null, script: null },
-      scriptCalls: isScript(command) ? inScripts.slice(0, 5).map((inner) => inner.command) : [],
-      client: app?.client ?? null,
-      clientFrom: from,
-      calls: (calls * weight) / total,
-      micros: (micros * weight) / total,
-      ...{ timeShare: null, bytesIn: null, bytesOut: null, growthBytes: null },
-      estimated: senders.length > 1 ? ['calls', 'time'] : [],
-    }));
+  /** The calls that no script made. Null if that can't be known. */
+  const directCalls = (each: CommandTraffic): number | null => {
+    if (!plain.includes(each) || scripts.length === 0) return each.calls;
+    const { maxCalls = null } = known.get(each.command) ?? {};
+    const perScript = sum(sampledScripts, ({ inner }) => inner.get(each.command) ?? 0) / sampledScripts.length;
+    const bySample = sampledScripts.length === 0 ? null : each.calls - perScript * sum(scripts, ({ calls }) => calls);
+    // Scripts can't have spent more time in a command than they took.
+    const least = each.calls * (1 - scriptMicros / Math.max(1, each.micros));
+    const direct = maxCalls !== null && maxCalls < each.calls ? maxCalls : bySample;
+    return direct === null ? null : Math.max(direct, least, 1);
+  };
+
+  const drafts = commands.flatMap((each): Draft[] => {
+    // Monitoring that takes most of the time, and a tenth of a second, is traffic like any other.
+    const isCheap = each.micros < Math.max(100_000, allMicros / 2);
+    if (inScripts.includes(each) || (isUpkeep(each.command) && isUnseen(each) && isCheap)) return [];
+    const direct = directCalls(each);
+    const calls = direct ?? each.calls;
+    const parts = inExec.includes(each)
+      ? (known.get('EXEC')?.parts ?? []).map((part): Part => ({ ...part, from: 'transaction', sightings: [] }))
+      : (known.get(each.command)?.parts ?? []);
+    const nobody: Part = { client: senders.only, from: senders.only && 'only-active', weight: 1, sightings: [] };
+    const made = divide(each.command, calls, (each.micros * calls) / each.calls, parts.length > 0 ? parts : [nobody]);
+    if (calls !== each.calls || (direct === null && each.micros <= scriptMicros))
+      for (const { line } of made) line.estimated = ['calls', 'time'];
+    return withLogged(
+      made,
+      senders.logged.filter(({ command }) => command === each.command),
+    );
   });
-  const byClient = Map.groupBy(lines, (line) => line.client);
-  for (const app of active) addBytes(app, byClient.get(app.client) ?? []);
-  return lines;
+
+  const inTransactions = drafts.filter(
+    ({ line }) => execClients.has(line.client) && plain.some(({ command }) => command === line.command),
+  );
+  const execLeft = Math.max(
+    0,
+    1 - sum(inTransactions, ({ line }) => line.micros ?? 0) / Math.max(1, exec?.micros ?? 0),
+  );
+  for (const { line } of drafts) {
+    if (line.command === 'EXEC' && execLeft < 1)
+      Object.assign(line, {
+        micros: (line.micros ?? 0) * execLeft,
+        estimated: [...new Set([...line.estimated, 'time'])],
+      });
+    // Without a sample, only a single kind of script can be said to call them.
+    if (
+      isScript(line.command) &&
+      line.scriptCalls.length === 0 &&
+      drafts.filter((each) => isScript(each.line.command)).length === 1
+    )
+      line.scriptCalls = inScripts.slice(0, 5).map(({ command }) => command);
+  }
+  return drafts;
 }
 
-/** Those commands that no client was seen to send, and whose time fits into that of the scripts or transactions. */
+/** Where the server has no INFO commandstats. */
+const fromSampleAlone = (senders: Senders, scale: number): Draft[] =>
+  [...Map.groupBy(senders.sampled, ({ command }) => command)].flatMap(([command, { length }]) =>
+    divide(
+      command,
+      length * Math.max(1, scale),
+      null,
+      senders.of(command).parts.filter(({ from }) => from === 'sample'),
+    ).map((draft) => {
+      draft.line.estimated = ['calls'];
+      return draft;
+    }),
+  );
+
+/** Those commands whose time fits into that of the scripts or transactions. */
 function fitting(commands: readonly CommandTraffic[], micros: number): CommandTraffic[] {
   let left = micros;
   return commands.filter((each) => {
@@ -73,16 +203,68 @@ function fitting(commands: readonly CommandTraffic[], micros: number): CommandTr
   });
 }
 
-/** Monitoring that takes a tenth of a second, and most of the time, is traffic like any other. */
-const isCheap = ({ micros }: CommandTraffic, all: readonly CommandTraffic[]): boolean =>
-  micros < 100_000 || micros < sum(all.map((each) => each.micros)) / 2;
+function average(sightings: readonly Sighting[], field: 'bytesIn' | 'bytesOut'): number | null {
+  const known = sightings.flatMap((each) => each[field] ?? []);
+  return known.length === 0 ? null : sum(known, (bytes) => bytes) / known.length;
+}
 
-function addBytes({ bytesIn, bytesOut }: App, lines: readonly TrafficLine[]): void {
-  if (bytesIn === null || bytesOut === null) return;
-  const total = sum(lines.map((line) => line.calls));
-  for (const line of lines) {
-    line.bytesIn = (bytesIn * line.calls) / total;
-    line.bytesOut = (bytesOut * line.calls) / total;
-    if (lines.length > 1) line.estimated.push('bytes');
+/** One more unit of work for each command of a script, and for so many bytes. */
+const bytesPerUnit = 4096;
+
+function divide(command: string, calls: number, micros: number | null, parts: readonly Part[]): Draft[] {
+  const sized = parts.map((part) => {
+    const { sightings } = part;
+    const inner = new Map<string, number>();
+    for (const each of sightings)
+      for (const [name, count] of each.inner) inner.set(name, (inner.get(name) ?? 0) + count);
+    const [bytesIn, bytesOut] = [average(sightings, 'bytesIn'), average(sightings, 'bytesOut')];
+    const innerCalls = sum([...inner.values()], (count) => count) / Math.max(1, sightings.length);
+    const work = part.weight * (1 + innerCalls + ((bytesIn ?? 0) + (bytesOut ?? 0)) / bytesPerUnit);
+    return { ...part, inner, bytesIn, bytesOut, work };
+  });
+  const [allWeight, allWork] = [sum(sized, ({ weight }) => weight), sum(sized, ({ work }) => work)];
+  return sized.map(({ client, from, weight, work, inner, bytesIn, bytesOut, sightings: [first, ...others] }) => ({
+    each: { bytesIn, bytesOut },
+    line: {
+      command,
+      keys: first?.keys ?? null,
+      script: others.every(({ script }) => script === first?.script) ? (first?.script ?? null) : null,
+      scriptCalls: [...inner]
+        .sort((a, b) => b[1] - a[1])
+        .slice(0, 5)
+        .map(([name]) => name),
+      client,
+      clientFrom: from,
+      calls: (calls * weight) / allWeight,
+      micros: micros === null ? null : (micros * work) / allWork,
+      ...{ timeShare: null, bytesIn: null, bytesOut: null, growthBytes: null },
+      estimated: parts.length > 1 ? ['calls', 'time'] : [],
+    },
+  }));
+}
+
+/** A logged call is known exactly. It moves to the line of its client and key, and the others share what is left. */
+function withLogged(drafts: Draft[], logged: readonly Placed[]): Draft[] {
+  const [calls, micros] = [sum(drafts, ({ line }) => line.calls), sum(drafts, ({ line }) => line.micros ?? 0)];
+  const microsOf = (each: Placed) => each.micros ?? micros / calls;
+  const [loggedCalls, loggedMicros] = [Math.min(calls, logged.length), Math.min(micros, sum(logged, microsOf))];
+  if (logged.length === 0) return drafts;
+  for (const { line } of drafts) {
+    line.calls *= 1 - loggedCalls / calls;
+    line.micros = (line.micros ?? 0) * (1 - loggedMicros / Math.max(1, micros));
   }
+  const all = [...drafts];
+  const allLogged = Math.max(1, sum(logged, microsOf));
+  for (const each of logged) {
+    const { command, client, keys } = each;
+    const found = all.find(({ line }) => line.client === client && (keys === null || line.keys === keys));
+    const [draft] = found ? [found] : divide(command, 0, 0, [{ client, from: 'log', weight: 1, sightings: [each] }]);
+    if (draft === undefined) continue;
+    if (!found) all.push(draft);
+    if (draft.line.clientFrom !== 'sample') draft.line.clientFrom = 'log';
+    draft.line.calls += loggedCalls / logged.length;
+    draft.line.micros = (draft.line.micros ?? 0) + (microsOf(each) * loggedMicros) / allLogged;
+    draft.each.bytesOut = each.bytesOut ?? draft.each.bytesOut;
+  }
+  return all.filter(({ line }) => line.calls > 0);
 }

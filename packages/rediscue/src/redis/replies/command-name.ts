@@ -19,6 +19,7 @@ const containers = new Set([
   'CONFIG',
   'DEBUG',
   'FUNCTION',
+  'HOTKEYS',
   'LATENCY',
   'MEMORY',
   'MODULE',

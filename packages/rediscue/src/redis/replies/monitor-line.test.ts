@@ -20,7 +20,7 @@ test('words come back byte for byte, whatever they hold', () => {
   fc.assert(
     fc.property(client, fc.array(bytes, { minLength: 1, maxLength: 6 }), (from, words) => {
       const line = `1766440000.123456 [0 ${from}] ${words.map(written).join(' ')}`;
-      expect(parseMonitorLine(line)).toEqual({ client: from, words });
+      expect(parseMonitorLine(line)).toEqual({ client: from, database: 0, words });
     }),
   );
 });

@@ -2,6 +2,7 @@
 export interface MonitoredCommand {
   /** `127.0.0.1:51000`, `[::1]:51000`, `unix:/run/redis.sock`, or `lua` for a command inside a script. */
   client: string;
+  database: number;
   /** Without a last word that was cut off. */
   words: readonly string[];
 }
@@ -13,13 +14,13 @@ const controls: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', 
  * `sdscatrepr` of the server. The end may be missing. Null if it isn't such a line, or has no whole word.
  */
 export function parseMonitorLine(line: string): MonitoredCommand | null {
-  const head = /^\d+\.\d+ \[\d+ (.*?)\](?= ")/s.exec(line);
+  const head = /^\d+\.\d+ \[(\d+) (.*?)\](?= ")/s.exec(line);
   if (head === null) return null;
   const words: string[] = [];
   const word = / "((?:[^"\\]|\\x[\da-f]{2}|\\[^x])*)"/sy;
   word.lastIndex = head[0].length;
   for (let found = word.exec(line); found !== null; found = word.exec(line)) words.push(unescaped(found[1] ?? ''));
-  return words.length === 0 ? null : { client: head[1] ?? '', words };
+  return words.length === 0 ? null : { client: head[2] ?? '', database: Number(head[1]), words };
 }
 
 const unescaped = (text: string): string =>

@@ -9,7 +9,7 @@ import {
   parseClientList,
   parseInfo,
 } from '../../redis/index.ts';
-import { takeSample } from './monitor.ts';
+import { takeSample } from '../../redis/monitor.ts';
 import type { AclServer } from './server.ts';
 import { type CommandTable, nameOf, scripts, type Use, usesOf } from './use.ts';
 
@@ -45,6 +45,8 @@ export interface Observation {
 
 /** A new sample begins at most this often: a busy server shows 1,000 commands in a few milliseconds. */
 const everyMs = 1000;
+/** Enough to see the other clients beside one that writes big values. */
+const sampleBytes = 64 * 1024 * 1024;
 /** Listing the clients costs a server with many of them some time. */
 const listEveryMs = 200;
 
@@ -75,13 +77,18 @@ export async function observe(
     let listing: Promise<unknown> = Promise.resolve();
     const connection = await open();
     found.ignore(connection.ownAddress);
-    const sample = await takeSample(connection, ms - (start - began), signal, ({ client }) => {
-      // A connection that lives only for a moment has to be asked for at once.
-      if (who.has(client) || client === 'lua' || performance.now() - listedAt < listEveryMs) return;
-      listedAt = performance.now();
-      // If it fails, the next list does, too.
-      listing = listing.then(list).catch(() => undefined);
-    });
+    const sample = await takeSample(
+      connection,
+      { ms: ms - (start - began), bytes: sampleBytes },
+      signal,
+      ({ client }) => {
+        // A connection that lives only for a moment has to be asked for at once.
+        if (who.has(client) || client === 'lua' || performance.now() - listedAt < listEveryMs) return;
+        listedAt = performance.now();
+        // If it fails, the next list does, too.
+        listing = listing.then(list).catch(() => undefined);
+      },
+    );
     await listing;
     clients = await list();
     refusal = sample.refusal;

@@ -1,5 +1,5 @@
 import { withoutTokens } from '../../common/key-tokens.ts';
-import { shownName } from '../../data/keys/shown-name.ts';
+import { shownName } from '../../common/shown-name.ts';
 import { companionsOf, usedBefore } from './beyond-sample.ts';
 import type { Loss } from './effect.ts';
 import type { ClientUse, Observation } from './observe.ts';

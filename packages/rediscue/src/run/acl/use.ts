@@ -44,7 +44,7 @@ export const entryOf = (name: string, table: CommandTable): CommandEntry | undef
 /** What commands need, without their values. A command whose keys can't be known becomes null. */
 export async function usesOf(
   server: AclServer,
-  commands: readonly MonitoredCommand[],
+  commands: readonly Pick<MonitoredCommand, 'client' | 'words'>[],
   table: CommandTable,
 ): Promise<(Use | null)[]> {
   const found = commands.map(({ words }) => useOf(words, table));

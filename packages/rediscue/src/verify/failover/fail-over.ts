@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { openAny } from '../../data/backup/sources/find.ts';
+import { openAny } from '../../diagnose/probes/open-server.ts';
 import { kindText, serverKind } from '../../facts/server-kind.ts';
 import { parseInfo } from '../../redis/index.ts';
 import { type BoundOperation, bind } from '../../run/bind.ts';

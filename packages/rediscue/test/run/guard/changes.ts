@@ -28,7 +28,7 @@ export const ownFiles = ['backup prune', 'render', 'init', 'incidents export'];
 
 /** They change no server, no data and no file of the project. */
 export const harmless = [
-  ...['status', 'logs', 'logs search', 'connect', 'explain', 'completion', 'help', 'keys', 'verify smoke'],
+  ...['status', 'logs', 'logs search', 'connect', 'explain', 'completion', 'help', 'keys', 'top', 'verify smoke'],
   ...['run confirm', 'run stop', 'run rehearse', 'run lint', 'run history'],
   ...['config', 'config plan', 'config confirm', 'config drift', 'acl', 'acl plan', 'acl propose', 'acl drift'],
   ...['watch', 'watch test-alert', 'watch unit', 'alerts', 'pause', 'resume', 'silence', 'silence end'],

@@ -6,7 +6,7 @@ import type { DiagnoseCall } from './options.ts';
 
 /** The cluster that is to be read; null where nobody names a context: none is ever guessed. */
 export function kubernetesOf(
-  { context, namespace }: DiagnoseCall['options'],
+  { context, namespace }: Pick<DiagnoseCall['options'], 'context' | 'namespace'>,
   file: { context?: string | undefined; namespace?: string | undefined } | undefined,
   { environment }: World,
 ): ClusterRequest | null {

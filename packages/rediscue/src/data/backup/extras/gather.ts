@@ -1,10 +1,10 @@
 import { isRediscueError } from '../../../common/errors.ts';
-import { type OpenedServer, openServer } from '../../../diagnose/probes/open-server.ts';
+import { type OpenedServer, openAny, openServer } from '../../../diagnose/probes/open-server.ts';
 import { withoutArguments } from '../../../redis/errors/reply.ts';
 import { type Command, type ConnectionLost, RedisError, type Reply } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import type { Extra } from '../manifest.ts';
-import { openAny, type SourceGroup } from '../sources/find.ts';
+import type { SourceGroup } from '../sources/find.ts';
 import { configurationText } from './configuration.ts';
 import { sentinelText } from './sentinel-view.ts';
 import { usersText } from './users.ts';

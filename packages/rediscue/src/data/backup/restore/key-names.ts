@@ -1,7 +1,7 @@
 import { withoutTokens } from '../../../common/key-tokens.ts';
 import { numberText } from '../../../common/number-text.ts';
+import { shownName } from '../../../common/shown-name.ts';
 import type { KeyRecord } from '../../../redis/rdb/index.ts';
-import { shownName } from '../../keys/shown-name.ts';
 
 /** Reports and journals have the number of all keys, and the names of so many. */
 const mostKept = 1000;

@@ -1,6 +1,5 @@
 import { isOwnMachine } from '../../../common/own-machine.ts';
-import { probeErrors } from '../../../diagnose/probes/errors.ts';
-import { endpointsOf, openServer } from '../../../diagnose/probes/open-server.ts';
+import { openAny } from '../../../diagnose/probes/open-server.ts';
 import {
   type Connection,
   parseClusterSlots,
@@ -56,20 +55,6 @@ export async function findSources(
   } finally {
     connection.close();
   }
-}
-
-/** The first address that can be used: for a Sentinel group one of the Sentinels. */
-export async function openAny(target: Target, signal: AbortSignal) {
-  let first: unknown;
-  for (const endpoint of endpointsOf(target)) {
-    try {
-      return { endpoint, ...(await openServer(endpoint, target, signal)) };
-    } catch (error) {
-      signal.throwIfAborted();
-      first ??= error;
-    }
-  }
-  throw first ?? probeErrors.unusable({ server: target.fact.name, target: null, why: "it isn't a valid address" });
 }
 
 async function ofSentinel(

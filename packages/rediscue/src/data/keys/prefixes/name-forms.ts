@@ -1,4 +1,4 @@
-import type { NameParts } from './name-parts.ts';
+import type { NameParts } from '../../../common/key-name-parts.ts';
 import type { PrefixNode } from './prefix-node.ts';
 
 /**

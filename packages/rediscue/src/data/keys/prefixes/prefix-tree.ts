@@ -1,7 +1,7 @@
+import { NameParts } from '../../../common/key-name-parts.ts';
 import type { KeyFacts } from '../key-facts.ts';
 import { toLargeKey } from '../largest.ts';
 import { NameForms } from './name-forms.ts';
-import { NameParts } from './name-parts.ts';
 import { PrefixNode } from './prefix-node.ts';
 
 /** One of so many new parts is kept apart where there are too many: a heavy one comes again. */

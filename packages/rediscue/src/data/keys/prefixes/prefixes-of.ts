@@ -1,5 +1,5 @@
+import { shownName } from '../../../common/shown-name.ts';
 import { biggerOf, type LargeKey } from '../largest.ts';
-import { shownName } from '../shown-name.ts';
 import type { PrefixNode } from './prefix-node.ts';
 import { anyPart, type PrefixTree } from './prefix-tree.ts';
 

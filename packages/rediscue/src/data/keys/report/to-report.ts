@@ -1,10 +1,10 @@
+import { shownName } from '../../../common/shown-name.ts';
 import { keyspaceAdvice } from '../../../diagnose/causes/memory/keyspace-advice.ts';
 import { memoryOutsideKeys, type ServerMemory } from '../../../diagnose/causes/memory/outside-keys.ts';
 import { attackKeysOf } from '../../../diagnose/probes/server/keys/attack-names.ts';
 import type { Keyspace } from '../keyspace.ts';
 import type { LargeKey } from '../largest.ts';
 import { type Prefix, prefixesOf } from '../prefixes/prefixes-of.ts';
-import { shownName } from '../shown-name.ts';
 import { ttlLimits } from '../ttl-classes.ts';
 import type { KeysReport, ReportKey, ReportPrefix } from './contract.ts';
 

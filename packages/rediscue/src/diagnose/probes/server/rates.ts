@@ -52,7 +52,7 @@ export function ownCost(atStart: Spent, afterFirst: Spent, beforeSecond: Spent, 
  */
 export function readRates(
   outcome: Outcome | undefined,
-  server: ServerView,
+  server: Pick<ServerView, 'info'>,
   own: Spent,
   measuredMs: number,
 ): FactData<'rates'> {

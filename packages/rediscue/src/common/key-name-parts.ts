@@ -40,6 +40,13 @@ export class NameParts {
   /** For each part where it begins, where its word is cut, where its word and where the part ends. */
   readonly #places = new Int32Array(4 * deepest);
 
+  readonly #star: string;
+
+  /** `star` is how a star shows that is really in a name. */
+  constructor(star: '?' | '*' = '?') {
+    this.#star = star;
+  }
+
   read(name: Buffer, start: number, end: number): void {
     const marks = separatorsIn(name, start, end);
     this.#name = name;
@@ -49,7 +56,7 @@ export class NameParts {
     for (let from = start; from < end || this.count === 0; ) from = this.#readPart(marks, from, end);
   }
 
-  /** As latin1: one character a byte. A star that is really there shows as `?`. */
+  /** As latin1: one character a byte. */
   part(index: number): string {
     const [from = 0, cut = 0, to = 0, end = 0] = this.#places.subarray(4 * index, 4 * index + 4);
     if (cut === -1) return this.#text(from, end);
@@ -57,7 +64,7 @@ export class NameParts {
   }
 
   #text(from: number, to: number): string {
-    return this.#name.toString('latin1', from, to).replaceAll('*', '?');
+    return this.#name.toString('latin1', from, to).replaceAll('*', this.#star);
   }
 
   /** Reads one part and returns where the next one begins. */

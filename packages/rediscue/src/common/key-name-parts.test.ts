@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { NameParts } from './name-parts.ts';
+import { NameParts } from './key-name-parts.ts';
 
 const parts = new NameParts();
 const read = (name: string | Buffer): string[] => {

@@ -1,0 +1,194 @@
+import { isRediscueError } from '../common/errors.ts';
+import { isOwnMachine } from '../common/own-machine.ts';
+import type { NotChecked } from '../facts/index.ts';
+import { roleNamed } from '../facts/info.ts';
+import { serverKind } from '../facts/server-kind.ts';
+import type { ServerTraffic, TrafficLine } from '../facts/traffic.ts';
+import { ConnectionLost } from '../redis/index.ts';
+import type { Endpoint, Target } from '../redis/target/index.ts';
+import type { ClusterRequest } from './probes/kubernetes/cluster.ts';
+import { ClusterFault } from './probes/kubernetes/fault.ts';
+import { openServer } from './probes/open-server.ts';
+import { costOf, sum } from './traffic/bytes.ts';
+import { containerNames, hostNamer, podNames } from './traffic/host-names.ts';
+import { type Measured, ServerMeter } from './traffic/server-meter.ts';
+import { type DataServers, dataServersOf } from './traffic/servers.ts';
+import { type Harm, harmIn } from './traffic-harm.ts';
+
+export interface TopRequest {
+  target: Target;
+  windowMs: number;
+  /** Whether a short sample may be taken with MONITOR. */
+  sample: boolean;
+  environment: Readonly<Record<string, string | undefined>>;
+  /** Where to look for the pods of clients. Without it, they are looked for among the containers of this machine. */
+  kubernetes?: ClusterRequest | null;
+}
+
+/** A line of the whole target. Its numbers are for the document's window. */
+export interface TopLine extends TrafficLine {
+  servers: string[];
+}
+
+/** What `rediscue top --json` prints. */
+export interface TopDocument {
+  schema: 1;
+  target: string;
+  at: string;
+  windowMs: number;
+  /** The worst first. Traffic that hurts nobody is no finding. */
+  findings: Harm[];
+  /** The most expensive first. */
+  lines: TopLine[];
+  servers: (Omit<ServerTraffic, 'traffic'> & {
+    traffic: Omit<NonNullable<ServerTraffic['traffic']>, 'lines'> | null;
+  })[];
+  notChecked: NotChecked[];
+  /** The service that bills each command, and about how many were sent to it so far. */
+  billed: { service: string; commands: number } | null;
+}
+
+const maxLines = 50;
+const maxServers = 200;
+
+/** Measures one window. Throws `server/unusable` and `top/no-info` if no server can be measured. */
+export async function top(request: TopRequest, signal: AbortSignal): Promise<TopDocument> {
+  using meter = await TargetMeter.open(request, signal);
+  return await meter.measure(request.windowMs);
+}
+
+/** Measures all servers of a target, window after window. */
+export class TargetMeter implements Disposable {
+  readonly #target: Target;
+  readonly #meters: { endpoint: Endpoint; meter: ServerMeter }[];
+  readonly #leftOut: number;
+  readonly #sentToFind: number;
+  readonly #signal: AbortSignal;
+  #hasMeasured = false;
+  #noPods: NotChecked | null = null;
+
+  private constructor(
+    { target, sample, environment, kubernetes }: TopRequest,
+    { endpoints, sent }: DataServers,
+    signal: AbortSignal,
+  ) {
+    this.#target = target;
+    this.#signal = signal;
+    this.#sentToFind = sent;
+    this.#leftOut = Math.max(0, endpoints.length - maxServers);
+    // The addresses of this machine's containers mean nothing to a server elsewhere.
+    const isHere = endpoints.some(({ host, path }) => path !== null || isOwnMachine(host));
+    const nameHosts = hostNamer(async () => {
+      if (!kubernetes) return isHere ? containerNames(environment, signal) : new Map();
+      this.#noPods = null;
+      return podNames(kubernetes, signal).catch((error: unknown) => {
+        if (!(error instanceof ClusterFault)) throw error;
+        this.#noPods = { what: 'the names of pods', why: error.message };
+        return new Map();
+      });
+    });
+    this.#meters = endpoints.slice(0, maxServers).map((endpoint) => {
+      const open = async () => (await openServer(endpoint, target, signal)).connection;
+      return {
+        endpoint,
+        meter: new ServerMeter({ server: endpoint.subject, open, sample, hotKeys: true, nameHosts, signal }),
+      };
+    });
+  }
+
+  static async open(request: TopRequest, signal: AbortSignal): Promise<TargetMeter> {
+    return new TargetMeter(request, await dataServersOf(request.target, signal), signal);
+  }
+
+  /** Only the first call throws if no server can be measured. Later ones say so in the document. */
+  async measure(windowMs: number): Promise<TopDocument> {
+    const failures: unknown[] = [];
+    const windows = new Map<string, Measured>();
+    const notChecked = new Map<string, NotChecked>();
+    const servers = await Promise.all(
+      this.#meters.map(async ({ endpoint: { subject: server }, meter }): Promise<ServerTraffic> => {
+        const role = () => roleNamed(meter.info?.get('role')) ?? null;
+        try {
+          const window = await meter.measure(windowMs);
+          windows.set(server, window);
+          const { notChecked: missing, facts: _, ...measured } = window;
+          for (const each of missing) notChecked.set(`${each.what} ${each.why}`, each);
+          const problem = measured.traffic === null ? 'it restarted, or its counters were reset' : null;
+          return { server, role: role(), problem, ...measured };
+        } catch (error) {
+          this.#signal.throwIfAborted();
+          if (!(error instanceof ConnectionLost) && !isRediscueError(error)) throw error;
+          if (isRediscueError(error)) failures.push(error);
+          const nothing = { pingMs: null, traffic: null, hotKeys: null, slots: null };
+          return { server, role: role(), problem: error.message.replace(`can't use ${server}: `, ''), ...nothing };
+        }
+      }),
+    );
+    if (!this.#hasMeasured && failures.length === servers.length) throw failures[0];
+    this.#hasMeasured = true;
+    const findings = harmIn(this.#target, windows);
+    const [first] = servers.flatMap(({ traffic }) => traffic ?? []);
+    if (this.#leftOut > 0)
+      notChecked.set('', { what: `${this.#leftOut} more servers`, why: `top measures at most ${maxServers}` });
+    return {
+      schema: 1,
+      target: this.#target.fact.name,
+      at: new Date().toISOString(),
+      windowMs: first?.windowMs ?? windowMs,
+      findings,
+      lines: joinedLines(servers, first?.windowMs ?? windowMs),
+      servers: servers.map(({ traffic, ...server }) => {
+        const { lines: _, ...rest } = traffic ?? { lines: [] };
+        return { ...server, traffic: 'totals' in rest ? rest : null };
+      }),
+      notChecked: [...notChecked.values(), ...(this.#noPods === null ? [] : [this.#noPods])],
+      billed: this.#billed(),
+    };
+  }
+
+  [Symbol.dispose](): void {
+    for (const { meter } of this.#meters) meter[Symbol.dispose]();
+  }
+
+  #billed(): TopDocument['billed'] {
+    const kind = this.#meters
+      .map(({ endpoint, meter }) => serverKind({ host: endpoint.host, info: meter.info ?? undefined }))
+      .find((each) => each?.service?.countsCommands);
+    return kind ? { service: kind.product, commands: this.#sentToFind + sum(this.#meters, ({ meter }) => meter.sent) } : null;
+  }
+}
+
+/** The same line of several servers is one line. */
+function joinedLines(servers: readonly ServerTraffic[], windowMs: number): TopLine[] {
+  const all = servers.flatMap(({ server, traffic }) =>
+    (traffic?.lines ?? []).map((line) => ({ server, line, scale: windowMs / (traffic?.windowMs || windowMs) })),
+  );
+  const allMicros = sum(
+    servers,
+    ({ traffic }) => ((traffic?.totals.commandMicros ?? 0) * windowMs) / (traffic?.windowMs || 1),
+  );
+  const groups = Map.groupBy(all, ({ line }) => JSON.stringify([line.command, line.keys, line.client?.id]));
+  return [...groups.values()]
+    .flatMap((group): TopLine[] => {
+      const [biggest] = group.sort((a, b) => costOf(b.line) - costOf(a.line));
+      const total = (field: 'calls' | 'micros' | 'bytesIn' | 'bytesOut' | 'growthBytes') =>
+        group.every(({ line }) => line[field] === null)
+          ? null
+          : Math.round(sum(group, ({ line, scale }) => (line[field] ?? 0) * scale));
+      const micros = total('micros');
+      if (biggest === undefined) return [];
+      return [
+        {
+          ...biggest.line,
+          ...{ calls: Math.max(1, total('calls') ?? 0), micros },
+          timeShare:
+            micros === null || allMicros === 0 ? null : Math.min(1, Math.round((micros / allMicros) * 1e4) / 1e4),
+          ...{ bytesIn: total('bytesIn'), bytesOut: total('bytesOut'), growthBytes: total('growthBytes') },
+          estimated: [...new Set(group.flatMap(({ line }) => line.estimated))],
+          servers: group.map(({ server }) => server),
+        },
+      ];
+    })
+    .sort((a, b) => costOf(b) - costOf(a))
+    .slice(0, maxLines);
+}

@@ -1,0 +1,40 @@
+import type { Fact, Facts } from '../facts/index.ts';
+import { factWithoutTokens } from '../facts/without-tokens.ts';
+import type { Target } from '../redis/target/index.ts';
+import type { Cause, Severity } from './causes/define.ts';
+import cpuSaturated from './causes/latency/cpu-saturated.ts';
+import slowCommand from './causes/latency/slow-command.ts';
+import { judge } from './judge.ts';
+import type { Measured } from './traffic/server-meter.ts';
+
+/** A finding of `diagnose` about one window of traffic. */
+export interface Harm {
+  code: string;
+  severity: Severity;
+  server: string;
+  summary: string;
+  /** Its first fix, in words. */
+  advice: string | null;
+}
+
+/** The causes that are about what clients do, and need no more than one window. */
+const causes = [cpuSaturated, slowCommand] as Cause[];
+
+/** Judges the windows of a target's servers by the rules of `diagnose`. Pure, but for the time. */
+export function harmIn({ fact: target }: Target, windows: ReadonlyMap<string, Measured>): Harm[] {
+  const at = new Date().toISOString();
+  const facts = [...windows].flatMap(([subject, window]) =>
+    Object.entries({ target, ...window.facts }).map(([probe, data]) => {
+      const fact = { id: `${subject} ${probe}`, probe, subject, target: target.name, at, durationMs: 0 };
+      return { ...fact, data: factWithoutTokens(probe, data) } as Fact;
+    }),
+  );
+  const bundle: Facts = { schema: 1, tool: '', takenAt: at, budgetMs: 0, look: 'live', facts, notChecked: [] };
+  return judge(bundle, causes).roots.map(({ finding, severity }) => ({
+    code: finding.cause.code,
+    severity,
+    server: [...finding.subjects][0] ?? target.name,
+    summary: finding.found.summary,
+    advice: finding.found.remedies?.[0]?.title ?? null,
+  }));
+}

@@ -1,0 +1,62 @@
+import { isOwnMachine } from '../../common/own-machine.ts';
+import {
+  type Connection,
+  parseClusterNodes,
+  parseInfo,
+  parseInfoReplicas,
+  parseSentinelAddress,
+  parseSentinelReplicas,
+} from '../../redis/index.ts';
+import { announcedAt, type Endpoint, type Target } from '../../redis/target/index.ts';
+import { probeErrors } from '../probes/errors.ts';
+import { type OpenedServer, openAny } from '../probes/open-server.ts';
+
+const answerMs = 15_000;
+
+export interface DataServers {
+  endpoints: Endpoint[];
+  /** The commands that it took to find them. */
+  sent: number;
+}
+
+/** The servers of a target that hold data: one with its replicas, a Sentinel's group, or all nodes of a cluster. */
+export async function dataServersOf(target: Target, signal: AbortSignal): Promise<DataServers> {
+  const entry = await openAny(target, signal);
+  try {
+    return { endpoints: await announcedBy(entry, target, signal), sent: entry.connection.commands };
+  } finally {
+    entry.connection.close();
+  }
+}
+
+async function announcedBy({ connection, endpoint, speaks }: OpenedServer & { endpoint: Endpoint }, target: Target, signal: AbortSignal): Promise<Endpoint[]> {
+    const ask = asker(connection, signal);
+    const announced = ({ host, port }: { host: string; port: number }) => announcedAt(host, port, endpoint);
+    if (speaks === 'sentinel') {
+      const name = target.fact.primaryName ?? 'mymaster';
+      const primary = parseSentinelAddress(await ask('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name));
+      const why = `it doesn't know a primary named ${name}`;
+      if (!primary) throw probeErrors.unusable({ server: endpoint.subject, target: target.fact.name, why });
+      return [primary, ...(parseSentinelReplicas(await ask('SENTINEL', 'SLAVES', name)) ?? [])].map(announced);
+    }
+    const info = parseInfo(await ask('INFO')) ?? new Map<string, string>();
+    if (info.get('cluster_enabled') === '1') {
+      const nodes = parseClusterNodes(await ask('CLUSTER', 'NODES')) ?? [];
+      const others = nodes.filter(
+        ({ myself, host, port, flags }) => !myself && host && port && !flags.includes('handshake'),
+      );
+      return [endpoint, ...others.sort((a, b) => a.host.localeCompare(b.host) || a.port - b.port).map(announced)];
+    }
+    // A replica's loopback address is one of the primary's machine.
+    const replicas = parseInfoReplicas(info).filter(({ host }) => !isOwnMachine(host) || isOwnMachine(endpoint.host));
+    return [endpoint, ...replicas.map(announced)];
+}
+
+/** No answer is like a refusal here: measuring the server says what is wrong with it. */
+const asker =
+  (connection: Connection, signal: AbortSignal) =>
+  (...command: string[]) =>
+    connection.call(command, { timeoutMs: answerMs, signal }).catch(() => {
+      signal.throwIfAborted();
+      return null;
+    });
