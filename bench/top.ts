@@ -32,7 +32,11 @@ export async function topBench({ rounds, clients }: { rounds: number; clients: n
     firstScreens.push(top.firstScreenMs);
     runs.top.push(await throughput(server, turnMs));
     await top.stop();
-    const monitor = world.spawn('sh', ['-c', `exec taskset -c ${otherCore} redis-cli -p ${port} monitor >/dev/null`], {});
+    const monitor = world.spawn(
+      'sh',
+      ['-c', `exec taskset -c ${otherCore} redis-cli -p ${port} monitor >/dev/null`],
+      {},
+    );
     await eventually('MONITOR runs', async () => /flags=O/.test(String(await server.call('CLIENT', 'LIST'))));
     runs.monitor.push(await throughput(server, turnMs / 2));
     monitor.kill();
@@ -53,7 +57,12 @@ export async function topBench({ rounds, clients }: { rounds: number; clients: n
   const alone = median(runs.alone.map(({ perSecond }) => perSecond));
   const row = (name: string, some: Throughput[]) => {
     const perSecond = median(some.map((each) => each.perSecond));
-    return [name, perSecond.toFixed(0), (perSecond / alone).toFixed(3), median(some.map(({ busy }) => busy)).toFixed(2)];
+    return [
+      name,
+      perSecond.toFixed(0),
+      (perSecond / alone).toFixed(3),
+      median(some.map(({ busy }) => busy)).toFixed(2),
+    ];
   };
   return [
     table([

@@ -154,7 +154,9 @@ export class TargetMeter implements Disposable {
     const kind = this.#meters
       .map(({ endpoint, meter }) => serverKind({ host: endpoint.host, info: meter.info ?? undefined }))
       .find((each) => each?.service?.countsCommands);
-    return kind ? { service: kind.product, commands: this.#sentToFind + sum(this.#meters, ({ meter }) => meter.sent) } : null;
+    return kind
+      ? { service: kind.product, commands: this.#sentToFind + sum(this.#meters, ({ meter }) => meter.sent) }
+      : null;
   }
 }
 

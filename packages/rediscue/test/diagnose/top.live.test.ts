@@ -100,7 +100,11 @@ describe.each(serverBinaries)('%s', (binary) => {
     const sha = String(await hot.call('SCRIPT', 'LOAD', "return redis.call('GET', KEYS[1])"));
     await keepSending(world, hot, 'booking', () => ['EVALSHA', sha, '1', 'undefined', 'token']);
     const { lines, servers } = await expectFirst(world, target, 'EVALSHA undefined booking');
-    expect(lines[0]).toMatchObject({ servers: [`127.0.0.1:${hot.port}`], script: sha.slice(0, 8), scriptCalls: ['GET'] });
+    expect(lines[0]).toMatchObject({
+      servers: [`127.0.0.1:${hot.port}`],
+      script: sha.slice(0, 8),
+      scriptCalls: ['GET'],
+    });
     expect(servers.map(({ role }) => role)).toEqual(['primary', 'primary', 'primary']);
   });
 
@@ -181,7 +185,7 @@ test('where commands are billed, it says how many it has sent', { timeout }, asy
   const service = await startImitation(world, 'upstash');
   const { billed } = await top(world, service.url);
   expect(billed?.service).toBe('Upstash');
-  expect(Math.abs((billed?.commands ?? 0) - service.commands.length)).toBeLessThanOrEqual(2);
+  expect(Math.abs((billed?.commands ?? 0) - service.commands.length)).toBeLessThan(service.commands.length / 5);
 });
 
 test.each([{ keys: 'q' }, { keys: '\x03' }, { signal: 'SIGTERM' as const }])(

@@ -43,7 +43,12 @@ const behindProxy = each('INFO', 'twemproxy');
 export const rows: readonly Row[] = [
   { title: 'diagnose', command: 'diagnose --budget 60s', says: /Redis is working/, refused: {} },
   { title: 'watch', command: 'watch --once', says: /Redis is working/, refused: {} },
-  { title: 'top', command: 'top --once --window 500ms', says: /last \d/, refused: behindProxy },
+  {
+    title: 'top',
+    command: 'top --once --window 500ms',
+    says: /^Traffic of/,
+    refused: each('INFO', 'serverless', 'twemproxy'),
+  },
   { title: 'keys', command: 'keys', says: /^7 keys(, [1-9]| of unknown size)/, refused: behindProxy },
   { title: 'backup create', command: 'backup create', says: /\b7 keys/, refused: each('SCAN', 'twemproxy') },
   {

@@ -30,7 +30,10 @@ test('running containers are named, and the engine is not asked for local client
   });
   const { port } = await listenHttp(world, () => {
     requests += 1;
-    return { status: 200, body: JSON.stringify([box('web', 'running', '192.0.2.1'), box('old', 'exited', '192.0.2.2')]) };
+    return {
+      status: 200,
+      body: JSON.stringify([box('web', 'running', '192.0.2.1'), box('old', 'exited', '192.0.2.2')]),
+    };
   });
   const namer = hostNamer(() => containerNames({ DOCKER_HOST: `tcp://127.0.0.1:${port}` }, signal));
   expect([(await namer(['127.0.0.1:5000'])).size, requests]).toEqual([0, 0]);

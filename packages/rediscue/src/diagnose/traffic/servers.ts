@@ -29,27 +29,31 @@ export async function dataServersOf(target: Target, signal: AbortSignal): Promis
   }
 }
 
-async function announcedBy({ connection, endpoint, speaks }: OpenedServer & { endpoint: Endpoint }, target: Target, signal: AbortSignal): Promise<Endpoint[]> {
-    const ask = asker(connection, signal);
-    const announced = ({ host, port }: { host: string; port: number }) => announcedAt(host, port, endpoint);
-    if (speaks === 'sentinel') {
-      const name = target.fact.primaryName ?? 'mymaster';
-      const primary = parseSentinelAddress(await ask('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name));
-      const why = `it doesn't know a primary named ${name}`;
-      if (!primary) throw probeErrors.unusable({ server: endpoint.subject, target: target.fact.name, why });
-      return [primary, ...(parseSentinelReplicas(await ask('SENTINEL', 'SLAVES', name)) ?? [])].map(announced);
-    }
-    const info = parseInfo(await ask('INFO')) ?? new Map<string, string>();
-    if (info.get('cluster_enabled') === '1') {
-      const nodes = parseClusterNodes(await ask('CLUSTER', 'NODES')) ?? [];
-      const others = nodes.filter(
-        ({ myself, host, port, flags }) => !myself && host && port && !flags.includes('handshake'),
-      );
-      return [endpoint, ...others.sort((a, b) => a.host.localeCompare(b.host) || a.port - b.port).map(announced)];
-    }
-    // A replica's loopback address is one of the primary's machine.
-    const replicas = parseInfoReplicas(info).filter(({ host }) => !isOwnMachine(host) || isOwnMachine(endpoint.host));
-    return [endpoint, ...replicas.map(announced)];
+async function announcedBy(
+  { connection, endpoint, speaks }: OpenedServer & { endpoint: Endpoint },
+  target: Target,
+  signal: AbortSignal,
+): Promise<Endpoint[]> {
+  const ask = asker(connection, signal);
+  const announced = ({ host, port }: { host: string; port: number }) => announcedAt(host, port, endpoint);
+  if (speaks === 'sentinel') {
+    const name = target.fact.primaryName ?? 'mymaster';
+    const primary = parseSentinelAddress(await ask('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name));
+    const why = `it doesn't know a primary named ${name}`;
+    if (!primary) throw probeErrors.unusable({ server: endpoint.subject, target: target.fact.name, why });
+    return [primary, ...(parseSentinelReplicas(await ask('SENTINEL', 'SLAVES', name)) ?? [])].map(announced);
+  }
+  const info = parseInfo(await ask('INFO')) ?? new Map<string, string>();
+  if (info.get('cluster_enabled') === '1') {
+    const nodes = parseClusterNodes(await ask('CLUSTER', 'NODES')) ?? [];
+    const others = nodes.filter(
+      ({ myself, host, port, flags }) => !myself && host && port && !flags.includes('handshake'),
+    );
+    return [endpoint, ...others.sort((a, b) => a.host.localeCompare(b.host) || a.port - b.port).map(announced)];
+  }
+  // A replica's loopback address is one of the primary's machine.
+  const replicas = parseInfoReplicas(info).filter(({ host }) => !isOwnMachine(host) || isOwnMachine(endpoint.host));
+  return [endpoint, ...replicas.map(announced)];
 }
 
 /** No answer is like a refusal here: measuring the server says what is wrong with it. */

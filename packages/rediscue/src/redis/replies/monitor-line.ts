@@ -14,13 +14,14 @@ const controls: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', 
  * `sdscatrepr` of the server. The end may be missing. Null if it isn't such a line, or has no whole word.
  */
 export function parseMonitorLine(line: string): MonitoredCommand | null {
-  const head = /^\d+\.\d+ \[(\d+) (.*?)\](?= ")/s.exec(line);
+  const head = /^\d+\.\d+ \[(\w+) (.*?)\](?= ")/s.exec(line);
   if (head === null) return null;
   const words: string[] = [];
   const word = / "((?:[^"\\]|\\x[\da-f]{2}|\\[^x])*)"/sy;
   word.lastIndex = head[0].length;
   for (let found = word.exec(line); found !== null; found = word.exec(line)) words.push(unescaped(found[1] ?? ''));
-  return words.length === 0 ? null : { client: head[2] ?? '', database: Number(head[1]), words };
+  // Kvrocks has the name of a namespace in the place of the database.
+  return words.length === 0 ? null : { client: head[2] ?? '', database: Number(head[1]) || 0, words };
 }
 
 const unescaped = (text: string): string =>

@@ -17,7 +17,9 @@ export async function runTop({ arguments: [text], options }: Call<typeof topOpti
   if (isLive) return showLive(request, order, world);
   using _ = world.progress(() => `Measuring for ${options.window}`);
   const document = await top(request, world.signal);
-  const isUnmeasured = document.servers.some(({ problem, role }) => problem !== null && role !== 'replica');
+  const isUnmeasured = document.servers.some(
+    ({ traffic, role }) => role !== 'replica' && !traffic?.commands && !traffic?.sample,
+  );
   const withoutFindings = isUnmeasured ? 3 : 0;
   return {
     status: document.findings.length > 0 ? 1 : withoutFindings,
