@@ -4,7 +4,9 @@
 set -eu
 cd "$(dirname "$0")"
 for each in $(docker compose config --services); do
-  docker compose up --detach --no-deps --force-recreate --wait "$each"
+  # PostgreSQL has no replica, and no mounted settings.
+  case $each in *-postgres) force= ;; *) force=--force-recreate ;; esac
+  docker compose up --detach --no-deps $force --wait "$each"
 done
 # Last, so that a primary that was removed from the stack finds the others ready to take over.
 docker compose up --detach --no-recreate --remove-orphans

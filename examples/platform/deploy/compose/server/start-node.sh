@@ -87,24 +87,35 @@ check() {
   [ "$result" -eq 0 ] || [ "$result" -eq 137 ]
 }
 
-# Whether the file that the server loads is damaged.
-is_damaged() {
-  if grep -q '^appendonly yes' "$conf"; then
-    for log in "$REDISCUE_DATA"/appendonlydir/*.aof.manifest "$REDISCUE_DATA/appendonly.aof"; do
-      if [ -f "$log" ]; then
-        ! check aof "$log"
-        return
-      fi
-    done
-    return 1
+# check_log FILE: Valkey 9's checker for logs rejects one that begins with Valkey's own snapshot.
+check_log() { if [ "$(head -c 6 "$1" 2>/dev/null)" = VALKEY ]; then check rdb "$1"; else check aof "$1"; fi; }
+
+# Whether the files that the server loads are intact.
+is_intact() {
+  if ! grep -q '^appendonly yes' "$conf"; then
+    [ ! -f "$REDISCUE_DATA/dump.rdb" ] || check rdb "$REDISCUE_DATA/dump.rdb"
+    return
   fi
-  [ -f "$REDISCUE_DATA/dump.rdb" ] && ! check rdb "$REDISCUE_DATA/dump.rdb"
+  manifest=$REDISCUE_DATA/appendonlydir/appendonly.aof.manifest
+  if [ ! -f "$manifest" ]; then
+    [ ! -f "$REDISCUE_DATA/appendonly.aof" ] || check_log "$REDISCUE_DATA/appendonly.aof"
+    return
+  fi
+  is_whole "$manifest" file || return
+  while read -r word file _ _ _ kind _; do
+    # Type h: a file that is no longer needed.
+    case $word.$kind in
+      file.[bi]) check_log "$REDISCUE_DATA/appendonlydir/$file" || return ;;
+      file.h | '#'*) ;;
+      *) return 1 ;;
+    esac
+  done < "$manifest"
 }
 
 # After the server has failed: moves damaged files aside, if its primary runs and has data to copy. Deletes nothing.
 put_aside() {
   find_source
-  if [ -z "$source" ] || [ "$source" = "$self" ] || ! is_damaged; then return 1; fi
+  if [ -z "$source" ] || [ "$source" = "$self" ] || is_intact; then return 1; fi
   ask "$source" INFO
   case $reply in
     *"${line}loading:0"*"${line}role:master"*"${line}db"[0-9]*:keys=*) ;;

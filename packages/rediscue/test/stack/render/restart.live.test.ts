@@ -25,6 +25,16 @@ test('TLS reaches a server that has run before', async () => {
   expect(node.ask('app', 'GET order')).toBe('paid');
 });
 
+test('a server that is told to stop while it writes its first log stops afterwards', async () => {
+  const stack = await (await BareStack.render(world, { topology: 'standalone' })).start();
+  const [node] = stack.nodes as [Member];
+  const slowly = ['appendonly no', 'rdb-key-save-delay 1000000', 'appendonly yes'].map((each) => `CONFIG SET ${each}`);
+  node.ask('admin', ['SET order paid', ...slowly].join('\n'));
+  expect(await node.stop()).toBe(0);
+  await node.start();
+  expect(node.ask('app', 'GET order')).toBe('paid');
+});
+
 test('removed Sentinels are forgotten, also if they ran until after the restart, and the quorum changes', async () => {
   const stack = await (await BareStack.render(world, { sentinels: 5, profile: 'fast' })).start();
   const [first, second, , fourth, fifth] = stack.sentinels as [Member, Member, Member, Member, Member];

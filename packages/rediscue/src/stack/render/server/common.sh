@@ -255,13 +255,13 @@ run() {
   } &
   watcher=$!
   while :; do
-    if [ -n "$signalled" ]; then
-      if [ -z "$stopping" ]; then
-        stopping=yes
-        kill "$watcher"
-        leave
-      fi
-      kill -TERM "$server" 2>/dev/null
+    if [ -n "$signalled" ] && [ -z "$stopping" ]; then
+      stopping=yes
+      kill "$watcher"
+      leave
+      # After a copy, a server refuses to stop until it has written its log, and forgets that it was asked.
+      while kill -TERM "$server" 2>/dev/null; do sleep 2; done > /dev/null 2>&1 &
+      watcher=$!
     fi
     signalled=
     wait "$server"
@@ -271,7 +271,7 @@ run() {
     # A signal interrupts `wait` with the signal's own status, even if the server exits right afterwards.
     if [ -z "$signalled" ] || [ "$result" -le 128 ]; then break; fi
   done
-  if [ -z "$stopping" ]; then kill "$watcher"; fi
+  kill "$watcher" 2>/dev/null
   trap 'exit 143' TERM INT
 }
 settle() { :; }
