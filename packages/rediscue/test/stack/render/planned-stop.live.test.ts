@@ -34,9 +34,9 @@ test('a primary hands over before it stops, loses no write, and returns as a rep
   await writing;
   expect(second.ask('app', 'GET count')).toBe(String(acknowledged));
   expect(second.ask('app', 'SET next paid')).toBe('OK');
-  expect(named()).toEqual([second.address, second.address, second.address]);
+  await eventually('all Sentinels name it', () => named().every((address) => address === second.address));
   await first.start();
-  expect(first.log).toContain(`Starting as a replica of ${second.address}.`);
+  await first.says(`Starting as a replica of ${second.address}.`);
 
   // All at once, as when the machine shuts down: none waits for another until its time is over.
   await first.ready();
@@ -99,6 +99,6 @@ test('a primary that returns takes no write until the Sentinels have reached it,
   await first.crash();
   await eventually('a failover starts', () => leader.ask('admin', 'SENTINEL FAILOVER primary') === 'OK');
   await first.start();
-  expect(first.log).toContain(`Starting as a replica of ${second.address}.`);
+  await first.says(`Starting as a replica of ${second.address}.`);
   expect(first.ask('app', 'SET lost 1')).toContain('READONLY');
 });

@@ -112,9 +112,9 @@ test('in a cluster, a primary hands over before it stops, and copies damaged dat
     stack.nodes.every((node) => new RegExp(`^${id} .*slave `, 'm').test(node.ask('admin', 'CLUSTER NODES'))),
   );
   await primary.damage();
-  expect(primary.log).toContain(`${replica.address} is the primary now.`);
+  await primary.says(`${replica.address} is the primary now.`);
   expect(replica.ask('app', 'GET b')).toBe('paid');
   await primary.start();
   await eventually('it has the data', () => primary.ask('admin', 'DBSIZE') === '1');
-  expect(primary.log).toContain('The data files are damaged, and are now in');
+  await primary.says('The data files are damaged, and are now in');
 });
