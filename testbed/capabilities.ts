@@ -55,6 +55,12 @@ export const capabilities = {
     has: () => works('ruby', '-e', '%w[redis hiredis bundler].each { |name| gem name }'),
     how: 'on Debian: apt-get install ruby-redis ruby-hiredis bundler',
   },
+  queueLibraries: {
+    has: () =>
+      works('/usr/bin/python3', '-c', "import importlib.util as u; exit(not all(map(u.find_spec, ['celery', 'rq'])))") &&
+      works('/usr/bin/ruby', '-e', 'gem "sidekiq"'),
+    how: 'on Debian: apt-get install python3-celery python3-redis python3-rq ruby-sidekiq',
+  },
   phpClients: {
     has: () => works('php', '-r', 'exit(class_exists("Redis") && stream_resolve_include_path("Predis") ? 0 : 1);'),
     how: 'on Debian: apt-get install php-cli php-redis php-predis',

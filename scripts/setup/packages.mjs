@@ -87,6 +87,8 @@ export function installTestPackages() {
   const libraries = [
     ...['redis', 'hiredis', 'gevent', 'eventlet', 'uvloop'].map((name) => `python3-${name}`),
     ...['ruby-redis', 'ruby-hiredis', 'bundler', 'php-cli', 'php-redis', 'php-predis'],
+    // Real queue libraries, for the tests of the table of queues.
+    ...['python3-celery', 'python3-rq', 'ruby-sidekiq'],
   ];
   const isInstalled = (name) =>
     spawnSync('dpkg-query', ['--status', name], { encoding: 'utf8' }).stdout?.includes('Status: install ok installed');

@@ -60,7 +60,7 @@ export const Queues = z.object({
   queues: z.array(Queue),
   /** Further queues that were found, and not read. */
   leftOut: z.number(),
-  /** Every key was searched. Otherwise there may be more queues. */
+  /** All keys of the types that clients have written were searched. Otherwise there may be more queues. */
   isComplete: z.boolean(),
   /** The time since the reading before. Null: there was none, so there are no rates. */
   windowMs: Count,

@@ -26,7 +26,8 @@ export const bull: Library = {
   async read(address, source) {
     const { lookup, nowMs } = source;
     const keyOf = (part: string) => `${address.prefix}:${address.name}:${part}`;
-    const [id, wait, paused, prioritized, active, delayed, failed, finished, meta, isBullPaused, next] =
+    const next = lookup.get('LINDEX', keyOf('wait'), '-1').then(text);
+ const [id, wait, paused, prioritized, active, delayed, failed, finished, meta, isBullPaused, position, created, workers] =
       await Promise.all([
         lookup.count('GET', keyOf('id')),
         lookup.count('LLEN', keyOf('wait')),
@@ -38,17 +39,14 @@ export const bull: Library = {
         lookup.count('ZCARD', keyOf('completed')),
         lookup.get('HMGET', keyOf('meta'), 'paused', 'opts.maxLenEvents'),
         lookup.exists(keyOf('meta-paused')),
-        lookup.get('LINDEX', keyOf('wait'), '-1'),
-      ]);
+        next,
+ next.then((id) => (id === undefined ? undefined : lookup.get('HGET', keyOf(id), 'timestamp'))),
+ countWorkers(address, keyOf, source),
+]);
     const [pausedFlag, maxEvents] = Array.isArray(meta) ? meta.map(text) : [];
     // Both count their jobs in `id`, from the first one on.
     if (id === null && maxEvents === undefined) return [];
     const waiting = sum(wait, paused, prioritized);
-    const position = text(next);
-    const [created, workers] = await Promise.all([
-      position === undefined ? undefined : lookup.get('HGET', keyOf(position), 'timestamp'),
-      countWorkers(address, keyOf, source),
-    ]);
     return [
       {
         library: maxEvents === undefined ? 'bull' : 'bullmq',

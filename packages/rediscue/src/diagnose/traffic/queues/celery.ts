@@ -1,4 +1,4 @@
-import { addressIn, type Library, readList, sum } from './library.ts';
+import { type Library, readList, sum } from './library.ts';
 
 /** Kombu joins the parts of a binding with this, and a queue's name with a priority. */
 const separator = '\x06\x16';
@@ -10,11 +10,9 @@ const isInternal = (name: string): boolean => /pidbox$|^celeryev(\.|$)/.test(nam
 /** Celery (kombu): a queue is a list of any name. The sets `_kombu.binding.EXCHANGE` name them. */
 export const celery: Library = {
   id: 'celery',
-  queueOf(key) {
-    // Unless routes say otherwise, a queue has an exchange of the same name.
-    const address = addressIn(/^(.*)_kombu\.binding\.(.+)$/, key);
-    return address === null || isInternal(address.name) ? null : address;
-  },
+  queueOf: () => null,
+  // Unless routes say otherwise, a queue has an exchange of the same name.
+  registryOf: (list) => `_kombu.binding.${list.split(separator)[0]}`,
   registry: {
     key: '_kombu.binding.celery',
     pattern: /^(.*)_kombu\.binding\.(?!.*pidbox$|celeryev$).+$/,

@@ -5,7 +5,7 @@ import { celery } from './celery.ts';
 import { laravel } from './laravel.ts';
 import type { Address, Client, Library } from './library.ts';
 import { list } from './list.ts';
-import { type Lookup, type QueueServer, texts } from './lookup.ts';
+import { type Lookup, texts } from './lookup.ts';
 import { rq } from './rq.ts';
 import { sidekiq } from './sidekiq.ts';
 import { stream } from './stream.ts';
@@ -16,7 +16,7 @@ export const libraries: readonly Library[] = [bull, rq, asynq, sidekiq, celery, 
 /** One SCAN takes the server about a millisecond. */
 const stepKeys = 1000;
 const maxCandidates = 500;
-const maxRegistries = 30;
+const maxRegistries = 100;
 const maxNameLength = 256;
 
 export interface Candidate extends Address {
@@ -34,7 +34,11 @@ export type ScannedType = 'list' | 'stream';
 /** Collects what may be queues: from names of keys and connections, the libraries' own sets, and a few SCANs. */
 export class QueueFinder {
   readonly #candidates = new Map<string, Candidate>();
+  /** Sets that were seen or guessed, and not read since. */
   readonly #registries = new Map<string, { library: Library; prefix: string }>();
+  /** Sets that have named queues. They are read in each search. */
+  readonly #knownRegistries = new Set<string>();
+  readonly #readNow = new Set<string>();
   readonly #cursors = { list: '0', stream: '0' };
   readonly #searched = new Set<ScannedType>();
 
@@ -52,9 +56,10 @@ export class QueueFinder {
       if (key.length > maxNameLength || key.includes('\uFFFD')) continue;
       for (const library of libraries) {
         this.#add(library, library.queueOf(key, type));
-        const prefix = library.registry?.pattern.exec(key)?.[1];
-        if (prefix !== undefined && this.#registries.size < maxRegistries)
-          this.#registries.set(key, { library, prefix });
+        const set = type === 'list' ? library.registryOf?.(key) : key;
+        const prefix = set === undefined ? undefined : library.registry?.pattern.exec(set)?.[1];
+        if (set === undefined || prefix === undefined || this.#readNow.has(set)) continue;
+        if (this.#registries.size < maxRegistries) this.#registries.set(set, { library, prefix });
       }
     }
   }
@@ -69,21 +74,34 @@ export class QueueFinder {
     this.addKeys(libraries.flatMap(({ registry }) => (registry ? [{ key: registry.key }] : [])));
   }
 
-  async readRegistries(lookup: Lookup): Promise<void> {
+  /** Takes as few batches as it can: the first SCANs go with the sets that are known already. */
+  async search(lookup: Lookup, types: readonly ScannedType[], steps: number): Promise<void> {
+    this.addKeys([...this.#knownRegistries].map((key) => ({ key })));
+    await Promise.all([this.#readRegistries(lookup), ...types.map((type) => this.#scan(lookup, type, steps))]);
+    await this.#readRegistries(lookup);
+    this.#readNow.clear();
+  }
+
+  async #readRegistries(lookup: Lookup): Promise<void> {
+    const sets = [...this.#registries];
+    this.#registries.clear();
     await Promise.all(
-      [...this.#registries].map(async ([key, { library, prefix }]) => {
+      sets.map(async ([key, { library, prefix }]) => {
+        this.#readNow.add(key);
         for (const member of (await lookup.members(key))?.members ?? []) {
           const name = library.registry?.nameOf(member);
-          if (name && name.length <= maxNameLength) this.#add(library, { prefix, name });
+          if (!name || name.length > maxNameLength) continue;
+          this.#add(library, { prefix, name });
+          if (this.#knownRegistries.size < maxRegistries / 2) this.#knownRegistries.add(key);
         }
       }),
     );
   }
 
   /** Goes on where the last search ended, so that a reader that stays open gets through all keys in time. */
-  async scan(server: QueueServer, type: ScannedType, steps: number): Promise<void> {
+  async #scan(lookup: Lookup, type: ScannedType, steps: number): Promise<void> {
     for (let step = 0; step < steps; step += 1) {
-      const [reply] = await server.ask([['SCAN', this.#cursors[type], 'COUNT', `${stepKeys}`, 'TYPE', type]]);
+      const reply = await lookup.send(['SCAN', this.#cursors[type], 'COUNT', `${stepKeys}`, 'TYPE', type]);
       const cursor = Array.isArray(reply) ? text(reply[0]) : undefined;
       if (!Array.isArray(reply) || cursor === undefined) return;
       this.addKeys(texts(reply[1]).map((key) => ({ key, type })));

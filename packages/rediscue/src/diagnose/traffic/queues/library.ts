@@ -56,6 +56,8 @@ export interface Library {
   queueOfClient?(name: string): Address | null;
   /** A set that lists the queues: its name without a prefix, and the queue that a member stands for. */
   registry?: { key: string; pattern: RegExp; nameOf(member: string): string | null };
+  /** The set that would name this list, where a queue can have any name. */
+  registryOf?(list: string): string;
   /** Empty if this is no queue after all. */
   read(address: Address, source: Source): Promise<State[]>;
 }

@@ -1,6 +1,6 @@
-import { type Command, RedisError, type Reply, text } from '../../../redis/index.ts';
+import { type ClientLine, type Command, parseClientList, RedisError, type Reply, slotOf, text } from '../../../redis/index.ts';
 import { figure } from '../../probes/server/keys/rows.ts';
-import { isReply, type Outcome } from '../../probes/server/question.ts';
+import { answer, isReply, type Outcome } from '../../probes/server/question.ts';
 import { batchScript, isOnlyInScript } from './script.ts';
 
 /** A primary, with the app's database selected. */
@@ -10,7 +10,7 @@ export interface QueueServer {
   mayRead?(key: string): boolean;
 }
 
-/** One call of the script stays well below a millisecond for each 100 look-ups. */
+/** Limits the time for which one call of the script holds the server. */
 const batchSize = 200;
 
 interface Waiting {
@@ -37,9 +37,14 @@ export class Lookup {
   /** `command` may have a subcommand: `XINFO GROUPS`. */
   get(command: string, key: string, ...rest: string[]): Promise<Reply | undefined> {
     if (this.#server.mayRead?.(key) === false) return Promise.resolve(undefined);
+    return this.send([...command.split(' '), key, ...rest]);
+  }
+
+  /** A command without a key. */
+  send(words: string[]): Promise<Reply | undefined> {
     return new Promise((resolve) => {
       if (this.#waiting.length === 0) setImmediate(() => void this.#flush());
-      this.#waiting.push({ words: [...command.split(' '), key, ...rest], resolve });
+      this.#waiting.push({ words, resolve });
     });
   }
 
@@ -93,3 +98,16 @@ export class Lookup {
 
 export const texts = (reply: Reply | undefined): string[] =>
   Array.isArray(reply) ? reply.flatMap((each) => text(each) ?? []) : [];
+
+export function isInSlots(key: string, ranges: readonly (readonly [number, number])[]): boolean {
+  const slot = slotOf(key);
+  return ranges.some(([first, last]) => slot >= first && slot <= last);
+}
+
+const maxClients = 20_000;
+
+/** Null if the list is refused or cut off: a worker may be among the rest. */
+export async function listClients(ask: QueueServer['ask']): Promise<ClientLine[] | null> {
+  const listed = answer((await ask([['CLIENT', 'LIST']]))[0], (reply) => parseClientList(reply, maxClients));
+  return listed.state === 'ok' && listed.value.length < maxClients ? listed.value : null;
+}

@@ -1,21 +1,23 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import { mebibyte } from '../../../common/bytes.ts';
 import { isPattern } from '../../../common/key-tokens.ts';
 import type { FactData } from '../../../facts/index.ts';
+import { dataSizeIn, isAbove } from '../../../facts/info.ts';
 import type { Queue } from '../../../facts/queues.ts';
-import { keyPattern, parseClientList, parseInfo, slotOf } from '../../../redis/index.ts';
+import { keyPattern, parseInfo } from '../../../redis/index.ts';
 import type { Asker } from '../../probes/server/asker.ts';
 import { readScan, shownKey } from '../../probes/server/keys/rows.ts';
 import { answer, type Outcome } from '../../probes/server/question.ts';
 import type { ServerView } from '../../probes/server/server-view.ts';
-import type { Client } from './library.ts';
+import { isInSlots, listClients } from './lookup.ts';
 import { QueueReader } from './reader.ts';
 
 /** What a healthy server gets if it refuses scripts. */
-const singleCommands = 5;
+const singleCommands = 3;
+
 /** Jobs come in bursts, so a shorter window says little about a queue. */
 const windowMs = { least: 1000, most: 3000 };
 const searchSteps = 20;
-const maxClients = 20_000;
 
 /**
  * The queues of the app's database, for `diagnose`. Null if there is no sign of any. A server whose queues seem healthy
@@ -31,15 +33,24 @@ export async function probeQueues(
   // Workers connect to the primary, so a replica would show none.
   if (info === null || info.get('role') === 'slave' || scanned.state !== 'ok') return null;
   const reader = new QueueReader({ ask: (commands) => asker.askKeys(commands), mayRead: readableKeys(server) }, info);
-  reader.limitSingleCommands(singleCommands);
+  
   const listed = server.known('clients');
   const biggest = server.known('keys')?.biggest.filter(({ key }) => !isPattern(key)) ?? [];
   const keys = [...scanned.value.keys.map((key) => ({ key: shownKey(key) })), ...biggest];
   const search = { info, keys, clients: listed?.entries ?? null, hasAllKeys: scanned.value.cursor === '0' };
+  const isBig = biggest.some(({ type, bytes }) => (type === 'list' || type === 'stream') && bytes >= mebibyte);
+  const { usedBytes, limitBytes } = dataSizeIn(info);
+  const isFilling = Boolean(limitBytes) && isAbove(usedBytes, (limitBytes ?? 0) * 0.8) && info.get('maxmemory_policy') === 'noeviction';
+  if (!isBig && !isFilling) reader.limitSingleCommands(singleCommands);
   if (!(await reader.find({ ...search, steps: 1 }))) return null;
 
   const known = listed !== undefined && listed.entries.length === listed.total ? listed.entries : null;
   let queues = await reader.read(info, async () => known);
+  if (reader.isCutShort) {
+    const why = 'the server refuses scripts, so they would take too many commands. `rediscue top` reads them';
+    context.skip(`the queues of ${server.target.fact.name}`, why);
+    return { state: 'not-asked', why };
+  }
   if (queues.queues.length === 0) return null;
   const waitMs = Math.min(windowMs.most, Math.max(windowMs.least, context.options.windowMs));
   const hasTime = context.options.windowMs > 0 && context.remaining() > 2 * waitMs;
@@ -52,7 +63,7 @@ export async function probeQueues(
     await delay(pauseMs, undefined, { signal: context.signal }).catch(() => undefined);
     const now = answer((await asker.ask([['INFO']]))[0], parseInfo);
     if (now.state !== 'ok') break;
-    queues = await reader.read(now.value, () => listClients(asker));
+    queues = await reader.read(now.value, () => listClients((commands) => asker.ask(commands)));
   }
   return { state: 'ok', value: queues };
 }
@@ -68,19 +79,13 @@ function isSuspect({ waiting, workers, oldestMs, isPaused, ...kept }: Queue, has
   return workers === null ? oldestMs >= 60_000 || (isLong && !hasClients) : isLong && oldestMs >= 60_000;
 }
 
-async function listClients(asker: Asker): Promise<Client[] | null> {
-  const listed = answer((await asker.ask([['CLIENT', 'LIST']]))[0], (reply) => parseClientList(reply, maxClients));
-  return listed.state === 'ok' && listed.value.length < maxClients ? listed.value : null;
-}
-
 /** Keys of other cluster nodes, and keys that the app's user may not read, would leave errors in the server's logs. */
 function readableKeys(server: ServerView): (key: string) => boolean {
   const ranges = server.isCluster ? (server.known('cluster')?.nodes.find(({ myself }) => myself)?.ranges ?? []) : null;
   const rules = server.keyPatterns?.split(' ').flatMap((rule) => /^(?:%RW?)?~(.+)$/.exec(rule)?.[1] ?? []) ?? [];
   const patterns = rules.map((rule) => keyPattern(rule));
   return (key) => {
-    const slot = slotOf(key);
-    if (ranges !== null && !ranges.some(([first, last]) => slot >= first && slot <= last)) return false;
+    if (ranges !== null && !isInSlots(key, ranges)) return false;
     return patterns.length === 0 || patterns.some((pattern) => pattern.matches(Buffer.from(key)));
   };
 }

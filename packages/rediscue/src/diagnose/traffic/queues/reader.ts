@@ -36,14 +36,14 @@ const usedBy: Readonly<Record<ScannedType, readonly string[]>> = {
  * `read` to the next. Neither throws, and what a server refuses is unknown.
  */
 export class QueueReader {
-  readonly #server: QueueServer;
+  
   readonly #finder = new QueueFinder();
   readonly #lookup: Lookup;
   #isComplete = false;
   #earlier: { atMs: number; dataBytes: number | undefined; states: Map<string, State> } | null = null;
 
   constructor(server: QueueServer, info: Info) {
-    this.#server = server;
+    
     const { version = '0', flavour } = parseVersion(info) ?? {};
     this.#lookup = new Lookup(server, flavour === 'valkey' || isAtLeast(version, '7.0') ? 'EVAL_RO' : 'EVAL');
   }
@@ -51,6 +51,11 @@ export class QueueReader {
   /** Limits the commands that are sent from now on to a server that refuses scripts. */
   limitSingleCommands(count: number): void {
     this.#lookup.singlesLeft = count;
+  }
+
+  /** Look-ups may have been left out because of that limit. */
+  get isCutShort(): boolean {
+    return this.#lookup.singlesLeft <= 0;
   }
 
   /** Searches for more queues. Returns whether there may be any. */
@@ -64,9 +69,8 @@ export class QueueReader {
       (type) => !isEmpty && (!hasStats || usedBy[type].some((command) => info.has(`cmdstat_${command}`))),
     );
     if (types.includes('list') && !hasAllKeys) finder.addUsualRegistries();
-    await Promise.all(types.map((type) => finder.scan(this.#server, type, steps)));
-    await finder.readRegistries(this.#lookup);
-    this.#isComplete = hasAllKeys || (types.length > 0 && types.every((type) => finder.hasSearchedAll(type)));
+    await finder.search(this.#lookup, types, steps);
+    this.#isComplete = hasAllKeys || types.every((type) => finder.hasSearchedAll(type));
     return finder.candidates.length > 0;
   }
 
@@ -119,7 +123,7 @@ export class QueueReader {
       for (const state of own) states.set(idOf(state), state);
       // Short-lived lists would otherwise use up the room in a reader that stays open.
       const isGone = own.length === 0 || (candidate.library.id === 'list' && own[0]?.waiting === 0);
-      if (isGone && this.#lookup.singlesLeft > 0) this.#finder.forget(candidate);
+      if (isGone && !this.isCutShort) this.#finder.forget(candidate);
     }
     return states;
   }

@@ -14,14 +14,15 @@ export const sidekiq: Library = {
   async read({ prefix, name }, source) {
     const { lookup } = source;
     const key = `${prefix}queue:${name}`;
-    if ((await lookup.count('SISMEMBER', `${prefix}queues`, name)) !== 1) return [];
-    const [list, paused, processes, shared] = await Promise.all([
+    const [listed, list, paused, processes, shared] = await Promise.all([
+ lookup.count('SISMEMBER', `${prefix}queues`, name),
       readList(source, key, 'right', 'enqueued_at'),
       lookup.count('SISMEMBER', `${prefix}paused`, name),
       source.once(`sidekiq processes ${prefix}`, () => readProcesses(prefix, source)),
       source.once(`sidekiq sets ${prefix}`, () => readSharedSets(prefix, source)),
     ]);
-    const isPaused = paused === null ? null : paused > 0;
+    if (listed !== 1) return [];
+ const isPaused = paused === null ? null : paused > 0;
     return [{ library: 'sidekiq', name, key, ...list, isPaused, ...workersOf(name, processes) }, ...shared];
   },
 };

@@ -1,0 +1,91 @@
+import { isPattern } from '../../../common/key-tokens.ts';
+import type { Queues } from '../../../facts/queues.ts';
+import type { TrafficLine } from '../../../facts/traffic.ts';
+import { type Command, type Connection, parseClusterNodes, parseInfo } from '../../../redis/index.ts';
+import { answer, type Outcome } from '../../probes/server/question.ts';
+import type { SeenKey } from './finder.ts';
+import { isInSlots, listClients } from './lookup.ts';
+import { QueueReader } from './reader.ts';
+
+const answerMs = 5000;
+const searchSteps = 5;
+/** Once all keys were searched, new queues are searched for in one of so many readings. */
+const searchEvery = 10;
+
+/**
+ * The queues of one server, reading after reading, for `top`. It has a connection of its own, with the app's database
+ * selected. Read only between two windows of traffic, or its look-ups would count as somebody's commands.
+ */
+export class QueueMeter implements Disposable {
+  readonly #open: () => Promise<Connection>;
+  readonly #signal: AbortSignal;
+  #session: { connection: Connection; reader: QueueReader } | null = null;
+  #readings = 0;
+  #isComplete = false;
+  #hasQueues = false;
+  #sentEarlier = 0;
+
+  constructor(open: () => Promise<Connection>, signal: AbortSignal) {
+    this.#open = open;
+    this.#signal = signal;
+  }
+
+  get sent(): number {
+    return this.#sentEarlier + (this.#session?.connection.commands ?? 0);
+  }
+
+  /** `lines` may name keys of further queues. Null for a replica, for a server without queues, and if it can't be read. */
+  async read(lines: readonly TrafficLine[] = []): Promise<Queues | null> {
+    const keys = lines.flatMap(keyOf);
+    const isSearchDue = !this.#isComplete || this.#readings % searchEvery === 0;
+    this.#readings += 1;
+    if (!isSearchDue && !this.#hasQueues && keys.length === 0) return null;
+    const connection = this.#session?.connection ?? (await this.#open().catch(() => null));
+    if (connection === null) return null;
+    const ask = (commands: readonly Command[]): Promise<Outcome[]> =>
+      connection.ask(commands, { timeoutMs: answerMs, signal: this.#signal });
+    const answered = answer((await ask([['INFO', 'all']]))[0], parseInfo);
+    // Workers connect to the primary, so a replica would show none.
+    if (answered.state !== 'ok' || answered.value.get('role') === 'slave') {
+      this.#close(connection);
+      this.#isComplete = true;
+      return null;
+    }
+    const info = answered.value;
+    this.#session ??= { connection, reader: new QueueReader({ ask, mayRead: await ownKeys(info, ask) }, info) };
+    const { reader } = this.#session;
+    this.#hasQueues = await reader.find({ info, keys, steps: isSearchDue ? searchSteps : 0 });
+    const queues = await reader.read(info, () => listClients(ask));
+    this.#isComplete = queues.isComplete;
+    if (connection.lost === null) return queues.queues.length > 0 ? queues : null;
+    this.#close(connection);
+    return null;
+  }
+
+  [Symbol.dispose](): void {
+    if (this.#session !== null) this.#close(this.#session.connection);
+  }
+
+  #close(connection: Connection): void {
+    this.#sentEarlier += connection.commands;
+    this.#session = null;
+    this.#hasQueues = false;
+    connection.close();
+  }
+}
+
+function keyOf({ command, keys }: TrafficLine): SeenKey[] {
+  if (keys === null || isPattern(keys)) return [];
+  if (/^(?:[LR]PUSH|B?[LR]POP|B?LMOVE|B?RPOPLPUSH)$/.test(command)) return [{ key: keys, type: 'list' }];
+  return /^X(?:ADD|READGROUP|ACK)$/.test(command) ? [{ key: keys, type: 'stream' }] : [];
+}
+
+async function ownKeys(
+  info: ReadonlyMap<string, string>,
+  ask: (commands: readonly Command[]) => Promise<Outcome[]>,
+): Promise<(key: string) => boolean> {
+  if (info.get('cluster_enabled') !== '1') return () => true;
+  const nodes = answer((await ask([['CLUSTER', 'NODES']]))[0], parseClusterNodes);
+  const ranges = nodes.state === 'ok' ? nodes.value.find(({ myself }) => myself)?.ranges : undefined;
+  return (key) => ranges === undefined || isInSlots(key, ranges);
+}
