@@ -57,8 +57,11 @@ export const capabilities = {
   },
   queueLibraries: {
     has: () =>
-      works('/usr/bin/python3', '-c', "import importlib.util as u; exit(not all(map(u.find_spec, ['celery', 'rq'])))") &&
-      works('/usr/bin/ruby', '-e', 'gem "sidekiq"'),
+      works(
+        '/usr/bin/python3',
+        '-c',
+        "import importlib.util as u; exit(not all(map(u.find_spec, ['celery', 'rq'])))",
+      ) && works('/usr/bin/ruby', '-e', 'gem "sidekiq"'),
     how: 'on Debian: apt-get install python3-celery python3-redis python3-rq ruby-sidekiq',
   },
   phpClients: {

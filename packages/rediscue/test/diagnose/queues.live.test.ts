@@ -38,32 +38,38 @@ test('a queue without a worker is found among 100,000 other keys, and shown as a
   expect(stdout).not.toContain('private');
 });
 
-test.each(['+@all', '-@scripting'])('a healthy server with 20 queues gets fewer than 40 commands (%s)', async (rule) => {
-  const server = await startServer(world, { config });
-  const client = await server.client();
-  await client.call('DEBUG', 'POPULATE', '5000');
-  await client.call('XADD', 'events', '*', 'a', 'b');
-  await sidekiqQueues(client, ['mail', ...Array.from({ length: 19 }, (_, queue) => `queue-${queue}`)]);
-  await client.call('SET', 'bull:video:id', '1');
-await client.call('XADD', 'bull:video:events', '*', 'event', 'drained');
-await client.call('ACL', 'SETUSER', 'default', rule);
-  let sent = '';
-const relay = createServer((near) => {
-  const far = connect(server.port, '127.0.0.1');
-  near.on('data', (chunk) => {
-    sent += chunk.toString();
-  });
-  near.on('error', () => far.destroy()).pipe(far).on('error', () => near.destroy()).pipe(near);
-});
-const port = await freePort();
-await once(relay.listen(port, '127.0.0.1'), 'listening');
-world.defer(() => relay.close());
-expect(await queueFindings(`redis://127.0.0.1:${port}`)).toEqual([]);
-expect(sent.includes('queue:mail')).toBe(rule === '+@all');
-const commands = [...sent.matchAll(/^\*\d+\r\n\$\d+\r\n(\w+)/gm)].map(([, name]) => name);
-expect(commands.length, commands.join(' ')).toBeLessThan(40);
-console.log(commands.length, commands.join(' '));
-});
+test.each(['+@all', '-@scripting'])(
+  'a healthy server with 20 queues gets fewer than 40 commands (%s)',
+  async (rule) => {
+    const server = await startServer(world, { config });
+    const client = await server.client();
+    await client.call('DEBUG', 'POPULATE', '5000');
+    await client.call('XADD', 'events', '*', 'a', 'b');
+    await sidekiqQueues(client, ['mail', ...Array.from({ length: 19 }, (_, queue) => `queue-${queue}`)]);
+    await client.call('SET', 'bull:video:id', '1');
+    await client.call('XADD', 'bull:video:events', '*', 'event', 'drained');
+    await client.call('ACL', 'SETUSER', 'default', rule);
+    let sent = '';
+    const relay = createServer((near) => {
+      const far = connect(server.port, '127.0.0.1');
+      near.on('data', (chunk) => {
+        sent += chunk.toString();
+      });
+      near
+        .on('error', () => far.destroy())
+        .pipe(far)
+        .on('error', () => near.destroy())
+        .pipe(near);
+    });
+    const port = await freePort();
+    await once(relay.listen(port, '127.0.0.1'), 'listening');
+    world.defer(() => relay.close());
+    expect(await queueFindings(`redis://127.0.0.1:${port}`)).toEqual([]);
+    expect(sent.includes('queue:mail')).toBe(rule === '+@all');
+    const commands = [...sent.matchAll(/^\*\d+\r\n\$\d+\r\n(\w+)/gm)].map(([, name]) => name);
+    expect(commands.length, commands.join(' ')).toBeLessThan(40);
+  },
+);
 
 test('in a cluster, each node is only asked for its own keys', async () => {
   const { nodes, target } = await startCluster(world, { config });
@@ -77,7 +83,8 @@ test('in a cluster, each node is only asked for its own keys', async () => {
     await client.quietly('SADD', 'asynq:queues', 'low');
     await client.call('CONFIG', 'RESETSTAT');
   }
-  
+
   expect(await queueFindings(target)).toContainEqual(expect.stringContaining('The queue `mail` has no worker'));
-  for (const client of clients) expect(String(await client.call('INFO', 'errorstats'))).not.toMatch(/errorstat_(ERR|CROSSSLOT)/);
+  for (const client of clients)
+    expect(String(await client.call('INFO', 'errorstats'))).not.toMatch(/errorstat_(ERR|CROSSSLOT)/);
 });

@@ -19,6 +19,7 @@ import nearLimit from './memory/near-limit.ts';
 import noForkHeadroom from './memory/no-fork-headroom.ts';
 import noLimit from './memory/no-limit.ts';
 import policyMisfit from './memory/policy-misfit.ts';
+import { ofStream, withQueue } from './queue/queue-examples.ts';
 
 /** The summaries, fixes and commands of a cause, one a line. */
 function adviceOf(cause: Cause, example: EndpointExample): string {
@@ -124,8 +125,12 @@ describe('work is never deleted', () => {
   test.each([
     ['queue:default', 'list', 'workers take the jobs'],
     ['mails', 'list', 'If mails is a queue'],
-    ['{bull:mail}:delayed', 'zset', 'workers take the jobs'],
-    ['retry', 'zset', 'workers take the jobs'],
+    ['{bull:mail}:delayed', 'zset', 'scheduled for later'],
+    ['retry', 'zset', 'why the jobs in retry fail'],
+    ['dead', 'zset', 'why the jobs in dead fail'],
+    ['rq:finished:mail', 'zset', 'fewer finished jobs'],
+    ['bull:mail:17', 'hash', 'is one job'],
+    ['bull:mail:events', 'stream', 'streams.events.maxLen'],
     ['bull:mail:completed', 'zset', 'fewer finished jobs'],
     ['orders', 'stream', 'XINFO GROUPS orders'],
     ['leaderboard', 'zset', 'short ranges'],
@@ -135,6 +140,14 @@ describe('work is never deleted', () => {
     const advice = adviceOf(bigKey, big(key, type));
     expect(advice).toContain(says);
     expect(advice).not.toMatch(/unlink|delete|trim/i);
+  });
+
+  test.each([
+    [{ ...ofStream, entries: 1000, finished: 990 }, 'stream', 'only what all of them have acknowledged'],
+    [{ ...ofStream, entries: 1000, finished: 10 }, 'stream', 'billing: it has not handled 990 entries'],
+    [{ library: 'celery', key: 'orders' } as const, 'list', 'workers take the jobs from orders'],
+  ])('a big key that was read as a queue: %j', (queue, type, says) => {
+    expect(adviceOf(bigKey, { ...big('orders', type), ...withQueue(queue) })).toContain(says);
   });
 
   test('a queue gets no TTL and no eviction, not even on a server that is declared as a cache', () => {

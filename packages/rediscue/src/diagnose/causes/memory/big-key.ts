@@ -44,7 +44,7 @@ export default defineCause({
       summary: `The ${biggest.type} ${biggest.key} takes ${bytes(biggest.bytes)}${share} of ${at.subject}.`,
       evidence: ['keys', 'info'],
       remedies: [
-        fix(bigKeyAdvice(biggest), [], { verify: call(at, '--memkeys') }),
+        fix(bigKeyAdvice(biggest, at.value('queues')?.queues), [], { verify: call(at, '--memkeys') }),
         { ...inspect(at, biggest), verify: call(at, '--memkeys') },
       ],
     };

@@ -97,7 +97,7 @@ export function keyspaceAdvice(
   const why = `${named
     .map((key) => `${key.key} has ${bytes(key.bytes)}`)
     .join(', ')}: a command that reads, copies or deletes all of such a key makes all other clients wait. ${[
-    ...new Set(named.map(bigKeyAdvice)),
+    ...new Set(named.map((key) => bigKeyAdvice(key))),
   ].join('. ')}.`;
   return [
     ...worth,

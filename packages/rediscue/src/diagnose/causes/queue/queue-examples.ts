@@ -1,5 +1,5 @@
 import type { Queue, Queues } from '../../../facts/queues.ts';
-import type { ExampleFacts } from '../examples.ts';
+import type { EndpointExample } from '../examples.ts';
 
 /** A BullMQ queue whose workers keep up. */
 const healthy: Queue = {
@@ -13,7 +13,7 @@ const healthy: Queue = {
 export const ofStream = { library: 'stream', name: 'orders', key: 'orders', group: 'billing' } as const;
 
 /** A server with one queue, measured for a second. */
-export function withQueue(queue: Partial<Queue>, memory: Partial<Queues['memory']> = {}): ExampleFacts {
+export function withQueue(queue: Partial<Queue>, memory: Partial<Queues['memory']> = {}): EndpointExample {
   const usual = { usedBytes: 100 * 2 ** 20, limitBytes: 2 ** 30, bytesPerSecond: 0, keys: 100_000 };
   const queues = [{ ...healthy, ...queue }];
   const value = { queues, leftOut: 0, isComplete: true, windowMs: 1000, memory: { ...usual, ...memory } };

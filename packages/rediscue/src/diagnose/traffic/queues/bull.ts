@@ -27,22 +27,35 @@ export const bull: Library = {
     const { lookup, nowMs } = source;
     const keyOf = (part: string) => `${address.prefix}:${address.name}:${part}`;
     const next = lookup.get('LINDEX', keyOf('wait'), '-1').then(text);
- const [id, wait, paused, prioritized, active, delayed, failed, finished, meta, isBullPaused, position, created, workers] =
-      await Promise.all([
-        lookup.count('GET', keyOf('id')),
-        lookup.count('LLEN', keyOf('wait')),
-        lookup.count('LLEN', keyOf('paused')),
-        lookup.count('ZCARD', keyOf('prioritized')),
-        lookup.count('LLEN', keyOf('active')),
-        lookup.count('ZCARD', keyOf('delayed')),
-        lookup.count('ZCARD', keyOf('failed')),
-        lookup.count('ZCARD', keyOf('completed')),
-        lookup.get('HMGET', keyOf('meta'), 'paused', 'opts.maxLenEvents'),
-        lookup.exists(keyOf('meta-paused')),
-        next,
- next.then((id) => (id === undefined ? undefined : lookup.get('HGET', keyOf(id), 'timestamp'))),
- countWorkers(address, keyOf, source),
-]);
+    const [
+      id,
+      wait,
+      paused,
+      prioritized,
+      active,
+      delayed,
+      failed,
+      finished,
+      meta,
+      isBullPaused,
+      position,
+      created,
+      workers,
+    ] = await Promise.all([
+      lookup.count('GET', keyOf('id')),
+      lookup.count('LLEN', keyOf('wait')),
+      lookup.count('LLEN', keyOf('paused')),
+      lookup.count('ZCARD', keyOf('prioritized')),
+      lookup.count('LLEN', keyOf('active')),
+      lookup.count('ZCARD', keyOf('delayed')),
+      lookup.count('ZCARD', keyOf('failed')),
+      lookup.count('ZCARD', keyOf('completed')),
+      lookup.get('HMGET', keyOf('meta'), 'paused', 'opts.maxLenEvents'),
+      lookup.exists(keyOf('meta-paused')),
+      next,
+      next.then((id) => (id === undefined ? undefined : lookup.get('HGET', keyOf(id), 'timestamp'))),
+      countWorkers(address, keyOf, source),
+    ]);
     const [pausedFlag, maxEvents] = Array.isArray(meta) ? meta.map(text) : [];
     // Both count their jobs in `id`, from the first one on.
     if (id === null && maxEvents === undefined) return [];

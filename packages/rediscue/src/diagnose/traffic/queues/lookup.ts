@@ -1,4 +1,12 @@
-import { type ClientLine, type Command, parseClientList, RedisError, type Reply, slotOf, text } from '../../../redis/index.ts';
+import {
+  type ClientLine,
+  type Command,
+  parseClientList,
+  RedisError,
+  type Reply,
+  slotOf,
+  text,
+} from '../../../redis/index.ts';
 import { figure } from '../../probes/server/keys/rows.ts';
 import { answer, isReply, type Outcome } from '../../probes/server/question.ts';
 import { batchScript, isOnlyInScript } from './script.ts';

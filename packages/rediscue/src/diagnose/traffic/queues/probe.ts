@@ -33,14 +33,15 @@ export async function probeQueues(
   // Workers connect to the primary, so a replica would show none.
   if (info === null || info.get('role') === 'slave' || scanned.state !== 'ok') return null;
   const reader = new QueueReader({ ask: (commands) => asker.askKeys(commands), mayRead: readableKeys(server) }, info);
-  
+
   const listed = server.known('clients');
   const biggest = server.known('keys')?.biggest.filter(({ key }) => !isPattern(key)) ?? [];
   const keys = [...scanned.value.keys.map((key) => ({ key: shownKey(key) })), ...biggest];
   const search = { info, keys, clients: listed?.entries ?? null, hasAllKeys: scanned.value.cursor === '0' };
   const isBig = biggest.some(({ type, bytes }) => (type === 'list' || type === 'stream') && bytes >= mebibyte);
   const { usedBytes, limitBytes } = dataSizeIn(info);
-  const isFilling = Boolean(limitBytes) && isAbove(usedBytes, (limitBytes ?? 0) * 0.8) && info.get('maxmemory_policy') === 'noeviction';
+  const isFilling =
+    Boolean(limitBytes) && isAbove(usedBytes, (limitBytes ?? 0) * 0.8) && info.get('maxmemory_policy') === 'noeviction';
   if (!isBig && !isFilling) reader.limitSingleCommands(singleCommands);
   if (!(await reader.find({ ...search, steps: 1 }))) return null;
 

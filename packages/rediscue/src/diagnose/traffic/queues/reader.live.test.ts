@@ -108,7 +108,9 @@ test.each([{ createdAt: secondsAgo(600) }, { pushedAt: `${secondsAgo(600)}.1234`
   await client.call('ZADD', 'queues:mail:reserved', `${secondsAgo(-900)}`, 'running', `${secondsAgo(900)}`, 'lost');
   await client.call('ZADD', 'queues:mail:delayed', '1', 'later');
   const { queues } = await (await watchQueues(world, server)).read();
-  expect(queues).toMatchObject([{ library: 'laravel', waiting: 3, active: 1, delayed: 1, workers: null, failed: null }]);
+  expect(queues).toMatchObject([
+    { library: 'laravel', waiting: 3, active: 1, delayed: 1, workers: null, failed: null },
+  ]);
   expect(queues[0]?.oldestMs).toBeGreaterThan(590_000);
 });
 
@@ -173,7 +175,12 @@ test('keys of other types with the names of queues are no queues', async () => {
 
 test('thousands of queues are counted, not read, and tokens in their names are not shown', async () => {
   const token = 'a3f9c2e17b8d4056a3f9c2e17b8d4056';
-  await client.call('EVAL', "for i = 1, 3000 do redis.call('RPUSH', 'queue:' .. i .. ':' .. ARGV[1], i) end", '0', token);
+  await client.call(
+    'EVAL',
+    "for i = 1, 3000 do redis.call('RPUSH', 'queue:' .. i .. ':' .. ARGV[1], i) end",
+    '0',
+    token,
+  );
   const all = await (await watchQueues(world, server)).read();
   expect(all.queues.length).toBeLessThanOrEqual(100);
   expect(all.leftOut).toBeGreaterThan(0);

@@ -36,14 +36,12 @@ const usedBy: Readonly<Record<ScannedType, readonly string[]>> = {
  * `read` to the next. Neither throws, and what a server refuses is unknown.
  */
 export class QueueReader {
-  
   readonly #finder = new QueueFinder();
   readonly #lookup: Lookup;
   #isComplete = false;
   #earlier: { atMs: number; dataBytes: number | undefined; states: Map<string, State> } | null = null;
 
   constructor(server: QueueServer, info: Info) {
-    
     const { version = '0', flavour } = parseVersion(info) ?? {};
     this.#lookup = new Lookup(server, flavour === 'valkey' || isAtLeast(version, '7.0') ? 'EVAL_RO' : 'EVAL');
   }

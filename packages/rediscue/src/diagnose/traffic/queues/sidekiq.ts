@@ -15,14 +15,14 @@ export const sidekiq: Library = {
     const { lookup } = source;
     const key = `${prefix}queue:${name}`;
     const [listed, list, paused, processes, shared] = await Promise.all([
- lookup.count('SISMEMBER', `${prefix}queues`, name),
+      lookup.count('SISMEMBER', `${prefix}queues`, name),
       readList(source, key, 'right', 'enqueued_at'),
       lookup.count('SISMEMBER', `${prefix}paused`, name),
       source.once(`sidekiq processes ${prefix}`, () => readProcesses(prefix, source)),
       source.once(`sidekiq sets ${prefix}`, () => readSharedSets(prefix, source)),
     ]);
     if (listed !== 1) return [];
- const isPaused = paused === null ? null : paused > 0;
+    const isPaused = paused === null ? null : paused > 0;
     return [{ library: 'sidekiq', name, key, ...list, isPaused, ...workersOf(name, processes) }, ...shared];
   },
 };
