@@ -11,9 +11,10 @@ import { ClusterFault } from './probes/kubernetes/fault.ts';
 import { openServer } from './probes/open-server.ts';
 import { costOf, sum } from './traffic/bytes.ts';
 import { containerNames, hostNamer, podNames } from './traffic/host-names.ts';
-import { type Measured, ServerMeter } from './traffic/server-meter.ts';
+import { QueueMeter } from './traffic/queues/meter.ts';
+import { ServerMeter } from './traffic/server-meter.ts';
 import { type DataServers, dataServersOf } from './traffic/servers.ts';
-import { type Harm, harmIn } from './traffic-harm.ts';
+import { type Harm, harmIn, type JudgedWindow } from './traffic-harm.ts';
 
 export interface TopRequest {
   target: Target;
@@ -60,7 +61,7 @@ export async function top(request: TopRequest, signal: AbortSignal): Promise<Top
 /** Measures all servers of a target, window after window. */
 export class TargetMeter implements Disposable {
   readonly #target: Target;
-  readonly #meters: { endpoint: Endpoint; meter: ServerMeter }[];
+  readonly #meters: { endpoint: Endpoint; meter: ServerMeter; queueMeter: QueueMeter }[];
   readonly #leftOut: number;
   readonly #sentToFind: number;
   readonly #signal: AbortSignal;
@@ -92,6 +93,7 @@ export class TargetMeter implements Disposable {
       return {
         endpoint,
         meter: new ServerMeter({ server: endpoint.subject, open, sample, hotKeys: true, nameHosts, signal }),
+        queueMeter: new QueueMeter(open, signal),
       };
     });
   }
@@ -103,23 +105,25 @@ export class TargetMeter implements Disposable {
   /** Only the first call throws if no server can be measured. Later ones say so in the document. */
   async measure(windowMs: number): Promise<TopDocument> {
     const failures: unknown[] = [];
-    const windows = new Map<string, Measured>();
+    const windows = new Map<string, JudgedWindow>();
     const notChecked = new Map<string, NotChecked>();
     const servers = await Promise.all(
-      this.#meters.map(async ({ endpoint: { subject: server }, meter }): Promise<ServerTraffic> => {
+      this.#meters.map(async ({ endpoint: { subject: server }, meter, queueMeter }): Promise<ServerTraffic> => {
         const role = () => roleNamed(meter.info?.get('role')) ?? null;
         try {
+          if (!this.#hasMeasured) await queueMeter.begin();
           const window = await meter.measure(windowMs);
-          windows.set(server, window);
+          const queues = await queueMeter.read(window.traffic?.lines);
+          windows.set(server, { ...window, queues });
           const { notChecked: missing, facts: _, ...measured } = window;
           for (const each of missing) notChecked.set(`${each.what} ${each.why}`, each);
           const problem = measured.traffic === null ? 'it restarted, or its counters were reset' : null;
-          return { server, role: role(), problem, ...measured };
+          return { server, role: role(), problem, ...measured, queues };
         } catch (error) {
           this.#signal.throwIfAborted();
           if (!(error instanceof ConnectionLost) && !isRediscueError(error)) throw error;
           if (isRediscueError(error)) failures.push(error);
-          const nothing = { pingMs: null, traffic: null, hotKeys: null, slots: null };
+          const nothing = { pingMs: null, traffic: null, hotKeys: null, slots: null, queues: null };
           return { server, role: role(), problem: error.message.replace(`can't use ${server}: `, ''), ...nothing };
         }
       }),
@@ -147,7 +151,10 @@ export class TargetMeter implements Disposable {
   }
 
   [Symbol.dispose](): void {
-    for (const { meter } of this.#meters) meter[Symbol.dispose]();
+    for (const { meter, queueMeter } of this.#meters) {
+      meter[Symbol.dispose]();
+      queueMeter[Symbol.dispose]();
+    }
   }
 
   #billed(): TopDocument['billed'] {
@@ -155,7 +162,10 @@ export class TargetMeter implements Disposable {
       .map(({ endpoint, meter }) => serverKind({ host: endpoint.host, info: meter.info ?? undefined }))
       .find((each) => each?.service?.countsCommands);
     return kind
-      ? { service: kind.product, commands: this.#sentToFind + sum(this.#meters, ({ meter }) => meter.sent) }
+      ? {
+          service: kind.product,
+          commands: this.#sentToFind + sum(this.#meters, ({ meter, queueMeter }) => meter.sent + queueMeter.sent),
+        }
       : null;
   }
 }

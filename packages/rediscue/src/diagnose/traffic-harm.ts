@@ -1,9 +1,14 @@
 import type { Fact, Facts } from '../facts/index.ts';
+import type { Queues } from '../facts/queues.ts';
 import { factWithoutTokens } from '../facts/without-tokens.ts';
 import type { Target } from '../redis/target/index.ts';
 import type { Cause, Severity } from './causes/define.ts';
 import cpuSaturated from './causes/latency/cpu-saturated.ts';
 import slowCommand from './causes/latency/slow-command.ts';
+import backlog from './causes/queue/backlog.ts';
+import jobsPileUp from './causes/queue/jobs-pile-up.ts';
+import noWorker from './causes/queue/no-worker.ts';
+import unacknowledged from './causes/queue/unacknowledged.ts';
 import { judge } from './judge.ts';
 import type { Measured } from './traffic/server-meter.ts';
 
@@ -17,17 +22,21 @@ export interface Harm {
   advice: string | null;
 }
 
+export type JudgedWindow = Measured & { queues?: Queues | null };
+
 /** The causes that are about what clients do, and need no more than one window. */
-const causes = [cpuSaturated, slowCommand] as Cause[];
+const causes = [cpuSaturated, slowCommand, noWorker, backlog, unacknowledged, jobsPileUp] as Cause[];
 
 /** Judges the windows of a target's servers by the rules of `diagnose`. Pure, but for the time. */
-export function harmIn({ fact: target }: Target, windows: ReadonlyMap<string, Measured>): Harm[] {
+export function harmIn({ fact: target }: Target, windows: ReadonlyMap<string, JudgedWindow>): Harm[] {
   const at = new Date().toISOString();
-  const facts = [...windows].flatMap(([subject, window]) =>
-    Object.entries({ target, ...window.facts }).map(([probe, data]) => {
-      const fact = { id: `${subject} ${probe}`, probe, subject, target: target.name, at, durationMs: 0 };
-      return { ...fact, data: factWithoutTokens(probe, data) } as Fact;
-    }),
+  const facts = [...windows].flatMap(([subject, { facts: own, queues }]) =>
+    Object.entries({ target, ...own, ...(queues && { queues: { state: 'ok', value: queues } }) }).map(
+      ([probe, data]) => {
+        const fact = { id: `${subject} ${probe}`, probe, subject, target: target.name, at, durationMs: 0 };
+        return { ...fact, data: factWithoutTokens(probe, data) } as Fact;
+      },
+    ),
   );
   const bundle: Facts = { schema: 1, tool: '', takenAt: at, budgetMs: 0, look: 'live', facts, notChecked: [] };
   return judge(bundle, causes).roots.map(({ finding, severity }) => ({

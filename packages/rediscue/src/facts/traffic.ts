@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { Queues } from './queues.ts';
 import { asked } from './shared.ts';
 
 /** Null everywhere in this file means unknown, never zero. Counts are for the whole window, not per second. */
@@ -135,4 +136,6 @@ export interface ServerTraffic {
   hotKeys: { key: string; micros: number | null; bytes: number | null }[] | null;
   /** From CLUSTER SLOT-STATS: the busiest slots, or the fullest where the server doesn't measure their time. */
   slots: { slot: number; keys: number; micros: number | null }[] | null;
+  /** In the target's database. Null: none were found, or it is a replica. */
+  queues: Queues | null;
 }

@@ -4,6 +4,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { type Client, freePort, startCluster, startServer, World } from '../../../../testbed/index.ts';
 import { Report } from '../../src/diagnose/report/contract.ts';
 
+import type { TopDocument } from '../../src/diagnose/top.ts';
 import { runCommand } from '../run.ts';
 
 let world: World;
@@ -70,6 +71,24 @@ test.each(['+@all', '-@scripting'])(
     expect(commands.length, commands.join(' ')).toBeLessThan(40);
   },
 );
+
+test('top shows the queues, and not its own look-ups', async () => {
+  const server = await startServer(world, { config });
+  await sidekiqQueues(await server.client(), ['default']);
+  const top = (...options: string[]) =>
+    runCommand(world, ['top', `redis://127.0.0.1:${server.port}`, '--window', '1s', ...options]);
+  const { stdout } = await top('--once');
+  expect(stdout).toMatch(/^! The queue `mail` has no worker/);
+  expect(stdout).toMatch(/ mail +Sidekiq +2 /);
+  const { findings, servers, lines } = JSON.parse((await top('--json')).stdout) as TopDocument;
+  expect(findings).toMatchObject([{ code: 'queue/no-worker' }]);
+  expect(servers[0]?.queues?.queues).toMatchObject([
+    { name: 'mail', waiting: 2, workers: 0 },
+    { name: 'default', workers: 1 },
+  ]);
+  expect(JSON.stringify(servers)).not.toContain('private');
+  expect(lines.filter(({ keys }) => keys?.includes('queue'))).toEqual([]);
+});
 
 test('in a cluster, each node is only asked for its own keys', async () => {
   const { nodes, target } = await startCluster(world, { config });

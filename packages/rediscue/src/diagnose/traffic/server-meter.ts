@@ -50,7 +50,7 @@ interface FullReading extends Reading {
   slots: SlotStats[] | undefined;
 }
 
-export interface Measured extends Omit<ServerTraffic, 'server' | 'role' | 'problem'> {
+export interface Measured extends Omit<ServerTraffic, 'server' | 'role' | 'problem' | 'queues'> {
   notChecked: NotChecked[];
   /** The same window as causes know it. */
   facts: { [Probe in 'info' | 'rates' | 'ping' | 'slowlog']: FactData<Probe> };

@@ -4,6 +4,8 @@ import { type Column, tableOf, toLeft, toRight, widthOf } from '../../../common/
 import { clean, milliseconds, plural, shownOn, wrap } from '../../../common/text/layout.ts';
 import { painter } from '../../../common/text/paint.ts';
 import { bar, percent } from '../../../data/keys/report/bar.ts';
+import { queueTroubles } from '../../../diagnose/causes/queue/rules.ts';
+import { queueTable } from '../../../diagnose/report/queue-table.ts';
 import type { TopDocument, TopLine } from '../../../diagnose/top.ts';
 import { costOf } from '../../../diagnose/traffic/bytes.ts';
 import type { TrafficClient } from '../../../facts/traffic.ts';
@@ -20,6 +22,7 @@ type Server = TopDocument['servers'][number];
 
 const printedLines = 15;
 const shownServers = 6;
+const liveQueues = 5;
 /** From this width on, there is room for the time of one call and for a bar. */
 const wide = 110;
 
@@ -54,6 +57,9 @@ export function topText(document: TopDocument, { order, live }: View, terminal: 
       ]
     : paragraph(headline(document), '').map((line) => paint('bold', line));
   const head = [...answer, '', ...serverLines(document, paragraph).map(shown), ''];
+  // On a small screen, half of the free rows stay for the traffic.
+  const queueRows = live ? Math.min(liveQueues, Math.floor((live.rows - head.length - 8) / 2)) : printedLines;
+  head.push(...queueLines(document, width, queueRows).map(shown));
   const notes = notesOf(document).flatMap((note) => paragraph(note));
   if (live?.opened) {
     const id = idOf(live.opened);
@@ -85,6 +91,14 @@ export function topText(document: TopDocument, { order, live }: View, terminal: 
 
 const headline = ({ servers: [first, ...others] }: TopDocument): string =>
   `Traffic of ${others.length === 0 ? first?.server : plural(others.length + 1, 'server')}`;
+
+/** The queues of all servers: those in trouble first, then the longest. */
+function queueLines({ servers }: TopDocument, width: number, rows: number): string[] {
+  const all = servers.flatMap(({ queues }) => queues ?? []);
+  const longest = all.flatMap(({ queues }) => queues).sort((a, b) => (b.waiting ?? 0) - (a.waiting ?? 0));
+  const queues = new Set([...all.flatMap(queueTroubles).map(({ queue }) => queue), ...longest]);
+  return queues.size === 0 || rows < 1 ? [] : [...queueTable([...queues], width, rows), ''];
+}
 
 function whyEmpty({ servers }: TopDocument): string {
   const measured = servers.flatMap(({ traffic }) => traffic ?? []);

@@ -1,4 +1,7 @@
+import { once } from 'node:events';
+import { signalWithin } from '../../../common/deadline.ts';
 import { isPattern } from '../../../common/key-tokens.ts';
+import { infoNumber } from '../../../facts/info.ts';
 import type { Queues } from '../../../facts/queues.ts';
 import type { TrafficLine } from '../../../facts/traffic.ts';
 import { type Command, type Connection, parseClusterNodes, parseInfo } from '../../../redis/index.ts';
@@ -8,6 +11,9 @@ import { isInSlots, listClients } from './lookup.ts';
 import { QueueReader } from './reader.ts';
 
 const answerMs = 5000;
+const firstReadingMs = 1000;
+/** `top` itself needs two connections, and the app needs the rest. */
+const spareConnections = 10;
 const searchSteps = 5;
 /** Once all keys were searched, new queues are searched for in one of so many readings. */
 const searchEvery = 10;
@@ -20,6 +26,8 @@ export class QueueMeter implements Disposable {
   readonly #open: () => Promise<Connection>;
   readonly #signal: AbortSignal;
   #session: { connection: Connection; reader: QueueReader } | null = null;
+  #first: Promise<unknown> | null = null;
+  #isClosed = false;
   #readings = 0;
   #isComplete = false;
   #hasQueues = false;
@@ -34,9 +42,20 @@ export class QueueMeter implements Disposable {
     return this.#sentEarlier + (this.#session?.connection.commands ?? 0);
   }
 
+  /** Takes the first reading. A server that is slow to answer must not hold up the first window. */
+  async begin(): Promise<void> {
+    this.#first = this.#read([]);
+    const signal = signalWithin(firstReadingMs, this.#signal);
+    await Promise.race([this.#first, signal.aborted || once(signal, 'abort')]);
+  }
+
   /** `lines` may name keys of further queues. Null for a replica, for a server without queues, and if it can't be read. */
   async read(lines: readonly TrafficLine[] = []): Promise<Queues | null> {
-    const keys = lines.flatMap(keyOf);
+    await this.#first;
+    return this.#read(lines.flatMap(keyOf));
+  }
+
+  async #read(keys: readonly SeenKey[]): Promise<Queues | null> {
     const isSearchDue = !this.#isComplete || this.#readings % searchEvery === 0;
     this.#readings += 1;
     if (!isSearchDue && !this.#hasQueues && keys.length === 0) return null;
@@ -45,8 +64,7 @@ export class QueueMeter implements Disposable {
     const ask = (commands: readonly Command[]): Promise<Outcome[]> =>
       connection.ask(commands, { timeoutMs: answerMs, signal: this.#signal });
     const answered = answer((await ask([['INFO', 'all']]))[0], parseInfo);
-    // Workers connect to the primary, so a replica would show none.
-    if (answered.state !== 'ok' || answered.value.get('role') === 'slave') {
+    if (answered.state !== 'ok' || this.#isClosed || !isWorthReading(answered.value)) {
       this.#close(connection);
       this.#isComplete = true;
       return null;
@@ -57,12 +75,14 @@ export class QueueMeter implements Disposable {
     this.#hasQueues = await reader.find({ info, keys, steps: isSearchDue ? searchSteps : 0 });
     const queues = await reader.read(info, () => listClients(ask));
     this.#isComplete = queues.isComplete;
-    if (connection.lost === null) return queues.queues.length > 0 ? queues : null;
-    this.#close(connection);
-    return null;
+    const isFound = connection.lost === null && queues.queues.length > 0;
+    // The connection stays only for rates, or to go on with a search.
+    if (connection.lost !== null || this.#isClosed || (!isFound && queues.isComplete)) this.#close(connection);
+    return isFound ? queues : null;
   }
 
   [Symbol.dispose](): void {
+    this.#isClosed = true;
     if (this.#session !== null) this.#close(this.#session.connection);
   }
 
@@ -72,6 +92,13 @@ export class QueueMeter implements Disposable {
     this.#hasQueues = false;
     connection.close();
   }
+}
+
+/** Workers connect to the primary, so a replica would show none. */
+function isWorthReading(info: ReadonlyMap<string, string>): boolean {
+  const [connected, limit] = [infoNumber(info, 'connected_clients'), infoNumber(info, 'maxclients')];
+  const isCrowded = connected !== undefined && limit !== undefined && connected + spareConnections > limit;
+  return info.get('role') !== 'slave' && !isCrowded;
 }
 
 function keyOf({ command, keys }: TrafficLine): SeenKey[] {
