@@ -10,6 +10,7 @@ import { noteStall, provesNothing } from './probes/stall.ts';
 import { probeWire } from './probes/wire/index.ts';
 import { answerMs } from './probes/wire/stage.ts';
 import type { Run } from './run.ts';
+import { trafficBetween } from './traffic/between.ts';
 import { probeQueues } from './traffic/queues/probe.ts';
 
 const notReached: Reached = {
@@ -97,7 +98,7 @@ async function inspect(
   try {
     // Of a shadow it only matters whether it works; a Sentinel has to be asked for the server behind it.
     const isAsked = reached.connection !== null && (!isShadow || reached.speaks === 'sentinel');
-    const asking = (isAsked ? probeServer(endpoint, target, reached, context, probeQueues) : Promise.resolve()).then(
+    const asking = (isAsked ? probeServer(endpoint, target, reached, context, probeQueues, trafficBetween) : Promise.resolve()).then(
       onAnswered,
     );
     // The window of the rates begins with the first INFO: what holds this thread waits until it has.

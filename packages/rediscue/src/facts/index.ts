@@ -15,6 +15,7 @@ import { QueuesFact } from './queues.ts';
 import * as server from './server.ts';
 import type { Asked } from './shared.ts';
 import { RivalsFact, TargetFact } from './target.ts';
+import { TrafficFact } from './traffic.ts';
 import * as wire from './wire.ts';
 import { factWithoutTokens } from './without-tokens.ts';
 
@@ -35,6 +36,7 @@ export const factSchemas = {
   stall: wire.StallFact,
   info: server.InfoFact,
   rates: server.RatesFact,
+  traffic: TrafficFact,
   config: server.ConfigFact,
   acl: server.AclFact,
   clients: server.ClientsFact,

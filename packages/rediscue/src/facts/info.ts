@@ -47,3 +47,33 @@ export function dataSizeIn(info: InfoFields | undefined): DataSize {
   // No running server uses no memory at all.
   return { usedBytes: used === 0 && !isQuota ? undefined : used, limitBytes, isQuota };
 }
+
+export interface LargeReplies {
+  bytesPerSecond: number;
+  /** For each read that found its key. */
+  meanBytes: number;
+}
+
+/**
+ * The traffic to clients during a window, if it is at least 10 MiB a second and made of large replies to reads.
+ * Replication and messages to subscribers are other traffic.
+ */
+export function largeReplies(
+  info: InfoFields | undefined,
+  rates: { windowMs: number; delta: Record<string, number> } | undefined,
+  traffic: { commands: readonly { command: string; calls: number }[] | null } | undefined,
+): LargeReplies | undefined {
+  const {
+    total_net_output_bytes: all,
+    total_net_repl_output_bytes: toReplicas,
+    keyspace_hits: hits,
+  } = rates?.delta ?? {};
+  if (rates === undefined || rates.windowMs <= 0 || all === undefined || hits === undefined || hits < 10)
+    return undefined;
+  if (toReplicas === undefined && isAbove(infoNumber(info, 'connected_slaves'), 0)) return undefined;
+  if (traffic?.commands?.some(({ command, calls }) => command.endsWith('PUBLISH') && calls > hits / 10))
+    return undefined;
+  const sent = all - (toReplicas ?? 0);
+  const found = { bytesPerSecond: (sent / rates.windowMs) * 1000, meanBytes: sent / hits };
+  return found.bytesPerSecond >= 10 * 1024 ** 2 && found.meanBytes >= 16 * 1024 ? found : undefined;
+}

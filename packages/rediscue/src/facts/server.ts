@@ -14,6 +14,8 @@ export const RatesFact = asked(
      * sync_full, used_cpu_user_main_thread and used_cpu_sys_main_thread (microseconds), total_error_replies).
      */
     delta: z.record(z.string(), z.number()),
+    /** Level → change over the window, also downwards (connected_clients). */
+    change: z.record(z.string(), z.number()).optional(),
   }),
 );
 
@@ -84,6 +86,39 @@ const ClientEntry = z.object({
   flags: z.string(),
   library: z.string(),
 });
+
+/** The connections of one app: those with the same name and user, or without a name from the same host. */
+const ClientGroup = z.object({
+  name: z.string(),
+  user: z.string(),
+  library: z.string(),
+  /** The host with the most of its connections, and how many hosts there are. */
+  host: z.string(),
+  hosts: z.number(),
+  count: z.number(),
+  /** Its connections by their last command, the most first. `idleSeconds`: the least of them. */
+  lastCommands: z.array(z.object({ command: z.string(), count: z.number(), idleSeconds: z.number() })),
+  /** Connections that are at most one second old. */
+  justOpened: z.number(),
+  /** Subscriptions to patterns. */
+  patterns: z.number(),
+  /** Connections with more than 64 KiB of unread replies, and the sum of those. */
+  unread: z.object({ count: z.number(), bytes: z.number() }),
+  /** Bytes a second that its connections got since they were opened. Redis 8.2 and Valkey 8 count them. */
+  sentPerSecond: z.number().optional(),
+  /** Connections that were only used just after they were opened. Subscribers and blocked clients are in use. */
+  abandoned: z
+    .object({
+      count: z.number(),
+      /** In how many different seconds they were opened. A pool opens its connections together. */
+      openings: z.number(),
+      /** Ages in seconds. A tenth of them is at most as old as `tenth`. */
+      ages: z.object({ newest: z.number(), tenth: z.number(), median: z.number(), oldest: z.number() }),
+    })
+    .optional(),
+});
+export type ClientGroup = z.infer<typeof ClientGroup>;
+
 export const ClientsFact = asked(
   z.object({
     total: z.number(),
@@ -91,6 +126,8 @@ export const ClientsFact = asked(
     entries: z.array(ClientEntry),
     byAddress: z.array(z.object({ address: z.string(), count: z.number() })),
     byUser: z.array(z.object({ user: z.string(), count: z.number() })),
+    /** Of all applications' connections. At most 100 groups: the largest ones. */
+    groups: z.array(ClientGroup).optional(),
     /** Since when each `rediscue archive` is late that does not keep up with this server. */
     lateArchives: z.array(z.iso.datetime()).optional(),
   }),
@@ -109,6 +146,8 @@ export const SlowlogFact = asked(
         arguments: z.number(),
         client: z.string(),
         clientName: z.string(),
+        /** Its SHA or function name, if it was called by one, and the commands in what the log kept of its text. */
+        script: z.object({ name: z.string().nullable(), calls: z.array(z.string()) }).optional(),
       }),
     ),
     thresholdMicros: z.number().nullable(),
@@ -171,6 +210,14 @@ export const KeysFact = asked(
      * points at one outsized key, and keys of slow commands.
      */
     biggest: z.array(z.object({ key: z.string(), type: z.string(), bytes: z.number() })),
+    /** The biggest key, if it is a set, hash or sorted set of several MiB. `ttlMs` is null if it never expires. */
+    bigCollection: z.object({ key: z.string(), elements: z.number(), ttlMs: z.number().nullable() }).optional(),
+    /** The sample by pattern, the most bytes first. Only where INFO gave a reason to measure all of its keys. */
+    patterns: z.array(z.object({ pattern: z.string(), keys: z.number(), bytes: z.number() })).optional(),
+    /** Of the same measured keys: the most that expire within two seconds, and their most frequent pattern. */
+    expireTogether: z.object({ pattern: z.string(), keys: z.number(), of: z.number(), inMs: z.number() }).optional(),
+    /** In a cluster: the most frequent hash tag of the sample. */
+    hashTag: z.object({ tag: z.string(), keys: z.number(), of: z.number() }).optional(),
     /**
      * Prefixes that several keys of the sample have. Only where their expiry is known: all or no key of the database
      * expires, or each key of the sample was asked because those named like a cache's seem to stay. Empty says nothing.

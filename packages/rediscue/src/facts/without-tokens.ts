@@ -18,10 +18,12 @@ function inMessages<T>(value: T, name = ''): T {
 const byProbe: Readonly<Record<string, (data: never) => unknown>> = {
   keys: (data: z.infer<typeof KeysFact>) => {
     if (data.state !== 'ok') return data;
-    const { biggest, attackKeys, lasting, prefixes } = data.value;
+    const { biggest, attackKeys, lasting, prefixes, bigCollection, hashTag } = data.value;
     const value = {
       ...data.value,
       biggest: biggest.map(ofKey),
+      ...(bigCollection && { bigCollection: ofKey(bigCollection) }),
+      ...(hashTag && { hashTag: { ...hashTag, tag: withoutTokens(hashTag.tag) } }),
       attackKeys: attackKeys.map(ofKey),
       lasting: lasting.map((each) => ({ ...each, example: withoutTokens(each.example) })),
       // With a `*` for its token, a prefix would mean more keys than were seen.

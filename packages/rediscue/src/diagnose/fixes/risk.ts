@@ -88,7 +88,7 @@ const commands: Readonly<Record<Exclude<Effect, 'destructive'>, readonly string[
     'REPLICAOF NO: ONE',
     'SLAVEOF NO: ONE',
     'CLIENT: KILL PAUSE',
-    'SCRIPT: KILL',
+    'SCRIPT: KILL FLUSH',
     'FUNCTION: KILL',
     'SENTINEL: FAILOVER MONITOR REMOVE RESET SET',
     'CLUSTER: FAILOVER FORGET MEET REPLICATE ADDSLOTS ADDSLOTSRANGE',
@@ -247,7 +247,7 @@ const programs: Readonly<Record<string, readonly (readonly [RegExp, Effect])[]>>
   ],
   rediscue: [
     [
-      /^(diagnose|audit|explain|status|connect|keys( (?!delete|expire|rename)|$)|backup (list|verify|show)|render|logs)/,
+      /^(diagnose|audit|explain|status|top|connect|keys( (?!delete|expire|rename)|$)|backup (list|verify|show)|render|logs)/,
       'none',
     ],
     [/(^| )--dry-run( |$)/, 'none'],

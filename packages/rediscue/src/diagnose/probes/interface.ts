@@ -1,4 +1,5 @@
-import type { Connection } from '../../redis/index.ts';
+import type { Traffic } from '../../facts/traffic.ts';
+import type { ClientLine, Connection } from '../../redis/index.ts';
 import type { Endpoint, Target } from '../../redis/target/types.ts';
 import type { ProbeContext } from './context.ts';
 
@@ -15,6 +16,23 @@ export interface Reached {
   /** Our address of this connection. When it equals the remote one, the server is on this machine. */
   localAddress: string | null;
 }
+
+interface Reading {
+  atMs: number;
+  info: ReadonlyMap<string, string>;
+  clients: readonly ClientLine[] | null;
+}
+
+/** Who did what between two readings, without our own share. Null if they can't be compared. */
+export type CompareReadings = (
+  before: Reading,
+  after: Reading,
+  own: {
+    ownAddresses: ReadonlySet<string>;
+    ownCalls: ReadonlyMap<string, number>;
+    ownBytes: { sent: number; received: number };
+  },
+) => Traffic | null;
 
 /** resolve → connect → TLS → speak → authenticate → select → role → write → ping. Each stage records one fact. */
 export type WireProbe = (endpoint: Endpoint, target: Target, context: ProbeContext) => Promise<Reached>;

@@ -46,7 +46,7 @@ function listOf(report: Report, target: string): Row[] {
     ['Server', at && identity(at)],
     ['Kind', at && kindOf(at)],
     ['Servers', endpoints.length > 1 ? `${endpoints.length} checked` : undefined],
-    ['Memory', at && memory(at)],
+    ['Memory', at && (fullestShard(endpoints) ?? memory(at))],
     ['Clients', at && clients(at)],
     ['Ping', at && ping(at)],
   ];
@@ -112,6 +112,15 @@ function memory(at: Gathered): string | undefined {
   if (used === undefined) return undefined;
   if (limit === undefined) return bytes(used);
   return limit === 0 ? `${bytes(used)}, no limit` : `${bytes(used)} of ${bytes(limit)} (${share(used / limit)})`;
+}
+
+/** One full shard fails its writes, however empty the others are. Undefined if there are no shards to compare. */
+function fullestShard(endpoints: readonly Gathered[]): string | undefined {
+  const shards = endpoints.filter((each) => each.info('cluster_enabled') === '1' && roleOf(each) === 'primary');
+  const fill = (at: Gathered) => (at.number('used_memory') ?? 0) / (at.number('maxmemory') || Number.MAX_SAFE_INTEGER);
+  const [fullest] = shards.toSorted((a, b) => fill(b) - fill(a));
+  const text = shards.length > 1 && fullest !== undefined ? memory(fullest) : undefined;
+  return text && `${text}, on the fullest shard`;
 }
 
 function clients(at: Gathered): string | undefined {

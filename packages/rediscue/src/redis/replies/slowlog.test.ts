@@ -38,3 +38,16 @@ it('leaves out what is no entry', () => {
   expect(parseSlowlog([1, 2])).toBeUndefined();
   expect(parseSlowlog(null)).toBeUndefined();
 });
+
+it('knows a script by its SHA or by its commands, and keeps nothing else of its text', () => {
+  const text = `redis.call('scan',0,'MATCH','hunter2')redis.pcall("DEL",k)`;
+  const lines = parseSlowlog([
+    [2, 1, 1, words(`EVAL ${text} 0`)],
+    [1, 1, 1, words(`EVALSHA ${'a'.repeat(40)} 0`)],
+  ]);
+  expect(lines?.map(({ script }) => script)).toEqual([
+    { name: null, calls: ['SCAN', 'DEL'] },
+    { name: 'a'.repeat(40), calls: [] },
+  ]);
+  expect(JSON.stringify(lines)).not.toContain('hunter2');
+});

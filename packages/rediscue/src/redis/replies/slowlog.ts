@@ -9,6 +9,21 @@ export interface SlowlogLine extends NamedCommand {
   micros: number;
   client: string;
   clientName: string;
+  script?: LoggedScript;
+}
+
+/** What tells one script from another. Its text may hold values, so only the names of its commands are kept. */
+interface LoggedScript {
+  /** The SHA or the name of the function; null if its text was sent. */
+  name: string | null;
+  calls: string[];
+}
+
+function scriptIn([command = '', body = '']: readonly string[]): LoggedScript | undefined {
+  if (/^(evalsha|fcall)(_ro)?$/i.test(command)) return /^\w{1,64}$/.test(body) ? { name: body, calls: [] } : undefined;
+  if (!/^eval(_ro)?$/i.test(command)) return undefined;
+  const calls = [...body.matchAll(/\b(?:redis|server)\.p?call\s*\(\s*['"]([a-z]{2,20})['"]/gi)];
+  return { name: null, calls: [...new Set(calls.map(([, name = '']) => name.toUpperCase()))].slice(0, 5) };
 }
 
 const most = 128;
@@ -23,11 +38,14 @@ export function parseSlowlog(reply: Reply): SlowlogLine[] | undefined {
     const [idNumber, atNumber, microsNumber, wordList] = [number(id), number(at), number(micros), list(words)];
     if (idNumber === undefined || atNumber === undefined || microsNumber === undefined || wordList === undefined)
       continue;
+    const texts = wordList.slice(0, 64).map((word) => text(word) ?? '');
+    const script = scriptIn(texts);
     found.push({
       id: idNumber,
       at: atNumber,
       micros: microsNumber,
-      ...nameCommand(wordList.slice(0, 64).map((word) => text(word) ?? '')),
+      ...nameCommand(texts),
+      ...(script && { script }),
       client: clipped(client, 160) ?? '',
       clientName: clipped(clientName, 128) ?? '',
     });

@@ -29,7 +29,12 @@ interface Choice {
 export const killClients = defineRunbook({
   name: 'kill-clients',
   what: 'Disconnect clients that take too much',
-  fits: ['auth/connections-outlive-change', 'memory/client-buffers', 'network/connection-limit'],
+  fits: [
+    'auth/connections-outlive-change',
+    'memory/client-buffers',
+    'network/connection-leak',
+    'network/connection-limit',
+  ],
   minutes: 1,
   owner: 'the maintainers of Rediscue',
   reviewed: '2026-12-21',
@@ -91,7 +96,7 @@ function blamed({ causes, view }: Situation): Choice[] {
           servers: subjects,
         },
       ];
-    if (code === 'network/connection-limit')
+    if (code === 'network/connection-limit' || code === 'network/connection-leak')
       return [
         {
           words: 'clients that are idle for a minute',

@@ -104,11 +104,16 @@ export function diagnoseTarget(target: TargetView): Step {
 }
 
 /** Shows what uses the memory of the target, with these options of `rediscue keys`. */
-export function showKeys(at: EndpointView, ...options: string[]): Step {
+export const showKeys = (at: EndpointView, ...options: string[]): Step => onTarget(at, 'keys', options);
+
+/** Shows which commands, keys and clients cost the target the most. */
+export const showTraffic = (at: EndpointView): Step => onTarget(at, 'top', ['--once']);
+
+function onTarget(at: EndpointView, command: string, options: readonly string[]): Step {
   const { declared, name } = at.target;
   const isDeclared = declared?.sources.some(({ kind }) => kind === 'environment' || kind === 'file') === true;
   // The masked password is not a real one. The command reads the credentials from the environment.
-  return run('rediscue', 'keys', ...(isDeclared ? [] : [name.replace(/\/\/[^/@]*@/, '//')]), ...options);
+  return run('rediscue', command, ...(isDeclared ? [] : [name.replace(/\/\/[^/@]*@/, '//')]), ...options);
 }
 
 /** How to reach the server from here. `admin`: for commands that an application's own user should not have. */

@@ -53,6 +53,7 @@ import clusterCrossSlot from '../cluster/cross-slot.ts';
 import clusterNoReplica from '../cluster/no-replica.ts';
 import clusterNodeFailed from '../cluster/node-failed.ts';
 import clusterSlotsUncovered from '../cluster/slots-uncovered.ts';
+import clusterUnevenShards from '../cluster/uneven-shards.ts';
 import clusterUnreachableAnnouncement from '../cluster/unreachable-announcement.ts';
 import configChangeNotApplied from '../config/change-not-applied.ts';
 import configConflictingSources from '../config/conflicting-sources.ts';
@@ -92,15 +93,20 @@ import deliveryStepWithoutEffect from '../delivery/step-without-effect.ts';
 import deliveryUnknownAttribute from '../delivery/unknown-attribute.ts';
 import deliveryUnpinnedAction from '../delivery/unpinned-action.ts';
 import hostKernelSetting from '../host/kernel-setting.ts';
+import latencyBigKeyExpires from '../latency/big-key-expires.ts';
+import latencyBlockedConnection from '../latency/blocked-connection.ts';
+import latencyBusyCommand from '../latency/busy-command.ts';
 import latencyCpuSaturated from '../latency/cpu-saturated.ts';
 import latencyDiskSync from '../latency/disk-sync.ts';
 import latencyExpiryBurst from '../latency/expiry-burst.ts';
 import latencyFork from '../latency/fork.ts';
 import latencyHugePages from '../latency/huge-pages.ts';
+import latencyLargeReplies from '../latency/large-replies.ts';
 import latencySlowCommand from '../latency/slow-command.ts';
 import latencyStall from '../latency/stall.ts';
 import memoryBigKey from '../memory/big-key.ts';
 import memoryClientBuffers from '../memory/client-buffers.ts';
+import memoryEvictionBurst from '../memory/eviction-burst.ts';
 import memoryEvictionChurn from '../memory/eviction-churn.ts';
 import memoryFragmentation from '../memory/fragmentation.ts';
 import memoryFullNoeviction from '../memory/full-noeviction.ts';
@@ -109,13 +115,18 @@ import memoryNearLimit from '../memory/near-limit.ts';
 import memoryNoForkHeadroom from '../memory/no-fork-headroom.ts';
 import memoryNoLimit from '../memory/no-limit.ts';
 import memoryPolicyMisfit from '../memory/policy-misfit.ts';
+import memoryRepeatedFlush from '../memory/repeated-flush.ts';
+import memoryScriptCache from '../memory/script-cache.ts';
 import memorySwapped from '../memory/swapped.ts';
+import memoryUnreadCache from '../memory/unread-cache.ts';
 import monitoringDashboardInvalid from '../monitoring/dashboard-invalid.ts';
 import monitoringNoReceiver from '../monitoring/no-receiver.ts';
 import monitoringRuleInverted from '../monitoring/rule-inverted.ts';
 import monitoringRulesNotLoaded from '../monitoring/rules-not-loaded.ts';
 import monitoringTargetMissing from '../monitoring/target-missing.ts';
 import networkBoundToLoopback from '../network/bound-to-loopback.ts';
+import networkConnectionChurn from '../network/connection-churn.ts';
+import networkConnectionLeak from '../network/connection-leak.ts';
 import networkConnectionLimit from '../network/connection-limit.ts';
 import networkFiltered from '../network/filtered.ts';
 import networkIdleDisconnect from '../network/idle-disconnect.ts';
@@ -128,6 +139,7 @@ import networkPortTaken from '../network/port-taken.ts';
 import networkProtectedMode from '../network/protected-mode.ts';
 import networkResolverUnreachable from '../network/resolver-unreachable.ts';
 import networkSlowPath from '../network/slow-path.ts';
+import networkSubscriberDropped from '../network/subscriber-dropped.ts';
 import networkUnreachable from '../network/unreachable.ts';
 import persistenceDataMissing from '../persistence/data-missing.ts';
 import persistenceDirectoryChanged from '../persistence/directory-changed.ts';
@@ -241,6 +253,9 @@ export const causes: readonly Cause[] = [
   networkNotRedis as Cause<Scope>,
   networkPortTaken as Cause<Scope>,
   networkConnectionLimit as Cause<Scope>,
+  networkConnectionLeak as Cause<Scope>,
+  networkConnectionChurn as Cause<Scope>,
+  networkSubscriberDropped as Cause<Scope>,
   networkIdleDisconnect as Cause<Scope>,
   networkSlowPath as Cause<Scope>,
   tlsServerExpectsTls as Cause<Scope>,
@@ -315,6 +330,10 @@ export const causes: readonly Cause[] = [
   memoryFragmentation as Cause<Scope>,
   memorySwapped as Cause<Scope>,
   memoryClientBuffers as Cause<Scope>,
+  memoryScriptCache as Cause<Scope>,
+  memoryEvictionBurst as Cause<Scope>,
+  memoryRepeatedFlush as Cause<Scope>,
+  memoryUnreadCache as Cause<Scope>,
   memoryBigKey as Cause<Scope>,
   memoryKeysWithoutExpiry as Cause<Scope>,
   memoryPolicyMisfit as Cause<Scope>,
@@ -325,6 +344,10 @@ export const causes: readonly Cause[] = [
   queueJobsPileUp as Cause<Scope>,
   latencySlowCommand as Cause<Scope>,
   latencyCpuSaturated as Cause<Scope>,
+  latencyBusyCommand as Cause<Scope>,
+  latencyLargeReplies as Cause<Scope>,
+  latencyBlockedConnection as Cause<Scope>,
+  latencyBigKeyExpires as Cause<Scope>,
   latencyStall as Cause<Scope>,
   latencyFork as Cause<Scope>,
   latencyDiskSync as Cause<Scope>,
@@ -364,6 +387,7 @@ export const causes: readonly Cause[] = [
   clusterClientNotClusterAware as Cause<Scope>,
   clusterCrossSlot as Cause<Scope>,
   clusterNodeFailed as Cause<Scope>,
+  clusterUnevenShards as Cause<Scope>,
   clusterNoReplica as Cause<Scope>,
   clusterUnreachableAnnouncement as Cause<Scope>,
   securityOpenToTheWorld as Cause<Scope>,

@@ -46,6 +46,12 @@ export function recent(at: EndpointView) {
 
 const milliseconds = ({ micros }: Entry): string => `${Math.round(micros / 1000)} ms`;
 
+/** A script is known by its SHA or its name, or else by the commands in its text. */
+function scriptText({ script }: Entry): string {
+  if (script?.name) return ` ${script.name}`;
+  return script?.calls.length ? ` of a script with ${script.calls.join(', ')}` : '';
+}
+
 export default defineCause({
   code: 'latency/slow-command',
   title: 'A slow command blocks the server',
@@ -75,7 +81,7 @@ export default defineCause({
     const others = [...new Set(entries.map(({ command }) => nameOf(command)))]
       .filter((each) => each !== name)
       .map((each) => each.toUpperCase());
-    const on = worst.key === null || name === 'keys' ? '' : ` on ${worst.key}`;
+    const on = `${scriptText(worst)}${worst.key === null ? '' : `${name === 'keys' ? '' : ' on'} ${worst.key}`}`;
     const by = worst.client ? `, by ${worst.clientName ? `${worst.clientName} at ` : ''}${worst.client}` : '';
     const more = `${
       same.length > 1 ? `, ${same.length} times in five minutes` : ''
@@ -100,6 +106,8 @@ export default defineCause({
       // Short scripts, as job queues run them, take so long on a busy machine without being at fault.
       severity: scripts.has(name) && blockedMicros < oneMicros && 'warning',
       remedies: [
+        worst.script?.calls.some((each) => each === 'SCAN' || each === 'KEYS') &&
+          fix("Don't search all keys in a script: keep their names in a set, or run SCAN from the application"),
         fix(better === null ? 'Give this command less to do in the application' : `Use ${better} instead`),
         name === 'keys' &&
           account &&
@@ -156,6 +164,7 @@ export default defineCause({
       },
       {
         name: 'a script that took 180 ms',
+        says: 'EVAL of a script with SCAN, DEL blocked',
         facts: {
           slowlog: {
             value: {
@@ -165,6 +174,7 @@ export default defineCause({
                   ageSeconds: 5,
                   micros: 180000,
                   command: 'EVAL',
+                  script: { name: null, calls: ['SCAN', 'DEL'] },
                   key: null,
                   arguments: 3,
                   client: '192.0.2.20:40100',

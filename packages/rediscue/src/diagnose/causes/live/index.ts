@@ -1,3 +1,4 @@
+export * from './clients.ts';
 export * from './containers.ts';
 export * from './reach.ts';
 export * from './server.ts';

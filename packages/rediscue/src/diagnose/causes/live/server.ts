@@ -135,3 +135,10 @@ export function mainThreadShare(at: EndpointView): number | undefined {
     ? undefined
     : (user + system) / 1000 / rates.windowMs;
 }
+
+/** Calls of a command (`get`) since the start. Undefined if the server has no statistics of commands. */
+export function callsOf(at: EndpointView, command: string): number | undefined {
+  const calls = /\bcalls=(\d+)/.exec(at.info(`cmdstat_${command}`) ?? '')?.[1];
+  if (calls !== undefined) return Number(calls);
+  return Object.keys(at.value('info') ?? {}).some((field) => field.startsWith('cmdstat_')) ? 0 : undefined;
+}

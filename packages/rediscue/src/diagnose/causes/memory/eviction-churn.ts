@@ -1,9 +1,10 @@
 import { bytes } from '../../../common/bytes.ts';
 import { numberText } from '../../../common/number-text.ts';
 import { defineCause } from '../define.ts';
-import { call, changeSettings, fix, infoLines } from '../fixes/index.ts';
+import { changeSettings, fix, infoLines, showKeys } from '../fixes/index.ts';
 import { keyCounts } from '../live/index.ts';
 import { thresholds } from '../thresholds.ts';
+import { fillerText } from './filler.ts';
 import { raised } from './room.ts';
 
 /** Fewer reads or evictions than this in the window say nothing. */
@@ -38,7 +39,7 @@ export default defineCause({
       summary:
         `${at.subject} evicts ${numberText(Math.round(perSecond))} keys a ` +
         `second${keys ? ` of ${numberText(keys)}` : ''}, and only ${Math.round((hits / reads) * 100)} % ` +
-        `of the reads find their key: the data does not fit into ${limit ? bytes(limit) : 'its memory'}.`,
+        `of the reads find their key: the data does not fit into ${limit ? bytes(limit) : 'its memory'}.${fillerText(at)}`,
       evidence: ['rates', 'info'],
       remedies: [
         ...(more === null
@@ -48,7 +49,7 @@ export default defineCause({
               { maxmemory: more },
               { title: 'Give the cache more memory', runbook: 'raise-memory-limit' },
             )),
-        fix('See what uses the memory', call(at, '--memkeys'), {
+        fix('See what uses the memory', showKeys(at), {
           verify: infoLines(at, 'stats', '-E', 'evicted_keys|keyspace_'),
         }),
       ],

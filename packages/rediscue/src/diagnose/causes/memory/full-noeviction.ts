@@ -1,8 +1,9 @@
 import { bytes, mebibyte } from '../../../common/bytes.ts';
 import { sumOfReported } from '../../../facts/info.ts';
 import { defineCause, type EndpointView } from '../define.ts';
-import { call, changeSettings, fix } from '../fixes/index.ts';
+import { changeSettings, fix, showKeys } from '../fixes/index.ts';
 import { keyCounts } from '../live/index.ts';
+import { fillerText } from './filler.ts';
 import { raisedMebibytes, room } from './room.ts';
 import { holdsLasting } from './work.ts';
 
@@ -76,7 +77,7 @@ export default defineCause({
     return {
       summary:
         `${isPartly ? 'Larger writes' : 'Writes'} to ${at.subject} fail (OOM): its memory is full${numbers}, and ` +
-        `${reason ?? 'eviction does not free enough'}.`,
+        `${reason ?? 'eviction does not free enough'}.${fillerText(at)}`,
       why: `the memory is full${numbers}, and ${reason ?? 'eviction does not free enough'}`,
       evidence: ['write', 'info', 'config', 'keys'],
       severity: isPartly && 'error',
@@ -99,7 +100,7 @@ export default defineCause({
             { 'maxmemory-policy': 'allkeys-lru' },
             { title: 'If this server is only a cache, let Redis remove the least used keys' },
           ),
-        fix('See what takes the memory, and let the application set a TTL', call(at, '--memkeys')),
+        fix('See what takes the memory, and let the application set a TTL', showKeys(at)),
       ],
     };
   },

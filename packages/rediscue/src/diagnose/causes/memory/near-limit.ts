@@ -1,26 +1,38 @@
-import { bytes, parseBytes } from '../../../common/bytes.ts';
+import { bytes, mebibyte, parseBytes } from '../../../common/bytes.ts';
 import { dataSizeIn } from '../../../facts/info.ts';
 import { defineCause } from '../define.ts';
-import { call, changeSettings, fix, infoLines, run } from '../fixes/index.ts';
+import { changeSettings, fix, infoLines, run, showKeys } from '../fixes/index.ts';
 import { thresholds } from '../thresholds.ts';
+import { trafficOver } from '../traffic-examples.ts';
+import { fillerText, growthOf } from './filler.ts';
 import { raised } from './room.ts';
+
+const soonSeconds = 15 * 60;
+
+const growing = (mebibytes: number, windowMs = 5000) => trafficOver(windowMs, mebibytes * mebibyte, []);
 
 export default defineCause({
   code: 'memory/near-limit',
-  title: 'Memory is more than 80 % full',
+  title: 'Memory is more than 80 % full, or fills fast',
   meaning: 'With a little more data, or a burst of client buffers, writes are refused or keys are evicted.',
   detection:
     'INFO: `used_memory` is above 80 % of `maxmemory` (at Upstash: `total_data_size` of `max_data_size`). ' +
-    'If every key may be evicted, a full memory is normal for a cache and only `info`. Whether it hurts is `memory/eviction-churn`.',
+    'If every key may be evicted, a full memory is normal for a cache and only `info`. Whether it hurts is `memory/eviction-churn`. ' +
+    'With a `--window` of 2 s or more, it says when the memory will be full, and also reports data that will fill it ' +
+    'within 15 minutes.',
   advice: 'Raise the limit in time, let keys expire, or remove what uses the most memory.',
   source: 'redis.io, "Key eviction"',
   needs: ['info'],
   detect: (at) => {
     const { usedBytes: used, limitBytes, isQuota } = dataSizeIn({ get: at.info });
     const limit = limitBytes ?? (isQuota ? undefined : at.configNumber('maxmemory'));
-    if (used === undefined || !limit || used <= limit * thresholds.memoryShare) return null;
+    if (used === undefined || !limit) return null;
     const policy = at.info('maxmemory_policy') ?? at.config('maxmemory-policy') ?? '';
     const isCache = policy.startsWith('allkeys-');
+    // A cache grows until it is full, and that does no harm.
+    const growth = isCache ? null : growthOf(at, used, limit);
+    const isSoonFull = growth !== null && growth.bytes >= 2 * mebibyte && growth.fullInSeconds <= soonSeconds;
+    if (used <= limit * thresholds.memoryShare && !isSoonFull) return null;
     if (isQuota)
       return {
         summary:
@@ -37,8 +49,9 @@ export default defineCause({
     return {
       summary:
         `The memory of ${at.subject} is ${Math.round((used / limit) * 100)} % full (${bytes(used)} of ` +
-        `${bytes(limit)}).${policy === 'noeviction' ? ' When it is full, writes fail.' : ''}`,
-      evidence: ['info'],
+        `${bytes(limit)}).${policy === 'noeviction' ? ' When it is full, writes fail.' : ''}` +
+        `${growth?.text ?? ''}${fillerText(at)}`,
+      evidence: ['info', growth && 'traffic'],
       severity: isCache && 'info',
       remedies: [
         ...(more === null
@@ -48,7 +61,7 @@ export default defineCause({
               { maxmemory: more },
               { title: `Raise the limit to ${bytes(parseBytes(more) ?? 0)}`, runbook: 'raise-memory-limit' },
             )),
-        fix('See what uses the memory', call(at, '--memkeys'), {
+        fix('See what uses the memory', showKeys(at), {
           verify: infoLines(at, 'memory', '-E', 'used_memory_human|maxmemory_human'),
         }),
       ],
@@ -56,6 +69,26 @@ export default defineCause({
   },
   examples: {
     bad: [
+      {
+        name: 'a tenth full, and growing fast',
+        says: 'by 2.0 MiB a second, which fills it in about 8 min',
+        facts: growing(10),
+      },
+      {
+        name: 'a sample of keys shows what fills it',
+        says: 'cache:report:* takes 60 % and session:* takes 40 %',
+        facts: {
+          info: { value: { used_memory: '1000000000' } },
+          keys: {
+            value: {
+              patterns: [
+                { pattern: 'cache:report:*', keys: 12, bytes: 60_000 },
+                { pattern: 'session:*', keys: 88, bytes: 40_000 },
+              ],
+            },
+          },
+        },
+      },
       { name: '90 % under noeviction', facts: { info: { value: { used_memory: '966367641' } } } },
       {
         name: "90 % of an Upstash plan's size",
@@ -64,6 +97,8 @@ export default defineCause({
       },
     ],
     good: [
+      { name: 'it grows slowly', facts: growing(1) },
+      { name: 'one batch of writes in a short window', facts: growing(10, 200) },
       { name: 'half full', facts: { info: { value: { used_memory: '536870912' } } } },
       {
         name: 'Upstash with a full cache in front of little data',

@@ -1,5 +1,5 @@
 import { bytes } from '../../../common/bytes.ts';
-import { dataSizeIn, sumOfReported } from '../../../facts/info.ts';
+import { dataSizeIn, type InfoFields, sumOfReported } from '../../../facts/info.ts';
 
 /** What a server says of its memory: fields of INFO, in bytes. */
 export interface ServerMemory {
@@ -19,6 +19,15 @@ const parts: readonly (readonly [field: string, name: string])[] = [
   ['used_memory_scripts', 'Scripts'],
 ];
 
+/** The largest part of the memory that is no keys, as a sentence; null if none takes more than so many bytes. */
+export function largestOutsideKeys(servers: readonly InfoFields[], moreThan: number): string | null {
+  const [most] = parts
+    .map(([field, name]) => ({ name, size: servers.reduce((total, info) => total + sumOfReported(info, field), 0) }))
+    .filter(({ size }) => size > moreThan)
+    .toSorted((a, b) => b.size - a.size);
+  return most ? `${most.name} take${most.name.startsWith('The') ? 's' : ''} ${bytes(most.size)}.` : null;
+}
+
 /** Says that the keys are less than half of what fills the memory, and what is more; null where they are it. */
 export function memoryOutsideKeys(keyBytes: number, servers: readonly ServerMemory[]): string | null {
   const sum = (field: string) => servers.reduce((total, { info }) => total + sumOfReported(info, field), 0);
@@ -26,13 +35,13 @@ export function memoryOutsideKeys(keyBytes: number, servers: readonly ServerMemo
   const used = sum('used_memory');
   const outside = used - sum('used_memory_startup') - keyBytes;
   if (outside < leastBytes || outside <= used / 2) return null;
-  const [most] = parts
-    .map(([field, name]) => ({ name, size: sum(field) }))
-    .filter(({ size }) => size > outside / 4)
-    .toSorted((a, b) => b.size - a.size);
+  const most = largestOutsideKeys(
+    servers.map(({ info }) => info),
+    outside / 4,
+  );
   const names = servers.length === 1 ? servers[0]?.name : `${servers.length} servers`;
   return (
     `The keys are ${bytes(keyBytes)} of the ${bytes(used)} that ${names} ${servers.length === 1 ? 'uses' : 'use'}.` +
-    (most ? ` ${most.name} take${most.name.startsWith('The') ? 's' : ''} ${bytes(most.size)}.` : '')
+    (most ? ` ${most}` : '')
   );
 }

@@ -1,4 +1,5 @@
 import { bytes, parseBytes } from '../../../common/bytes.ts';
+import { plural } from '../../../common/plural.ts';
 import { isAbove } from '../../../facts/info.ts';
 import { compose } from '../compose-examples.ts';
 import { type DeclaredConnection, declaredConnections } from '../declared/connections.ts';
@@ -6,6 +7,7 @@ import { about, inServers, programs } from '../declared/faults.ts';
 import { isForTrial } from '../declared/purpose.ts';
 import { defineCause, type EndpointView, type ProgramView, type ProjectView } from '../define.ts';
 import { type Action, changeSettings, fix, showKeys } from '../fixes/index.ts';
+import { fillerText } from './filler.ts';
 import { isNearlyFull, raised, room } from './room.ts';
 
 const names = { queue: 'queues', session: 'sessions', lock: 'locks', state: 'state' } as const;
@@ -24,6 +26,12 @@ function makeRoom(at: EndpointView, limit: number): Action[] {
       showKeys(at),
     ),
   ];
+}
+
+function evictionText(at: EndpointView): string {
+  const [perSecond, evicted] = [at.rate('evicted_keys'), at.infoNumber('evicted_keys')];
+  if (perSecond && perSecond >= 1) return ` It is evicting ${plural(Math.round(perSecond), 'key')} a second now.`;
+  return evicted ? ` It has evicted ${plural(evicted, 'key')} so far.` : '';
 }
 
 function stopEvicting(at: EndpointView): Action[] {
@@ -65,7 +73,7 @@ export default defineCause({
     return {
       summary:
         `${at.subject} holds ${what}, but its policy is ${policy}: when memory is full, Redis deletes data without ` +
-        'an error.',
+        `an error.${limit && isNearlyFull(at, limit) ? evictionText(at) + fillerText(at) : ''}`,
       evidence: ['info', 'keys', 'target'],
       severity: isMild && 'warning',
       remedies: limit && isNearlyFull(at, limit) ? makeRoom(at, limit) : stopEvicting(at),

@@ -1,6 +1,7 @@
 import { stopwatch, type Wait } from '../../../common/own-time.ts';
 import { isErrorOf } from '../../../redis/errors/reply.ts';
 import type { Command, Connection } from '../../../redis/index.ts';
+import { nameCommand } from '../../../redis/replies/command-name.ts';
 import type { ProbeContext } from '../context.ts';
 import type { Reached } from '../interface.ts';
 import { NotAsked, type Outcome } from './question.ts';
@@ -27,6 +28,8 @@ export class Asker {
   readonly #connections: readonly Connection[];
   readonly #context: ProbeContext;
   readonly #onWait: OnWait;
+  /** How often each command was sent: `CONFIG GET`. */
+  readonly calls = new Map<string, number>();
 
   constructor(reached: Reached, context: ProbeContext, onWait: OnWait = () => undefined) {
     this.#onWait = onWait;
@@ -90,6 +93,10 @@ export class Asker {
   }
 
   async #send(connection: Connection, commands: readonly Command[]): Promise<Outcome[]> {
+    for (const words of commands) {
+      const { command } = nameCommand(words.slice(0, 2).map(String));
+      this.calls.set(command, (this.calls.get(command) ?? 0) + 1);
+    }
     using waited = stopwatch();
     const limit = { timeoutMs: this.#context.exactly(roundMs), signal: this.#context.signal };
     const outcomes = await connection.ask(commands, limit);

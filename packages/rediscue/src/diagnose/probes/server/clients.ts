@@ -1,6 +1,9 @@
 import { clientHost } from '../../../common/address.ts';
 import type { FactData } from '../../../facts/index.ts';
+import { isAbove } from '../../../facts/info.ts';
 import { type ClientLine, parseClientList } from '../../../redis/index.ts';
+import { clientGroups } from './client-groups.ts';
+import { largeReplyBytes } from './keys/suspicion.ts';
 import { isOurs, lateSinceIn } from './own-traces.ts';
 import { answer, defineServerProbe } from './question.ts';
 import type { ServerView } from './server-view.ts';
@@ -11,7 +14,7 @@ const maxEntries = 100;
 
 /**
  * Connections. The list costs O(connections), so a server with many of them is only asked when they are suspect
- * themselves: near the limit, or using memory that is missing elsewhere.
+ * themselves: more than half of the limit, or using memory that is missing elsewhere.
  */
 export const clients = defineServerProbe({
   id: 'clients',
@@ -31,11 +34,14 @@ export const clients = defineServerProbe({
     answer(outcome, (reply) => {
       const lines = parseClientList(reply);
       if (lines === undefined) return undefined;
+      server.clientLines = lines;
       const lateArchives = lines
         .flatMap(({ name }) => lateSinceIn(name) ?? [])
         .map((since) => new Date(since).toISOString());
+      const ofOthers = lines.filter((line) => !isOurs(line.name, line.address, server));
       return {
-        ...summary(lines.filter((line) => !isOurs(line.name, line.address, server))),
+        ...summary(ofOthers),
+        groups: clientGroups(ofOthers),
         ...(lateArchives.length > 0 && { lateArchives }),
       };
     }),
@@ -43,12 +49,33 @@ export const clients = defineServerProbe({
 
 function areSuspect(connected: number, server: ServerView): boolean {
   const limit = server.number('maxclients');
-  if (limit !== undefined && connected >= limit * 0.8) return true;
+  if (limit !== undefined && connected > limit / 2) return true;
+  // Commands may be piling up behind a blocking one.
+  const input = server.number('client_recent_max_input_buffer');
+  if (isAbove(server.number('blocked_clients'), 0) && isAbove(input, 256 * 1024)) return true;
   const held = server.number('mem_clients_normal');
   const used = server.number('used_memory');
   const large = held !== undefined && used !== undefined && held >= 32 * 1024 * 1024 && held >= used * 0.1;
   const output = server.number('client_recent_max_output_buffer') ?? server.number('client_longest_output_list');
   return large || (output !== undefined && output >= 16 * 1024 * 1024);
+}
+
+/** The window showed trouble that some client causes, so the list is worth its cost, however long it is. */
+export function isCulpritWanted(server: ServerView): boolean {
+  const rates = server.known('rates');
+  if (rates === undefined || rates.windowMs <= 0) return false;
+  const { delta, change, windowMs } = rates;
+  const commands = server.known('traffic')?.commands ?? [];
+  const perSecond = (counter: string) => ((delta[counter] ?? 0) / windowMs) * 1000;
+  const cpuMicros = perSecond('used_cpu_user_main_thread') + perSecond('used_cpu_sys_main_thread');
+  return (
+    cpuMicros >= 700_000 ||
+    commands.some(({ command, micros }) => micros / 1000 >= windowMs * 0.3 || command.startsWith('FLUSH')) ||
+    isAbove(change?.connected_clients, 9) ||
+    isAbove(delta.client_output_buffer_limit_disconnections, 0) ||
+    perSecond('total_connections_received') >= 100 ||
+    largeReplyBytes(server) !== null
+  );
 }
 
 type Entry = Extract<FactData<'clients'>, { state: 'ok' }>['value']['entries'][number];

@@ -1,11 +1,11 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { FactData, ProbeName } from '../../../facts/index.ts';
 import { parseInfo, text } from '../../../redis/index.ts';
-import type { ServerProbe } from '../interface.ts';
+import type { CompareReadings, ServerProbe } from '../interface.ts';
 import { noteStall } from '../stall.ts';
 import { acl } from './acl.ts';
 import { Asker } from './asker.ts';
-import { clients } from './clients.ts';
+import { clients, isCulpritWanted } from './clients.ts';
 import { cluster } from './cluster.ts';
 import { config, takesOneNameOnly } from './config.ts';
 import { readKeys, sampleCommand } from './keys/keys.ts';
@@ -47,7 +47,7 @@ type QueueProbe = (sample: Outcome | undefined, asker: Asker, server: ServerView
  * healthy server gets at most 25 commands, including those that a script runs inside the server.
  */
 export const probeServer = async (
-  ...[endpoint, target, reached, context, probeQueues]: [...Parameters<ServerProbe>, QueueProbe?]
+  ...[endpoint, target, reached, context, probeQueues, compare]: [...Parameters<ServerProbe>, QueueProbe?, CompareReadings?]
 ): Promise<void> => {
   if (reached.speaks === 'nothing' || (reached.connection === null && reached.adminConnection === null)) return;
   const { clock, options } = context;
@@ -62,6 +62,7 @@ export const probeServer = async (
   const first = await introduce(asker);
   const afterFirst = asker.spent();
   const askedAt = clock.tick();
+  asker.calls.clear();
   const info = answer(first.info, parseInfo);
   record('info', info.state === 'ok' ? { state: 'ok', value: Object.fromEntries(info.value) } : info, began);
   const server = new ServerView(
@@ -96,16 +97,32 @@ export const probeServer = async (
 
   const secondTick = clock.tick();
   const beforeSecond = asker.spent();
+  // An INFO counts the one before it, but not itself.
+  const ownCalls = new Map([...asker.calls, ['INFO', 1]]);
   const secondRound = isWindowOpen ? [secondInfo(server)] : [];
   const [outcomes, [scanned]] = await Promise.all([asker.ask(secondRound), asker.askKeys([sampleCommand(server)])]);
   const rates = isWindowOpen
     ? outcomes[0]
     : new NotAsked(info.state === 'ok' ? 'no time was left for a window' : 'INFO was not answered');
-  record(
-    'rates',
-    readRates(rates, server, ownCost(atStart, afterFirst, beforeSecond, asker.spent()), secondTick - askedAt),
-    askedAt,
-  );
+  const own = ownCost(atStart, afterFirst, beforeSecond, asker.spent());
+  record('rates', readRates(rates, server, own, secondTick - askedAt), askedAt);
+
+  const second = answer(rates, parseInfo);
+  const listedFirst = server.clientLines;
+  const recordTraffic = (listedLast: typeof listedFirst) => {
+    if (server.info === null || second.state !== 'ok') return;
+    const value = compare?.(
+      { atMs: askedAt, info: server.info, clients: listedFirst },
+      { atMs: secondTick, info: second.value, clients: listedLast },
+      { ownAddresses: server.ownAddresses, ownCalls, ownBytes: { sent: own.sentBytes, received: own.receivedBytes } },
+    );
+    if (value) record('traffic', { state: 'ok', value }, askedAt);
+  };
+  recordTraffic(null);
+  if (reasonNotToAsk(clients, server) !== null && isCulpritWanted(server)) {
+    record('clients', clients.read(await asker.ask(clients.commands(server)), server), secondTick);
+    if (server.clientLines !== null) recordTraffic(server.clientLines);
+  }
   record('keys', await readKeys(scanned, asker, server), secondTick);
   const queuesTick = clock.tick();
   const queues = await probeQueues?.(scanned, asker, server);

@@ -25,13 +25,18 @@ const counters = [
     'sync_partial_err',
   ],
   ...['aof_delayed_fsync', 'acl_access_denied_auth', 'total_forks', 'expired_time_cap_reached_count'],
+  ...['evicted_scripts', 'client_output_buffer_limit_disconnections', 'total_net_repl_output_bytes'],
 ];
+/** Levels whose change is recorded. */
+const levels = ['connected_clients'];
 /** INFO has seconds, the fact microseconds. */
 const cpuSeconds = ['used_cpu_user', 'used_cpu_sys', 'used_cpu_user_main_thread', 'used_cpu_sys_main_thread'];
 
-/** The second INFO, with only the sections that have counters. Several can be requested since 7.0. */
+const sections = ['server', 'clients', 'memory', 'stats', 'cpu', 'persistence', 'commandstats', 'keyspace'];
+
+/** The second INFO, with only the sections that are compared. Several can be requested since 7.0. */
 export const secondInfo = (server: ServerView): string[] =>
-  server.isAtLeast('7.0') ? ['INFO', 'server', 'stats', 'cpu', 'persistence'] : ['INFO'];
+  server.isAtLeast('7.0') ? ['INFO', ...sections] : ['INFO', 'all'];
 
 /**
  * What our own commands added to the counters between the two INFO replies. An INFO does not count itself or the bytes
@@ -82,6 +87,14 @@ export function readRates(
     for (const name of cpuSeconds) add(name, 1e6, 0);
     const [start, end] = [numberOf(before.get('server_time_usec')), numberOf(now.get('server_time_usec'))];
     const windowMs = start !== undefined && end !== undefined && end > start ? (end - start) / 1000 : measuredMs;
-    return { windowMs: Math.round(windowMs * 10) / 10, delta };
+    const changes = levels.flatMap((name): [string, number][] => {
+      const [first, second] = [numberOf(before.get(name)), numberOf(now.get(name))];
+      return first === undefined || second === undefined ? [] : [[name, second - first]];
+    });
+    return {
+      windowMs: Math.round(windowMs * 10) / 10,
+      delta,
+      ...(changes.length > 0 && { change: Object.fromEntries(changes) }),
+    };
   });
 }

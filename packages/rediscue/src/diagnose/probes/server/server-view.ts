@@ -1,5 +1,5 @@
 import type { Answer, Asked, AskedProbe } from '../../../facts/index.ts';
-import { isAtLeast, numberOf, parseVersion } from '../../../redis/index.ts';
+import { type ClientLine, isAtLeast, numberOf, parseVersion } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/types.ts';
 import type { ProbeContext } from '../context.ts';
 
@@ -19,6 +19,8 @@ export class ServerView {
   readonly ownAddresses: ReadonlySet<string>;
   /** Whole names of the keys in the slow log, to measure them. The fact may have only their patterns. */
   slowKeys: readonly string[] = [];
+  /** All lines of CLIENT LIST, of which the fact has a summary. Null while there are none. */
+  clientLines: readonly ClientLine[] | null = null;
   readonly #subject: string;
   readonly #localAtInfo: number;
 

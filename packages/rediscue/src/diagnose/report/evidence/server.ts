@@ -1,6 +1,6 @@
 import { addressText } from '../../../common/address.ts';
 import { bytes } from '../../../common/bytes.ts';
-import { milliseconds } from '../../../common/text/layout.ts';
+import { milliseconds, plural } from '../../../common/text/layout.ts';
 import { queueLabel } from '../../../facts/queues.ts';
 import { answered, fields, list, type Say } from './words.ts';
 
@@ -94,6 +94,18 @@ export const server = {
         `over ${milliseconds(windowMs)}: ` +
         `${list(Object.entries(delta).flatMap(([name, increase]) => (increase > 0 ? [`${name} +${increase}`] : []))) || 'no change'}`,
     ),
+  traffic: (data) =>
+    answered<'traffic'>(data, ({ windowMs, lines }) => {
+      const costly = lines
+        .slice(0, 3)
+        .map(({ command, client, calls, micros }) =>
+          list([
+            `${command}${client ? ` from ${client.label}` : ''}: ${plural(Math.round(calls), 'call')}`,
+            micros !== null && milliseconds(micros / 1000),
+          ]),
+        );
+      return `over ${milliseconds(windowMs)}: ${costly.join('; ') || 'no commands'}`;
+    }),
   config: (data, family) =>
     answered<'config'>(data, ({ values }) =>
       fields(values, configFields[family] ?? ['bind', 'maxmemory', 'maxmemory-policy', 'appendonly', 'dir']),

@@ -5,11 +5,12 @@ import { answer, type Outcome } from '../question.ts';
 import type { ServerView } from '../server-view.ts';
 import { attackKeysOf, attackNames, suspectNames } from './attack-names.ts';
 import { lastingCandidates, lastingOf } from './lasting.ts';
+import { expireTogether, hashTagOf, patternsOf } from './patterns.ts';
 import { cacheKeys, prefixesOf } from './prefixes.ts';
 import { figure, type KeyRow, readRows, readScan, readSigns, shownKey } from './rows.ts';
 import { measureScript, signScript } from './scripts.ts';
 import { searchableKeys, searchBigKey } from './search.ts';
-import { dataBytes, missingBytes } from './suspicion.ts';
+import { dataBytes, hasExpiryBursts, isShortOfMemory, largeReplyBytes, missingBytes } from './suspicion.ts';
 
 /** Limit for the sampled names. */
 const sampleKeys = 100;
@@ -54,15 +55,25 @@ export async function readKeys(
 
   const isNothingElse = total === 0 && databases !== null;
   const few = isNothingElse ? noKeys : await measureFewKeys(keys, names, expiry, asker, server);
-  const rows =
-    few.isExpiryDoubtful || isOutsizedSuspected(server, total, few.rows) ? await measureAll(keys, asker, server) : [];
+  const isSuspect =
+    few.isExpiryDoubtful ||
+    isOutsizedSuspected(server, total, few.rows) ||
+    isShortOfMemory(server, lastingCandidates(names).length > 0) ||
+    hasExpiryBursts(server, expiry?.expires);
+  const rows = isSuspect && keys.length > 0 ? await measureAll(keys, asker, server) : [];
   const sizes = [...few.rows, ...rows];
   const missing = rows.length > 0 && total <= searchableKeys ? missingBytes(server, total, mean(rows), 0.6) : null;
-  const isFound = missing !== null && sizes.some(({ bytes }) => bytes !== null && bytes >= missing / 2);
+  const replyBytes = total <= searchableKeys ? largeReplyBytes(server) : null;
+  const wanted = missing === null ? replyBytes : missing / 2;
+  const isFound = wanted !== null && sizes.some(({ bytes }) => bytes !== null && bytes >= wanted);
   const searched =
-    missing === null || isFound
+    wanted === null || isFound
       ? { checked: 0, top: [] }
-      : await searchBigKey(asker, server, scriptCommand(server), matchOf(server), missing / 2);
+      : await searchBigKey(asker, server, scriptCommand(server), matchOf(server), wanted);
+  const biggest = biggestOf([...sizes, ...searched.top]);
+  const bigCollection = await measureCollection(biggest[0], asker);
+  const together = expireTogether(rows);
+  const hashTag = server.isCluster ? hashTagOf(names) : undefined;
 
   return {
     state: 'ok',
@@ -70,7 +81,11 @@ export async function readKeys(
       total,
       databases: databases ?? [],
       sampled: Math.max(names.length, searched.checked),
-      biggest: biggestOf([...sizes, ...searched.top]),
+      biggest,
+      ...(bigCollection && { bigCollection }),
+      ...(rows.length > 0 && { patterns: patternsOf(rows) }),
+      ...(together && { expireTogether: together }),
+      ...(hashTag && { hashTag }),
       prefixes: prefixesOf(
         rows.length > 0
           ? rows.flatMap(({ key, expires }) => (expires === null ? [] : [{ key, expires }]))
@@ -196,6 +211,25 @@ const isOutsizedSuspected = (server: ServerView, total: number, rows: readonly K
 async function measureAll(keys: readonly Buffer[], asker: Asker, server: ServerView): Promise<KeyRow[]> {
   const measured = answer((await asker.askKeys([[scriptCommand(server), measureScript, '0', ...keys]]))[0], readRows);
   return measured.state === 'ok' ? measured.value : [];
+}
+
+/** Redis frees the elements of these types one by one. */
+const countCommands: Readonly<Record<string, string>> = { set: 'SCARD', hash: 'HLEN', zset: 'ZCARD' };
+
+async function measureCollection(
+  biggest: { key: string; type: string; bytes: number } | undefined,
+  asker: Asker,
+): Promise<{ key: string; elements: number; ttlMs: number | null } | undefined> {
+  const count = biggest && biggest.bytes >= smallDataBytes ? countCommands[biggest.type] : undefined;
+  if (biggest === undefined || count === undefined) return undefined;
+  const { key } = biggest;
+  const outcomes = await asker.askKeys([
+    [count, key],
+    ['PTTL', key],
+  ]);
+  const [elements, ttl] = outcomes.map((outcome) => answer(outcome, figure));
+  if (elements?.state !== 'ok' || ttl?.state !== 'ok' || ttl.value === -2) return undefined;
+  return { key, elements: elements.value, ttlMs: ttl.value < 0 ? null : ttl.value };
 }
 
 function mean(rows: readonly KeyRow[]): number | undefined {

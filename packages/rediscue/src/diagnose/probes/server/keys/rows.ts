@@ -7,6 +7,8 @@ export interface KeyRow {
   bytes: number | null;
   /** Whether it expires; null when unknown. */
   expires: boolean | null;
+  /** When it expires, if that is known. */
+  ttlMs?: number;
 }
 
 const maxNameLength = 256;
@@ -29,6 +31,7 @@ export function readRows(reply: Reply | undefined): KeyRow[] | undefined {
       type,
       bytes: bytes === undefined || bytes < 0 ? null : bytes,
       expires: ttl === undefined || ttl === -3 ? null : ttl >= 0,
+      ...(ttl !== undefined && ttl >= 0 && { ttlMs: ttl }),
     };
   });
 }

@@ -1,3 +1,4 @@
+import { isAbove, largeReplies } from '../../../../facts/info.ts';
 import type { ServerView } from '../server-view.ts';
 
 const mib = 1024 * 1024;
@@ -21,9 +22,34 @@ export function missingBytes(
 ): number | null {
   const data = dataBytes(server);
   const missing = data === undefined || bytesPerKey === undefined ? 0 : data - bytesPerKey * total;
-  if (data !== undefined && missing >= 24 * mib && missing >= data * (1 - share)) return missing;
+  // Few keys are searched in a few steps.
+  const least = total <= 2000 ? 8 * mib : 24 * mib;
+  if (data !== undefined && missing >= least && missing >= data * (1 - share)) return missing;
   return hasOutsizedCount(server) ? Math.max(missing, 16 * mib) : null;
 }
+
+/** The memory is nearly full, and that costs writes, data that must stay, or hits. A full cache alone is healthy. */
+export function isShortOfMemory(server: ServerView, holdsLasting: boolean): boolean {
+  const limit = server.number('maxmemory');
+  if (!limit || !isAbove(server.number('used_memory'), limit * 0.8)) return false;
+  if (holdsLasting || !server.info?.get('maxmemory_policy')?.startsWith('allkeys-')) return true;
+  const {
+    evicted_keys: evicted = 0,
+    keyspace_hits: hits = 0,
+    keyspace_misses: misses = 0,
+  } = server.known('rates')?.delta ?? {};
+  return evicted >= 20 && hits <= misses * 9;
+}
+
+/** Many keys have a TTL, and the server runs out of time while it removes expired ones, several times a day. */
+export function hasExpiryBursts(server: ServerView, expiring: number | undefined): boolean {
+  const days = Math.max(1, (server.number('uptime_in_seconds') ?? 0) / 86_400);
+  return isAbove(expiring, 20_000) && isAbove(server.number('expired_time_cap_reached_count'), 2 * days);
+}
+
+/** The mean size of a reply, if large replies make heavy traffic. Some key has at least this size. */
+export const largeReplyBytes = (server: ServerView): number | null =>
+  largeReplies(server.info ?? undefined, server.known('rates'), server.known('traffic'))?.meanBytes ?? null;
 
 /**
  * Redis 8 counts keys by size: `db0_distrib_strings_sizes:1=10,16M=1`. Strings are in bytes, other types in elements.

@@ -1,0 +1,101 @@
+import { defineCause } from '../define.ts';
+import { fix, showTraffic } from '../fixes/index.ts';
+import { mainThreadShare } from '../live/index.ts';
+import { secondOf } from '../traffic-examples.ts';
+import { isSaturated } from './cpu-saturated.ts';
+import { callsText, calmShards, culpritFix, culpritOf, culpritText, isExpensive, reasonText } from './culprit.ts';
+
+const cpu = (mainThreadShare: number, mainThreadWaitShare = 0) => ({
+  cpu: { windowMs: 1000, mainThreadShare, mainThreadWaitShare, processShare: mainThreadShare },
+});
+const shard = (id: string, commands: number) => ({
+  info: { value: { cluster_enabled: '1', run_id: id.repeat(40) } },
+  rates: { value: { windowMs: 1000, delta: { total_commands_processed: commands } } },
+});
+const retries = secondOf({ command: 'EVALSHA', calls: 120_000, micros: 280_000, by: 'booking-api' });
+
+export default defineCause({
+  code: 'latency/busy-command',
+  title: 'One command keeps the server busy',
+  meaning:
+    'A command that is too short for the slow log can still take most of the time, if it is sent often enough. All ' +
+    'other clients wait behind it. In a cluster, one hot key does the same to its shard.',
+  detection:
+    'Two readings of INFO commandstats: one command takes half of the time of all commands. It ran for 30 % of the ' +
+    'window, with at least 10 calls of 50 µs or more. Or its shard is busy half of the time, with five times the ' +
+    'commands of any other shard. The client comes from CLIENT LIST, and the key from `--sample`. If the main thread ' +
+    'has no time left, it is `latency/cpu-saturated`.',
+  advice: 'Send the command less often, cache its result in the application, or use one that reads less.',
+  source: 'redis.io, INFO commandstats; "Diagnosing latency issues"',
+  detect: (at) => {
+    const culprit = culpritOf(at);
+    const share = mainThreadShare(at);
+    if (culprit === null || culprit.calls < 10 || isSaturated(at)) return null;
+    const running = culprit.micros / 1000 / culprit.windowMs;
+    // The time of a command includes the time that its thread waited for a core. One such wait is no load.
+    if (share !== undefined && share < running / 20) return null;
+    const wanted = share === undefined ? running : share + (at.get('cpu')?.mainThreadWaitShare ?? 0);
+    const isHotShard = calmShards(at) !== null && wanted >= 0.5 && culprit.calls / culprit.windowMs >= 1;
+    if (!isHotShard && !(running >= 0.3 && isExpensive(culprit))) return null;
+    return {
+      summary:
+        `${culpritText(culprit)} runs for ${Math.round(Math.min(1, running) * 100)} % of the time on ${at.subject} ` +
+        `(${callsText(culprit)}), and other commands wait behind it.${reasonText(at, culprit)}`,
+      evidence: ['traffic', 'rates', 'cpu'],
+      remedies: [culpritFix(at, culprit), fix('See who sends what, and on which keys', showTraffic(at))],
+    };
+  },
+  examples: {
+    bad: [
+      {
+        name: 'a set that every worker reads whole',
+        says: 'SMEMBERS on processes from worker runs for 45 % of the time',
+        offers: 'SSCAN',
+        facts: secondOf(
+          { command: 'SMEMBERS', keys: 'processes', calls: 900, micros: 450_000, by: 'worker' },
+          { command: 'GET', calls: 9000, micros: 9000, by: 'shop' },
+        ),
+      },
+      {
+        name: 'thousands of pattern subscriptions',
+        says: '10,000 PSUBSCRIBE patterns',
+        offers: 'exact channels',
+        facts: {
+          ...secondOf({ command: 'PUBLISH', calls: 300, micros: 500_000 }),
+          info: { value: { pubsub_patterns: '10000' } },
+        },
+      },
+      {
+        name: 'a lock that is retried without a pause, on one shard',
+        says: 'The other shard gets 40 commands a second',
+        offers: 'hot key',
+        facts: {
+          endpoints: {
+            'a.example:6379': { ...shard('a', 240_000), ...retries, ...cpu(0.6) },
+            'b.example:6379': shard('b', 40),
+          },
+        },
+      },
+    ],
+    good: [
+      { name: 'many cheap commands', facts: { ...retries, ...cpu(0.6) } },
+      {
+        name: 'all shards are busy',
+        facts: {
+          endpoints: {
+            'a.example:6379': { ...shard('a', 240_000), ...retries, ...cpu(0.6) },
+            'b.example:6379': shard('b', 200_000),
+          },
+        },
+      },
+      {
+        name: 'an expensive command now and then',
+        facts: secondOf({ command: 'SMEMBERS', calls: 20, micros: 10_000, by: 'worker' }),
+      },
+      {
+        name: 'a command that waited for a core on a busy machine',
+        facts: { ...secondOf({ command: 'GET', calls: 200, micros: 400_000 }), ...cpu(0.005, 0.5) },
+      },
+    ],
+  },
+});
