@@ -34,7 +34,8 @@ export default scenario({
     return {
       targets: [`redis://127.0.0.1:${server.port}`],
       expect: {
-        root: 'latency/cpu-saturated',
+        root: 'latency/busy-command',
+        chain: ['latency/cpu-saturated', 'latency/busy-command'],
         says: [/\d\d % of its core/, /a PING waits \d+ ms/],
         never: ['process/cpu-throttled', 'process/unresponsive'],
       },

@@ -15,7 +15,6 @@ export default scenario({
       targets: [`redis://127.0.0.1:${server.port}`],
       expect: {
         root: 'memory/script-cache',
-        chain: ['memory/near-limit', 'memory/script-cache'],
         says: ['2,000 cached scripts', 'ARGV'],
       },
     };

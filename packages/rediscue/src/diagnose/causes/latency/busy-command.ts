@@ -24,13 +24,14 @@ export default defineCause({
     'Two readings of INFO commandstats: one command takes half of the time of all commands. It ran for 30 % of the ' +
     'window, with at least 10 calls of 50 µs or more. Or its shard is busy half of the time, with five times the ' +
     'commands of any other shard. The client comes from CLIENT LIST, and the key from `--sample`. If the main thread ' +
-    'has no time left, it is `latency/cpu-saturated`.',
+    'has no time left, it is an `error`.',
   advice: 'Send the command less often, cache its result in the application, or use one that reads less.',
   source: 'redis.io, INFO commandstats; "Diagnosing latency issues"',
+  explains: ['latency/cpu-saturated'],
   detect: (at) => {
     const culprit = culpritOf(at);
     const share = mainThreadShare(at);
-    if (culprit === null || culprit.calls < 10 || isSaturated(at)) return null;
+    if (culprit === null || culprit.calls < 10) return null;
     const running = culprit.micros / 1000 / culprit.windowMs;
     // The time of a command includes the time that its thread waited for a core. One such wait is no load.
     if (share !== undefined && share < running / 20) return null;
@@ -42,6 +43,7 @@ export default defineCause({
         `${culpritText(culprit)} runs for ${Math.round(Math.min(1, running) * 100)} % of the time on ${at.subject} ` +
         `(${callsText(culprit)}), and other commands wait behind it.${reasonText(at, culprit)}`,
       evidence: ['traffic', 'rates', 'cpu'],
+      severity: isSaturated(at) && 'error',
       remedies: [culpritFix(at, culprit), fix('See who sends what, and on which keys', showTraffic(at))],
     };
   },

@@ -67,7 +67,7 @@ export default defineCause({
     'them first.',
   source: 'redis.io, SLOWLOG; "Diagnosing latency issues"',
   needs: ['slowlog'],
-  explains: ['latency/cpu-saturated', 'network/slow-path'],
+  explains: ['latency/cpu-saturated', 'latency/busy-command', 'network/slow-path'],
   detect: (at) => {
     const entries = recent(at)?.toSorted((a, b) => b.micros - a.micros) ?? [];
     const slowest = entries[0];

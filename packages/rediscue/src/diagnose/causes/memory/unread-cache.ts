@@ -3,7 +3,7 @@ import { plural } from '../../../common/plural.ts';
 import { defineCause } from '../define.ts';
 import { fix, showTraffic } from '../fixes/index.ts';
 import { callsOf, keyCounts, roleOf } from '../live/index.ts';
-import { inFiveSeconds } from '../traffic-examples.ts';
+import { inFiveSeconds, secondOf } from '../traffic-examples.ts';
 import { fillerText } from './filler.ts';
 
 const cache = (sets: number, hits: number, evicted: number, more = {}) => ({
@@ -14,6 +14,7 @@ const cache = (sets: number, hits: number, evicted: number, more = {}) => ({
     },
   },
   ...inFiveSeconds({ evicted_keys: 500, keyspace_hits: 0 }),
+  ...secondOf({ command: 'SET', calls: 100, micros: 200 }),
 });
 
 export default defineCause({
@@ -36,6 +37,8 @@ export default defineCause({
     const { evicted_keys: evictedNow, keyspace_hits: hitsNow } = at.value('rates')?.delta ?? {};
     if (hits === undefined || evicted === undefined || keys === undefined || !evictedNow || hitsNow === undefined)
       return null;
+    // Our own connection makes a full server evict a few keys, too.
+    if (!at.value('traffic')?.commands?.some(({ command }) => /^P?SET(EX)?$/.test(command))) return null;
     if (writes < 10_000 || hits >= writes / 100 || evicted <= keys || hitsNow > evictedNow / 10) return null;
     return {
       summary:
@@ -53,6 +56,7 @@ export default defineCause({
       { name: 'a time in the name of each key', says: 'only 12 reads found a key', facts: cache(900_000, 12, 800_000) },
     ],
     good: [
+      { name: 'it was filled once, and nobody writes now', facts: { ...cache(900_000, 12, 800_000), ...secondOf() } },
       { name: 'a cache that is read', facts: cache(900_000, 5_000_000, 800_000) },
       { name: 'a new cache is being filled', facts: cache(120_000, 0, 20_000) },
       { name: 'its replicas are read', facts: cache(900_000, 12, 800_000, { connected_slaves: '2' }) },

@@ -34,6 +34,7 @@ export default defineCause({
     'latency/stall',
     'latency/slow-command',
     'latency/cpu-saturated',
+    'latency/busy-command',
     'network/slow-path',
     ...staleReplicas,
     'container/unhealthy',

@@ -38,6 +38,7 @@ export default defineCause({
   explains: [
     'latency/stall',
     'latency/cpu-saturated',
+    'latency/busy-command',
     'latency/slow-command',
     'network/slow-path',
     'replication/lagging',

@@ -52,6 +52,7 @@ export default defineCause({
     'latency/stall',
     'process/unresponsive',
     'latency/cpu-saturated',
+    'latency/busy-command',
     'latency/slow-command',
     'network/slow-path',
     ...staleReplicas,

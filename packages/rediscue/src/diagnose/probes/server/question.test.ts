@@ -64,7 +64,17 @@ it('takes an error for a reply, and a lost connection for none', () => {
 
 it('has every question of this folder in its index', async () => {
   const { questions } = await import('./index.ts');
-  const helpers = ['asker', 'client-groups', 'index', 'own-traces', 'question', 'rates', 'sentinel', 'server-view', 'settings'];
+  const helpers = [
+    'asker',
+    'client-groups',
+    'index',
+    'own-traces',
+    'question',
+    'rates',
+    'sentinel',
+    'server-view',
+    'settings',
+  ];
   const files = readdirSync(new URL('.', import.meta.url)).flatMap((name) =>
     /^[a-z-]+\.ts$/.test(name) ? [name.slice(0, -3)] : [],
   );
