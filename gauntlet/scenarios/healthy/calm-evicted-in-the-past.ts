@@ -17,7 +17,10 @@ export default scenario({
     );
     return {
       targets: [`redis://127.0.0.1:${server.port}`],
-      expect: { root: null, never: ['memory/unread-cache', 'memory/eviction-burst', 'memory/eviction-churn', 'memory/full-noeviction'] },
+      expect: {
+        root: null,
+        never: ['memory/unread-cache', 'memory/eviction-burst', 'memory/eviction-churn', 'memory/full-noeviction'],
+      },
     };
   },
 });

@@ -98,9 +98,9 @@ async function inspect(
   try {
     // Of a shadow it only matters whether it works; a Sentinel has to be asked for the server behind it.
     const isAsked = reached.connection !== null && (!isShadow || reached.speaks === 'sentinel');
-    const asking = (isAsked ? probeServer(endpoint, target, reached, context, probeQueues, trafficBetween) : Promise.resolve()).then(
-      onAnswered,
-    );
+    const asking = (
+      isAsked ? probeServer(endpoint, target, reached, context, probeQueues, trafficBetween) : Promise.resolve()
+    ).then(onAnswered);
     // The window of the rates begins with the first INFO: what holds this thread waits until it has.
     if (isAsked) await Promise.race([asking, context.known('info', endpoint.subject, target.fact.name, 100)]);
     const tick = context.clock.tick();

@@ -19,7 +19,7 @@ const neededToUndo = /^(?:acl|client|cluster|command|config|exec|info|multi|ping
 export const denyCommand = defineRunbook({
   name: 'deny-command',
   what: 'Deny one command to one app, to protect the others',
-  fits: ['latency/cpu-saturated'],
+  fits: ['latency/busy-command', 'latency/cpu-saturated', 'memory/repeated-flush'],
   minutes: 1,
   owner: 'the maintainers of Rediscue',
   reviewed: '2026-12-26',

@@ -8,7 +8,7 @@ import { dataServers } from './steps/servers.ts';
 export const flushScripts = defineRunbook({
   name: 'flush-scripts',
   what: 'Free the memory of cached Lua scripts',
-  fits: [],
+  fits: ['memory/script-cache'],
   minutes: 1,
   owner: 'the maintainers of Rediscue',
   reviewed: '2026-12-26',

@@ -90,6 +90,16 @@ export const changeUser = (at: EndpointView, user: string, rules: readonly strin
   ...keepUsers(at),
 ];
 
+/** Protects the other apps from one command. Null where the app has no user of its own: all of them would be refused. */
+export const denyCommand = (at: EndpointView, user: string | null | undefined, command: string): Action | null =>
+  !user || user === 'default'
+    ? null
+    : fix(
+        `To protect the other apps now, deny ${command} to the user ${user}. Its apps then get errors for it`,
+        changeUser(at, user, [`-${command.toLowerCase().replace(' ', '|')}`]),
+        { runbook: 'deny-command', given: { command, user } },
+      );
+
 /** What a title says of the password that is asked for. */
 export const newPassword = 'a new random password (`openssl rand -hex 32`)';
 

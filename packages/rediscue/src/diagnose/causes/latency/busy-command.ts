@@ -1,9 +1,24 @@
 import { defineCause } from '../define.ts';
-import { fix, showTraffic } from '../fixes/index.ts';
+import { denyCommand, fix, showTraffic } from '../fixes/index.ts';
 import { mainThreadShare } from '../live/index.ts';
 import { secondOf } from '../traffic-examples.ts';
 import { isSaturated } from './cpu-saturated.ts';
-import { callsText, calmShards, culpritFix, culpritOf, culpritText, isExpensive, reasonText } from './culprit.ts';
+import {
+  type Culprit,
+  callsText,
+  calmShards,
+  culpritFix,
+  culpritOf,
+  culpritText,
+  isExpensive,
+  reasonText,
+} from './culprit.ts';
+
+/** The user of all clients that send it. */
+function onlyUser({ lines }: Culprit): string | null | undefined {
+  const users = new Set(lines.map(({ client }) => client?.user));
+  return users.size === 1 ? [...users][0] : null;
+}
 
 const cpu = (mainThreadShare: number, mainThreadWaitShare = 0) => ({
   cpu: { windowMs: 1000, mainThreadShare, mainThreadWaitShare, processShare: mainThreadShare },
@@ -44,7 +59,11 @@ export default defineCause({
         `(${callsText(culprit)}), and other commands wait behind it.${reasonText(at, culprit)}`,
       evidence: ['traffic', 'rates', 'cpu'],
       severity: isSaturated(at) && 'error',
-      remedies: [culpritFix(at, culprit), fix('See who sends what, and on which keys', showTraffic(at))],
+      remedies: [
+        culpritFix(at, culprit),
+        isSaturated(at) && denyCommand(at, onlyUser(culprit), culprit.command),
+        fix('See who sends what, and on which keys', showTraffic(at)),
+      ],
     };
   },
   examples: {

@@ -1,20 +1,22 @@
 import { duration } from '../../../common/duration.ts';
 import { numberText } from '../../../common/number-text.ts';
 import { defineCause, type EndpointView } from '../define.ts';
-import { fix } from '../fixes/index.ts';
+import { denyCommand, fix } from '../fixes/index.ts';
 import { appsBy, appText, callsOf, roleOf } from '../live/index.ts';
 import { thresholds } from '../thresholds.ts';
 import { connected, inFiveSeconds } from '../traffic-examples.ts';
 
-/** By a sample of commands, by the slow log, or because it was the last command of a client. */
-function sender(at: EndpointView, command: string): string | undefined {
+/** By a sample of commands, because it was the last command of a client, or by the slow log. */
+function sender(at: EndpointView, command: string): { label: string; user: string | null } | undefined {
   const line = at.value('traffic')?.lines.find((each) => each.command === command && each.clientFrom === 'sample');
-  const logged = at.value('slowlog')?.entries.find((entry) => entry.command === command);
+  if (line?.client) return line.client;
   const [app] = appsBy(
     at,
     ({ lastCommands }) => lastCommands.find((last) => last.command === command.toLowerCase())?.count,
   );
-  return line?.client?.label ?? (app && appText(app)) ?? (logged?.clientName || logged?.client || undefined);
+  if (app) return { label: appText(app), user: app.user };
+  const logged = at.value('slowlog')?.entries.find((entry) => entry.command === command && entry.client !== '');
+  return logged && { label: logged.clientName || logged.client, user: null };
 }
 
 const flushed = (calls: number, uptime: number, hits: number, misses: number) => ({
@@ -48,13 +50,14 @@ export default defineCause({
       summary:
         `${command} has emptied ${command === 'FLUSHDB' ? 'a database of ' : ''}${at.subject} ${numberText(calls)} ` +
         `times in ${duration(uptime * 1000)}, and only ${Math.round((hits / (hits + misses)) * 100)} % of the reads ` +
-        `find their key.${who ? ` It was sent by ${who}.` : ''}`,
+        `find their key.${who ? ` It was sent by ${who.label}.` : ''}`,
       evidence: ['info', 'rates', 'clients'],
       remedies: [
         fix(
           `Let the application delete only its own keys instead of sending ${command}, or give it a ` +
             `${command === 'FLUSHDB' ? 'database' : 'server'} of its own`,
         ),
+        denyCommand(at, who?.user, command),
       ],
     };
   },
@@ -63,9 +66,14 @@ export default defineCause({
       {
         name: 'one of many sites clears its cache',
         says: '1,200 times in 1 h, and only 13 % of the reads find their key. It was sent by blog at 192.0.2.7',
+        offers: 'deny-command',
         facts: {
           ...flushed(1200, 3600, 130, 870),
-          ...connected({ name: 'blog', lastCommands: [{ command: 'flushdb', count: 1, idleSeconds: 2 }] }),
+          ...connected({
+            name: 'blog',
+            user: 'blog',
+            lastCommands: [{ command: 'flushdb', count: 1, idleSeconds: 2 }],
+          }),
         },
       },
     ],

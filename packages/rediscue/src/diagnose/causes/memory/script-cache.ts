@@ -62,6 +62,7 @@ export default defineCause({
           fix(
             'Remove the cached scripts. Clients that call EVALSHA get NOSCRIPT once, and most then load their script again',
             administer(at, 'SCRIPT', 'FLUSH'),
+            { runbook: 'flush-scripts' },
           ),
           useArguments,
         ],

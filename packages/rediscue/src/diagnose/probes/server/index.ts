@@ -47,7 +47,11 @@ type QueueProbe = (sample: Outcome | undefined, asker: Asker, server: ServerView
  * healthy server gets at most 25 commands, including those that a script runs inside the server.
  */
 export const probeServer = async (
-  ...[endpoint, target, reached, context, probeQueues, compare]: [...Parameters<ServerProbe>, QueueProbe?, CompareReadings?]
+  ...[endpoint, target, reached, context, probeQueues, compare]: [
+    ...Parameters<ServerProbe>,
+    QueueProbe?,
+    CompareReadings?,
+  ]
 ): Promise<void> => {
   if (reached.speaks === 'nothing' || (reached.connection === null && reached.adminConnection === null)) return;
   const { clock, options } = context;
