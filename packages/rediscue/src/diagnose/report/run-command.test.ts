@@ -31,3 +31,13 @@ test('a run finds what the project declares, in the folder of the project', () =
   );
   expect(needsPassword(...own)).toBe(false);
 });
+
+test('a run with values still gets its target, unless it is about a hosted service', () => {
+  const [report, root] = declared('argument', 'redis://cache:6379');
+  const withValues = (given: Record<string, string>) => {
+    const remedies = root.remedies.map((remedy) => ({ ...remedy, runbook: 'it', given }));
+    return runCommand(report, { ...root, remedies }, 'it', plain);
+  };
+  expect(withValues({ who: 'name:shop' })).toMatch(/--set .?who=name:shop.? --target redis:\/\/cache:6379$/);
+  expect(withValues({ cloud: 'railway' })).not.toContain('--target');
+});

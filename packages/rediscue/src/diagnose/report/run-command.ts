@@ -17,8 +17,8 @@ function namedByHand(report: Report, { target }: RootCause): string | null {
 export function runCommand(report: Report, root: RootCause, runbook: string, { elsewhere }: RenderOptions): string {
   const given = root.remedies.find((remedy) => remedy.runbook === runbook)?.given ?? {};
   const values = Object.entries(given).map(([name, value]) => ` --set ${quoted(`${name}=${value}`)}`);
-  // Whoever needs values is about a hosted service, and not about the target.
-  const target = values.length > 0 ? null : namedByHand(report, root);
+  // A runbook for a hosted service is not about the target.
+  const target = 'cloud' in given ? null : namedByHand(report, root);
   const folder = elsewhere === undefined ? '' : `cd ${quoted(elsewhere)} && `;
   return `${folder}rediscue run ${runbook}${values.join('')}${target === null ? '' : ` --target ${quoted(withoutPassword(target))}`}`;
 }
