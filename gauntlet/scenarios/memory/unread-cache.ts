@@ -21,7 +21,7 @@ export default scenario({
     return {
       targets: [`redis://127.0.0.1:${server.port}`],
       options: ['--window', '2s'],
-      expect: { root: 'memory/unread-cache', says: ['found a key', 'page:* takes 100 %'] },
+      expect: { root: 'memory/unread-cache', says: ['found a key', 'page:* takes nearly all'] },
       heal: () => clearInterval(writing),
     };
   },

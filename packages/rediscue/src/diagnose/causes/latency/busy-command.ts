@@ -1,6 +1,6 @@
-import { defineCause } from '../define.ts';
+import { type CauseFinding, defineCause, type EndpointView } from '../define.ts';
 import { denyCommand, fix, showTraffic } from '../fixes/index.ts';
-import { mainThreadShare } from '../live/index.ts';
+import { keyCounts, mainThreadShare } from '../live/index.ts';
 import { secondOf } from '../traffic-examples.ts';
 import { isSaturated } from './cpu-saturated.ts';
 import {
@@ -18,6 +18,22 @@ import {
 function onlyUser({ lines }: Culprit): string | null | undefined {
   const users = new Set(lines.map(({ client }) => client?.user));
   return users.size === 1 ? [...users][0] : null;
+}
+
+/** The server still has room, but the cost of these calls grows with each key and each request. */
+function keysAllTheTime(at: EndpointView, culprit: Culprit): CauseFinding | null {
+  const keys = keyCounts(at)?.keys;
+  const isConstant = culprit.timeShare >= 0.9 && culprit.calls / culprit.windowMs >= 0.01 && isExpensive(culprit);
+  if (culprit.command !== 'KEYS' || !isConstant || keys === undefined || keys < 1000) return null;
+  return {
+    summary:
+      `${culpritText(culprit)} takes ${Math.round(culprit.timeShare * 100)} % of the time of all commands on ` +
+      `${at.subject} (${callsText(culprit)}). Each call goes through all keys, so it gets slower as the data grows.`,
+    evidence: ['traffic', 'info'],
+    severity: 'info',
+    explainsNothing: true,
+    remedies: culpritFix(at, culprit),
+  };
 }
 
 const cpu = (mainThreadShare: number, mainThreadWaitShare = 0) => ({
@@ -39,7 +55,8 @@ export default defineCause({
     'Two readings of INFO commandstats: one command takes half of the time of all commands. It ran for 30 % of the ' +
     'window, with at least 10 calls of 50 µs or more. Or its shard is busy half of the time, with five times the ' +
     'commands of any other shard. The client comes from CLIENT LIST, and the key from `--sample`. If the main thread ' +
-    'has no time left, it is an `error`.',
+    'has no time left, it is an `error`. Ten KEYS a second that take 90 % of the time of all commands are `info`, ' +
+    'while the server still has room.',
   advice: 'Send the command less often, cache its result in the application, or use one that reads less.',
   source: 'redis.io, INFO commandstats; "Diagnosing latency issues"',
   explains: ['latency/cpu-saturated'],
@@ -49,10 +66,10 @@ export default defineCause({
     if (culprit === null || culprit.calls < 10) return null;
     const running = culprit.micros / 1000 / culprit.windowMs;
     // The time of a command includes the time that its thread waited for a core. One such wait is no load.
-    if (share !== undefined && share < running / 20) return null;
+    if (share !== undefined && share < running / 20) return keysAllTheTime(at, culprit);
     const wanted = share === undefined ? running : share + (at.get('cpu')?.mainThreadWaitShare ?? 0);
     const isHotShard = calmShards(at) !== null && wanted >= 0.5 && culprit.calls / culprit.windowMs >= 1;
-    if (!isHotShard && !(running >= 0.3 && isExpensive(culprit))) return null;
+    if (!isHotShard && !(running >= 0.3 && isExpensive(culprit))) return keysAllTheTime(at, culprit);
     return {
       summary:
         `${culpritText(culprit)} runs for ${Math.round(Math.min(1, running) * 100)} % of the time on ${at.subject} ` +
@@ -68,6 +85,8 @@ export default defineCause({
   },
   examples: {
     bad: [
+      {
+ name: 'KEYS on every request, on a server that still has room', says: 'KEYS from relay takes 100 %', facts: secondOf({ command: 'KEYS', calls: 50, micros: 20_000, by: 'relay' }) },
       {
         name: 'a set that every worker reads whole',
         says: 'SMEMBERS on processes from worker runs for 45 % of the time',

@@ -3,6 +3,8 @@ import { duration } from '../../../common/duration.ts';
 import type { EndpointView } from '../define.ts';
 import { largestOutsideKeys } from './outside-keys.ts';
 
+const shareText = (share: number): string => (share >= 0.95 ? 'nearly all' : `${Math.round(share * 100)} %`);
+
 /** What fills the memory, as a sentence after a space; empty if nothing stands out. */
 export function fillerText(at: EndpointView): string {
   const used = at.infoNumber('used_memory');
@@ -19,8 +21,8 @@ export function fillerText(at: EndpointView): string {
   const shares = patterns
     .filter((pattern) => pattern.keys > 1 && pattern.bytes >= sum('bytes') / 7)
     .slice(0, 2)
-    .map(({ pattern, bytes }) => `${pattern} takes ${Math.round((bytes / sum('bytes')) * 100)} %`);
-  return shares.length === 0 ? '' : ` In a sample of ${sum('keys')} keys, ${shares.join(' and ')} of the memory.`;
+    .map(({ pattern, bytes }) => `${pattern} takes ${shareText(bytes / sum('bytes'))}`);
+  return shares.length === 0 ? '' : ` In a sample of the keys, ${shares.join(' and ')} of the memory.`;
 }
 
 /** In a shorter window, or with less growth, one batch of writes would look like a trend. */
