@@ -1,10 +1,10 @@
+import { NameParts } from './key-name-parts.ts';
 import { withoutTokens } from './key-tokens.ts';
 
-/** A UUID, a long hexadecimal number, or digits that are not part of a short word such as `v2` or `i18n`. */
-const id = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|(?<![a-z\d])(?:(?=[a-f]*\d)[\da-f]{8,}|\d+)(?![a-z\d])|\d{3,}/gi;
-
 /** A key's name with `*` for each ID or token in it: `user:*:profile` for `user:42:profile`. */
-export const keyPattern = (name: string): string =>
-  withoutTokens(name)
-    .replace(id, '*')
-    .replace(/\*(?:[-.]?\*)+/g, '*');
+export function keyPattern(name: string): string {
+  const bytes = Buffer.from(withoutTokens(name));
+  const reader = new NameParts('*');
+  reader.read(bytes, 0, bytes.length);
+  return Buffer.from(Array.from({ length: reader.count }, (_, at) => reader.part(at)).join(''), 'latin1').toString();
+}

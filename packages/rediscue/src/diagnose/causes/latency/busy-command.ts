@@ -86,7 +86,10 @@ export default defineCause({
   examples: {
     bad: [
       {
- name: 'KEYS on every request, on a server that still has room', says: 'KEYS from relay takes 100 %', facts: secondOf({ command: 'KEYS', calls: 50, micros: 20_000, by: 'relay' }) },
+        name: 'KEYS on every request, on a server that still has room',
+        says: 'KEYS from relay takes 100 %',
+        facts: secondOf({ command: 'KEYS', calls: 50, micros: 20_000, by: 'relay' }),
+      },
       {
         name: 'a set that every worker reads whole',
         says: 'SMEMBERS on processes from worker runs for 45 % of the time',
