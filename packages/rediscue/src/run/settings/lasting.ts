@@ -3,7 +3,7 @@ import { managedBy } from '../../diagnose/causes/cloud/managed.ts';
 import { ownFile } from '../../diagnose/causes/config/own-file.ts';
 import { imageFamily, isContainer } from '../../diagnose/causes/declared/server.ts';
 import { ownStackOf } from '../../diagnose/causes/fixes/own-stack.ts';
-import { canRewrite } from '../../diagnose/causes/fixes/server.ts';
+import { canRewrite, inRenderedStack, isRendered } from '../../diagnose/causes/fixes/server.ts';
 import { declaredStart } from '../../diagnose/causes/fixes/steps.ts';
 import { serverContainer } from '../../diagnose/causes/live/containers.ts';
 import type { EndpointView, ProgramView } from '../../diagnose/causes/view.ts';
@@ -30,6 +30,12 @@ export function startOf(at: EndpointView): ProgramView | null {
 
 export function lastingOf(at: EndpointView, name: string, project: string): Lasting {
   if (ownStackOf(at) !== null) return { by: 'stack' };
+  if (isRendered(at))
+    return {
+      by: 'hand',
+      why: `${at.subject} builds its configuration again at each start. Add ${name} ${inRenderedStack}`,
+      hasFile: true,
+    };
   const start = startOf(at);
   if (start !== null && isContainer(start)) return inDeclared(at, start, name, project);
   if (isArgument(at, name))

@@ -271,3 +271,8 @@ test('the question before an undo says that it cannot be saved', async () => {
   await server.call('ACL', 'SETUSER', 'default', '-config|rewrite');
   expect(await question()).toContain("can't save this");
 });
+
+test('a change of a rendered server is not called saved', async () => {
+  const { run } = await project({ config: { 'syslog-ident': 'rediscue-rendered' } });
+  expect(await run('config apply hz=20 --yes')).toEqual(ends(1, /stack\.directives/));
+});

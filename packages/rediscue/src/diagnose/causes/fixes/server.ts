@@ -15,6 +15,11 @@ export function canRewrite(at: EndpointView): boolean | undefined {
   return undefined;
 }
 
+/** A server of `rediscue render`, whose start script builds its configuration again and gives it this name. */
+export const isRendered = (at: EndpointView): boolean => at.config('syslog-ident') === 'rediscue-rendered';
+
+export const inRenderedStack = 'to `stack.directives` in rediscue.yaml, and render again';
+
 interface Change {
   /** `Raise the memory limit`. */
   title: string;
@@ -46,6 +51,10 @@ export function changeSettings(at: EndpointView, settings: Readonly<Record<strin
       fix(`${title}: ${add}`, [edit(place), restart], more),
       fix(`${title} now. This lasts until ${start.name} restarts`, now, { ...more, runbook: null }),
     ];
+  }
+  if (isRendered(at)) {
+    const wanted = Object.entries(settings).map(([name, value]) => `\`${name}: ${value}\``);
+    return [fix(`${title}. To keep it after a restart, add ${wanted.join(', ')} ${inRenderedStack}`, now, more)];
   }
   if (canRewrite(at) === false) {
     const file = at.get('configFile');

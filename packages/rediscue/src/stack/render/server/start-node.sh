@@ -52,6 +52,8 @@ carry_over() {
 # Prints the rendered configuration, with this server's addresses and password.
 configuration() {
   secret_of replication
+  # This name tells Rediscue that CONFIG REWRITE only lasts until the next start.
+  echo 'syslog-ident rediscue-rendered'
   cat "$REDISCUE_CONFIG/redis.conf" || return
   listening
   printf '%s\n' "dir $REDISCUE_DATA" "aclfile $REDISCUE_DATA/users.acl" "replica-announce-ip $REDISCUE_HOST" \
