@@ -3,7 +3,7 @@ import { mebibyte } from '../../../common/bytes.ts';
 import { isPattern } from '../../../common/key-tokens.ts';
 import type { FactData } from '../../../facts/index.ts';
 import { dataSizeIn, isAbove } from '../../../facts/info.ts';
-import type { Queue } from '../../../facts/queues.ts';
+import type { Queue, Queues } from '../../../facts/queues.ts';
 import { keyPattern, parseInfo } from '../../../redis/index.ts';
 import type { Asker } from '../../probes/server/asker.ts';
 import { readScan, shownKey } from '../../probes/server/keys/rows.ts';
@@ -46,7 +46,7 @@ export async function probeQueues(
   if (!(await reader.find({ ...search, steps: 1 }))) return null;
 
   const known = listed !== undefined && listed.entries.length === listed.total ? listed.entries : null;
-  let queues = await reader.read(info, async () => known);
+  const queues = await reader.read(info, async () => known);
   if (reader.isCutShort) {
     const why = 'the server refuses scripts, so they would take too many commands. `rediscue top` reads them';
     context.skip(`the queues of ${server.target.fact.name}`, why);
@@ -55,7 +55,7 @@ export async function probeQueues(
   if (queues.queues.length === 0) return null;
   const waitMs = Math.min(windowMs.most, Math.max(windowMs.least, context.options.windowMs));
   const hasTime = context.options.windowMs > 0 && context.remaining() > 2 * waitMs;
-  if (!hasTime || !queues.queues.some((queue) => isSuspect(queue, known !== null)))
+  if (!hasTime || !queues.queues.some((queue) => isSuspect(queue, queues, known !== null)))
     return { state: 'ok', value: queues };
 
   reader.limitSingleCommands(Number.POSITIVE_INFINITY);
@@ -64,15 +64,18 @@ export async function probeQueues(
     await delay(pauseMs, undefined, { signal: context.signal }).catch(() => undefined);
     const now = answer((await asker.ask([['INFO']]))[0], parseInfo);
     if (now.state !== 'ok') break;
-    queues = await reader.read(now.value, () => listClients((commands) => asker.ask(commands)));
+    const next = await reader.read(now.value, () => listClients((commands) => asker.ask(commands)));
+// The first of the two comes too soon after the one before to have rates.
+if (pauseMs > 0) return { state: 'ok', value: next };
   }
   return { state: 'ok', value: queues };
 }
 
 /** Worth a second reading. The rules in `causes/queue/` need at least this much. */
-function isSuspect({ waiting, workers, oldestMs, isPaused, ...kept }: Queue, hasClients: boolean): boolean {
+function isSuspect({ waiting, workers, oldestMs, isPaused, ...kept }: Queue, { memory }: Queues, hasClients: boolean): boolean {
   if ((kept.entries !== null && (kept.active ?? 0) >= 1000) || (kept.failed ?? 0) >= 10_000) return true;
-  if (kept.entries === null && (kept.finished ?? 0) >= 10_000) return true;
+  const isHalfFull = Boolean(memory.limitBytes) && (memory.usedBytes ?? 0) >= (memory.limitBytes ?? 0) / 2;
+if (kept.entries === null && (kept.finished ?? 0) >= (isHalfFull ? 10_000 : 100_000)) return true;
   if (isPaused || waiting === 0 || (waiting === null && oldestMs === null)) return false;
   if (workers === 0) return true;
   const isLong = (waiting ?? 0) >= 100;
