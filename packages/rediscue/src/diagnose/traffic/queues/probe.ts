@@ -65,17 +65,21 @@ export async function probeQueues(
     const now = answer((await asker.ask([['INFO']]))[0], parseInfo);
     if (now.state !== 'ok') break;
     const next = await reader.read(now.value, () => listClients((commands) => asker.ask(commands)));
-// The first of the two comes too soon after the one before to have rates.
-if (pauseMs > 0) return { state: 'ok', value: next };
+    // The first of the two comes too soon after the one before to have rates.
+    if (pauseMs > 0) return { state: 'ok', value: next };
   }
   return { state: 'ok', value: queues };
 }
 
 /** Worth a second reading. The rules in `causes/queue/` need at least this much. */
-function isSuspect({ waiting, workers, oldestMs, isPaused, ...kept }: Queue, { memory }: Queues, hasClients: boolean): boolean {
+function isSuspect(
+  { waiting, workers, oldestMs, isPaused, ...kept }: Queue,
+  { memory }: Queues,
+  hasClients: boolean,
+): boolean {
   if ((kept.entries !== null && (kept.active ?? 0) >= 1000) || (kept.failed ?? 0) >= 10_000) return true;
   const isHalfFull = Boolean(memory.limitBytes) && (memory.usedBytes ?? 0) >= (memory.limitBytes ?? 0) / 2;
-if (kept.entries === null && (kept.finished ?? 0) >= (isHalfFull ? 10_000 : 100_000)) return true;
+  if (kept.entries === null && (kept.finished ?? 0) >= (isHalfFull ? 10_000 : 100_000)) return true;
   if (isPaused || waiting === 0 || (waiting === null && oldestMs === null)) return false;
   if (workers === 0) return true;
   const isLong = (waiting ?? 0) >= 100;
