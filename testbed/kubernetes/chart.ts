@@ -37,17 +37,31 @@ export function chartObjects(folder: string, { name, namespace, values = {} }: R
       lineWidth: 0,
     }).trimEnd();
   };
+  const checksum = (pattern: string) => createHash('sha256').update(files(pattern)).digest('hex');
+  /** `(fromJson "…")`, with a `replace` around the text for each placeholder. */
+  const literal = (expression: string): object =>
+    JSON.parse(
+      (JSON.parse(/"\{.*\}"/.exec(expression)?.[0] ?? '') as string)
+        .replaceAll('RELEASE_NAME_', name)
+        .replaceAll('CONFIGURATION_CHECKSUM_', checksum('server/*')),
+    );
   const constructs: readonly [RegExp, (...parts: string[]) => string][] = [
     [/^"\{\{"$/, () => '{{'],
+    [/^\(include "rediscue\.name" \.\)$/, () => name],
+    [/^toJson \(include "rediscue\.name" \.\)$/, () => JSON.stringify(name)],
+    [
+      /^toJson \((\.[\w.]+) \| default (\(fromJson .*\))\)$/,
+      (path = '', fallback = '') => JSON.stringify(at(path) ?? literal(fallback)),
+    ],
+    [
+      /^toJson \(merge \(dict\) \((\.[\w.]+) \| default \(dict\)\) (\(fromJson .*\))\)$/,
+      (path = '', own = '') => JSON.stringify({ ...literal(own), ...(at(path) as object) }),
+    ],
     [/^(\.[\w.]+)$/, (path = '') => String(at(path))],
     [/^toJson (\.[\w.]+)$/, (path = '') => JSON.stringify(at(path))],
     [
       /^\(\.Files\.Glob "([^"]+)"\)\.AsConfig \| indent (\d+)$/,
       (pattern = '', width) => files(pattern).replace(/^/gm, ' '.repeat(Number(width))),
-    ],
-    [
-      /^toJson \(\(\.Files\.Glob "([^"]+)"\)\.AsConfig \| sha256sum\)$/,
-      (pattern = '') => JSON.stringify(createHash('sha256').update(files(pattern)).digest('hex')),
     ],
   ];
   const filled = (text: string) =>
@@ -59,5 +73,5 @@ export function chartObjects(folder: string, { name, namespace, values = {} }: R
       throw new Error(`not a construct that our charts have: ${action}`);
     });
   const templates = join(folder, 'templates');
-  return readdirSync(templates).flatMap((file) => objectsOf(filled(readFileSync(join(templates, file), 'utf8'))));
+  return readdirSync(templates).filter((file) => file.endsWith('.yaml')).flatMap((file) => objectsOf(filled(readFileSync(join(templates, file), 'utf8'))));
 }

@@ -4,7 +4,7 @@ import { Cloud } from './deploy-cloud.ts';
 import { Postgres } from './deploy-postgres.ts';
 import { flag, text } from './text.ts';
 
-const label = 'a name of lowercase letters, digits and hyphens, such as shop-redis';
+const label = 'a name of at most 40 lowercase letters, digits and hyphens that starts with a letter and doesn\'t end with a hyphen, such as shop-redis';
 const operators = 'cert-manager or prometheus-operator';
 const size = 'a size such as 512mb or 2gb';
 const host = 'the host name or IP address of a machine';

@@ -49,7 +49,10 @@ const compared = (objects: readonly KubernetesObject[]) =>
       JSON.parse(
         JSON.stringify({ metadata, ...rest }, (key, value) => {
           if (key === 'labels') return selecting(value);
-          return ['annotations', 'nodeSelector', 'tolerations', 'storageClassName'].includes(key) ? undefined : value;
+          // All pods of the chart have one user.
+          if (value === 59_000) return key === 'runAsUser' ? 999 : 1000;
+          const isUnset = value === null || (typeof value === 'object' && Object.keys(value).length === 0);
+          return key === 'annotations' || isUnset ? undefined : value;
         }),
       ),
     )
@@ -88,7 +91,7 @@ test('names and values are those of the release, whatever they hold', async () =
 
 test('the schema knows every value, and no other', async () => {
   const values = parse(readFileSync(join(await written(helm, 'default'), 'chart', 'values.yaml'), 'utf8'));
-  expect(Object.keys(valuesSchema.properties).filter((each) => each !== 'global')).toEqual(Object.keys(values));
+  expect(Object.keys(valuesSchema.properties).filter((each) => !['global', 'enabled'].includes(each))).toEqual(Object.keys(values));
   expect(Object.keys(valuesSchema.properties.storage.properties)).toEqual(Object.keys(values.storage));
   for (const [text, { pattern }] of [
     [values.image, valuesSchema.properties.image],

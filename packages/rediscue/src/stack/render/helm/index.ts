@@ -1,4 +1,3 @@
-import type { IStatefulSet } from 'kubernetes-models/apps/v1/StatefulSet';
 import { certificateFiles } from '../certificates.ts';
 import type { Deployment } from '../deployment.ts';
 import type { Format, RenderedFile } from '../format.ts';
@@ -9,8 +8,10 @@ import { partsOf } from '../kubernetes/parts.ts';
 import { passwordFiles } from '../passwords.ts';
 import { serverFiles } from '../server/index.ts';
 import { yamlText } from '../yaml.ts';
+import { checksText, helpersText } from './helpers.ts';
 import { configurationFiles, templateText } from './template.ts';
-import { valuesSchema, valuesText } from './values.ts';
+import { usesReleaseName, valuesSchema, valuesText } from './values.ts';
+import { withValues } from './workloads.ts';
 
 const folder = 'deploy/helm';
 
@@ -31,7 +32,7 @@ export const helm: Format = {
     return {
       files: [
         { path: 'chart/Chart.yaml', text: chartText(deployment) },
-        { path: 'chart/values.yaml', text: valuesText(deployment) },
+        { path: 'chart/values.yaml', text: valuesText(deployment, usesReleaseName(existing?.('chart/values.yaml') ?? null)) },
         { path: 'chart/values.schema.json', text: `${JSON.stringify(valuesSchema, null, 2)}\n` },
         ...templates(deployment),
         ...serverFiles(deployment).map((file) => ({ ...file, path: `chart/${file.path}` })),
@@ -75,7 +76,7 @@ const chartText = ({ name, image }: Deployment): string =>
   });
 
 function templates(deployment: Deployment): RenderedFile[] {
-  const placed = { ...deployment, name: 'RELEASE_NAME_', namespace: 'RELEASE_NAMESPACE_', image: 'VALUE_IMAGE_' };
+  const placed = { ...deployment, name: 'RELEASE_NAME_', namespace: 'RELEASE_NAMESPACE_' };
   const parts = Object.entries(partsOf(placed)).map(([name, objects]) => ({
     path: `chart/templates/${name}.yaml`,
     text: templateText(objects.map(withValues)),
@@ -87,34 +88,7 @@ function templates(deployment: Deployment): RenderedFile[] {
       text: `${templateText([configuration])}data:\n{{ ${configurationFiles} | indent 2 }}\n`,
     },
     ...parts,
+    { path: 'chart/templates/_helpers.tpl', text: helpersText },
+    { path: 'chart/templates/NOTES.txt', text: checksText(deployment) },
   ];
-}
-
-/**
- * Takes the placement of pods and data from the chart's values. A change of the configuration restarts the pods one by
- * one.
- */
-function withValues(object: object): object {
-  const { kind, spec } = object as IStatefulSet;
-  if (kind !== 'StatefulSet' || spec?.template.spec === undefined) return object;
-  const { metadata, spec: pod } = spec.template;
-  const isServer = pod.containers[0]?.name === 'server';
-  return {
-    ...object,
-    spec: {
-      ...spec,
-      template: {
-        metadata: { ...metadata, annotations: { 'checksum/configuration': 'CONFIGURATION_CHECKSUM_' } },
-        spec: { ...pod, nodeSelector: 'VALUE_NODE_SELECTOR_', tolerations: 'VALUE_TOLERATIONS_' },
-      },
-      volumeClaimTemplates: spec.volumeClaimTemplates?.map((claim) => ({
-        ...claim,
-        spec: {
-          ...claim.spec,
-          storageClassName: 'VALUE_STORAGE_CLASS_',
-          ...(isServer ? { resources: { requests: { storage: 'VALUE_STORAGE_SIZE_' } } } : {}),
-        },
-      })),
-    },
-  };
 }

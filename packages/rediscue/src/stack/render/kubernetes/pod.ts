@@ -28,7 +28,7 @@ const folders = {
 } as const;
 
 /** The user `redis` of the official images. Their entry point would start as root to switch to it. */
-const [user, group] = [999, 1000];
+export const redisUser = { user: 999, group: 1000 };
 
 /** Only the rights that a program needs to run. */
 export const lockedDown = {
@@ -52,7 +52,7 @@ export const lockedDown = {
 };
 
 export const podOf = (members: Members, deployment: Deployment): IPodSpec => ({
-  ...lockedDown.pod({ user, group }),
+  ...lockedDown.pod(redisUser),
   terminationGracePeriodSeconds: stopSeconds,
   affinity: apart(selectorLabels(deployment.name, members.component)),
   containers: [containerOf(members, deployment)],
@@ -70,7 +70,7 @@ const apart = (matchLabels: Record<string, string>): NonNullable<IPodSpec['affin
 });
 
 function containerOf(members: Members, deployment: Deployment): IPodSpec['containers'][number] {
-  const { component, port, script, memoryBytes, cpu } = members;
+  const { component, port, script } = members;
   const hasBus = deployment.topology === 'cluster' && component === 'server';
   return {
     name: component,
@@ -82,10 +82,7 @@ function containerOf(members: Members, deployment: Deployment): IPodSpec['contai
       ...Object.entries(environmentOf(members, deployment)).map(([name, value]) => ({ name, value })),
     ],
     ports: [{ name: component, containerPort: port }, ...(hasBus ? [{ name: 'bus', containerPort: ports.bus }] : [])],
-    resources: {
-      requests: { cpu: cpu.request, memory: quantity(memoryBytes / 2) },
-      limits: { cpu: cpu.limit, memory: quantity(memoryBytes) },
-    },
+    resources: resourcesOf(members),
     // It may have to wait for the others before it knows its role. Killing it meanwhile would only delay that.
     startupProbe: { ...probe('started'), periodSeconds: 2, failureThreshold: 1800 },
     livenessProbe: { ...probe('live'), initialDelaySeconds: 30, periodSeconds: 10, failureThreshold: 6 },
@@ -99,6 +96,11 @@ function containerOf(members: Members, deployment: Deployment): IPodSpec['contai
     ],
   };
 }
+
+export const resourcesOf = ({ cpu, memoryBytes }: Members) => ({
+  requests: { cpu: cpu.request, memory: quantity(memoryBytes / 2) },
+  limits: { cpu: cpu.limit, memory: quantity(memoryBytes) },
+});
 
 const probe = (question: 'started' | 'ready' | 'live'): IProbe => ({
   exec: { command: ['sh', `${folders.configuration}/probe.sh`, question] },
