@@ -69,6 +69,7 @@ const parts = {
   'reader-terraform': source('diagnose/files/terraform/index.ts'),
   'readers-yaml': source('diagnose/files/project/yaml-readers.ts'),
   kubernetes: source('diagnose/probes/kubernetes/index.ts'),
+  'with-context': source('cli/with-context.ts'),
   machine: source('diagnose/probes/machine.ts'),
   mcp: source('cli/commands/mcp/run.ts'),
   'mcp-approve': source('cli/commands/mcp/run-approve.ts'),

@@ -9,6 +9,7 @@ import { askingToAllow, withoutAllowOption } from './allow-commands.ts';
 import { readCall } from './arguments.ts';
 import { budget, withBudget } from './budget-option.ts';
 import type { Call, Command, Outcome, World } from './command.ts';
+import { contextOptions } from './context-option.ts';
 import { asFailure, failureJson, failureText } from './failure.ts';
 import { commandHelp, overview } from './help.ts';
 import { meantBy, nameOf } from './other-names.ts';
@@ -111,10 +112,14 @@ async function call(command: Command, given: readonly string[], around: World): 
   return outcome.status === 0 && !read.options.json ? { status: 0, stdout: '' } : outcome;
 }
 
-/** Applies the options that many commands share: `--budget`, and `--target` in the next steps that they print. */
+/** Applies the options that many commands share: `--budget`, `--context`, and `--target` in the next steps that they print. */
 async function start(command: Command, read: Call, given: World): Promise<Outcome> {
   const world = command.options.budget === budget ? withBudget(read, given) : given;
-  const { target, json } = read.options;
+  const { target, json, context, namespace } = read.options;
+  if (command.options.context === contextOptions.context && (context ?? namespace) !== undefined) {
+    const { withContext } = await import('./with-context.ts');
+    return withContext(command, read, world, () => command.run(read, world));
+  }
   if (typeof target !== 'string' || !/^(run|config|acl)\b/.test(command.name)) return command.run(read, world);
   const { keepingTarget } = await import('./next-steps.ts');
   return keepingTarget({ target, json: Boolean(json) }, world, (own) => command.run(read, own));

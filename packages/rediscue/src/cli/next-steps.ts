@@ -36,6 +36,12 @@ export function withTarget(text: string, typed: string, environment: World['envi
   return complete.endsWith('\n') ? `${complete}${passwordNote}\n` : `${complete}\n${passwordNote}`;
 }
 
+/** Adds `flags` to each next step in `text` whose command takes them, unless it has `--context`. */
+export const withFlags = (text: string, flags: string, takesThem: (words: string) => boolean): string =>
+  text.replace(nextStep, (line) =>
+    takesThem(line.slice('rediscue '.length)) && !line.includes(' --context ') ? `${line} ${flags}` : line,
+  );
+
 function printableTarget(typed: string): { name: string; lacksPassword: boolean } {
   if (typed.includes('***') || !/@|password/i.test(typed) || !typed.includes('://'))
     return { name: quoted(clean(typed)), lacksPassword: false };

@@ -4,6 +4,7 @@ import { loadConfig } from '../config/load.ts';
 import { isServerAt } from '../diagnose/configured.ts';
 import { whyOtherServer } from '../diagnose/other-server.ts';
 import { probeErrors } from '../diagnose/probes/errors.ts';
+import { activeTunnel } from '../diagnose/probes/tunnel.ts';
 import { targetsOf } from '../diagnose/targets.ts';
 import { comparable, type Target } from '../redis/target/index.ts';
 import type { World } from './command.ts';
@@ -18,7 +19,7 @@ const readingMs = 10_000;
  * Throws `diagnose/no-target`, `cli/several-targets`, `config/unknown-target`, `stack/stopped` and `server/unusable`.
  */
 export async function oneTarget(text: string | undefined, world: World): Promise<Target> {
-  if (text?.includes('://')) return declaredTarget(text, world);
+  if (text?.includes('://') || activeTunnel() !== null) return declaredTarget(text, world);
   const { proxyAddress, refuseStopped, stackTarget } = await import('./stack-target.ts');
   const stack = await stackTarget(text ?? '.rediscue', world);
   if (stack === null) return declaredTarget(text, world);

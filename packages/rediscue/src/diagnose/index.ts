@@ -8,6 +8,7 @@ import { configuredApp } from './configured.ts';
 import type { AppSettings } from './files/app/index.ts';
 import type { ProjectModel } from './files/project/index.ts';
 import { gather } from './gather.ts';
+import { activeTunnel } from './probes/tunnel.ts';
 import type { Report } from './report/contract.ts';
 import type { DiagnoseRequest } from './request.ts';
 import { stopsProject } from './stops-project.ts';
@@ -53,7 +54,7 @@ export async function factsFor(request: DiagnoseRequest, signal: AbortSignal, gi
   const joined = request.kubernetes
     ? await joinCluster(request.kubernetes, request.budgetMs, request.targets.length === 0, signal)
     : null;
-  const cluster = joined?.cluster ?? null;
+  const cluster = joined?.cluster ?? activeTunnel()?.cluster ?? null;
   try {
     const chosen = given ?? (await targetsOf({ ...request, budgetMs: left() }, cluster, signal));
     const isWatched = request.said !== undefined;
@@ -91,7 +92,7 @@ export async function factsFor(request: DiagnoseRequest, signal: AbortSignal, gi
       notChecked: [...chosen.notChecked, ...(joined?.notChecked ?? []), ...facts.notChecked, ...unread],
     };
   } finally {
-    await cluster?.close();
+    await joined?.cluster?.close();
   }
 }
 

@@ -4,6 +4,7 @@ import { declaredServerOf } from './declared-server.ts';
 import type { DeclaredTarget } from './files/project/index.ts';
 import { ProbeContext } from './probes/context.ts';
 import { endpointsOf } from './probes/open-server.ts';
+import { activeTunnel, throughTunnel } from './probes/tunnel.ts';
 import type { DiagnoseRequest } from './request.ts';
 import { routeTo } from './route.ts';
 import { type ChosenTargets, targetsOf } from './targets.ts';
@@ -24,6 +25,13 @@ export async function reachTargets(
     const program: DeclaredTarget | null = declared.get(target) ?? null;
     const declaredServer = declaredServerOf(program, model, request.project);
     const entries = endpointsOf(target).map((entry) => (declaredServer ? { ...entry, declaredServer } : entry));
+    if (activeTunnel() !== null) {
+      // One Sentinel or node that can be reached is enough.
+      const tried = await Promise.allSettled(entries.map(throughTunnel));
+      const usable = tried.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
+      if (usable.length === 0 && tried[0]?.status === 'rejected') throw tried[0].reason;
+      return { target, isAbsent: false, entries: usable };
+    }
     const route = program === null ? 'here' : await routeTo(program, entries, context);
     const isAbsent = route === 'absent' || route === 'refused';
     if (typeof route === 'object')

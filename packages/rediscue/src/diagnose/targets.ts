@@ -1,3 +1,5 @@
+import { errors } from '../common/errors.ts';
+import { isOwnMachine } from '../common/own-machine.ts';
 import type { Config } from '../config/read.ts';
 import { parseTarget, type Target } from '../redis/target/index.ts';
 import { configuredTargets, modelWith, variablesOf } from './configured.ts';
@@ -6,6 +8,7 @@ import type { DeclaredTarget } from './files/project/index.ts';
 import { isLive } from './is-live.ts';
 import { behindProxy, type OwnStack, withStack } from './own-stack.ts';
 import type { Cluster } from './probes/kubernetes/cluster.ts';
+import { activeTunnel } from './probes/tunnel.ts';
 import { type ProjectFiles, readProjectFiles } from './project-files.ts';
 import type { DiagnoseRequest } from './request.ts';
 import { withToken } from './with-token.ts';
@@ -22,6 +25,27 @@ export interface ChosenTargets extends Omit<ProjectFiles, 'model' | 'opened'>, P
  * left. Empty where nothing does.
  */
 export async function targetsOf(
+  request: DiagnoseRequest,
+  cluster: Cluster | null,
+  signal: AbortSignal,
+): Promise<ChosenTargets> {
+  const tunnel = activeTunnel();
+  const chosen = await chooseTargets(request, cluster ?? tunnel?.cluster ?? null, signal);
+  // Who names a context must not change, or back up, a server of this machine instead.
+  const local = chosen.targets.find(
+    ({ fact }) => fact.path !== null || fact.addresses.some(({ host }) => isOwnMachine(host)),
+  );
+  if (tunnel === null || local === undefined) return chosen;
+  throw errors.badValue({
+    option: '--context',
+    value: tunnel.request.context,
+    right:
+      `${local.fact.name} is on this machine. Name Redis as pods do, such as redis://redis.shop.svc, or name your ` +
+      "app's namespace with --namespace.",
+  });
+}
+
+async function chooseTargets(
   request: DiagnoseRequest,
   cluster: Cluster | null,
   signal: AbortSignal,

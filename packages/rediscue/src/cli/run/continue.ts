@@ -19,7 +19,7 @@ import { printed } from './document.ts';
 import { performRun, type RunWords, undoRun } from './perform.ts';
 import { targetOf } from './target-of-run.ts';
 
-type ContinueCall = Call<typeof continueOptions>;
+type ContinueCall = Call<Omit<typeof continueOptions, 'context' | 'namespace'>>;
 
 type UndoCall = ContinueCall & { options: { 'accept-data-loss'?: boolean } };
 

@@ -28,6 +28,8 @@ test('a drill freezes the process that is the primary after the person agreed, a
     fault: 'freeze',
     'outage-within': undefined,
     budget: undefined,
+    context: undefined,
+    namespace: undefined,
     'dry-run': false,
     yes: false,
     json: true,

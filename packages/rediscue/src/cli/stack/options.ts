@@ -1,5 +1,6 @@
 import { budget } from '../budget-option.ts';
 import type { Options } from '../command.ts';
+import { contextOptions } from '../context-option.ts';
 
 const dir = {
   type: 'string',
@@ -116,5 +117,6 @@ export const failoverDrillOptions = {
   },
   'dry-run': dryRun,
   yes,
+  ...contextOptions,
   json,
 } as const satisfies Options;

@@ -3,6 +3,7 @@ import { type Endpoint, endpointAt, endpointOfSocket, type Target } from '../../
 import { ProbeContext } from './context.ts';
 import { probeErrors } from './errors.ts';
 import { ownName } from './server/own-traces.ts';
+import { throughTunnel } from './tunnel.ts';
 import { withheldBecause } from './wire/entitled.ts';
 import { probeWire } from './wire/index.ts';
 
@@ -28,11 +29,12 @@ export async function openServer(
   signal: AbortSignal,
   withinMs = wayMs,
 ): Promise<OpenedServer> {
+  const reachable = await throughTunnel(endpoint);
   const context = new ProbeContext(
     { budgetMs: withinMs, windowMs: 0, write: false, project: '.', environment: {} },
     signal,
   );
-  const { connection, adminConnection, speaks } = await probeWire(endpoint, target, context);
+  const { connection, adminConnection, speaks } = await probeWire(reachable, target, context);
   const usable = adminConnection ?? connection;
   if (usable !== connection) connection?.close();
   if (usable !== null && speaks !== 'nothing') {

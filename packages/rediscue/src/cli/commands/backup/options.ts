@@ -1,4 +1,5 @@
 import type { Options } from '../../command.ts';
+import { contextOptions } from '../../context-option.ts';
 
 const storeOption = {
   type: 'string',
@@ -69,6 +70,7 @@ export const createOptions = {
     example: '50MiB',
     what: 'Read at most this much per second from the servers.',
   },
+  ...contextOptions,
   json,
 } as const satisfies Options;
 

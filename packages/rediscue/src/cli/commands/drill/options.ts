@@ -1,5 +1,6 @@
 import { budget } from '../../budget-option.ts';
 import type { Options } from '../../command.ts';
+import { contextOptions } from '../../context-option.ts';
 import { rotateOptions } from '../acl/rotate-options.ts';
 
 const json = { type: 'boolean', what: 'Print JSON.' } as const;
@@ -52,6 +53,7 @@ export const zoneOptions = {
     what: 'Exit with 1 if two servers accept writes for longer than this.',
   },
   ...common,
+  ...contextOptions,
 } as const satisfies Options;
 
 export const rotationOptions = {
@@ -65,4 +67,5 @@ export const rotationOptions = {
     what: 'Exit with 1 if a client is refused, or waits, for longer than this.',
   },
   ...common,
+  ...contextOptions,
 } as const satisfies Options;

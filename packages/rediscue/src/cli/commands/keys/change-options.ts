@@ -1,5 +1,6 @@
 import { budget } from '../../budget-option.ts';
 import type { Options } from '../../command.ts';
+import { contextOptions } from '../../context-option.ts';
 
 const consent = {
   budget,
@@ -22,6 +23,7 @@ export const deleteOptions = {
     what: "Don't save the deleted keys: they are lost. This also deletes keys over 1 MiB, which are skipped otherwise.",
   },
   ...consent,
+  ...contextOptions,
 } as const satisfies Options;
 
 export const expireOptions = {
@@ -38,6 +40,7 @@ export const expireOptions = {
     what: "Spread the expiry over this last part of that time, so the keys don't all expire at once.",
   },
   ...consent,
+  ...contextOptions,
 } as const satisfies Options;
 
 export const loadOptions = {
@@ -47,4 +50,5 @@ export const loadOptions = {
     what: 'Also run commands that may lock clients out, such as ACL DELUSER or CONFIG SET requirepass.',
   },
   ...consent,
+  ...contextOptions,
 } as const satisfies Options;

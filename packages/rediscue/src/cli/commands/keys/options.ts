@@ -1,4 +1,5 @@
 import type { Options } from '../../command.ts';
+import { contextOptions } from '../../context-option.ts';
 import { decryption, sourceStore } from '../backup/options.ts';
 
 export const options = {
@@ -39,5 +40,6 @@ export const options = {
     what: 'Show this many prefixes and keys, and also types, expiry and all advice.',
   },
   'whole-names': { type: 'boolean', what: 'Show session IDs and tokens in key names, instead of *.' },
+  ...contextOptions,
   json: { type: 'boolean', what: 'Print JSON, with whole key names.' },
 } as const satisfies Options;

@@ -1,5 +1,6 @@
 import { budget } from '../../budget-option.ts';
 import type { Options } from '../../command.ts';
+import { contextOptions } from '../../context-option.ts';
 import { decryption, json, scratchOptions, sourceStore } from '../backup/options.ts';
 
 const target = {
@@ -34,6 +35,7 @@ export const continueOptions = {
   target: { ...target, what: "Its Redis again, if that was a URL with a password: passwords aren't stored." },
   budget,
   yes,
+  ...contextOptions,
   json,
 } as const satisfies Options;
 export const undoOptions = {

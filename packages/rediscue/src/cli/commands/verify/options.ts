@@ -1,6 +1,7 @@
 import { categories } from '../../../verify/category.ts';
 import { cloud } from '../../cloud-option.ts';
 import type { Call, Options } from '../../command.ts';
+import { contextOptions } from '../../context-option.ts';
 
 const env = {
   type: 'string',
@@ -20,7 +21,7 @@ const report = {
   verbose: { type: 'boolean', short: 'v', what: 'Also show what each check measured.' },
 } as const satisfies Options;
 
-export const smokeOptions = { env, ...report } as const satisfies Options;
+export const smokeOptions = { env, ...report, ...contextOptions } as const satisfies Options;
 
 export const options = {
   env,
@@ -49,6 +50,7 @@ export const options = {
   cloud,
   'dry-run': { type: 'boolean', what: 'List the checks and what they disturb, and run none.' },
   yes: { type: 'boolean', short: 'y', what: "Don't ask before a check that disturbs the app." },
+  ...contextOptions,
   ...report,
 } as const satisfies Options;
 

@@ -3,6 +3,7 @@ import type { FactData, NotChecked } from '../../../facts/index.ts';
 import type { Endpoint, Target } from '../../../redis/target/types.ts';
 import { type LiveObjects, type LiveProgram, livePlace } from '../../files/kubernetes/live.ts';
 import type { ProbeContext } from '../context.ts';
+import { probeErrors } from '../errors.ts';
 import { fields, list, number } from '../runtime/json.ts';
 import { Api, type Json } from './api.ts';
 import { serverContainer } from './containers.ts';
@@ -12,7 +13,7 @@ import { appLogOf, type PodLog } from './logs.ts';
 import { addressesOf, isCurrent, isReady, isRunning, type Namespace, nameOf, podsOf, ruleFor } from './namespace.ts';
 import { Namespaces } from './namespaces.ts';
 import { denialsOf } from './policies.ts';
-import { Forward, portState } from './port-forward.ts';
+import { checkForwarding, Forward, portState } from './port-forward.ts';
 import { readCluster } from './read.ts';
 import { maxPods, recordContainers } from './record-containers.ts';
 
@@ -43,6 +44,7 @@ export class Cluster {
   readonly #api: Api;
   readonly #spaces: Namespaces;
   readonly #forwards: Promise<Forward>[] = [];
+  readonly #forwardOf = new Map<string, Promise<Forward>>();
   #programs = new Map<string, LiveProgram['workload']>();
 
   private constructor(api: Api, own: Namespace, live: LiveObjects, notChecked: readonly NotChecked[]) {
@@ -118,6 +120,46 @@ export class Cluster {
       context.skip(`${endpoint.subject} in the cluster of ${this.context}`, error.message);
       return 'not';
     }
+  }
+
+  /**
+   * For commands that work with a server: a port of this machine that leads to it. Null: it is not in the cluster.
+   * Throws `server/unusable`.
+   */
+  async forwardTo(endpoint: Endpoint): Promise<NonNullable<Endpoint['via']> | null> {
+    const unusable = (why: string) =>
+      probeErrors.unusable({
+        server: endpoint.subject,
+        target: null,
+        why: `in the cluster of ${this.context}, ${why}`,
+      });
+    try {
+      const found = await destinationOf(endpoint, [], this.#spaces);
+      if (found === null) return null;
+      if (found === 'unknown') throw unusable(`pods or Services can't be read; ${ruleFor('list', 'services')}`);
+      const { space, pods, port, leads } = found;
+      if (leads === 'no-service') throw unusable(`the namespace ${space.name} has no Service ${found.name.service}`);
+      const pod = pods.find(isReady) ?? pods.find(isRunning);
+      if (pod === undefined || port === null) throw unusable('no running pod is behind that name and port');
+      const key = `${space.name}/${nameOf(pod)}:${port}`;
+      const forward = this.#forwardOf.get(key) ?? this.#openForward(space.name, nameOf(pod), port);
+      this.#forwardOf.set(key, forward);
+      // A pod that restarts may be back at the next attempt.
+      forward.catch(() => this.#forwardOf.delete(key));
+      return { address: '127.0.0.1', port: (await forward).port, by: 'port-forward' };
+    } catch (error) {
+      if (!(error instanceof ClusterFault)) throw error;
+      const rule = error.kind === 'forbidden' ? `; ${ruleFor('create', 'pods/portforward')}` : '';
+      throw unusable(`its port can't be forwarded: ${error.message}${rule}`);
+    }
+  }
+
+  /** Tries the way first, because a forwarded connection that the API refuses is only reset. */
+  async #openForward(namespace: string, pod: string, port: number): Promise<Forward> {
+    await checkForwarding(this.#api, namespace, pod, port);
+    const forward = Forward.open(this.#api, namespace, pod, port);
+    this.#forwards.push(forward);
+    return forward;
   }
 
   async #findRoute(

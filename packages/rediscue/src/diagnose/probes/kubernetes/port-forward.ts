@@ -87,6 +87,12 @@ export async function portState(
   return found;
 }
 
+/** Throws ClusterFault unless the API forwards ports of this pod. */
+export async function checkForwarding(api: Api, namespace: string, pod: string, port: number): Promise<void> {
+  const ignore = () => undefined;
+  (await openStream(api, namespace, pod, port, { data: ignore, error: ignore, close: ignore })).socket.close();
+}
+
 const brief = (message: string): string =>
   message
     .replace(/^error forwarding port \d+ to pod [^:]*: /, '')

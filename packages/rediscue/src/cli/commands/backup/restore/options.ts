@@ -1,5 +1,6 @@
 import { budget } from '../../../budget-option.ts';
 import type { Call, Options } from '../../../command.ts';
+import { contextOptions } from '../../../context-option.ts';
 import { decryption, json, scratchOptions, sourceStore } from '../options.ts';
 
 export const restoreOptions = {
@@ -69,6 +70,7 @@ export const restoreOptions = {
   'dry-run': { type: 'boolean', what: 'Show what would be replaced, but change nothing.' },
   budget,
   yes: { type: 'boolean', short: 'y', what: "Don't ask for confirmation." },
+  ...contextOptions,
   json,
 } as const satisfies Options;
 
