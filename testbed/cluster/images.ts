@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { copyBusybox, copyProgram, rootIn } from '../container-image.ts';
 
@@ -32,6 +32,29 @@ export function redisImage(root: string, folder = ''): ImageSettings {
     entrypoint: ['redis-server'],
     workingFolder: '/data',
     environment: { LD_LIBRARY_PATH: libraries.replace(/:$/, '') },
+  };
+}
+
+/** Like the last stage of the Dockerfile: the server's image with Node.js and the built program. */
+export function rediscueImage(root: string): ImageSettings {
+  const { environment } = redisImage(root);
+  // The temporary server that verifies a backup gets no LD_LIBRARY_PATH, and a locale that only musl has built in.
+  cpSync('/usr/lib/locale/C.utf8', join(root, 'usr/lib/locale/C.utf8'), { recursive: true });
+  for (const folder of environment?.LD_LIBRARY_PATH?.split(':') ?? [])
+    cpSync(join(root, folder), join(root, 'usr/lib'), { recursive: true });
+  rootIn(root, { '/var/lib/rediscue': '999:1000' });
+  copyProgram(root, process.execPath, 'node');
+  const home = join(import.meta.dirname, '../../packages/rediscue');
+  for (const part of ['package.json', 'bin', 'dist'])
+    cpSync(join(home, part), join(root, 'opt/rediscue', part), { recursive: true });
+  symlinkSync('/opt/rediscue/bin/rediscue.js', join(root, 'bin/rediscue'));
+  mkdirSync(join(root, 'usr/bin'), { recursive: true });
+  symlinkSync('/bin/env', join(root, 'usr/bin/env'));
+  return {
+    entrypoint: ['rediscue'],
+    user: '999:1000',
+    workingFolder: '/var/lib/rediscue',
+    environment: { HOME: '/var/lib/rediscue' },
   };
 }
 

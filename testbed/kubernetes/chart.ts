@@ -73,5 +73,7 @@ export function chartObjects(folder: string, { name, namespace, values = {} }: R
       throw new Error(`not a construct that our charts have: ${action}`);
     });
   const templates = join(folder, 'templates');
-  return readdirSync(templates).filter((file) => file.endsWith('.yaml')).flatMap((file) => objectsOf(filled(readFileSync(join(templates, file), 'utf8'))));
+  return readdirSync(templates)
+    .filter((file) => file.endsWith('.yaml'))
+    .flatMap((file) => objectsOf(filled(readFileSync(join(templates, file), 'utf8'))));
 }

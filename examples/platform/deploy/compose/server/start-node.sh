@@ -49,10 +49,22 @@ carry_over() {
   ln "$REDISCUE_DATA/dump.rdb" "$REDISCUE_DATA/appendonly.aof" || not_written "$REDISCUE_DATA/appendonly.aof"
 }
 
+# Prints the lines that load the modules of the official image of Redis 8: JSON, search and others. Its entry point would
+# load them, but this script replaces it. With `loadmodule` in the directives, only those are loaded.
+modules() {
+  if grep -q '^loadmodule ' "$REDISCUE_CONFIG/redis.conf"; then return; fi
+  case $program in /usr/local/bin/redis-server) : "${REDISCUE_MODULES:=/usr/local/lib/redis/modules}" ;; esac
+  if [ -z "${REDISCUE_MODULES:-}" ]; then return; fi
+  for module in "$REDISCUE_MODULES"/*.so; do
+    if [ -f "$module" ] && [ -s "$module" ] && [ -x "$module" ]; then echo "loadmodule $module"; fi
+  done
+}
+
 # Prints the rendered configuration, with this server's addresses and password.
 configuration() {
   secret_of replication
   cat "$REDISCUE_CONFIG/redis.conf" || return
+  modules
   listening
   printf '%s\n' "dir $REDISCUE_DATA" "aclfile $REDISCUE_DATA/users.acl" "replica-announce-ip $REDISCUE_HOST" \
     "replica-announce-port $REDISCUE_PORT" 'masteruser replication' "masterauth $secret"

@@ -1,10 +1,12 @@
 import { z } from 'zod';
+import { Agent } from './deploy-agent.ts';
 import { DeployedApp } from './deploy-app.ts';
 import { Cloud } from './deploy-cloud.ts';
 import { Postgres } from './deploy-postgres.ts';
 import { flag, text } from './text.ts';
 
-const label = 'a name of at most 40 lowercase letters, digits and hyphens that starts with a letter and doesn\'t end with a hyphen, such as shop-redis';
+const label =
+  "a name of at most 40 lowercase letters, digits and hyphens that starts with a letter and doesn't end with a hyphen, such as shop-redis";
 const operators = 'cert-manager or prometheus-operator';
 const size = 'a size such as 512mb or 2gb';
 const host = 'the host name or IP address of a machine';
@@ -70,6 +72,7 @@ export const Deploy = z
         description: 'Also write files for Prometheus, Alertmanager, Grafana, logs and traces.',
         default: false,
       }),
+      agent: Agent.optional(),
       postgres: Postgres.optional(),
       cloud: Cloud.optional(),
       app: DeployedApp.optional(),

@@ -14,6 +14,7 @@ import { checkDependents } from './watch-dependents.ts';
 import { checkDrills } from './watch-drill.ts';
 
 export type { AlertChannel } from './deploy.ts';
+export type { AgentSettings } from './deploy-agent.ts';
 export type { DeployedAppSettings } from './deploy-app.ts';
 export type { CloudSettings } from './deploy-cloud.ts';
 export type { RunbookSettings } from './runbooks.ts';

@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
-import type { StackSettings } from '../../config/schema/index.ts';
+import type { AgentSettings, StackSettings } from '../../config/schema/index.ts';
 import { writtenValue } from '../files/directives.ts';
 import { refuseOwned, refuseShape } from '../files/refusals.ts';
 import { shapeOf } from '../files/shape.ts';
 import { profiles } from '../profiles.ts';
-import type { Deployment } from './deployment.ts';
+import type { AgentDeployment, Deployment } from './deployment.ts';
 import { defaultImage } from './images.ts';
 import { emptyProject, type Project } from './project.ts';
 import { refuseDeployment, refuseHarmfulDirectives } from './refusals.ts';
@@ -35,6 +35,7 @@ export function deploymentOf(settings: StackSettings, project: Project = emptyPr
     subnet: deploy.subnet ?? subnetOf(deploy.name ?? 'redis'),
     hosts: deploy.hosts ?? ['127.0.0.1'],
     monitoring: deploy.monitoring ?? false,
+    agent: deploy.agent === undefined ? null : agentOf(deploy.agent),
     postgres:
       deploy.postgres === undefined
         ? null
@@ -52,6 +53,14 @@ export function deploymentOf(settings: StackSettings, project: Project = emptyPr
   refuseHarmfulDirectives(deployment);
   return deployment;
 }
+
+const agentOf = ({ image, store, storage = '20gb', archive = false, ...watch }: AgentSettings): AgentDeployment => ({
+  ...watch,
+  image: image ?? null,
+  store: store ?? null,
+  storageBytes: sizeOf(storage),
+  archive,
+});
 
 /** The name decides the subnet, so that different stacks hardly ever share one. */
 function subnetOf(name: string): string {

@@ -1,4 +1,4 @@
-import type { AlertChannel, CloudSettings, DeployedAppSettings } from '../../config/schema/index.ts';
+import type { AgentSettings, AlertChannel, CloudSettings, DeployedAppSettings } from '../../config/schema/index.ts';
 import type { Profile } from '../profiles.ts';
 import type { Topology } from '../stack.ts';
 import type { Project } from './project.ts';
@@ -32,6 +32,8 @@ export interface Deployment {
   /** Machines that share the servers, for formats without containers. */
   hosts: readonly string[];
   monitoring: boolean;
+  /** Null unless the user asks for it. */
+  agent: AgentDeployment | null;
   /** Null when the application has none. */
   postgres: { database: string; keepDays: number } | null;
   /** Operators that the Kubernetes cluster has. */
@@ -47,4 +49,13 @@ export interface Deployment {
   cloud: CloudSettings | null;
   app: DeployedAppSettings;
   project: Project;
+}
+
+/** Rediscue itself, beside the stack. */
+export interface AgentDeployment extends Pick<AgentSettings, 'schedule' | 'notify'> {
+  image: string | null;
+  /** A bucket. Null: its own volume. */
+  store: string | null;
+  storageBytes: number;
+  archive: boolean;
 }

@@ -45,6 +45,12 @@ export function refuseDeployment(deployment: Deployment): void {
     'Name fewer machines, or have more replicas.',
   );
   refuse(
+    deployment.cache && deployment.agent?.archive === true,
+    'stack.deploy.agent.archive',
+    'stack.cache says that every key may be lost',
+    'Remove one of the two settings.',
+  );
+  refuse(
     !tls && hosts.some((host) => !isLoopback(host)),
     'stack.deploy.hosts',
     'passwords and data would pass between the machines in the clear',

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { agentContainers, agentFiles, agentInComposeByHand } from '../agent/containers.ts';
 import { certificateFiles } from '../certificates.ts';
 import type { Container } from '../container.ts';
 import type { Deployment } from '../deployment.ts';
@@ -24,12 +25,13 @@ export const compose: Format = {
         executable: true as const,
       },
       ...serverFiles(deployment),
+      ...agentFiles(deployment),
       ...postgresFiles(deployment),
       ...(deployment.monitoring ? monitoringFiles(deployment) : []),
       ...passwordFiles(),
       { path: 'secrets/.gitignore', text: '*\n' },
     ].map((file) => ('secret' in file ? { ...file, mounted: true as const } : file)),
-    byHand: deployment.monitoring ? monitoringByHand(deployment) : [],
+    byHand: [...agentInComposeByHand(deployment), ...(deployment.monitoring ? monitoringByHand(deployment) : [])],
     next: ['docker compose -f deploy/compose/compose.yaml up -d --wait'],
   }),
   stack: {
@@ -50,6 +52,7 @@ export const compose: Format = {
 
 const containersOf = (deployment: Deployment): Container[] => [
   ...serverContainers(deployment),
+  ...agentContainers(deployment),
   ...postgresContainers(deployment),
   ...(deployment.monitoring ? monitoringContainers(deployment) : []),
 ];

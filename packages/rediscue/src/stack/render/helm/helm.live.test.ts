@@ -91,7 +91,9 @@ test('names and values are those of the release, whatever they hold', async () =
 
 test('the schema knows every value, and no other', async () => {
   const values = parse(readFileSync(join(await written(helm, 'default'), 'chart', 'values.yaml'), 'utf8'));
-  expect(Object.keys(valuesSchema.properties).filter((each) => !['global', 'enabled'].includes(each))).toEqual(Object.keys(values));
+  expect(Object.keys(valuesSchema.properties).filter((each) => !['global', 'enabled'].includes(each))).toEqual(
+    Object.keys(values),
+  );
   expect(Object.keys(valuesSchema.properties.storage.properties)).toEqual(Object.keys(values.storage));
   for (const [text, { pattern }] of [
     [values.image, valuesSchema.properties.image],

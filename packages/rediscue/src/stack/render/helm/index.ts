@@ -1,3 +1,4 @@
+import { agentInClusterByHand } from '../agent/kubernetes.ts';
 import { certificateFiles } from '../certificates.ts';
 import type { Deployment } from '../deployment.ts';
 import type { Format, RenderedFile } from '../format.ts';
@@ -32,7 +33,10 @@ export const helm: Format = {
     return {
       files: [
         { path: 'chart/Chart.yaml', text: chartText(deployment) },
-        { path: 'chart/values.yaml', text: valuesText(deployment, usesReleaseName(existing?.('chart/values.yaml') ?? null)) },
+        {
+          path: 'chart/values.yaml',
+          text: valuesText(deployment, usesReleaseName(existing?.('chart/values.yaml') ?? null)),
+        },
         { path: 'chart/values.schema.json', text: `${JSON.stringify(valuesSchema, null, 2)}\n` },
         ...templates(deployment),
         ...serverFiles(deployment).map((file) => ({ ...file, path: `chart/${file.path}` })),
@@ -41,6 +45,7 @@ export const helm: Format = {
       ],
       byHand: [
         `Give the pods of your application the label ${label}: "true". The network policy keeps out all others.`,
+        ...agentInClusterByHand(deployment),
       ],
       next: [
         `kubectl create namespace ${name}`,

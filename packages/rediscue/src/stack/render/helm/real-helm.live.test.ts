@@ -27,7 +27,8 @@ function template(path: string, values: object = {}): KubernetesObject[] {
 
 const sets = (objects: readonly KubernetesObject[]) => objects.filter(({ kind }) => kind === 'StatefulSet');
 const names = (objects: readonly KubernetesObject[]) => sets(objects).map(({ metadata }) => metadata.name);
-const servers = (objects: readonly KubernetesObject[]) => sets(objects).find(({ metadata }) => metadata.name === 'shop');
+const servers = (objects: readonly KubernetesObject[]) =>
+  sets(objects).find(({ metadata }) => metadata.name === 'shop');
 
 describe.skipIf(program === undefined)('with Helm, which `npm run kubernetes` installs', () => {
   beforeAll(async () => {

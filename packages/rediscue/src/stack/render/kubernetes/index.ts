@@ -1,3 +1,4 @@
+import { agentInClusterByHand } from '../agent/kubernetes.ts';
 import { certificateFiles } from '../certificates.ts';
 import type { Format, RenderedFile } from '../format.ts';
 import { passwordFiles } from '../passwords.ts';
@@ -45,6 +46,7 @@ export const kubernetes: Format = {
       byHand: [
         ...steps.byHand,
         `Give the pods of your application the label ${label}. The network policy keeps out all others.`,
+        ...agentInClusterByHand(deployment),
         ...(monitoring && !hasPrometheusOperator(deployment)
           ? [
               `Add ${folder}/monitoring/ to your Prometheus and Grafana, or name your operator in ` +

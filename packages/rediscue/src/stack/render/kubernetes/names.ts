@@ -15,10 +15,11 @@ export const namesOf = ({ name, passwords }: Pick<Deployment, 'name' | 'password
   passwords: `${name}-passwords${passwords.version > 1 ? `-${passwords.version}` : ''}`,
   certificate: `${name}-certificate`,
   exporter: `${name}-exporter`,
+  agent: `${name}-agent`,
   authority: `${name}-authority`,
 });
 
-export type Component = 'server' | 'sentinel' | 'exporter';
+export type Component = 'server' | 'sentinel' | 'exporter' | 'agent';
 
 /** Selects the pods of a part, or of the whole stack. These labels can't be changed in a running cluster. */
 export const selectorLabels = (name: string, component?: Component): Record<string, string> => ({

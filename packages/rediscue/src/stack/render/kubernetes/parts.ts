@@ -1,3 +1,4 @@
+import { agentObjects } from '../agent/kubernetes.ts';
 import type { Deployment } from '../deployment.ts';
 import { certificates, rendersCertificate } from './certificates.ts';
 import { objectsOf, sentinelsOf, serversOf } from './members.ts';
@@ -12,6 +13,7 @@ export const partsOf = (deployment: ClusterDeployment): Readonly<Record<string, 
   servers: objectsOf(serversOf(deployment), deployment),
   ...(deployment.sentinels > 0 ? { sentinels: objectsOf(sentinelsOf(deployment), deployment) } : {}),
   'network-policy': [networkPolicy(deployment)],
+  ...(deployment.agent === null ? {} : { agent: agentObjects(deployment, deployment.agent) }),
   ...(deployment.monitoring
     ? { monitoring: [...exporter(deployment), ...(hasPrometheusOperator(deployment) ? monitors(deployment) : [])] }
     : {}),

@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { addressText } from '../../../common/address.ts';
 import { isLoopback } from '../../../common/own-machine.ts';
+import { agentHost, agentInSystemdByHand, agentUnitFiles, userOf } from '../agent/systemd.ts';
 import { certificateFiles } from '../certificates.ts';
 import type { Deployment } from '../deployment.ts';
 import type { Format, RenderedFile } from '../format.ts';
@@ -43,12 +45,14 @@ export const systemd: Format = {
           isLocal ? { ...file, text: file.text.replace(/^bind .*$/m, 'bind 127.0.0.1 -::1') } : file,
         ),
         installer(deployment),
+        ...agentFiles(deployment),
         ...passwordFiles(),
         { path: '.gitignore', text: 'secrets/\n' },
       ],
       byHand: [
         'Install Redis 7 or Valkey on each machine, and stop the service that its package starts. systemd has to ' +
           'be 250 or newer.',
+        ...agentInSystemdByHand(deployment),
       ],
       next: isLocal
         ? [`sudo sh ${folder}/install.sh`]
@@ -78,12 +82,31 @@ function installer(deployment: Deployment): RenderedFile {
       .map(({ path }) => path)
       .join(' ')}'`,
     start_seconds: startSeconds(deployment),
+    agent_machine: agentHost(deployment),
+    agent_user: userOf(deployment),
+    agent_units: `'${agentFiles(deployment)
+      .flatMap(({ path }) => /^agent\/(.+\.service)$/.exec(path)?.[1] ?? [])
+      .join(' ')}'`,
   };
   const text = Object.entries(values).reduce(
     (filled, [name, value]) => filled.replace(new RegExp(`^${name}=.*$`, 'm'), `${name}=${value}`),
     readFileSync(join(import.meta.dirname, 'install.sh'), 'utf8'),
   );
   return { path: 'install.sh', text, executable: true };
+}
+
+function agentFiles(deployment: Deployment): RenderedFile[] {
+  const { agent, hosts, primaries, replicas, sentinels } = deployment;
+  if (agent === null) return [];
+  const entries =
+    sentinels > 0
+      ? members('sentinel', sentinels, hosts, 26_379)
+      : members('node', primaries * (1 + replicas), hosts, 6379);
+  const text = readFileSync(join(import.meta.dirname, 'install-agent.sh'), 'utf8');
+  return [
+    ...agentUnitFiles(deployment, entries.map(addressText)),
+    { path: 'install-agent.sh', text, executable: true },
+  ];
 }
 
 interface Member {

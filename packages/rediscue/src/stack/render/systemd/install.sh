@@ -7,6 +7,9 @@ cd "$(dirname "$0")"
 name=redis
 members=
 start_seconds=300
+agent_machine=
+agent_user=
+agent_units=
 machine=${1:-127.0.0.1}
 if [ ! -d "machines/$machine" ]; then
   echo "There is no machine $machine. Known: $(ls machines | tr '\n' ' ')" >&2
@@ -35,7 +38,12 @@ each_file commit
 for file in "$root/etc/rediscue/$name"/secrets/*.previous; do
   if [ ! -f "secrets/${file##*/}" ]; then rm -f "$file"; fi
 done
-if [ -n "$root" ]; then exit; fi
+if [ "$machine" != "$agent_machine" ]; then agent_units=; fi
+install_agent() { if [ -n "$agent_units" ]; then sh ./install-agent.sh "$name" "$agent_user" $agent_units; fi; }
+if [ -n "$root" ]; then
+  install_agent
+  exit
+fi
 
 # member_of FILE: sets `member` and `unit`.
 member_of() {
@@ -78,3 +86,11 @@ for file in "/etc/rediscue/$name"/node-*.env "/etc/rediscue/$name"/sentinel-*.en
   systemctl disable --now "$unit"
   rm "$file"
 done
+# So do the backups of an agent that was removed.
+for unit in "$name-agent.service" "$name-archive.service"; do
+  case " $agent_units " in *" $unit "*) continue ;; esac
+  if [ ! -f "/etc/systemd/system/$unit" ]; then continue; fi
+  systemctl disable --now "$unit"
+  rm "/etc/systemd/system/$unit"
+done
+install_agent

@@ -3,7 +3,7 @@ import { secretFilesOf } from '../passwords.ts';
 import { stopSeconds } from '../server/times.ts';
 
 /** For every service: only the rights that it needs, and a restart when it exits or the machine restarts. */
-const always = `\
+export const always = `\
 Restart=always
 RestartSec=1
 TimeoutStopSec=${stopSeconds}
