@@ -27,7 +27,8 @@ export default (async (context) => {
   await stack.ask(await stack.primary(), ['FLUSHALL']);
   report(await rediscue('backup', 'restore', 'latest', '--to', 'production', ...patient));
   await stack.assertNothingLost();
-  report(await rediscue('verify', 'smoke', 'production'));
+  // There is no app, so only the check of Redis passes.
+  await assert.rejects(rediscue('verify', 'smoke', 'production'), /✔ redis /);
   const before = await stack.primary();
   report(await rediscue('drill', 'failover', '--target', 'production', ...patient));
   assert.notEqual(await stack.primary(), before);
