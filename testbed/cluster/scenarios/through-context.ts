@@ -23,6 +23,7 @@ export default (async (context) => {
 
   await assert.rejects(plain('keys', 'production'), /leads to no address/);
   assert.match(await rediscue('keys', 'production'), new RegExp(`${writer.keys.length} keys`));
+  assert.equal(JSON.parse(await rediscue('top', 'production', '--json')).servers.length, 3);
   await rediscue('backup', 'create', 'production');
   await stack.ask(await stack.primary(), ['FLUSHALL']);
   report(await rediscue('backup', 'restore', 'latest', '--to', 'production', ...patient));

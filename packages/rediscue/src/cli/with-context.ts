@@ -34,7 +34,8 @@ export async function withContext(
   const { cluster, notChecked } = await joinCluster(request, readingBudgetMs, true, world.signal);
   if (cluster === null) throw errors.clusterUnreadable({ context: request.context, why: notChecked[0]?.why ?? '' });
   try {
-    const outcome = await inTunnel({ request, cluster }, run);
+    // `top` names clients by their pods, also through a port that the user has forwarded.
+    const outcome = await inTunnel({ request, cluster, allowsLocal: command.name === 'top' }, run);
     return options.json ? outcome : { ...outcome, stdout: await keepingContext(outcome.stdout, request, world) };
   } finally {
     await cluster.close();

@@ -35,7 +35,7 @@ export async function targetsOf(
   const local = chosen.targets.find(
     ({ fact }) => fact.path !== null || fact.addresses.some(({ host }) => isOwnMachine(host)),
   );
-  if (tunnel === null || local === undefined) return chosen;
+  if (tunnel === null || tunnel.allowsLocal || local === undefined) return chosen;
   throw errors.badValue({
     option: '--context',
     value: tunnel.request.context,

@@ -6,6 +6,8 @@ import type { Cluster, ClusterRequest } from './kubernetes/cluster.ts';
 export interface Tunnel {
   request: ClusterRequest;
   cluster: Cluster;
+  /** The command also uses the cluster for something else, so its target may be on this machine. */
+  allowsLocal: boolean;
 }
 
 /** Each part of the built program has its own copy of this module. */
