@@ -7,6 +7,7 @@ import { fit, path } from './router.ts';
 const tabs = [
   ['Now', '/'],
   ['Servers', '/servers'],
+  ['Traffic', '/traffic'],
   ['Incidents', '/incidents'],
   ['Backups', '/backups'],
   ['Runbooks', '/runbooks'],

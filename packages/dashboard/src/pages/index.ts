@@ -1,3 +1,4 @@
+import { TrafficPage } from './traffic/traffic-page.tsx';
 import type { ComponentType } from 'preact';
 import { AlertsPage } from './alerts/alerts-page.tsx';
 import { BackupsPage } from './backups/backups-page.tsx';
@@ -23,6 +24,7 @@ export const pages: readonly (readonly [pattern: string, page: ComponentType<Rec
   ['/groups/:group', GroupPage],
   ['/servers', ServersPage],
   ['/servers/:instance', ServerPage],
+  ['/traffic', TrafficPage],
   ['/incidents', IncidentsPage],
   ['/incidents/:id', IncidentPage],
   ['/logs', LogsPage],

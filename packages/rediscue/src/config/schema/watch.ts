@@ -70,6 +70,15 @@ export const Watch = z
             'a server is watched like any other.',
           default: true,
         }),
+      sample: z
+        .boolean({ error: 'true or false' })
+        .optional()
+        .meta({
+          description:
+            'When an alert about load, memory or connections opens, take one sample with MONITOR, so that the alert ' +
+            'names the keys too. It ends after 1,000 commands or a second, and no value is kept.',
+          default: false,
+        }),
       port: z.int({ error: port }).min(0, { error: port }).max(65_535, { error: port }).optional().meta({
         description: 'Port of the web server, with metrics and the API. 0 uses a free port.',
         default: 7379,

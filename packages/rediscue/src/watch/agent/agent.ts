@@ -1,3 +1,5 @@
+import { TrafficRecorder } from '../traffic/recorder.ts';
+import type { Traffic } from '../../facts/traffic.ts';
 import { hostname } from 'node:os';
 import type { RediscueError } from '../../common/errors.ts';
 import { ApplicationErrors, type ApplicationState } from '../applications/errors.ts';
@@ -50,6 +52,8 @@ export class Agent {
   readonly #diagnoses: Diagnoses;
   readonly #incidents: IncidentDesk;
   readonly #now: NowRecord;
+  readonly #traffic: TrafficRecorder;
+  readonly #stopped = new AbortController();
   readonly #declared = new DeclaredChanges();
   readonly #applicationErrors = new ApplicationErrors();
   readonly #brokenLinks = new BrokenLinks();
@@ -87,6 +91,7 @@ export class Agent {
       shard: null,
       waitsForTarget: false,
       savesCommands: true,
+      samples: false,
       clock: agentClock,
       network,
       onNews: nothing,
@@ -94,7 +99,16 @@ export class Agent {
       ...options,
     };
     const { clock, savesCommands, session, folder, environment, targets, store, isPaused } = this.#options;
-    this.#incidents = new IncidentDesk({ ...this.#options, waiting: this.#waiting });
+    this.#traffic = new TrafficRecorder({
+      clock,
+      measure: (server) => this.#measure(server),
+      onMeasured: () => this.#isStopped || this.#judge(),
+    });
+    this.#incidents = new IncidentDesk({
+      ...this.#options,
+      waiting: this.#waiting,
+      who: (cause, servers) => this.#traffic.who(cause, servers),
+    });
     this.#now = new NowRecord(store);
     this.#recorder = new Recorder({ store, isPaused, members: () => this.#members });
     this.#members = new Members({
@@ -144,6 +158,14 @@ export class Agent {
   /** When a client of a server came for the first time. */
   get firstSeen(): Recorder['firstSeen'] {
     return this.#recorder.firstSeen;
+  }
+
+  get traffic(): Pick<TrafficRecorder, 'unsaved'> {
+    return this.#traffic;
+  }
+
+  get queues(): Pick<Recorder['queues'], 'of'> {
+    return this.#recorder.queues;
   }
 
   get applications(): readonly ApplicationState[] {
@@ -215,6 +237,7 @@ export class Agent {
 
   async stop(): Promise<void> {
     this.#isStopped = true;
+    this.#stopped.abort();
     for (const end of this.#timers) end();
     this.#diagnoses.close();
     this.#members.close();
@@ -237,14 +260,14 @@ export class Agent {
   *measured(): Iterable<Observed> {
     for (const { planned, last } of this.#members) {
       const { kind: _, ...labels } = planned.subject;
-      if (last !== null) yield { labels, samples: last.samples, at: last.at, countersSince: last.countersSince };
+      if (last !== null) yield { labels, samples: this.#recorder.exposed(planned, last), at: last.at, countersSince: last.countersSince };
     }
   }
 
   /** Each server under all names that people may give it. */
   *scrapeTargets(): Iterable<ScrapeTarget> {
     for (const { planned, last } of this.#members)
-      yield { names: [planned.subject.instance, ...planned.targets], scrape: () => last?.samples ?? [] };
+      yield { names: [planned.subject.instance, ...planned.targets], scrape: () => (last === null ? [] : this.#recorder.exposed(planned, last)) };
   }
 
   /** Every server has answered, or failed often enough to say so. */
@@ -295,11 +318,20 @@ export class Agent {
     this.#options.log(costText({ instance, kind, checkEveryMs, diagnoseEveryMs, perMonth: all, checksPerMonth }));
   }
 
+  /** Only a server that answers gets credentials, and one that bills commands is measured only if that is configured. */
+  #measure(server: Planned): Promise<Traffic | null> | null {
+    const { samples, savesCommands, network: reached } = this.#options;
+    const last = this.#members.of(server.subject.instance)?.last;
+    if (server.isSentinel || !last?.isUp || (savesCommands && last.billing && !samples)) return null;
+    return reached.measure?.(server, samples, this.#stopped.signal) ?? null;
+  }
+
   #heard(member: Member, before: ProbeResult | null): void {
     const { planned, last } = member;
     if (last === null) return;
     this.#hasHeard = true;
     this.#recorder.recordProbe(planned, last, before);
+    if (last.traffic && last.traffic !== before?.traffic) this.#traffic.add(planned.subject.instance, last.traffic, last.at);
     if (this.#timers.length > 0) this.#reportCost(member);
     const events = this.#roles.update(planned.subject, before, last);
     for (const event of events) this.#options.store.addEvent(event).catch(() => undefined);
@@ -351,7 +383,10 @@ export class Agent {
     const { store, clock } = this.#options;
     for (const event of this.#declared.update(found, all, clock.now())) store.addEvent(event).catch(() => undefined);
     const lookedAt = ({ targets }: Planned) => Math.max(...targets.map((name) => this.#known[name]?.at ?? 0));
-    for (const subject of this.#members.replace(this.#planned, lookedAt)) this.#recorder.series.forget(subject);
+    for (const subject of this.#members.replace(this.#planned, lookedAt)) {
+      this.#recorder.series.forget(subject);
+      if (this.#members.of(subject.instance) === undefined) this.#traffic.forget(subject.instance);
+    }
   }
 
   #failed(failure: RediscueError): void {
@@ -389,6 +424,11 @@ export class Agent {
       group: subject.group,
       names: [subject.group, subject.instance, ...targets],
     }));
-    await this.#recorder.save({ servers, alerts: this.#incidents.alerts, known: this.#known });
+    const { store, clock } = this.#options;
+    const windows = this.#traffic.takeUnsaved();
+    await Promise.all([
+      this.#recorder.save({ servers, alerts: this.#incidents.alerts, known: this.#known }),
+      windows.length > 0 && store.addTraffic(windows, clock.now()),
+    ]);
   }
 }

@@ -15,6 +15,7 @@ interface Options
     'clock' | 'store' | 'notices' | 'onCall' | 'problems' | 'link' | 'takeAcknowledged'
   > {
   waiting: NonNullable<BookOptions['waiting']>;
+  who: NonNullable<BookOptions['who']>;
 }
 
 /** What the agent knows beside the alerts. */

@@ -1,3 +1,6 @@
+import { openServer } from '../../diagnose/probes/open-server.ts';
+import { ServerMeter } from '../../diagnose/traffic/server-meter.ts';
+import type { Traffic } from '../../facts/traffic.ts';
 import { open } from '../../diagnose/probes/wire/open.ts';
 import { reachedPort } from '../../redis/target/index.ts';
 import { ServerProbe } from '../probes/server-probe.ts';
@@ -11,9 +14,13 @@ export interface Network {
   probeOf(planned: Planned, clock: AgentClock, savesCommands?: boolean): Probe;
   /** Whether a connection opens. It sends nothing, so no credentials either. */
   isAnswering(planned: Planned): Promise<boolean>;
+  /** What `top` would show now. `sample`: it may use MONITOR. */
+  measure?(planned: Planned, sample: boolean, signal: AbortSignal): Promise<Traffic | null>;
 }
 
 const limitMs = 1000;
+/** A message waits for the measurement. */
+const measuring = { windowMs: 1000, withinMs: 5000 };
 
 export const network: Network = {
   probeOf: ({ endpoint, target, isSentinel }, { now }, savesCommands = true) =>
@@ -23,5 +30,11 @@ export const network: Network = {
     const { socket } = await open(peer, limitMs, new AbortController().signal);
     socket?.destroy();
     return socket !== null;
+  },
+  async measure({ endpoint, target, subject }, sample, stopped) {
+    const signal = AbortSignal.any([stopped, AbortSignal.timeout(measuring.withinMs)]);
+    const connect = async () => (await openServer(endpoint, target, signal)).connection;
+    using meter = new ServerMeter({ server: subject.instance, open: connect, sample, hotKeys: false, signal });
+    return (await meter.measure(measuring.windowMs)).traffic;
   },
 };

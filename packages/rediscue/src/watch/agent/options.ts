@@ -34,6 +34,8 @@ export interface AgentOptions extends Partial<Surroundings> {
   everyMs: number | null;
   /** Whether servers that bill or limit commands are asked less often. */
   savesCommands?: boolean;
+  /** Whether it takes one sample with MONITOR when an alert opens. */
+  samples?: boolean;
   session: Surroundings['session'];
   store: Store;
   notices: Pick<Notices, 'tell'>;

@@ -1,3 +1,4 @@
+import { WatchedQueues } from '../traffic/queues.ts';
 import { hostname } from 'node:os';
 import { FirstSeen } from '../clients/first-seen.ts';
 import type { Diagnosis } from '../incidents/index.ts';
@@ -21,6 +22,7 @@ interface Options {
 export class Recorder {
   readonly #options: Options;
   readonly series = new Series();
+  readonly queues = new WatchedQueues();
   readonly #facts = new DiagnosedFacts();
   #firstSeen = new FirstSeen();
 
@@ -51,7 +53,7 @@ export class Recorder {
   }
 
   recordProbe({ subject }: Member['planned'], last: ProbeResult, before: ProbeResult | null): void {
-    const more = last.isUp ? this.#facts.samplesOf(subject.instance) : [];
+    const more = last.isUp ? [...this.#facts.samplesOf(subject.instance), ...this.#ofQueues(subject, last)] : [];
     this.#options.store.record(last.at, subject, [...last.samples, ...more]);
     // Who cannot connect anymore is not served, whatever an old connection still hears.
     this.series.record(subject, last.at, last.isUp ? last.samples : [{ name: 'redis_up', value: 0 }]);
@@ -61,9 +63,21 @@ export class Recorder {
     this.#recordHost(subject.host, last.at);
   }
 
+  /** What Prometheus gets of a server. */
+  exposed({ subject }: Member['planned'], last: ProbeResult): readonly Sample[] {
+    const queues = this.#ofQueues(subject, last);
+    return queues.length === 0 ? last.samples : [...last.samples, ...queues];
+  }
+
+  #ofQueues({ instance }: Subject, { at, isUp }: ProbeResult): readonly Sample[] {
+    return isUp ? (this.queues.of(instance, at)?.samples ?? []) : [];
+  }
+
   /** `hasBackups`: this agent judges the backups of the project. */
   recordDiagnosis(diagnosis: Diagnosis, watched: readonly Subject[], hasBackups: boolean, now: number): void {
     const { events, backups, machine } = this.#facts.read(diagnosis, watched);
+    const instances = watched.map(({ instance }) => instance);
+    this.queues.update(diagnosis.report.evidence, instances, diagnosis.at);
     for (const event of events) this.#options.store.addEvent(event).catch(() => undefined);
     if (machine.length > 0) this.#recordHost(hostname(), now, machine);
     const about: Subject = { kind: 'agent', group: '', host: hostname(), instance: 'backups' };

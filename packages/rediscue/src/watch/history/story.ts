@@ -27,6 +27,7 @@ interface Known {
 
 interface Details {
   symptom?: string | null;
+  who?: string;
   next?: string | null;
   value?: string | null;
   limit?: string | null;
@@ -47,7 +48,7 @@ export function storyOf({ incident, events, all, hasChannels, now }: Known): Inc
   const orNull = (at: number | null) => (at === null ? null : isoTime(at));
   return {
     ...{ schema: 1, id, state: stateOf(incident), sentence: headline, cause, group, affected, notified },
-    lead: [symptom, lasted, rare].filter((each) => each !== null).join(' ') || null,
+    lead: [symptom, detailsOf(incident).who ?? null, lasted, rare].filter((each) => each !== null).join(' ') || null,
     ...{ opened: isoTime(opened), resolved: orNull(resolved), acknowledged: orNull(acknowledged) },
     next: resolved === null ? next : null,
     measured: value === null || limit === null ? value : `${value} (limit ${limit})`,

@@ -39,6 +39,8 @@ interface Details {
   history: Moment[];
   /** Of an outage: who can't go on. */
   waiting?: readonly string[];
+  /** Which client or command is behind it, as a sentence. */
+  who?: string;
   acknowledgedBy?: Acknowledger | null;
   /** The last time: it stays when the incident becomes more urgent. */
   acknowledgedAt?: number;
@@ -53,6 +55,8 @@ interface Options {
   open?: readonly Incident[];
   /** Who can't go on without these servers. */
   waiting?: (outage: Pick<Case, 'group' | 'servers'>) => readonly string[];
+  /** Whose traffic is behind a cause on these servers. `isWaiting`: they are being measured. */
+  who?: (cause: string | null, servers: readonly Planned[]) => { who: string | null; isWaiting: boolean };
 }
 
 export interface Situation {
@@ -97,12 +101,14 @@ export class IncidentBook {
   readonly #open = new Map<string, Incident>();
   readonly #link: (id: string) => string | null;
   readonly #waiting: NonNullable<Options['waiting']>;
+  readonly #who: Options['who'];
   readonly #causes = new FoundCauses();
   readonly #comebacks = new Comebacks();
   /** Alerts that follow from a cause which a diagnosis has found. */
   readonly #following = new Set<string>();
 
-  constructor({ link = () => null, open = [], waiting = () => [] }: Options = {}) {
+  constructor({ link = () => null, open = [], waiting = () => [], who }: Options = {}) {
+    this.#who = who;
     this.#link = link;
     this.#waiting = waiting;
     for (const incident of open) this.#open.set(incident.key, incident);
@@ -194,8 +200,13 @@ export class IncidentBook {
     const isSame = before !== undefined && known?.isTold && before.rule === each.rule && before.cause === cause;
     // The first message keeps its words: a later diagnosis of a dead server sees less.
     const { headline, next } = isSame ? { headline: before.headline, next: known.next } : described;
-    const isReady = isExplained || at - each.since >= patienceFor(each, situation);
-    if (!isReady) news.isWaiting = true;
+    const isLate = at - each.since >= patienceFor(each, situation);
+    // Only a message is worth a measurement.
+    const isDue = each.wake !== 'log' && eventOf(each, before, at) !== null;
+    const traffic = isDue ? this.#who?.(cause ?? each.cause, each.servers) : undefined;
+    const who = traffic?.who ?? known?.who;
+    const isReady = (isExplained || isLate) && !traffic?.isWaiting;
+    if (!isExplained && !isLate) news.isWaiting = true;
     // That it got worse is said with its cause, too.
     if (!isReady && known?.isTold) return;
     const event = isReady ? eventOf(each, before, at) : null;
@@ -210,6 +221,7 @@ export class IncidentBook {
     const details: Details = {
       ...known,
       ...(waiting.length > 0 && { waiting }),
+      ...(who !== undefined && { who }),
       ...(group === null && groups.length > 0 && { groups }),
       symptom: headline === symptom ? null : symptom,
       value,
@@ -239,9 +251,10 @@ export class IncidentBook {
   /** The message about it. */
   notice(incident: Incident, event: Notice['event'], at: number): Notice {
     const { id, severity, wake, opened, headline, subject, group, cause, rule } = incident;
-    const { symptom, value, limit, next, affected, groups } = detailsOf(incident);
+    const { symptom, value, limit, next, affected, groups, who } = detailsOf(incident);
+    const more = { ...(groups && { groups }), ...(who && event !== 'resolved' && { details: [who] }) };
     const about = { incident: id, event, severity, wake, at, since: opened, headline, symptom, subject, group };
-    return { ...about, cause, rule, value, limit, next, link: this.#link(id), affected, ...(groups && { groups }) };
+    return { ...about, cause, rule, value, limit, next, link: this.#link(id), affected, ...more };
   }
 }
 
@@ -284,6 +297,7 @@ const hasChanged = (before: Incident, { headline, severity, wake, cause, details
   before.severity !== severity ||
   before.wake !== wake ||
   before.cause !== cause ||
+  detailsOf(before).who !== (details as unknown as Details).who ||
   isTold(before) !== (details as unknown as Details).isTold ||
   detailsOf(before).waiting?.length !== (details as unknown as Details).waiting?.length;
 

@@ -1,6 +1,6 @@
 import { isOwnName } from '../../diagnose/probes/server/own-traces.ts';
 import { infoNumber } from '../../facts/info.ts';
-import { isAtLeast, parseClientList, type Reply, text } from '../../redis/index.ts';
+import { type ClientLine, isAtLeast, parseClientList, type Reply, text } from '../../redis/index.ts';
 import { type ClientGroup, clientGroups } from '../clients/group.ts';
 import { metricsOfClusterInfo } from '../metrics/from-info.ts';
 import {
@@ -26,6 +26,8 @@ export interface Known {
   isSparing?: boolean;
   /** Who is connected; null: nothing is known. These are no metrics: each name would be another series. */
   clients: readonly ClientGroup[] | null;
+  /** The lines of a CLIENT LIST that has just come. The probe takes them. */
+  clientLines?: readonly ClientLine[] | undefined;
 }
 
 /** Something that is asked beside PING and INFO, seldom enough to cost the server nothing. */
@@ -96,6 +98,7 @@ const clients: Question = {
       : [],
   read: ([reply = null], known) => {
     const lines = parseClientList(reply);
+    known.clientLines = lines;
     known.clients = lines === undefined ? null : clientGroups(lines);
     return [];
   },

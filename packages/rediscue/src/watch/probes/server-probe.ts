@@ -1,3 +1,5 @@
+import type { Traffic } from '../../facts/traffic.ts';
+import { TrafficMeter } from './traffic-meter.ts';
 import { ownTime, unanswered } from '../../common/own-time.ts';
 import { pause } from '../../diagnose/probes/wire/stage.ts';
 import { type ServerKind, serverKind } from '../../facts/server-kind.ts';
@@ -31,6 +33,8 @@ export interface ProbeResult extends ServerState {
   samples: readonly Sample[];
   /** Only at a service that bills or limits commands. */
   billing?: Billing;
+  /** Only in the probe that ends a window: once a minute, and less often where commands are billed. */
+  traffic?: Traffic;
 }
 
 interface Billing {
@@ -61,6 +65,8 @@ const passing: ReadonlySet<FailureReason> = new Set(['refused', 'connect-failed'
 const retryMs = 50;
 /** Reading an answer takes some time, too. */
 const usualOwnMs = 2;
+/** As often as clients are listed. */
+const trafficWindowMs = 60_000;
 
 type Ask = (commands: readonly Command[]) => Promise<Reply[]>;
 type Attempt = Pick<ProbeResult, 'failure' | 'latencyMs' | 'samples'>;
@@ -76,6 +82,8 @@ export class ServerProbe {
   readonly #connection: LastingConnection;
   readonly #book = new QuestionBook();
   readonly #answerTimes = new AnswerTimes();
+  readonly #meter = new TrafficMeter();
+  #traffic: Traffic | null = null;
   #running: Promise<ProbeResult> | null = null;
   #wasUp = false;
   #hasSeenInfo = false;
@@ -137,7 +145,9 @@ export class ServerProbe {
     this.#wasUp = attempt.failure === null;
     const samples = [...attempt.samples, ...this.#ownSamples(attempt, (performance.now() - began) / 1000)];
     const clients = attempt.samples.length > 0 ? this.#known.clients : null;
-    return { at, isUp: this.#wasUp, ...this.#earlier.state, ...attempt, clients, samples, ...this.#billing() };
+    const more = { ...this.#billing(), ...(this.#traffic && { traffic: this.#traffic }) };
+    this.#traffic = null;
+    return { at, isUp: this.#wasUp, ...this.#earlier.state, ...attempt, clients, samples, ...more };
   }
 
   #billing(): { billing?: Billing } {
@@ -152,7 +162,10 @@ export class ServerProbe {
     const connection = this.#connection.current;
     if (connection === null) return { failure: problem, latencyMs: null, samples: [] };
     const left = countdown(this.#limitMs);
-    const ask: Ask = (commands) => connection.pipeline(commands, { timeoutMs: left() });
+    const ask: Ask = (commands) => {
+      this.#meter.count(commands);
+      return connection.pipeline(commands, { timeoutMs: left() });
+    };
     let latencyMs: number | null = null;
     try {
       let standstill: ProbeFailure | null = null;
@@ -208,9 +221,18 @@ export class ServerProbe {
     this.#known = { ...this.#known, state: this.#earlier.state, texts, clients, isSparing };
     // Each answer takes long while it loads.
     if (texts.get('loading') !== '1') await this.#book.put(this.#known, () => performance.now(), ask);
+    this.#readTraffic(reply ?? null);
     const countsKeys = hasKeyspaceSection(reply ?? null) && !texts.has('kvrocks_version');
     const empty = countsKeys ? emptyDatabases(samples, this.#known.databases) : [];
     return [...samples, ...empty, ...this.#book.samples];
+  }
+
+  #readTraffic(info: Reply): void {
+    const { state, isSparing, clientLines = null } = this.#known;
+    this.#known.clientLines = undefined;
+    if (state.role === 'sentinel') return;
+    const windowMs = isSparing ? sparing.questionEveryMs : trafficWindowMs;
+    this.#traffic = this.#meter.read(performance.now(), info, clientLines, windowMs);
   }
 
   /** What redis_exporter says of its own work. */

@@ -1,3 +1,4 @@
+import { addTraffic, traffic } from './tables/traffic.ts';
 import type { Database } from './sqlite/index.ts';
 import type { Change } from './tables/change.ts';
 import { entries, saveEntry } from './tables/entries.ts';
@@ -8,8 +9,8 @@ import { reports, saveReport } from './tables/reports.ts';
 import { runs, saveRun } from './tables/runs.ts';
 
 /** What is remembered beside the series, by name: the names are sent between threads. */
-export const changes = { saveIncident, addEvent, replaceEvent, saveReport, saveEntry, saveRun, addLogLines };
-export const queries = { incidents, events, reports, entries, runs, logLines, logCauses };
+export const changes = { saveIncident, addEvent, replaceEvent, saveReport, saveEntry, saveRun, addLogLines, addTraffic };
+export const queries = { incidents, events, reports, entries, runs, logLines, logCauses, traffic };
 
 type Tail<F> = F extends (database: Database, ...rest: infer Rest) => unknown ? Rest : never;
 

@@ -59,6 +59,11 @@ export const migrations: readonly string[] = [
   CREATE TABLE reports (id TEXT PRIMARY KEY, at INTEGER NOT NULL, report TEXT NOT NULL);
   CREATE INDEX reports_at ON reports (at);
   `,
+  `
+  -- The top lines of each server, one row for about a minute.
+  CREATE TABLE traffic (id INTEGER PRIMARY KEY, instance TEXT NOT NULL, until INTEGER NOT NULL, content TEXT NOT NULL);
+  CREATE INDEX traffic_until ON traffic (until);
+  `,
 ];
 
 export const versionOf = (database: Database): number =>

@@ -24,7 +24,7 @@ afterAll(async () => {
   await world.end();
 });
 
-const readOnly = 'diagnose audit status explain incidents timeline keys backups drills plan'.split(' ');
+const readOnly = 'diagnose audit status explain incidents timeline keys traffic backups drills plan'.split(' ');
 
 test('the list of tools is short, and those that change something are only there on request', async () => {
   await using reading = await assistant(world, folder);
@@ -43,6 +43,13 @@ test('that Redis works is proven, too', async () => {
     expect(content.proof.map(({ data }) => data)).toContainEqual(
       expect.stringContaining(`${probe} 127.0.0.1:${port}: `),
     );
+});
+
+test('traffic is measured without MONITOR', async () => {
+  const { text, isError } = await asking.call('traffic');
+  expect({ isError: isError ?? false, hasLines: text.includes('lines') }).toEqual({ isError: false, hasLines: true });
+  expect(String(await server.call('INFO', 'commandstats'))).not.toContain('cmdstat_monitor');
+  expect(dataIn((await asking.call('traffic', { at: '5m ago' })).text)).toMatchObject({ error: 'watch/no-data' });
 });
 
 test('an error message is explained, and what it says stays data', async () => {

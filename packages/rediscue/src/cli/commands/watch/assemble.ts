@@ -170,6 +170,7 @@ export async function assemble(
     declared: Object.keys(all.targets ?? {}).length,
     everyMs: every === undefined ? null : parseDuration(every),
     savesCommands: settings.saveCommands ?? true,
+    samples: settings.sample ?? false,
     // Several agents would all say the same of them.
     applications: shard === null || shard.number === 1 ? (settings.applications ?? []) : [],
     link,

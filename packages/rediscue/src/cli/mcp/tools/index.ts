@@ -10,9 +10,10 @@ import keys from './keys.ts';
 import plan from './plan.ts';
 import status from './status.ts';
 import timeline from './timeline.ts';
+import traffic from './traffic.ts';
 import undo from './undo.ts';
 
-/** At most twelve: with many more, assistants choose the wrong one. */
+/** The list stays short: with many more, assistants choose the wrong one. */
 export const tools: readonly Tool[] = [
-  ...[diagnose, audit, status, explain, incidents, timeline, keys, backups, drills, plan, apply, undo],
+  ...[diagnose, audit, status, explain, incidents, timeline, keys, traffic, backups, drills, plan, apply, undo],
 ];

@@ -17,9 +17,9 @@ export const ListedIncident = Incident.pick({
 /** Without those that need no person, as on the command line. `from`: the ID of the document. */
 export const listed = (incidents: readonly Incident[], from: string): z.infer<typeof ListedIncident>[] =>
   incidents.flatMap((incident, index) => {
-    const { id, severity, cause, opened, resolved, wake, headline, symptom, next, affected } = incident;
+    const { id, severity, cause, opened, resolved, wake, headline, symptom, who, next, affected } = incident;
     if (wake === 'log') return [];
-    const about = { headline, symptom, next, affected };
+    const about = { headline, symptom, ...(who && { who }), next, affected };
     return [{ id, severity, cause, opened, resolved, evidence: `${from}.incidents.${index}`, data: about }];
   });
 

@@ -1,3 +1,4 @@
+import { queues } from './rules/queues.ts';
 import type { AlertRule } from './define.ts';
 import { application } from './rules/application.ts';
 import { availability } from './rules/availability.ts';
@@ -38,6 +39,7 @@ export const alertRules: Readonly<Record<string, readonly AlertRule[]>> = {
   memory,
   clients,
   latency,
+  queues,
   host,
   application,
 };

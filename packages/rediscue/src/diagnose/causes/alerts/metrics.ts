@@ -90,6 +90,7 @@ export const metrics = {
 
   alertmanager_notifications_failed_total: { source: 'alertmanager', split: ['integration', 'reason'] },
 
+  rediscue_queue_problem: { source: 'diagnosis', split: ['library', 'queue', 'problem'] },
   rediscue_memory_limit_bytes: { source: 'diagnosis' },
   rediscue_backup_last_success_timestamp_seconds: { source: 'agent' },
   rediscue_backup_last_verified_timestamp_seconds: { source: 'agent' },

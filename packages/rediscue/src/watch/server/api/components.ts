@@ -1,3 +1,4 @@
+import { ServerTraffic } from '../../traffic/contract.ts';
 import { z } from 'zod';
 import { Report } from '../../../diagnose/report/contract.ts';
 import { RunbooksDocument, RunDocument } from '../../../run/contract.ts';
@@ -29,6 +30,7 @@ export const components = {
   LogLines,
   Servers,
   ServerDetails,
+  ServerTraffic,
   Group,
   Backups,
   SeriesList: contract.SeriesList,

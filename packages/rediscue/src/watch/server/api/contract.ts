@@ -28,6 +28,7 @@ export const Incident = z
     key: z.string().meta({ description: 'The same when it comes again, which is another incident.' }),
     headline: z.string().meta({ description: 'One sentence: the cause where it is known, or else the symptom.' }),
     symptom: z.string().nullable().meta({ description: 'What is noticed, where the headline is the cause.' }),
+    who: z.string().optional().meta({ description: 'The client or command behind it, if one stood out.' }),
     next: z.string().nullable().meta({ description: 'One command or sentence that helps.' }),
     severity,
     wake,

@@ -7,8 +7,10 @@ import type { Incident } from './contract.ts';
 export function incidentDocument(incident: Stored): Incident {
   const { id, key, headline, severity, wake, cause, rule, subject, group, host, opened, worse } = incident;
   const { symptom = null, next = null, value = null, limit = null, affected = [], waiting = [] } = detailsOf(incident);
+  const { who } = detailsOf(incident);
   return {
     ...{ id, key, headline, symptom, next, severity, wake, cause, rule, value, limit, subject, group, host, affected },
+    ...(who !== undefined && { who }),
     waiting: [...waiting],
     opened: iso(opened),
     worse: orNull(worse),

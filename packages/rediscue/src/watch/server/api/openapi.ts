@@ -108,6 +108,14 @@ const operations: readonly Operation[] = [
     what: 'Who uses which server of a group as the primary, or who has which slots of a cluster.',
   },
   {
+    ...{ method: 'get', path: '/api/v1/traffic', id: 'getTraffic', answers: 'ServerTraffic' },
+    what: 'Which commands and clients took the time of a server in one minute, and its queues.',
+    parameters: [
+      { name: 'instance', what: 'The server, as host:port. Default: the first primary.' },
+      { name: 'at', what: `${timeFormat} Default: the last minute that was recorded.` },
+    ],
+  },
+  {
     ...{ method: 'get', path: '/api/v1/backups', id: 'listBackups', answers: 'Backups' },
     what: 'The backups of the project, and how far back one can go.',
   },

@@ -1,3 +1,4 @@
+import { serverTraffic } from './traffic.ts';
 import { readFile } from 'node:fs/promises';
 import { clean } from '../../../common/text/layout.ts';
 import { chartedServer } from '../../charts/subject.ts';
@@ -71,6 +72,9 @@ export function apiRoutes(watching: Watching): Route[] {
     get('incidents/:id/story', [], async (_, { params }) => incidentStory(watching, params.id)),
     get('incidents/:id', [], async (_, { params }) => existing(await findIncident(watching, params.id))),
     get('clients', [], () => clientsDocument(agent)),
+    get('traffic', ['instance', 'at'], (query) =>
+      serverTraffic(watching, query.text('instance'), query.text('at') === null ? null : query.time('at', 0), Date.now()),
+    ),
     get('servers', [], () => serverList(agent, Date.now())),
     get('servers/:instance', [], async (_, { params: { instance = '' } }) => {
       const details = await serverDetails(agent, store, instance, Date.now());

@@ -8,7 +8,7 @@ import type { Store } from '../../store/index.ts';
 /** What the API and the pages show. */
 export interface Watching {
   agent: Agent;
-  store: Pick<Store, 'incidents' | 'events' | 'reports' | 'series' | 'logLines' | 'logCauses' | 'state'>;
+  store: Pick<Store, 'incidents' | 'events' | 'reports' | 'series' | 'logLines' | 'logCauses' | 'traffic' | 'state'>;
   channels(): readonly ChannelStatus[];
   /** The logs that are followed. */
   logs(): readonly LogStatus[];

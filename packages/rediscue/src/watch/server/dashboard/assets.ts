@@ -22,6 +22,7 @@ const pages = [
   '/servers',
   '/servers/:instance',
   '/groups/:group',
+  '/traffic',
   '/incidents',
   '/incidents/:id',
   '/backups',

@@ -3,6 +3,7 @@ import { metrics } from '../../../diagnose/causes/alerts/metrics.ts';
 /** What charts show beside the numbers that alert rules judge. */
 const forCharts = [
   'rediscue_answer_seconds',
+  'rediscue_queue_waiting_jobs',
   'redis_aof_last_cow_size_bytes',
   'redis_blocked_clients',
   'redis_commands_duration_seconds_total',

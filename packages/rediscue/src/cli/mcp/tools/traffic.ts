@@ -1,0 +1,64 @@
+import { z } from 'zod';
+import { readTime } from '../../../common/written-time.ts';
+import type { TopDocument } from '../../../diagnose/top.ts';
+import { mcpErrors } from '../errors.ts';
+import { defineTool, type Use } from '../tool.ts';
+import { data, evidence, more } from './parts.ts';
+
+const shownLines = 10;
+/** Where commands are billed, a window is this long. */
+const longestWindowMs = 16 * 60_000;
+
+export default defineTool({
+  name: 'traffic',
+  what: 'Which commands and clients keep Redis busy, and its queues.',
+  input: z.strictObject({
+    at: z.string().max(100).optional().describe('a past time that `watch` recorded'),
+    target: z.string().max(500).optional(),
+  }),
+  output: z.object({ data, evidence, more }),
+  run: async ({ at, target }, use) => {
+    if (at !== undefined) return recorded(at, use);
+    // MONITOR shows values and slows the server, so only a person may start it.
+    const { id, document } = await use.call<TopDocument>('top', {
+      options: { 'no-sample': true },
+      arguments: target === undefined ? [] : [await use.targetNamed(target)],
+    });
+    const { servers: _, lines, ...others } = document;
+    const top = lines.slice(0, shownLines).map(({ command, keys, client, calls, micros, bytesOut, estimated }) => ({
+      ...{ command, keys, client: client?.label ?? null, calls: Math.round(calls) },
+      ...{ micros: micros && Math.round(micros), bytesOut: bytesOut && Math.round(bytesOut), estimated },
+    }));
+    return { evidence: id, data: { ...others, lines: top } };
+  },
+});
+
+/** The top lines of each watched server at that time. Throws `watch/no-data`. */
+async function recorded(text: string, { project, keep }: Use): Promise<{ evidence: string; data: unknown }> {
+  const time = readTime(text, new Date());
+  if ('right' in time) throw mcpErrors.badTime({ right: time.right });
+  const at = time.at.getTime();
+  const [{ homeOf }, { readStore }] = await Promise.all([
+    import('../../../watch/agent/home.ts'),
+    import('../../../watch/store/index.ts'),
+  ]);
+  const store = await readStore(homeOf(project));
+  using _ = { [Symbol.dispose]: () => store.close() };
+  const iso = (ms: number) => new Date(ms).toISOString();
+  const windows = store
+    .traffic({ from: at, to: at + longestWindowMs, limit: 20_000 })
+    .filter(({ from }) => from <= at)
+    .sort((a, b) => (b.micros ?? 0) - (a.micros ?? 0))
+    .map(({ instance, from, until, lines }) => ({
+      ...{ server: instance, from: iso(from), until: iso(until) },
+      lines:
+        lines?.slice(0, shownLines).map(({ onset, ...line }) => ({
+          ...line,
+          ...(onset && { [`${onset.kind}Since`]: iso(onset.at) }),
+        })) ?? null,
+    }));
+  return {
+    evidence: keep({ windows }),
+    data: windows.length > 0 ? { windows } : '`rediscue watch` has recorded no traffic at that time.',
+  };
+}

@@ -1,0 +1,88 @@
+import { expect, test } from 'vitest';
+import { trafficBetween } from '../../diagnose/traffic/between.ts';
+import { reading } from '../../diagnose/traffic/readings.fixture.ts';
+import type { Traffic } from '../../facts/traffic.ts';
+import type { Planned } from '../agent/plan.ts';
+import { trafficDocument } from './document.ts';
+import { TrafficRecorder } from './recorder.ts';
+
+const instance = 'cache:6379';
+const server = { subject: { instance } } as Planned;
+const start = Date.parse('2026-12-21T13:57:00Z');
+
+/** What each app did in a minute. */
+type Minute = Record<string, [command: string, calls: number, micros: number]>;
+const usual: Minute = { shop: ['get', 6000, 6000] };
+const withKeys: Minute = { ...usual, 'turn-relay': ['keys', 120_000, 54e6] };
+
+function trafficOf(minute: Minute): Traffic {
+  const commands = Object.fromEntries(Object.values(minute).map(([name, calls, micros]) => [name, [calls, micros]]));
+  const clients = Object.entries(minute).map(([name, [command]]) => `name=${name} cmd=${command}`);
+  return trafficBetween(reading(0, {}, clients), reading(60, commands as never, clients)) as Traffic;
+}
+
+function after(minutes: readonly Minute[], measure: () => Promise<Traffic | null> | null = () => null) {
+  const clock = { at: start, now: () => clock.at };
+  const recorder = new TrafficRecorder({ clock, measure, onMeasured: () => undefined });
+  for (const minute of minutes) {
+    clock.at += 60_000;
+    recorder.add(instance, trafficOf(minute), clock.at);
+  }
+  return { recorder, clock, who: (cause = 'latency/cpu-saturated') => recorder.who(cause, [server]) };
+}
+
+const five = Array<Minute>(5).fill(usual);
+
+test('an alert says who, and since when', () => {
+  expect(after([...five, withKeys, withKeys]).who().who).toBe(
+    'KEYS from turn-relay runs for 90 % of the time on cache:6379: 2,000 calls a second, new since 14:02 UTC.',
+  );
+  const flood: Minute = { shop: ['get', 30e6, 40e6] };
+  expect(after([...five, flood, flood]).who().who).toContain('up tenfold since 14:02 UTC');
+  const importer: Minute = { ...usual, importer: ['hset', 60_000, 90_000] };
+  expect(after([...five, importer]).who('memory/near-limit').who).toMatch(/^Most writes .* HSET from importer.* new/);
+});
+
+test('what was there when the agent started, or an hour ago, is not new', () => {
+  expect(after([usual, withKeys, withKeys, withKeys, withKeys]).who().who).toMatch(/a second\.$/);
+  const hourly = [withKeys, ...Array<Minute>(60).fill(usual), withKeys];
+  expect(after(hourly).who().who).toMatch(/a second\.$/);
+});
+
+test("nobody is named for a fault that traffic doesn't explain, nor from an old window", () => {
+  expect(after(five).who().who).toBeNull();
+  expect(after([withKeys]).who('latency/disk-sync').who).toBeNull();
+  expect(after([withKeys]).who('memory/near-limit').who).toBeNull();
+  const { clock, who } = after([withKeys]);
+  clock.at += 600_000;
+  expect(who().who).toBeNull();
+});
+
+test('a message waits for one measurement, also if that fails', async () => {
+  for (const result of [() => Promise.resolve(trafficOf(withKeys)), () => Promise.reject(new Error('lost'))]) {
+    let count = 0;
+    const { who } = after(five, () => {
+      count += 1;
+      return result();
+    });
+    expect(who().isWaiting).toBe(true);
+    await expect.poll(() => who().isWaiting).toBe(false);
+    expect(count).toBe(1);
+  }
+  const { who } = after(five, async () => trafficOf(withKeys));
+  await expect.poll(() => who().who).toContain('new since 14:02 UTC');
+});
+
+test('a window keeps 20 lines with short names, and the page shows the one that was asked for', () => {
+  const many = Object.fromEntries(
+    Array.from({ length: 40 }, (_, at) => [`${'x'.repeat(at * 10)}app`, [`cmd${at}`, 900, 1000 + at]]),
+  ) as Minute;
+  const windows = after([...five, withKeys, many]).recorder.takeUnsaved().toReversed();
+  expect(windows[0]?.lines).toHaveLength(20);
+  expect(JSON.stringify(windows[0]).length).toBeLessThan(7000);
+  const at = (time: number) => trafficDocument({ instance, servers: [instance], windows, at: time, queues: null });
+  expect(at(start + 330_000).sentence).toBe(
+    'KEYS from turn-relay takes 100 % of the time of all commands, new since 2026-12-21T14:02:00.000Z',
+  );
+  expect(at(start - 1)).toMatchObject({ sentence: 'No traffic was recorded at that time', lines: [] });
+});

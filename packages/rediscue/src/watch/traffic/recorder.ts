@@ -1,0 +1,104 @@
+import type { ClientTraffic, Traffic } from '../../facts/traffic.ts';
+import type { AgentClock } from '../agent/clock.ts';
+import type { Planned } from '../agent/plan.ts';
+import { Onsets } from './onsets.ts';
+import { resourceOf, utcClock, whoUses } from './who.ts';
+import { type TrafficWindow, windowOf } from './window.ts';
+
+interface Options {
+  clock: Pick<AgentClock, 'now'>;
+  /** Measures a server now, for a second or two. Null instead of a promise: that server must not be asked. */
+  measure(server: Planned): Promise<Traffic | null> | null;
+  /** A measurement has ended, so a message that waited for it can go out. */
+  onMeasured(): void;
+}
+
+interface Recent {
+  onsets: Onsets;
+  last: { window: TrafficWindow; clients: readonly ClientTraffic[] } | null;
+  measuredAt: number;
+  isMeasuring: boolean;
+}
+
+/** Several alerts of one fault share a measurement, and an alert that flaps doesn't repeat it. */
+const measureEveryMs = 5 * 60_000;
+const maxAtOnce = 3;
+/** An older window may not show the fault. */
+const freshMs = 90_000;
+
+/** Keeps the top lines of each server until they are stored, and says who is behind a fault. */
+export class TrafficRecorder {
+  readonly #options: Options;
+  readonly #servers = new Map<string, Recent>();
+  #unsaved: TrafficWindow[] = [];
+
+  constructor(options: Options) {
+    this.#options = options;
+  }
+
+  /** The oldest first. */
+  get unsaved(): readonly TrafficWindow[] {
+    return this.#unsaved;
+  }
+
+  takeUnsaved(): TrafficWindow[] {
+    return this.#unsaved.splice(0);
+  }
+
+  add(instance: string, traffic: Traffic, until: number): void {
+    this.#of(instance).onsets.add(traffic, until);
+    this.#keep(instance, traffic, until);
+  }
+
+  forget(instance: string): void {
+    this.#servers.delete(instance);
+  }
+
+  /** Who is behind a fault of these servers. The first call measures them, and `isWaiting` until that is done. */
+  who(cause: string | null, servers: readonly Planned[]): { who: string | null; isWaiting: boolean } {
+    const resource = resourceOf(cause);
+    if (resource === null) return { who: null, isWaiting: false };
+    for (const server of servers.slice(0, maxAtOnce)) this.#measure(server);
+    const recent = servers.map(({ subject }) => this.#of(subject.instance));
+    const now = this.#options.clock.now();
+    const [who = null] = recent
+      .flatMap(({ last }) => (last !== null && now - last.window.until <= freshMs ? [last] : []))
+      .flatMap(({ window, clients }) => whoUses(resource, window, clients, utcClock) ?? []);
+    return { who, isWaiting: recent.some(({ isMeasuring }) => isMeasuring) };
+  }
+
+  #measure(server: Planned): void {
+    const { clock, measure, onMeasured } = this.#options;
+    const { instance } = server.subject;
+    const recent = this.#of(instance);
+    if (clock.now() - recent.measuredAt < measureEveryMs) return;
+    if ([...this.#servers.values()].filter(({ isMeasuring }) => isMeasuring).length >= maxAtOnce) return;
+    const measuring = measure(server);
+    if (measuring === null) return;
+    Object.assign(recent, { measuredAt: clock.now(), isMeasuring: true });
+    // Without it, the last minute has to do.
+    void measuring
+      .catch(() => null)
+      .then((traffic) => {
+        recent.isMeasuring = false;
+        if (traffic !== null && this.#servers.has(instance)) this.#keep(instance, traffic, clock.now());
+        onMeasured();
+      });
+  }
+
+  #keep(instance: string, traffic: Traffic, until: number): void {
+    const recent = this.#of(instance);
+    const window = windowOf(instance, until, traffic, (line) => recent.onsets.of(line, traffic));
+    recent.last = { window, clients: traffic.clients ?? [] };
+    this.#unsaved.push(window);
+  }
+
+  #of(instance: string): Recent {
+    const recent = this.#servers.get(instance) ?? {
+      ...{ onsets: new Onsets(), last: null },
+      ...{ measuredAt: Number.NEGATIVE_INFINITY, isMeasuring: false },
+    };
+    this.#servers.set(instance, recent);
+    return recent;
+  }
+}

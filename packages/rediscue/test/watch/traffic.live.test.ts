@@ -1,0 +1,51 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { eventually, projectFolder, type Server, startServer, World } from '../../../../testbed/index.ts';
+import type { ServerTraffic } from '../../src/watch/traffic/contract.ts';
+import { AgentOfTest, askUntil, overfill } from './agent.ts';
+
+/** An app that writes all the time. */
+async function startImporter(world: World, server: Server): Promise<void> {
+  const client = await server.client();
+  await client.call('CLIENT', 'SETNAME', 'importer');
+  let count = 0;
+  const timer = setInterval(() => {
+    const command = ['SET', `import:${count++ % 500}`, 'private-value'];
+    client.connection.call(command, { timeoutMs: 60_000 }).catch(() => undefined);
+  }, 10);
+  world.defer(() => clearInterval(timer));
+}
+
+test.concurrent.for([false, true])('an alert says who writes, with a sample: %s', async (sample) => {
+  await using world = new World();
+  const server = await startServer(world, { config: { maxmemory: '200mb', 'maxmemory-policy': 'volatile-lru' } });
+  const admin = await server.client();
+  await admin.call('XADD', 'orders', '*', 'job', '1');
+  await admin.call('XGROUP', 'CREATE', 'orders', 'billing', '0');
+  const folder = projectFolder(world, {
+    '.env': `REDIS_URL=redis://127.0.0.1:${server.port}/0\n`,
+    'rediscue.yaml': `watch: { sample: ${sample}, notify: [{ service: file, path: alerts.jsonl }] }\n`,
+  });
+  await startImporter(world, server);
+  const agent = await AgentOfTest.start(world, folder);
+  const metrics = async () => (await fetch(new URL('/metrics', agent.loginUrl))).text();
+  await askUntil('the queue has metrics', async () =>
+    /^rediscue_queue_waiting_jobs\{.*queue="orders \(billing\)".*\} 1$/m.test(await metrics()),
+  );
+  expect(String(await admin.call('INFO', 'commandstats'))).not.toContain('cmdstat_monitor');
+
+  await admin.call('CONFIG', 'SET', 'maxmemory', '8mb');
+  await overfill(admin, 'old');
+  const sent = () => readFileSync(join(folder, 'alerts.jsonl'), { encoding: 'utf8', flag: 'a+' });
+  await eventually('the alert is sent', () => sent().includes('memory/full-noeviction'), { withinMs: 180_000 });
+  expect(sent()).toMatch(sample ? /SET on import:\* from importer/ : /SET from importer/);
+  expect(/cmdstat_monitor:calls=(\d+)/.exec(String(await admin.call('INFO', 'commandstats')))?.[1]).toBe(
+    sample ? '1' : undefined,
+  );
+  const { document } = await agent.get<ServerTraffic>('traffic');
+  expect(document.lines).toContainEqual(expect.objectContaining({ command: 'SET', client: 'importer' }));
+  expect(document.queues).toMatchObject([{ name: 'orders (billing)', waiting: 1 }]);
+  expect(JSON.stringify(document) + sent()).not.toContain('private-value');
+  expect((await agent.get('traffic?instance=other:1')).status).toBe(404);
+});
