@@ -6,18 +6,19 @@ import type { ServerTraffic } from '../../src/watch/traffic/contract.ts';
 import { AgentOfTest, askUntil, overfill } from './agent.ts';
 
 /** An app that writes all the time. */
-async function startImporter(world: World, server: Server): Promise<void> {
+async function startImporter(world: World, server: Server, isReading: () => boolean): Promise<void> {
   const client = await server.client();
   await client.call('CLIENT', 'SETNAME', 'importer');
   let count = 0;
   const timer = setInterval(() => {
-    const command = ['SET', `import:${count++ % 500}`, 'private-value'];
-    client.connection.call(command, { timeoutMs: 60_000 }).catch(() => undefined);
-  }, 10);
+    const key = `import:${count++}`;
+    const commands = [['SET', key, 'private-value'.repeat(20)], ...(isReading() ? [['GET', key]] : [])];
+    client.connection.pipeline(commands, { timeoutMs: 60_000 }).catch(() => undefined);
+  }, 50);
   world.defer(() => clearInterval(timer));
 }
 
-test.concurrent.for([false, true])('an alert says who writes, with a sample: %s', async (sample) => {
+test.concurrent.for([false, true])('an alert says who writes, with a sample: %s', { timeout: 480_000 }, async (sample) => {
   await using world = new World();
   const server = await startServer(world, { config: { maxmemory: '200mb', 'maxmemory-policy': 'volatile-lru' } });
   const admin = await server.client();
@@ -27,24 +28,30 @@ test.concurrent.for([false, true])('an alert says who writes, with a sample: %s'
     '.env': `REDIS_URL=redis://127.0.0.1:${server.port}/0\n`,
     'rediscue.yaml': `watch: { sample: ${sample}, notify: [{ service: file, path: alerts.jsonl }] }\n`,
   });
-  await startImporter(world, server);
+  let isFull = false;
+  await startImporter(world, server, () => isFull);
   const agent = await AgentOfTest.start(world, folder);
   const metrics = async () => (await fetch(new URL('/metrics', agent.loginUrl))).text();
   await askUntil('the queue has metrics', async () =>
     /^rediscue_queue_waiting_jobs\{.*queue="orders \(billing\)".*\} 1$/m.test(await metrics()),
   );
+  const traffic = async () => (await agent.get<ServerTraffic>('traffic')).document;
+  await eventually('a minute is recorded', async () => (await traffic()).shown, { everyMs: 1000, withinMs: 180_000 });
+  expect((await traffic()).lines).toMatchObject([{ command: 'SET', keys: null, client: 'importer' }]);
   expect(String(await admin.call('INFO', 'commandstats'))).not.toContain('cmdstat_monitor');
 
   await admin.call('CONFIG', 'SET', 'maxmemory', '8mb');
+  isFull = true;
   await overfill(admin, 'old');
   const sent = () => readFileSync(join(folder, 'alerts.jsonl'), { encoding: 'utf8', flag: 'a+' });
   await eventually('the alert is sent', () => sent().includes('memory/full-noeviction'), { withinMs: 180_000 });
-  expect(sent()).toMatch(sample ? /SET on import:\* from importer/ : /SET from importer/);
+  expect(sent()).toMatch(/Most writ.*SET .*from importer/);
   expect(/cmdstat_monitor:calls=(\d+)/.exec(String(await admin.call('INFO', 'commandstats')))?.[1]).toBe(
     sample ? '1' : undefined,
   );
-  const { document } = await agent.get<ServerTraffic>('traffic');
-  expect(document.lines).toContainEqual(expect.objectContaining({ command: 'SET', client: 'importer' }));
+  const document = await traffic();
+  const keys = sample ? 'import:*' : null;
+  expect(document.lines).toContainEqual(expect.objectContaining({ command: 'GET', keys, client: 'importer' }));
   expect(document.queues).toMatchObject([{ name: 'orders (billing)', waiting: 1 }]);
   expect(JSON.stringify(document) + sent()).not.toContain('private-value');
   expect((await agent.get('traffic?instance=other:1')).status).toBe(404);

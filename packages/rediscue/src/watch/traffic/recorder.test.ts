@@ -18,7 +18,9 @@ const withKeys: Minute = { ...usual, 'turn-relay': ['keys', 120_000, 54e6] };
 function trafficOf(minute: Minute): Traffic {
   const commands = Object.fromEntries(Object.values(minute).map(([name, calls, micros]) => [name, [calls, micros]]));
   const clients = Object.entries(minute).map(([name, [command]]) => `name=${name} cmd=${command}`);
-  return trafficBetween(reading(0, {}, clients), reading(60, commands as never, clients)) as Traffic;
+  const memory = (bytes: number) => ({ used_memory: bytes, used_memory_dataset: bytes });
+  const before = reading(0, {}, clients, memory(1e8));
+  return trafficBetween(before, reading(60, commands as never, clients, memory('importer' in minute ? 2e8 : 1e8))) as Traffic;
 }
 
 function after(minutes: readonly Minute[], measure: () => Promise<Traffic | null> | null = () => null) {
@@ -52,7 +54,7 @@ test('what was there when the agent started, or an hour ago, is not new', () => 
 test("nobody is named for a fault that traffic doesn't explain, nor from an old window", () => {
   expect(after(five).who().who).toBeNull();
   expect(after([withKeys]).who('latency/disk-sync').who).toBeNull();
-  expect(after([withKeys]).who('memory/near-limit').who).toBeNull();
+  expect(after([{ shop: ['set', 6000, 6000] }]).who('memory/near-limit').who).toBeNull();
   const { clock, who } = after([withKeys]);
   clock.at += 600_000;
   expect(who().who).toBeNull();

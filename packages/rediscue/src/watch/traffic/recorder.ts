@@ -1,8 +1,8 @@
-import type { ClientTraffic, Traffic } from '../../facts/traffic.ts';
+import type { Traffic } from '../../facts/traffic.ts';
 import type { AgentClock } from '../agent/clock.ts';
 import type { Planned } from '../agent/plan.ts';
 import { Onsets } from './onsets.ts';
-import { resourceOf, utcClock, whoUses } from './who.ts';
+import { resourceOf, type Usage, whoUses } from './who.ts';
 import { type TrafficWindow, windowOf } from './window.ts';
 
 interface Options {
@@ -15,7 +15,8 @@ interface Options {
 
 interface Recent {
   onsets: Onsets;
-  last: { window: TrafficWindow; clients: readonly ClientTraffic[] } | null;
+  /** The newest first. A measurement after the fault may show less than the minute before it: no write succeeds. */
+  last: Usage[];
   measuredAt: number;
   isMeasuring: boolean;
 }
@@ -62,8 +63,8 @@ export class TrafficRecorder {
     const recent = servers.map(({ subject }) => this.#of(subject.instance));
     const now = this.#options.clock.now();
     const [who = null] = recent
-      .flatMap(({ last }) => (last !== null && now - last.window.until <= freshMs ? [last] : []))
-      .flatMap(({ window, clients }) => whoUses(resource, window, clients, utcClock) ?? []);
+      .flatMap(({ last }) => last.filter(({ window }) => now - window.until <= freshMs))
+      .flatMap((usage) => whoUses(resource, usage) ?? []);
     return { who, isWaiting: recent.some(({ isMeasuring }) => isMeasuring) };
   }
 
@@ -89,13 +90,13 @@ export class TrafficRecorder {
   #keep(instance: string, traffic: Traffic, until: number): void {
     const recent = this.#of(instance);
     const window = windowOf(instance, until, traffic, (line) => recent.onsets.of(line, traffic));
-    recent.last = { window, clients: traffic.clients ?? [] };
+    recent.last = [{ window, totals: traffic.totals, clients: traffic.clients }, ...recent.last.slice(0, 1)];
     this.#unsaved.push(window);
   }
 
   #of(instance: string): Recent {
     const recent = this.#servers.get(instance) ?? {
-      ...{ onsets: new Onsets(), last: null },
+      ...{ onsets: new Onsets(), last: [] },
       ...{ measuredAt: Number.NEGATIVE_INFINITY, isMeasuring: false },
     };
     this.#servers.set(instance, recent);

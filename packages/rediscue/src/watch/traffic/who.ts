@@ -1,10 +1,10 @@
 import { bytes } from '../../common/bytes.ts';
 import { numberText, shortNumber } from '../../common/number-text.ts';
-import type { ClientTraffic } from '../../facts/traffic.ts';
+import type { Traffic } from '../../facts/traffic.ts';
 import { type Onset, type StoredLine, shortName, type TrafficWindow } from './window.ts';
 
 /** What a fault uses up. */
-export type Resource = 'time' | 'data' | 'buffers' | 'connections';
+type Resource = 'time' | 'data' | 'buffers' | 'connections';
 
 const resources: readonly (readonly [RegExp, Resource])[] = [
   [/^latency\/(?:slow-command|cpu-saturated|busy-command)$/, 'time'],
@@ -22,7 +22,7 @@ const addsData =
 
 /** How a time is written. Messages have the clock of UTC, and pages turn ISO 8601 into the reader's. */
 type Clock = (at: number) => string;
-export const utcClock: Clock = (at) => `${new Date(at).toISOString().slice(11, 16)} UTC`;
+const utcClock: Clock = (at) => `${new Date(at).toISOString().slice(11, 16)} UTC`;
 
 export const onsetText = ({ kind, at }: Onset, clock: Clock): string =>
   `${kind === 'new' ? 'new' : 'up tenfold'} since ${clock(at)}`;
@@ -43,17 +43,21 @@ function mostOf<T>(all: readonly T[], of: (each: T) => number | null): { one: T;
   return one === undefined ? null : { one, share: (of(one) ?? 0) / sum };
 }
 
+export interface Usage extends Pick<Traffic, 'totals' | 'clients'> {
+  window: TrafficWindow;
+}
+
+/** Keys are evicted, or the data grows by a tenth in an hour. Writes that only replace values fill nothing. */
+const isFilling = ({ growthBytes, usedBytes, evictedKeys }: Traffic['totals'], seconds: number): boolean =>
+  Boolean(evictedKeys) || (growthBytes !== null && usedBytes !== null && growthBytes / seconds > usedBytes / 36_000);
+
 /** Who uses most of a resource, as a sentence. Null if nobody stands out: then nobody is named. */
-export function whoUses(
-  resource: Resource,
-  { instance, from, until, lines, micros }: TrafficWindow,
-  clients: readonly ClientTraffic[],
-  clock: Clock,
-): string | null {
+export function whoUses(resource: Resource, { window, totals, clients }: Usage): string | null {
+  const { instance, from, until, lines, micros } = window;
   const seconds = (until - from) / 1000;
   const calls = (line: StoredLine) =>
     `${line.isEstimated ? 'about ' : ''}${shortNumber(line.calls / seconds)} calls a second` +
-    (line.onset === null ? '' : `, ${onsetText(line.onset, clock)}`);
+    (line.onset === null ? '' : `, ${onsetText(line.onset, utcClock)}`);
   if (resource === 'time') {
     const line = lines?.find((each) => (each.micros ?? 0) > (micros ?? 0) / 2);
     const share = (line?.micros ?? 0) / 1e6 / seconds;
@@ -66,12 +70,12 @@ export function whoUses(
     const writes = (lines ?? []).filter(({ command }) => addsData.test(command));
     const hasBytes = writes.every(({ bytesIn }) => bytesIn !== null);
     const most = mostOf(writes, (line) => (hasBytes ? line.bytesIn : line.calls));
-    return most && most.one.calls >= seconds
+    return most && isFilling(totals, seconds)
       ? `Most ${hasBytes ? 'written bytes' : 'writes'} on ${instance} are ${lineText(most.one)}: ${calls(most.one)}.`
       : null;
   }
   const isBuffers = resource === 'buffers';
-  const most = mostOf(clients, (each) => (isBuffers ? each.memoryBytes : each.client.connections));
+  const most = mostOf(clients ?? [], (each) => (isBuffers ? each.memoryBytes : each.client.connections));
   if (most === null) return null;
   const { client, memoryBytes } = most.one;
   const held = isBuffers ? `${bytes(memoryBytes ?? 0)} of buffers` : `${numberText(client.connections)} connections`;
