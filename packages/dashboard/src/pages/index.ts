@@ -1,4 +1,3 @@
-import { TrafficPage } from './traffic/traffic-page.tsx';
 import type { ComponentType } from 'preact';
 import { AlertsPage } from './alerts/alerts-page.tsx';
 import { BackupsPage } from './backups/backups-page.tsx';
@@ -12,6 +11,7 @@ import { RunPage } from './runbooks/run-page.tsx';
 import { RunbooksPage } from './runbooks/runbooks-page.tsx';
 import { ServerPage } from './servers/server-page.tsx';
 import { ServersPage } from './servers/servers-page.tsx';
+import { TrafficPage } from './traffic/traffic-page.tsx';
 
 /** The page of each path. Its named parts become properties. */
 export const pages: readonly (readonly [pattern: string, page: ComponentType<Record<string, string>>])[] = [

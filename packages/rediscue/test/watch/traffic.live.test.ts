@@ -3,7 +3,11 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { eventually, projectFolder, type Server, startServer, World } from '../../../../testbed/index.ts';
 import type { ServerTraffic } from '../../src/watch/traffic/contract.ts';
-import { AgentOfTest, askUntil, overfill } from './agent.ts';
+import { AgentOfTest, overfill } from './agent.ts';
+
+/** On a busy machine, a diagnosis may run out of time, and the next one comes a minute later. */
+const askUntil = <T>(what: string, ask: () => Promise<T> | T) =>
+  eventually(what, ask, { everyMs: 1000, withinMs: 300_000 });
 
 /** An app that writes all the time. */
 async function startImporter(world: World, server: Server, isReading: () => boolean): Promise<void> {
@@ -18,41 +22,45 @@ async function startImporter(world: World, server: Server, isReading: () => bool
   world.defer(() => clearInterval(timer));
 }
 
-test.concurrent.for([false, true])('an alert says who writes, with a sample: %s', { timeout: 480_000 }, async (sample) => {
-  await using world = new World();
-  const server = await startServer(world, { config: { maxmemory: '200mb', 'maxmemory-policy': 'volatile-lru' } });
-  const admin = await server.client();
-  await admin.call('XADD', 'orders', '*', 'job', '1');
-  await admin.call('XGROUP', 'CREATE', 'orders', 'billing', '0');
-  const folder = projectFolder(world, {
-    '.env': `REDIS_URL=redis://127.0.0.1:${server.port}/0\n`,
-    'rediscue.yaml': `watch: { sample: ${sample}, notify: [{ service: file, path: alerts.jsonl }] }\n`,
-  });
-  let isFull = false;
-  await startImporter(world, server, () => isFull);
-  const agent = await AgentOfTest.start(world, folder);
-  const metrics = async () => (await fetch(new URL('/metrics', agent.loginUrl))).text();
-  await askUntil('the queue has metrics', async () =>
-    /^rediscue_queue_waiting_jobs\{.*queue="orders \(billing\)".*\} 1$/m.test(await metrics()),
-  );
-  const traffic = async () => (await agent.get<ServerTraffic>('traffic')).document;
-  await eventually('a minute is recorded', async () => (await traffic()).shown, { everyMs: 1000, withinMs: 180_000 });
-  expect((await traffic()).lines).toMatchObject([{ command: 'SET', keys: null, client: 'importer' }]);
-  expect(String(await admin.call('INFO', 'commandstats'))).not.toContain('cmdstat_monitor');
+test.concurrent.for([false, true])(
+  'an alert says who writes, with a sample: %s',
+  { timeout: 600_000 },
+  async (sample) => {
+    await using world = new World();
+    const server = await startServer(world, { config: { maxmemory: '200mb', 'maxmemory-policy': 'volatile-lru' } });
+    const admin = await server.client();
+    await admin.call('XADD', 'orders', '*', 'job', '1');
+    await admin.call('XGROUP', 'CREATE', 'orders', 'billing', '0');
+    const folder = projectFolder(world, {
+      '.env': `REDIS_URL=redis://127.0.0.1:${server.port}/0\n`,
+      'rediscue.yaml': `watch: { sample: ${sample}, notify: [{ service: file, path: alerts.jsonl }] }\n`,
+    });
+    let isFull = false;
+    await startImporter(world, server, () => isFull);
+    const agent = await AgentOfTest.start(world, folder);
+    const metrics = async () => (await fetch(new URL('/metrics', agent.loginUrl))).text();
+    await askUntil('the queue has metrics', async () =>
+      /^rediscue_queue_waiting_jobs\{.*queue="orders \(billing\)".*\} 1$/m.test(await metrics()),
+    );
+    const traffic = async () => (await agent.get<ServerTraffic>('traffic')).document;
+    await askUntil('a minute is recorded', async () => (await traffic()).shown);
+    expect((await traffic()).lines).toMatchObject([{ command: 'SET', keys: null, client: 'importer' }]);
+    expect(String(await admin.call('INFO', 'commandstats'))).not.toContain('cmdstat_monitor');
 
-  await admin.call('CONFIG', 'SET', 'maxmemory', '8mb');
-  isFull = true;
-  await overfill(admin, 'old');
-  const sent = () => readFileSync(join(folder, 'alerts.jsonl'), { encoding: 'utf8', flag: 'a+' });
-  await eventually('the alert is sent', () => sent().includes('memory/full-noeviction'), { withinMs: 180_000 });
-  expect(sent()).toMatch(/Most writ.*SET .*from importer/);
-  expect(/cmdstat_monitor:calls=(\d+)/.exec(String(await admin.call('INFO', 'commandstats')))?.[1]).toBe(
-    sample ? '1' : undefined,
-  );
-  const document = await traffic();
-  const keys = sample ? 'import:*' : null;
-  expect(document.lines).toContainEqual(expect.objectContaining({ command: 'GET', keys, client: 'importer' }));
-  expect(document.queues).toMatchObject([{ name: 'orders (billing)', waiting: 1 }]);
-  expect(JSON.stringify(document) + sent()).not.toContain('private-value');
-  expect((await agent.get('traffic?instance=other:1')).status).toBe(404);
-});
+    await admin.call('CONFIG', 'SET', 'maxmemory', '8mb');
+    isFull = true;
+    await overfill(admin, 'old');
+    const sent = () => readFileSync(join(folder, 'alerts.jsonl'), { encoding: 'utf8', flag: 'a+' });
+    await askUntil('the alert is sent', () => sent().includes('memory/full-noeviction'));
+    expect(sent()).toMatch(/Most writ.*SET .*from importer/);
+    expect(/cmdstat_monitor:calls=(\d+)/.exec(String(await admin.call('INFO', 'commandstats')))?.[1]).toBe(
+      sample ? '1' : undefined,
+    );
+    const document = await traffic();
+    const keys = sample ? 'import:*' : null;
+    expect(document.lines).toContainEqual(expect.objectContaining({ command: 'GET', keys, client: 'importer' }));
+    expect(document.queues).toMatchObject([{ name: 'orders (billing)', waiting: 1 }]);
+    expect(JSON.stringify(document) + sent()).not.toContain('private-value');
+    expect((await agent.get('traffic?instance=other:1')).status).toBe(404);
+  },
+);

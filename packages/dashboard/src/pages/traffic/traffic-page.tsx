@@ -14,8 +14,11 @@ import { duration, second, time } from '../../parts/time.ts';
 const unknown = '–';
 const number = (value: number | null): string => (value === null ? unknown : shortNumber(value));
 const percent = (share: number): string => (share > 0 && share < 0.01 ? '<1 %' : `${Math.round(share * 100)} %`);
-const micros = (value: number | null): string =>
-  value === null ? unknown : value < 1000 ? `${shortNumber(value)} µs` : `${shortNumber(value / 1000)} ms`;
+
+function micros(value: number | null): string {
+  if (value === null) return unknown;
+  return value < 1000 ? `${shortNumber(value)} µs` : `${shortNumber(value / 1000)} ms`;
+}
 
 /** Which commands and clients take the time of a server, minute by minute, and its queues. */
 export function TrafficPage() {
@@ -38,7 +41,10 @@ export function TrafficPage() {
             <div class="filters sec">
               <label>
                 <span class="sr">Server</span>
-                <select value={instance ?? ''} onChange={({ currentTarget }) => change({ instance: currentTarget.value })}>
+                <select
+                  value={instance ?? ''}
+                  onChange={({ currentTarget }) => change({ instance: currentTarget.value })}
+                >
                   {servers.map((server) => (
                     <option key={server} value={server}>
                       {server}

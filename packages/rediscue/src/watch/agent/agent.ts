@@ -1,7 +1,6 @@
-import { TrafficRecorder } from '../traffic/recorder.ts';
-import type { Traffic } from '../../facts/traffic.ts';
 import { hostname } from 'node:os';
 import type { RediscueError } from '../../common/errors.ts';
+import type { Traffic } from '../../facts/traffic.ts';
 import { ApplicationErrors, type ApplicationState } from '../applications/errors.ts';
 import { watchApplications } from '../applications/index.ts';
 import { connectedTo } from '../clients/connected.ts';
@@ -13,6 +12,7 @@ import { isAnswering } from '../probes/answering.ts';
 import type { ProbeResult } from '../probes/server-probe.ts';
 import { sparing } from '../probes/sparing.ts';
 import type { Incident } from '../store/tables/incidents.ts';
+import { TrafficRecorder } from '../traffic/recorder.ts';
 import { chooseTargets } from './choose-targets.ts';
 import { agentClock, repeat } from './clock.ts';
 import { costText, DiagnosisCommands, perMonth } from './command-cost.ts';
@@ -260,14 +260,23 @@ export class Agent {
   *measured(): Iterable<Observed> {
     for (const { planned, last } of this.#members) {
       const { kind: _, ...labels } = planned.subject;
-      if (last !== null) yield { labels, samples: this.#recorder.exposed(planned, last), at: last.at, countersSince: last.countersSince };
+      if (last !== null)
+        yield {
+          labels,
+          samples: this.#recorder.exposed(planned, last),
+          at: last.at,
+          countersSince: last.countersSince,
+        };
     }
   }
 
   /** Each server under all names that people may give it. */
   *scrapeTargets(): Iterable<ScrapeTarget> {
     for (const { planned, last } of this.#members)
-      yield { names: [planned.subject.instance, ...planned.targets], scrape: () => (last === null ? [] : this.#recorder.exposed(planned, last)) };
+      yield {
+        names: [planned.subject.instance, ...planned.targets],
+        scrape: () => (last === null ? [] : this.#recorder.exposed(planned, last)),
+      };
   }
 
   /** Every server has answered, or failed often enough to say so. */
@@ -331,7 +340,8 @@ export class Agent {
     if (last === null) return;
     this.#hasHeard = true;
     this.#recorder.recordProbe(planned, last, before);
-    if (last.traffic && last.traffic !== before?.traffic) this.#traffic.add(planned.subject.instance, last.traffic, last.at);
+    if (last.traffic && last.traffic !== before?.traffic)
+      this.#traffic.add(planned.subject.instance, last.traffic, last.at);
     if (this.#timers.length > 0) this.#reportCost(member);
     const events = this.#roles.update(planned.subject, before, last);
     for (const event of events) this.#options.store.addEvent(event).catch(() => undefined);

@@ -1,7 +1,7 @@
 import { openServer } from '../../diagnose/probes/open-server.ts';
+import { open } from '../../diagnose/probes/wire/open.ts';
 import { ServerMeter } from '../../diagnose/traffic/server-meter.ts';
 import type { Traffic } from '../../facts/traffic.ts';
-import { open } from '../../diagnose/probes/wire/open.ts';
 import { reachedPort } from '../../redis/target/index.ts';
 import { ServerProbe } from '../probes/server-probe.ts';
 import type { AgentClock } from './clock.ts';

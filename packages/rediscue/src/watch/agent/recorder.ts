@@ -1,4 +1,3 @@
-import { WatchedQueues } from '../traffic/queues.ts';
 import { hostname } from 'node:os';
 import { FirstSeen } from '../clients/first-seen.ts';
 import type { Diagnosis } from '../incidents/index.ts';
@@ -7,6 +6,7 @@ import type { ProbeResult } from '../probes/server-probe.ts';
 import { Series } from '../series/series.ts';
 import type { Store } from '../store/index.ts';
 import type { Subject } from '../subject.ts';
+import { WatchedQueues } from '../traffic/queues.ts';
 import { DiagnosedFacts } from './evidence.ts';
 import { hostSubject, isHostUp } from './hosts.ts';
 import type { Member } from './members.ts';

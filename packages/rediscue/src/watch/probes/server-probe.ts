@@ -1,8 +1,7 @@
-import type { Traffic } from '../../facts/traffic.ts';
-import { TrafficMeter } from './traffic-meter.ts';
 import { ownTime, unanswered } from '../../common/own-time.ts';
 import { pause } from '../../diagnose/probes/wire/stage.ts';
 import { type ServerKind, serverKind } from '../../facts/server-kind.ts';
+import type { Traffic } from '../../facts/traffic.ts';
 import { isErrorOf } from '../../redis/errors/reply.ts';
 import { type Command, ConnectionLost, hasKeyspaceSection, RedisError, type Reply, text } from '../../redis/index.ts';
 import type { Endpoint, Target } from '../../redis/target/index.ts';
@@ -18,6 +17,7 @@ import type { Known } from './questions.ts';
 import { Rights } from './rights.ts';
 import { type Earlier, type ServerState, stateOf, unknownState } from './server-state.ts';
 import { countsCommands, type Routine, sparing } from './sparing.ts';
+import { TrafficMeter } from './traffic-meter.ts';
 
 export interface ProbeResult extends ServerState {
   /** When it began, in ms since 1970. */

@@ -1,4 +1,3 @@
-import { addTraffic, traffic } from './tables/traffic.ts';
 import type { Database } from './sqlite/index.ts';
 import type { Change } from './tables/change.ts';
 import { entries, saveEntry } from './tables/entries.ts';
@@ -7,9 +6,19 @@ import { incidents, saveIncident } from './tables/incidents.ts';
 import { addLogLines, logCauses, logLines } from './tables/logs.ts';
 import { reports, saveReport } from './tables/reports.ts';
 import { runs, saveRun } from './tables/runs.ts';
+import { addTraffic, traffic } from './tables/traffic.ts';
 
 /** What is remembered beside the series, by name: the names are sent between threads. */
-export const changes = { saveIncident, addEvent, replaceEvent, saveReport, saveEntry, saveRun, addLogLines, addTraffic };
+export const changes = {
+  saveIncident,
+  addEvent,
+  replaceEvent,
+  saveReport,
+  saveEntry,
+  saveRun,
+  addLogLines,
+  addTraffic,
+};
 export const queries = { incidents, events, reports, entries, runs, logLines, logCauses, traffic };
 
 type Tail<F> = F extends (database: Database, ...rest: infer Rest) => unknown ? Rest : never;

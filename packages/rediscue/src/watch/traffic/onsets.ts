@@ -50,7 +50,9 @@ export class Onsets {
     const perSecond = (calls * 1000) / Math.max(windowMs, 10_000);
     // An app without a name or a container gets another ID whenever its address changes.
     const isNamed = client !== null && (client.name ?? client.runsIn) !== null;
-    return this.#ofCommand(command, perSecond, this.#until) ?? (isNamed ? this.#ofClient(client.id, this.#until) : null);
+    return (
+      this.#ofCommand(command, perSecond, this.#until) ?? (isNamed ? this.#ofClient(client.id, this.#until) : null)
+    );
   }
 
   #ofCommand(command: string, perSecond: number, from: number): Onset | null {

@@ -14,7 +14,13 @@ const forgotten = queue('mail', { waiting: 900, workers: 0, outPerSecond: 0, gro
 
 function diagnose(watched: WatchedQueues, queues: readonly Queue[] | 'no answer', at = 0) {
   const memory = { usedBytes: null, limitBytes: null, bytesPerSecond: null, keys: null };
-  const value: Queues = { queues: [...(queues === 'no answer' ? [] : queues)], leftOut: 0, isComplete: true, windowMs: 1000, memory };
+  const value: Queues = {
+    queues: [...(queues === 'no answer' ? [] : queues)],
+    leftOut: 0,
+    isComplete: true,
+    windowMs: 1000,
+    memory,
+  };
   const fact = (probe: string) => ({ probe, subject: instance, data: { state: 'ok', value } }) as Evidence;
   const probes = queues === 'no answer' ? ['connect'] : ['keys', ...(queues.length > 0 ? ['queues'] : [])];
   watched.update(probes.map(fact), [instance], at);

@@ -20,7 +20,10 @@ function trafficOf(minute: Minute): Traffic {
   const clients = Object.entries(minute).map(([name, [command]]) => `name=${name} cmd=${command}`);
   const memory = (bytes: number) => ({ used_memory: bytes, used_memory_dataset: bytes });
   const before = reading(0, {}, clients, memory(1e8));
-  return trafficBetween(before, reading(60, commands as never, clients, memory('importer' in minute ? 2e8 : 1e8))) as Traffic;
+  return trafficBetween(
+    before,
+    reading(60, commands as never, clients, memory('importer' in minute ? 2e8 : 1e8)),
+  ) as Traffic;
 }
 
 function after(minutes: readonly Minute[], measure: () => Promise<Traffic | null> | null = () => null) {
@@ -79,7 +82,9 @@ test('a window keeps 20 lines with short names, and the page shows the one that 
   const many = Object.fromEntries(
     Array.from({ length: 40 }, (_, at) => [`${'x'.repeat(at * 10)}app`, [`cmd${at}`, 900, 1000 + at]]),
   ) as Minute;
-  const windows = after([...five, withKeys, many]).recorder.takeUnsaved().toReversed();
+  const windows = after([...five, withKeys, many])
+    .recorder.takeUnsaved()
+    .toReversed();
   expect(windows[0]?.lines).toHaveLength(20);
   expect(JSON.stringify(windows[0]).length).toBeLessThan(7000);
   const at = (time: number) => trafficDocument({ instance, servers: [instance], windows, at: time, queues: null });

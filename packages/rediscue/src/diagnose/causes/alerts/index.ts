@@ -1,4 +1,3 @@
-import { queues } from './rules/queues.ts';
 import type { AlertRule } from './define.ts';
 import { application } from './rules/application.ts';
 import { availability } from './rules/availability.ts';
@@ -7,6 +6,7 @@ import { host } from './rules/host.ts';
 import { latency } from './rules/latency.ts';
 import { memory } from './rules/memory.ts';
 import { persistence } from './rules/persistence.ts';
+import { queues } from './rules/queues.ts';
 import { replication } from './rules/replication.ts';
 import { sentinel } from './rules/sentinel.ts';
 

@@ -1,4 +1,3 @@
-import { ServerTraffic } from '../../traffic/contract.ts';
 import { z } from 'zod';
 import { Report } from '../../../diagnose/report/contract.ts';
 import { RunbooksDocument, RunDocument } from '../../../run/contract.ts';
@@ -12,6 +11,7 @@ import { Overview } from '../../overview/contract.ts';
 import { ProcedureDocument } from '../../procedure/contract.ts';
 import { IncidentReport } from '../../reports/contract.ts';
 import { ServerDetails, Servers } from '../../servers/contract.ts';
+import { ServerTraffic } from '../../traffic/contract.ts';
 import * as contract from './contract.ts';
 import * as requests from './requests.ts';
 

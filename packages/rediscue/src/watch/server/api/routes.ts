@@ -1,4 +1,3 @@
-import { serverTraffic } from './traffic.ts';
 import { readFile } from 'node:fs/promises';
 import { clean } from '../../../common/text/layout.ts';
 import { chartedServer } from '../../charts/subject.ts';
@@ -27,6 +26,7 @@ import { incidentDocument } from './incident-document.ts';
 import { findIncident, incidentStory, keptMs, recentIncidents } from './incidents.ts';
 import { latestOverview } from './overview.ts';
 import { Query } from './query.ts';
+import { serverTraffic } from './traffic.ts';
 import type { Watching } from './watching.ts';
 
 const hourMs = 3_600_000;
@@ -73,7 +73,12 @@ export function apiRoutes(watching: Watching): Route[] {
     get('incidents/:id', [], async (_, { params }) => existing(await findIncident(watching, params.id))),
     get('clients', [], () => clientsDocument(agent)),
     get('traffic', ['instance', 'at'], (query) =>
-      serverTraffic(watching, query.text('instance'), query.text('at') === null ? null : query.time('at', 0), Date.now()),
+      serverTraffic(
+        watching,
+        query.text('instance'),
+        query.text('at') === null ? null : query.time('at', 0),
+        Date.now(),
+      ),
     ),
     get('servers', [], () => serverList(agent, Date.now())),
     get('servers/:instance', [], async (_, { params: { instance = '' } }) => {

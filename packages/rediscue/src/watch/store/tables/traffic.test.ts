@@ -13,7 +13,9 @@ const windowAt = (until: number, instance = 'a:1'): TrafficWindow => ({
   ...{ instance, from: until - 60_000, until, calls: 1, micros: null, sampled: null, lines: [] },
 });
 
-test('the history of an earlier release gets the table, which stays within its rows and days', async ({ onTestFinished }) => {
+test('the history of an earlier release gets the table, which stays within its rows and days', async ({
+  onTestFinished,
+}) => {
   const folder = mkdtempSync(join(tmpdir(), 'rediscue-traffic-'));
   const database = (await loadSqlite(ownEngine))(join(folder, 'watch.db'), () => true);
   onTestFinished(() => {
