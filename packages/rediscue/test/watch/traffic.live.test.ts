@@ -29,8 +29,8 @@ test.concurrent.for([false, true])(
     await using world = new World();
     const server = await startServer(world, { config: { maxmemory: '200mb', 'maxmemory-policy': 'volatile-lru' } });
     const admin = await server.client();
-    await admin.call('XADD', 'orders', '*', 'job', '1');
-    await admin.call('XGROUP', 'CREATE', 'orders', 'billing', '0');
+    await admin.call('SADD', 'queues', 'mail');
+    await admin.call('LPUSH', 'queue:mail', '{"class":"Mail","args":["private-value"]}');
     const folder = projectFolder(world, {
       '.env': `REDIS_URL=redis://127.0.0.1:${server.port}/0\n`,
       'rediscue.yaml': `watch: { sample: ${sample}, notify: [{ service: file, path: alerts.jsonl }] }\n`,
@@ -40,7 +40,7 @@ test.concurrent.for([false, true])(
     const agent = await AgentOfTest.start(world, folder);
     const metrics = async () => (await fetch(new URL('/metrics', agent.loginUrl))).text();
     await askUntil('the queue has metrics', async () =>
-      /^rediscue_queue_waiting_jobs\{.*queue="orders \(billing\)".*\} 1$/m.test(await metrics()),
+      /^rediscue_queue_waiting_jobs\{.*queue="mail".*\} 1$/m.test(await metrics()),
     );
     const traffic = async () => (await agent.get<ServerTraffic>('traffic')).document;
     await askUntil('a minute is recorded', async () => (await traffic()).shown);
@@ -59,7 +59,7 @@ test.concurrent.for([false, true])(
     const document = await traffic();
     const keys = sample ? 'import:*' : null;
     expect(document.lines).toContainEqual(expect.objectContaining({ command: 'GET', keys, client: 'importer' }));
-    expect(document.queues).toMatchObject([{ name: 'orders (billing)', waiting: 1 }]);
+    expect(document.queues).toContainEqual(expect.objectContaining({ name: 'mail', waiting: 1 }));
     expect(JSON.stringify(document) + sent()).not.toContain('private-value');
     expect((await agent.get('traffic?instance=other:1')).status).toBe(404);
   },

@@ -71,6 +71,21 @@ test('the message waits for the diagnosis, and leads with its cause', () => {
   expect(notices[0]?.symptom).toContain('cache');
 });
 
+test('the message waits for the measurement of who is behind it, which is asked for only once', () => {
+  const answers = [
+    { who: null, isWaiting: true },
+    { who: 'KEYS from turn-relay.', isWaiting: false },
+  ];
+  const book = new IncidentBook({ who: () => answers.shift() ?? { who: 'Somebody else.', isWaiting: false } });
+  const busy = alert('processor-full', { group: 'cache', instance: 'cache:6379' }, { wake: 'ticket' });
+  expect(book.update(situation(12_000, [busy])).notices).toEqual([]);
+  expect(book.update(situation(13_000, [busy])).notices).toMatchObject([
+    { event: 'opened', details: ['KEYS from turn-relay.'] },
+  ]);
+  book.update(situation(14_000, [busy]));
+  expect(book.open).toMatchObject([{ details: { who: 'KEYS from turn-relay.' } }]);
+});
+
 test('it does not wait for ever, and an old diagnosis names no cause', () => {
   const book = new IncidentBook();
   const old = diagnosis(1_000, cause('memory/near-limit'));

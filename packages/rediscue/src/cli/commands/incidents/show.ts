@@ -14,8 +14,10 @@ export function openText({ headline, since, next, incident }: Wrong, now: number
   const by = incident && acknowledgerOf(incident)?.name;
   const state = incident?.acknowledged == null ? '' : `, acknowledged${by ? ` by ${clean(by)}` : ''}`;
   const name = incident === null ? '' : `, incident ${incident.id}`;
+  const { who } = (incident?.details ?? {}) as { who?: string };
   return [
     `✖ ${clean(headline)}`,
+    ...(who === undefined ? [] : [`  ${clean(who)}`]),
     `  Since ${dayAndTime(since)} (${duration(now - since)})${name}${state}`,
     ...(incident === null ? [] : peopleText(incident, now, isWatching)),
     ...waitingText(incident),

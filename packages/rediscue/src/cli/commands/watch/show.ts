@@ -23,9 +23,11 @@ export function newsText({ incidents, notices }: News, json: boolean): string {
     return incidents.map((each) => `${JSON.stringify({ event: 'incident', ...incidentDocument(each) })}\n`).join('');
   return notices
     .filter(({ wake }) => wake !== 'log')
-    .map(({ event, at, headline, next }) => {
-      const step = event === 'resolved' ? '' : nextStep(next, '            ');
-      return `${clockTime(at)}  ${beginnings[event] ?? ''}${clean(headline)}\n${step}`;
+    .map(({ event, at, headline, next, details = [] }) => {
+      const indent = '            ';
+      const step = event === 'resolved' ? '' : nextStep(next, indent);
+      const more = details.map((text) => `${indent}${clean(text)}\n`).join('');
+      return `${clockTime(at)}  ${beginnings[event] ?? ''}${clean(headline)}\n${more}${step}`;
     })
     .join('');
 }

@@ -46,7 +46,7 @@ async function recorded(text: string, { project, keep }: Use): Promise<{ evidenc
   using _ = { [Symbol.dispose]: () => store.close() };
   const iso = (ms: number) => new Date(ms).toISOString();
   const windows = store
-    .traffic({ from: at, to: at + longestWindowMs, limit: 20_000 })
+    .traffic({ from: at, to: at + longestWindowMs })
     .filter(({ from }) => from <= at)
     .sort((a, b) => (b.micros ?? 0) - (a.micros ?? 0))
     .map(({ instance, from, until, lines }) => ({

@@ -25,13 +25,16 @@ export function addTraffic(windows: readonly TrafficWindow[], now: number, limit
 interface TrafficQuery {
   instance?: string;
   /** Those that ended between these times. */
-  from: number;
-  to: number;
-  limit: number;
+  from?: number;
+  to?: number;
+  limit?: number;
 }
 
 /** The newest first. */
-export const traffic = (database: Database, { instance, from, to, limit }: TrafficQuery): TrafficWindow[] =>
+export const traffic = (
+  database: Database,
+  { instance, from = 0, to = Number.MAX_SAFE_INTEGER, limit = usualLimit }: TrafficQuery = {},
+): TrafficWindow[] =>
   database
     .all<{ content: string }>(
       `SELECT content FROM traffic WHERE until BETWEEN ? AND ? AND (? IS NULL OR instance = ?)
