@@ -53,12 +53,16 @@ test.concurrent.for([false, true])(
     const sent = () => readFileSync(join(folder, 'alerts.jsonl'), { encoding: 'utf8', flag: 'a+' });
     await askUntil('the alert is sent', () => sent().includes('memory/full-noeviction'));
     expect(sent()).toMatch(/Most writ.*SET .*from importer/);
-    expect(/cmdstat_monitor:calls=(\d+)/.exec(String(await admin.call('INFO', 'commandstats')))?.[1]).toBe(
-      sample ? '1' : undefined,
-    );
-    const document = await traffic();
     const keys = sample ? 'import:*' : null;
-    expect(document.lines).toContainEqual(expect.objectContaining({ command: 'GET', keys, client: 'importer' }));
+    const document = await askUntil('the reads since the alert are shown', async () => {
+      const { until = '0s' } = (await traffic()).windows.find(({ isSample }) => isSample) ?? {};
+      const found = sample ? (await agent.get<ServerTraffic>(`traffic?at=${until}`)).document : await traffic();
+      return (
+        found.lines.some((line) => line.command === 'GET' && line.keys === keys && line.client === 'importer') && found
+      );
+    });
+    const samples = /cmdstat_monitor:calls=(\d+)/.exec(String(await admin.call('INFO', 'commandstats')))?.[1];
+    expect(samples).toBe(sample ? '1' : undefined);
     expect(document.queues).toContainEqual(expect.objectContaining({ name: 'mail', waiting: 1 }));
     expect(JSON.stringify(document) + sent()).not.toContain('private-value');
     expect((await agent.get('traffic?instance=other:1')).status).toBe(404);

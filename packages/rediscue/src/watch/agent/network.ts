@@ -19,8 +19,8 @@ export interface Network {
 }
 
 const limitMs = 1000;
-/** A message waits for the measurement. */
-const measuring = { windowMs: 1000, withinMs: 5000 };
+/** A message waits for the measurement, so its window is short. */
+const measuring = { windowMs: 1000, withinMs: 30_000 };
 
 export const network: Network = {
   probeOf: ({ endpoint, target, isSentinel }, { now }, savesCommands = true) =>

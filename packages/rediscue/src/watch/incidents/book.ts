@@ -201,8 +201,8 @@ export class IncidentBook {
     // The first message keeps its words: a later diagnosis of a dead server sees less.
     const { headline, next } = isSame ? { headline: before.headline, next: known.next } : described;
     const isLate = at - each.since >= patienceFor(each, situation);
-    // Only a message is worth a measurement.
-    const isDue = each.wake !== 'log' && eventOf(each, before, at) !== null;
+    // Only a new message is worth a measurement.
+    const isDue = each.wake !== 'log' && (eventOf(each, before, at) ?? 'reminder') !== 'reminder';
     const traffic = isDue ? this.#who?.(cause ?? each.cause, each.servers) : undefined;
     const who = traffic?.who ?? known?.who;
     const isReady = (isExplained || isLate) && !traffic?.isWaiting;
@@ -252,7 +252,9 @@ export class IncidentBook {
   notice(incident: Incident, event: Notice['event'], at: number): Notice {
     const { id, severity, wake, opened, headline, subject, group, cause, rule } = incident;
     const { symptom, value, limit, next, affected, groups, who } = detailsOf(incident);
-    const more = { ...(groups && { groups }), ...(who && event !== 'resolved' && { details: [who] }) };
+    // Hours later, it may no longer be true.
+    const isNews = event === 'opened' || event === 'worse';
+    const more = { ...(groups && { groups }), ...(who && isNews && { details: [who] }) };
     const about = { incident: id, event, severity, wake, at, since: opened, headline, symptom, subject, group };
     return { ...about, cause, rule, value, limit, next, link: this.#link(id), affected, ...more };
   }

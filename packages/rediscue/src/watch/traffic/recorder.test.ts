@@ -74,6 +74,10 @@ test('a message waits for one measurement, also if that fails', async () => {
     await expect.poll(() => who().isWaiting).toBe(false);
     expect(count).toBe(1);
   }
+  const hanging = after(five, () => new Promise(() => undefined));
+  expect(hanging.who().isWaiting).toBe(true);
+  hanging.clock.at += 4000;
+  expect(hanging.who().isWaiting).toBe(false);
   const { who } = after(five, async () => trafficOf(withKeys));
   await expect.poll(() => who().who).toContain('new since 14:02 UTC');
 });

@@ -24,6 +24,8 @@ interface Recent {
 /** Several alerts of one fault share a measurement, and an alert that flaps doesn't repeat it. */
 const measureEveryMs = 5 * 60_000;
 const maxAtOnce = 3;
+/** A server in trouble may answer slowly, and its message must not wait for that. */
+const patienceMs = 4_000;
 /** An older window may not show the fault. */
 const freshMs = 90_000;
 
@@ -65,7 +67,10 @@ export class TrafficRecorder {
     const [who = null] = recent
       .flatMap(({ last }) => last.filter(({ window }) => now - window.until <= freshMs))
       .flatMap((usage) => whoUses(resource, usage) ?? []);
-    return { who, isWaiting: recent.some(({ isMeasuring }) => isMeasuring) };
+    return {
+      who,
+      isWaiting: recent.some(({ isMeasuring, measuredAt }) => isMeasuring && now - measuredAt < patienceMs),
+    };
   }
 
   #measure(server: Planned): void {
