@@ -102,6 +102,7 @@ export class Agent {
     this.#traffic = new TrafficRecorder({
       clock,
       measure: (server) => this.#measure(server),
+      isReplica: ({ subject }) => this.#members.of(subject.instance)?.last?.role === 'replica',
       onMeasured: () => this.#isStopped || this.#judge(),
     });
     this.#incidents = new IncidentDesk({

@@ -203,7 +203,7 @@ export class IncidentBook {
     const isLate = at - each.since >= patienceFor(each, situation);
     // Only a new message is worth a measurement.
     const isDue = each.wake !== 'log' && (eventOf(each, before, at) ?? 'reminder') !== 'reminder';
-    const traffic = isDue ? this.#who?.(cause ?? each.cause, each.servers) : undefined;
+    const traffic = isDue ? this.#who?.(cause ?? each.cause, affectedBy(each)) : undefined;
     const who = traffic?.who ?? known?.who;
     const isReady = (isExplained || isLate) && !traffic?.isWaiting;
     if (!isExplained && !isLate) news.isWaiting = true;
@@ -259,6 +259,10 @@ export class IncidentBook {
     return { ...about, cause, rule, value, limit, next, link: this.#link(id), affected, ...more };
   }
 }
+
+/** A diagnosis names no servers, and means its whole group. */
+const affectedBy = ({ servers, affected }: Case): Planned[] =>
+  servers.filter(({ isSentinel, subject }) => !isSentinel && (affected.length === 0 || affected.includes(subject.instance)));
 
 const patienceFor = ({ since }: Case, { diagnosis, isDiagnosing }: Situation): number =>
   isDiagnosing && (diagnosis?.at ?? 0) < since ? longPatienceMs : patienceMs;

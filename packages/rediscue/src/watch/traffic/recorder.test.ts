@@ -28,7 +28,7 @@ function trafficOf(minute: Minute): Traffic {
 
 function after(minutes: readonly Minute[], measure: () => Promise<Traffic | null> | null = () => null) {
   const clock = { at: start, now: () => clock.at };
-  const recorder = new TrafficRecorder({ clock, measure, onMeasured: () => undefined });
+  const recorder = new TrafficRecorder({ clock, measure, isReplica: (each) => each !== server, onMeasured: () => undefined });
   for (const minute of minutes) {
     clock.at += 60_000;
     recorder.add(instance, trafficOf(minute), clock.at);
@@ -58,6 +58,9 @@ test("nobody is named for a fault that traffic doesn't explain, nor from an old 
   expect(after(five).who().who).toBeNull();
   expect(after([withKeys]).who('latency/disk-sync').who).toBeNull();
   expect(after([{ shop: ['set', 6000, 6000] }]).who('memory/near-limit').who).toBeNull();
+  const filled = after([{ importer: ['set', 6000, 6000] }]);
+  expect(filled.who('memory/near-limit').who).toContain('importer');
+  expect(filled.recorder.who('memory/near-limit', [{ ...server }]).who, 'as a replica').toBeNull();
   const { clock, who } = after([withKeys]);
   clock.at += 600_000;
   expect(who().who).toBeNull();

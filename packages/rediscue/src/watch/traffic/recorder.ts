@@ -9,6 +9,7 @@ interface Options {
   clock: Pick<AgentClock, 'now'>;
   /** Measures a server now, for a second or two. Null instead of a promise: that server must not be asked. */
   measure(server: Planned): Promise<Traffic | null> | null;
+  isReplica(server: Planned): boolean;
   /** A measurement has ended, so a message that waited for it can go out. */
   onMeasured(): void;
 }
@@ -58,9 +59,11 @@ export class TrafficRecorder {
   }
 
   /** Who is behind a fault of these servers. The first call measures them, and `isWaiting` until that is done. */
-  who(cause: string | null, servers: readonly Planned[]): { who: string | null; isWaiting: boolean } {
+  who(cause: string | null, all: readonly Planned[]): { who: string | null; isWaiting: boolean } {
     const resource = resourceOf(cause);
     if (resource === null) return { who: null, isWaiting: false };
+    // A replica's writes are those of its primary.
+    const servers = all.filter((server) => resource !== 'data' || !this.#options.isReplica(server));
     for (const server of servers.slice(0, maxAtOnce)) this.#measure(server);
     const recent = servers.map(({ subject }) => this.#of(subject.instance));
     const now = this.#options.clock.now();

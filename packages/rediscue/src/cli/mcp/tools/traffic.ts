@@ -24,12 +24,13 @@ export default defineTool({
       options: { 'no-sample': true },
       arguments: target === undefined ? [] : [await use.targetNamed(target)],
     });
-    const { servers: _, lines, ...others } = document;
+    const { servers, lines, ...others } = document;
     const top = lines.slice(0, shownLines).map(({ command, keys, client, calls, micros, bytesOut, estimated }) => ({
       ...{ command, keys, client: client?.label ?? null, calls: Math.round(calls) },
       ...{ micros: micros && Math.round(micros), bytesOut: bytesOut && Math.round(bytesOut), estimated },
     }));
-    return { evidence: id, data: { ...others, lines: top } };
+    const queues = servers.flatMap((server) => server.queues?.queues ?? []).slice(0, shownLines);
+    return { evidence: id, data: { ...others, lines: top, queues } };
   },
 });
 
