@@ -57,9 +57,10 @@ test.concurrent.for([false, true])(
     const document = await askUntil('the reads since the alert are shown', async () => {
       const { until = '0s' } = (await traffic()).windows.find(({ isSample }) => isSample) ?? {};
       const found = sample ? (await agent.get<ServerTraffic>(`traffic?at=${until}`)).document : await traffic();
-      return (
-        found.lines.some((line) => line.command === 'GET' && line.keys === keys && line.client === 'importer') && found
+      const isShown = found.lines.some(
+        (line) => line.command === 'GET' && line.keys === keys && line.client === 'importer',
       );
+      return isShown ? found : undefined;
     });
     const samples = /cmdstat_monitor:calls=(\d+)/.exec(String(await admin.call('INFO', 'commandstats')))?.[1];
     expect(samples).toBe(sample ? '1' : undefined);

@@ -262,7 +262,9 @@ export class IncidentBook {
 
 /** A diagnosis names no servers, and means its whole group. */
 const affectedBy = ({ servers, affected }: Case): Planned[] =>
-  servers.filter(({ isSentinel, subject }) => !isSentinel && (affected.length === 0 || affected.includes(subject.instance)));
+  servers.filter(
+    ({ isSentinel, subject }) => !isSentinel && (affected.length === 0 || affected.includes(subject.instance)),
+  );
 
 const patienceFor = ({ since }: Case, { diagnosis, isDiagnosing }: Situation): number =>
   isDiagnosing && (diagnosis?.at ?? 0) < since ? longPatienceMs : patienceMs;

@@ -28,7 +28,12 @@ function trafficOf(minute: Minute): Traffic {
 
 function after(minutes: readonly Minute[], measure: () => Promise<Traffic | null> | null = () => null) {
   const clock = { at: start, now: () => clock.at };
-  const recorder = new TrafficRecorder({ clock, measure, isReplica: (each) => each !== server, onMeasured: () => undefined });
+  const recorder = new TrafficRecorder({
+    clock,
+    measure,
+    isReplica: (each) => each !== server,
+    onMeasured: () => undefined,
+  });
   for (const minute of minutes) {
     clock.at += 60_000;
     recorder.add(instance, trafficOf(minute), clock.at);
