@@ -63,6 +63,8 @@ modules() {
 # Prints the rendered configuration, with this server's addresses and password.
 configuration() {
   secret_of replication
+  # This name tells Rediscue that CONFIG REWRITE only lasts until the next start.
+  echo 'syslog-ident rediscue-rendered'
   cat "$REDISCUE_CONFIG/redis.conf" || return
   modules
   listening
