@@ -3,13 +3,14 @@ import { type FactsOfServer, neverAnswered, stoppedAnswering } from '../facts/ti
 import type { Endpoint, Target } from '../redis/target/types.ts';
 import { recordApplicationView } from './application-view.ts';
 import type { ProbeContext } from './probes/context.ts';
-import type { HostProbe, Reached } from './probes/interface.ts';
+import type { CompareReadings, HostProbe, Reached } from './probes/interface.ts';
 import type { Consumers } from './probes/machine.ts';
 import { probeServer } from './probes/server/index.ts';
 import { noteStall, provesNothing } from './probes/stall.ts';
 import { probeWire } from './probes/wire/index.ts';
 import { answerMs } from './probes/wire/stage.ts';
 import type { Run } from './run.ts';
+import { sampleFor } from './sampled-traffic.ts';
 import { trafficBetween } from './traffic/between.ts';
 import { probeQueues } from './traffic/queues/probe.ts';
 
@@ -98,8 +99,12 @@ async function inspect(
   try {
     // Of a shadow it only matters whether it works; a Sentinel has to be asked for the server behind it.
     const isAsked = reached.connection !== null && (!isShadow || reached.speaks === 'sentinel');
+    const isSampled = isAsked && reached.speaks === 'data' && context.options.sample === true;
+    // The sample comes first, so that the rates don't measure what MONITOR costs.
+    const sampled = isSampled && { sightings: await sampleFor(endpoint, target, context) };
+    const compare: CompareReadings = (before, after, own) => trafficBetween(before, after, { ...own, ...sampled });
     const asking = (
-      isAsked ? probeServer(endpoint, target, reached, context, probeQueues, trafficBetween) : Promise.resolve()
+      isAsked ? probeServer(endpoint, target, reached, context, probeQueues, compare) : Promise.resolve()
     ).then(onAnswered);
     // The window of the rates begins with the first INFO: what holds this thread waits until it has.
     if (isAsked) await Promise.race([asking, context.known('info', endpoint.subject, target.fact.name, 100)]);

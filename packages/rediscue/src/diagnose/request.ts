@@ -21,6 +21,8 @@ export interface DiagnoseRequest {
   project: string;
   budgetMs: number;
   windowMs: number;
+  /** Whether a short sample of commands may be taken with MONITOR. */
+  sample?: boolean;
   /** Whether one short-lived key of our own may be written. */
   write: boolean;
   environment: Readonly<Record<string, string | undefined>>;

@@ -13,7 +13,7 @@ import { costOf, sum } from './traffic/bytes.ts';
 import { containerNames, hostNamer, podNames } from './traffic/host-names.ts';
 import { QueueMeter } from './traffic/queues/meter.ts';
 import { ServerMeter } from './traffic/server-meter.ts';
-import { type DataServers, dataServersOf } from './traffic/servers.ts';
+import { type DataServers, dataServersOf, patiently } from './traffic/servers.ts';
 import { type Harm, harmIn, type JudgedWindow } from './traffic-harm.ts';
 
 export interface TopRequest {
@@ -89,7 +89,7 @@ export class TargetMeter implements Disposable {
       });
     });
     this.#meters = endpoints.slice(0, maxServers).map((endpoint) => {
-      const open = async () => (await openServer(endpoint, target, signal)).connection;
+      const open = async () => (await patiently(() => openServer(endpoint, target, signal))).connection;
       return {
         endpoint,
         meter: new ServerMeter({ server: endpoint.subject, open, sample, hotKeys: true, nameHosts, signal }),

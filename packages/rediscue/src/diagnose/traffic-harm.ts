@@ -3,7 +3,9 @@ import type { Queues } from '../facts/queues.ts';
 import { factWithoutTokens } from '../facts/without-tokens.ts';
 import type { Target } from '../redis/target/index.ts';
 import type { Cause, Severity } from './causes/define.ts';
+import busyCommand from './causes/latency/busy-command.ts';
 import cpuSaturated from './causes/latency/cpu-saturated.ts';
+import largeReplies from './causes/latency/large-replies.ts';
 import slowCommand from './causes/latency/slow-command.ts';
 import backlog from './causes/queue/backlog.ts';
 import jobsPileUp from './causes/queue/jobs-pile-up.ts';
@@ -25,7 +27,7 @@ export interface Harm {
 export type JudgedWindow = Measured & { queues?: Queues | null };
 
 /** The causes that are about what clients do, and need no more than one window. */
-const causes = [cpuSaturated, slowCommand, noWorker, backlog, unacknowledged, jobsPileUp] as Cause[];
+const causes = [busyCommand, cpuSaturated, largeReplies, slowCommand, noWorker, backlog, unacknowledged, jobsPileUp] as Cause[];
 
 /** Judges the windows of a target's servers by the rules of `diagnose`. Pure, but for the time. */
 export function harmIn({ fact: target }: Target, windows: ReadonlyMap<string, JudgedWindow>): Harm[] {

@@ -38,7 +38,7 @@ export async function takeSample(
   const socket = connection.release();
   const lines: Line[] = [];
   const sample: Sample = { commands: [], refusal: null, ms: 0, receivedBytes: 0, stoppedBy: 'closed' };
-  const began = performance.now();
+  let began = performance.now();
   const { promise, resolve } = Promise.withResolvers<void>();
   let isOver = false;
   const stop = (by: Sample['stoppedBy']) => {
@@ -49,11 +49,20 @@ export async function takeSample(
     resolve();
   };
   const close = () => stop('closed');
-  const timer = setTimeout(() => stop('time'), Math.min(limits.ms, longestMs));
+  const stopAfter = (ms: number) => setTimeout(() => stop('time'), Math.min(ms, longestMs));
+  let timer = stopAfter(longestMs);
+  let hasBegun = false;
   signal.addEventListener('abort', close);
   for (const event of ['error', 'close']) socket.on(event, close);
   const splitter = new LineSplitter((line) => {
-    if (isOver || line.text === '+OK') return;
+    if (isOver) return;
+    if (!hasBegun) {
+      // A busy server may take long to get to our command. The sample's time begins then.
+      [hasBegun, began] = [true, performance.now()];
+      clearTimeout(timer);
+      timer = stopAfter(limits.ms);
+    }
+    if (line.text === '+OK') return;
     if (line.text.startsWith('-')) {
       sample.refusal = line.text.slice(1, longestWord);
       return close();

@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
 import {
@@ -161,6 +163,32 @@ test('a slow command is harm, and a full server gets no sample', { timeout }, as
   const { status, stdout } = await runCommand(world, ['top', urlOf(server), '--once', '--window', '1s']);
   expect([status, stdout]).toEqual([1, expect.stringMatching(/^! .*EVAL.*batch.*nearly\s+full/s)]);
   expect(await callsOf(server, 'monitor')).toBeUndefined();
+});
+
+test('diagnose takes the same sample, but only with --sample', { timeout }, async () => {
+  await using world = new World();
+  const server = await startServer(world, { config: quiet });
+  await keepSending(world, server, 'login', () => ['SET', 'sess:9f8b2c4d6e1a3b5c7d9e0f12', 'private-value']);
+  const file = join(world.folder, 'facts.json');
+  const savedFacts = async (...options: string[]) => {
+    await runCommand(world, [
+      'diagnose',
+      urlOf(server),
+      '--window',
+      '1s',
+      '--budget',
+      '60s',
+      '--save-facts',
+      file,
+      ...options,
+    ]);
+    return readFileSync(file, 'utf8');
+  };
+  await savedFacts();
+  expect(await callsOf(server, 'monitor')).toBeUndefined();
+  const text = await savedFacts('--sample');
+  expect(text).not.toMatch(/9f8b2c4d|private-value/);
+  expect(text).toMatch(/"command": ?"SET",\s*"keys": ?"sess:\*"/);
 });
 
 test('a user with few rights gets what is allowed, and learns what is missing', { timeout }, async () => {

@@ -26,6 +26,8 @@ export interface ProbeOptions {
   budgetMs: number;
   /** How long counters are observed to measure rates. */
   windowMs: number;
+  /** Whether a short sample of commands may be taken with MONITOR. */
+  sample?: boolean;
   /** Whether a test key may be written. */
   write: boolean;
   /** The project's folder, which may also have configurations and logs. */

@@ -1,3 +1,4 @@
+import { isRediscueError } from '../../common/errors.ts';
 import { isOwnMachine } from '../../common/own-machine.ts';
 import {
   type Connection,
@@ -21,7 +22,7 @@ export interface DataServers {
 
 /** The servers of a target that hold data: one with its replicas, a Sentinel's group, or all nodes of a cluster. */
 export async function dataServersOf(target: Target, signal: AbortSignal): Promise<DataServers> {
-  const entry = await openAny(target, signal);
+  const entry = await patiently(() => openAny(target, signal));
   try {
     return { endpoints: await announcedBy(entry, target, signal), sent: entry.connection.commands };
   } finally {
@@ -64,3 +65,21 @@ const asker =
       signal.throwIfAborted();
       return null;
     });
+
+/** Connecting takes many round trips, and a saturated server may be late for any of them. */
+const attempts = 3;
+/** A refusal comes sooner. */
+const lateMs = 500;
+
+/** Tries again while the server is there but too slow. */
+export async function patiently<T>(open: () => Promise<T>): Promise<T> {
+  for (let attempt = 1; ; attempt++) {
+    const began = performance.now();
+    try {
+      return await open();
+    } catch (error) {
+      const wasLate = isRediscueError(error) && error.code === 'server/unusable' && performance.now() - began >= lateMs;
+      if (!wasLate || attempt === attempts) throw error;
+    }
+  }
+}

@@ -26,6 +26,12 @@ export const options = {
     example: '200ms',
     what: 'Measure rates over this time. Default: 200ms.',
   },
+  sample: {
+    type: 'boolean',
+    what:
+      'Also name the keys of busy commands, from a sample with MONITOR of at most 1,000 commands, 1 MiB or 2 ' +
+      'seconds. No value is kept.',
+  },
   ...reportOptions,
   output: {
     type: 'string',

@@ -48,6 +48,7 @@ export async function requestOf(
     project,
     budgetMs: spentMs < 50 ? budgetMs : budgetMs - spentMs,
     windowMs,
+    ...(options.sample && { sample: true }),
     write: write && config?.settings.diagnose?.write !== false,
     environment,
     config,
@@ -80,6 +81,7 @@ function refuseBesideFacts(targets: readonly string[], options: DiagnoseCall['op
   if (targets.length > 0) refuse('TARGET', '--facts contacts nothing.');
   if (options.log !== undefined) refuse('--log', 'Saved facts include the log of that time.');
   if (options['cloud-facts'].length > 0) refuse('--cloud-facts', 'Saved facts include the cloud facts of that time.');
+  if (options.sample) refuse('--sample', '--facts contacts nothing.');
   if (options.cloud.length > 0) refuse('--cloud', '--facts contacts nothing.');
   if (options.context !== undefined || options.namespace !== undefined)
     refuse('--context', '--facts contacts nothing.');

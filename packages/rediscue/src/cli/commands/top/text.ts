@@ -231,9 +231,16 @@ function notesOf({ servers, lines, notChecked, billed, findings }: TopDocument):
   ];
 }
 
+/** HOTKEYS also lists keys that it met once by chance. */
+const hotShare = 0.25;
+
 const hotKeysOf = (servers: readonly Server[]): string[] =>
   servers
-    .flatMap(({ hotKeys }) => hotKeys ?? [])
+    .flatMap(({ hotKeys, traffic }) => {
+      const { commandMicros, bytesIn, bytesOut } = traffic?.totals ?? {};
+      const all = (commandMicros ?? 0) + ((bytesIn ?? 0) + (bytesOut ?? 0)) / 1000;
+      return (hotKeys ?? []).filter(({ micros, bytes: sent }) => (micros ?? 0) + (sent ?? 0) / 1000 >= all * hotShare);
+    })
     .sort((a, b) => (b.micros ?? 0) + (b.bytes ?? 0) / 1000 - (a.micros ?? 0) - (a.bytes ?? 0) / 1000)
     .slice(0, 3)
     .map(({ key }) => key);
