@@ -27,7 +27,16 @@ export interface Harm {
 export type JudgedWindow = Measured & { queues?: Queues | null };
 
 /** The causes that are about what clients do, and need no more than one window. */
-const causes = [busyCommand, cpuSaturated, largeReplies, slowCommand, noWorker, backlog, unacknowledged, jobsPileUp] as Cause[];
+const causes = [
+  busyCommand,
+  cpuSaturated,
+  largeReplies,
+  slowCommand,
+  noWorker,
+  backlog,
+  unacknowledged,
+  jobsPileUp,
+] as Cause[];
 
 /** Judges the windows of a target's servers by the rules of `diagnose`. Pure, but for the time. */
 export function harmIn({ fact: target }: Target, windows: ReadonlyMap<string, JudgedWindow>): Harm[] {

@@ -54,7 +54,10 @@ test('it ends at the first limit: commands, bytes or time', async () => {
     stoppedBy: 'bytes',
     commands: [{ words: ['set', 'big'] }],
   });
-  expect(await sampleOf([Buffer.from('+OK\r\n')], { ms: 1, ends: false })).toMatchObject({ stoppedBy: 'time', commands: [] });
+  expect(await sampleOf([Buffer.from('+OK\r\n')], { ms: 1, ends: false })).toMatchObject({
+    stoppedBy: 'time',
+    commands: [],
+  });
 });
 
 test('a refusal is kept', async () => {

@@ -7,11 +7,11 @@ export { parseClusterNodes } from './cluster-nodes.ts';
 export { parseClusterShards } from './cluster-shards.ts';
 export { parseClusterSlots, type SlotRange } from './cluster-slots.ts';
 export { parseCommandCategories } from './command-info.ts';
-export { type NamedCommand, nameCommand } from './command-name.ts';
+export { nameCommand } from './command-name.ts';
 export { type CommandEntry, parseCommandTable } from './command-table.ts';
 export { isSecretSetting, parseConfig } from './config-reply.ts';
 export { parseFunctionStats } from './function-stats.ts';
-export { type HotKeys, parseHotKeys } from './hot-keys.ts';
+export { parseHotKeys } from './hot-keys.ts';
 export {
   type InfoReplica,
   infoParts,

@@ -53,7 +53,7 @@ async function withProgress<T>(world: World, work: Promise<T>): Promise<T> {
 }
 
 /** The view after a key. */
-export function pressed(key: string, view: View, document: TopDocument): View {
+function pressed(key: string, view: View, document: TopDocument): View {
   const { live } = view;
   if (live === undefined) return view;
   if (live.opened !== null)

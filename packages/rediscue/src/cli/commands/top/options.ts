@@ -1,7 +1,7 @@
 import type { Options } from '../../command.ts';
 import { contextOptions } from '../../context-option.ts';
 
-export const orders = ['cost', 'time', 'calls', 'bytes', 'growth'] as const;
+const orders = ['cost', 'time', 'calls', 'bytes', 'growth'] as const;
 export type Order = (typeof orders)[number];
 
 export const options = {

@@ -79,6 +79,7 @@ const ofDiagnosis = {
   budget: undefined,
   window: undefined,
   json: false,
+  sample: false,
   format: undefined,
   output: undefined,
   'save-facts': undefined,
