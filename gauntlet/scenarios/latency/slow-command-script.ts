@@ -14,7 +14,7 @@ export default scenario({
       targets: [`redis://127.0.0.1:${server.port}`],
       expect: {
         root: 'latency/slow-command',
-        says: ['EVAL', /for \d{3,} ms/, 'bounded work'],
+        says: ['EVAL', /for \d{3,} ms/, 'less in each call'],
         never: ['process/busy-script'],
       },
       heal: () => client.call('SLOWLOG', 'RESET'),

@@ -1,8 +1,8 @@
 import type { RootCause } from '../diagnose/report/contract.ts';
 import type { Check } from './check.ts';
 
-/** Causes that say nothing about whether the app works: `rediscue audit` and `diagnose` report them. */
-export const unrelated: readonly string[] = ['backup/*', 'delivery/*', 'host/*', 'security/*'];
+/** Causes that say nothing about whether the app can use Redis: `rediscue audit` and `diagnose` report them. */
+export const unrelated: readonly string[] = ['backup/*', 'delivery/*', 'host/*', 'queue/*', 'security/*'];
 
 /**
  * The check that a root cause belongs to: the one that names its code, or else the one that names its family. Null for

@@ -21,7 +21,7 @@ export async function startHotKeys(
   const [reply] = await session.ask([['HOTKEYS', 'GET']]);
   const run = reply === undefined ? undefined : parseHotKeys(reply);
   if (run === undefined) return false;
-  const now = (infoNumber(info, 'server_time_usec') ?? 0) / 1000;
+  const now = (infoNumber(info, 'server_time_usec') ?? Date.now() * 1000) / 1000;
   if (
     run !== null &&
     run.ratio !== hotKeysRatio &&

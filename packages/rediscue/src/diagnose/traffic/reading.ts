@@ -46,8 +46,8 @@ export function windowMsOf(before: Reading, after: Reading): number {
 export function wasReset(before: Reading, after: Reading): boolean {
   const [first, second] = [before.info.get('run_id'), after.info.get('run_id')];
   if (first !== undefined && second !== undefined && first !== second) return true;
-  const field = 'total_commands_processed';
-  return (infoNumber(after.info, field) ?? Number.POSITIVE_INFINITY) < (infoNumber(before.info, field) ?? 0);
+  const [earlier, later] = [before, after].map(({ info }) => infoNumber(info, 'total_commands_processed'));
+  return earlier !== undefined && later !== undefined && later < earlier;
 }
 
 /** The commands that ran between two readings, the most expensive first. Null without INFO commandstats. */

@@ -44,7 +44,8 @@ export async function sampleTraffic(
 }
 
 function riskOfSample(info: ReadonlyMap<string, string>): string | null {
-  if ((infoNumber(info, 'instantaneous_input_kbps') ?? 0) * 1024 > maxSampledBytesPerSecond)
+  const inputKibibytes = infoNumber(info, 'instantaneous_input_kbps');
+  if (inputKibibytes !== undefined && inputKibibytes * 1024 > maxSampledBytesPerSecond)
     return 'MONITOR would have to copy more than 64 MiB a second';
   const { usedBytes, limitBytes, isQuota } = dataSizeIn(info);
   const isFull = !isQuota && limitBytes && usedBytes !== undefined && limitBytes - usedBytes < sampleRoomBytes;

@@ -91,7 +91,8 @@ export class ServerMeter implements Disposable {
     const sample = this.#options.sample
       ? await sampleTraffic(session, this.info, (windowMs * 2) / 3, notChecked)
       : null;
-    const listPauseMs = (infoNumber(this.info, 'connected_clients') ?? 0) * listPauseMsPerClient;
+    const clients = infoNumber(this.info, 'connected_clients');
+    const listPauseMs = clients === undefined ? 0 : clients * listPauseMsPerClient;
     const earlier = this.#last;
     if (earlier !== null)
       await sleep(Math.max(0, earlier.atMs + listPauseMs - windowMs - performance.now()), undefined, { signal });

@@ -106,6 +106,11 @@ export function culpritFix(at: EndpointView, culprit: Culprit | null): Action {
       'Find the hot key or hash tag of this shard, and spread it over several keys, cache it in the application, or ' +
         'wait between retries. More shards will not help',
     );
+  if (culprit !== null && culprit.timeShare >= 0.9)
+    return fix(
+      `Send ${culprit.command} less often: look for a loop that polls or retries without a pause. If all of these ` +
+        'calls are needed, spread the data over several servers',
+    );
   return fix(
     'Give the server less to do: send commands in batches, read from replicas, or spread the data over ' +
       'several servers',

@@ -74,7 +74,8 @@ export default defineCause({
   detect: (at) => {
     const [burst, next] = [burstNow(at), nextBurst(at)];
     if (burst === null && next === null) return null;
-    const ranOut = `it ran out of time for that ${numberText(at.infoNumber(timeCap) ?? 0)} times since its start`;
+    const times = at.infoNumber(timeCap);
+    const ranOut = times ? `it ran out of time for that ${numberText(times)} times since its start` : 'one is ahead';
     return {
       summary: `${at.subject} removes expired keys in bursts: ${burst ?? ranOut}.${next ?? ''}`,
       evidence: ['rates', 'latency', 'info', next !== null && 'keys'],

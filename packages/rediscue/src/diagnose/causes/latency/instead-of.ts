@@ -6,6 +6,10 @@ const better: Readonly<Record<string, string>> = {
   hkeys: 'HSCAN',
   hvals: 'HSCAN',
   lrange: 'a shorter range',
+  lrem: 'a set or a sorted set, which finds a member without walking all of them',
+  linsert: 'a sorted set',
+  lpos: 'a set or a sorted set',
+  lindex: 'a hash or a sorted set',
   zrange: 'a shorter range',
   sort: 'a sorted set, or sorting in the application (or on a replica)',
   sunion: 'a smaller set, or SUNIONSTORE on a replica',
@@ -13,9 +17,9 @@ const better: Readonly<Record<string, string>> = {
   sdiff: 'a smaller set',
   del: 'UNLINK',
   save: 'BGSAVE',
-  eval: 'a script that does bounded work, called more often',
-  evalsha: 'a script that does bounded work, called more often',
-  fcall: 'a function that does bounded work, called more often',
+  eval: 'a script that does less in each call',
+  evalsha: 'a script that does less in each call',
+  fcall: 'a function that does less in each call',
 };
 
 /** Its name alone: `CONFIG|GET` and `config get` are `config`. */

@@ -21,7 +21,10 @@ export function fillerText(at: EndpointView): string {
   const shares = patterns
     .filter((pattern) => pattern.keys > 1 && pattern.bytes >= sum('bytes') / 7)
     .slice(0, 2)
-    .map(({ pattern, bytes }) => `${pattern} takes ${shareText(bytes / sum('bytes'))}`);
+    .map(
+      ({ pattern, bytes }) =>
+        `${pattern === '*' ? 'keys named by an ID alone take' : `${pattern} takes`} ${shareText(bytes / sum('bytes'))}`,
+    );
   return shares.length === 0 ? '' : ` In a sample of the keys, ${shares.join(' and ')} of the memory.`;
 }
 

@@ -28,7 +28,9 @@ function inLog(at: EndpointView): { text: string; who: string } | null {
 /** The counter includes replicas, and has no time. A subscriber that has just come back shows that it goes on. */
 function byCounter(at: EndpointView): { text: string; who: string } | null {
   const [all, uptime] = [at.infoNumber(counter), at.infoNumber('uptime_in_seconds')];
-  const ofReplicas = (at.infoNumber('sync_full') ?? 0) + (at.infoNumber('sync_partial_ok') ?? 0);
+  const [full, partial] = [at.infoNumber('sync_full'), at.infoNumber('sync_partial_ok')];
+  if (full === undefined || partial === undefined) return null;
+  const ofReplicas = full + partial;
   if (all === undefined || uptime === undefined || all - ofReplicas < thresholds.repeats) return null;
   const everySeconds = uptime / (all - ofReplicas);
   const subscribers = (at.value('clients')?.entries ?? []).filter(({ flags }) => flags.includes('P'));
@@ -54,7 +56,9 @@ const subscriber = (ageSeconds: number, outputBufferBytes: number) => ({
     },
   },
 });
-const dropped = (times: number, more = {}) => ({ info: { value: { [counter]: String(times), ...more } } });
+const dropped = (times: number, more = {}) => ({
+  info: { value: { [counter]: String(times), sync_full: '0', sync_partial_ok: '0', ...more } },
+});
 
 export default defineCause({
   code: 'network/subscriber-dropped',
