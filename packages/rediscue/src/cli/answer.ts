@@ -112,7 +112,7 @@ async function call(command: Command, given: readonly string[], around: World): 
   return outcome.status === 0 && !read.options.json ? { status: 0, stdout: '' } : outcome;
 }
 
-/** Applies the options that many commands share: `--budget`, `--context`, and `--target` in the next steps that they print. */
+/** Applies the options that many commands share: `--budget`, `--context`, and `--target` in printed next steps. */
 async function start(command: Command, read: Call, given: World): Promise<Outcome> {
   const world = command.options.budget === budget ? withBudget(read, given) : given;
   const { target, json, context, namespace } = read.options;

@@ -6,6 +6,7 @@ import { RediscueError } from '../../../common/errors.ts';
 import { statOf } from '../../../common/os/proc.ts';
 import { isProcessShared } from '../../../common/shared-process.ts';
 import type { KeysReport } from '../../../data/keys/index.ts';
+import { activeTunnel } from '../../../diagnose/probes/tunnel.ts';
 import { inBackground } from '../../../run/keys/in-background.ts';
 import type { ReaderMessage } from './idle-reader.ts';
 import { type LiveRequest, liveReport, type OnProgress } from './live-report.ts';
@@ -31,7 +32,9 @@ export async function reportGently(
 ): Promise<KeysReport> {
   // Only root could raise the priority again for the next command.
   if (isProcessShared()) return liveReport(request, signal, onProgress);
-  const report = (await isQuiet(signal)) ? await inIdleClass(request, signal, onProgress) : null;
+  // Another process wouldn't have the way into the cluster of `--context`.
+  const mayHandOver = activeTunnel() === null && (await isQuiet(signal));
+  const report = mayHandOver ? await inIdleClass(request, signal, onProgress) : null;
   if (report !== null) return report;
   signal.throwIfAborted();
   return inBackground(() => liveReport(request, signal, onProgress));
