@@ -69,7 +69,7 @@ export function sightingsOf(commands: readonly SampledCommand[]): Sighting[] {
   return sightings;
 }
 
-/** What stands in the place of a key. */
+/** What is shown instead of a key. */
 function subjectOf(command: string, words: readonly string[]): string | undefined {
   if (/^(?:S?PUBLISH|[PS]?SUBSCRIBE)$/.test(command)) return words[1];
   const before = command === 'SCAN' ? 'MATCH' : /^XREAD(?:GROUP)?$/.test(command) && 'STREAMS';

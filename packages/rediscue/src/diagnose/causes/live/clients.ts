@@ -15,6 +15,6 @@ export function appText({ name, user, library, host, hosts }: ClientGroup): stri
   return hosts > 1 ? `${called} on ${plural(hosts, 'host')}` : `${called} at ${host}`;
 }
 
-/** How `rediscue run kill-clients` is told which app is meant. */
+/** The value that selects this app in `rediscue run kill-clients`. */
 export const killedAs = ({ name, host }: ClientGroup): string =>
   name === '' || name.includes('*') ? host : `name:${name}`;
