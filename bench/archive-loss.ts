@@ -2,7 +2,7 @@
 // [--with-archive]
 import { once } from 'node:events';
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { type Client, eventually, type Server, seeded, startCluster, startServer, World } from '../testbed/index.ts';
 import { median, table } from './measure.ts';
 
@@ -90,7 +90,7 @@ async function killed(shards: number, withArchive: boolean, random: (below: numb
   const writing = nodes.flatMap((node, index) =>
     Array.from({ length: lanes }, (_, lane) => write(node, `${prefixes[index]}:${lane}`, writes)),
   );
-  await pause(4000 + random(3000));
+  await sleep(4000 + random(3000));
   const killedAt = Date.now();
   if (withArchive) archive.kill('SIGKILL');
   for (const node of nodes) node.child?.kill('SIGKILL');
@@ -158,7 +158,7 @@ async function write(node: Server, prefix: string, writes: Write[]): Promise<voi
       const sentAt = Date.now();
       await client.call('SET', key, '1');
       writes.push({ key, sentAt, acknowledgedAt: Date.now() });
-      await pause(1);
+      await sleep(1);
     }
   } catch {
     client.close();

@@ -3,7 +3,7 @@
 import { execFile } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { eventually, linkUp, type Server, startServer, World } from '../testbed/index.ts';
 import { median, processorSeconds, table } from './measure.ts';
@@ -136,7 +136,7 @@ async function watchLag(server: Server, segments: string, signal: AbortSignal): 
       longest = Math.max(longest, performance.now() - first.at);
       written.shift();
     }
-    await pause(20);
+    await sleep(20);
   }
   client.close();
   return longest;

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { findProgram } from '../packages/rediscue/src/common/find-program.ts';
 import { World } from '../testbed/index.ts';
 import { filledServer } from './data-set.ts';
@@ -81,7 +81,7 @@ async function costOf([command = '', ...args]: readonly string[], output: string
   let peakMib = 0;
   while (child.exitCode === null && child.signalCode === null) {
     peakMib = Math.max(peakMib, peakOf(child.pid));
-    await pause(20);
+    await sleep(20);
   }
   const wallMs = await ended;
   if (child.exitCode !== 0)

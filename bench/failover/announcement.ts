@@ -1,4 +1,4 @@
-import { setTimeout as delay } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { text } from '../../packages/rediscue/src/redis/index.ts';
 import { type Address, Link } from '../../testbed/replicated/index.ts';
 import type { Target } from './writers/keep-writing.ts';
@@ -24,7 +24,7 @@ export class Announcement {
             this.named = Number(text(reply[1]));
             if (this.named !== old.port) this.at ??= performance.timeOrigin + performance.now();
           }
-          await delay(10);
+          await sleep(10);
         }
         link.close();
       }),

@@ -1,4 +1,4 @@
-import { setTimeout as delay } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { eventually, World } from '../../testbed/index.ts';
 import { Link, missingWrites, spared, Watcher } from '../../testbed/replicated/index.ts';
 import { Announcement } from './announcement.ts';
@@ -61,7 +61,7 @@ export async function trial(subject: Subject, fault: Fault, load: number): Promi
   await eventually('all writers write', () => writers.every(isSteady));
   const watcher = new Watcher(target.nodes, { login: target.login, from: spared });
   const announcement = new Announcement(target, primary);
-  await delay(warmUpMs);
+  await sleep(warmUpMs);
 
   const at = new Date().toISOString();
   const struck = now();
@@ -77,7 +77,7 @@ export async function trial(subject: Subject, fault: Fault, load: number): Promi
         () => promoted() !== undefined && writers.every((writer) => writer.name !== 'floor' || isSteady(writer)),
         limit,
       );
-      await delay(undoAfterMs);
+      await sleep(undoAfterMs);
       undo();
     }
     const steady = new Steadiness();
@@ -166,7 +166,7 @@ function writeTo(link: Link): { end(): Promise<{ numbers: number[]; lastAt: numb
         numbers.push(number);
         lastAt = now();
       }
-      await delay(1);
+      await sleep(1);
     }
     link.close();
   })();

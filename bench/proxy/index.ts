@@ -2,7 +2,7 @@
 // npm run bench -- proxy [--runs 20]
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as delay } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { writeWanted } from '../../packages/rediscue/src/stack/wanted.ts';
 import { ManagedStack } from '../../packages/rediscue/test/stack/managed-stack.ts';
 import { eventually, World } from '../../testbed/index.ts';
@@ -44,7 +44,7 @@ async function longestWaits(world: World, stack: ManagedStack, url: string, runs
       });
       for (const writer of writers) await writer.longestWait();
       carryOut(stack, nodes.find(({ port }) => port === primary?.port)?.pid as number);
-      await delay(overMs);
+      await sleep(overMs);
       for (const writer of writers) waits.get(writer.name)?.push(await writer.longestWait());
       if ((await stack.status()).primary?.port === primary?.port) throw new Error('the primary is still the same');
     }

@@ -1,7 +1,7 @@
 // A client with its defaults that is given a URL and nothing else, in its own process. It writes all the time.
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
-import { setTimeout as delay } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { createClient } from '@redis/client';
 import { Redis } from 'ioredis';
 import type { World } from '../../testbed/index.ts';
@@ -58,7 +58,7 @@ async function keepWriting({ name, url }: { name: WriterName; url: string }): Pr
   });
   const write = await connect[name](url);
   let longest = 0;
-  for (let last = performance.now(); ; await delay(1)) {
+  for (let last = performance.now(); ; await sleep(1)) {
     try {
       await write();
     } catch {

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { homeOf } from '../../packages/rediscue/src/watch/agent/home.ts';
 import { loadSqlite } from '../../packages/rediscue/src/watch/store/sqlite/index.ts';
 import { capabilities } from '../../testbed/capabilities.ts';
@@ -45,7 +45,7 @@ export async function watchFleet(count: number, pictures: string): Promise<strin
   while (performance.now() - from < measuredMs) {
     const before = [processorSeconds(pid), ...childrenOf(pid).map(processorSeconds)];
     const at = performance.now();
-    await pause(20_000);
+    await sleep(20_000);
     const seconds = (performance.now() - at) / 1000;
     const [session] = childrenOf(pid);
     const share = (now: number, then = 0) => ((100 * (now - then)) / seconds).toFixed(1);

@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { Agent, get } from 'node:http';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { eventually, freePort, type Server, startServer, World } from '../../testbed/index.ts';
 import { median, processorSeconds, table } from '../measure.ts';
@@ -104,7 +104,7 @@ async function serverTime(world: World, server: Server, seconds = 10): Promise<n
     return [...statistics.matchAll(/usec=(\d+)/g)].reduce((sum, [, each]) => sum + Number(each), 0);
   };
   const before = await used();
-  await pause(seconds * 1000);
+  await sleep(seconds * 1000);
   const after = await used();
   agent.stop();
   return (after - before) / seconds;

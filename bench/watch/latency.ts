@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { eventually, type Server, startServer, World } from '../../testbed/index.ts';
 import { median, table } from '../measure.ts';
@@ -29,7 +29,7 @@ export async function watchLatency(rounds = 10): Promise<string> {
     // Each comes first in every other pair.
     for (const name of round % 2 === 0 ? names : names.toReversed()) {
       agent.kill(name === 'with' ? 'SIGCONT' : 'SIGSTOP');
-      await pause(settleMs);
+      await sleep(settleMs);
       times[name].push(await p99(server, 40_000));
     }
   agent.kill('SIGCONT');

@@ -1,7 +1,7 @@
 // The memory of the agent, while two people look at its pages.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { capabilities } from '../../testbed/capabilities.ts';
 import { chromiumProgram, eventually, openBrowser, startServer, World } from '../../testbed/index.ts';
 import { childrenOf, table } from '../measure.ts';
@@ -30,7 +30,7 @@ export async function watchMemory(minutes: number): Promise<string> {
   const rows: [number, number][] = [];
   // A diagnosis takes about a second.
   for (let at = 1; at <= minutes * 60; at += 1) {
-    await pause(1_000);
+    await sleep(1_000);
     rows.push([at, memoryOf([agent.pid as number, ...childrenOf(agent.pid as number)])]);
   }
   const most = Math.max(...rows.map(([, mebibytes]) => mebibytes));

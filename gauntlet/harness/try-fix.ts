@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { setTimeout } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import type { Report } from '../../packages/rediscue/src/diagnose/report/contract.ts';
 import { environmentOf, type Run, runDiagnose, runProgram } from './diagnose.ts';
@@ -60,7 +60,7 @@ export async function tryFix(run: Run, arranged: Arranged, folder: string): Prom
           `what it printed: ${pasted.output.slice(0, 600)}`,
         ],
       };
-    await setTimeout(500);
+    await sleep(500);
   }
 }
 
@@ -137,7 +137,7 @@ async function paste(remedy: Remedy, arranged: Arranged, folder: string): Promis
   child.stdin.end(`${lines.join('\n')}\necho ${marker}; env -0\n`);
   // A server that the fix started in the background may keep the streams open.
   await new Promise((resolve) => child.on('exit', resolve));
-  await setTimeout(20);
+  await sleep(20);
   const [printed = '', variables = ''] = output.split(`${marker}\n`);
   const names = remedy.commands.flatMap((command) => /^(?:export|unset) (\w+)/.exec(command)?.[1] ?? []);
   const all = new Map(

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { chmodSync, existsSync, mkdtempSync, readdirSync, readFileSync, readlinkSync, rmSync } from 'node:fs';
 import { freemem, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { isAbandoned, removeAbandonedNamespaces } from '../../testbed/abandoned.ts';
 import { removeGroups } from '../../testbed/engine-groups.ts';
 
@@ -29,7 +29,7 @@ export class Scratch {
   async remove(): Promise<void> {
     for (let pids = this.#processes(); pids.length > 0; pids = this.#processes()) {
       for (const pid of pids) kill(pid);
-      await wait(20);
+      await sleep(20);
     }
     removeAbandonedNamespaces();
     removeGroups();

@@ -1,4 +1,4 @@
-import { setTimeout as delay } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { RedisError, type Reply, text } from '../../packages/rediscue/src/redis/index.ts';
 import { type Address, Link, type Login } from './link.ts';
 
@@ -63,7 +63,7 @@ export class FloorClient {
             resolve(null);
             return;
           }
-          await delay(pollEveryMs);
+          await sleep(pollEveryMs);
         }
       }, patienceMs);
       void answered.then(() => clearTimeout(timer));
@@ -75,7 +75,7 @@ export class FloorClient {
     const found =
       (await this.#firstThatLeads(this.#links.filter((link) => !this.#left.has(link)))) ??
       (await this.#firstThatLeads([...this.#left]));
-    if (found === null) await delay(pollEveryMs);
+    if (found === null) await sleep(pollEveryMs);
     return found;
   }
 

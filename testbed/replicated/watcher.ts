@@ -1,4 +1,4 @@
-import { setTimeout as delay } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { RedisError, text } from '../../packages/rediscue/src/redis/index.ts';
 import { type Address, Link, type Login } from './link.ts';
 
@@ -74,7 +74,7 @@ export class Watcher {
         this.reigns.push(begun);
         this.#current.set(port, begun);
       } else reign.to = asked;
-      await delay(this.#everyMs);
+      await sleep(this.#everyMs);
     }
   }
 }

@@ -1,6 +1,6 @@
 // The common part of all writers: writes unique values as fast as they are acknowledged, and records each
 // acknowledgement.
-import { setTimeout as delay } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Address, Login } from '../../../testbed/replicated/index.ts';
 
 /** The addresses of the servers. Sent over the channel, not as an argument, because they contain passwords. */
@@ -76,6 +76,6 @@ async function writeOn(prefix: string, write: Write, record: Record, isOver: () 
       refusal = error instanceof Error ? error.message.slice(0, 80) : String(error);
     }
     record.refusals[refusal] = (record.refusals[refusal] ?? 0) + 1;
-    await delay(2);
+    await sleep(2);
   }
 }

@@ -4,7 +4,7 @@
 import { createServer } from 'node:http';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 
 const [port = '', url = '', other = '', packages = '', everyMs = ''] = process.argv.slice(2);
 const load = createRequire(join(packages, 'index.js'));
@@ -83,7 +83,7 @@ for (const route of Object.keys(routes))
   setInterval(() => void fetch(`http://127.0.0.1:${shopPort}${route}`).catch(() => undefined), Number(everyMs));
 setInterval(async () => {
   const client = await connected(url).catch(() => null);
-  await pause(100);
+  await sleep(100);
   client?.destroy();
 }, 1000);
 console.log('ready');

@@ -1,7 +1,7 @@
 // Runs `rediscue watch` on faults that need a slow machine, a real application or several minutes. Each alert rule must
 // fire for its fault, and not for the healthy servers.
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Incident } from '../../../packages/rediscue/src/watch/store/tables/incidents.ts';
 import { World } from '../../../testbed/index.ts';
 import { table } from '../../measure.ts';
@@ -49,7 +49,7 @@ export async function watchRules(named: readonly RuleName[]): Promise<string> {
   const until = Date.now() + longestMs;
   const rules = all.flatMap((fault) => fault.rules.map((rule) => ({ ...fault, rule })));
   while (Date.now() < until && fired.size < rules.length) {
-    await pause(1000);
+    await sleep(1000);
     const incidents = await seen();
     for (const { rule, where } of rules) {
       const incident = of(incidents, rule, where);

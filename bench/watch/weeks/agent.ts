@@ -1,6 +1,6 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { World } from '../../../packages/rediscue/src/cli/command.ts';
 import { type Assembled, assemble } from '../../../packages/rediscue/src/cli/commands/watch/assemble.ts';
 import { prepareHome } from '../../../packages/rediscue/src/watch/agent/home.ts';
@@ -66,7 +66,7 @@ export class SimulatedAgent {
     });
     while (!isStarted) {
       await this.#clock.pass(100);
-      await pause(1);
+      await sleep(1);
     }
     await started;
     await schedule?.start();
@@ -76,7 +76,7 @@ export class SimulatedAgent {
   async watch(ms: number): Promise<void> {
     for (let left = ms; left > 0; left -= 10 * minuteMs) {
       await this.#clock.pass(Math.min(10 * minuteMs, left), () => (this.#isSending ? this.#messagesSent() : undefined));
-      while (await this.#isRunningTask()) await pause(20);
+      while (await this.#isRunningTask()) await sleep(20);
       await this.#messagesSent();
     }
   }

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { startServer } from '../../../testbed/index.ts';
 import { scenario } from '../../harness/scenario.ts';
 
@@ -16,7 +16,7 @@ export default scenario({
       );
     users(old);
     const server = await startServer(world, { config: { aclfile: file }, login: { password: admin } });
-    await wait(500);
+    await sleep(500);
     users(fresh);
     return {
       project: server.folder,

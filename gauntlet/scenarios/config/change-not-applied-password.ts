@@ -1,5 +1,5 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { startServer } from '../../../testbed/index.ts';
 import { scenario } from '../../harness/scenario.ts';
 
@@ -8,7 +8,7 @@ export default scenario({
   arrange: async (world) => {
     const [old, fresh] = [world.secret('old'), world.secret('new')];
     const server = await startServer(world, { config: { requirepass: old }, login: { password: old } });
-    await wait(500);
+    await sleep(500);
     writeFileSync(server.configFile, readFileSync(server.configFile, 'utf8').replace(old, fresh));
     const line = readFileSync(server.configFile, 'utf8').split('\n').indexOf(`requirepass ${fresh}`) + 1;
     return {

@@ -1,6 +1,6 @@
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { eventually, type Server, seeded, serverBinary, startServer, World } from '../../../testbed/index.ts';
 import { findBackup, listBackups } from '../src/data/backup/catalogue.ts';
@@ -68,7 +68,7 @@ async function cutOff(args: string[]): Promise<void> {
   const ended = await rediscue(world, args, {
     environment: environment(),
     during: async (pid) => {
-      await pause(random(Math.ceil(ms * 1.1)));
+      await sleep(random(Math.ceil(ms * 1.1)));
       try {
         process.kill(pid, 'SIGKILL');
       } catch {

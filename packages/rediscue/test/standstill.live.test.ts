@@ -1,4 +1,4 @@
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { eventually, startServer, World } from '../../../testbed/index.ts';
 import { Report } from '../src/diagnose/report/contract.ts';
@@ -24,9 +24,9 @@ async function seenFrom(args: readonly string[], at = moments): Promise<string[]
   for (const moment of at) {
     const run = await rediscue(world, ['diagnose', ...args, '--json', '--fail-on', 'never'], {
       during: async (pid) => {
-        await wait(moment);
+        await sleep(moment);
         process.kill(pid, 'SIGSTOP');
-        await wait(standstillMs);
+        await sleep(standstillMs);
         process.kill(pid, 'SIGCONT');
       },
     });

@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClientAdapter } from '../clients/adapter.ts';
 import { faultWith } from '../faults/causes.ts';
 import { Failed, type Limits, type StepTime } from '../ready/attempt.ts';
@@ -22,7 +22,7 @@ export async function checkHealth(
     throw new Failed(faultWith('app/never-connected', 'ping', subjectFor(adapter.settings)), steps);
   }
   const own = checkClient(adapter, limits(1), isWriting);
-  const isSlow = pause(limitMs / 4, true, { ref: false });
+  const isSlow = sleep(limitMs / 4, true, { ref: false });
   const early = await Promise.race([own.catch((failed: Failed) => failed), isSlow]);
   if (early instanceof Failed) {
     if (early.fault.code === 'app/never-connected') await findReason();

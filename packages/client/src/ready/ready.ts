@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClientAdapter } from '../clients/adapter.ts';
 import { adapterOf, type RedisClient } from '../clients/index.ts';
 import type { Fault } from '../faults/fault.ts';
@@ -89,7 +89,7 @@ async function untilReady(adapter: ClientAdapter, options: ReadyOptions): Promis
       if (isOver) throw last;
       if (fault.meaning === 'moved') adapter.reconnect();
     }
-    await pause(pauseMs);
+    await sleep(pauseMs);
   }
 }
 
@@ -101,7 +101,7 @@ function warn({ code, cause }: Fault): void {
 async function keepTrying(adapter: ClientAdapter, options: ReadyOptions, first: Fault): Promise<void> {
   let fault = first;
   for (let pauseMs = 50; ; pauseMs = Math.min(2 * pauseMs, longestPauseMs)) {
-    await pause(pauseMs, undefined, { ref: false });
+    await sleep(pauseMs, undefined, { ref: false });
     if (!adapter.isOpen) return;
     // A wrong password that is sent again and again looks like an attack. The client notices when it is right.
     if (fault.meaning === 'settings' && !adapter.isReady) continue;

@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { type Config, findServer, ServerProcess } from './process.ts';
 
 export interface TestRedisOptions {
@@ -183,7 +183,7 @@ async function failOver(sentinel: ServerProcess): Promise<void> {
       return;
     } catch (error) {
       if (!String(error).includes('NOGOODSLAVE') || performance.now() - since > 30_000) throw error;
-      await pause(50);
+      await sleep(50);
     }
   }
 }

@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { accessSync, constants, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Control } from './control.ts';
 
 const startsWithinMs = 30_000;
@@ -79,7 +79,7 @@ export class ServerProcess {
     while (performance.now() - since < 30_000) {
       last = await this.info(field);
       if (typeof value === 'string' ? last === value : value.test(last ?? '')) return;
-      await pause(20);
+      await sleep(20);
     }
     throw new Error(`The test server on port ${this.port} still has ${field}:${last} after 30 s.`);
   }
@@ -109,7 +109,7 @@ async function whenReady(port: number, pid: number, password?: string | number):
     } catch {
       // It is still starting.
     }
-    await pause(10);
+    await sleep(10);
   }
   control.close();
   return null;

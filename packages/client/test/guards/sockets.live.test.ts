@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createServer, get, type IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { createClient } from '@redis/client';
 import { Redis } from 'ioredis';
 import { afterAll, expect, test } from 'vitest';
@@ -90,7 +90,7 @@ test('a browser comes back after any other interruption, but not when the server
   );
   await eventually('it is back, and has left', () => opened === 2 && server.clients.size === 0);
   // Longer than its pause.
-  await pause(1500);
+  await sleep(1500);
   expect(opened).toBe(2);
   expect(waits).toEqual([{ code: '1006', waitMs: expect.any(Number) }]);
   stop();

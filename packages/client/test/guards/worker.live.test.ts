@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { type Job, Queue, Worker, type WorkerOptions } from 'bullmq';
 import { afterAll, expect, test } from 'vitest';
@@ -38,7 +38,7 @@ test.concurrent('Redis is away for 10 s: work resumes within 5 s after its retur
   let isBusy = false;
   const { queue, add, done, isDone } = shop(server.port, {}, async ({ name }) => {
     isBusy = name === 'during';
-    if (isBusy) await pause(2000);
+    if (isBusy) await sleep(2000);
   });
   await add('before');
   await eventually('the worker works', isDone('before'));
@@ -47,7 +47,7 @@ test.concurrent('Redis is away for 10 s: work resumes within 5 s after its retur
   await add('during');
   await eventually('a job is in progress', () => isBusy);
   await server.stop();
-  await pause(10_000);
+  await sleep(10_000);
   await server.start();
   const backAt = performance.now();
   await eventually('work resumes', isDone('meanwhile'));
@@ -69,7 +69,7 @@ test.concurrent('full memory ends the loop of a worker: it starts again', async 
   await eventually('the worker works', () => output.includes('job first'));
   await redis.fill();
   // Longer than BullMQ waits for a job before it asks again.
-  await pause(7000);
+  await sleep(7000);
   await redis.flush();
   await queue.add('a', {}, { jobId: 'second' });
   await eventually('the worker works again', () => output.includes('job second'));
@@ -139,7 +139,7 @@ test.concurrent('a restart finishes jobs in progress once, and the first worker 
   });
   await eventually('others are done meanwhile', isDone('other'));
   // Longer than its lock and a check for stalled jobs.
-  await pause(5000);
+  await sleep(5000);
   await worker.pause();
   expect(guarded.worker.isPaused()).toBe(true);
   const closed = worker.close();
@@ -187,7 +187,7 @@ test.concurrent.each([
     await prepare(all);
     if (what !== 'an empty queue') for (const name of ['a', 'b', 'c']) await all.add(name);
     // Several checks.
-    await pause(5000);
+    await sleep(5000);
     expect(all.reasons).toEqual([]);
     await all.worker.close(true);
   },

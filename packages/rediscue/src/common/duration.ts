@@ -1,4 +1,12 @@
-const units: Record<string, number> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
+export const secondMs = 1000;
+export const minuteMs = 60 * secondMs;
+export const hourMs = 60 * minuteMs;
+export const dayMs = 24 * hourMs;
+export const weekMs = 7 * dayMs;
+export const hourSeconds = 3600;
+export const daySeconds = 24 * hourSeconds;
+
+const units: Record<string, number> = { ms: 1, s: secondMs, m: minuteMs, h: hourMs, d: dayMs };
 
 /**
  * `200ms`, `10s`, `1.5s`, `2m`, `12h`, `7d` in milliseconds; null for anything else. A bare number has no unit and is

@@ -1,3 +1,4 @@
+import { dayMs, hourMs, weekMs } from './duration.ts';
 import { zonedTime } from './zoned-time.ts';
 
 /** A time as a person or a log wrote it; or why it can't be one time, and what would be right. */
@@ -7,7 +8,7 @@ const timeExamples = '"5m ago", "02:30", "yesterday 18:00" or "2026-12-21 02:15:
 
 /** Clocks of two machines may differ by so much. */
 const futureMs = 60_000;
-const unitMs: Record<string, number> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000, w: 604_800_000 };
+const unitMs: Record<string, number> = { ms: 1, s: 1000, m: 60_000, h: hourMs, d: dayMs, w: weekMs };
 const months = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'];
 const weekdays = ['sunday', 'monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday'];
 
@@ -171,7 +172,7 @@ const utcOf = ([year, month, day]: Day, { hours, minutes, seconds, ms }: Clock):
 function localTime(day: Day, time: Clock, now: Date): WrittenTime {
   const wall = utcOf(day, time);
   // Every offset that holds within a day of it.
-  const offsets = new Set([-86_400_000, 0, 86_400_000].map((ms) => new Date(wall + ms).getTimezoneOffset()));
+  const offsets = new Set([-dayMs, 0, dayMs].map((ms) => new Date(wall + ms).getTimezoneOffset()));
   const found = [...offsets]
     .map((offset) => new Date(wall + offset * 60_000))
     .filter((at) => at.getTime() - at.getTimezoneOffset() * 60_000 === wall)

@@ -1,7 +1,9 @@
 // Settings as people write them: `~`, `${NAME}`, and another letter case.
+
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { isObject } from '../common/is-object.ts';
 import { isVariableName } from '../common/secrets/placeholder.ts';
 import type { SchemaNode } from './schema/index.ts';
 import { formsOf, nodeAt, type Path, wholeNodeAt } from './schema-node.ts';
@@ -54,7 +56,7 @@ export function expanded(settings: unknown, context: FileContext): unknown {
 function withEnvKeys(value: unknown, path: Path, whole: unknown): unknown {
   const nameIn = (each: unknown) => (typeof each === 'string' ? wholeReference.exec(each)?.[1] : undefined);
   if (path.length === 2 && path[0] === 'targets' && nameIn(value) !== undefined) return { urlEnv: nameIn(value) };
-  if (!isMap(value) || !Object.values(value).some(nameIn)) return value;
+  if (!isObject(value) || !Object.values(value).some(nameIn)) return value;
   const known = nodeAt(path, whole)?.properties ?? {};
   const entries = Object.entries(value).map(([key, each]) => {
     const isMeant = nameIn(each) !== undefined && `${key}Env` in known && !(`${key}Env` in value);
@@ -115,9 +117,6 @@ export function inOurCase(value: unknown, node: SchemaNode | undefined, key: unk
   return meant === value ? undefined : meant;
 }
 
-const isMap = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
 /** A copy in which each value is changed, a map before its values. */
 function mapValues(
   given: unknown,
@@ -130,5 +129,7 @@ function mapValues(
   const value = change(given, path);
   const inner = (each: unknown, step: PropertyKey) => mapValues(each, [...path, step], change, [...above, given]);
   if (Array.isArray(value)) return value.map(inner);
-  return isMap(value) ? Object.fromEntries(Object.entries(value).map(([key, each]) => [key, inner(each, key)])) : value;
+  return isObject(value)
+    ? Object.fromEntries(Object.entries(value).map(([key, each]) => [key, inner(each, key)]))
+    : value;
 }

@@ -1,5 +1,5 @@
 import { Cron } from 'croner';
-import { parseDuration } from '../common/duration.ts';
+import { dayMs, parseDuration } from '../common/duration.ts';
 
 /** When a task is due. Times are milliseconds since 1970. */
 export interface Times {
@@ -14,7 +14,7 @@ const day = `(?:${days.map((name) => `${name.slice(0, 3)}(?:${name.slice(3)})?`)
 const easy = new RegExp(`^(?:(${day}(?: *, *${day})*) +)?([01]?\\d|2[0-3]):([0-5]\\d)$`, 'i');
 /** Croner reads a date as well. */
 const cronExpression = /^\s*(?:@\w+|\S+(?:\s+\S+){4})\s*$/;
-const [shortestMs, longestMs] = [60_000, 31 * 86_400_000];
+const [shortestMs, longestMs] = [60_000, 31 * dayMs];
 
 /**
  * `02:00`, `sunday 03:00`, `mon, thu 03:00`, `every 6h`, or a cron expression with five fields. Null for anything else,

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, expect, it } from 'vitest';
 import { Connection, ConnectionLost } from './connection.ts';
 import { RedisError } from './resp.ts';
@@ -81,7 +81,7 @@ it('with one limit for all calls, ends only after a command has waited that long
   const connection = await scripted((socket) => socket.once('data', () => socket.write('+PONG\r\n')));
   expect(await connection.call(['PING'], { timeoutMs: 10_000 })).toBe('PONG');
   connection.limitAll({ timeoutMs: 50 });
-  await wait(150);
+  await sleep(150);
   expect(connection.lost).toBeNull();
   const began = performance.now();
   await expect(connection.pipeline([['PING']])).rejects.toMatchObject({ kind: 'timed-out', afterMs: 50 });

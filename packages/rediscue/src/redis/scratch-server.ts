@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtemp, open, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { killIfInFolder, withSystemTools } from '../common/os/shell.ts';
 import { dial } from '../common/os/unix-socket.ts';
 import { type Command, Connection, ConnectionLost, RedisError, type Reply } from '../redis/index.ts';
@@ -93,7 +93,7 @@ export class ScratchServer implements AsyncDisposable {
     const until = performance.now() + withinMs;
     for (let pauseMs = firstPauseMs; !(await this.#isReady()); pauseMs = Math.min(pauseMs * 1.2, longestPauseMs)) {
       if (this.#hasEnded || performance.now() > until) return false;
-      await pause(pauseMs, undefined, { signal: this.#signal });
+      await sleep(pauseMs, undefined, { signal: this.#signal });
     }
     return true;
   }

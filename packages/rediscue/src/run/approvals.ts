@@ -2,12 +2,13 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, readdirSync, realpathSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { minuteMs } from '../common/duration.ts';
 import { keepOwner } from '../stack/owner.ts';
 import { readPlans } from './plans.ts';
 import { readRuns } from './records.ts';
 
 /** How long a person's yes to a proposal counts. */
-const approvedMs = 10 * 60_000;
+const approvedMs = 10 * minuteMs;
 
 /** A saved plan, or undoing a run as it is now: what a person can approve for a program that proposed it. */
 export type Proposal = { plan: string } | { undo: string };

@@ -1,4 +1,4 @@
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Tools } from './tools.ts';
 
 const everyMs = 50;
@@ -8,7 +8,7 @@ export async function becomes(is: () => Promise<boolean>, ms: number, { signal }
   const end = performance.now() + ms;
   while (!(await is())) {
     if (performance.now() > end) return false;
-    await wait(everyMs, undefined, { signal });
+    await sleep(everyMs, undefined, { signal });
   }
   return true;
 }

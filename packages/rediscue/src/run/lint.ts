@@ -1,3 +1,4 @@
+import { dayMs } from '../common/duration.ts';
 import { similarWords } from '../common/nearest-word.ts';
 import type { Config } from '../config/read.ts';
 import { catalogue } from '../diagnose/causes/catalogue.ts';
@@ -13,7 +14,6 @@ export interface LintProblem {
 }
 
 const reviewDays = 31;
-const dayMs = 86_400_000;
 
 /** What is wrong with the runbooks of a rediscue.yaml whose form is right. `commands`: names of all commands. */
 export function lintRunbooks(config: Config, nowMs: number, commands: readonly string[]): LintProblem[] {

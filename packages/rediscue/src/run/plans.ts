@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { z } from 'zod';
+import { dayMs } from '../common/duration.ts';
 import { keepOwner } from '../stack/owner.ts';
 import { runErrors } from './errors.ts';
 import type { Json } from './operation.ts';
@@ -29,7 +30,7 @@ const SavedPlan = z.object({
 });
 
 /** Nobody should agree to what was planned yesterday. */
-const keptMs = 24 * 3_600_000;
+const keptMs = dayMs;
 
 const fileOf = (runs: string, id: string): string => join(plansIn(runs), `${id}.json`);
 

@@ -1,4 +1,4 @@
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { isRediscueError } from '../common/errors.ts';
 import { openServer } from '../diagnose/probes/open-server.ts';
 import {
@@ -158,7 +158,7 @@ export class RunServers implements AsyncDisposable {
       } catch (error) {
         this.#signal.throwIfAborted();
         if (!isRediscueError(error) || performance.now() > until) throw error;
-        await wait(everyMs, undefined, { signal: this.#signal });
+        await sleep(everyMs, undefined, { signal: this.#signal });
       }
     }
   }
@@ -189,7 +189,7 @@ export class RunServers implements AsyncDisposable {
         }
         if (!isRediscueError(error) || now - full.at > otherErrorsMs) throw error;
         if (now - began > withinMs) throw full.error ?? error;
-        await wait(fullEveryMs, undefined, { signal: this.#signal });
+        await sleep(fullEveryMs, undefined, { signal: this.#signal });
       }
     }
   }

@@ -1,9 +1,10 @@
+import { minuteMs } from '../common/duration.ts';
 import { becomes } from './becomes.ts';
 import type { RunServer } from './server.ts';
 import type { Tools } from './tools.ts';
 
 /** A server that has to write much data needs long. */
-const loggingMs = 30 * 60_000;
+const loggingMs = 30 * minuteMs;
 
 /** Waits until an append-only file that was turned on has all data. Returns what went wrong; null if nothing did. */
 export async function untilLogged(at: RunServer, tools: Pick<Tools, 'signal' | 'progress'>): Promise<string | null> {

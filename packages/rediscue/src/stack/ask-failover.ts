@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { followEvents, journalEnd } from './events.ts';
 import { ensureSupervisor } from './supervisor/ensure.ts';
 import { answeredFailover, readWanted, restartOf, writeWanted } from './wanted.ts';
@@ -28,7 +28,7 @@ export async function askFailover(
         text: `the supervisor didn't answer within ${answerMs / 1000} s, so the failover was cancelled`,
       };
     }
-    await pause(everyMs, undefined, { signal });
+    await sleep(everyMs, undefined, { signal });
   }
   // Meanwhile, another primary of a cluster may have been replaced.
   for await (const { event, member, text } of followEvents(folder, since, signal))

@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { MissingData, StackStatus } from './contract.ts';
 import { lastEvents } from './events.ts';
 import { HeldData } from './held/held-data.ts';
@@ -45,7 +45,7 @@ export async function untilUp(
     if (performance.now() > end) return { isUp: false, status, why: `${status.problems.join('; ')}` };
     // A supervisor that was already stopping the stack for an earlier `down` finishes that and exits.
     if (status.supervisor === null) await ensureSupervisor(folder, signal);
-    await pause(everyMs, undefined, { signal });
+    await sleep(everyMs, undefined, { signal });
   }
 }
 
@@ -66,7 +66,7 @@ export async function untilCompared(
     const held = new HeldData(layout(folder));
     if (primaries.every(({ name, pid }) => held.knows(name, pid)) || performance.now() > end)
       return missingData(folder, held);
-    await pause(everyMs, undefined, { signal });
+    await sleep(everyMs, undefined, { signal });
   }
 }
 
@@ -99,6 +99,6 @@ export async function takeDown(folder: string, stack: Stack, { signal, onStatus 
       startSupervisor(folder);
       supervisedAt = performance.now();
     }
-    await pause(everyMs, undefined, { signal });
+    await sleep(everyMs, undefined, { signal });
   }
 }

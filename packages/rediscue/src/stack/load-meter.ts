@@ -1,4 +1,4 @@
-import { setTimeout as delay } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import {
   type ClientLine,
   type Command,
@@ -94,7 +94,7 @@ export class LoadMeter implements Disposable {
     const late = new AbortController();
     const replies = await Promise.race([
       talk.ask([question]),
-      delay(patienceMs, 'late' as const, { signal: late.signal }).catch(() => null),
+      sleep(patienceMs, 'late' as const, { signal: late.signal }).catch(() => null),
     ]);
     late.abort();
     if (replies !== 'late') return replies;

@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Watch } from './used-redis.ts';
 
 const fewestRounds = 8;
@@ -19,7 +19,7 @@ export async function causedCommand(watch: Watch, act: () => Promise<void>, sign
   let tookMs = 1;
   let before = (await watch.end()).counts;
   for (let round = 1; round <= mostRounds; round += 1) {
-    await pause(tookMs, undefined, { signal });
+    await sleep(tookMs, undefined, { signal });
     const quiet = (await watch.end()).counts;
     const since = performance.now();
     await act();

@@ -1,4 +1,5 @@
 import { isRediscueError } from '../common/errors.ts';
+import { upperFirst } from '../common/text/letter-case.ts';
 import { version } from '../common/version.ts';
 import type { RootCause } from '../diagnose/report/contract.ts';
 import { ConnectionLost } from '../redis/index.ts';
@@ -131,6 +132,6 @@ const result = (
 
 /** Errors of commands are parts of a sentence. Addresses and names stay as they are. */
 const sentence = (text: string): string => {
-  const whole = /^[a-z']+ /.test(text) ? `${text.charAt(0).toUpperCase()}${text.slice(1)}` : text;
+  const whole = /^[a-z']+ /.test(text) ? upperFirst(text) : text;
   return /[.?!]$/.test(whole) ? whole : `${whole}.`;
 };

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { World } from '../../../../testbed/index.ts';
 import { type Run, rediscue } from '../run.ts';
 
@@ -61,7 +61,7 @@ export async function killedInRun(
         () => linesOf(folder, id).length >= line || undefined,
         () => !isAlive(pid),
       );
-      await wait(moreMs);
+      await sleep(moreMs);
       if (isAlive(pid)) process.kill(pid, 'SIGKILL');
     },
   });
@@ -74,7 +74,7 @@ async function polled<Value>(value: () => Value | undefined, isOver: () => boole
   for (;;) {
     const found = value();
     if (found !== undefined || isOver()) return found;
-    await wait(2);
+    await sleep(2);
   }
 }
 

@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, expect, test } from 'vitest';
 import { freePort, listenSlowly, startServer, World } from '../../../../testbed/index.ts';
 import soak from '../../src/verify/checks/soak/soak.ts';
@@ -23,7 +23,7 @@ test.concurrent('a restart is noticed, however short it was', async () => {
   const server = await startServer(world);
   const running = run(server.port);
   running.catch(() => undefined);
-  await pause(500);
+  await sleep(500);
   await server.stop();
   await server.start();
   await expect(running).rejects.toThrow(/^After \d+ s, 127\.0\.0\.1:\d+ was restarted|nothing listens there/);

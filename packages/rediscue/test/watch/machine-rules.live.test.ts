@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, expect, test } from 'vitest';
 import {
   Authority,
@@ -62,7 +62,7 @@ test.skipIf(!canSlowDisk()).concurrent('disk-slow: a disk that takes 20 kB a sec
   const waits = async () => Number(/aof_delayed_fsync:(\d+)/.exec(String(await slow.call('INFO', 'persistence')))?.[1]);
   await eventually('writes waited for the disk', async () => {
     for (const server of [slow, healthy]) await server.call('SET', 'order', 'x'.repeat(100_000));
-    await pause(200);
+    await sleep(200);
     return (await waits()) >= 3;
   });
   release();

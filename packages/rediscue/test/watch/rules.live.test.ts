@@ -1,6 +1,6 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import {
   type Client,
@@ -263,7 +263,7 @@ describe('several servers', () => {
     await eventually('it misses the primary', () => says('status=sdown'));
     expect(await new Group(world, [], { sentinels: [first] }).rest(minutes(2))).toContain('sentinel-sees-primary-down');
     first.freeze();
-    await pause(3000);
+    await sleep(3000);
     first.thaw();
     await eventually('it stood still', () => says('sentinel_tilt:1'));
     expect(await new Group(world, [], { sentinels: [first] }).rest(minutes(2))).toContain('sentinel-tilt');

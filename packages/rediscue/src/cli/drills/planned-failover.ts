@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { findSources } from '../../data/backup/sources/find.ts';
 import { configuredName } from '../../facts/source-name.ts';
 import type { Target } from '../../redis/target/index.ts';
@@ -111,7 +111,7 @@ export async function untilWhole(
       .flatMap(({ candidates }) => candidates);
     if (present.length >= servers.length && present.filter(({ role }) => role === 'primary').length === 1)
       return performance.now() - began;
-    await pause(everyMs, undefined, { signal });
+    await sleep(everyMs, undefined, { signal });
   }
   return null;
 }

@@ -1,4 +1,5 @@
 import { isRediscueError } from '../../common/errors.ts';
+import { upperFirst } from '../../common/text/letter-case.ts';
 import type { Target } from '../../redis/target/index.ts';
 import { watchChange } from '../../run/guard/after.ts';
 import type { DrillEntry } from '../../verify/drills/contract.ts';
@@ -63,8 +64,7 @@ export const recordedWithGuard = (
     return { outcome: withVerdict(outcome, verdict), found: { ...found, summary } };
   });
 
-const sentenceOf = (text: string): string =>
-  `${text.charAt(0).toUpperCase()}${text.slice(1)}${/[.!?]$/.test(text) ? '' : '.'}`;
+const sentenceOf = (text: string): string => `${upperFirst(text)}${/[.!?]$/.test(text) ? '' : '.'}`;
 
 /** Limits as the history has them: those that were given. */
 export const limitsOf = (options: Readonly<Record<string, string | undefined>>): Record<string, string> =>

@@ -1,3 +1,4 @@
+import { dayMs } from '../../common/duration.ts';
 import { rotatePasswords } from '../../run/library/rotate-passwords.ts';
 import { restartCommand } from '../../run/library/steps/passwords.ts';
 import type { Plan } from '../../run/runbook.ts';
@@ -16,7 +17,7 @@ import { limitsOf, recorded } from './record.ts';
 import { rotateMeasured } from './rotate-measured.ts';
 import { rotationResult } from './rotation-text.ts';
 
-const mostMs = 7 * 86_400_000;
+const mostMs = 7 * dayMs;
 
 /** Changes the app's password, or that of a user of its own if nobody could give the app the new one. */
 export async function runRotationDrill({ options }: Call<typeof rotationOptions>, world: World): Promise<Outcome> {

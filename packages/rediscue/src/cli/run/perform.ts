@@ -1,4 +1,4 @@
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { errors, isRediscueError } from '../../common/errors.ts';
 import { clean, wrap } from '../../common/text/layout.ts';
 import type { Target } from '../../redis/target/index.ts';
@@ -183,7 +183,7 @@ async function harm(
   const first = await problems();
   if (first.length === 0) return null;
   // What passes by itself is no reason.
-  await wait(againMs, undefined, { signal: world.signal }).catch(() => undefined);
+  await sleep(againMs, undefined, { signal: world.signal }).catch(() => undefined);
   if (world.signal.aborted) return null;
   const lasting = (await problems()).filter(({ key }) => first.some((each) => each.key === key));
   return lasting.length === 0 ? null : lasting.map(({ summary }) => summary).join(' ');

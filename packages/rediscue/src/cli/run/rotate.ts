@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { dayMs } from '../../common/duration.ts';
 import { errors, isRediscueError } from '../../common/errors.ts';
 import { printable } from '../../common/printable.ts';
 import { quoted } from '../../common/quoted.ts';
@@ -20,7 +21,7 @@ import { targetOf } from './target-of-run.ts';
 
 type RotateCall = Call<typeof rotateOptions>;
 
-const mostMs = 7 * 86_400_000;
+const mostMs = 7 * dayMs;
 
 /** Begins a rotation of passwords, or continues the one of the same users that is not finished. */
 export async function runRotate({ arguments: users, options }: RotateCall, world: World): Promise<Outcome> {

@@ -1,4 +1,4 @@
-import { setTimeout as delay } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { parseEnv } from 'node:util';
 import { groupsOf, isReadOnlyUse } from '../../diagnose/files/environment/names.ts';
 import { accessTo, environmentText } from '../../stack/connect/index.ts';
@@ -23,7 +23,7 @@ export async function runExec({ arguments: words, options }: Call<typeof execOpt
   if (stack.topology !== 'cluster') {
     if (stack.proxy === undefined) throw stackCommandErrors.noProxy({ folder: shown });
     // It may have been killed a moment ago.
-    for (const end = performance.now() + patienceMs; !isProxyListening(files, stack); await delay(everyMs))
+    for (const end = performance.now() + patienceMs; !isProxyListening(files, stack); await sleep(everyMs))
       if (performance.now() > end) throw stackCommandErrors.proxyDown({ folder: shown, port: stack.proxy.port });
   }
   const environment = await environmentIn(opened, world.environment);

@@ -1,3 +1,4 @@
+import { hourMs } from '../../common/duration.ts';
 import { errors } from '../../common/errors.ts';
 import { printable } from '../../common/printable.ts';
 import { milliseconds } from '../../common/text/layout.ts';
@@ -31,7 +32,7 @@ export async function runUp({ options }: Call<typeof upOptions>, world: World): 
   const { signal } = world;
   const location = locate(options.dir, world);
   const { folder, shown } = location;
-  const timeoutMs = durationOf('--timeout', options.timeout, 1000, 3_600_000);
+  const timeoutMs = durationOf('--timeout', options.timeout, 1000, hourMs);
   const settings = { ...(await loadConfig(world.folder))?.settings.stack, ...given(options) };
   const notes: string[] = [];
   const onMoved = ({ port, holder }: { port: number; holder: string | null }) =>

@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { secretsOf } from '../../stack/files/index.ts';
 import { layout } from '../../stack/layout.ts';
 import { LoadMeter } from '../../stack/load-meter.ts';
@@ -27,7 +27,7 @@ export async function watchStatus(dir: string, json: boolean, world: World): Pro
       const seen = await currentStatus(opened, world, keptEvents);
       const load = await meter.read(opened.stack, layout(folder));
       view.show({ ...seen, load: load.filter((each) => each !== null) });
-      await pause(count === 0 ? firstMs : everyMs, undefined, { signal: world.signal });
+      await sleep(count === 0 ? firstMs : everyMs, undefined, { signal: world.signal });
     }
   } catch (error) {
     if (world.signal.aborted) return { status: 0, stdout: '' };

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { parseDuration } from '../../common/duration.ts';
+import { dayMs, parseDuration } from '../../common/duration.ts';
 import { pathText, text } from './text.ts';
 
 const age = 'a duration from 1m to 366d, such as 24h or 7d';
@@ -7,7 +7,7 @@ const duration = () =>
   text(age).refine(
     (given) => {
       const ms = parseDuration(given);
-      return ms !== null && ms >= 60_000 && ms <= 366 * 86_400_000;
+      return ms !== null && ms >= 60_000 && ms <= 366 * dayMs;
     },
     { error: age },
   );

@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { openServer } from '../../diagnose/probes/open-server.ts';
 import { nameOfArchive } from '../../diagnose/probes/server/own-traces.ts';
 import { type Connection, hasKeyspaceSection, parseInfo, parseKeyspace } from '../../redis/index.ts';
@@ -80,13 +80,13 @@ export async function askOffset({
         if (name !== shownName)
           await opened.connection.call(['CLIENT', 'SETNAME', name], { timeoutMs: answerMs, signal });
         shownName = name;
-        await pause(askEveryMs, undefined, { signal });
+        await sleep(askEveryMs, undefined, { signal });
       }
     } catch {
       // The follower reports a server that is gone.
     } finally {
       opened?.connection.close();
     }
-    await pause(retryMs, undefined, { signal }).catch(() => undefined);
+    await sleep(retryMs, undefined, { signal }).catch(() => undefined);
   }
 }

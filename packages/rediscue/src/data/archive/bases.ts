@@ -1,4 +1,5 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { dayMs, hourMs } from '../../common/duration.ts';
 import { isInFuture } from '../../common/is-in-future.ts';
 import type { Target } from '../../redis/target/index.ts';
 import { listBackups } from '../backup/catalogue.ts';
@@ -26,8 +27,8 @@ export interface BasesOptions {
 }
 
 /** Time for the first backup of a new timeline, however large it is. */
-const unusedMs = 86_400_000;
-const retry = { firstMs: 500, mostMs: 3_600_000 };
+const unusedMs = dayMs;
+const retry = { firstMs: 500, mostMs: hourMs };
 
 /** Makes the backups that the timelines begin with: the first at once, others when the latest is old. */
 export class Bases {
@@ -106,7 +107,7 @@ export class Bases {
         waitMs = retryMs;
         retryMs = Math.min(2 * retryMs, retry.mostMs);
       }
-      await pause(Math.min(waitMs, retry.mostMs), undefined, {
+      await sleep(Math.min(waitMs, retry.mostMs), undefined, {
         signal: AbortSignal.any([signal, this.#changed.signal]),
       }).catch(() => undefined);
     }

@@ -1,5 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { eventually, startServer, World } from '../../../../../testbed/index.ts';
+import { hourMs } from '../../common/duration.ts';
 import { listBackups } from '../backup/catalogue.ts';
 import { findAccidents } from './accidents/find-accidents.ts';
 import { contentsOf, restored, startArchive } from './archive.fixture.ts';
@@ -8,7 +9,6 @@ import { type PointInTime, planReplay } from './replay-plan.ts';
 import { listTimelines } from './timeline.ts';
 
 const { signal } = new AbortController();
-const hourMs = 3_600_000;
 
 it.each(['runs', 'is stopped'])('reaches every write if the clock is set back while the archive %s', async (when) => {
   await using world = new World();

@@ -1,3 +1,5 @@
+import { dayMs } from '../../common/duration.ts';
+
 /** The clock jumped back, so the times between come twice. Unix times in milliseconds. */
 export interface SetBack {
   from: number;
@@ -6,7 +8,6 @@ export interface SetBack {
 
 /** After a smaller jump, writes keep the time before it until the clock has caught up. */
 const leastMs = 500;
-const dayMs = 86_400_000;
 export const checkEveryMs = 250;
 
 /** Notices that the clock of this machine was set back. All shards share it, so that they record the same times. */

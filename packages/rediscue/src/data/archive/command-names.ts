@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { usualCommands } from '../../common/usual-commands.ts';
 import { openServer } from '../../diagnose/probes/open-server.ts';
 import { RedisError } from '../../redis/index.ts';
@@ -68,7 +68,7 @@ export class CommandNames {
         return onRenamed(usual);
       } catch {
         // The follower reports a server that is gone, and a store that takes nothing.
-        await pause(retryMs, undefined, { signal }).catch(() => undefined);
+        await sleep(retryMs, undefined, { signal }).catch(() => undefined);
       }
     }
   }

@@ -1,3 +1,4 @@
+import { hourMs } from '../../common/duration.ts';
 import { isRediscueError } from '../../common/errors.ts';
 
 /** What the archive tries again by itself, until it works. */
@@ -18,7 +19,7 @@ interface Failure {
   slots: Set<number | null>;
 }
 
-const remindMs = 3_600_000;
+const remindMs = hourMs;
 
 /** Knows which failed attempts are news, and when it works again. */
 export class FailedAttempts {

@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { isRediscueError } from '../../common/errors.ts';
 import type { Position, Replica } from '../../redis/replication/index.ts';
 import type { Endpoint, Target } from '../../redis/target/index.ts';
@@ -160,7 +160,7 @@ export class Follower {
         this.#writer?.rest();
         onTrouble(isRediscueError(error) && error.code.startsWith('store/') ? 'store' : 'server', error);
         waitMs = this.#received?.offset === before ? Math.min(2 * waitMs, retry.mostMs) : retry.firstMs;
-        await pause(waitMs, undefined, { signal }).catch(() => undefined);
+        await sleep(waitMs, undefined, { signal }).catch(() => undefined);
       }
     }
     await this.#writer?.end();

@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Target } from '../../redis/target/index.ts';
 import { findSources, type SourceGroup } from '../backup/sources/find.ts';
 import type { Follower } from './follower.ts';
@@ -17,7 +17,7 @@ export async function awaitNewPart(
   signal: AbortSignal,
 ): Promise<SourceGroup[] | null> {
   for (let times = 0; ; ) {
-    await pause(everyMs, undefined, { signal }).catch(() => undefined);
+    await sleep(everyMs, undefined, { signal }).catch(() => undefined);
     if (signal.aborted) return null;
     // The followers report whether the cluster can be reached.
     const groups = await findSources(target, signal).catch(() => []);

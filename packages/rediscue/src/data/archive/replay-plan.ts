@@ -1,3 +1,4 @@
+import { dayMs } from '../../common/duration.ts';
 import { zonedTime } from '../../common/zoned-time.ts';
 import { completeAt, type KeptBackup, type Manifest, type Shard } from '../backup/manifest.ts';
 import type { ReadableStore } from '../backup/shard-content.ts';
@@ -41,7 +42,6 @@ interface Search extends Timelines {
   signal: AbortSignal;
 }
 
-const dayMs = 86_400_000;
 /**
  * On a busy machine the archive reads a write this much later than the client has its answer: nothing that was
  * acknowledged by a time may be missing from it.

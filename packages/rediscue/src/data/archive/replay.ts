@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { isRediscueError } from '../../common/errors.ts';
 import { plural } from '../../common/plural.ts';
 import { printable } from '../../common/printable.ts';
@@ -105,7 +105,7 @@ async function replay(
   // What comes behind the last whole command or transaction has no effect, and is not counted.
   while ((await server.count('slave_repl_offset')) < offset + reader.boundary) {
     if (!primary.isFollowed) throw failed('it ended the connection');
-    await pause(pollMs, undefined, { signal });
+    await sleep(pollMs, undefined, { signal });
   }
   const refused = (await server.count('total_error_replies')) - refusedBefore;
   // Servers before 7.0 replicate scripts as they are, with their failures.

@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { StreamChunk } from '../../redis/replication/index.ts';
 import type { ContentTransform } from '../backup/encryption/index.ts';
 import type { BackupStore } from '../backup/stores/index.ts';
@@ -180,7 +180,7 @@ export class SegmentWriter {
       } catch (error) {
         signal.throwIfAborted();
         onTrouble(error);
-        await pause(waitMs, undefined, { signal });
+        await sleep(waitMs, undefined, { signal });
       }
     }
   }

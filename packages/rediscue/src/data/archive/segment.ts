@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { dayMs } from '../../common/duration.ts';
 import { createZstdCompress, createZstdDecompress, parameter } from '../../common/zstd/index.ts';
 import { encryptionErrors } from '../backup/encryption/errors.ts';
 import { type ContentTransform, encryptedEnding } from '../backup/encryption/index.ts';
@@ -43,7 +44,6 @@ export const mostSegmentBytes = 8 * 1024 * 1024;
 /** A chunk that comes last may reach beyond. */
 const mostReadBytes = 2 * mostSegmentBytes;
 
-const dayMs = 86_400_000;
 const folderOf = (timeline: string) => `archive/segments/${timeline}/`;
 const dayOf = (at: number): string => new Date(at).toISOString().slice(0, 10).replaceAll('-', '');
 const digits = (offset: number): string => String(offset).padStart(16, '0');

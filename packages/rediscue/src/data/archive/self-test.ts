@@ -1,4 +1,5 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { hourMs } from '../../common/duration.ts';
 import { isRediscueError } from '../../common/errors.ts';
 import { parseInfo } from '../../redis/index.ts';
 import type { Target } from '../../redis/target/index.ts';
@@ -33,7 +34,6 @@ export interface SelfTestOptions {
   signal: AbortSignal;
 }
 
-const hourMs = 3_600_000;
 const firstMs = 60_000;
 const pollMs = 250;
 /** A test that takes longer than this is made less often: at most one part in so many of the time goes to tests. */
@@ -44,7 +44,7 @@ const replaceEveryMs = 6 * hourMs;
 /** Restores the archive into a scratch server from time to time, and reports how far back one can go. */
 export async function testRegularly(options: SelfTestOptions): Promise<void> {
   const { target, store, bases, test, onCovered, onFailed, signal } = options;
-  const wait = (ms: number) => pause(ms, undefined, { signal }).catch(() => undefined);
+  const wait = (ms: number) => sleep(ms, undefined, { signal }).catch(() => undefined);
   while (bases.current === null && !signal.aborted) await wait(pollMs);
   let replacedAt = 0;
   const report = async (tried: Pick<Covered, 'tested' | 'notTested'>) => {

@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { BackupStore } from '../backup/stores/index.ts';
 import type { Bases } from './bases.ts';
 import type { Follower } from './follower.ts';
@@ -28,11 +28,11 @@ export async function watchStore({ store, followers, bases, onMissing, signal }:
     // The followers report a store that can't be read.
     const isThere = () => check().catch(() => true);
     if (await isThere()) return false;
-    await pause(againMs, undefined, { signal });
+    await sleep(againMs, undefined, { signal });
     return !(await isThere());
   };
   for (;;) {
-    await pause(everyMs(store), undefined, { signal }).catch(() => undefined);
+    await sleep(everyMs(store), undefined, { signal }).catch(() => undefined);
     if (signal.aborted) return;
     try {
       const lost: Follower[] = [];

@@ -1,11 +1,10 @@
+import { dayMs } from '../../common/duration.ts';
 import type { ReadableStore } from '../backup/shard-content.ts';
 import type { BackupStore } from '../backup/stores/index.ts';
 import { archiveErrors } from './errors.ts';
 import type { Route } from './lineage.ts';
 import { latestBeforeJump } from './repeated-times.ts';
 import { type Mark, readSegment, type StoredSegment, segmentsOf } from './segment.ts';
-
-const dayMs = 86_400_000;
 
 /** A piece of the stream, and when it came. */
 export interface TimedBytes {

@@ -1,11 +1,10 @@
+import { dayMs } from '../../common/duration.ts';
 import { listBackups } from '../backup/catalogue.ts';
 import type { BackupStore } from '../backup/stores/index.ts';
 import { lineageOf, spanOf } from './lineage.ts';
 import { latestTimeIn } from './repeated-times.ts';
 import { lastSegment, segmentsOf } from './segment.ts';
 import { listTimelines, removeTimeline, type Timeline } from './timeline.ts';
-
-const dayMs = 86_400_000;
 
 /**
  * Removes segments that no backup leads to any more: those behind a pruned backup, up to the next one. Timelines that

@@ -1,4 +1,5 @@
 import { signalWithin } from '../../common/deadline.ts';
+import { dayMs } from '../../common/duration.ts';
 import { manifestOf, timeOf } from './identity.ts';
 import type { BackupStore } from './stores/index.ts';
 
@@ -28,7 +29,7 @@ export async function discard(store: BackupStore, folder: string): Promise<void>
 /** How names begin that we put. */
 const ours = ['redis_', 'archive/', 'drills/', 'last-failure.json'];
 /** No backup is written for longer than this. */
-const abandonedMs = 24 * 3600_000;
+const abandonedMs = dayMs;
 
 /** Takes away what backups that were killed have left: files that are old, and have no manifest. */
 export async function sweep(store: BackupStore, signal: AbortSignal, now = new Date()): Promise<void> {

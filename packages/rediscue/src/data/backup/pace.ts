@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 
 /** What was not used may be caught up for so long: timers are late, and disks stall. */
 const creditMs = 200;
@@ -17,6 +17,6 @@ export class Pace {
   async pass(bytes: number, signal: AbortSignal): Promise<void> {
     const now = performance.now();
     this.#due = Math.max(this.#due, now - creditMs) + bytes / this.#bytesPerMs;
-    if (this.#due > now) await pause(this.#due - now, undefined, { signal });
+    if (this.#due > now) await sleep(this.#due - now, undefined, { signal });
   }
 }

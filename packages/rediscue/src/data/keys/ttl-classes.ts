@@ -1,8 +1,16 @@
-const minute = 60;
-const day = 86_400;
+import { daySeconds, hourSeconds } from '../../common/duration.ts';
 
 /** Upper ends of the classes, in seconds; the last one is open. */
-export const ttlLimits = [0, minute, 60 * minute, day, 7 * day, 30 * day, 365 * day, Number.POSITIVE_INFINITY] as const;
+export const ttlLimits = [
+  0,
+  60,
+  hourSeconds,
+  daySeconds,
+  7 * daySeconds,
+  30 * daySeconds,
+  365 * daySeconds,
+  Number.POSITIVE_INFINITY,
+] as const;
 
 /** How many keys expire how soon. */
 export class TtlClasses {

@@ -1,4 +1,5 @@
 import { parseAddress } from '../../common/address.ts';
+import { isObject } from '../../common/is-object.ts';
 import type { Fact, FactData, Facts, ProbeName } from '../../facts/index.ts';
 
 /** Deeply optional, so that an example says only what differs from the healthy baseline. */
@@ -256,8 +257,7 @@ const healthyMachine: EndpointExample = {
 
 function merge(base: unknown, over: unknown): unknown {
   if (over === undefined) return base;
-  if (typeof over !== 'object' || over === null || Array.isArray(over)) return over;
-  if (typeof base !== 'object' || base === null || Array.isArray(base)) return over;
+  if (!isObject(over) || !isObject(base)) return over;
   // Another outcome of a question (`refused` instead of `ok`) replaces the value instead of mixing with it.
   if ('state' in over && 'state' in base && over.state !== base.state && 'value' in base && !('value' in over))
     return over;

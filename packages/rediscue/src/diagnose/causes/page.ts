@@ -1,3 +1,4 @@
+import { upperFirst } from '../../common/text/letter-case.ts';
 import { allOf, type Cause, isRecorded, type Some } from './define.ts';
 
 /** A part of a manual page. Each output decides how to show it. */
@@ -52,5 +53,4 @@ const judgedFor = { endpoint: 'each server', target: 'each target', project: 'al
 const covers = (pattern: string, code: string): boolean =>
   pattern === code || (pattern.endsWith('/*') && code.startsWith(pattern.slice(0, -1)));
 
-const sentence = (text: string): string =>
-  `${text.charAt(0).toUpperCase()}${text.slice(1)}${text.endsWith('.') ? '' : '.'}`;
+const sentence = (text: string): string => `${upperFirst(text)}${text.endsWith('.') ? '' : '.'}`;

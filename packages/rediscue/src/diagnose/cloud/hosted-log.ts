@@ -1,3 +1,4 @@
+import { dayMs } from '../../common/duration.ts';
 import type { HostedApp } from '../../facts/app.ts';
 
 /** The newest lines that one revision of an app wrote, the oldest first. Nothing in them is masked yet. */
@@ -12,8 +13,6 @@ export interface HostedLog {
 export const maxEntries = 1000;
 /** Providers limit how often a log may be read. */
 export const maxLogs = 6;
-
-const dayMs = 86_400_000;
 
 /** From when a log is read. The last lines of an app that has stopped say why, however old they are. */
 export const logStart = (state: HostedApp['state']): string =>

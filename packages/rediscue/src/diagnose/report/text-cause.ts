@@ -1,4 +1,5 @@
 import { clean, wrap } from '../../common/text/layout.ts';
+import { lowerFirst } from '../../common/text/letter-case.ts';
 import type { Paint } from '../../common/text/paint.ts';
 import { byHand, isInTitle, needed } from './by-hand.ts';
 import type { Report, RootCause } from './contract.ts';
@@ -66,7 +67,7 @@ function fix(report: Report, roots: readonly RootCause[], options: RenderOptions
   const isEasier = runs.length > 0 && byShell.some((line) => line.length > options.width - 4);
   const commands = isEasier ? [] : byShell;
   const wanted = clean(remedy.title);
-  const title = root.question ? `Or ${wanted.charAt(0).toLowerCase()}${wanted.slice(1)}` : wanted;
+  const title = root.question ? `Or ${lowerFirst(wanted)}` : wanted;
   const isLast = (hands.length + commands.length === 0 && !isEasier) || /[.:] /.test(title);
   const end = isLast ? '.' : ':';
   const files = [...new Set(same.flatMap(({ edits = [] }) => edits.map(({ file }) => file)))];

@@ -1,4 +1,5 @@
 import { ascii, clean, milliseconds, place, plural, wrap } from '../../common/text/layout.ts';
+import { upperFirst } from '../../common/text/letter-case.ts';
 import { type Paint, painter } from '../../common/text/paint.ts';
 import type { Report, RootCause } from './contract.ts';
 import { foldedLine, isFolded } from './folded.ts';
@@ -90,8 +91,7 @@ function brief(report: Report, options: RenderOptions, paint: Paint): string[][]
   ];
 }
 
-const asSentences = (clause: string): string =>
-  `${clause.charAt(0).toUpperCase()}${clause.slice(1).replace(/\.?$/, '.')}`;
+const asSentences = (clause: string): string => upperFirst(clause).replace(/\.?$/, '.');
 
 const isHappening = ({ root }: CauseItem): boolean =>
   [root, ...root.chain].some(({ code }) => urgencyOf(code) === 'now');

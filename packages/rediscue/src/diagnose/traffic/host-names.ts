@@ -1,7 +1,7 @@
 import { clientHost } from '../../common/address.ts';
+import { asObject } from '../../common/is-object.ts';
 import { isLoopback } from '../../common/own-machine.ts';
 import type { ClusterRequest } from '../probes/kubernetes/cluster.ts';
-import { fields } from '../probes/runtime/json.ts';
 
 type Names = ReadonlyMap<string, string>;
 
@@ -44,7 +44,7 @@ export async function podNames(
     const name = encodeURIComponent(namespace ?? api.access.namespace ?? 'default');
     const { items } = await api.list(`/api/v1/namespaces/${name}/pods`);
     // Pods in the network of their node share its address with everything else on it.
-    const pods = items.filter((pod) => isRunning(pod) && fields(pod.spec).hostNetwork !== true);
+    const pods = items.filter((pod) => isRunning(pod) && asObject(pod.spec).hostNetwork !== true);
     return new Map(pods.flatMap((pod) => addressesOf(pod).map((address) => [address, nameOf(pod)] as const)));
   } finally {
     api.close();

@@ -1,3 +1,4 @@
+import { minuteMs } from '../../common/duration.ts';
 import { withoutTokens } from '../../common/key-tokens.ts';
 import { shownName } from '../../common/shown-name.ts';
 import type { NotChecked } from '../../facts/index.ts';
@@ -9,7 +10,7 @@ import type { Session } from './session.ts';
 /** One command in 97 costs the server nothing that can be measured, and an odd ratio tells our runs from others. */
 const hotKeysRatio = 97;
 /** Somebody may still want to read the results of their run of HOTKEYS. */
-const othersResultsMs = 10 * 60_000;
+const othersResultsMs = 10 * minuteMs;
 
 /** A run always ends by itself, so there is nothing to stop: neither ours nor anybody else's. */
 export async function startHotKeys(

@@ -1,5 +1,5 @@
 import { connect } from 'node:net';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { listen, World } from '../../../../../testbed/index.ts';
 import { Inflow } from './inflow.ts';
@@ -15,7 +15,7 @@ it.each([
     socket.setNoDelay(true);
     for (const piece of pieces) {
       socket.write(piece);
-      await pause(1);
+      await sleep(1);
     }
     socket.resetAndDestroy();
   });

@@ -1,4 +1,4 @@
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { isApplication, watchName } from '../../diagnose/probes/server/own-traces.ts';
 import {
   type ClientLine,
@@ -94,7 +94,7 @@ export async function observe(
     refusal = sample.refusal;
     found.add(sample.commands, await usesOf(server, sample.commands, table));
     const rest = Math.min(ms - (performance.now() - began), everyMs - (performance.now() - start));
-    if (rest > 0 && refusal === null) await wait(rest, undefined, { signal });
+    if (rest > 0 && refusal === null) await sleep(rest, undefined, { signal });
   }
   const applications = clients.filter(isApplication);
   await found.addSubscriptions(server, applications);

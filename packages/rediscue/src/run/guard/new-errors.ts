@@ -1,4 +1,4 @@
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { isApplication, isOwnName, watchName } from '../../diagnose/probes/server/own-traces.ts';
 import { infoNumber, isAbove } from '../../facts/info.ts';
 import { parseClientList } from '../../redis/index.ts';
@@ -70,7 +70,7 @@ export async function newErrorsOn(first: Reading, watch: Watch): Promise<{ codes
   let until = began + (hasReason ? quietMs : firstErrorMs);
   let last = first;
   while (performance.now() < until) {
-    await wait(hasReason || seen.size > 0 ? everyMs : firstErrorMs, undefined, { signal }).catch(() => undefined);
+    await sleep(hasReason || seen.size > 0 ? everyMs : firstErrorMs, undefined, { signal }).catch(() => undefined);
     const now = await readers.read(endpoint);
     if (now === null) break;
     const codes = risen(last, now);

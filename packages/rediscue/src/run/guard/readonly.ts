@@ -1,4 +1,4 @@
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { plural } from '../../common/plural.ts';
 import { isApplication, isOwnName } from '../../diagnose/probes/server/own-traces.ts';
 import { type ClientLine, parseClientList, parseCommandTable, parseInfo, type Reply } from '../../redis/index.ts';
@@ -26,7 +26,7 @@ export async function refusedWrites(name: string, ask: Ask, signal: AbortSignal)
   const until = performance.now() + patienceMs;
   for (;;) {
     const before = await readonlyCount(ask);
-    await wait(quietMs, undefined, { signal });
+    await sleep(quietMs, undefined, { signal });
     const after = await readonlyCount(ask);
     if (before !== null && before === after) return null;
     const writers = await writersAt(ask);

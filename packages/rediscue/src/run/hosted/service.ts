@@ -1,5 +1,6 @@
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
+import { minuteMs } from '../../common/duration.ts';
 import type { CallFailed } from '../../diagnose/cloud/call.ts';
 import {
   type Around,
@@ -22,7 +23,7 @@ export const ServiceId = z.object({
 export type ServiceId = z.infer<typeof ServiceId>;
 
 /** Building an image takes some minutes. */
-const patienceMs = 15 * 60_000;
+const patienceMs = 15 * minuteMs;
 /** Providers limit how often they are asked. */
 const waits = { firstMs: 250, lastMs: 20_000 };
 /** How long a change may still be made after a provider gave no clear answer to it. */
@@ -81,7 +82,7 @@ export class ServiceHost {
       if (performance.now() - since > patienceMs)
         throw runErrors.failed({ program: `the new deployment of ${service}`, why: 'it takes more than 15 minutes' });
       progress(`${service} is being deployed`);
-      await wait(ms, undefined, { signal });
+      await sleep(ms, undefined, { signal });
     }
   }
 
@@ -97,7 +98,7 @@ export class ServiceHost {
       const since = performance.now();
       for (let ms = waits.firstMs; !isDone(await this.read()); ms *= 2) {
         if (performance.now() - since > lateMs) throw error;
-        await wait(ms, undefined, { signal: this.#tools.signal });
+        await sleep(ms, undefined, { signal: this.#tools.signal });
       }
     }
   }

@@ -1,4 +1,4 @@
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { bytes } from '../../common/bytes.ts';
 import { plural } from '../../common/plural.ts';
@@ -35,7 +35,7 @@ export const flushScriptsStep = defineOperation('flush-scripts', Input, {
   },
   check: async ({ server }, tools) => {
     const at = await tools.server(server);
-    const later = () => wait(reloadMs, undefined, { signal: tools.signal }).then(() => at.info());
+    const later = () => sleep(reloadMs, undefined, { signal: tools.signal }).then(() => at.info());
     const [first, second] = [await later(), await later()];
     const misses = missesIn(second) - missesIn(first);
     // With a script in the cache, some client has loaded one again.

@@ -1,4 +1,4 @@
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { RedisError } from '../../redis/index.ts';
 import { redisCli } from '../by-hand.ts';
@@ -43,7 +43,7 @@ export const killScriptStep = defineOperation('kill-script', Input, {
     // It may have ended by itself.
     if (reply instanceof RedisError && reply.code !== 'NOTBUSY')
       throw runErrors.refused({ server, command: `${kind} KILL`, reply: reply.text });
-    while ((await busyReply(at, tools.signal)) !== null) await wait(everyMs, undefined, tools);
+    while ((await busyReply(at, tools.signal)) !== null) await sleep(everyMs, undefined, tools);
     return `${server} answers again`;
   },
   undo: async () => 'The script had changed no data',

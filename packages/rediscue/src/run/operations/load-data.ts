@@ -1,4 +1,4 @@
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { isRediscueError } from '../../common/errors.ts';
 import { plural } from '../../common/plural.ts';
@@ -45,7 +45,7 @@ export const loadData = defineOperation('load-data', Input, {
       });
     const limitMs = Math.max(leastMs, seconds * slowest * 1000);
     const until = performance.now() + limitMs;
-    for (const running = await tools.server(server, limitMs); ; await wait(everyMs, undefined, tools)) {
+    for (const running = await tools.server(server, limitMs); ; await sleep(everyMs, undefined, tools)) {
       const info = await running.info();
       if (info.get('loading') !== '1') {
         const keys = totalKeys(await running.usedDatabases());
@@ -63,7 +63,7 @@ export const loadData = defineOperation('load-data', Input, {
     }
     for (const until = performance.now() + leastMs; await isRunning(server, tools); )
       if (performance.now() > until) throw runErrors.failed({ program: 'SHUTDOWN', why: `${server} still runs` });
-      else await wait(everyMs, undefined, tools);
+      else await sleep(everyMs, undefined, tools);
     return `${server} is stopped`;
   },
 });

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type Client, type Server, serverBinary, startServer, World } from '../../../../../testbed/index.ts';
 import { startArchive } from '../../data/archive/archive.fixture.ts';
@@ -175,9 +175,9 @@ test('a server goes back to a point in time, and forth again', async () => {
   await client.call('MSET', ...Object.entries(saved).flat());
   await archive.holds(Number(await client.info('master_repl_offset')));
   // What was written a moment before counts as before.
-  await pause(200);
+  await sleep(200);
   const at = new Date().toISOString();
-  await pause(200);
+  await sleep(200);
   await client.call('FLUSHALL');
   await client.call('MSET', ...Object.entries(present).flat());
   await archive.holds(Number(await client.info('master_repl_offset')));

@@ -1,4 +1,4 @@
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { redisCli } from '../by-hand.ts';
 import { runErrors } from '../errors.ts';
@@ -42,7 +42,7 @@ export const saveData = defineOperation('save-data', Input, {
       for (;;) {
         const info = await running.info();
         if (fields.every((field) => info.get(field) !== '1')) return info;
-        await wait(everyMs, undefined, tools);
+        await sleep(everyMs, undefined, tools);
       }
     };
     // A server refuses to write two files at a time. A save that is under way may have begun before the damage.

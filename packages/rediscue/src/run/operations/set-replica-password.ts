@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { rememberSecret } from '../../common/secrets/known-secrets.ts';
 import { redisCli, redisCliWithPassword } from '../by-hand.ts';
@@ -82,6 +82,6 @@ async function linkOf({ server }: Input, tools: Tools): Promise<'up' | 'copying'
     const info = await (await tools.server(server)).info();
     if (info.get('master_link_status') === 'up') return 'up';
     if (performance.now() > until) return info.get('master_sync_in_progress') === '1' ? 'copying' : 'down';
-    await wait(everyMs, undefined, { signal: tools.signal });
+    await sleep(everyMs, undefined, { signal: tools.signal });
   }
 }

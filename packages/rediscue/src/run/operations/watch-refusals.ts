@@ -1,4 +1,4 @@
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { plural } from '../../common/plural.ts';
 import { refusedSince } from '../acl/index.ts';
@@ -34,7 +34,7 @@ export const watchRefusals = defineOperation('watch-refusals', Input, {
         const refused = await refusedSince(await tools.server(server), user, from, since);
         if (refused !== null) return { text: '', failure: `${server} ${refused}` };
       }
-      await wait(everyMs, undefined, { signal: tools.signal });
+      await sleep(everyMs, undefined, { signal: tools.signal });
     } while (performance.now() < end);
     return 'nothing was refused';
   },

@@ -2,7 +2,8 @@ import { randomBytes } from 'node:crypto';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { join, relative } from 'node:path';
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { minuteMs } from '../../common/duration.ts';
 import type { Manifest } from '../../data/backup/manifest.ts';
 import { extraContent } from '../../data/backup/restore/extras.ts';
 import { serversIn } from '../../data/backup/restore/running-server.ts';
@@ -27,7 +28,7 @@ export interface StageRequest {
 /** Settings that decide what a server does with its data. */
 const copiedSettings = ['maxmemory', 'maxmemory-policy', 'appendonly'];
 const sampleKeys = 1000;
-const loadingMs = 10 * 60_000;
+const loadingMs = 10 * minuteMs;
 const everyMs = 50;
 
 /**
@@ -81,7 +82,7 @@ export class Stage implements AsyncDisposable {
       const text = Object.entries(lines).map(([name, value]) => `${name} ${value}\n`);
       if (!(await server.start(text.join(''), loadingMs)))
         throw runErrors.failed({ program, why: "it doesn't load the data of the backup" });
-      while ((await (await stage.server()).info()).get('loading') === '1') await wait(everyMs, undefined, { signal });
+      while ((await (await stage.server()).info()).get('loading') === '1') await sleep(everyMs, undefined, { signal });
       if (backup === null) await (await stage.server()).call('EVAL', samples, '0', String(sampleKeys));
       else {
         if (!isLoaded) await restoreToServer({ ...backup, target, keptAs: null, onProgress: () => undefined, signal });

@@ -1,4 +1,4 @@
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { clientHost } from '../../common/address.ts';
 import type { RunServer } from '../server.ts';
 import { connectionsOf, type UserConnection } from './connections.ts';
@@ -48,7 +48,7 @@ export async function closeGently(
     for (const { id } of wave) {
       signal.throwIfAborted();
       await at.call('CLIENT', 'KILL', 'ID', String(id));
-      await wait(Math.min(pauseMs, allMs / wave.length), undefined, { signal });
+      await sleep(Math.min(pauseMs, allMs / wave.length), undefined, { signal });
     }
     const list = async () => {
       const now = await connectionsOf(at, users);
@@ -96,7 +96,7 @@ async function returned(
     const isQuiet = [...expected.keys()].every((host) => back.has(host)) && performance.now() - changedAt > quietMs;
     if (isComplete || isQuiet || performance.now() > until) return;
     // A list of thousands of clients takes the server a while.
-    await wait(Math.max(everyMs, 10 * (performance.now() - began)), undefined, { signal });
+    await sleep(Math.max(everyMs, 10 * (performance.now() - began)), undefined, { signal });
   }
 }
 
@@ -110,5 +110,5 @@ async function closeReplica(at: RunServer, id: number, signal: AbortSignal): Pro
   if (before - 1 < Number((await at.setting('min-replicas-to-write')) ?? 0)) return;
   await at.call('CLIENT', 'KILL', 'ID', String(id));
   const until = performance.now() + linkMs;
-  while ((await online()) < before && performance.now() < until) await wait(everyMs, undefined, { signal });
+  while ((await online()) < before && performance.now() < until) await sleep(everyMs, undefined, { signal });
 }

@@ -1,4 +1,4 @@
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { clientHost } from '../../common/address.ts';
 import type { RunServer, RunServers } from '../server.ts';
 import { closeGently } from './close-gently.ts';
@@ -60,7 +60,7 @@ export async function tryWithout(given: Given): Promise<Trial> {
       const isLast = isOver;
       await readLogs();
       if (refused.size > 0 || isLast) break;
-      await wait(watchMs);
+      await sleep(watchMs);
     }
     if (refused.size > 0) await restore();
   };
@@ -121,10 +121,10 @@ async function closeOlder(
       for (const { id, address } of now) if (id > highest) found.back.add(clientHost(address));
     });
   }
-  await wait(Math.max(0, leastMs - (performance.now() - began)), undefined, { signal });
+  await sleep(Math.max(0, leastMs - (performance.now() - began)), undefined, { signal });
   const until = performance.now() + awayMs;
   while ([...found.away].some((host) => !found.back.has(host)) && performance.now() < until) {
-    await wait(everyMs, undefined, { signal });
+    await sleep(everyMs, undefined, { signal });
     for (const list of lists) await list();
   }
 }

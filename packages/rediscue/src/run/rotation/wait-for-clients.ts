@@ -1,4 +1,4 @@
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { clientHost } from '../../common/address.ts';
 import type { RunServers } from '../server.ts';
 import type { Tools } from '../tools.ts';
@@ -59,6 +59,6 @@ export async function waitForClients(
         ? 'Waiting until a client connects with the new password'
         : `Waiting until these clients connect again: ${[...older].join(', ')}`,
     );
-    await wait(everyMs, undefined, { signal });
+    await sleep(everyMs, undefined, { signal });
   }
 }

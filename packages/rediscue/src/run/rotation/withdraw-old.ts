@@ -1,4 +1,4 @@
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { clientHost } from '../../common/address.ts';
 import type { Result } from '../operation.ts';
 import type { RunServers } from '../server.ts';
@@ -72,7 +72,7 @@ export async function withdrawOld(given: Given, group: RunServers, tools: Tools)
     const leftMs = until - performance.now();
     if (leftMs < 0) return refusedBy(refused);
     tools.progress(`${together(refused)} still ${refused.length === 1 ? 'uses' : 'use'} the old password`);
-    await wait(Math.max(settledMs, Math.min(pauseMs, leftMs)), undefined, { signal });
+    await sleep(Math.max(settledMs, Math.min(pauseMs, leftMs)), undefined, { signal });
     late = await connectionsFrom(refused, names, users, group);
   }
 }

@@ -1,10 +1,11 @@
+import { hourMs } from '../../common/duration.ts';
 import { RedisError, slotOf, text } from '../../redis/index.ts';
 import { runErrors } from '../errors.ts';
 import type { RunServer } from '../server.ts';
 import { type Entry, entriesOf, isBefore } from './stream.ts';
 
 /** A copy that a crash leaves behind expires. */
-const copyTtlMs = 3_600_000;
+const copyTtlMs = hourMs;
 /** The last step takes over every pending entry at once, and other clients wait for it. */
 export const maxPending = 50_000;
 

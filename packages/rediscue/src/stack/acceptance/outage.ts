@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { RedisError } from '../../redis/index.ts';
 import { layout } from '../layout.ts';
 import type { Stack } from '../stack.ts';
@@ -35,7 +35,7 @@ export class Writer implements AsyncDisposable {
   /** Waits for one more acknowledged write: only that ends an outage. */
   async next(signal: AbortSignal): Promise<void> {
     const before = this.acknowledged;
-    while (this.acknowledged === before) await pause(everyMs, undefined, { signal });
+    while (this.acknowledged === before) await sleep(everyMs, undefined, { signal });
   }
 
   async #write({ nodes, host }: Stack, authority: Buffer | null, password: string, tag: string): Promise<void> {
@@ -59,7 +59,7 @@ export class Writer implements AsyncDisposable {
         at += 1;
         if (!signal.aborted && !(error instanceof Disproved)) throw error;
       }
-      await pause(everyMs);
+      await sleep(everyMs);
     }
     await session?.ask('DEL', key).catch(() => undefined);
     session?.close();

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { type Address, addressText } from '../../common/address.ts';
 import { noteTestKey } from '../../common/test-keys.ts';
 import type { NodeStatus, StackStatus } from '../contract.ts';
@@ -86,7 +86,7 @@ export class Trial {
       const found = await ask();
       if (found !== null) return found;
       if (performance.now() > end) throw new Disproved(otherwise());
-      await pause(everyMs, undefined, { signal: this.signal });
+      await sleep(everyMs, undefined, { signal: this.signal });
     }
   }
 

@@ -1,12 +1,13 @@
 import { X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { isIP } from 'node:net';
+import { dayMs } from '../../common/duration.ts';
 import type { Layout } from '../layout.ts';
 import type { Stack } from '../stack.ts';
 import type { Issued } from './issue.ts';
 
 /** Renew a certificate that expires sooner. */
-const renewWithinMs = 30 * 86_400_000;
+const renewWithinMs = 30 * dayMs;
 
 export interface Certificates {
   authority: Issued;
@@ -43,7 +44,7 @@ export async function renewed(
 /** Days until the members' certificate expires, if `up` would renew it now. Otherwise null. */
 export async function fewDaysLeft({ certificates: files }: Layout): Promise<number | null> {
   const ends = Date.parse(parse(await readFile(files.certificate, 'utf8').catch(() => ''))?.validTo ?? '');
-  return ends - Date.now() < renewWithinMs ? Math.floor((ends - Date.now()) / 86_400_000) : null;
+  return ends - Date.now() < renewWithinMs ? Math.floor((ends - Date.now()) / dayMs) : null;
 }
 
 async function read(certificate: string, key: string): Promise<Issued | null> {

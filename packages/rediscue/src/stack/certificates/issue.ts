@@ -1,4 +1,5 @@
 // Separate, so that the library for certificates is only loaded to create one.
+import { dayMs } from '../../common/duration.ts';
 import 'reflect-metadata';
 import type { webcrypto } from 'node:crypto';
 import { isIP } from 'node:net';
@@ -23,7 +24,6 @@ export interface Issued {
 }
 
 const algorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
-const dayMs = 86_400_000;
 const authorityDays = 3650;
 /** The longest validity that browsers and systems accept for a server's certificate. */
 const serverDays = 397;

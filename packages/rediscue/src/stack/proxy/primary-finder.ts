@@ -1,4 +1,4 @@
-import { setTimeout as delay } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { type Command, numberOf, parseConfig, parseInfo, RedisError, type Reply } from '../../redis/index.ts';
 import type { Layout } from '../layout.ts';
 import type { Member, Stack } from '../stack.ts';
@@ -114,7 +114,7 @@ async function roleOf({ talk }: Node): Promise<Role | null> {
     talk.open();
     return null;
   }
-  const replies = await Promise.race([talk.ask(questions), delay(answerMs, null)]);
+  const replies = await Promise.race([talk.ask(questions), sleep(answerMs, null)]);
   return replies && readRole(replies);
 }
 

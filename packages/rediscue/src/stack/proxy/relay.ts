@@ -1,5 +1,5 @@
 import { connect, createServer, type Socket } from 'node:net';
-import { setTimeout as delay } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Member } from '../stack.ts';
 import type { PrimaryFinder } from './primary-finder.ts';
 
@@ -55,7 +55,7 @@ export class Relay {
       const primary = await this.#finder.find();
       const server = primary && (await this.#open(primary));
       if (server) return join(client, server);
-      await delay(everyMs);
+      await sleep(everyMs);
       if (performance.now() > end || (await hasLeft(client))) return void client.destroy();
     }
   }

@@ -1,4 +1,4 @@
-import { setTimeout as delay } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { SentinelAnswer } from './questions.ts';
 import type { Watch } from './watch.ts';
 
@@ -19,7 +19,7 @@ export async function catchUp({ pid, process: state }: Watch<SentinelAnswer>): P
   if (pid === null || state !== 'running') return;
   signal(pid, 'SIGSTOP');
   try {
-    await delay(roundMs);
+    await sleep(roundMs);
   } finally {
     signal(pid, 'SIGCONT');
   }

@@ -1,4 +1,5 @@
 import type { ChildProcess } from 'node:child_process';
+import { minuteMs } from '../../common/duration.ts';
 import type { ProcessState } from '../decide/view.ts';
 import type { Layout } from '../layout.ts';
 import { followProcess } from '../processes/find.ts';
@@ -10,7 +11,6 @@ import type { Member } from '../stack.ts';
  * fault.
  */
 const maxSilencePerCheckMs = 100;
-const minuteMs = 60_000;
 /**
  * A server that is writing its first log of commands refuses to stop, and forgets the request. Source: server.c,
  * `finishShutdown`.

@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { mkdir, open, rename, rm } from 'node:fs/promises';
 import { connect as connectTcp } from 'node:net';
 import { connect as connectTls } from 'node:tls';
+import { hourMs } from '../../common/duration.ts';
 import { Connection } from '../../redis/index.ts';
 import { Replica } from '../../redis/replication/index.ts';
 import { secretsOf } from '../files/index.ts';
@@ -16,7 +17,7 @@ import type { Watch } from './watch.ts';
 const pauseMs = 15_000;
 const renewEveryMs = 2000;
 const connectMs = 5000;
-const longestMs = 3_600_000;
+const longestMs = hourMs;
 
 /**
  * A server whose folder was removed can't write a file any more, and its folder can't be changed while it runs. So this

@@ -1,8 +1,9 @@
+import { hourMs } from '../../common/duration.ts';
 import { dial } from '../../common/os/unix-socket.ts';
 import { type Command, Connection, RedisError, type Reply } from '../../redis/index.ts';
 
 /** Longer than any answer takes. Callers notice the silence sooner, and decide. */
-const patienceMs = 3_600_000;
+const patienceMs = hourMs;
 /** For commands that change something: a healthy member answers at once. */
 const commandMs = 1000;
 

@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { type Connection, ConnectionLost, RedisError } from '../../redis/index.ts';
 import { CheckFailed } from '../proof.ts';
 import type { Subject } from '../subject.ts';
@@ -57,7 +57,7 @@ export async function putLoad(
         answered.catch(() => undefined);
       }
       sent = next;
-      await pause(1, undefined, { signal: subject.signal });
+      await sleep(1, undefined, { signal: subject.signal });
     }
     await Promise.all(answers);
     await Promise.all(lanes.map((lane) => lane.clear()));

@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { isRediscueError } from '../../common/errors.ts';
 import { type Connection, ConnectionLost, RedisError, slotOf, text } from '../../redis/index.ts';
 import { CheckFailed } from '../proof.ts';
@@ -56,14 +56,14 @@ export class Writer implements AsyncDisposable {
         const refusal = replies.find((reply) => reply instanceof RedisError);
         if (refusal !== undefined) throw refusal;
         this.#accept(count, sentAt);
-        await pause(everyMs);
+        await sleep(everyMs);
       } catch (error) {
         connection?.close();
         connection = null;
         if (this.#signal.aborted) break;
         this.#problem = reasonOf(error);
         this.errors += 1;
-        await pause(retryMs);
+        await sleep(retryMs);
       }
     }
     connection?.close();
@@ -91,7 +91,7 @@ export class Writer implements AsyncDisposable {
     while (this.#last.sentAt <= since) {
       this.#signal.throwIfAborted();
       if (performance.now() > since + withinMs) return false;
-      await pause(everyMs);
+      await sleep(everyMs);
     }
     return true;
   }

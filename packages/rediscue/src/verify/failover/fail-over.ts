@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { openAny } from '../../diagnose/probes/open-server.ts';
 import { kindText, serverKind } from '../../facts/server-kind.ts';
 import { parseInfo } from '../../redis/index.ts';
@@ -64,7 +64,7 @@ async function settledGroups(redis: UsedRedis, { signal }: Subject): Promise<Gro
   for (;;) {
     const groups = await groupsOf(redis);
     if (groups.every(({ replicas }) => replicas.length > 0) || performance.now() > end) return groups;
-    await pause(everyMs, undefined, { signal });
+    await sleep(everyMs, undefined, { signal });
   }
 }
 

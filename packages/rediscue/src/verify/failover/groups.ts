@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { isRediscueError } from '../../common/errors.ts';
 import { ConnectionLost, parseClusterNodes, parseInfo } from '../../redis/index.ts';
 import { announcedAt, type Endpoint } from '../../redis/target/index.ts';
@@ -80,7 +80,7 @@ export async function isReplaced(
     const now = performance.now();
     if (found === null) awayAt = now;
     if (now > began + withinMs || now > awayAt + sameMs) return false;
-    await pause(everyMs, undefined, { signal });
+    await sleep(everyMs, undefined, { signal });
   }
 }
 

@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser, Page } from 'playwright-core';
 import type { StepSettings } from '../../config/schema/verify-browser.ts';
 import { evidence } from '../browser/evidence.ts';
@@ -48,7 +48,7 @@ export async function separatePages(
           `The user ${reader.name} can read what ${writer.name} wrote${received.from}.`,
           await evidence(reader.page, 'Their keys or channels in Redis may lack the ID of the user.', subject),
         );
-    await pause(everyMs, undefined, { signal: subject.signal });
+    await sleep(everyMs, undefined, { signal: subject.signal });
   } while (performance.now() < until);
   return `${first.name} and ${second.name} don't receive what the other writes.`;
 }

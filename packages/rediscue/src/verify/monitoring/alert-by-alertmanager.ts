@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { parseDuration } from '../../common/duration.ts';
 import { milliseconds } from '../../common/text/layout.ts';
 import { CheckFailed } from '../proof.ts';
@@ -75,7 +75,7 @@ async function delivered(
         'Its log has the reason: look for "Notify attempt failed".',
       );
     if (seen === null && now > until) throw silence(alert, limitMs);
-    await pause(everyMs, undefined, { signal });
+    await sleep(everyMs, undefined, { signal });
   }
 }
 

@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { parseDuration } from '../../common/duration.ts';
 import { runProgram } from '../../common/run-program.ts';
 import { milliseconds } from '../../common/text/layout.ts';
@@ -28,6 +28,6 @@ export async function waitForArrival(
         `${accepted} But it never arrived, says \`${command}\`.`,
         `The command was repeated for ${milliseconds(limitMs)}.`,
       );
-    await pause(everyMs, undefined, { signal });
+    await sleep(everyMs, undefined, { signal });
   }
 }

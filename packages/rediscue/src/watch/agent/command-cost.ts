@@ -1,3 +1,4 @@
+import { dayMs } from '../../common/duration.ts';
 import { numberText } from '../../common/number-text.ts';
 import { kindText, type ServerKind } from '../../facts/server-kind.ts';
 import type { SentCommands } from '../../redis/sent-commands.ts';
@@ -6,7 +7,7 @@ import { type Routine, sparing } from '../probes/sparing.ts';
 import type { Known } from './known.ts';
 import type { Planned } from './plan.ts';
 
-const monthMs = 30 * 86_400_000;
+const monthMs = 30 * dayMs;
 
 /** What watching costs at a service that counts commands. */
 export interface CommandCost {

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { SimulatedClock } from '../../../../../bench/watch/weeks/clock.ts';
 import { Site } from '../../../../../bench/watch/weeks/site.ts';
+import { minuteMs } from '../../common/duration.ts';
 import { alertRules } from '../../diagnose/causes/alerts/index.ts';
 import { endpointAt, parseTarget } from '../../redis/target/index.ts';
 import { Series } from '../series/series.ts';
 import { Watch } from '../series/simulated.fixture.ts';
 import { Members } from './members.ts';
 
-const minuteMs = 60_000;
 const usual = [
   { name: 'redis_up', value: 1 },
   { name: 'redis_instance_info', value: 1 },

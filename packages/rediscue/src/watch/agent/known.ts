@@ -1,4 +1,5 @@
 import { parseAddress } from '../../common/address.ts';
+import { dayMs } from '../../common/duration.ts';
 import type { Evidence } from '../../diagnose/report/contract.ts';
 import type { FactData } from '../../facts/index.ts';
 import type { ProbeResult } from '../probes/server-probe.ts';
@@ -35,7 +36,7 @@ export type Known = Readonly<Record<string, KnownTarget>>;
 export const nothingKnown: KnownTarget = { at: 0, announced: {}, runIds: {}, addresses: {}, started: {} };
 
 /** After this time, a server that nobody names any more was removed on purpose. */
-const missedForMs = 86_400_000;
+const missedForMs = dayMs;
 
 interface Diagnosed {
   at: number;

@@ -1,4 +1,5 @@
 import { clean } from '../../common/text/layout.ts';
+import { upperFirst } from '../../common/text/letter-case.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import type { Store } from '../store/index.ts';
 import { type Found, foundBy, isPartial, type Seen, statusOf } from './status.ts';
@@ -27,12 +28,12 @@ export function unclearOf(agent: Watched): Unclear | null {
   const { diagnosis, problem, hasNoTarget } = agent;
   const status = statusOf(agent);
   if (status === 'healthy') return null;
-  if (hasNoTarget) return { sentence: 'Which Redis should Rediscue watch?', why: problem && `${upper(problem)}.` };
+  if (hasNoTarget) return { sentence: 'Which Redis should Rediscue watch?', why: problem && `${upperFirst(problem)}.` };
   const [reason] = diagnosis?.report.notChecked ?? [];
   const why = problem ?? (reason ? `${clean(reason.what)}: ${clean(reason.why)}` : null);
   if (status !== 'unknown') return { sentence: "Redis doesn't work, and no known cause explains it", why };
   const [first, ...others] = unwatchedOf(agent.members);
-  if (first !== undefined) return { sentence: unwatchedSentence([first, ...others]), why: `${upper(first.why)}.` };
+  if (first !== undefined) return { sentence: unwatchedSentence([first, ...others]), why: `${upperFirst(first.why)}.` };
   if (diagnosis === null) return { sentence: 'Checking your servers', why };
   if (problem !== null) return { sentence: 'The last diagnosis failed', why };
   if (isPartial(agent)) return { sentence: 'Nothing is wrong so far. Some servers are not checked yet', why };
@@ -41,8 +42,6 @@ export function unclearOf(agent: Watched): Unclear | null {
     return { sentence: 'Every server answers, but not everything was checked', why };
   return { sentence: 'No server could be checked', why };
 }
-
-const upper = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
 
 /** Stores it for other programs: `rediscue alerts` says the same as the dashboard. */
 export class NowRecord {

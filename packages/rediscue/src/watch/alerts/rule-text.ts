@@ -1,3 +1,4 @@
+import { upperFirst } from '../../common/text/letter-case.ts';
 import type { AlertRule, Subject } from '../../diagnose/causes/alerts/index.ts';
 import { valueText } from '../incidents/say.ts';
 
@@ -24,5 +25,5 @@ export function ruleText({ says, about, unit, levels: [{ limit }] }: AlertRule):
   const text = says
     .replace(/ \{slave_ip\}:\{slave_port\}/, '')
     .replace(/\{(\w+)\}/g, (_, name: string) => ({ ...others, subject: subjects[about], value })[name] ?? name);
-  return `${text[0]?.toUpperCase()}${text.slice(1)}`;
+  return upperFirst(text);
 }

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
+import { minuteMs } from '../../common/duration.ts';
 import type { Diagnosis } from '../incidents/root-cause.ts';
 import type { Task } from '../schedule/tasks.ts';
 import { member, now } from '../servers/members.fixture.ts';
 import { BackupDesk, type Listing, type Stored } from './desk.ts';
 import { backupsDocument } from './document.ts';
 
-const minuteMs = 60_000;
 const ago = (minutes: number): string => new Date(now - minutes * minuteMs).toISOString();
 const backup = (minutes: number, more: Partial<Stored> = {}): Stored => ({
   ...{ id: `redis_backup_${minutes}`, createdAt: ago(minutes), incident: false, target: 'redis://cache:6379' },

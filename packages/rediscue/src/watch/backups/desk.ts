@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Ended, Surroundings } from '../schedule/program.ts';
 import { runProgram } from '../schedule/program.ts';
 import { runTask } from '../schedule/run-task.ts';
@@ -71,7 +71,7 @@ export class BackupDesk {
   async listing(): Promise<Listing> {
     const now = this.#options.now();
     if (this.#listed === null || now - this.#listed.at > keptMs) this.#listed = { at: now, answer: this.#list() };
-    const reading = pause(patienceMs, { listed: null, why: 'The store is still being read.' }, { ref: false });
+    const reading = sleep(patienceMs, { listed: null, why: 'The store is still being read.' }, { ref: false });
     return {
       ...(await Promise.race([this.#listed.answer, reading])),
       makingSince: this.#makingSince,

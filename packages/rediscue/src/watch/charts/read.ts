@@ -1,3 +1,4 @@
+import { dayMs, minuteMs } from '../../common/duration.ts';
 import type { Store } from '../store/index.ts';
 import { remembered } from '../store/remembered.ts';
 import type { Subject } from '../subject.ts';
@@ -7,8 +8,6 @@ import { charted, chartedOfHost } from './rows.ts';
 
 /** One for every two or three pixels. */
 const points = 400;
-const dayMs = 86_400_000;
-const minuteMs = 60_000;
 export interface Wanted extends Span {
   /** Rows by their id; null: those that may explain a problem. */
   rows?: readonly string[] | null;

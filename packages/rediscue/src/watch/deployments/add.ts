@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { hourMs } from '../../common/duration.ts';
 import type { Store } from '../store/index.ts';
 import type { TimelineEvent } from '../store/tables/events.ts';
 
@@ -15,7 +16,7 @@ interface Details {
 }
 
 /** One that began so long ago may still be under way. */
-const longestMs = 2 * 3_600_000;
+const longestMs = 2 * hourMs;
 /** Clocks differ, and a pipeline reports a little later. */
 const slackMs = 30_000;
 /** The same words again: the first answer got lost. */

@@ -1,4 +1,5 @@
 import { basename } from 'node:path';
+import { dayMs } from '../../common/duration.ts';
 import { isSystemError, reason } from '../../common/system-error.ts';
 import { type AgentClock, repeat } from '../agent/clock.ts';
 import { type FilePosition, readOn } from '../logs/read-on.ts';
@@ -17,7 +18,7 @@ interface Options {
 
 const everyMs = 5_000;
 /** The timeline keeps nothing for longer. */
-const keptMs = 90 * 86_400_000;
+const keptMs = 90 * dayMs;
 
 /** Puts the deployments of the project into the timeline. What can't be read is left out, and said. */
 export class Deployments {

@@ -1,3 +1,4 @@
+import { hourMs } from '../../common/duration.ts';
 import { plural } from '../../common/plural.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import type { Group } from './group.ts';
@@ -19,7 +20,6 @@ const settleMs = 3_000;
 const steadyMs = 20_000;
 /** So many of the keys are back when a loss is over. */
 const refilled = 0.9;
-const hourMs = 3_600_000;
 
 /** Whether enough is known for its first message. */
 export function isDue(story: Story, group: Group, now: number): boolean {

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { hourMs } from '../../common/duration.ts';
 import type { Planned } from '../agent/plan.ts';
 import { type Diagnosis, IncidentBook, idOf, isTold, type News, remindedNext } from '../incidents/index.ts';
 import { listed } from '../incidents/say.ts';
@@ -47,7 +48,6 @@ const restorePatienceMs = 10_000;
 const searchMs = 300_000;
 /** A story that has ended twice within an hour is over only after this time without it. */
 const calmMs = 600_000;
-const hourMs = 3_600_000;
 
 /** The incidents that stories make, and the messages about them. */
 export class StoryBook {

@@ -1,7 +1,6 @@
+import { dayMs } from '../../common/duration.ts';
 import { storyIn } from '../events/story.ts';
 import type { Incident } from '../store/tables/incidents.ts';
-
-const dayMs = 86_400_000;
 
 /** Users felt it: somebody was woken for it. */
 export const isOutage = (incident: Incident): boolean =>

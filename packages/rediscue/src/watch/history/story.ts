@@ -1,4 +1,4 @@
-import { duration } from '../../common/duration.ts';
+import { duration, hourMs } from '../../common/duration.ts';
 import { outageMsOf, storyIn } from '../events/story.ts';
 import type { Moment as KnownMoment } from '../incidents/details.ts';
 import { waitingFor } from '../incidents/waiting.ts';
@@ -13,7 +13,7 @@ import type { IncidentStory, Moment } from './contract.ts';
 import { calmDaysBefore, isForPeople, stateOf } from './outages.ts';
 
 /** How long before an incident its cause may have happened. */
-export const lookBackMs = 3_600_000;
+export const lookBackMs = hourMs;
 /** And how long after its end something still belongs to it, such as the message that it is over. */
 export const lookOnMs = 600_000;
 

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { hourMs } from '../../common/duration.ts';
 import type { Planned } from '../agent/plan.ts';
 import type { Notice } from '../notices/notice.ts';
 import { type Acknowledger, acknowledgedWords } from '../on-call/acknowledged.ts';
@@ -73,7 +74,7 @@ const hostPatienceMs = 10_000;
 /** A probe sees what was counted a moment after it happened. */
 const countedLateMs = 2_000;
 /** A page that nobody acknowledged is repeated. */
-const remindMs = 4 * 3_600_000;
+const remindMs = 4 * hourMs;
 const mostMoments = 20;
 
 /** What is wrong, since when, and what people know of it. It decides nothing by a clock or a network of its own. */

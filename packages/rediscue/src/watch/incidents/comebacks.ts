@@ -1,6 +1,7 @@
+import { hourMs } from '../../common/duration.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 
-const lookBackMs = 3_600_000;
+const lookBackMs = hourMs;
 const calmMs = 600_000;
 /** A fault that was over so often within the last hour is not believed to be over at once. */
 const mostEnds = 2;

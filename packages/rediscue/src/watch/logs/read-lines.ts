@@ -1,3 +1,4 @@
+import { hourMs } from '../../common/duration.ts';
 import { readFatalConfig } from '../../diagnose/probes/host/log/fatal-config.ts';
 import { readLine } from '../../diagnose/probes/host/log/line.ts';
 import { entriesOf } from '../../redis/errors/read/entries.ts';
@@ -71,6 +72,6 @@ const sloppyMs = 10_000;
  */
 function zoneShift(lastAt: number, writtenAt: number): number {
   const shift = Math.round((writtenAt - lastAt) / quarterMs) * quarterMs;
-  const isZone = Math.abs(writtenAt - lastAt - shift) < sloppyMs && Math.abs(shift) <= 26 * 3_600_000;
+  const isZone = Math.abs(writtenAt - lastAt - shift) < sloppyMs && Math.abs(shift) <= 26 * hourMs;
   return isZone ? shift : 0;
 }

@@ -1,3 +1,4 @@
+import { upperFirst } from '../../common/text/letter-case.ts';
 import { oddlyNamed } from './fields.ts';
 
 /** What a metric is, as Prometheus and OpenTelemetry tell them apart. */
@@ -46,5 +47,5 @@ const helps: Readonly<Record<string, string>> = {
 /** Without a text of its own, the name in words. */
 const help = (metric: string): string => {
   const words = metric.replace(/^[a-z]+_/, '').replaceAll('_', ' ');
-  return helps[metric] ?? `${words.charAt(0).toUpperCase()}${words.slice(1)}.`;
+  return helps[metric] ?? `${upperFirst(words)}.`;
 };

@@ -1,12 +1,11 @@
+import { hourMs, secondMs } from '../../common/duration.ts';
 import type { Channel } from './channels.ts';
 import type { Clock } from './clock.ts';
 import { deliver } from './deliver.ts';
 import type { Entry } from './journal.ts';
 import type { Notice } from './notice.ts';
 
-const secondMs = 1_000;
 /** Longer waits come from a clock that was changed, or from a service that errs. */
-const hourMs = 3_600 * secondMs;
 const longestBackoffMs = 300 * secondMs;
 /** After a day it is history, which the summary has. */
 const giveUpMs = 24 * hourMs;

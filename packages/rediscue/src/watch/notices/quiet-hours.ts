@@ -1,6 +1,6 @@
+import { minuteMs } from '../../common/duration.ts';
 import type { QuietHoursSettings } from '../../config/schema/watch-notify.ts';
 
-const minuteMs = 60_000;
 const day = 24 * 60;
 
 /** When the quiet hours that it is now in end; null outside of them. */

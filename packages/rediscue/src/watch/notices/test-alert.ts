@@ -1,4 +1,4 @@
-import { setTimeout as delay } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Channel } from './channels.ts';
 import { deliver } from './deliver.ts';
 import type { Notice } from './notice.ts';
@@ -59,6 +59,6 @@ export async function resolveTestAlert(
   );
   if (open.length === 0) return [];
   const leftMs = Math.max(0, Math.min(openMs, sentAt + openMs - Date.now()));
-  await delay(leftMs, undefined, hurry && { signal: hurry }).catch(() => undefined);
+  await sleep(leftMs, undefined, hurry && { signal: hurry }).catch(() => undefined);
   return deliverAll(open, { ...testNotice(sentAt), event: 'resolved', at: Date.now() });
 }

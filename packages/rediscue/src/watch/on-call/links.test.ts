@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { TestChannel } from '../../../test/watch/notices/test-channel.ts';
 import { TestClock } from '../../../test/watch/notices/test-clock.ts';
+import { hourMs } from '../../common/duration.ts';
 import type { Notice } from '../notices/notice.ts';
 import { Notices } from '../notices/queue.ts';
 import { noticeOf, type Told } from '../procedure/procedures.ts';
@@ -9,7 +10,6 @@ import { linkPageOf, thanks } from './link-page.ts';
 import { AcknowledgeLinks } from './links.ts';
 
 const now = Date.parse('2026-12-22T03:04:00Z');
-const hourMs = 3_600_000;
 const options = { key: 'k7', site: 'https://watch.example.com', people: ['ana', 'ben'] };
 const codeOf = (link: string) => link.replace(/^.*\//, '');
 const code = codeOf(new AcknowledgeLinks(options).make('ben', '3f9a01c2', now));

@@ -1,4 +1,5 @@
 import { createHmac, timingSafeEqual } from 'node:crypto';
+import { hourMs } from '../../common/duration.ts';
 
 interface Options {
   /** Whoever knows it can make links. The same after a restart. */
@@ -8,7 +9,6 @@ interface Options {
   people: readonly string[];
 }
 
-const hourMs = 3_600_000;
 const livesMs = 24 * hourMs;
 export const linkPath = '/acknowledge';
 

@@ -1,7 +1,7 @@
+import { weekMs } from '../../common/duration.ts';
 import { type Times, timesOf } from '../../config/schedule-times.ts';
 import type { OnCallSettings } from '../../config/schema/watch-on-call.ts';
 
-const weekMs = 7 * 86_400_000;
 const days = ['sunday', 'monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday'];
 
 /** One week of the rota. */

@@ -1,4 +1,5 @@
 import { plural } from '../../common/text/layout.ts';
+import { lowerFirst } from '../../common/text/letter-case.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import { inWords, sourcesOf } from '../../diagnose/report/declared-at.ts';
 import { writtenName } from '../../facts/source-name.ts';
@@ -54,9 +55,7 @@ export function affectedText(affected: readonly Affected[]): string | null {
   const names = broken
     .filter((each) => each.says === says && !each.name.startsWith(unnamedClient))
     .map(({ name }) => name);
-  return says === null || names.length === 0
-    ? null
-    : `${listed(names)} ${says.charAt(0).toLowerCase()}${says.slice(1)}`;
+  return says === null || names.length === 0 ? null : `${listed(names)} ${lowerFirst(says)}`;
 }
 
 const nothing = { says: null, figure: null };

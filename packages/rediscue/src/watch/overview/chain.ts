@@ -1,4 +1,6 @@
+import { hourMs } from '../../common/duration.ts';
 import { clean } from '../../common/text/layout.ts';
+import { upperFirst } from '../../common/text/letter-case.ts';
 import type { Seen, Wrong } from '../agent/status.ts';
 import { isFresh } from '../incidents/describe.ts';
 import type { TimelineEvent } from '../store/tables/events.ts';
@@ -69,7 +71,7 @@ const link = (says: string): Link => ({ at: null, says: sentence(says), evidence
 /** Parts of a chain begin in small letters, as they follow "because". A name stays as it is. */
 const sentence = (text: string): string => {
   const plain = clean(text).replace(/\.$/, '');
-  return /^[a-z]+(?:'[a-z]+)?[ ,]/.test(plain) ? `${plain.charAt(0).toUpperCase()}${plain.slice(1)}` : plain;
+  return /^[a-z]+(?:'[a-z]+)?[ ,]/.test(plain) ? upperFirst(plain) : plain;
 };
 
 /** What the timeline has of the beginning of a cause. */
@@ -81,7 +83,7 @@ const beginnings: readonly (readonly [code: RegExp, kinds: readonly TimelineEven
   [/^replication\/(?:write-to-replica|pinned)/, ['failover']],
   [/^process\/loading/, ['restart', 'container-restarted']],
 ];
-const longBeforeMs = 3_600_000;
+const longBeforeMs = hourMs;
 
 function beginningOf(code: string, since: number, events: readonly TimelineEvent[]): number | null {
   const kinds = beginnings.find(([pattern]) => pattern.test(code))?.[1] ?? [];

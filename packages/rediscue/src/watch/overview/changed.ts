@@ -1,3 +1,4 @@
+import { minuteMs } from '../../common/duration.ts';
 import { clean } from '../../common/text/layout.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import type { FactData } from '../../facts/index.ts';
@@ -23,7 +24,7 @@ interface Past {
 
 const most = 8;
 /** So long before a problem, a change may have to do with it. */
-const justBeforeMs = 10 * 60_000;
+const justBeforeMs = 10 * minuteMs;
 /** They follow from a problem, or only say what the agent did. */
 const left: readonly TimelineEvent['kind'][] = ['notified', 'paused', 'resumed', 'runs-paused', 'runs-resumed'];
 /** What somebody did to the servers or the app. */

@@ -1,4 +1,4 @@
-import { duration } from '../../common/duration.ts';
+import { duration, hourSeconds } from '../../common/duration.ts';
 import { numberText } from '../../common/number-text.ts';
 import { milliseconds, plural } from '../../common/text/layout.ts';
 import type { Evidence, Report } from '../../diagnose/report/contract.ts';
@@ -129,8 +129,6 @@ function factsOf<K extends 'slowlog' | 'log'>({ report, members }: Around, probe
   const isMeant = (entry: Evidence) => entry.probe === probe && instances.has(entry.subject);
   return (report?.evidence ?? []).filter(isMeant).map(({ data }) => data as FactData<K>);
 }
-
-const hourSeconds = 3_600;
 
 function slowCommands(around: Around): Said {
   const answers = factsOf(around, 'slowlog').flatMap((fact) => (fact.state === 'ok' ? [fact.value] : []));

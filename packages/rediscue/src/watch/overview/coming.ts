@@ -1,4 +1,6 @@
+import { dayMs } from '../../common/duration.ts';
 import { clean } from '../../common/text/layout.ts';
+import { upperFirst } from '../../common/text/letter-case.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import { type CauseItem, itemsOf } from '../../diagnose/report/same-cause.ts';
 import type { FactData } from '../../facts/index.ts';
@@ -14,7 +16,7 @@ export interface Due {
 
 const most = 6;
 /** Nobody plans further ahead for a certificate. */
-const soonMs = 90 * 86_400_000;
+const soonMs = 90 * dayMs;
 
 /** What will happen or need somebody, by its date: scheduled tasks, certificates, and what a diagnosis warns of. */
 export function comingUp(report: Report | null, due: readonly Due[], now: number): Coming[] {
@@ -27,7 +29,7 @@ export function comingUp(report: Report | null, due: readonly Due[], now: number
       .toSorted((one, other) => one.at - other.at)
       .map(({ what, at }) => ({
         at: new Date(at).toISOString(),
-        says: `${what.charAt(0).toUpperCase()}${what.slice(1)}`,
+        says: upperFirst(what),
       })),
     ...(report === null ? [] : itemsOf(report, warnings)).map(({ root, others }) => ({
       at: null,

@@ -1,3 +1,4 @@
+import { dayMs, hourMs } from '../../common/duration.ts';
 import { clean } from '../../common/text/layout.ts';
 import type { Agent } from '../agent/agent.ts';
 import type { Member } from '../agent/members.ts';
@@ -49,8 +50,6 @@ export interface Seen {
 }
 
 const states = { down: 'broken', degraded: 'risk', healthy: 'healthy', unknown: 'unknown' } as const;
-const hourMs = 3_600_000;
-const dayMs = 24 * hourMs;
 const iso = (at: number): string => new Date(at).toISOString();
 
 /** What the first page says. */

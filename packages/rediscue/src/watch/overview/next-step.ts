@@ -1,4 +1,5 @@
 import { numberText } from '../../common/number-text.ts';
+import { lowerFirst } from '../../common/text/letter-case.ts';
 import { byHand, isInTitle, needed } from '../../diagnose/report/by-hand.ts';
 import { firstFix } from '../../diagnose/report/same-cause.ts';
 import { cautions } from '../../run/cautions.ts';
@@ -50,7 +51,7 @@ export function nextOf({ next, rootCause }: Wrong, hit: readonly Member[]): Next
       ...(isInTitle(remedy) ? [] : byHand(remedy)),
       ...needed(remedy),
       ...(risk === 'destructive' ? [careful] : []),
-      ...(isAsked ? [`Or ${wanted.charAt(0).toLowerCase()}${wanted.slice(1).replace(/[^.]$/, '$&.')}`] : []),
+      ...(isAsked ? [`Or ${lowerFirst(wanted).replace(/[^.]$/, '$&.')}`] : []),
       ...(help === undefined ? [] : [`${help.title}:`]),
     ],
     runbook,

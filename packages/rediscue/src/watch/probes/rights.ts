@@ -1,3 +1,4 @@
+import { hourMs } from '../../common/duration.ts';
 import { isUnknownCommand } from '../../redis/errors/reply.ts';
 import { RedisError, type Reply } from '../../redis/index.ts';
 import { failureOfReply, type ProbeFailure } from './failure.ts';
@@ -5,7 +6,7 @@ import { failureOfReply, type ProbeFailure } from './failure.ts';
 type Asked = 'name' | 'ping' | 'info' | 'key';
 
 /** A command that was refused is sent again after this: rights change. */
-export const refusedMs = 3_600_000;
+export const refusedMs = hourMs;
 
 /** What this account may not do, or the server doesn't have. It is not tried again with each probe: servers count refusals. */
 export class Rights {

@@ -1,3 +1,4 @@
+import { minuteMs } from '../../common/duration.ts';
 import type { ProcedureSettings } from '../../config/schema/watch-procedure.ts';
 import { isoTime } from '../notices/words.ts';
 import { prose } from '../reports/markdown.ts';
@@ -5,8 +6,6 @@ import type { ProcedureDocument } from './contract.ts';
 import type { Waiter } from './dependents.ts';
 import { itemsOf, type Procedure, signers, whoIs } from './procedure.ts';
 import { deadlines, mostCycles, plans, progressMinutes } from './table.ts';
-
-const minuteMs = 60_000;
 
 /** Everything about a procedure, ready to be read. */
 export function procedureDocument(

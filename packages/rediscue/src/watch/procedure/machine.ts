@@ -1,3 +1,4 @@
+import { minuteMs } from '../../common/duration.ts';
 import type { ProcedureSettings } from '../../config/schema/watch-procedure.ts';
 import { own, type Procedure, type Progress, signers, whoIs } from './procedure.ts';
 import {
@@ -56,7 +57,6 @@ export interface Next {
   refused: string | null;
 }
 
-const minuteMs = 60_000;
 const mostEntries = 500;
 
 /** What the procedure is after something has happened. It knows no clock: `at` is the time. */

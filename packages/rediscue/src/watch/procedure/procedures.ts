@@ -1,3 +1,4 @@
+import { dayMs } from '../../common/duration.ts';
 import { hideSecrets } from '../../common/secrets/known-secrets.ts';
 import type { ProcedureSettings } from '../../config/schema/watch-procedure.ts';
 import type { Member } from '../agent/members.ts';
@@ -32,7 +33,7 @@ export interface Step {
 }
 
 /** Finished ones are kept for as long as people read them. */
-const keptMs = 30 * 86_400_000;
+const keptMs = 30 * dayMs;
 
 /** What somebody did that may help. */
 const helping: ReadonlySet<string> = new Set([

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { SimulatedClock } from '../../../../../bench/watch/weeks/clock.ts';
+import { minuteMs } from '../../common/duration.ts';
 import type { DependentsSettings } from '../../config/schema/watch-dependents.ts';
 import type { ProcedureSettings } from '../../config/schema/watch-procedure.ts';
 import type { Diagnosis } from '../incidents/index.ts';
@@ -12,7 +13,6 @@ import type { Incident } from '../store/tables/incidents.ts';
 import { ProcedureDesk, procedureFor, type Saved } from './index.ts';
 import { type Said, sendSaid } from './requests.ts';
 
-const minuteMs = 60_000;
 const target = 'redis://cache:6379';
 
 const incident: Incident = {

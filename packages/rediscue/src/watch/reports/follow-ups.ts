@@ -1,3 +1,4 @@
+import { hourMs } from '../../common/duration.ts';
 import { clean } from '../../common/text/layout.ts';
 import { partsOf } from '../incidents/next-step.ts';
 import type { TimelineEvent } from '../store/tables/events.ts';
@@ -57,7 +58,7 @@ function proposals(known: Known): Proposal[] {
           ],
     );
   const deployed = events
-    .filter(({ kind, at }) => kind === 'deployment' && at <= incident.opened && at > incident.opened - 3_600_000)
+    .filter(({ kind, at }) => kind === 'deployment' && at <= incident.opened && at > incident.opened - hourMs)
     .toSorted((one, other) => other.at - one.at)[0];
   const [earlier] = earlierAlerts(known);
   const backup = left.find(({ code }) => code.startsWith('backup/'));

@@ -1,3 +1,4 @@
+import { dayMs } from '../../common/duration.ts';
 import type { TimelineEvent } from '../store/tables/events.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import type { Numbers } from './numbers.ts';
@@ -59,5 +60,5 @@ export function earlierAlerts({ incident, witnessed, all }: Pick<Known, 'inciden
     .toSorted((one, other) => other.opened - one.opened);
 }
 
-const announcedMs = 7 * 86_400_000;
+const announcedMs = 7 * dayMs;
 const overMs = 600_000;

@@ -1,3 +1,4 @@
+import { dayMs } from '../../common/duration.ts';
 import { concerns, lookBackMs, lookOnMs } from '../history/story.ts';
 import type { Store } from '../store/index.ts';
 import type { TimelineEvent } from '../store/tables/events.ts';
@@ -10,7 +11,7 @@ export type Readable = {
   ) => Awaited<ReturnType<Store[K]>> | ReturnType<Store[K]>;
 };
 
-const keptMs = 90 * 86_400_000;
+const keptMs = 90 * dayMs;
 
 /** What happened around an incident, and what people wrote about it later. `waiting`: not in the store yet. */
 export async function eventsAround(

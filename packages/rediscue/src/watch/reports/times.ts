@@ -1,8 +1,4 @@
-import { duration } from '../../common/duration.ts';
-
-const minuteMs = 60_000;
-const hourMs = 60 * minuteMs;
-const dayMs = 24 * hourMs;
+import { dayMs, duration, hourMs, minuteMs } from '../../common/duration.ts';
 
 /** `3 min 43 s`: how long users waited is worth its seconds. */
 export function lasted(ms: number): string {

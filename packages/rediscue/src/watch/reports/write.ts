@@ -1,6 +1,8 @@
+import { hourMs, minuteMs, weekMs } from '../../common/duration.ts';
 import { numberText } from '../../common/number-text.ts';
 import { plural } from '../../common/plural.ts';
 import { clean } from '../../common/text/layout.ts';
+import { upperFirst } from '../../common/text/letter-case.ts';
 import { alertRules } from '../../diagnose/causes/alerts/index.ts';
 import { outageMsOf, storyIn } from '../events/story.ts';
 import type { Moment } from '../incidents/details.ts';
@@ -13,9 +15,6 @@ import type { Section } from './contract.ts';
 import { earlierAlerts, endOf, isOwn, type Known } from './known.ts';
 import { aside } from './markdown.ts';
 import { lasted } from './times.ts';
-
-const minuteMs = 60_000;
-const hourMs = 60 * minuteMs;
 
 /** What the report says, written from what was recorded. What is not known is left out, or said to be unknown. */
 export function sectionsOf(known: Known): Section[] {
@@ -61,7 +60,7 @@ function whoOf({ incident, witnessed }: Known, hasFigures = false): string | nul
   // Who has a name says more than who has none.
   const names = (named.length > 0 && !hasFigures ? named : alike).map(({ text }) => text);
   const who = listed([...new Set(names)]);
-  return then === undefined ? null : `${ours.test(who) ? upper(who) : who} ${then}`;
+  return then === undefined ? null : `${ours.test(who) ? upperFirst(who) : who} ${then}`;
 }
 
 /** Names stay as they are, also at the beginning of a sentence. */
@@ -102,7 +101,7 @@ function happened(known: Known): string[] {
 
 /** An incident may be open for longer than writes failed. */
 function firstLines(who: string | null, span: string, noticed: string, outageMs: number | null): string[] {
-  if (who === null) return [`${upper(span)}: ${noticed}`];
+  if (who === null) return [`${upperFirst(span)}: ${noticed}`];
   if (outageMs === null) return [`${who} ${span}.`, noticed];
   return [`${who} for ${lasted(outageMs)}. The incident was open ${span}.`, noticed];
 }
@@ -286,10 +285,8 @@ function wentBadly(known: Known): string[] {
   ];
 }
 
-const weekMs = 7 * 24 * hourMs;
 const isFailed = ({ details }: TimelineEvent): boolean =>
   (details as { outcome?: string } | null)?.outcome === 'stopped';
 
-const upper = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
 /** With its full stop. */
 const sentence = (text: string): string => clean(text).replace(/[^.?!]$/, '$&.');

@@ -1,3 +1,4 @@
+import { hourMs } from '../../common/duration.ts';
 import type { OwnProblem } from '../incidents/index.ts';
 import type { Clock } from '../notices/clock.ts';
 import type { Ended } from '../schedule/program.ts';
@@ -12,7 +13,6 @@ interface Options {
   log: (text: string) => void;
 }
 
-const hourMs = 3_600_000;
 const mostAnHour = 3;
 /** A cause may be corrected while the message goes out. */
 const delayMs = 10_000;

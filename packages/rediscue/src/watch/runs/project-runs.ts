@@ -1,4 +1,5 @@
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { minuteMs } from '../../common/duration.ts';
 import { type FailureStatus, RediscueError } from '../../common/errors.ts';
 import { maskSecrets } from '../../common/secrets/mask-text.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
@@ -33,7 +34,7 @@ export interface PlanRequest {
 const everyMs = 100;
 const listMs = 30_000;
 /** Counting the keys of a large database takes minutes. */
-const planMs = 10 * 60_000;
+const planMs = 10 * minuteMs;
 /** rediscue.yaml may have other runbooks by then. */
 const listedForMs = 60_000;
 
@@ -124,7 +125,7 @@ export class ProjectRuns {
       const id = find();
       if (id !== null) return this.one(id);
       if (ended !== null) return checked(ended.document);
-      await wait(everyMs);
+      await sleep(everyMs);
     }
   }
 }

@@ -1,4 +1,5 @@
 import { bytes } from '../../common/bytes.ts';
+import { dayMs } from '../../common/duration.ts';
 import { quoted } from '../../common/quoted.ts';
 import { milliseconds, plural } from '../../common/text/layout.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
@@ -120,7 +121,7 @@ const missingStore = 'store/missing';
 /** That backups are missing is found by each diagnosis. */
 const nothingYet: Result = { ok: true, summary: 'There is no backup yet.', details: { backups: [] } };
 /** Servers that were given up have old backups for a long time. */
-const currentMs = 31 * 86_400_000;
+const currentMs = 31 * dayMs;
 
 /** Does something with the newest backup of each server. The first failure counts, after all were tried. */
 async function withNewest(task: Task, call: Call, work: (id: string) => Promise<Result | null>): Promise<Result> {

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { hourMs, minuteMs } from '../../common/duration.ts';
 import { type Clock, systemClock } from '../notices/clock.ts';
 import { time } from '../notices/words.ts';
 import type { Json, Memory, ScheduledRun } from './record.ts';
@@ -29,11 +30,11 @@ interface Scheduled {
 /** The clock is read so often: timers stand still while the machine sleeps. */
 const lookMs = 60_000;
 /** What starts later than that was missed. */
-const graceMs = 5 * 60_000;
+const graceMs = 5 * minuteMs;
 /** After a start or a sleep, the network and the servers need a moment too. */
 const settleMs = 30_000;
 /** After the first failure, the second …; then it waits for its next time. */
-const retriesMs = [5 * 60_000, 30 * 60_000, 2 * 3_600_000];
+const retriesMs = [5 * minuteMs, 30 * minuteMs, 2 * hourMs];
 
 /** What a task that never runs leads to. */
 const causesOfMissed: Partial<Record<Task['kind'], string>> = { backup: 'backup/stale', verify: 'backup/unverified' };

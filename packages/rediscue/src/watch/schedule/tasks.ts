@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { parseDuration } from '../../common/duration.ts';
+import { hourMs, parseDuration } from '../../common/duration.ts';
 import { either, type Times, timesOf } from '../../config/schedule-times.ts';
 import type { Settings } from '../../config/schema/index.ts';
 import type { ScheduleSettings } from '../../config/schema/watch-schedule.ts';
@@ -37,7 +37,7 @@ type Entry = {
 } & Task['options'];
 type Project = Pick<Settings, 'targets' | 'backup'>;
 
-const timeoutMs = 6 * 3_600_000;
+const timeoutMs = 6 * hourMs;
 const defaultStore = 'redis-backups';
 
 const words: Record<CommandKind, string> = {

@@ -1,10 +1,11 @@
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
+import { dayMs } from '../../common/duration.ts';
 import type { Logouts } from './logouts.ts';
 import { peerUser } from './peer-user.ts';
 import { linkMs, newCode, takeCode } from './saved-links.ts';
 
-const sessionMs = 30 * 86_400_000;
+const sessionMs = 30 * dayMs;
 const mostLinks = 100;
 
 interface LoginOptions {

@@ -1,12 +1,14 @@
 // Login links for `rediscue watch open`. They go through the agent's folder, which only its owner can enter: behind a
 // proxy, the agent takes no connection from its own machine.
+
 import { createHash, randomBytes } from 'node:crypto';
 import { readdir, readFile, rm, stat, unlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { hourMs } from '../../common/duration.ts';
 import { writeWhole } from '../../common/whole-file.ts';
 
 /** A link is printed on a terminal, and may stay in a log: it works once, and not for long. */
-export const linkMs = 3_600_000;
+export const linkMs = hourMs;
 const prefix = 'login-';
 
 const addressFile = (home: string): string => join(home, 'address');

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:https';
 import { createSecureContext, type SecureContextOptions } from 'node:tls';
+import { hourMs } from '../../common/duration.ts';
 import { isSystemError, reason } from '../../common/system-error.ts';
 import { serverErrors } from './errors.ts';
 
@@ -10,7 +11,7 @@ export interface TlsFiles {
 }
 
 /** Certificates are renewed while the agent runs. */
-const rereadMs = 3_600_000;
+const rereadMs = hourMs;
 
 /** An HTTPS server that takes a renewed certificate by itself. Throws `server/certificate-unusable`. */
 export function encryptedServer(files: TlsFiles): Server {

@@ -1,3 +1,4 @@
+import { minuteMs } from '../../common/duration.ts';
 import type { Member } from '../agent/members.ts';
 import type { ChartRow, Charts } from '../charts/contract.ts';
 import { readCharts, type Wanted } from '../charts/read.ts';
@@ -8,7 +9,6 @@ import { limitsOf } from './limits.ts';
 import { historiesOf } from './measured.ts';
 import { dayIn } from './times.ts';
 
-const minuteMs = 60_000;
 /** What the charts call the limits of memory. */
 const names: Partial<Record<Limit['id'], string>> = {
   memory: 'maxmemory',

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { dayMs } from '../../common/duration.ts';
 import type { Evidence } from '../../diagnose/report/contract.ts';
 import type { Diagnosis } from '../incidents/root-cause.ts';
 import { failure } from '../probes/failure.ts';
@@ -8,7 +9,6 @@ import type { Histories } from './measured.ts';
 import { member, now } from './members.fixture.ts';
 
 const instance = '10.0.3.11:6379';
-const dayMs = 86_400_000;
 const mebibyte = 1024 ** 2;
 
 /** A value now, and how much more it is each day. */

@@ -1,7 +1,5 @@
+import { dayMs, hourMs } from '../../common/duration.ts';
 import { Trend } from '../series/trend.ts';
-
-const hourMs = 3_600_000;
-const dayMs = 24 * hourMs;
 
 /** Spans whose growth says how things go on, the shortest first. */
 export const spans = [hourMs, 6 * hourMs, 3 * dayMs, 30 * dayMs] as const;

@@ -1,5 +1,6 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { bytes } from '../../common/bytes.ts';
+import { minuteMs } from '../../common/duration.ts';
 import { numberText } from '../../common/number-text.ts';
 import { plural } from '../../common/plural.ts';
 import type { KeysReport } from '../../data/keys/report/contract.ts';
@@ -13,7 +14,7 @@ type Memory = ServerDetails['memory'];
 
 const sampleKeys = 1_000;
 const mostRows = 6;
-const keptMs = 15 * 60_000;
+const keptMs = 15 * minuteMs;
 const retryMs = 60_000;
 const limitMs = 120_000;
 /** The page asks again soon, and gets the result then. */
@@ -49,7 +50,7 @@ export class KeySamples {
       this.#running = this.#take(target, now).finally(() => {
         this.#running = null;
       });
-      await Promise.race([this.#running, pause(patienceMs, undefined, { ref: false })]);
+      await Promise.race([this.#running, sleep(patienceMs, undefined, { ref: false })]);
     }
     const memory = this.#samples.get(target)?.memory;
     return memory === undefined

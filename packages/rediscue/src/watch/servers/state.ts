@@ -1,6 +1,7 @@
 import { duration } from '../../common/duration.ts';
 import { plural } from '../../common/plural.ts';
 import { milliseconds } from '../../common/text/layout.ts';
+import { upperFirst } from '../../common/text/letter-case.ts';
 import type { Member } from '../agent/members.ts';
 import { failureText } from '../probes/failure-text.ts';
 import type { Condition, Problem } from './problems.ts';
@@ -16,7 +17,7 @@ export function conditionOf(
 ): Condition {
   if (unwatched !== undefined) return { state: 'unknown', says: `Unwatched: ${unwatched.why}` };
   if (last === null) return { state: 'unknown', says: 'Waiting for its first answer' };
-  if (!last.isUp) return { state: 'broken', says: sentence(last.failure ? failureText(last.failure) : 'down') };
+  if (!last.isUp) return { state: 'broken', says: upperFirst(last.failure ? failureText(last.failure) : 'down') };
   const { instance } = planned.subject;
   const problem = problems.find(({ instances }) => instances.includes(instance));
   if (problem !== undefined) return { state: problem.state, says: problem.says };
@@ -24,8 +25,6 @@ export function conditionOf(
   const fast = last.latencyMs === null ? 'Up' : `Answers in ${milliseconds(last.latencyMs)}`;
   return { state: 'healthy', says: `${fast}${ago}` };
 }
-
-const sentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
 
 const words = [
   ['primary', 'primary', 'primaries'],

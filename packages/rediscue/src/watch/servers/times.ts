@@ -1,7 +1,5 @@
-import { duration } from '../../common/duration.ts';
+import { dayMs, duration, hourMs } from '../../common/duration.ts';
 import { months } from '../../common/months.ts';
-
-const dayMs = 86_400_000;
 
 function dayOf(at: number): { short: string; long: string } {
   const date = new Date(at);
@@ -12,7 +10,7 @@ function dayOf(at: number): { short: string; long: string } {
 /** `40 min`, `3 h`, `42 days`, `6 months`: nobody needs it more exactly. */
 export function spanText(ms: number): string {
   if (ms >= 90 * dayMs) return `${Math.round(ms / dayMs / 30.4)} months`;
-  return ms >= 5_400_000 && ms < 2 * dayMs ? `${Math.round(ms / 3_600_000)} h` : duration(ms);
+  return ms >= 5_400_000 && ms < 2 * dayMs ? `${Math.round(ms / hourMs)} h` : duration(ms);
 }
 
 /** `1 Feb`, `today` */

@@ -1,8 +1,9 @@
+import { minuteMs } from '../../common/duration.ts';
 import { endSilence, makeSilence, readSilences, type Silence } from './files.ts';
 
 const lookEveryMs = 1_000;
 /** If the agent is killed meanwhile, alerts are sent after this time. */
-const drillMs = 15 * 60_000;
+const drillMs = 15 * minuteMs;
 
 /** What people silence while the agent runs. */
 export class Silences {

@@ -1,10 +1,10 @@
-import { duration } from '../../common/duration.ts';
+import { dayMs, duration } from '../../common/duration.ts';
 import { plural } from '../../common/plural.ts';
 import { outageEnd } from '../history/outage-end.ts';
 import { isOutage } from '../history/outages.ts';
 import { spanText } from '../servers/times.ts';
 import type { Store } from '../store/index.ts';
-import { coarse, dayMs } from '../store/series/tiers.ts';
+import { coarse } from '../store/series/tiers.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import type { Availability } from './contract.ts';
 

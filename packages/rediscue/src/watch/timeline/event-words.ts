@@ -1,4 +1,5 @@
 import { duration } from '../../common/duration.ts';
+import { asObject } from '../../common/is-object.ts';
 import { numberText } from '../../common/number-text.ts';
 import { plural } from '../../common/plural.ts';
 import type { Outcome } from '../../run/records.ts';
@@ -143,7 +144,6 @@ const words: Readonly<Record<TimelineEvent['kind'], (details: Details, about: Ab
 
 /** One line of the timeline. An event of a newer release is named by its kind. */
 export function eventWords({ kind, details, ...about }: TimelineEvent): EventWords {
-  const isObject = typeof details === 'object' && details !== null && !Array.isArray(details);
-  const said = words[kind]?.(isObject ? (details as Details) : {}, about) ?? kind;
+  const said = words[kind]?.(asObject(details), about) ?? kind;
   return typeof said === 'string' ? { says: said, more: null } : { says: said[0], more: said[1] };
 }

@@ -1,3 +1,4 @@
+import { hourMs, minuteMs } from '../../common/duration.ts';
 import type { Traffic, TrafficLine } from '../../facts/traffic.ts';
 import type { Onset } from './window.ts';
 
@@ -10,9 +11,9 @@ interface Entry {
 
 /** Nothing is called new before so many windows have shown what is usual. */
 const usualWindows = 3;
-const newForMs = 6 * 3_600_000;
+const newForMs = 6 * hourMs;
 /** A nightly job is not new each night. */
-const rememberedMs = 25 * 3_600_000;
+const rememberedMs = 25 * hourMs;
 const maxEntries = 500;
 /** `Traffic` lists at most so many apps. With that many, some may be missing. */
 const listedApps = 50;
@@ -62,7 +63,7 @@ export class Onsets {
     const isSurge = perSecond >= Math.max(surge.leastPerSecond, known.peak * surge.factor);
     const earlier = recent(known.onset, from);
     // The first window of a change has only a part of it.
-    const isSameChange = earlier !== null && from - earlier.at < 5 * 60_000;
+    const isSameChange = earlier !== null && from - earlier.at < 5 * minuteMs;
     return isSurge && !isSameChange ? { kind: 'surge', at: from } : earlier;
   }
 

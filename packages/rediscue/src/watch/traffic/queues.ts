@@ -1,3 +1,4 @@
+import { dayMs, minuteMs } from '../../common/duration.ts';
 import { withoutTokens } from '../../common/key-tokens.ts';
 import { queueTroubles } from '../../diagnose/causes/queue/rules.ts';
 import type { Evidence } from '../../diagnose/report/contract.ts';
@@ -17,9 +18,9 @@ interface Known {
 
 /** Apps may have a queue for each customer. The last places are for queues in trouble. */
 const maxLabelled = { healthy: 20, all: 25 };
-const labelKeptMs = 86_400_000;
+const labelKeptMs = dayMs;
 /** Servers that bill commands are diagnosed every 15 minutes. */
-const validMs = 20 * 60_000;
+const validMs = 20 * minuteMs;
 const alerted = ['no-worker', 'backlog', 'unacknowledged'] as const;
 
 export const queueName = (queue: Queue): string => shortName(withoutTokens(queueLabel(queue)));

@@ -1,3 +1,4 @@
+import { minuteMs } from '../../common/duration.ts';
 import type { Traffic } from '../../facts/traffic.ts';
 import type { AgentClock } from '../agent/clock.ts';
 import type { Planned } from '../agent/plan.ts';
@@ -23,7 +24,7 @@ interface Recent {
 }
 
 /** Several alerts of one fault share a measurement, and an alert that flaps doesn't repeat it. */
-const measureEveryMs = 5 * 60_000;
+const measureEveryMs = 5 * minuteMs;
 const maxAtOnce = 3;
 /** A server in trouble may answer slowly, and its message must not wait for that. */
 const patienceMs = 4_000;

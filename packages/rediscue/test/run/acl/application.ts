@@ -1,4 +1,4 @@
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Client, Server } from '../../../../../testbed/index.ts';
 
 /** An application that uses Redis all the time, over one connection, and tries each command a second time. */
@@ -36,7 +36,7 @@ export class Application {
         if (refusal !== null) this.failed.push(refusal);
         this.done += 1;
       }
-      await wait(20);
+      await sleep(20);
     }
   }
 

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { eventually, linkUp, type Server, seeded, startServer, World } from '../../../../../testbed/index.ts';
 import { rediscue, runCommand } from '../../run.ts';
@@ -38,7 +38,7 @@ test(`after a kill at any moment, the same call ends with the new rights on all 
       ...options,
       during: async (pid) => {
         await eventually('the run begins', () => count() > before);
-        await wait(afterMs);
+        await sleep(afterMs);
         try {
           process.kill(pid, 'SIGKILL');
         } catch {

@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { startReplicated, World } from '../../../../../testbed/index.ts';
 import { rediscue, runCommand } from '../../run.ts';
@@ -38,7 +38,7 @@ test(`a change that is killed at any moment ends on all servers when it is made 
       ...options,
       during: async (pid) => {
         if (count === 0) return;
-        await wait(shareOf(count) * takesMs);
+        await sleep(shareOf(count) * takesMs);
         try {
           process.kill(pid, 'SIGKILL');
         } catch {

@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Queue, Worker } from 'bullmq';
 import { Redis } from 'ioredis';
 import { eventually } from '../../../../../testbed/index.ts';
@@ -31,7 +31,7 @@ export class Application implements AsyncDisposable {
     this.#queue = new Queue('mails', { connection });
     const work = async ({ id = '' }: { id?: string | undefined }) => {
       this.#runs.set(id, (this.#runs.get(id) ?? 0) + 1);
-      await pause(everyMs);
+      await sleep(everyMs);
     };
     // A job that was under way at a kill runs again.
     const again = { lockDuration: 2000, stalledInterval: 1000, maxStalledCount: 1000 };
@@ -76,7 +76,7 @@ export class Application implements AsyncDisposable {
     for (let number = 1; !this.#isEnding; number += 1) {
       // An application that was refused tries again with the next one.
       await act.call(this, number).catch(() => undefined);
-      await pause(everyMs);
+      await sleep(everyMs);
     }
   }
 

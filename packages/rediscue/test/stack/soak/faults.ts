@@ -1,6 +1,6 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as delay } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { can, eventually } from '../../../../../testbed/index.ts';
 import { cut, hasEnded } from '../../../../../testbed/replicated/index.ts';
 import type { Random } from './random.ts';
@@ -50,7 +50,7 @@ async function end(pid: number | null | undefined, name: NodeJS.Signals): Promis
 
 async function freeze(pid: number | null | undefined, forMs: number): Promise<void> {
   signal(pid, 'SIGSTOP');
-  await delay(forMs);
+  await sleep(forMs);
   signal(pid, 'SIGCONT');
 }
 
@@ -79,7 +79,7 @@ const ofNodes: readonly Kind[] = [
       name: `cut ${node.name} for ${seconds(forMs)}`,
       strike: async () => {
         const join = cut(node.port);
-        await delay(forMs);
+        await sleep(forMs);
         join();
       },
     };
@@ -119,7 +119,7 @@ const slowDisk: Kind = (...scene) => {
         '-e',
         inject,
       ]);
-      await delay(forMs);
+      await sleep(forMs);
       tracer.kill('SIGTERM');
     },
   };
@@ -142,7 +142,7 @@ const ofOthers: readonly Kind[] = [
       name: `cut ${sentinel.name} for ${seconds(forMs)}`,
       strike: async () => {
         const join = cut(sentinel.port);
-        await delay(forMs);
+        await sleep(forMs);
         join();
       },
     };
@@ -200,7 +200,7 @@ const killed = (command: 'up' | 'down' | 'failover', afterMs: number): Fault => 
   strike: async ({ stack }) => {
     await stack.attempt(command, {
       during: async (pid) => {
-        await delay(afterMs);
+        await sleep(afterMs);
         signal(pid, 'SIGKILL');
       },
     });

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as delay } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { eventually, World } from '../../../../../testbed/index.ts';
 import { spared, Watcher } from '../../../../../testbed/replicated/index.ts';
 import { ManagedStack } from '../managed-stack.ts';
@@ -82,7 +82,7 @@ export async function soak(settings: SoakSettings): Promise<SoakResult> {
     };
     const lags = chosen.map((_, index) => (index === 0 ? 0 : random.between(0, 1500)));
     for (const outcome of await Promise.allSettled(
-      chosen.map(async (fault, index) => delay(lags[index]).then(() => fault.strike(scene))),
+      chosen.map(async (fault, index) => sleep(lags[index]).then(() => fault.strike(scene))),
     ))
       if (outcome.status === 'rejected') violation(messageOf(outcome.reason));
     const over = performance.now();

@@ -1,4 +1,4 @@
-import { setTimeout as delay } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import {
   type Address,
   FloorClient,
@@ -53,7 +53,7 @@ export class Writing {
         this.acknowledged += 1;
         this.lastAt = performance.now();
       }
-      await delay(pauseMs);
+      await sleep(pauseMs);
     }
   }
 }

@@ -1,4 +1,5 @@
 import { signalWithin } from '../../../common/deadline.ts';
+import { hourMs } from '../../../common/duration.ts';
 import { errors } from '../../../common/errors.ts';
 import { milliseconds } from '../../../common/text/layout.ts';
 import { zonedTime } from '../../../common/zoned-time.ts';
@@ -18,7 +19,6 @@ import { scratchOf } from '../backup/scratch.ts';
 import type { archiveOptions } from './options.ts';
 import { described, sentence } from './sentence.ts';
 
-const hourMs = 3_600_000;
 const mostHours = 24 * 366;
 const reportEveryMs = 10_000;
 /** Events that `--quiet` shows, too. */

@@ -1,3 +1,4 @@
+import { minuteMs } from '../../../common/duration.ts';
 import { isRediscueError } from '../../../common/errors.ts';
 import { plural } from '../../../common/plural.ts';
 import { printable } from '../../../common/printable.ts';
@@ -65,7 +66,6 @@ export function sentence(event: Shown): string {
   }
 }
 
-const minuteMs = 60_000;
 const spanText = (ms: number): string => (ms < minuteMs ? milliseconds(ms) : ageText(0, ms));
 
 function testText({ tested, notTested }: Extract<Shown, { event: 'covered' }>): string {

@@ -1,9 +1,10 @@
-import { parseDuration } from '../../../common/duration.ts';
+import { minuteMs, parseDuration } from '../../../common/duration.ts';
 import { errors } from '../../../common/errors.ts';
 import { isInFuture } from '../../../common/is-in-future.ts';
 import { plural } from '../../../common/plural.ts';
 import { printable } from '../../../common/printable.ts';
 import { age, milliseconds } from '../../../common/text/layout.ts';
+import { upperFirst } from '../../../common/text/letter-case.ts';
 import { archivedUntil, planReplay, rehearseIfRoom, usualNames } from '../../../data/archive/restore.ts';
 import { findBackup } from '../../../data/backup/catalogue.ts';
 import { noteDamage } from '../../../data/backup/damage-notes.ts';
@@ -20,8 +21,6 @@ import type { drillOptions } from './options.ts';
 import { readableStore } from './readable-store.ts';
 import { refuseFile } from './refuse-file.ts';
 import { scratchOf } from './scratch.ts';
-
-const minuteMs = 60_000;
 
 export async function runDrill(
   { arguments: [id = 'latest'], options }: Call<typeof drillOptions>,
@@ -112,13 +111,11 @@ export async function runDrill(
 
 function archiveLines({ archive }: DrillRecord): string[] {
   if (archive === null) return [];
-  if (archive.notTested !== null) return [`Archive: not tested. ${initial(archive.notTested)}.`];
+  if (archive.notTested !== null) return [`Archive: not tested. ${upperFirst(archive.notTested)}.`];
   return [
     `Archive: restored to its end in ${milliseconds(archive.durationMs ?? 0)} (${plural(archive.keys ?? 0, 'key')})`,
   ];
 }
-
-const initial = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** Throws `cli/bad-value`. Without a limit there is none. */
 function limit(option: string, text: string | undefined): number {

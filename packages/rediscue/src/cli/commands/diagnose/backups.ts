@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { parseDuration } from '../../../common/duration.ts';
+import { dayMs, parseDuration } from '../../../common/duration.ts';
 import { isRediscueError } from '../../../common/errors.ts';
 import type { Config } from '../../../config/read.ts';
 import { conditionOf, damagedIn } from '../../../data/backup/condition.ts';
@@ -9,8 +9,6 @@ import { openProjectStore } from '../../../data/backup/project-store.ts';
 import type { BackupStore } from '../../../data/backup/stores/index.ts';
 import type { BackupsFact, OtherStoresFact } from '../../../facts/index.ts';
 import type { World } from '../../command.ts';
-
-const dayMs = 86_400_000;
 
 /**
  * What the store that rediscue.yaml names says of the project's backups. Takes no longer than `withinMs`; what goes

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { errors } from '../../../common/errors.ts';
 import { printable } from '../../../common/printable.ts';
 import { hidePasswords } from '../../../common/secrets/known-passwords.ts';
@@ -41,7 +41,7 @@ export async function runExport(
   const hide = (text: string) => hideSecrets(hidePasswords(text));
   const { isNew, isUnlabelled, ...exported } = await exportReport({
     ...{ project, report, token, before: await exportedBefore(home, id, project.name), hide },
-    ...{ signal: world.signal, now: Date.now, pause: (ms) => wait(ms, undefined, { signal: world.signal }) },
+    ...{ signal: world.signal, now: Date.now, pause: (ms) => sleep(ms, undefined, { signal: world.signal }) },
   });
   // Where it can't be written, the next export finds the issue by its text.
   await send(home, { type: 'exported', incident: report.incident, exported }).catch(() => undefined);

@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import { dayMs } from '../../../common/duration.ts';
 import { errors } from '../../../common/errors.ts';
 import { printable } from '../../../common/printable.ts';
 import { clean, shownOn } from '../../../common/text/layout.ts';
@@ -19,8 +20,6 @@ import { timeSince } from '../../time-since.ts';
 import { notWritable } from '../pause/run.ts';
 import { incidentErrors } from './errors.ts';
 import type { doneOptions, options as known, noteOptions } from './options.ts';
-
-const dayMs = 86_400_000;
 
 /** What an agent that is stopped would answer, too. Throws `incidents/unknown-id`. */
 export async function readReport(home: string, id: string): Promise<IncidentReport> {

@@ -1,3 +1,4 @@
+import { dayMs } from '../../../common/duration.ts';
 import { errors } from '../../../common/errors.ts';
 import { plural } from '../../../common/plural.ts';
 import type { Expired } from '../../../data/keys/index.ts';
@@ -13,7 +14,7 @@ import { percent } from './percent.ts';
 
 const nothing: Expired = { shortened: 0, left: 0, failed: 0, firstFailure: null };
 /** A century. */
-const longestMs = 36_525 * 86_400_000;
+const longestMs = 36_525 * dayMs;
 
 export async function runExpire(
   { arguments: [pattern = '', text], options }: Call<typeof expireOptions>,

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { availableParallelism, cpus } from 'node:os';
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { RediscueError } from '../../../common/errors.ts';
 import { statOf } from '../../../common/os/proc.ts';
@@ -44,7 +44,7 @@ async function isQuiet(signal: AbortSignal): Promise<boolean> {
   // In a container that may use only some of the processors, it is unknown which of them are idle.
   if (process.platform !== 'linux' || availableParallelism() !== cpus().length) return false;
   const before = spareTime();
-  await wait(firstCheckMs, undefined, { signal });
+  await sleep(firstCheckMs, undefined, { signal });
   return hasSpare(before, spareTime());
 }
 

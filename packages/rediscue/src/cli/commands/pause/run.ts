@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import { dayMs, minuteMs } from '../../../common/duration.ts';
 import { errors } from '../../../common/errors.ts';
 import { printable } from '../../../common/printable.ts';
 import { isSystemError, reason as reasonOf } from '../../../common/system-error.ts';
@@ -18,9 +19,6 @@ import { sentences } from '../../sentences.ts';
 import { pauseErrors } from './errors.ts';
 import type { pauseOptions, resumeOptions } from './options.ts';
 import { pausedThing, pauseText, resumeText } from './show.ts';
-
-const minuteMs = 60_000;
-const dayMs = 86_400_000;
 
 export async function runPause({ arguments: [target], options }: Call<typeof pauseOptions>, world: World) {
   const project = resolve(world.folder, options.project ?? '.');

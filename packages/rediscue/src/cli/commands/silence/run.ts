@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import { dayMs, minuteMs } from '../../../common/duration.ts';
 import { RediscueError } from '../../../common/errors.ts';
 import { printable } from '../../../common/printable.ts';
 import { clean } from '../../../common/text/layout.ts';
@@ -17,8 +18,7 @@ import { notWritable } from '../pause/run.ts';
 import { silenceErrors } from './errors.ts';
 import type { endOptions, silenceOptions } from './options.ts';
 
-const minuteMs = 60_000;
-const mostMs = 90 * 86_400_000;
+const mostMs = 90 * dayMs;
 
 export async function runSilence({ options }: Call<typeof silenceOptions>, world: World): Promise<Outcome> {
   const project = resolve(world.folder, options.project ?? '.');

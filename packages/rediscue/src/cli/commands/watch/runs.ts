@@ -1,3 +1,4 @@
+import { minuteMs } from '../../../common/duration.ts';
 import type { WatchSettings } from '../../../config/schema/index.ts';
 import type { Agent } from '../../../watch/agent/agent.ts';
 import { type AgentClock, repeat } from '../../../watch/agent/clock.ts';
@@ -20,7 +21,7 @@ interface Given {
 
 const everyMs = 5_000;
 /** A runbook may restart servers, and wait until they have loaded their data. */
-const timeoutMs = 30 * 60_000;
+const timeoutMs = 30 * minuteMs;
 
 /** Starts the runbooks that the settings allow, and puts all runs of the project into the timeline. */
 export function runsFor({ folder, environment, settings, store, pauses, clock, log }: Given, agent: () => Agent) {

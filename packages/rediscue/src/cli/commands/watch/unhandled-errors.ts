@@ -1,8 +1,9 @@
+import { hourMs } from '../../../common/duration.ts';
 import type { OwnProblem } from '../../../watch/incidents/index.ts';
 import { asFailure } from '../../failure.ts';
 
 /** Without another error for so long, the problem is over. */
-const calmMs = 3_600_000;
+const calmMs = hourMs;
 /** After an error, no heartbeat is sent for so long: one that repeats may keep every message from being sent. */
 const doubtMs = 15_000;
 

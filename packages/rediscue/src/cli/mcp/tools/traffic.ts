@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { minuteMs } from '../../../common/duration.ts';
 import { readTime } from '../../../common/written-time.ts';
 import type { TopDocument } from '../../../diagnose/top.ts';
 import { mcpErrors } from '../errors.ts';
@@ -7,7 +8,7 @@ import { data, evidence, more } from './parts.ts';
 
 const shownLines = 10;
 /** Where commands are billed, a window is this long. */
-const longestWindowMs = 16 * 60_000;
+const longestWindowMs = 16 * minuteMs;
 
 export default defineTool({
   name: 'traffic',

@@ -1,9 +1,9 @@
 import { setInterval } from 'node:timers';
-import { duration } from '../../../common/duration.ts';
+import { dayMs, duration } from '../../../common/duration.ts';
 import { observeGroup } from '../../../run/users/observe-group.ts';
 import { durationOf } from '../../duration.ts';
 
-const longestMs = 24 * 3_600_000;
+const longestMs = dayMs;
 
 /** `--observe`. Throws `cli/bad-value`. */
 export const observeMs = ({ observe }: { observe: string }): number => durationOf('--observe', observe, 0, longestMs);

@@ -1,4 +1,4 @@
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { awaited } from '../../../run/confirmation.ts';
 import { isHolder, runDocument } from '../../../run/document.ts';
 import { Journal } from '../../../run/journal.ts';
@@ -36,7 +36,7 @@ export async function askToKeep(id: string, ended: Outcome, options: Options, wo
   const settled = new AbortController();
   const stop = new AbortController();
   const watching = (async () => {
-    while (!stop.signal.aborted && stateOf().is === 'confirmation') await wait(everyMs);
+    while (!stop.signal.aborted && stateOf().is === 'confirmation') await sleep(everyMs);
     settled.abort();
   })();
   const changed = `${id} is undone at ${clockTime(state.until)}, unless you confirm it.`;

@@ -1,7 +1,8 @@
+import { dayMs } from '../../../common/duration.ts';
 import { durationOf } from '../../duration.ts';
 
 /** `--confirm-within`. Throws `cli/bad-value`. */
 export const confirmationTime = (options: { 'confirm-within'?: string | undefined }): number | undefined =>
   options['confirm-within'] === undefined
     ? undefined
-    : durationOf('--confirm-within', options['confirm-within'], 1000, 24 * 3_600_000);
+    : durationOf('--confirm-within', options['confirm-within'], 1000, dayMs);

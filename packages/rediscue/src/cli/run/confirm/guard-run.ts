@@ -1,4 +1,5 @@
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { dayMs } from '../../../common/duration.ts';
 import { awaited, becomeGuard } from '../../../run/confirmation.ts';
 import { isHolder } from '../../../run/document.ts';
 import { holderOf } from '../../../run/lock.ts';
@@ -10,7 +11,7 @@ const everyMs = 200;
 /** Between attempts while a server is away. */
 const mostMs = 10_000;
 /** Then the next command of the project finds the run. */
-const givesUpMs = 24 * 3_600_000;
+const givesUpMs = dayMs;
 
 /** Waits until a run is confirmed or undone; if it is due, it undoes it, and tries until that works. */
 export async function guardRun(id: string, target: string | undefined): Promise<void> {
@@ -44,6 +45,6 @@ export async function guardRun(id: string, target: string | undefined): Promise<
       if (performance.now() - failedSince > givesUpMs) return;
       pauseMs = Math.min(pauseMs * 2, mostMs);
     }
-    await wait(pauseMs);
+    await sleep(pauseMs);
   }
 }

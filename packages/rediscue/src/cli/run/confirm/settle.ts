@@ -1,4 +1,4 @@
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { isRediscueError } from '../../../common/errors.ts';
 import { awaited, hasGuard } from '../../../run/confirmation.ts';
 import { isHolder, runDocument } from '../../../run/document.ts';
@@ -19,7 +19,7 @@ export async function settle(id: string, target: string | undefined, world: Worl
   while (hasGuard(runs, id) && performance.now() < until) {
     const record = readRun(runs, id);
     if (awaited(record, isHolder(record, holderOf(runs))).is === 'nothing') return record;
-    await wait(everyMs, undefined, { signal: world.signal });
+    await sleep(everyMs, undefined, { signal: world.signal });
   }
   return hasGuard(runs, id) ? readRun(runs, id) : (await takeBack(id, target, world)).record;
 }

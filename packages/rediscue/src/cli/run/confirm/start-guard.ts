@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { hasGuard } from '../../../run/confirmation.ts';
 import { runErrors } from '../../../run/errors.ts';
@@ -35,6 +35,6 @@ export async function startGuard(id: string, target: string | undefined, world: 
   while (!hasGuard(runsOf(world.folder), id)) {
     if (why === null && performance.now() > until) why = 'it took too long';
     if (why !== null) throw runErrors.noGuard({ why });
-    await wait(everyMs, undefined, { signal: world.signal });
+    await sleep(everyMs, undefined, { signal: world.signal });
   }
 }

@@ -1,4 +1,5 @@
 import { clearings } from '../../../common/clearings.ts';
+import { dayMs } from '../../../common/duration.ts';
 import type { KeyPattern } from '../../../redis/index.ts';
 import type { ReadableStore } from '../../backup/shard-content.ts';
 import { CommandScanner, type ScannedCommand } from '../command-scanner.ts';
@@ -11,7 +12,6 @@ import { allKeys, changedKeys } from './changed-keys.ts';
 import { Deletions } from './deletions.ts';
 import { Levels, type PlacedAccident } from './levels.ts';
 
-const dayMs = 86_400_000;
 /** How many arguments are kept of the commands that matter: 20 show what the names of deleted keys have in common. */
 const wanted: ReadonlyMap<string, number> = new Map([
   ['FLUSHALL', 0],

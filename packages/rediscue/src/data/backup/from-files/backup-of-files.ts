@@ -1,5 +1,6 @@
 import { copyFile, mkdir, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { hourMs } from '../../../common/duration.ts';
 import { RedisError } from '../../../redis/index.ts';
 import { ScratchServer } from '../../../redis/scratch-server.ts';
 import { backupErrors } from '../errors.ts';
@@ -46,7 +47,7 @@ oom-score-adj absolute
 oom-score-adj-values 1000 1000 1000
 `;
 /** Slower than any disk. */
-const loadMs = 3_600_000;
+const loadMs = hourMs;
 
 /** Makes a backup of what a server would load from these files. Throws `backup/…`. */
 export async function backupOfFiles(request: FilesRequest): Promise<FilesBackup> {

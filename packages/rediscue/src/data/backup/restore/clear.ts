@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { clearing } from '../../../common/clearings.ts';
 import { isErrorOf, isUnknownCommand } from '../../../redis/errors/reply.ts';
 import {
@@ -62,7 +62,7 @@ export async function hasRoom(connection: Connection, signal: AbortSignal): Prom
   for (
     const until = performance.now() + answerMs;
     performance.now() < until;
-    await pause(pollMs, undefined, { signal })
+    await sleep(pollMs, undefined, { signal })
   ) {
     const memory = parseInfo(await connection.call(['INFO', 'memory'], { timeoutMs: answerMs, signal }));
     if ((memory?.get('lazyfree_pending_objects') ?? '0') === '0') return;

@@ -1,3 +1,4 @@
+import { minuteMs } from '../../../common/duration.ts';
 import { type KeyRecord, readSnapshot } from '../../../redis/rdb/index.ts';
 import { RunningHash } from '../../../redis/rdb/running-hash.ts';
 import type { Target } from '../../../redis/target/index.ts';
@@ -9,7 +10,7 @@ import { readDumps } from './dumps.ts';
 import type { Transfer } from './transfer.ts';
 
 /** Expired keys may be gone before they are looked for. */
-const soonMs = 10 * 60_000;
+const soonMs = 10 * minuteMs;
 const firstLength = 1024;
 
 /** Names of keys, with 8 bytes for each. */

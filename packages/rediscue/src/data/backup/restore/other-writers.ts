@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { usualCommands } from '../../../common/usual-commands.ts';
 import { infoNumber } from '../../../facts/info.ts';
 import { type Connection, parseInfo } from '../../../redis/index.ts';
@@ -55,6 +55,6 @@ export async function isWrittenTo(target: Target, signal: AbortSignal): Promise<
     return sum;
   };
   const before = await count();
-  await pause(watchedMs, undefined, { signal });
+  await sleep(watchedMs, undefined, { signal });
   return (await count()) > before;
 }

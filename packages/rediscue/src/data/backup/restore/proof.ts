@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { minuteMs } from '../../../common/duration.ts';
 import { numberText } from '../../../common/number-text.ts';
 import { plural } from '../../../common/plural.ts';
 import { ContentDigest, isNewerThanReader, readSnapshot } from '../../../redis/rdb/index.ts';
@@ -13,7 +14,7 @@ import { findStrays } from './stray-keys.ts';
 import type { Transfer } from './transfer.ts';
 
 /** Keys that expire sooner are left out on both sides: the server may have dropped them before its snapshot. */
-const soonMs = 10 * 60_000;
+const soonMs = 10 * minuteMs;
 
 /**
  * Compares what the primaries hold, by snapshots of their own, with what a backup holds, apart from the losses of the

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { isRediscueError } from '../../../common/errors.ts';
 import { type FolderUsers, programsIn } from '../../../common/os/working-folders.ts';
 import { layout } from '../../../stack/layout.ts';
@@ -39,7 +39,7 @@ const everyMs = 100;
 
 /** Waits for a server that is exiting. Throws `backup/folder-in-use` if one goes on using the folder. */
 export async function whenUnused(folder: string, signal: AbortSignal): Promise<void> {
-  for (const until = performance.now() + exitingMs; ; await wait(everyMs, undefined, { signal }))
+  for (const until = performance.now() + exitingMs; ; await sleep(everyMs, undefined, { signal }))
     try {
       return await assertUnused(folder);
     } catch (error) {

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { dayMs } from '../../../common/duration.ts';
 import { type Command, type Connection, RedisError, type Reply, slotOf } from '../../../redis/index.ts';
 import type { KeyRecord } from '../../../redis/rdb/index.ts';
 import { backupErrors } from '../errors.ts';
@@ -14,7 +15,7 @@ const batch = { bytes: 1024 * 1024, commands: 500 };
 const mostUnderWay = 4;
 const answerMs = 120_000;
 /** A draft that an interrupted restore leaves behind expires after a day. */
-const draftMs = String(86_400_000);
+const draftMs = String(dayMs);
 
 /** Where a key is written. */
 export interface Placement {

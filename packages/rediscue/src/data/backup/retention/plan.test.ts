@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { dayMs } from '../../../common/duration.ts';
 import { type Contents, canReplace } from '../contents.ts';
 import { type Candidate, planRetention, type RetentionRules } from './plan.ts';
 
 const now = new Date('2026-06-15T12:00:00Z');
-const dayMs = 86_400_000;
 const few = { days: 7, least: 3, daily: 0, weekly: 0, monthly: 0, yearly: 0 };
 const holding = (keys: number, bytes = 100 + 20 * keys, parts: number[] = []): Contents => ({
   keys,

@@ -1,7 +1,7 @@
+import { dayMs } from '../../../common/duration.ts';
 import { isInFuture } from '../../../common/is-in-future.ts';
 import { type Contents, canReplaceEachDatabase } from '../contents.ts';
 
-const dayMs = 86_400_000;
 /** Where no backup was proven for longer, something is wrong, and nothing old may go. */
 const leastProofDays = 7;
 

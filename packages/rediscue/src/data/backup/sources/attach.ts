@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { openServer } from '../../../diagnose/probes/open-server.ts';
 import { infoNumber, isAbove } from '../../../facts/info.ts';
 import { type Connection, parseInfo } from '../../../redis/index.ts';
@@ -97,7 +97,7 @@ export async function assertFollows(
   written: number | null,
   signal: AbortSignal,
 ): Promise<void> {
-  for (const until = performance.now() + replicaMs; ; await pause(pollMs, undefined, { signal })) {
+  for (const until = performance.now() + replicaMs; ; await sleep(pollMs, undefined, { signal })) {
     // On a busy machine, an answer may be old when it is read.
     const isLast = performance.now() > until;
     const info = await replicationInfo(connection, signal);

@@ -1,4 +1,4 @@
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { type Command, RedisError, type Reply, text } from '../../../redis/index.ts';
 import { keysErrors } from '../errors.ts';
 import { Governor, paces } from '../live/governor.ts';
@@ -46,7 +46,7 @@ export async function changePages(
     const replies = await askNow(commands, keys);
     const pauseMs = owedMs;
     owedMs = 0;
-    if (pauseMs > 0) await wait(pauseMs, undefined, { signal });
+    if (pauseMs > 0) await sleep(pauseMs, undefined, { signal });
     return replies;
   };
   let cursor = '0';

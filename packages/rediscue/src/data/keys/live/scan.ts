@@ -1,4 +1,4 @@
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { isRediscueError } from '../../../common/errors.ts';
 import { withoutArguments } from '../../../redis/errors/reply.ts';
 import { type Command, RedisError, type Reply, text } from '../../../redis/index.ts';
@@ -172,7 +172,7 @@ export async function scanDatabase(
       cursor = text(next) ?? null;
       if (cursor === '0') cursor = null;
     }
-    if (pauseMs > 0) await wait(pauseMs, undefined, { signal: options.signal });
+    if (pauseMs > 0) await sleep(pauseMs, undefined, { signal: options.signal });
     if (yields) await meter.measure();
   }
   takeAnswered();

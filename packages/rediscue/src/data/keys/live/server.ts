@@ -1,4 +1,4 @@
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { isRediscueError } from '../../../common/errors.ts';
 import {
   type Command,
@@ -155,7 +155,7 @@ export class LiveServer {
   async #openAgain(cause: ConnectionLost): Promise<void> {
     let last: unknown = cause;
     for (let attempt = 0; attempt < attempts; attempt++) {
-      await wait(100 * 2 ** attempt, undefined, { signal: this.#signal });
+      await sleep(100 * 2 ** attempt, undefined, { signal: this.#signal });
       let connection: Connection | undefined;
       try {
         connection = await this.#address.open(this.#signal);

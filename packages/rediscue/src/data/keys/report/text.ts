@@ -2,6 +2,7 @@ import { bytes } from '../../../common/bytes.ts';
 import { cut } from '../../../common/cut.ts';
 import { plural } from '../../../common/plural.ts';
 import { ascii, wrap } from '../../../common/text/layout.ts';
+import { upperFirst } from '../../../common/text/letter-case.ts';
 import { type Paint, painter } from '../../../common/text/paint.ts';
 import { grouped } from './bar.ts';
 import { biggestKeys } from './biggest-keys.ts';
@@ -72,14 +73,7 @@ function head({ source, keys, bytes: total, sample }: KeysReport, { width }: Scr
   const sum = `${plural(keys, 'key')}${hasSizes({ keys, bytes: total }) ? `, ${bytes(total)}` : ' of unknown size'}`;
   return [
     `${paint('bold', sum)} in ${cut(source.name, Math.max(leastName, width - sum.length - 4))}`,
-    ...(notes === ''
-      ? []
-      : [
-          paint(
-            'dim',
-            notes.replace(/^./, (first) => first.toUpperCase()),
-          ),
-        ]),
+    ...(notes === '' ? [] : [paint('dim', upperFirst(notes))]),
   ];
 }
 

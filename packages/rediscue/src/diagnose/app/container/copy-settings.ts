@@ -1,5 +1,6 @@
 import { hostname } from 'node:os';
-import { type Fields, fields, list, text } from '../../probes/runtime/json.ts';
+import { asObject } from '../../../common/is-object.ts';
+import { type Fields, list, text } from '../../probes/runtime/json.ts';
 
 /** Its value says who watches the copy: `HOST:PID`. */
 export const copyLabel = 'rediscue.copy-by';
@@ -16,16 +17,16 @@ const picked = (from: Fields, names: readonly string[]): Fields =>
 
 /** What creates a copy of an inspected container, and the networks that it has to join afterwards. */
 export function copySettings(original: Fields, environment: readonly string[]): { body: object; networks: string[] } {
-  const [config, host] = [fields(original.Config), fields(original.HostConfig)];
+  const [config, host] = [asObject(original.Config), asObject(original.HostConfig)];
   const id = text(original.Id) ?? '';
   const mode = text(host.NetworkMode) ?? 'default';
-  const joined = Object.keys(fields(fields(original.NetworkSettings).Networks));
+  const joined = Object.keys(asObject(asObject(original.NetworkSettings).Networks));
   const isOwnNetwork = !/^(?:host|none|container:|ns:|slirp4netns|pasta)/.test(mode);
   const [first, ...networks] = isOwnNetwork ? joined : [];
   const ownName = text(config.Hostname) ?? '';
-  const tmpfs = list(host.Mounts).filter((mount) => fields(mount).Type === 'tmpfs');
+  const tmpfs = list(host.Mounts).filter((mount) => asObject(mount).Type === 'tmpfs');
   // An image that compose has built has its labels. With them, compose would take the copy for the service.
-  const ofCompose = Object.keys(fields(config.Labels)).filter((name) =>
+  const ofCompose = Object.keys(asObject(config.Labels)).filter((name) =>
     /^(?:com\.docker|io\.podman)\.compose\./.test(name),
   );
   const body = {

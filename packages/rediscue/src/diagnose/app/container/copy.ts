@@ -1,11 +1,12 @@
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { PassThrough, type Readable } from 'node:stream';
+import { asObject } from '../../../common/is-object.ts';
 import { maskText } from '../../../common/secrets/index.ts';
 import type { FoundContainer } from '../../probes/runtime/app-containers.ts';
 import { callEngine, EngineUnavailable } from '../../probes/runtime/engine-api.ts';
 import { variablesOf } from '../../probes/runtime/inspect.ts';
-import { type Fields, fields, number, text } from '../../probes/runtime/json.ts';
+import { type Fields, number, text } from '../../probes/runtime/json.ts';
 import { requestTo } from '../../probes/runtime/request.ts';
 import type { EngineAddress } from '../../probes/runtime/sockets.ts';
 import type { AppProcess } from '../app-process.ts';
@@ -54,14 +55,14 @@ export const startCopy =
 
     const update = async (): Promise<boolean> => {
       if (app.exit !== null) return false;
-      const state = fields((await call(address, 'GET', `${own}/json`)).State);
+      const state = asObject((await call(address, 'GET', `${own}/json`)).State);
       if (!['exited', 'dead'].includes(text(state.Status) ?? '')) return true;
       app.exit = { status: number(state.ExitCode), signal: null };
       return false;
     };
     const signal = (which: NodeJS.Signals): void => {
       if (which === 'SIGCONT') return;
-      const chosen = which === 'SIGTERM' ? text(fields(original.Config).StopSignal) || which : which;
+      const chosen = which === 'SIGTERM' ? text(asObject(original.Config).StopSignal) || which : which;
       // It may have exited meanwhile.
       call(address, 'POST', `${own}/kill?signal=${encodeURIComponent(chosen)}`).catch(() => undefined);
     };
@@ -139,7 +140,7 @@ async function call(
 
 function parsed(json: string): Fields {
   try {
-    return fields(JSON.parse(json));
+    return asObject(JSON.parse(json));
   } catch {
     return {};
   }

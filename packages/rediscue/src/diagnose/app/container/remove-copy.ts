@@ -2,8 +2,9 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { hostname } from 'node:os';
 import { fileURLToPath } from 'node:url';
+import { asObject } from '../../../common/is-object.ts';
 import { callEngine } from '../../probes/runtime/engine-api.ts';
-import { fields, list, text } from '../../probes/runtime/json.ts';
+import { list, text } from '../../probes/runtime/json.ts';
 import type { EngineAddress } from '../../probes/runtime/sockets.ts';
 import { copyLabel } from './copy-settings.ts';
 
@@ -47,8 +48,8 @@ export async function removeAbandoned(address: EngineAddress, signal: AbortSigna
   const filters = encodeURIComponent(JSON.stringify({ label: [copyLabel] }));
   const { status, body } = await callEngine(address, { path: `/containers/json?all=true&filters=${filters}` }, signal);
   for (const each of status === 200 ? list(JSON.parse(body.toString())) : []) {
-    const [, host, pid] = /^(.*):(\d+)$/.exec(text(fields(fields(each).Labels)[copyLabel]) ?? '') ?? [];
-    if (host === hostname() && !isAlive(Number(pid))) await removeCopy(address, text(fields(each).Id) ?? '');
+    const [, host, pid] = /^(.*):(\d+)$/.exec(text(asObject(asObject(each).Labels)[copyLabel]) ?? '') ?? [];
+    if (host === hostname() && !isAlive(Number(pid))) await removeCopy(address, text(asObject(each).Id) ?? '');
   }
 }
 

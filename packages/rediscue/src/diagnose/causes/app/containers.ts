@@ -1,3 +1,4 @@
+import { dayMs } from '../../../common/duration.ts';
 import {
   type AppContainerState,
   containerSentence,
@@ -22,8 +23,6 @@ const codes: Readonly<Record<Exclude<AppContainerState, 'running'>, CauseCode>> 
   missing: 'container/never-created',
   'no-image': 'container/image-missing',
 };
-
-const dayMs = 86_400_000;
 
 /** The application's own containers that don't run, under the codes that those of Redis have. */
 export function containerFindings(project: ProjectView, code: CauseCode): CauseFinding[] {

@@ -1,4 +1,5 @@
 import { addressText, isIpAddress } from '../../../common/address.ts';
+import { hourMs } from '../../../common/duration.ts';
 import { isOwnMachine } from '../../../common/own-machine.ts';
 import type { AppLogEvent, AppLogFact, HostedApp } from '../../../facts/index.ts';
 import type { ErrorRow } from '../../../redis/errors/row.ts';
@@ -30,7 +31,7 @@ export interface HostedError extends LoggedError {
 }
 
 /** How long an error counts. An app at a platform may only use Redis for a request, and its log comes with a delay. */
-const currentMs = { passing: 600_000, lasting: 3_600_000 };
+const currentMs = { passing: 600_000, lasting: hourMs };
 
 export function hostedErrors(project: ProjectView): HostedError[] {
   return (project.machine.get('hostedLogs')?.logs ?? []).flatMap(({ app, log }) => {

@@ -1,9 +1,10 @@
+import { hourMs } from '../../../common/duration.ts';
 import { agedText, ageOf } from '../backup/backups.ts';
 import { defineCause } from '../define.ts';
 import type { ExampleFacts } from '../examples.ts';
 import { fix, run } from '../fixes/index.ts';
 
-const longestMs = 3_600_000;
+const longestMs = hourMs;
 
 const off = (since: string): ExampleFacts => ({
   endpoints: { 'redis.example:6379': {} },

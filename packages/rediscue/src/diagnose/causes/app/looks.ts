@@ -1,3 +1,4 @@
+import { dayMs } from '../../../common/duration.ts';
 import { faultsOf, gotGoodReply, hasFailed } from '../../../facts/connection-state.ts';
 import type { AppLogEvent, AppLogFact, AppLook, NeighboursFact } from '../../../facts/index.ts';
 import type { ObservedFact } from '../../../facts/observed.ts';
@@ -117,10 +118,8 @@ export const reportsRedisWorks = (project: ProjectView): boolean =>
 export const answers = ({ state, status }: AppLook): boolean =>
   state === 'upgraded' || (state === 'answered' && (status ?? 0) < 500);
 
-const day = 86_400_000;
-
 /** The event is old or has no time, so it may be over although no later line says so. */
-export function isOld({ at }: AppLogEvent, nowMs: number, afterMs = day): boolean {
+export function isOld({ at }: AppLogEvent, nowMs: number, afterMs = dayMs): boolean {
   return at !== null && nowMs - Date.parse(at) > afterMs;
 }
 

@@ -1,3 +1,4 @@
+import { hourMs } from '../../../common/duration.ts';
 import { defineCause } from '../define.ts';
 import { fix } from '../fixes/index.ts';
 import { event, look, refused, withApp } from './example-looks.ts';
@@ -21,8 +22,6 @@ const gaveUp = event({
   dependency: 'conversation-memory',
   text: 'CRITICAL startup failed: redis readiness timeout after 60s',
 });
-
-const hour = 3_600_000;
 
 export default defineCause({
   code: 'app/readiness-timeout',
@@ -50,7 +49,9 @@ export default defineCause({
       return null;
     const failing = project.targets.filter((target) => stateOf(target) === 'failing');
     const isStale =
-      failing.length === 0 && !isGiven(log) && (mayBeOver(log) || last.at === null || isOld(last, project.nowMs, hour));
+      failing.length === 0 &&
+      !isGiven(log) &&
+      (mayBeOver(log) || last.at === null || isOld(last, project.nowMs, hourMs));
     const waited = last.elapsedMs === null ? '' : ` after ${Math.round(last.elapsedMs / 100) / 10} s`;
     const what =
       last.dependency === null || /redis|valkey/i.test(last.dependency) ? 'Redis' : `Redis (${last.dependency})`;

@@ -1,3 +1,4 @@
+import { minuteMs } from '../../../common/duration.ts';
 import { defineCause } from '../define.ts';
 import { exampleNow } from '../examples.ts';
 import { fix, run } from '../fixes/index.ts';
@@ -11,7 +12,7 @@ const clients = (lateArchives?: string[]) => ({
   byUser: [],
   ...(lateArchives && { lateArchives }),
 });
-const twelveMinutesAgo = new Date(Date.parse(exampleNow) - 12 * 60_000).toISOString();
+const twelveMinutesAgo = new Date(Date.parse(exampleNow) - 12 * minuteMs).toISOString();
 
 export default defineCause({
   code: 'backup/archive-late',

@@ -1,9 +1,8 @@
+import { hourMs } from '../../../common/duration.ts';
 import type { BackupsFact } from '../../../facts/index.ts';
 import { allOf, type CauseFile, type CauseFinding, defineCause } from '../define.ts';
 import { type ExampleFacts, exampleNow } from '../examples.ts';
 import { type Action, fix, run } from '../fixes/index.ts';
-
-const hourMs = 3_600_000;
 
 /** A cause that the store of backups shows alone: `detect` sees it when it could be read. */
 export function defineBackupCause({

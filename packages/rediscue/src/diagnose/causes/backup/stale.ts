@@ -1,3 +1,4 @@
+import { dayMs } from '../../../common/duration.ts';
 import { isInFuture } from '../../../common/is-in-future.ts';
 import { agedText, ageOf, defineBackupCause, exampleBackup, exampleStore, makeOne } from './backups.ts';
 
@@ -42,7 +43,7 @@ export default defineBackupCause({
       { name: 'a backup from last night', facts: exampleStore({ newest: exampleBackup(23) }) },
       {
         name: 'an old backup, but backups are scheduled weekly',
-        facts: exampleStore({ newest: exampleBackup(72), newestWithinMs: 8 * 86_400_000 }),
+        facts: exampleStore({ newest: exampleBackup(72), newestWithinMs: 8 * dayMs }),
       },
     ],
   },

@@ -1,3 +1,4 @@
+import { upperFirst } from '../../../common/text/letter-case.ts';
 import { faultInFile } from '../declared/faults.ts';
 import { type CauseFinding, defineFileCause } from '../define.ts';
 import { change } from '../fixes/index.ts';
@@ -22,9 +23,7 @@ export default defineFileCause({
       .filter(({ kind, place }) => kind === 'script' && /(^|\/)\.github\/workflows\//.test(place.file))
       .map(
         ({ name, by, place }): CauseFinding => ({
-          summary:
-            `${by.charAt(0).toUpperCase()}${by.slice(1)} in ${place.file} runs the script \`${name}\`, but no ` +
-            'package.json has that script.',
+          summary: `${upperFirst(by)} in ${place.file} runs the script \`${name}\`, but no package.json has that script.`,
           evidence: [{ probe: 'dangling', subject: place.file }],
           where: place,
           concerns: [],

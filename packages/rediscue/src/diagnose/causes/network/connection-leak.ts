@@ -1,4 +1,4 @@
-import { duration } from '../../../common/duration.ts';
+import { daySeconds, duration } from '../../../common/duration.ts';
 import { numberText } from '../../../common/number-text.ts';
 import type { ClientGroup } from '../../../facts/server.ts';
 import { defineCause, type EndpointView } from '../define.ts';
@@ -7,8 +7,6 @@ import { appsBy, appText, killedAs } from '../live/index.ts';
 import { connected, inFiveSeconds } from '../traffic-examples.ts';
 
 type Abandoned = NonNullable<ClientGroup['abandoned']>;
-
-const daySeconds = 86_400;
 
 /** Connections a second that are opened and left. Null if they look like a pool, or like clients that come and go. */
 function leakRate(at: EndpointView, { count, openings, ages }: Abandoned, isHalfFull: boolean): number | null {

@@ -1,3 +1,4 @@
+import { upperFirst } from '../../../common/text/letter-case.ts';
 import type { EndpointView } from '../define.ts';
 import {
   type Action,
@@ -74,7 +75,7 @@ function ofContainer(at: EndpointView, directory: string, isDown: boolean): Acti
       ? `mount a volume at ${directory}, because the file system of the container is read-only`
       : `remove \`:ro\` or \`readOnly\` from the mount at ${point}`;
   if (isDown) {
-    const title = `${change.replace(/^./, (letter) => letter.toUpperCase())}. Then create the container again`;
+    const title = `${upperFirst(change)}. Then create the container again`;
     return changeStart(at, title, () => undefined) ?? fix(title);
   }
   // No command replaces the container: it would run after a failed backup, too.

@@ -1,3 +1,4 @@
+import { dayMs } from '../../../common/duration.ts';
 import { defineCause } from '../define.ts';
 import { queueFindings } from './findings.ts';
 import { withQueue } from './queue-examples.ts';
@@ -25,7 +26,7 @@ export default defineCause({
       },
       {
         name: 'a Laravel queue whose oldest job is a day old',
-        facts: withQueue({ ...laravel, waiting: 40, oldestMs: 86_400_000, inPerSecond: 0 }),
+        facts: withQueue({ ...laravel, waiting: 40, oldestMs: dayMs, inPerSecond: 0 }),
         says: 'is not moving',
         offers: 'queue:work --queue=mail',
       },

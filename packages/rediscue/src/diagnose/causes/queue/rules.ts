@@ -1,6 +1,7 @@
-import { duration } from '../../../common/duration.ts';
+import { duration, hourMs, minuteMs } from '../../../common/duration.ts';
 import { numberText, shortNumber } from '../../../common/number-text.ts';
 import { plural } from '../../../common/plural.ts';
+import { upperFirst } from '../../../common/text/letter-case.ts';
 import { libraryNames, type Queue, type QueueLibrary, type Queues } from '../../../facts/queues.ts';
 
 export type QueueCode = 'queue/no-worker' | 'queue/backlog' | 'queue/unacknowledged' | 'queue/jobs-pile-up';
@@ -28,17 +29,12 @@ interface Said {
   advice: string;
 }
 
-const minute = 60_000;
-const hour = 60 * minute;
-
 /** One or two more jobs in a short window are chance. */
 const grows = (perSecond: number | null, { windowMs }: Queues): perSecond is number =>
   perSecond !== null && windowMs !== null && Math.round((perSecond * windowMs) / 1000) >= 3;
 
 const subjectOf = ({ name, group }: Queue): string =>
   group === null ? `the queue \`${name}\`` : `the group \`${group}\` of the stream \`${name}\``;
-
-const upperFirst = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 const unitOf = ({ group }: Queue) =>
   group === null
@@ -98,9 +94,9 @@ function backlog(queue: Queue, all: Queues): Said | null {
   const { waiting, oldestMs, workers, growthPerSecond: growth, inPerSecond: added, outPerSecond: out } = queue;
   if (!hasWaiting(queue) || noWorker(queue, all) !== null) return null;
   const length = waiting ?? 0;
-  const isLate = oldestMs === null ? length >= (out ? out * 60 : 1000) : oldestMs >= minute;
+  const isLate = oldestMs === null ? length >= (out ? out * 60 : 1000) : oldestMs >= minuteMs;
   const isGrowing = length >= 100 && isLate && grows(growth, all);
-  const isForgotten = out === 0 && workers === null && !queue.active && length >= 10 && (oldestMs ?? 0) >= hour;
+  const isForgotten = out === 0 && workers === null && !queue.active && length >= 10 && (oldestMs ?? 0) >= hourMs;
   if (!isGrowing && !isForgotten) return null;
   const { worker, one } = unitOf(queue);
   const who = workers ? `The ${workers === 1 ? worker : plural(workers, worker)}` : `The ${worker}s`;
@@ -130,7 +126,7 @@ function unacknowledged(queue: Queue, all: Queues): Said | null {
   const { group, active, entries, unacknowledgedMs, activePerSecond: growth } = queue;
   if (group === null || active === null || active < 1000) return null;
   const gone = entries === null ? 0 : active - entries;
-  const isOld = unacknowledgedMs !== null && unacknowledgedMs >= 10 * minute;
+  const isOld = unacknowledgedMs !== null && unacknowledgedMs >= 10 * minuteMs;
   // Consumers that read in large batches have many pending entries, but only for a moment.
   if ((growth ?? 0) < 0 || (!isOld && (gone < 1000 || growth === null))) return null;
   const isGrowing = grows(growth, all);
@@ -197,7 +193,7 @@ function fullInMs({ memory: { usedBytes, limitBytes, bytesPerSecond } }: Queues)
   if (!limitBytes || usedBytes === null || usedBytes >= limitBytes || !bytesPerSecond || bytesPerSecond < 0)
     return null;
   const ms = ((limitBytes - usedBytes) / bytesPerSecond) * 1000;
-  return ms <= 7 * 24 * hour ? Math.round(ms) : null;
+  return ms <= 7 * 24 * hourMs ? Math.round(ms) : null;
 }
 
 /** Everything that is wrong with the queues of one server, errors first. */
@@ -210,7 +206,7 @@ export function queueTroubles(all: Queues): QueueTrouble[] {
       const full = said.isGrowing ? fullInMs(all) : null;
       const forecast = full === null ? '' : `At this rate the memory is full in about ${duration(full)}.`;
       const summary = [`${headline}.`, ...details, forecast].filter(Boolean).join(' ');
-      const severity = said.isError || (full !== null && full < hour) ? 'error' : 'warning';
+      const severity = said.isError || (full !== null && full < hourMs) ? 'error' : 'warning';
       return [{ code, queue, severity, headline, summary, advice, fullInMs: full }];
     }),
   );

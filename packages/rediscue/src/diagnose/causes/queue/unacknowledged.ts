@@ -1,3 +1,4 @@
+import { dayMs } from '../../../common/duration.ts';
 import { defineCause } from '../define.ts';
 import { queueFindings } from './findings.ts';
 import { ofStream, withQueue } from './queue-examples.ts';
@@ -20,13 +21,13 @@ export default defineCause({
   examples: {
     bad: [
       { name: 'XDEL instead of XACK', facts: withQueue({ ...pending, entries: 0 }), says: 'deleted from the stream' },
-      { name: 'no XACK for a day', facts: withQueue({ ...pending, unacknowledgedMs: 86_400_000 }), says: '24 h ago' },
+      { name: 'no XACK for a day', facts: withQueue({ ...pending, unacknowledgedMs: dayMs }), says: '24 h ago' },
     ],
     good: [
       { name: 'consumers that read large batches', facts: withQueue({ ...pending, unacknowledgedMs: 2000 }) },
       {
         name: 'a consumer works through the old entries',
-        facts: withQueue({ ...pending, unacknowledgedMs: 86_400_000, activePerSecond: -500 }),
+        facts: withQueue({ ...pending, unacknowledgedMs: dayMs, activePerSecond: -500 }),
       },
     ],
   },

@@ -1,10 +1,9 @@
 import { clientHost } from '../../../common/address.ts';
+import { daySeconds } from '../../../common/duration.ts';
 import { defineCause } from '../define.ts';
 import { administer, fix } from '../fixes/index.ts';
 import { hostOf, sourceOf, standsAt } from '../live/index.ts';
 import { thresholds } from '../thresholds.ts';
-
-const daySeconds = 86_400;
 
 export default defineCause({
   code: 'security/denied-attempts',

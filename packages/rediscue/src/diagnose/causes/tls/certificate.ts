@@ -1,3 +1,4 @@
+import { dayMs } from '../../../common/duration.ts';
 import type { FactData } from '../../../facts/index.ts';
 import type { EndpointView } from '../define.ts';
 
@@ -32,7 +33,7 @@ export const isUntrusted = (tls: Tls): boolean =>
   tls.issuerTrusted === false || (tls.verifyError !== null && untrusted.has(tls.verifyError));
 
 /** Days until a date, negative when it has passed. */
-export const daysUntil = (at: EndpointView, iso: string): number => (Date.parse(iso) - at.nowMs) / 86_400_000;
+export const daysUntil = (at: EndpointView, iso: string): number => (Date.parse(iso) - at.nowMs) / dayMs;
 
 /** `2026-11-20`. */
 export const dayOf = (iso: string): string => iso.slice(0, 10);

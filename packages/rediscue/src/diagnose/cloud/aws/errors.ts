@@ -1,5 +1,6 @@
+import { isObject } from '../../../common/is-object.ts';
 import { CallFailed } from '../call.ts';
-import { at, isObject, text } from '../facts/json.ts';
+import { at, text } from '../facts/json.ts';
 
 /** An error document: `{ __type, message }`, `{ Error: { Code, Message } }`, or that of EC2 with a list of errors. */
 function errorIn(answer: unknown): { code: string; message: string } {

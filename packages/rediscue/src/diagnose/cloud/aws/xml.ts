@@ -1,4 +1,5 @@
 import { parseXML } from '@aws-sdk/xml-builder';
+import { upperFirst } from '../../../common/text/letter-case.ts';
 
 /** Names of the API of EC2 that its client writes otherwise. */
 const names: Readonly<Record<string, string>> = {
@@ -23,7 +24,7 @@ export function readXml(text: string): unknown {
   return converted(whole, '');
 }
 
-const clientName = (name: string): string => names[name] ?? `${name.charAt(0).toUpperCase()}${name.slice(1)}`;
+const clientName = (name: string): string => names[name] ?? upperFirst(name);
 
 function converted(value: unknown, name: string): unknown {
   const isList = lists.test(name);

@@ -1,5 +1,6 @@
 import { basename } from 'node:path';
-import { isObject, type Json, list, text } from '../facts/json.ts';
+import { isObject } from '../../../common/is-object.ts';
+import { type Json, list, text } from '../facts/json.ts';
 import type { Around, Listener } from '../provider.ts';
 import { mentions, ofAzure } from './hosts.ts';
 import type { Place } from './place.ts';

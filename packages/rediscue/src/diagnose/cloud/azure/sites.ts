@@ -1,5 +1,6 @@
 import { basename } from 'node:path';
-import { at, isObject, type Json, text } from '../facts/json.ts';
+import { isObject } from '../../../common/is-object.ts';
+import { at, type Json, text } from '../facts/json.ts';
 import type { GivenFacts } from '../facts/schema.ts';
 import type { Around, Listener } from '../provider.ts';
 import { isOfRedis } from './apps.ts';

@@ -1,5 +1,6 @@
+import { isObject } from '../../../common/is-object.ts';
 import { CallFailed, call } from '../call.ts';
-import { isObject, type Json, text } from '../facts/json.ts';
+import { type Json, text } from '../facts/json.ts';
 import type { GivenFacts } from '../facts/schema.ts';
 import type { Around, Listener } from '../provider.ts';
 import { rememberValue } from './hosts.ts';

@@ -1,5 +1,6 @@
+import { isObject } from '../../../common/is-object.ts';
 import type { Keeper } from './collected.ts';
-import { at, isObject, type Json, last, list, number, portIn, text } from './json.ts';
+import { at, type Json, last, list, number, portIn, text } from './json.ts';
 import { refusedIn } from './refusals.ts';
 import { rolloutOf } from './rollout.ts';
 import type { Part } from './schema.ts';

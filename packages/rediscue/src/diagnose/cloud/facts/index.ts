@@ -1,5 +1,6 @@
 // What is needed to read the providers' documents: their shapes, and zod for the own schema. Loaded only where some are
 // given: see decision 5.
+import { isObject } from '../../../common/is-object.ts';
 import type { CloudFact } from '../../../facts/index.ts';
 import { aws } from './aws.ts';
 import { azure } from './azure.ts';
@@ -7,7 +8,7 @@ import { type Collected, Keeper, nothingCollected } from './collected.ts';
 import { NotUnderstood, piecesOf } from './documents.ts';
 import { cloudFact } from './fact.ts';
 import { google } from './google.ts';
-import { isObject, type Json, text } from './json.ts';
+import { type Json, text } from './json.ts';
 import { isOfLogin, refusedDocument, refusedText } from './refusals.ts';
 import { CloudFacts } from './schema.ts';
 

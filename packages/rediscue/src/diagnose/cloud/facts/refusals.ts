@@ -1,6 +1,7 @@
+import { isObject } from '../../../common/is-object.ts';
 import { maskSecrets } from '../../../common/secrets/index.ts';
 import type { Keeper } from './collected.ts';
-import { isObject, type Json, last, text } from './json.ts';
+import { type Json, last, text } from './json.ts';
 import type { Part } from './schema.ts';
 
 const maxMessage = 400;

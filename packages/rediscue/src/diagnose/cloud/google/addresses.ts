@@ -1,5 +1,6 @@
+import { isObject } from '../../../common/is-object.ts';
 import { isOwnMachine, isPrivateIpv4 } from '../../../common/own-machine.ts';
-import { isObject, type Json, list, text } from '../facts/json.ts';
+import { type Json, list, text } from '../facts/json.ts';
 import { refusalOf } from './api.ts';
 import type { Inquiry } from './inquiry.ts';
 

@@ -1,5 +1,6 @@
+import { isObject } from '../../../common/is-object.ts';
 import { CallFailed, call } from '../call.ts';
-import { at, isObject, type Json, list, text } from '../facts/json.ts';
+import { at, type Json, list, text } from '../facts/json.ts';
 import type { Around } from '../provider.ts';
 import { type Login, logInAsGcloud } from './login.ts';
 

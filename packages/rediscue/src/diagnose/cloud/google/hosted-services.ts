@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
+import { isObject } from '../../../common/is-object.ts';
 import { CallFailed } from '../call.ts';
-import { at, isObject, type Json, last, list, text } from '../facts/json.ts';
+import { at, type Json, last, list, text } from '../facts/json.ts';
 import type { Around, HostedService, HostedServices } from '../provider.ts';
 import { variablesFrom } from '../variables.ts';
 import { type Api, apiFor, refusalOf } from './api.ts';

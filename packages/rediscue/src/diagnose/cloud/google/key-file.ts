@@ -2,9 +2,10 @@ import { createSign } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
+import { isObject } from '../../../common/is-object.ts';
 import { rememberSecret } from '../../../common/secrets/known-secrets.ts';
 import { CallFailed, call } from '../call.ts';
-import { isObject, type Json, text } from '../facts/json.ts';
+import { type Json, text } from '../facts/json.ts';
 import type { Around } from '../provider.ts';
 
 /** An application default login: a key of a service account, or what `gcloud auth application-default login` wrote. */

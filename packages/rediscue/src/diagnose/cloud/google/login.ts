@@ -1,7 +1,8 @@
 import { readFile } from 'node:fs/promises';
+import { isObject } from '../../../common/is-object.ts';
 import { rememberSecret } from '../../../common/secrets/known-secrets.ts';
 import { clientSays } from '../client-program.ts';
-import { at, isObject, text } from '../facts/json.ts';
+import { at, text } from '../facts/json.ts';
 import type { Around } from '../provider.ts';
 import { keyFileOf, tokenFor } from './key-file.ts';
 

@@ -1,6 +1,7 @@
+import { isObject } from '../../../common/is-object.ts';
 import { isSecretName } from '../../../common/secrets/secret-names.ts';
 import type { HostedApp } from '../../../facts/app.ts';
-import { at, isObject, type Json, list, text } from '../facts/json.ts';
+import { at, type Json, list, text } from '../facts/json.ts';
 import { type HostedLog, logStart, maxEntries, maxLogs } from '../hosted-log.ts';
 import { refusalOf } from './api.ts';
 import { understood } from './cloud-run.ts';

@@ -1,4 +1,5 @@
-import { at, isObject, type Json, last, list, text } from '../facts/json.ts';
+import { isObject } from '../../../common/is-object.ts';
+import { at, type Json, last, list, text } from '../facts/json.ts';
 import { refusalOf } from './api.ts';
 import type { Service } from './cloud-run.ts';
 import type { Inquiry } from './inquiry.ts';

@@ -1,5 +1,6 @@
+import { isObject } from '../../../common/is-object.ts';
 import { CallFailed } from '../call.ts';
-import { at, isObject, type Json, text } from '../facts/json.ts';
+import { at, type Json, text } from '../facts/json.ts';
 import { ask, nextOf, nodesOf } from './api.ts';
 import type { Login } from './login.ts';
 import type { Place } from './place.ts';

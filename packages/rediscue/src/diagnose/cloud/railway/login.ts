@@ -1,9 +1,10 @@
 import { readFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
+import { isObject } from '../../../common/is-object.ts';
 import { rememberSecret } from '../../../common/secrets/known-secrets.ts';
 import { clientSays } from '../client-program.ts';
-import { isObject, number, text } from '../facts/json.ts';
+import { number, text } from '../facts/json.ts';
 import type { Around } from '../provider.ts';
 
 /** What `railway link` has chosen for a folder. All are ids. */

@@ -1,4 +1,5 @@
-import { at, isObject, text } from '../facts/json.ts';
+import { isObject } from '../../../common/is-object.ts';
+import { at, text } from '../facts/json.ts';
 import { ask } from './api.ts';
 import { type Asking, whyOf } from './asking.ts';
 

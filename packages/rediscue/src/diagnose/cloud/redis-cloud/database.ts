@@ -1,6 +1,7 @@
 import { parseAddress } from '../../../common/address.ts';
+import { isObject } from '../../../common/is-object.ts';
 import { allowedIn } from '../allowed.ts';
-import { flag, isObject, type Json, list, number, text } from '../facts/json.ts';
+import { flag, type Json, list, number, text } from '../facts/json.ts';
 import type { GivenFacts } from '../facts/schema.ts';
 
 type Instance = NonNullable<GivenFacts['instances']>[number];

@@ -1,5 +1,6 @@
+import { isObject } from '../../../common/is-object.ts';
 import { CallFailed, call } from '../call.ts';
-import { isObject, type Json, list, number } from '../facts/json.ts';
+import { type Json, list, number } from '../facts/json.ts';
 import type { GivenFacts } from '../facts/schema.ts';
 import type { Around, Cloud, Listener } from '../provider.ts';
 import { whyNot } from '../why-not.ts';

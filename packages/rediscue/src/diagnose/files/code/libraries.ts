@@ -1,3 +1,4 @@
+import { upperFirst } from '../../../common/text/letter-case.ts';
 import type { ClientLibrary, Takes } from '../../clients/types.ts';
 import type { Evaluator } from './evaluate.ts';
 import { lastName, type Node, pathOf } from './syntax/tree.ts';
@@ -19,7 +20,7 @@ export const own = <T>(record: Readonly<Record<string, T>>, key: string): T | un
 
 /** What a field takes. Kotlin writes `hostName = …` for `setHostName(…)`. */
 export const fieldOf = (fields: Readonly<Record<string, Takes>>, name: string): Takes | undefined =>
-  own(fields, name) ?? own(fields, `set${name.slice(0, 1).toUpperCase()}${name.slice(1)}`);
+  own(fields, name) ?? own(fields, `set${upperFirst(name)}`);
 
 /** Finds the libraries of the table by what code calls them. */
 export class Libraries {

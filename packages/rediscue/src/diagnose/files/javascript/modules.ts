@@ -1,5 +1,6 @@
 import { dirname, join, normalize } from 'node:path/posix';
 import { parse } from 'jsonc-parser';
+import { asObject } from '../../../common/is-object.ts';
 import type { Files } from '../reading.ts';
 import { tooDeepJsonAt } from '../settings/index.ts';
 
@@ -118,12 +119,12 @@ function aliasesFor(folder: string, files: Files, known: Map<string, Alias[]>, d
 function readAliases(file: string, files: Files, depth = 0): Alias[] | null {
   const text = files.text(file);
   if (text === null || text.length > 100_000 || tooDeepJsonAt(text) !== null) return null;
-  const config = recordOf(parse(text, [], { allowTrailingComma: true }));
-  const options = recordOf(config.compilerOptions);
+  const config = asObject(parse(text, [], { allowTrailingComma: true }));
+  const options = asObject(config.compilerOptions);
   const base = typeof options.baseUrl === 'string' ? options.baseUrl : null;
   const from = join(dirname(file), base ?? '.');
   const aliases: Alias[] = [];
-  for (const [pattern, targets] of Object.entries(recordOf(options.paths)).slice(0, 200)) {
+  for (const [pattern, targets] of Object.entries(asObject(options.paths)).slice(0, 200)) {
     const [prefix = '', suffix] = pattern.split('*');
     const places = (Array.isArray(targets) ? targets : []).filter((target) => typeof target === 'string').slice(0, 8);
     aliases.push({
@@ -140,9 +141,6 @@ function readAliases(file: string, files: Files, depth = 0): Alias[] | null {
   return readAliases(parent.endsWith('.json') ? parent : `${parent}.json`, files, depth + 1);
 }
 
-const recordOf = (value: unknown): Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Record<string, unknown>) : {};
-
 interface OwnPackage {
   folder: string;
   entries: string[];
@@ -155,12 +153,12 @@ function packagesOf(files: Files): Map<string, OwnPackage> {
     if (!path.endsWith('/package.json') || found.size >= 1_000) continue;
     const text = files.text(path);
     if (text === null || text.length > 100_000 || tooDeepJsonAt(text) !== null) continue;
-    const content = recordOf(parse(text));
+    const content = asObject(parse(text));
     if (typeof content.name !== 'string' || found.has(content.name)) continue;
     const entries = [
       content.source,
       content.exports,
-      recordOf(content.exports)['.'],
+      asObject(content.exports)['.'],
       content.types,
       content.module,
       content.main,

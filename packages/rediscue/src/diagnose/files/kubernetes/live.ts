@@ -1,3 +1,4 @@
+import { isObject } from '../../../common/is-object.ts';
 import type { FilePlace, VariableOrigin } from '../../../facts/index.ts';
 import { groupName, workloadName } from '../../../facts/program-name.ts';
 import type {
@@ -285,7 +286,7 @@ function manifestOfObject(object: LiveObject, { context, namespace }: LiveObject
 function nodeOf(value: unknown, place: FilePlace, depth: number): Node {
   if (Array.isArray(value) && depth < maxDepth)
     return { is: 'list', items: value.map((item) => nodeOf(item, place, depth + 1)), place };
-  if (typeof value === 'object' && value !== null && !Array.isArray(value) && depth < maxDepth)
+  if (isObject(value) && depth < maxDepth)
     return {
       is: 'map',
       entries: new Map(Object.entries(value).map(([key, each]) => [key, nodeOf(each, place, depth + 1)])),

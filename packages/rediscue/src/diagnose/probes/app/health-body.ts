@@ -1,4 +1,5 @@
 import { duration } from '../../../common/duration.ts';
+import { isObject } from '../../../common/is-object.ts';
 import type { AppLook } from '../../../facts/app.ts';
 
 type Health = NonNullable<AppLook['health']>;
@@ -32,7 +33,7 @@ export function healthOf(body: string, mask: Mask): { health: Health; says: stri
   } catch {
     return null;
   }
-  if (!isRecord(value)) return null;
+  if (!isObject(value)) return null;
   const dependencies: Dependency[] = [];
   collect(value, false, 0, dependencies, mask);
   const state = stateIn(value);
@@ -56,20 +57,20 @@ function collect(
     if (into.length >= maxDependencies || depth > 3) return;
     if (Array.isArray(value) && lists.test(key)) {
       for (const each of value.slice(0, maxDependencies)) {
-        const name = isRecord(each)
+        const name = isObject(each)
           ? [each.name, each.component, each.dependency].find((one) => typeof one === 'string')
           : undefined;
-        if (isRecord(each) && typeof name === 'string') add(name, each, into, mask);
+        if (isObject(each) && typeof name === 'string') add(name, each, into, mask);
       }
-    } else if (isRecord(value) && lists.test(key) && !known.test(key) && (stateIn(value) === null || depth === 0))
+    } else if (isObject(value) && lists.test(key) && !known.test(key) && (stateIn(value) === null || depth === 0))
       collect(value, true, depth + 1, into, mask);
     else if ((isList && !stateFields.includes(key)) || known.test(key)) add(key, value, into, mask);
   }
 }
 
 function add(name: string, value: unknown, into: Dependency[], mask: Mask): void {
-  const state = isRecord(value) ? stateIn(value) : wordOf(value);
-  const text = isRecord(value) ? textIn(value) : null;
+  const state = isObject(value) ? stateIn(value) : wordOf(value);
+  const text = isObject(value) ? textIn(value) : null;
   if (
     (state === null && text === null) ||
     into.some((each) => each.name === name && each.state === state) ||
@@ -87,7 +88,7 @@ function add(name: string, value: unknown, into: Dependency[], mask: Mask): void
 
 /** `@rediscue/client` says whether its circuit breaker is open, and since when Redis can't be used. */
 function breakerIn(value: unknown): string {
-  if (!isRecord(value) || typeof value.breaker !== 'string' || value.breaker === 'closed') return '';
+  if (!isObject(value) || typeof value.breaker !== 'string' || value.breaker === 'closed') return '';
   const ageMs = typeof value.since === 'string' ? Date.now() - Date.parse(value.since) : Number.NaN;
   return `, breaker open${ageMs >= 0 ? ` for ${duration(ageMs)}` : ''}`;
 }
@@ -110,11 +111,8 @@ function textIn(record: Record<string, unknown>): string | null {
   for (const field of ['error', 'message', 'detail', 'reason', 'output', 'title', 'err']) {
     const value = record[field];
     if (typeof value === 'string' && value !== '') return value;
-    if (isRecord(value) && typeof value.message === 'string') return value.message;
+    if (isObject(value) && typeof value.message === 'string') return value.message;
   }
   const { details } = record;
-  return isRecord(details) ? textIn(details) : null;
+  return isObject(details) ? textIn(details) : null;
 }
-
-const isRecord = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);

@@ -1,4 +1,4 @@
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { ProcessFact } from '../../../facts/index.ts';
 import type { Endpoint, Target } from '../../../redis/target/types.ts';
 import type { ProbeContext } from '../context.ts';
@@ -39,7 +39,7 @@ async function overWindow(pid: number, subject: string, target: string, context:
   const startTick = context.clock.tick();
   const before = cpuTime(pid);
   const firstPeriods = group?.throttling() ?? null;
-  await wait(context.windowFromNow(), undefined, { signal: context.signal }).catch(() => undefined);
+  await sleep(context.windowFromNow(), undefined, { signal: context.signal }).catch(() => undefined);
   const after = cpuTime(pid);
   const lastPeriods = group?.throttling() ?? null;
   const windowMs = context.clock.tick() - startTick;

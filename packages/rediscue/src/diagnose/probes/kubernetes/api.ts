@@ -4,7 +4,8 @@ import { Agent, request as requestHttps } from 'node:https';
 import type { Duplex } from 'node:stream';
 import type { ConnectionOptions, SecureContextOptions } from 'node:tls';
 import { signalWithin } from '../../../common/deadline.ts';
-import { type Fields, fields, list, text } from '../runtime/json.ts';
+import { asObject } from '../../../common/is-object.ts';
+import { type Fields, list, text } from '../runtime/json.ts';
 import { type Login, loginOf } from './credentials.ts';
 import { ClusterFault } from './fault.ts';
 import { type Access, accessOf } from './kubeconfig.ts';
@@ -97,8 +98,8 @@ export class Api {
       }
       // The items of a list don't have their kind.
       const kind = (text(page.kind) ?? '').replace(/List$/, '');
-      for (const item of list(page.items)) items.push({ apiVersion: page.apiVersion, kind, ...fields(item) });
-      next = text(fields(page.metadata).continue) || null;
+      for (const item of list(page.items)) items.push({ apiVersion: page.apiVersion, kind, ...asObject(item) });
+      next = text(asObject(page.metadata).continue) || null;
     } while (next !== null && items.length < maxObjects);
     return { items, isCut: next !== null };
   }
@@ -237,13 +238,13 @@ function read(response: IncomingMessage): Promise<Answer> {
 function object(answer: Answer, path: string): Json {
   const value = /json/i.test(answer.type) || answer.status === 200 ? parsed(answer.body) : null;
   if (answer.status !== 200) throw refused(answer, path);
-  if (value === null || text(fields(value).kind) === null) throw notKubernetes(answer);
-  return fields(value);
+  if (value === null || text(asObject(value).kind) === null) throw notKubernetes(answer);
+  return asObject(value);
 }
 
 /** The explanation in the API's response, if that is a `Status` object. */
 function refused(answer: Answer, path: string): ClusterFault {
-  const said = fields(parsed(answer.body));
+  const said = asObject(parsed(answer.body));
   const isOwn = text(said.kind) === 'Status';
   const message = isOwn ? (text(said.message) ?? '').replace(/\s+/g, ' ').slice(0, 240) : '';
   if (answer.status === 401)

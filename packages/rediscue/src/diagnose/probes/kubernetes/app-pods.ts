@@ -1,8 +1,9 @@
+import { asObject } from '../../../common/is-object.ts';
 import { maskText } from '../../../common/secrets/index.ts';
 import type { FactData, NotChecked } from '../../../facts/index.ts';
 import type { Target } from '../../../redis/target/types.ts';
 import { livePlace } from '../../files/kubernetes/live.ts';
-import { fields, instant, text } from '../runtime/json.ts';
+import { instant, text } from '../runtime/json.ts';
 import type { Json } from './api.ts';
 import { addressesOf, isReady, type Namespace, nameOf, statusOf } from './namespace.ts';
 import { PodContainer, type Stores } from './pod-container.ts';
@@ -91,7 +92,7 @@ export function appFact(app: App, target: Target, context: string, space: Namesp
       name: nameOf(pod),
       ready: isReady(pod),
       addresses: addressesOf(pod),
-      startedAt: instant(fields(fields(statusOf(pod, containerName(app)).state).running).startedAt),
+      startedAt: instant(asObject(asObject(statusOf(pod, containerName(app)).state).running).startedAt),
     })),
     settings,
     namesBlockedBy: first === undefined ? [] : blockingNames(first, hosts, space.policies),

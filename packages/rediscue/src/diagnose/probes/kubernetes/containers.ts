@@ -1,7 +1,8 @@
+import { asObject } from '../../../common/is-object.ts';
 import { maskArguments, maskText } from '../../../common/secrets/index.ts';
 import type { FactData } from '../../../facts/index.ts';
 import { bytesOf } from '../../files/kubernetes/quantity.ts';
-import { fields, instant, list, number, text, texts } from '../runtime/json.ts';
+import { instant, list, number, text, texts } from '../runtime/json.ts';
 import type { Json } from './api.ts';
 import { isReady, nameOf, podSpecOf, statusOf } from './namespace.ts';
 
@@ -31,10 +32,10 @@ export function isServer(container: Json): boolean {
  * only one.
  */
 export function serverContainer(pod: Json, port: number | string | null): Json | null {
-  const all = list(podSpecOf(pod).containers).map(fields);
+  const all = list(podSpecOf(pod).containers).map(asObject);
   const hasPort = (box: Json) =>
     list(box.ports)
-      .map(fields)
+      .map(asObject)
       .some((each) => each.containerPort === port || (typeof port === 'string' && each.name === port));
   return (
     all.find((box) => hasPort(box) && isServer(box)) ??
@@ -48,9 +49,9 @@ export function serverContainer(pod: Json, port: number | string | null): Json |
 export function containerEntry(pod: Json, container: Json, { context, namespace, workload, events }: Around): Entry {
   const name = text(container.name) ?? '';
   const own = statusOf(pod, name);
-  const states = fields(own.state);
-  const [waiting, running, ended] = [fields(states.waiting), fields(states.running), fields(states.terminated)];
-  const last = fields(fields(own.lastState).terminated);
+  const states = asObject(own.state);
+  const [waiting, running, ended] = [asObject(states.waiting), asObject(states.running), asObject(states.terminated)];
+  const last = asObject(asObject(own.lastState).terminated);
   // While a container waits to be restarted, its last run says how it ended.
   const run = Object.keys(ended).length > 0 ? ended : last;
   const reason = text(waiting.reason);
@@ -59,14 +60,14 @@ export function containerEntry(pod: Json, container: Json, { context, namespace,
   const isRestarting = reason === 'CrashLoopBackOff' || (restartCount > 0 && Object.keys(run).length > 0);
   let state: Entry['state'] = isRestarting ? 'restarting' : 'created';
   // Between a crash and the next start, a container is reported as terminated or as waiting.
-  if (Object.keys(ended).length > 0 && (restartCount === 0 || fields(pod.spec).restartPolicy === 'Never'))
+  if (Object.keys(ended).length > 0 && (restartCount === 0 || asObject(pod.spec).restartPolicy === 'Never'))
     state = 'exited';
   if (isRunning) state = 'running';
   const isUnready = isRunning && !isReady(pod) && own.ready === false;
   const health = isUnready ? 'unhealthy' : 'healthy';
   const said = events.find(({ reason: why }) => why === 'Unhealthy');
-  const memory = text(fields(fields(container.resources).limits).memory);
-  const probe = fields(fields(container.readinessProbe).exec);
+  const memory = text(asObject(asObject(container.resources).limits).memory);
+  const probe = asObject(asObject(container.readinessProbe).exec);
   return {
     id: (text(own.containerID) ?? '').replace(/^[a-z-]+:\/\//, '') || `${namespace}/${nameOf(pod)}/${name}`,
     name: `${nameOf(pod)}/${name}`,
@@ -81,14 +82,14 @@ export function containerEntry(pod: Json, container: Json, { context, namespace,
     healthCommand: maskArguments(texts(probe.command)).shown,
     healthLast: isUnready && said ? { exitCode: 1, output: maskText(said.message).slice(0, 300) } : null,
     restartCount,
-    restartPolicy: text(fields(pod.spec).restartPolicy)?.toLowerCase() ?? 'always',
-    createdAt: instant(fields(pod.metadata).creationTimestamp),
+    restartPolicy: text(asObject(pod.spec).restartPolicy)?.toLowerCase() ?? 'always',
+    createdAt: instant(asObject(pod.metadata).creationTimestamp),
     startedAt: instant(isRunning ? running.startedAt : run.startedAt),
     finishedAt: instant(run.finishedAt),
     memoryLimitBytes: memory === null ? null : bytesOf(memory),
     published: [],
-    exposed: list(container.ports).flatMap((port) => number(fields(port).containerPort) ?? []),
-    networks: texts(fields(pod.status).podIP).map((address) => ({ name: namespace, address })),
+    exposed: list(container.ports).flatMap((port) => number(asObject(port).containerPort) ?? []),
+    networks: texts(asObject(pod.status).podIP).map((address) => ({ name: namespace, address })),
     mounts: mountsOf(pod, container),
     command: maskArguments([...texts(container.command), ...texts(container.args)]).shown,
     user: userOf(pod, container),
@@ -106,8 +107,8 @@ function startFault(pod: Json, waiting: Json, events: Around['events']): string 
   const reason = text(waiting.reason);
   if (reason !== null && !['CrashLoopBackOff', 'ContainerCreating', 'PodInitializing'].includes(reason))
     return maskText(`${reason}: ${text(waiting.message) ?? ''}`.trim()).slice(0, 400);
-  const scheduled = list(fields(pod.status).conditions)
-    .map(fields)
+  const scheduled = list(asObject(pod.status).conditions)
+    .map(asObject)
     .find(({ type, status }) => type === 'PodScheduled' && status === 'False');
   if (scheduled)
     return maskText(
@@ -126,12 +127,12 @@ function typeOf(volume: Json): Entry['mounts'][number]['type'] {
 }
 
 function mountsOf(pod: Json, container: Json): Entry['mounts'] {
-  const volumes = list(fields(pod.spec).volumes).map(fields);
+  const volumes = list(asObject(pod.spec).volumes).map(asObject);
   return list(container.volumeMounts)
-    .map(fields)
+    .map(asObject)
     .map((mount) => {
       const volume = volumes.find(({ name }) => name === mount.name) ?? {};
-      const claim = text(fields(volume.persistentVolumeClaim).claimName);
+      const claim = text(asObject(volume.persistentVolumeClaim).claimName);
       return {
         type: typeOf(volume),
         source: claim ?? text(mount.name) ?? '',
@@ -142,7 +143,7 @@ function mountsOf(pod: Json, container: Json): Entry['mounts'] {
 }
 
 function userOf(pod: Json, container: Json): string | null {
-  for (const holder of [fields(container.securityContext), fields(fields(pod.spec).securityContext)]) {
+  for (const holder of [asObject(container.securityContext), asObject(asObject(pod.spec).securityContext)]) {
     const user = number(holder.runAsUser);
     if (user !== null) return String(user);
     if (holder.runAsNonRoot === true) return 'non-root';

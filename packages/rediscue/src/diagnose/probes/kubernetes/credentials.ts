@@ -1,7 +1,8 @@
 import { type ExecFileException, execFile } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { fields, text } from '../runtime/json.ts';
+import { asObject } from '../../../common/is-object.ts';
+import { text } from '../runtime/json.ts';
 import { ClusterFault } from './fault.ts';
 import type { Access, ExecPlugin } from './kubeconfig.ts';
 
@@ -94,7 +95,7 @@ async function fromPlugin(
     );
     child.stdin?.on('error', () => undefined).end();
   });
-  const status = fields(fields(parsed(output)).status);
+  const status = asObject(asObject(parsed(output)).status);
   const [token, certificate, key] = [
     text(status.token),
     text(status.clientCertificateData),

@@ -1,8 +1,9 @@
+import { asObject } from '../../../common/is-object.ts';
 import { nearestWord } from '../../../common/nearest-word.ts';
 import { isOwnMachine } from '../../../common/own-machine.ts';
 import type { FactData } from '../../../facts/index.ts';
 import type { Endpoint } from '../../../redis/target/types.ts';
-import { fields, list, number, text } from '../runtime/json.ts';
+import { list, number, text } from '../runtime/json.ts';
 import type { Json } from './api.ts';
 import { serverContainer } from './containers.ts';
 import { type ClusterName, clusterNames } from './names.ts';
@@ -42,7 +43,7 @@ export async function destinationOf(
   if (isOwnMachine(host)) return from.length === 0 ? null : { ...direct, pods: [...from], leads: 'own-pod' };
   const byAddress = own.pods?.filter((pod) => isCurrent(pod) && addressesOf(pod).includes(host)) ?? [];
   if (byAddress.length > 0) return { ...direct, pods: byAddress, leads: 'pods' };
-  const byClusterIp = own.services?.find((service) => fields(service.spec).clusterIP === host);
+  const byClusterIp = own.services?.find((service) => asObject(service.spec).clusterIP === host);
   if (byClusterIp) return behindService({ name: plain, space: own, service: byClusterIp }, port);
   let refused: string | null = null;
   for (const name of clusterNames(host)) {
@@ -53,7 +54,7 @@ export async function destinationOf(
     const space = await namespaces.get(name.namespace);
     if (space.services === null || space.pods === null) return { unread: space };
     const service = space.services.find((each) => nameOf(each) === name.service);
-    const alias = text(fields(service?.spec).externalName);
+    const alias = text(asObject(service?.spec).externalName);
     // Only a full name leads back into the cluster: no search path is tried for an alias.
     if (alias !== null && /\.svc\./.test(alias) && aliases < maxAliases)
       return destinationOf({ host: alias, port }, from, namespaces, aliases + 1);
@@ -68,14 +69,14 @@ export async function destinationOf(
 type Named = Pick<Destination, 'name' | 'space'> & { service: Json };
 
 function behindService(named: Named, port: number): Destination | null {
-  const spec = fields(named.service.spec);
+  const spec = asObject(named.service.spec);
   // The name of an external host, which every client resolves in the same way.
   if (spec.type === 'ExternalName') return null;
   const headless = spec.clusterIP === 'None';
   const own = list(spec.ports)
-    .map(fields)
+    .map(asObject)
     .find((each) => each.port === port);
-  const selector = fields(spec.selector);
+  const selector = asObject(spec.selector);
   if (Object.keys(selector).length === 0) return behindSlices(named, port, headless, own);
   const { name, space } = named;
   const selected = (space.pods ?? []).filter((pod) => isCurrent(pod) && hasLabels(labelsOf(pod), selector));
@@ -96,14 +97,14 @@ const targetPortOf = (port: Json | undefined): number | string | null =>
 function behindSlices(named: Named, port: number, headless: boolean, own: Json | undefined): Destination {
   const { pods: all, slices: every } = named.space;
   const slices = (every ?? []).filter(
-    (slice) => fields(fields(slice.metadata).labels)['kubernetes.io/service-name'] === nameOf(named.service),
+    (slice) => asObject(asObject(slice.metadata).labels)['kubernetes.io/service-name'] === nameOf(named.service),
   );
-  const addresses = slices.flatMap((slice) => list(slice.endpoints).flatMap((each) => list(fields(each).addresses)));
+  const addresses = slices.flatMap((slice) => list(slice.endpoints).flatMap((each) => list(asObject(each).addresses)));
   const pods = (all ?? []).filter(
     (pod) => isCurrent(pod) && addressesOf(pod).some((address) => addresses.includes(address)),
   );
   const behind = slices
-    .flatMap((slice) => list(slice.ports).map(fields))
+    .flatMap((slice) => list(slice.ports).map(asObject))
     .find((each) => own === undefined || (each.name ?? '') === (own.name ?? ''));
   const targetPort = headless ? port : (number(behind?.port) ?? null);
   return {
@@ -118,7 +119,7 @@ function behindSlices(named: Named, port: number, headless: boolean, own: Json |
 function portNumber(target: number | string | null, pods: readonly Json[]): number | null {
   if (typeof target !== 'string') return target;
   const [pod] = pods;
-  const ports = list(fields(pod?.spec).containers).flatMap((box) => list(fields(box).ports).map(fields));
+  const ports = list(asObject(pod?.spec).containers).flatMap((box) => list(asObject(box).ports).map(asObject));
   return number(ports.find(({ name }) => name === target)?.containerPort);
 }
 

@@ -1,6 +1,7 @@
+import { asObject } from '../../../common/is-object.ts';
 import { maskText } from '../../../common/secrets/index.ts';
 import type { ProbeContext } from '../context.ts';
-import { fields, instant, text } from '../runtime/json.ts';
+import { instant, text } from '../runtime/json.ts';
 import type { Api, Json } from './api.ts';
 import { ClusterFault } from './fault.ts';
 import { whyUnread } from './namespace.ts';
@@ -16,7 +17,7 @@ export interface ClusterEvent {
 
 /** Events of an object, newest first. If they can't be read, that is recorded. */
 export async function eventsOf(api: Api, object: Json, context: ProbeContext): Promise<ClusterEvent[]> {
-  const { name, namespace, uid } = fields(object.metadata);
+  const { name, namespace, uid } = asObject(object.metadata);
   const space = text(namespace) ?? '';
   try {
     const { items } = await api.list(`/api/v1/namespaces/${encodeURIComponent(space)}/events`, {
@@ -25,12 +26,12 @@ export async function eventsOf(api: Api, object: Json, context: ProbeContext): P
     return (
       items
         // A StatefulSet gives a new pod the name of the old one.
-        .filter(({ involvedObject }) => (fields(involvedObject).uid ?? uid) === uid)
+        .filter(({ involvedObject }) => (asObject(involvedObject).uid ?? uid) === uid)
         .map((event) => ({
           reason: text(event.reason) ?? '',
           message: maskText(text(event.message) ?? '').slice(0, 400),
           at: instant(event.lastTimestamp) ?? instant(event.eventTime),
-          container: /\{(.+)\}/.exec(text(fields(event.involvedObject).fieldPath) ?? '')?.[1] ?? null,
+          container: /\{(.+)\}/.exec(text(asObject(event.involvedObject).fieldPath) ?? '')?.[1] ?? null,
         }))
         .toSorted((a, b) => (b.at ?? '').localeCompare(a.at ?? ''))
     );

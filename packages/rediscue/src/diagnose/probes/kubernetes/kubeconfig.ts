@@ -3,9 +3,10 @@ import { homedir } from 'node:os';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { parse } from 'yaml';
 import { addressText } from '../../../common/address.ts';
+import { asObject } from '../../../common/is-object.ts';
 import { nearestWord } from '../../../common/nearest-word.ts';
 import { withoutEnvironment } from '../../../common/without-environment.ts';
-import { type Fields, fields, list, text } from '../runtime/json.ts';
+import { type Fields, list, text } from '../runtime/json.ts';
 import { ClusterFault } from './fault.ts';
 
 /** A program that returns a token or a certificate: `exec` of a user in a kubeconfig. */
@@ -75,10 +76,10 @@ export async function accessOf(
       ['clusters', 'cluster', clusters],
       ['users', 'user', users],
     ] as const)
-      for (const item of list(whole[key]).map(fields)) {
+      for (const item of list(whole[key]).map(asObject)) {
         const name = text(item.name);
         if (name !== null && !into.has(name))
-          into.set(name, { value: fields(item[inner]), folder: dirname(resolve(file)) });
+          into.set(name, { value: asObject(item[inner]), folder: dirname(resolve(file)) });
       }
   }
   if (found === 0)
@@ -132,7 +133,7 @@ async function readConfig(file: string): Promise<Fields | null> {
   try {
     const value: unknown = withoutEnvironment(() => parse(content, { maxAliasCount: 100, logLevel: 'silent' }));
     if (value === null || value === undefined) return {};
-    if (typeof value === 'object' && !Array.isArray(value)) return fields(value);
+    if (typeof value === 'object' && !Array.isArray(value)) return asObject(value);
   } catch {
     // The parser's message quotes the text, which may be a secret.
   }
@@ -204,7 +205,7 @@ async function bytesOf({ value, folder }: Entry, name: string, context: string):
 
 function execOf({ value, folder }: Entry, context: string): ExecPlugin | null {
   if (value.exec === undefined || value.exec === null) return null;
-  const exec = fields(value.exec);
+  const exec = asObject(value.exec);
   const command = text(exec.command);
   const apiVersion = text(exec.apiVersion) ?? '';
   if (!command) throw new ClusterFault('kubeconfig', `the exec plugin of ${context} names no command`);
@@ -220,7 +221,7 @@ function execOf({ value, folder }: Entry, context: string): ExecPlugin | null {
       `the exec plugin of ${context} wants to ask a person; log in with it first, by kubectl`,
     );
   const env = list(exec.env)
-    .map(fields)
+    .map(asObject)
     .flatMap((each) =>
       text(each.name) === null ? [] : [{ name: text(each.name) ?? '', value: text(each.value) ?? '' }],
     );

@@ -1,7 +1,8 @@
+import { asObject } from '../../../common/is-object.ts';
 import type { NotChecked } from '../../../facts/index.ts';
 import type { FoundLog, LogTail } from '../../files/app/index.ts';
 import type { ProbeContext } from '../context.ts';
-import { fields, instant, list, number, text } from '../runtime/json.ts';
+import { instant, list, number, text } from '../runtime/json.ts';
 import type { Api, Json } from './api.ts';
 import { ClusterFault } from './fault.ts';
 import { addressesOf, isReady, nameOf, namespaceOf, statusOf, whyUnread } from './namespace.ts';
@@ -59,11 +60,11 @@ export async function appLogs(
   note: (note: NotChecked) => void,
 ): Promise<FoundLog[]> {
   const status = statusOf(pod, container);
-  const { running, terminated } = fields(status.state);
-  const startedAt = instant(fields(running).startedAt);
-  const hasCrashed = fields(status.lastState).terminated !== undefined;
-  const isInit = list(fields(pod.status).initContainerStatuses).includes(status);
-  const isDone = isInit && number(fields(terminated).exitCode) === 0;
+  const { running, terminated } = asObject(status.state);
+  const startedAt = instant(asObject(running).startedAt);
+  const hasCrashed = asObject(status.lastState).terminated !== undefined;
+  const isInit = list(asObject(pod.status).initContainerStatuses).includes(status);
+  const isDone = isInit && number(asObject(terminated).exitCode) === 0;
   if (isDone || (startedAt === null && terminated === undefined && !hasCrashed)) return [];
   const isSettled = isReady(pod) && Date.now() - Date.parse(startedAt ?? '') > settledMs;
   const runs = startedAt !== null && hasCrashed && !isSettled ? [false, true] : [false];

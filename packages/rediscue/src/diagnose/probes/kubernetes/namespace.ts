@@ -1,5 +1,6 @@
+import { asObject } from '../../../common/is-object.ts';
 import type { NotChecked } from '../../../facts/index.ts';
-import { fields, list, number, text, texts } from '../runtime/json.ts';
+import { list, number, text, texts } from '../runtime/json.ts';
 import type { Api, Json } from './api.ts';
 import { ClusterFault, isTotal } from './fault.ts';
 
@@ -90,40 +91,42 @@ export function referencedStores(workloads: readonly Json[]): { kind: 'Secret' |
   };
   for (const workload of workloads) {
     const spec = podSpecOf(workload);
-    for (const container of [...list(spec.containers), ...list(spec.initContainers)].map(fields)) {
-      for (const source of list(container.envFrom).map(fields)) {
-        add('ConfigMap', text(fields(source.configMapRef).name));
-        add('Secret', text(fields(source.secretRef).name));
+    for (const container of [...list(spec.containers), ...list(spec.initContainers)].map(asObject)) {
+      for (const source of list(container.envFrom).map(asObject)) {
+        add('ConfigMap', text(asObject(source.configMapRef).name));
+        add('Secret', text(asObject(source.secretRef).name));
       }
-      for (const from of list(container.env).map((item) => fields(fields(item).valueFrom))) {
-        add('ConfigMap', text(fields(from.configMapKeyRef).name));
-        add('Secret', text(fields(from.secretKeyRef).name));
+      for (const from of list(container.env).map((item) => asObject(asObject(item).valueFrom))) {
+        add('ConfigMap', text(asObject(from.configMapKeyRef).name));
+        add('Secret', text(asObject(from.secretKeyRef).name));
       }
     }
-    for (const volume of list(spec.volumes).map(fields)) add('ConfigMap', text(fields(volume.configMap).name));
+    for (const volume of list(spec.volumes).map(asObject)) add('ConfigMap', text(asObject(volume.configMap).name));
   }
   return [...found.values()];
 }
 
 /** The pod template of a workload, or the specification of a pod. */
 export function podSpecOf({ kind, spec }: Json): Json {
-  const own = fields(spec);
+  const own = asObject(spec);
   if (kind === 'Pod') return own;
-  const template = kind === 'CronJob' ? fields(fields(fields(own.jobTemplate).spec).template) : fields(own.template);
-  return fields(template.spec);
+  const template =
+    kind === 'CronJob' ? asObject(asObject(asObject(own.jobTemplate).spec).template) : asObject(own.template);
+  return asObject(template.spec);
 }
 
-export const nameOf = (object: Json): string => text(fields(object.metadata).name) ?? '';
-export const namespaceOf = (object: Json): string => text(fields(object.metadata).namespace) ?? '';
+export const nameOf = (object: Json): string => text(asObject(object.metadata).name) ?? '';
+export const namespaceOf = (object: Json): string => text(asObject(object.metadata).namespace) ?? '';
 export const labelsOf = (object: Json): ReadonlyMap<string, string> =>
   new Map(
-    Object.entries(fields(fields(object.metadata).labels)).flatMap(([key, value]): [string, string][] =>
+    Object.entries(asObject(asObject(object.metadata).labels)).flatMap(([key, value]): [string, string][] =>
       typeof value === 'string' ? [[key, value]] : [],
     ),
   );
 
 /** The labels that a workload gives its pods. */
-export const templateLabels = ({ spec }: Json): ReadonlyMap<string, string> => labelsOf(fields(fields(spec).template));
+export const templateLabels = ({ spec }: Json): ReadonlyMap<string, string> =>
+  labelsOf(asObject(asObject(spec).template));
 
 export const hasLabels = (labels: ReadonlyMap<string, string>, wanted: Readonly<Record<string, unknown>>): boolean =>
   Object.entries(wanted).every(([key, value]) => labels.get(key) === value);
@@ -131,9 +134,9 @@ export const hasLabels = (labels: ReadonlyMap<string, string>, wanted: Readonly<
 /** A LabelSelector of the API. */
 export function selectorFits(selector: Json, labels: ReadonlyMap<string, string>): boolean {
   return (
-    hasLabels(labels, fields(selector.matchLabels)) &&
+    hasLabels(labels, asObject(selector.matchLabels)) &&
     list(selector.matchExpressions)
-      .map(fields)
+      .map(asObject)
       .every(({ key, operator, values }) => {
         const value = labels.get(text(key) ?? '');
         const among = value !== undefined && texts(values).includes(value);
@@ -148,12 +151,12 @@ export function selectorFits(selector: Json, labels: ReadonlyMap<string, string>
 export function podsOf(workload: Json, pods: readonly Json[]): Json[] {
   const name = nameOf(workload);
   if (workload.kind === 'Pod') return pods.filter((pod) => nameOf(pod) === name);
-  const owners = (pod: Json) => list(fields(pod.metadata).ownerReferences).map(fields);
+  const owners = (pod: Json) => list(asObject(pod.metadata).ownerReferences).map(asObject);
   if (workload.kind === 'CronJob')
     return pods.filter((pod) =>
       owners(pod).some((owner) => owner.kind === 'Job' && (text(owner.name) ?? '').startsWith(`${name}-`)),
     );
-  const selector = fields(fields(workload.spec).selector);
+  const selector = asObject(asObject(workload.spec).selector);
   if (Object.keys(selector).length === 0) return [];
   const isOwner = (owner: Json) =>
     workload.kind === 'Deployment'
@@ -173,7 +176,7 @@ export function loosePods(workloads: readonly Json[], pods: readonly Json[]): Js
   const seen = new Set<string>();
   return pods.flatMap((pod): Json[] => {
     if (claimed.has(pod)) return [];
-    const [owner] = list(fields(pod.metadata).ownerReferences).map(fields);
+    const [owner] = list(asObject(pod.metadata).ownerReferences).map(asObject);
     if (owner === undefined) return [pod];
     const name = text(owner.name) ?? '';
     if (owner.kind === 'Job' || owner.kind === 'Node' || seen.has(name)) return [];
@@ -184,26 +187,26 @@ export function loosePods(workloads: readonly Json[], pods: readonly Json[]): Js
 
 /** It runs its containers, or tries to. Finished pods, and those that are being deleted, don't count. */
 export const isCurrent = (pod: Json): boolean =>
-  text(fields(pod.metadata).deletionTimestamp) === null &&
-  !['Succeeded', 'Failed'].includes(text(fields(pod.status).phase) ?? '');
+  text(asObject(pod.metadata).deletionTimestamp) === null &&
+  !['Succeeded', 'Failed'].includes(text(asObject(pod.status).phase) ?? '');
 
-export const isRunning = (pod: Json): boolean => isCurrent(pod) && text(fields(pod.status).phase) === 'Running';
+export const isRunning = (pod: Json): boolean => isCurrent(pod) && text(asObject(pod.status).phase) === 'Running';
 
 export const isReady = (pod: Json): boolean =>
   isCurrent(pod) &&
-  list(fields(pod.status).conditions)
-    .map(fields)
+  list(asObject(pod.status).conditions)
+    .map(asObject)
     .some(({ type, status }) => type === 'Ready' && status === 'True');
 
 export const addressesOf = (pod: Json): string[] => [
   ...new Set([
-    ...texts(fields(pod.status).podIP),
-    ...list(fields(pod.status).podIPs).flatMap((each) => texts(fields(each).ip)),
+    ...texts(asObject(pod.status).podIP),
+    ...list(asObject(pod.status).podIPs).flatMap((each) => texts(asObject(each).ip)),
   ]),
 ];
 
 const statusesOf = ({ status }: Json): Json[] =>
-  [...list(fields(status).containerStatuses), ...list(fields(status).initContainerStatuses)].map(fields);
+  [...list(asObject(status).containerStatuses), ...list(asObject(status).initContainerStatuses)].map(asObject);
 
 export const statusOf = (pod: Json, container: string): Json =>
   statusesOf(pod).find(({ name }) => name === container) ?? {};

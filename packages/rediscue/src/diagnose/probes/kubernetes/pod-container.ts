@@ -1,6 +1,7 @@
 import { isAbsolute, normalize } from 'node:path/posix';
+import { asObject } from '../../../common/is-object.ts';
 import { expandReferences } from '../../files/kubernetes/references.ts';
-import { fields, instant, list, text, texts } from '../runtime/json.ts';
+import { instant, list, text, texts } from '../runtime/json.ts';
 import type { Json } from './api.ts';
 import { nameOf, podSpecOf } from './namespace.ts';
 
@@ -29,7 +30,7 @@ export type MountedFile =
 
 export const containersOf = (object: Json): Json[] => {
   const spec = podSpecOf(object);
-  return [...list(spec.containers), ...list(spec.initContainers)].map(fields);
+  return [...list(spec.containers), ...list(spec.initContainers)].map(asObject);
 };
 
 /** Variables and files of a container, as its specification and the present Secrets and ConfigMaps give them. */
@@ -44,13 +45,14 @@ export class PodContainer {
     this.#object = object;
     this.#container = container;
     this.#stores = stores;
-    for (const source of list(container.envFrom).map(fields)) {
+    for (const source of list(container.envFrom).map(asObject)) {
       const store = storeIn(source.secretRef, source.configMapRef);
       if (store === null) continue;
       for (const key of this.#keysOf(store))
         this.variables.set(`${text(source.prefix) ?? ''}${key}`, this.#stored({ ...store, key }));
     }
-    for (const item of list(container.env).map(fields)) this.variables.set(text(item.name) ?? '', this.#variable(item));
+    for (const item of list(container.env).map(asObject))
+      this.variables.set(text(item.name) ?? '', this.#variable(item));
   }
 
   value(name: string): string | null {
@@ -99,11 +101,11 @@ export class PodContainer {
    * writer counts too.
    */
   changedAt({ key, ...store }: StoreKey): string | null {
-    const metadata = fields(this.#stores(store)?.metadata);
+    const metadata = asObject(this.#stores(store)?.metadata);
     const times = list(metadata.managedFields)
-      .map(fields)
+      .map(asObject)
       .filter(({ fieldsV1 }) =>
-        ['f:data', 'f:stringData', 'f:binaryData'].some((part) => `f:${key}` in fields(fields(fieldsV1)[part])),
+        ['f:data', 'f:stringData', 'f:binaryData'].some((part) => `f:${key}` in asObject(asObject(fieldsV1)[part])),
       )
       .map(({ time }) => time);
     const known = [metadata.creationTimestamp, ...times].flatMap((each) => instant(each) ?? []);
@@ -111,13 +113,13 @@ export class PodContainer {
   }
 
   #variable(item: Json): PodVariable {
-    const from = fields(item.valueFrom);
+    const from = asObject(item.valueFrom);
     const store = storeIn(from.secretKeyRef, from.configMapKeyRef);
     if (store !== null)
-      return this.#stored({ ...store, key: text(fields(from.secretKeyRef ?? from.configMapKeyRef).key) ?? '' });
+      return this.#stored({ ...store, key: text(asObject(from.secretKeyRef ?? from.configMapKeyRef).key) ?? '' });
     if (item.valueFrom !== undefined) {
-      const field = /^metadata\.(name|namespace)$/.exec(text(fields(from.fieldRef).fieldPath) ?? '')?.[1];
-      return { value: text(fields(this.#object.metadata)[field ?? '']), from: null, includes: [] };
+      const field = /^metadata\.(name|namespace)$/.exec(text(asObject(from.fieldRef).fieldPath) ?? '')?.[1];
+      return { value: text(asObject(this.#object.metadata)[field ?? '']), from: null, includes: [] };
     }
     const includes: string[] = [];
     const { value } = expandReferences(text(item.value) ?? '', (name) => {
@@ -130,28 +132,29 @@ export class PodContainer {
 
   #stored(from: StoreKey): PodVariable {
     const store = this.#stores(from);
-    const [data, binary] = [text(fields(store?.data)[from.key]), text(fields(store?.binaryData)[from.key])];
+    const [data, binary] = [text(asObject(store?.data)[from.key]), text(asObject(store?.binaryData)[from.key])];
     const encoded = from.kind === 'Secret' ? data : binary;
     return { value: encoded === null ? data : Buffer.from(encoded, 'base64').toString('utf8'), from, includes: [] };
   }
 
   #keysOf(name: StoreName): string[] {
     const store = this.#stores(name);
-    return Object.keys({ ...fields(store?.data), ...fields(store?.binaryData) });
+    return Object.keys({ ...asObject(store?.data), ...asObject(store?.binaryData) });
   }
 
   /** The deepest first. `isComplete`: nothing but Secrets and ConfigMaps puts files there. */
   #mounts() {
-    const volumes = list(podSpecOf(this.#object).volumes).map(fields);
+    const volumes = list(podSpecOf(this.#object).volumes).map(asObject);
     return list(this.#container.volumeMounts)
-      .map(fields)
+      .map(asObject)
       .map((mount) => {
         const volume = volumes.find(({ name }) => name === mount.name) ?? {};
-        const holders = volume.projected === undefined ? [volume] : list(fields(volume.projected).sources).map(fields);
+        const holders =
+          volume.projected === undefined ? [volume] : list(asObject(volume.projected).sources).map(asObject);
         const sources = holders.flatMap(({ secret, configMap }) => {
           const store = storeIn(secret, configMap);
-          const items = list(fields(secret ?? configMap).items)
-            .map(fields)
+          const items = list(asObject(secret ?? configMap).items)
+            .map(asObject)
             .map(({ key, path }) => ({ key: text(key) ?? '', path: text(path) ?? '' }));
           return store === null ? [] : [{ store, items }];
         });
@@ -167,7 +170,7 @@ export class PodContainer {
 }
 
 function storeIn(secret: unknown, configMap: unknown): StoreName | null {
-  const reference = fields(secret ?? configMap);
+  const reference = asObject(secret ?? configMap);
   const name = text(reference.name) ?? text(reference.secretName);
   return name === null ? null : { kind: secret === undefined ? 'ConfigMap' : 'Secret', name };
 }

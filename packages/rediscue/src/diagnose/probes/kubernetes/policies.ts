@@ -1,8 +1,9 @@
 import { isIpAddress } from '../../../common/address.ts';
+import { asObject } from '../../../common/is-object.ts';
 import { isOwnMachine } from '../../../common/own-machine.ts';
 import type { FactData } from '../../../facts/index.ts';
 import { livePlace } from '../../files/kubernetes/live.ts';
-import { fields, list, number, text, texts } from '../runtime/json.ts';
+import { list, number, text, texts } from '../runtime/json.ts';
 import type { Json } from './api.ts';
 import { addressesOf, labelsOf, nameOf, namespaceOf, selectorFits } from './namespace.ts';
 
@@ -26,9 +27,10 @@ export function denialsOf(
 ): Denial[] {
   const judge = (direction: 'ingress' | 'egress', own: Pod, other: Pod, all: readonly Json[] | null): Denial[] => {
     const restricting = (all ?? []).filter(
-      (policy) => isFor(policy, direction) && selectorFits(fields(fields(policy.spec).podSelector), labelsOf(own.pod)),
+      (policy) =>
+        isFor(policy, direction) && selectorFits(asObject(asObject(policy.spec).podSelector), labelsOf(own.pod)),
     );
-    const rules = restricting.flatMap((policy) => list(fields(policy.spec)[direction]).map(fields));
+    const rules = restricting.flatMap((policy) => list(asObject(policy.spec)[direction]).map(asObject));
     if (
       restricting.length === 0 ||
       rules.some((rule) => allows(rule, direction === 'ingress' ? 'from' : 'to', own, other, port, to.pod))
@@ -40,7 +42,7 @@ export function denialsOf(
       place: livePlace(context, own.namespace, 'networkpolicy', nameOf(policy)),
       pod: nameOf(own.pod),
       peer: { namespace: other.namespace, labels: ownLabels(other.pod), port },
-      hasRules: list(fields(policy.spec)[direction]).length > 0,
+      hasRules: list(asObject(policy.spec)[direction]).length > 0,
       ...(direction === 'ingress' && { missingLabels: clientLabels(rules, own, other, port) }),
     }));
   };
@@ -63,7 +65,7 @@ function clientLabels(
   const labels = Object.fromEntries(labelsOf(client.pod));
   for (const rule of rules)
     for (const peer of list(rule.from)) {
-      const missing = Object.entries(fields(fields(fields(peer).podSelector).matchLabels))
+      const missing = Object.entries(asObject(asObject(asObject(peer).podSelector).matchLabels))
         .filter(([key, value]) => labels[key] !== value)
         .map(([key, value]) => [key, String(value)] as const);
       if (missing.length === 0 || !missing.every(([key]) => /client|access|allow/i.test(key))) continue;
@@ -80,15 +82,15 @@ export function blockingNames(
   hosts: readonly string[],
   policies: readonly Json[] | null,
 ): { policy: string; hasRules: boolean }[] {
-  const { hostNetwork, hostAliases, dnsPolicy } = fields(pod.spec);
-  const aliases = list(hostAliases).flatMap((each) => texts(fields(each).hostnames));
+  const { hostNetwork, hostAliases, dnsPolicy } = asObject(pod.spec);
+  const aliases = list(hostAliases).flatMap((each) => texts(asObject(each).hostnames));
   const needsNames = hosts.some((host) => !isIpAddress(host) && !isOwnMachine(host) && !aliases.includes(host));
   // With `None`, its name server may be in the pod itself.
   if (!needsNames || hostNetwork === true || dnsPolicy === 'None') return [];
   const restricting = (policies ?? []).filter(
-    (policy) => isFor(policy, 'egress') && selectorFits(fields(fields(policy.spec).podSelector), labelsOf(pod)),
+    (policy) => isFor(policy, 'egress') && selectorFits(asObject(asObject(policy.spec).podSelector), labelsOf(pod)),
   );
-  const rulesOf = (policy: Json) => list(fields(policy.spec).egress).map(fields);
+  const rulesOf = (policy: Json) => list(asObject(policy.spec).egress).map(asObject);
   if (restricting.flatMap(rulesOf).some((rule) => mayAllowNames(rule, namespaceOf(pod)))) return [];
   return restricting.slice(0, 4).map((policy) => ({ policy: nameOf(policy), hasRules: rulesOf(policy).length > 0 }));
 }
@@ -99,15 +101,15 @@ const dnsPorts = [53, 5353];
 
 /** Which pods answer isn't read, so only a rule that can't mean them counts as a denial. */
 function mayAllowNames(rule: Json, namespace: string): boolean {
-  const [ports, peers] = [list(rule.ports).map(fields), list(rule.to).map(fields)];
+  const [ports, peers] = [list(rule.ports).map(asObject), list(rule.to).map(asObject)];
   const isDnsPort = ({ port, endPort, protocol }: Json) =>
     protocol === 'UDP' &&
     (typeof port !== 'number' || dnsPorts.some((each) => port <= each && each <= (number(endPort) ?? port)));
   const mayBeDns = ({ ipBlock, namespaceSelector, podSelector }: Json) => {
     if (ipBlock !== undefined) return true;
-    const wanted = Object.values(fields(fields(podSelector).matchLabels));
+    const wanted = Object.values(asObject(asObject(podSelector).matchLabels));
     if (wanted.length > 0 && !wanted.some((value) => /dns/i.test(String(value)))) return false;
-    const named = text(fields(fields(namespaceSelector).matchLabels)['kubernetes.io/metadata.name']);
+    const named = text(asObject(asObject(namespaceSelector).matchLabels)['kubernetes.io/metadata.name']);
     const space = namespaceSelector === undefined ? namespace : named;
     return space === null || dnsNamespaces.includes(space) || wanted.length > 0 || /dns/.test(space);
   };
@@ -115,16 +117,16 @@ function mayAllowNames(rule: Json, namespace: string): boolean {
 }
 
 function isFor({ spec }: Json, direction: 'ingress' | 'egress'): boolean {
-  const types = texts(fields(spec).policyTypes);
+  const types = texts(asObject(spec).policyTypes);
   // The API sets these fields. Old objects may lack them.
-  if (types.length === 0) return direction === 'ingress' || fields(spec).egress !== undefined;
+  if (types.length === 0) return direction === 'ingress' || asObject(spec).egress !== undefined;
   return types.includes(direction === 'ingress' ? 'Ingress' : 'Egress');
 }
 
 function allows(rule: Json, side: 'from' | 'to', own: Pod, other: Pod, port: number | null, server: Json): boolean {
-  const ports = list(rule.ports).map(fields);
+  const ports = list(rule.ports).map(asObject);
   if (ports.length > 0 && port !== null && !ports.some((each) => isPort(each, port, server))) return false;
-  const peers = list(rule[side]).map(fields);
+  const peers = list(rule[side]).map(asObject);
   return peers.length === 0 || peers.some((peer) => isPeer(peer, own, other));
 }
 
@@ -133,24 +135,24 @@ function isPort({ port: wanted, endPort, protocol }: Json, port: number, server:
   if (wanted === undefined) return true;
   if (typeof wanted === 'number')
     return wanted === port || (number(endPort) !== null && wanted <= port && port <= (number(endPort) ?? 0));
-  return list(fields(server.spec).containers)
-    .flatMap((box) => list(fields(box).ports).map(fields))
+  return list(asObject(server.spec).containers)
+    .flatMap((box) => list(asObject(box).ports).map(asObject))
     .some(({ name, containerPort }) => name === wanted && containerPort === port);
 }
 
 function isPeer(peer: Json, own: Pod, other: Pod): boolean {
   if (peer.ipBlock !== undefined) {
     // Network plugins see different addresses for a pod. Only a block that cannot contain it excludes it.
-    const cidr = text(fields(peer.ipBlock).cidr) ?? '';
+    const cidr = text(asObject(peer.ipBlock).cidr) ?? '';
     return addressesOf(other.pod).length === 0 || addressesOf(other.pod).some((address) => isWithin(address, cidr));
   }
-  if (peer.podSelector !== undefined && !selectorFits(fields(peer.podSelector), labelsOf(other.pod))) return false;
+  if (peer.podSelector !== undefined && !selectorFits(asObject(peer.podSelector), labelsOf(other.pod))) return false;
   if (peer.namespaceSelector === undefined) return own.namespace === other.namespace;
-  const selector = fields(peer.namespaceSelector);
+  const selector = asObject(peer.namespaceSelector);
   const known = new Map([['kubernetes.io/metadata.name', other.namespace]]);
   const keys = [
-    ...Object.keys(fields(selector.matchLabels)),
-    ...list(selector.matchExpressions).flatMap((each) => text(fields(each).key) ?? []),
+    ...Object.keys(asObject(selector.matchLabels)),
+    ...list(selector.matchExpressions).flatMap((each) => text(asObject(each).key) ?? []),
   ];
   // The labels of namespaces are not read.
   return keys.some((key) => !known.has(key)) || selectorFits(selector, known);

@@ -1,11 +1,12 @@
 import { RediscueError } from '../../../common/define-errors.ts';
+import { asObject } from '../../../common/is-object.ts';
 import type { FactData } from '../../../facts/index.ts';
 import { text as textOf } from '../../../redis/resp.ts';
 import type { Endpoint, Target } from '../../../redis/target/types.ts';
 import { livePlace } from '../../files/kubernetes/live.ts';
 import type { ProbeContext } from '../context.ts';
 import { openDirectly } from '../open-directly.ts';
-import { fields, list, number, text } from '../runtime/json.ts';
+import { list, number, text } from '../runtime/json.ts';
 import type { Api, Json } from './api.ts';
 import { isServer, serverContainer } from './containers.ts';
 import { type Destination, destinationOf, nearestOf } from './destination.ts';
@@ -133,32 +134,32 @@ export const rulesFor = ({ name, services }: Namespace): string =>
   ruleFor('list', services === null ? 'services' : 'pods', name).replace(/^a/, 'A');
 
 function serviceFact(context: string, service: Json, { space, targetPort }: Destination): KubernetesFact['service'] {
-  const spec = fields(service.spec);
-  const selector = Object.entries(fields(spec.selector)).map(([key, value]) => `${key}=${String(value)}`);
+  const spec = asObject(service.spec);
+  const selector = Object.entries(asObject(spec.selector)).map(([key, value]) => `${key}=${String(value)}`);
   return {
     name: nameOf(service),
     place: livePlace(context, space.name, 'service', nameOf(service)),
     headless: spec.clusterIP === 'None',
     selector: selector.length === 0 ? null : selector.join(','),
-    ports: list(spec.ports).flatMap((port) => number(fields(port).port) ?? []),
+    ports: list(spec.ports).flatMap((port) => number(asObject(port).port) ?? []),
     targetPort,
   };
 }
 
 /** Those that have the pods, or would create them. */
 function workloadsBehind({ space, pods, service, leads }: Destination): KubernetesFact['workloads'] {
-  const selector = fields(fields(service?.spec).selector);
+  const selector = asObject(asObject(service?.spec).selector);
   const behind =
     leads === 'no-pods'
       ? space.workloads.filter((workload) => hasLabels(templateLabels(workload), selector))
       : [...new Set(pods.flatMap<Json>((pod) => workloadOf(pod, space) ?? []))];
   return behind.slice(0, maxAsked).map((workload) => {
-    const conditions = list(fields(workload.status).conditions).map(fields);
+    const conditions = list(asObject(workload.status).conditions).map(asObject);
     const failure = conditions.find(({ type, status }) => type === 'ReplicaFailure' && status === 'True');
     return {
       kind: text(workload.kind) ?? '',
       name: nameOf(workload),
-      replicas: number(fields(workload.spec).replicas),
+      replicas: number(asObject(workload.spec).replicas),
       failure: text(failure?.message)?.slice(0, 400) ?? null,
     };
   });
@@ -191,7 +192,7 @@ async function otherPortOf(
   stateOf: (port: number) => Promise<string>,
 ): Promise<number | null> {
   const container = serverContainer(pod, null);
-  const declared = list(container?.ports).flatMap((each) => number(fields(each).containerPort) ?? []);
+  const declared = list(container?.ports).flatMap((each) => number(asObject(each).containerPort) ?? []);
   const tried = [...new Set([...declared, ...(container === null ? [] : [6379])])]
     .filter((each) => each !== port)
     .slice(0, 3);

@@ -1,9 +1,11 @@
 // The servers that run in a namespace, for a diagnosis that finds no app there.
+
 import { RediscueError } from '../../../common/define-errors.ts';
+import { asObject } from '../../../common/is-object.ts';
 import type { NotChecked } from '../../../facts/index.ts';
 import { noTlsFiles, parseTarget, type Target } from '../../../redis/target/index.ts';
 import { livePlace } from '../../files/kubernetes/live.ts';
-import { fields, list, number, text } from '../runtime/json.ts';
+import { list, number, text } from '../runtime/json.ts';
 import type { Json } from './api.ts';
 import { isServer, serverContainer } from './containers.ts';
 import { hasLabels, type Namespace, nameOf, podSpecOf, podsOf, templateLabels } from './namespace.ts';
@@ -66,12 +68,13 @@ export async function serverTargets(
 
 /** Of the Service that leads to a workload's data port. */
 function addressOf(workload: Json, container: Json, { services, name: namespace }: Namespace): string | null {
-  const own = list(container.ports).flatMap((port) => [fields(port).containerPort, fields(port).name]);
+  const own = list(container.ports).flatMap((port) => [asObject(port).containerPort, asObject(port).name]);
   const addresses = (services ?? []).flatMap((service) => {
-    const { selector, ports } = fields(service.spec);
-    if (Object.keys(fields(selector)).length === 0 || !hasLabels(templateLabels(workload), fields(selector))) return [];
+    const { selector, ports } = asObject(service.spec);
+    if (Object.keys(asObject(selector)).length === 0 || !hasLabels(templateLabels(workload), asObject(selector)))
+      return [];
     return list(ports)
-      .map(fields)
+      .map(asObject)
       .filter(({ port, targetPort = port }) => port !== sentinelPort && [6379, ...own].includes(targetPort))
       .map(({ port }) => `${nameOf(service)}.${namespace}.svc:${number(port)}`);
   });
@@ -104,13 +107,15 @@ function loginOf(own: PodContainer): { login: string; authority: string | null }
 /** The Service of the Sentinels in a namespace, and the name of their primary if their settings have it. */
 export function sentinelsIn(space: Namespace): { address: string; primaryName: string | null } | null {
   const service = space.services?.find(({ spec }) =>
-    list(fields(spec).ports).some((each) => fields(each).port === sentinelPort),
+    list(asObject(spec).ports).some((each) => asObject(each).port === sentinelPort),
   );
   if (service === undefined) return null;
   const workload = space.workloads.find((each) =>
-    hasLabels(templateLabels(each), fields(fields(service.spec).selector)),
+    hasLabels(templateLabels(each), asObject(asObject(service.spec).selector)),
   );
-  const variables = list(podSpecOf(workload ?? {}).containers).flatMap((each) => list(fields(each).env).map(fields));
+  const variables = list(podSpecOf(workload ?? {}).containers).flatMap((each) =>
+    list(asObject(each).env).map(asObject),
+  );
   const isRendered = variables.some(({ name }) => name === 'REDISCUE_SENTINELS');
   const named = variables.find(({ name }) => /^(REDIS|VALKEY)_(MASTER|PRIMARY)_SET$/.test(text(name) ?? ''));
   return {

@@ -1,9 +1,10 @@
 // Why the container of a server doesn't run, as far as the cluster's objects and events say.
+import { asObject } from '../../../common/is-object.ts';
 import { masker } from '../../../common/secrets/mask-log.ts';
 import type { PodTrouble } from '../../../facts/containers.ts';
 import { directiveMeantBy } from '../../files/redis-conf/check-directive.ts';
 import type { ProbeContext } from '../context.ts';
-import { fields, list, number, text, texts } from '../runtime/json.ts';
+import { list, number, text, texts } from '../runtime/json.ts';
 import type { Api, Json } from './api.ts';
 import { type ClusterEvent, eventsOf } from './events.ts';
 import { ClusterFault } from './fault.ts';
@@ -12,7 +13,7 @@ import type { PodContainer } from './pod-container.ts';
 
 /** JSON pointer to a container in its workload. Null if the workload doesn't have it. */
 export function pointerTo(workload: Json | null, container: Json): string | null {
-  const index = list(podSpecOf(workload ?? {}).containers).findIndex((each) => fields(each).name === container.name);
+  const index = list(podSpecOf(workload ?? {}).containers).findIndex((each) => asObject(each).name === container.name);
   return index === -1 ? null : `/spec/template/spec/containers/${index}`;
 }
 
@@ -26,11 +27,11 @@ export function failedProbe(container: Json, events: readonly ClusterEvent[]): P
     | 'readiness';
   const failure = own.find(({ reason, message }) => reason === 'Unhealthy' && message.toLowerCase().startsWith(kind));
   if (failure === undefined) return undefined;
-  const probe = fields(container[`${kind}Probe`]);
+  const probe = asObject(container[`${kind}Probe`]);
   const way = ['tcpSocket', 'httpGet', 'grpc'].find((each) => probe[each] !== undefined);
-  const words = texts(fields(probe.exec).command);
+  const words = texts(asObject(probe.exec).command);
   const index = words.indexOf('-p') + 1;
-  const port = way === undefined ? Number(index > 0 && words[index]) || null : number(fields(probe[way]).port);
+  const port = way === undefined ? Number(index > 0 && words[index]) || null : number(asObject(probe[way]).port);
   const field = way === undefined ? `exec/command/${index}` : `${way}/port`;
   return {
     kind,
@@ -77,13 +78,13 @@ export function refusedDirective(log: string, container: Json, own: PodContainer
 export async function pendingClaim(api: Api, pod: Json, context: ProbeContext): Promise<PodTrouble['claim']> {
   const space = namespaceOf(pod);
   for (const volume of list(podSpecOf(pod).volumes)) {
-    const name = text(fields(fields(volume).persistentVolumeClaim).claimName);
+    const name = text(asObject(asObject(volume).persistentVolumeClaim).claimName);
     if (name === null) continue;
     try {
       const claim = await api.get(
         `/api/v1/namespaces/${encodeURIComponent(space)}/persistentvolumeclaims/${encodeURIComponent(name)}`,
       );
-      if (fields(claim.status).phase !== 'Pending') continue;
+      if (asObject(claim.status).phase !== 'Pending') continue;
       const [event] = await eventsOf(api, claim, context);
       // Such a claim waits for the pod, which is stuck for another reason.
       if (/^WaitFor/.test(event?.reason ?? '')) continue;
@@ -105,7 +106,7 @@ async function usualClass(api: Api, context: ProbeContext): Promise<string | nul
   try {
     const { items } = await api.list('/apis/storage.k8s.io/v1/storageclasses');
     const isDefault = ({ metadata }: Json) =>
-      fields(fields(metadata).annotations)['storageclass.kubernetes.io/is-default-class'] === 'true';
+      asObject(asObject(metadata).annotations)['storageclass.kubernetes.io/is-default-class'] === 'true';
     const usual = items.length === 1 ? items[0] : items.find(isDefault);
     return usual === undefined ? null : nameOf(usual);
   } catch (error) {

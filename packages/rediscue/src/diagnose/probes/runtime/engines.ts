@@ -1,9 +1,10 @@
 import { signalWithin } from '../../../common/deadline.ts';
+import { asObject } from '../../../common/is-object.ts';
 import type { ProbeContext } from '../context.ts';
 import type { Engine, Engines, Listed } from './engine.ts';
 import { EngineUnavailable, getJson } from './engine-api.ts';
 import { composeLabel, type Inspected, readInspect } from './inspect.ts';
-import { fields, list, text, texts } from './json.ts';
+import { list, text, texts } from './json.ts';
 import { type EngineAddress, engineAddresses } from './sockets.ts';
 
 /** The engines are opened once a run, for all its endpoints. Each caller has its own time limit, up to this one. */
@@ -78,7 +79,7 @@ async function open(address: EngineAddress, signal: AbortSignal): Promise<Engine
 }
 
 function readListed(value: unknown): Listed | null {
-  const one = fields(value);
+  const one = asObject(value);
   const id = text(one.Id);
   if (id === null) return null;
   return {
@@ -87,12 +88,12 @@ function readListed(value: unknown): Listed | null {
     image: text(one.Image) ?? '',
     command: text(one.Command) ?? '',
     state: text(one.State) ?? '',
-    service: composeLabel(fields(one.Labels), 'service'),
+    service: composeLabel(asObject(one.Labels), 'service'),
     hostPorts: list(one.Ports).flatMap((port) =>
-      typeof fields(port).PublicPort === 'number' ? [fields(port).PublicPort as number] : [],
+      typeof asObject(port).PublicPort === 'number' ? [asObject(port).PublicPort as number] : [],
     ),
-    addresses: Object.values(fields(fields(one.NetworkSettings).Networks)).flatMap(
-      (network) => text(fields(network).IPAddress) || [],
+    addresses: Object.values(asObject(asObject(one.NetworkSettings).Networks)).flatMap(
+      (network) => text(asObject(network).IPAddress) || [],
     ),
   };
 }

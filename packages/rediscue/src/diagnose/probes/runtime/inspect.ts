@@ -1,8 +1,9 @@
+import { asObject } from '../../../common/is-object.ts';
 import { maskArguments, maskText } from '../../../common/secrets/index.ts';
 import { rememberSecretsIn } from '../../../common/secrets/known-secrets.ts';
 import type { FactData } from '../../../facts/index.ts';
 import { type ContainerOrigin, containerOrigin } from '../../../redis/target/compose-origin.ts';
-import { type Fields, fields, instant, list, number, text, texts } from './json.ts';
+import { type Fields, instant, list, number, text, texts } from './json.ts';
 
 type Entry = FactData<'containers'>['containers'][number];
 
@@ -31,14 +32,14 @@ export const variablesOf = ({ environment }: Pick<Inspected, 'environment'>): Ma
 
 /** Reads `GET /containers/{id}/json` of Docker and Podman. Null when it is no container. */
 export function readInspect(value: unknown): Inspected | null {
-  const whole = fields(value);
+  const whole = asObject(value);
   const id = text(whole.Id);
   if (id === null) return null;
-  const config = fields(whole.Config);
-  const host = fields(whole.HostConfig);
-  const state = fields(whole.State);
-  const network = fields(whole.NetworkSettings);
-  const labels = fields(config.Labels);
+  const config = asObject(whole.Config);
+  const host = asObject(whole.HostConfig);
+  const state = asObject(whole.State);
+  const network = asObject(whole.NetworkSettings);
+  const labels = asObject(config.Labels);
   const label = (name: string) => composeLabel(labels, name);
   const command = [...texts(config.Entrypoint), ...texts(config.Cmd)];
   // Podman repeats the entry point in Path and Args. When the image has none, it is missing in Config.
@@ -73,14 +74,14 @@ export function readInspect(value: unknown): Inspected | null {
       published: published(host, network),
       exposed: [
         ...new Set(
-          [...Object.keys(fields(config.ExposedPorts)), ...Object.keys(fields(network.Ports))]
+          [...Object.keys(asObject(config.ExposedPorts)), ...Object.keys(asObject(network.Ports))]
             .map((port) => Number.parseInt(port, 10))
             .filter((port) => port > 0),
         ),
       ],
       networks: networks(network),
       mounts: list(whole.Mounts).map((mount) => {
-        const one = fields(mount);
+        const one = asObject(mount);
         return {
           type: text(one.Type) ?? 'unknown',
           source: text(one.Source) ?? text(one.Name) ?? '',
@@ -96,9 +97,11 @@ export function readInspect(value: unknown): Inspected | null {
       pod: null,
     },
     environment: texts(config.Env),
-    knownAs: Object.entries(fields(network.Networks)).map(([each, one]) => ({
+    knownAs: Object.entries(asObject(network.Networks)).map(([each, one]) => ({
       network: each,
-      names: [name, ...texts(fields(one).Aliases), ...texts(fields(one).DNSNames)].map((known) => known.toLowerCase()),
+      names: [name, ...texts(asObject(one).Aliases), ...texts(asObject(one).DNSNames)].map((known) =>
+        known.toLowerCase(),
+      ),
     })),
     origin: containerOrigin(label),
     isOneOff: label('oneoff') === 'True',
@@ -110,10 +113,10 @@ export function readInspect(value: unknown): Inspected | null {
 }
 
 function health(config: Fields, state: Fields): Pick<Entry, 'health' | 'healthCommand' | 'healthLast'> {
-  const check = texts(fields(config.Healthcheck).Test);
-  const current = fields(state.Health ?? state.Healthcheck);
+  const check = texts(asObject(config.Healthcheck).Test);
+  const current = asObject(state.Health ?? state.Healthcheck);
   const status = text(current.Status);
-  const last = fields(list(current.Log).at(-1));
+  const last = asObject(list(current.Log).at(-1));
   const exitCode = number(last.ExitCode);
   return {
     health: status && status !== 'none' ? status : null,
@@ -124,19 +127,19 @@ function health(config: Fields, state: Fields): Pick<Entry, 'health' | 'healthCo
 
 /** Without a policy, an engine returns an empty name or none. */
 function policy(value: unknown): string {
-  const name = text(fields(value).Name);
+  const name = text(asObject(value).Name);
   return name === null || name === '' ? 'no' : name;
 }
 
 /** The ports that are bound now. For a stopped container, those that will be. */
 function published(host: Fields, network: Fields): Entry['published'] {
   const found = new Map<string, Entry['published'][number]>();
-  for (const bindings of [fields(network.Ports), fields(host.PortBindings)])
+  for (const bindings of [asObject(network.Ports), asObject(host.PortBindings)])
     for (const [port, hosts] of Object.entries(bindings)) {
       if (port.endsWith('/udp')) continue;
       for (const one of list(hosts)) {
-        const hostAddress = text(fields(one).HostIp) ?? '';
-        const hostPort = Number.parseInt(text(fields(one).HostPort) ?? '', 10);
+        const hostAddress = text(asObject(one).HostIp) ?? '';
+        const hostPort = Number.parseInt(text(asObject(one).HostPort) ?? '', 10);
         const containerPort = Number.parseInt(port, 10);
         if (!(hostPort > 0 && containerPort > 0)) continue;
         const everywhere = hostAddress === '0.0.0.0' || hostAddress === '';
@@ -151,9 +154,9 @@ function published(host: Fields, network: Fields): Entry['published'] {
 }
 
 function networks(network: Fields): Entry['networks'] {
-  const named = Object.entries(fields(network.Networks)).map(([name, one]) => ({
+  const named = Object.entries(asObject(network.Networks)).map(([name, one]) => ({
     name,
-    address: text(fields(one).IPAddress) || null,
+    address: text(asObject(one).IPAddress) || null,
   }));
   const alone = text(network.IPAddress);
   return named.length > 0 || !alone ? named : [{ name: 'bridge', address: alone }];

@@ -1,8 +1,6 @@
 /** Reads unknown JSON. A value of the wrong type counts as missing. */
 export type Fields = Readonly<Record<string, unknown>>;
 
-export const fields = (value: unknown): Fields =>
-  typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Fields) : {};
 export const list = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 export const text = (value: unknown): string | null => (typeof value === 'string' ? value : null);
 export const texts = (value: unknown): string[] =>

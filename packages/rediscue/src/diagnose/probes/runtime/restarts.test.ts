@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
 import { parseTarget } from '../../../redis/target/index.ts';
 import { ProbeContext } from '../context.ts';
@@ -40,7 +40,7 @@ async function probe(output: string | null, startedAgoMs: number, { isWorking = 
     address: { socketPath },
     runtime: 'docker',
     listed: [{ ...listed, hostPorts: [6379], addresses: [] }],
-    inspect: () => setTimeout(delayMs, inspected),
+    inspect: () => sleep(delayMs, inspected),
   };
   const engines = Promise.resolve({ engines: [engine], failed: [] });
   const context = new ProbeContext(

@@ -2,7 +2,7 @@ import { lookup } from 'node:dns/promises';
 import { existsSync } from 'node:fs';
 import { BlockList, isIPv4 } from 'node:net';
 import { networkInterfaces } from 'node:os';
-import { setTimeout } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { signalWithin } from '../../../common/deadline.ts';
 import { isEveryAddress } from '../../../common/own-machine.ts';
 import { isFrom } from '../../../redis/target/compose-origin.ts';
@@ -117,7 +117,7 @@ async function isKnownHere(host: string): Promise<boolean> {
     () => true,
     () => false,
   );
-  return Promise.race([isKnown, setTimeout(lookupMs, false, { ref: false })]);
+  return Promise.race([isKnown, sleep(lookupMs, false, { ref: false })]);
 }
 
 /**

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFile, stat } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
+import { asObject } from '../../../common/is-object.ts';
 
 /** Address of an engine's API: a unix socket, or TCP with or without TLS. */
 export type EngineAddress =
@@ -94,5 +95,4 @@ async function readJson(path: string): Promise<unknown> {
   }
 }
 
-const fieldOf = (value: unknown, name: string): unknown =>
-  typeof value === 'object' && value !== null ? (value as Record<string, unknown>)[name] : undefined;
+const fieldOf = (value: unknown, name: string): unknown => asObject(value)[name];

@@ -1,4 +1,4 @@
-import { setTimeout as delay } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { FactData, ProbeName } from '../../../facts/index.ts';
 import { parseInfo, text } from '../../../redis/index.ts';
 import type { CompareReadings, ServerProbe } from '../interface.ts';
@@ -92,7 +92,7 @@ export const probeServer = async (
 
   const isWindowOpen = info.state === 'ok' && options.windowMs > 0 && context.remaining() > options.windowMs;
   const window = isWindowOpen
-    ? delay(context.windowFromNow(), undefined, { signal: context.signal }).catch(() => undefined)
+    ? sleep(context.windowFromNow(), undefined, { signal: context.signal }).catch(() => undefined)
     : undefined;
   const asked = askQuestions(asker, server, record);
   if (isWindowOpen) options.onWindow?.();

@@ -1,4 +1,4 @@
-import { setTimeout as delay } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { mebibyte } from '../../../common/bytes.ts';
 import { isPattern } from '../../../common/key-tokens.ts';
 import type { FactData } from '../../../facts/index.ts';
@@ -63,7 +63,7 @@ export async function probeQueues(
   reader.limitSingleCommands(Number.POSITIVE_INFINITY);
   await reader.find({ ...search, steps: queues.isComplete ? 0 : searchSteps });
   for (const pauseMs of [0, waitMs]) {
-    await delay(pauseMs, undefined, { signal: context.signal }).catch(() => undefined);
+    await sleep(pauseMs, undefined, { signal: context.signal }).catch(() => undefined);
     const now = answer((await asker.ask([['INFO']]))[0], parseInfo);
     if (now.state !== 'ok') break;
     const next = await reader.read(now.value, () => listClients((commands) => asker.ask(commands)));

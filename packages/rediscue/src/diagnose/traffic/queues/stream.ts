@@ -1,3 +1,4 @@
+import { minuteMs } from '../../../common/duration.ts';
 import { namedFields, type Reply, text } from '../../../redis/index.ts';
 import { figure } from '../../probes/server/keys/rows.ts';
 import { ageOf, type Library, type Source, type State } from './library.ts';
@@ -6,7 +7,6 @@ const maxGroups = 20;
 /** Consumers stay listed until somebody deletes them, so there can be very many. */
 const maxConsumers = 500;
 const oldestPending = 100;
-const minute = 60_000;
 
 /** A stream has one row for each consumer group. Without a group it is a log, and nothing in it waits. */
 export const stream: Library = {
@@ -55,7 +55,7 @@ async function readGroup(
 
 /** A consumer that has not read for long may be blocked on an empty stream, or busy with a pending entry. */
 function countWorkers(idleMs: readonly number[], hasWaiting: boolean, active: number | null): number | null {
-  const recent = idleMs.filter((ms) => ms < minute).length;
+  const recent = idleMs.filter((ms) => ms < minuteMs).length;
   if (recent > 0 || idleMs.length === 0) return recent;
-  return hasWaiting && Math.min(...idleMs) >= (active === 0 ? 10 : 60) * minute ? 0 : null;
+  return hasWaiting && Math.min(...idleMs) >= (active === 0 ? 10 : 60) * minuteMs ? 0 : null;
 }

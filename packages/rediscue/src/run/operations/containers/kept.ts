@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { writeWhole } from '../../../common/whole-file.ts';
 import type { EngineClient, Inspected } from '../../engine-client.ts';
 import { runErrors } from '../../errors.ts';
@@ -44,7 +44,7 @@ export async function stop(engine: EngineClient, container: string): Promise<voi
   const { State } = (await engine.inspect(container)) ?? {};
   // The first process of a container ignores signals until it has set itself up.
   const upMs = Date.now() - Date.parse(State?.StartedAt ?? '');
-  if (State?.Status === 'running' && upMs < setUpMs) await wait(setUpMs - upMs);
+  if (State?.Status === 'running' && upMs < setUpMs) await sleep(setUpMs - upMs);
   await engine.send(
     'POST',
     `/containers/${encodeURIComponent(container)}/stop?t=${stopSeconds}`,

@@ -1,4 +1,4 @@
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { statOf } from '../../../common/os/proc.ts';
 import { quoted } from '../../../common/quoted.ts';
@@ -144,7 +144,7 @@ async function restart(server: string, by: By, start: Start | null, tools: Tools
       if (!(await becomes(async () => !isAlive(by), stopMs, tools)))
         throw runErrors.notPossible({ why: `${server} doesn't stop. Its log says why`, instead: null });
       if (start === null) return;
-      if (start.hasParent) await wait(supervisedMs, undefined, { signal: tools.signal });
+      if (start.hasParent) await sleep(supervisedMs, undefined, { signal: tools.signal });
       if (!(await answers(server, tools))) await startAgain(by.pid, start, tools);
     }
   }

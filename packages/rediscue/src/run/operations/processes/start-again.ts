@@ -1,7 +1,7 @@
 import { type SpawnOptions, spawn } from 'node:child_process';
 import { existsSync, openSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { argumentsOf, linkOf, procPath, statOf, statusOf } from '../../../common/os/proc.ts';
 import { writeWhole } from '../../../common/whole-file.ts';
 import { runErrors } from '../../errors.ts';
@@ -94,7 +94,7 @@ export async function startAgain(pid: number, start: Start, tools: Tools): Promi
   });
   child.stdin?.on('error', () => undefined);
   child.stdin?.end(readFileSync(linesOf(tools, pid)));
-  const why = await Promise.race([failed, wait(500, null, { signal: tools.signal })]);
+  const why = await Promise.race([failed, sleep(500, null, { signal: tools.signal })]);
   child.unref();
   if (why !== null) throw runErrors.failed({ program: name, why: `${why}. Its log says why` });
 }

@@ -1,4 +1,4 @@
-import { setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { addressText } from '../../../common/address.ts';
 import { isRediscueError } from '../../../common/errors.ts';
@@ -222,7 +222,7 @@ async function failOver(
     if (performance.now() > until) throw isInTilt ? tilted(sentinel) : noReplica(from);
     const isStarted = hasStarted(await sentinel.call('SENTINEL', 'MASTERS'), name, from);
     if (isStarted || (!isInTilt && (await isAccepted(sentinel, name)))) grant(failoverMs);
-    await wait(everyMs, undefined, { signal: tools.signal });
+    await sleep(everyMs, undefined, { signal: tools.signal });
   }
 }
 

@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { milliseconds } from '../../../common/text/layout.ts';
 import { defineCheck } from '../../check.ts';
 import { keySeconds, ownKey, type Shard, shardsOf } from '../../client/own-keys.ts';
@@ -59,6 +59,6 @@ async function caches(redis: UsedRedis, shard: Shard, subject: Subject): Promise
         `${shard.endpoint.subject} still has an item ${milliseconds(tookMs)} after it was stored with a TTL of ` +
           `${milliseconds(ttlMs)}.`,
       );
-    await pause(everyMs, undefined, { signal: subject.signal });
+    await sleep(everyMs, undefined, { signal: subject.signal });
   }
 }

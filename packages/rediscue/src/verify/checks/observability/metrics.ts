@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { parseDuration } from '../../../common/duration.ts';
 import { milliseconds } from '../../../common/text/layout.ts';
 import { numberOf, parseInfo } from '../../../redis/index.ts';
@@ -41,7 +41,7 @@ async function metricsOf(redis: UsedRedis, prometheus: Prometheus, { settings, s
       const { id, executed } = await executedBy(redis, endpoint, signal);
       let seen = await shownBy(prometheus, id);
       while (seen < executed && performance.now() - began < limitMs) {
-        await pause(everyMs, undefined, { signal });
+        await sleep(everyMs, undefined, { signal });
         seen = await shownBy(prometheus, id);
       }
       if (seen === 0)

@@ -1,5 +1,5 @@
-import { setTimeout as pause } from 'node:timers/promises';
-import { duration, parseDuration } from '../../../common/duration.ts';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { duration, minuteMs, parseDuration } from '../../../common/duration.ts';
 import { isRediscueError } from '../../../common/errors.ts';
 import { numberText } from '../../../common/number-text.ts';
 import { milliseconds } from '../../../common/text/layout.ts';
@@ -9,7 +9,7 @@ import { CheckFailed, type CountedServer, type Proof } from '../../proof.ts';
 import type { Subject } from '../../subject.ts';
 import type { UsedRedis } from '../../used-redis.ts';
 
-const usualMs = 30 * 60_000;
+const usualMs = 30 * minuteMs;
 const everyMs = 1000;
 const pingsPerRound = 5;
 const limitMs = 10;
@@ -62,7 +62,7 @@ async function lasts(redis: UsedRedis, forMs: number, subject: Subject): Promise
     slow += taken.filter((ms) => ms > limitMs).length;
     slowestMs = Math.max(slowestMs, ...taken);
     if (slow > most) fail(`${numberText(slow)} PINGs to ${redis.name} took longer than ${limitMs} ms.`);
-    await pause(Math.max(0, Math.min(roundAt + everyMs, began + forMs) - performance.now()), undefined, subject);
+    await sleep(Math.max(0, Math.min(roundAt + everyMs, began + forMs) - performance.now()), undefined, subject);
   } while (performance.now() < began + forMs);
   return {
     summary:

@@ -4,7 +4,7 @@ import '../../../common/older-node.ts';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { ownIdentity } from '../../../common/os/identity.ts';
 import { makeDrillsFolder } from '../history.ts';
 import { type GuardMessage, leftoverFile, type Order, restore, runAll } from './order.ts';
@@ -46,11 +46,11 @@ if (failure === null) {
   say({ event: 'cut' });
   const until = performance.now() + order.limitMs;
   const isOver = () => performance.now() > Math.min(until, heardAt + silentMs);
-  while (!isOver()) if (await Promise.race([ended.promise.then(() => true), pause(lookMs)])) break;
+  while (!isOver()) if (await Promise.race([ended.promise.then(() => true), sleep(lookMs)])) break;
 }
 let why = await restore(order);
 for (let tries = 1; why !== null && tries < mostTries; tries += 1) {
-  await pause(againMs);
+  await sleep(againMs);
   why = await restore(order);
 }
 say(failure === null ? { event: 'healed', why } : { event: 'failed', why: failure });

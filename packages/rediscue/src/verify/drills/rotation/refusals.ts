@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { clientHost } from '../../../common/address.ts';
 import { isRediscueError } from '../../../common/errors.ts';
 import { RefusedLogins } from '../../../run/rotation/refused-logins.ts';
@@ -46,7 +46,7 @@ export class Refusals implements AsyncDisposable {
         this.#lastAt = performance.now();
       }
       before = now;
-      await pause(everyMs);
+      await sleep(everyMs);
     }
   }
 

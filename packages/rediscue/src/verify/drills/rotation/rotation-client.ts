@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { createClient } from '@redis/client';
 import type { Credentials, Endpoint } from '../../../redis/target/index.ts';
 import { drillErrors } from '../errors.ts';
@@ -47,7 +47,7 @@ export class RotationClient implements AsyncDisposable {
     while (this.writes === 0) {
       if (performance.now() > until)
         throw drillErrors.notPossible({ why: "a test client can't write", instead: 'Find out why: rediscue diagnose' });
-      await pause(everyMs, undefined, { signal });
+      await sleep(everyMs, undefined, { signal });
     }
   }
 
@@ -56,7 +56,7 @@ export class RotationClient implements AsyncDisposable {
     const until = performance.now() + withinMs;
     // The first one may have begun earlier.
     const enough = this.writes + 2;
-    while (this.writes < enough && performance.now() < until) await pause(everyMs, undefined, { signal });
+    while (this.writes < enough && performance.now() < until) await sleep(everyMs, undefined, { signal });
     return this.writes >= enough;
   }
 
@@ -73,13 +73,13 @@ export class RotationClient implements AsyncDisposable {
       } catch {
         if (!this.#isOver) this.failed += 1;
       }
-      await pause(everyMs);
+      await sleep(everyMs);
     }
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     this.#isOver = true;
-    await Promise.race([this.#client.del(this.#key).catch(() => undefined), pause(everyMs * 20)]);
+    await Promise.race([this.#client.del(this.#key).catch(() => undefined), sleep(everyMs * 20)]);
     this.#client.destroy();
     await this.#work;
   }

@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { RedisError, text } from '../../../redis/index.ts';
 import { Disproved } from '../../../stack/acceptance/disproved.ts';
 import type { ClientWait } from '../../../stack/contract.ts';
@@ -89,7 +89,7 @@ export async function measure<After>(
     const began = performance.now();
     await strike();
     const cutAt = performance.now();
-    if (isSame) await pause(Math.min(withoutReplicasMs, patienceMs), undefined, { signal });
+    if (isSame) await sleep(Math.min(withoutReplicasMs, patienceMs), undefined, { signal });
     const isUncut = isSame && witnesses.some((each) => isCut(each) && each.answered > cutAt);
     const others = witnesses.filter((each) => !isCut(each));
     const isTakenOver = await isWritten(isSame ? performance.now() : began, others, {
@@ -162,7 +162,7 @@ async function isWritten(
     reigns.slice(-1).some(({ from, to }) => (isSame || from > began) && to > began);
   while (!witnesses.some((witness) => leads(witness) && witness.acknowledged > least)) {
     if (performance.now() > end) return false;
-    await pause(everyMs, undefined, { signal });
+    await sleep(everyMs, undefined, { signal });
   }
   return true;
 }

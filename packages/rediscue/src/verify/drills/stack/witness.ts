@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { RedisError, type Reply } from '../../../redis/index.ts';
 import { Disproved } from '../../../stack/acceptance/disproved.ts';
 
@@ -70,7 +70,7 @@ export class Witness implements AsyncDisposable {
         [session, reign] = [null, null];
         if (!signal.aborted && !(error instanceof Disproved)) throw error;
       }
-      await pause(everyMs);
+      await sleep(everyMs);
     }
     session?.close();
   }

@@ -1,4 +1,4 @@
-import { parseDuration } from '../../../common/duration.ts';
+import { dayMs, minuteMs, parseDuration } from '../../../common/duration.ts';
 import { RediscueError } from '../../../common/errors.ts';
 import { alertsOf, type Known } from '../../alerts/document.ts';
 import type { Channel } from '../../notices/channels.ts';
@@ -22,8 +22,6 @@ interface Given extends Pick<Watching, 'agent'>, Pick<Known, 'quietHours' | 'sil
   channels(): readonly Channel[];
 }
 
-const minuteMs = 60_000;
-const dayMs = 86_400_000;
 /** The page has no names of people. */
 const by = 'the dashboard';
 

@@ -1,3 +1,4 @@
+import { isObject } from '../../../common/is-object.ts';
 import { problems } from '../problems.ts';
 
 const longest = 2_000;
@@ -46,9 +47,6 @@ export class Fields {
     return Object.fromEntries(all.filter(([, text]) => text !== ''));
   }
 }
-
-const isObject = (given: unknown): given is Record<string, unknown> =>
-  typeof given === 'object' && given !== null && !Array.isArray(given);
 
 /** Programs take no text with a NUL in it. */
 function textIn(given: unknown, name: string): string {

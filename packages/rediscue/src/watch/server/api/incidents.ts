@@ -1,3 +1,4 @@
+import { dayMs } from '../../../common/duration.ts';
 import type { IncidentStory } from '../../history/contract.ts';
 import { storyOf } from '../../history/story.ts';
 import { eventsAround } from '../../reports/past.ts';
@@ -6,7 +7,7 @@ import { problems } from '../problems.ts';
 import type { Watching } from './watching.ts';
 
 /** How long incidents are kept. */
-export const keptMs = 90 * 86_400_000;
+export const keptMs = 90 * dayMs;
 
 /** An incident as it is now. */
 export async function findIncident(

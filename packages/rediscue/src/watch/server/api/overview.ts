@@ -1,5 +1,6 @@
 import { hostname } from 'node:os';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { dayMs } from '../../../common/duration.ts';
 import type { Due } from '../../overview/coming.ts';
 import type { Overview } from '../../overview/contract.ts';
 import { overviewOf, type Seen } from '../../overview/index.ts';
@@ -8,7 +9,6 @@ import { serverDetails } from '../../servers/details.ts';
 import { Kept } from './kept.ts';
 import type { Watching } from './watching.ts';
 
-const dayMs = 86_400_000;
 const patienceMs = 1_000;
 /** Forecasts read a month of several series: of many servers, those of the first ones have to do. */
 const forecastServers = 10;
@@ -44,7 +44,7 @@ export function latestOverview(watching: Watching): Promise<Overview> {
 }
 
 /** Nobody waits for a forecast who wants to know what is wrong: it comes with a later answer. */
-const soon = (limits: Promise<Due[]>): Promise<Due[]> => Promise.race([limits, pause(patienceMs, [], { ref: false })]);
+const soon = (limits: Promise<Due[]>): Promise<Due[]> => Promise.race([limits, sleep(patienceMs, [], { ref: false })]);
 
 async function pastOf({ agent, store }: Watching, now: number): Promise<Pick<Seen, 'events' | 'incidents'>> {
   const oldest = Math.min(now, ...agent.open.map(({ opened }) => opened));

@@ -1,4 +1,4 @@
-import { parseDuration } from '../../../common/duration.ts';
+import { dayMs, parseDuration } from '../../../common/duration.ts';
 import { clean } from '../../../common/text/layout.ts';
 import type { ReportDesk } from '../../reports/desk.ts';
 import { reportDocument } from '../../reports/document.ts';
@@ -22,7 +22,7 @@ interface Given {
 
 /** The page has no names of people. */
 const by = 'the dashboard';
-const keptMs = 90 * 86_400_000;
+const keptMs = 90 * dayMs;
 /** Clocks of other machines may be fast. */
 const slackMs = 300_000;
 const known = ['kind', 'what', 'who', 'at', 'duration', 'result', 'commit', 'run', 'group', 'incident'] as const;

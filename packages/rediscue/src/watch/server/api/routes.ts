@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises';
+import { dayMs, hourMs } from '../../../common/duration.ts';
 import { clean } from '../../../common/text/layout.ts';
 import { chartedServer } from '../../charts/subject.ts';
 import { groupDetails } from '../../groups/index.ts';
@@ -32,8 +33,6 @@ import { summaryOf } from './summary.ts';
 import { serverTraffic } from './traffic.ts';
 import type { Watching } from './watching.ts';
 
-const hourMs = 3_600_000;
-const dayMs = 24 * hourMs;
 const subjectLabels = ['group', 'host', 'instance'];
 
 /** In a checkout it is where `npm run docs` writes it. */

@@ -1,9 +1,10 @@
+import { hourMs } from '../../../common/duration.ts';
 import type { ServerTraffic } from '../../traffic/contract.ts';
 import { trafficDocument } from '../../traffic/document.ts';
 import { problems } from '../problems.ts';
 import type { Watching } from './watching.ts';
 
-const shownMs = 3_600_000;
+const shownMs = hourMs;
 
 /** The traffic of one server at a time, or now. Without a name, it is that of the first primary. */
 export async function serverTraffic(

@@ -1,10 +1,11 @@
+import { dayMs } from '../../../common/duration.ts';
 import { letGo } from '../../../common/let-go.ts';
 import type { Database } from '../sqlite/index.ts';
 import { Block } from './block.ts';
 import { completeSince } from './complete.ts';
 import type { KnownSubject } from './names.ts';
 import { unpackSamples } from './raw.ts';
-import { coarse, dayMs, fine, rowOf, spanOf, startOf, type Tier } from './tiers.ts';
+import { coarse, fine, rowOf, spanOf, startOf, type Tier } from './tiers.ts';
 
 /** An hour of a server takes some MB: it is never in memory as a whole. */
 const rowsAtOnce = 300;

@@ -1,3 +1,4 @@
+import { secondMs } from '../../../common/duration.ts';
 import { letGo } from '../../../common/let-go.ts';
 import type { Subject } from '../../subject.ts';
 import type { Database } from '../sqlite/index.ts';
@@ -6,7 +7,7 @@ import { isComplete } from './complete.ts';
 import { readBlock } from './fold.ts';
 import type { KnownSubject, NamedSeries, Names } from './names.ts';
 import { unpackSamples } from './raw.ts';
-import { coarse, fine, rowOf, secondMs, spanOf, type Tier } from './tiers.ts';
+import { coarse, fine, rowOf, spanOf, type Tier } from './tiers.ts';
 
 export interface SeriesQuery {
   /** What is left out matches everything. */

@@ -1,3 +1,4 @@
+import { hourMs } from '../../../common/duration.ts';
 import { letGo } from '../../../common/let-go.ts';
 import type { Sample } from '../../metrics/sample.ts';
 import type { Subject } from '../../subject.ts';
@@ -6,7 +7,6 @@ import { completeSince } from './complete.ts';
 import { fold } from './fold.ts';
 import { type KnownSubject, Names } from './names.ts';
 import { packSamples } from './raw.ts';
-import { hourMs } from './tiers.ts';
 
 interface Unwritten {
   subject: KnownSubject;

@@ -2,10 +2,10 @@ import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { World } from '../../../../../../testbed/index.ts';
+import { dayMs, hourMs } from '../../../common/duration.ts';
 import type { Subject } from '../../subject.ts';
 import { Store } from '../store.ts';
 import { readSeries, type SeriesPoints, type SeriesQuery } from './read.ts';
-import { dayMs, hourMs } from './tiers.ts';
 
 const subject: Subject = { kind: 'server', group: 'cache', host: 'a', instance: 'a:6379' };
 const start = Date.UTC(2030, 0, 1);

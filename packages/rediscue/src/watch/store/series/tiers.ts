@@ -1,6 +1,4 @@
-export const secondMs = 1000;
-export const hourMs = 3_600_000;
-export const dayMs = 24 * hourMs;
+import { dayMs, secondMs } from '../../../common/duration.ts';
 
 /** A resolution in which values are kept: blocks of so many buckets, one row for each block of a series. */
 export interface Tier {

@@ -1,3 +1,4 @@
+import { dayMs } from '../../../common/duration.ts';
 import type { Database, Value } from '../sqlite/index.ts';
 
 /** One statement that waits to be written with others. */
@@ -16,8 +17,6 @@ export const apply = (database: Database, { sql, values }: Change): void => data
 
 /** What others wrote into a message or a log is stored as JSON, and comes back as it was. */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
-
-const dayMs = 86_400_000;
 
 /**
  * Removes the oldest rows, when there are too many or after 90 days. Each time at most two: the table stays as small,

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { dayMs } from '../../../common/duration.ts';
 import type { Database } from '../sqlite/index.ts';
 import { type Change, change } from './change.ts';
 
@@ -17,7 +18,7 @@ export interface LogLine {
   text: string;
 }
 
-const keptMs = 7 * 86_400_000;
+const keptMs = 7 * dayMs;
 const foldMs = 60_000;
 /**
  * 35 MB if lines have 120 characters, 86 MB if all have 500. Lines that name a cause are few, and chatty applications

@@ -1,8 +1,9 @@
+import { dayMs } from '../../../common/duration.ts';
 import type { TrafficWindow } from '../../traffic/window.ts';
 import type { Database } from '../sqlite/index.ts';
 import { type Change, change } from './change.ts';
 
-const keptMs = 7 * 86_400_000;
+const keptMs = 7 * dayMs;
 /** For all servers together. A window with 20 lines takes about 3 KB. */
 const usualLimit = 20_000;
 

@@ -1,11 +1,12 @@
 import { randomUUID } from 'node:crypto';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { DeleteObjectCommand, ListObjectsV2Command, PutObjectCommand, type S3Client } from '@aws-sdk/client-s3';
+import { hourMs } from '../../../../common/duration.ts';
 import { claimsFolder, md5 } from './conditions.ts';
 import type { ObjectAddress } from './object-id.ts';
 
 /** Claims of writers that were killed end after this time. Only small objects are written under a claim. */
-const lastingMs = 3600_000;
+const lastingMs = hourMs;
 const mostTries = 12;
 const firstPauseMs = 100;
 const longestPauseMs = 3000;
@@ -41,7 +42,7 @@ export async function underClaim<T>(
       await client.send(new DeleteObjectCommand({ Bucket, Key: own })).catch(() => undefined);
     }
     const longest = Math.min(longestPauseMs, firstPauseMs * 2 ** tries);
-    await pause(Math.random() * longest, undefined, { signal: abortSignal });
+    await sleep(Math.random() * longest, undefined, { signal: abortSignal });
   }
   return null;
 }

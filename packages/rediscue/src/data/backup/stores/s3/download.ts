@@ -1,5 +1,5 @@
 import type { Readable } from 'node:stream';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { GetObjectCommand, type S3Client } from '@aws-sdk/client-s3';
 import type { ObjectAddress } from './object-id.ts';
 
@@ -46,7 +46,7 @@ export async function* download(
       abortSignal.throwIfAborted();
       cuts += 1;
       if (cuts > mostCuts) throw error;
-      await pause(firstPauseMs * 2 ** (cuts - 1), undefined, { signal: abortSignal });
+      await sleep(firstPauseMs * 2 ** (cuts - 1), undefined, { signal: abortSignal });
     }
   }
 }

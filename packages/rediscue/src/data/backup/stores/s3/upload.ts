@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import {
   AbortMultipartUploadCommand,
   type CompletedPart,
@@ -107,7 +107,7 @@ async function patiently<T>(work: () => Promise<T>, signal: AbortSignal): Promis
     } catch (error) {
       signal.throwIfAborted();
       if (!isTransient(error) || performance.now() > until) throw error;
-      await pause(pauseMs, undefined, { signal });
+      await sleep(pauseMs, undefined, { signal });
     }
   }
 }

@@ -1,12 +1,10 @@
 import { createHash } from 'node:crypto';
 import { parse, stringify } from 'yaml';
+import { isObject } from '../../../../common/is-object.ts';
 import { withoutEnvironment } from '../../../../common/without-environment.ts';
 import { NotRendered } from './expression.ts';
 
 type Table = Record<string, unknown>;
-
-export const isTable = (value: unknown): value is Table =>
-  value !== null && typeof value === 'object' && !Array.isArray(value);
 
 /** What `if` takes for true. */
 export function isTrue(value: unknown): boolean {
@@ -21,12 +19,12 @@ export function textOf(value: unknown): string {
 
 export const memberOf = (value: unknown, key: unknown): unknown => {
   if (Array.isArray(value)) return value[Number(key)];
-  return isTable(value) && Object.hasOwn(value, textOf(key)) ? value[textOf(key)] : undefined;
+  return isObject(value) && Object.hasOwn(value, textOf(key)) ? value[textOf(key)] : undefined;
 };
 
 /** Later values are laid over earlier ones, table by table. */
 export function merged(under: unknown, over: unknown): unknown {
-  if (!isTable(under) || !isTable(over)) return over === undefined ? under : over;
+  if (!isObject(under) || !isObject(over)) return over === undefined ? under : over;
   const keys = new Set([...Object.keys(under), ...Object.keys(over)]);
   return Object.fromEntries([...keys].map((key) => [key, merged(memberOf(under, key), memberOf(over, key))]));
 }
@@ -51,11 +49,11 @@ const pairsOf = (given: readonly unknown[]): Table =>
   Object.fromEntries(given.flatMap((key, at) => (at % 2 === 0 ? [[textOf(key), given[at + 1]]] : [])));
 
 const only = (table: unknown, isWanted: (key: string) => boolean): Table =>
-  Object.fromEntries(Object.entries(isTable(table) ? table : {}).filter(([key]) => isWanted(key)));
+  Object.fromEntries(Object.entries(isObject(table) ? table : {}).filter(([key]) => isWanted(key)));
 
 /** Changes the table itself, as later lines expect. */
 function set(table: unknown, key: unknown, value: unknown): unknown {
-  if (isTable(table))
+  if (isObject(table))
     Object.defineProperty(table, textOf(key), { value, enumerable: true, configurable: true, writable: true });
   return table;
 }
@@ -69,7 +67,7 @@ function dig(...given: unknown[]): unknown {
 const kinds: Readonly<Record<string, string>> = { number: 'float64', boolean: 'bool' };
 function kindOf(value: unknown): string {
   if (Array.isArray(value)) return 'slice';
-  return isTable(value) ? 'map' : (kinds[typeof value] ?? typeof value);
+  return isObject(value) ? 'map' : (kinds[typeof value] ?? typeof value);
 }
 
 /** A group that repeats may take JavaScript for ever, where Go is fast. */
@@ -103,18 +101,18 @@ export const functions: Readonly<Record<string, (...given: never[]) => unknown>>
   fail: () => '',
   index: (value: unknown, ...keys: unknown[]) => keys.reduce(memberOf, value),
   get: (value: unknown, key: unknown) => memberOf(value, key) ?? '',
-  hasKey: (value: unknown, key: unknown) => isTable(value) && Object.hasOwn(value, textOf(key)),
+  hasKey: (value: unknown, key: unknown) => isObject(value) && Object.hasOwn(value, textOf(key)),
   dict: (...given: unknown[]) => pairsOf(given),
   set,
   unset: (table: unknown, key: unknown) => only(table, (each) => each !== textOf(key)),
   omit: (table: unknown, ...keys: unknown[]) => only(table, (each) => !keys.includes(each)),
   pick: (table: unknown, ...keys: unknown[]) => only(table, (each) => keys.includes(each)),
   dig,
-  values: (table: unknown) => Object.values(isTable(table) ? table : {}),
+  values: (table: unknown) => Object.values(isObject(table) ? table : {}),
   merge: (...given: unknown[]) => given.reduceRight(merged),
   mergeOverwrite: (...given: unknown[]) => given.reduce(merged),
   deepCopy: (value: unknown) => value,
-  keys: (value: unknown) => Object.keys(isTable(value) ? value : {}),
+  keys: (value: unknown) => Object.keys(isObject(value) ? value : {}),
   list: (...given: unknown[]) => given,
   tuple: (...given: unknown[]) => given,
   append: (all: unknown, one: unknown) => [...list(all), one],

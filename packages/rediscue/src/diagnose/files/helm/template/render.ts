@@ -1,5 +1,6 @@
+import { isObject } from '../../../../common/is-object.ts';
 import { type Expression, NotRendered } from './expression.ts';
-import { functions, isTable, isTrue, memberOf, textOf } from './functions.ts';
+import { functions, isTrue, memberOf, textOf } from './functions.ts';
 import { type Part, partsOf } from './syntax.ts';
 
 /** Aliases, loops and templates that call each other could go on for ever. */
@@ -88,7 +89,7 @@ export class Renderer {
       this.#run(part.then, inner(scope, value, variables), out, depth + 1);
       return;
     }
-    const keys = Object.keys(isTable(value) || Array.isArray(value) ? value : {});
+    const keys = Object.keys(isObject(value) || Array.isArray(value) ? value : {});
     const entries = (Array.isArray(value) ? keys : keys.toSorted()).map((key) => [key, memberOf(value, key)] as const);
     for (const [key, each] of entries) {
       const named = part.variables.length === 1 ? [each] : [key, each];

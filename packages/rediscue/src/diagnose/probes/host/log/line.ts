@@ -1,3 +1,5 @@
+import { dayMs } from '../../../../common/duration.ts';
+
 /** A line of a log, without what a log collector added. */
 export interface LogLine {
   /** Only the message. */
@@ -88,7 +90,7 @@ function localTime(day: number, month: number, year: number | null, clock: strin
   if (year !== null) return make(year);
   // Without a year: the latest such day that is not in the future.
   const guess = make(now.getFullYear());
-  return guess > now.getTime() + 86_400_000 ? make(now.getFullYear() - 1) : guess;
+  return guess > now.getTime() + dayMs ? make(now.getFullYear() - 1) : guess;
 }
 
 const isoOf = (ms: number): string | null =>

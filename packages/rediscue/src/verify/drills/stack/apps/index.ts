@@ -1,6 +1,6 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import type { ClientWait } from '../../../../stack/contract.ts';
 import { environmentOfPrograms } from '../../../../stack/processes/environment.ts';
@@ -37,7 +37,7 @@ export class Apps implements Disposable {
 
   /** Waits until they write. Those that can't are not measured. */
   async start(signal: AbortSignal): Promise<void> {
-    const late = () => pause(startMs, null, { signal, ref: false });
+    const late = () => sleep(startMs, null, { signal, ref: false });
     const started = await Promise.all(this.#started.map((answer) => Promise.race([answer, late()])));
     this.#measured = this.#processes.filter((_, index) => started[index] !== null);
   }

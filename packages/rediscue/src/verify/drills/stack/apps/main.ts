@@ -2,7 +2,7 @@
 // writes, or exits if it can't. After the next message it answers when it writes again: with what it waited meanwhile.
 import '../../../../common/older-node.ts';
 import { once } from 'node:events';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClientWait } from '../../../../stack/contract.ts';
 import { clientOf, type Setup } from './client.ts';
 
@@ -38,14 +38,14 @@ async function write(): Promise<void> {
     } catch {
       errors += 1;
     }
-    await pause(everyMs);
+    await sleep(everyMs);
   }
 }
 
 /** Waits until a write that is sent from now on is acknowledged. False if none is in time. */
 async function nextWrite(withinMs: number): Promise<boolean> {
   const since = performance.now();
-  while (last.sentAt <= since && performance.now() < since + withinMs) await pause(everyMs);
+  while (last.sentAt <= since && performance.now() < since + withinMs) await sleep(everyMs);
   return last.sentAt > since;
 }
 
@@ -57,5 +57,5 @@ process.send?.('started');
 await once(process, 'message');
 const isWriting = await nextWrite(recoveredMs);
 const wait: ClientWait = { by: setup.by, waitedMs: isWriting ? longestMs : null, errors };
-await Promise.race([client.del(key).catch(() => undefined), pause(everyMs * 20)]);
+await Promise.race([client.del(key).catch(() => undefined), sleep(everyMs * 20)]);
 process.send?.(wait);

@@ -1,0 +1,6 @@
+/** A JSON object or a YAML map: not null, and not an array. */
+export const isObject = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** The fields of an object. Any other value has none. */
+export const asObject = (value: unknown): Record<string, unknown> => (isObject(value) ? value : {});
