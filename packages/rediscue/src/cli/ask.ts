@@ -1,15 +1,7 @@
 import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
+import type { QuestionOptions } from '../common/consent.ts';
 import { errors } from '../common/errors.ts';
-
-export interface QuestionOptions {
-  /** What was changed before the question: who presses Ctrl-C reads it. */
-  changed?: string | undefined;
-  /** The answer no longer matters: then it is null. */
-  withdrawn?: AbortSignal;
-  /** Only this text means yes. */
-  expected?: string;
-}
 
 /**
  * Asks a person for yes or no on the terminal; null where there is none to ask. Anything but `y` or `yes` is no.

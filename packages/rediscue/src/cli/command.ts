@@ -1,7 +1,7 @@
+import type { QuestionOptions } from '../common/consent.ts';
 import type { LostReplica } from '../diagnose/probes/lost-replica.ts';
 import type { HeldServers } from '../run/server.ts';
 import type { Answer } from '../watch/agent/session-messages.ts';
-import type { QuestionOptions } from './ask.ts';
 
 /** An option as data: parsing, help, completion and the manual's page all come from it. */
 export interface OptionSpec {

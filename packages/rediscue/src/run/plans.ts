@@ -7,7 +7,7 @@ import { keepOwner } from '../stack/owner.ts';
 import { runErrors } from './errors.ts';
 import type { Json } from './operation.ts';
 import type { RunStart } from './records.ts';
-import { plansIn } from './records.ts';
+import { plansIn, readRuns } from './records.ts';
 import type { Plan } from './runbook.ts';
 
 /** A plan that a person reads now and agrees to later: then exactly this is done, or nothing. */
@@ -76,3 +76,9 @@ function planIn(runs: string, id: string): SavedPlan | null {
 
 const isOld = (file: string): boolean =>
   Date.now() - (statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0) > keptMs;
+
+/** Throws `run/plan-used`. */
+export function refuseUsed(plan: string, runs: string): void {
+  const earlier = readRuns(runs).find((run) => run.plan === plan);
+  if (earlier !== undefined) throw runErrors.planUsed({ id: earlier.id });
+}

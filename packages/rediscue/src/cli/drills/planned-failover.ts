@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { findSources } from '../../data/backup/sources/find.ts';
 import { configuredName } from '../../facts/source-name.ts';
 import type { Target } from '../../redis/target/index.ts';
+import { mayChange } from '../../run/consent.ts';
 import { promoteReplica } from '../../run/library/promote-replica/index.ts';
 import { Disproved } from '../../stack/acceptance/disproved.ts';
 import { drillErrors } from '../../verify/drills/errors.ts';
@@ -10,7 +11,6 @@ import { groupOfTarget, type TargetGroup } from '../../verify/drills/target-grou
 import type { Call, Outcome, World } from '../command.ts';
 import { durationOf } from '../duration.ts';
 import { beginRun, planRun } from '../run/begin.ts';
-import { mayChange } from '../run/production.ts';
 import { refuseUnfinished } from '../run/run.ts';
 import { meantBy, type Surroundings, survey, targetFor } from '../run/surroundings.ts';
 import type { failoverDrillOptions } from '../stack/options.ts';

@@ -1,4 +1,5 @@
 import { dayMs } from '../../common/duration.ts';
+import { mayChange } from '../../run/consent.ts';
 import { rotatePasswords } from '../../run/library/rotate-passwords.ts';
 import { restartCommand } from '../../run/library/steps/passwords.ts';
 import type { Plan } from '../../run/runbook.ts';
@@ -9,7 +10,6 @@ import type { rotationOptions } from '../commands/drill/options.ts';
 import { durationOf } from '../duration.ts';
 import { planRun } from '../run/begin.ts';
 import { planText } from '../run/plan-text.ts';
-import { mayChange } from '../run/production.ts';
 import { refuseUnfinished } from '../run/run.ts';
 import { meantBy, survey, targetFor } from '../run/surroundings.ts';
 import { answer, nameOf } from './planned-failover.ts';

@@ -1,17 +1,17 @@
 import { isIPv6 } from 'node:net';
+import { hasConsent } from '../../common/consent.ts';
 import { findProgram } from '../../common/find-program.ts';
 import { untilUp } from '../../stack/await.ts';
+import { stackCommandErrors } from '../../stack/commands/errors.ts';
 import { secretsOf } from '../../stack/files/index.ts';
+import { openStack } from '../../stack/open-stack.ts';
+import { stackTarget } from '../../stack/stack-target.ts';
 import { readStatus } from '../../stack/status.ts';
 import { drillErrors } from '../../verify/drills/errors.ts';
 import { firewallFor, localRules, spared } from '../../verify/drills/network/local-rules.ts';
 import { groupOfStack, writtenNode } from '../../verify/drills/stack/stack-group.ts';
 import type { World } from '../command.ts';
-import { hasConsent } from '../consent.ts';
 import { primaryOf } from '../stack/drill.ts';
-import { stackCommandErrors } from '../stack/errors.ts';
-import { openStack } from '../stack/open-stack.ts';
-import { stackTarget } from '../stack-target.ts';
 import type { Zone, ZoneCall } from './cut-zone.ts';
 import { stackName } from './record.ts';
 

@@ -1,9 +1,9 @@
+import { hasConsent } from '../../common/consent.ts';
 import { errors } from '../../common/errors.ts';
 import { clean } from '../../common/text/layout.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import { observedIn } from '../../diagnose/report/text-watched.ts';
 import type { World } from '../command.ts';
-import { hasConsent } from '../consent.ts';
 import { sentences } from '../sentences.ts';
 import { correction } from './correction.ts';
 import { unifiedDiff } from './diff.ts';

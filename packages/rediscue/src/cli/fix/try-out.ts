@@ -6,9 +6,9 @@ import { fileFix } from '../../run/file-fix.ts';
 import type { Journal } from '../../run/journal.ts';
 import { editFile, restoreOld } from '../../run/operations/edit-file.ts';
 import type { RunRecord, RunStart } from '../../run/records.ts';
+import { openJournal } from '../../run/single-step.ts';
 import { openTools } from '../../run/tools.ts';
 import type { World } from '../command.ts';
-import { openJournal } from '../run/single-step.ts';
 import { editsFor } from './edits.ts';
 import { type FileQuestion, filesOf } from './question.ts';
 

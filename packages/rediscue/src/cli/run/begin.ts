@@ -6,7 +6,9 @@ import { checkAhead } from '../../run/guard/before.ts';
 import { Journal } from '../../run/journal.ts';
 import { lockProject } from '../../run/lock.ts';
 import { refuseAtProvider, withUsersWay } from '../../run/managed.ts';
-import { type RunStart, readRuns, runsOf } from '../../run/records.ts';
+import { nameInJournal } from '../../run/name-in-journal.ts';
+import { refuseUsed } from '../../run/plans.ts';
+import { type RunStart, runsOf } from '../../run/records.ts';
 import type { Plan, Runbook, Situation } from '../../run/runbook.ts';
 import { openTools } from '../../run/tools.ts';
 import type { World } from '../command.ts';
@@ -14,7 +16,6 @@ import { askToKeep } from './confirm/ask-to-keep.ts';
 import { startGuard } from './confirm/start-guard.ts';
 import { performRun, type RunWords } from './perform.ts';
 import { causesFor, type Surroundings, targetFor } from './surroundings.ts';
-import { nameInJournal } from './target-of-run.ts';
 
 /** A runbook with its plan for one target. */
 export interface PlannedRun<Made extends Plan = Plan, About extends Target | null = Target> {
@@ -112,12 +113,6 @@ async function planFor<Made extends Plan>(
 const missing = (): never => {
   throw errors.noTarget({});
 };
-
-/** Throws `run/plan-used`. */
-export function refuseUsed(plan: string, runs: string): void {
-  const earlier = readRuns(runs).find((run) => run.plan === plan);
-  if (earlier !== undefined) throw runErrors.planUsed({ id: earlier.id });
-}
 
 interface RunOptions {
   json: boolean;

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { hasConsent } from '../../common/consent.ts';
 import { similarWords } from '../../common/nearest-word.ts';
 import { plural } from '../../common/plural.ts';
 import { printable } from '../../common/printable.ts';
@@ -13,7 +14,6 @@ import { askToStop, type RunRecord, readRuns, runsOf } from '../../run/records.t
 import { openTools } from '../../run/tools.ts';
 import type { Call, Outcome, World } from '../command.ts';
 import type { continueOptions, historyOptions } from '../commands/run/options.ts';
-import { hasConsent } from '../consent.ts';
 import { settleAll } from './confirm/settle.ts';
 import { printed } from './document.ts';
 import { performRun, type RunWords, undoRun } from './perform.ts';

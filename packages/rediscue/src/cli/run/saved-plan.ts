@@ -1,21 +1,21 @@
 import { isRediscueError } from '../../common/errors.ts';
 import { bind, describe } from '../../run/bind.ts';
+import { mayChange } from '../../run/consent.ts';
 import { runErrors } from '../../run/errors.ts';
 import { fileFix } from '../../run/file-fix.ts';
+import { nameInJournal } from '../../run/name-in-journal.ts';
 import type { Operation } from '../../run/operation.ts';
-import { readPlan, type SavedPlan, savePlan } from '../../run/plans.ts';
+import { readPlan, refuseUsed, type SavedPlan, savePlan } from '../../run/plans.ts';
 import { runsOf } from '../../run/records.ts';
 import type { Runbook } from '../../run/runbook.ts';
 import { openTools } from '../../run/tools.ts';
 import type { Outcome, World } from '../command.ts';
-import { type AnyRun, beginRun, planAnyRun, refuseUsed } from './begin.ts';
+import { type AnyRun, beginRun, planAnyRun } from './begin.ts';
 import { planDocument, printed } from './document.ts';
 import { findRunbook } from './find-runbook.ts';
 import { runSavedFix } from './fix.ts';
 import { planOnly, planText } from './plan-text.ts';
-import { mayChange } from './production.ts';
 import { meantAgain, surveyFor } from './surroundings.ts';
-import { nameInJournal } from './target-of-run.ts';
 
 interface Options {
   target?: string | undefined;

@@ -1,29 +1,17 @@
 import { errors } from '../../common/errors.ts';
 import { quoted } from '../../common/quoted.ts';
 import { clean } from '../../common/text/layout.ts';
-import { withoutPassword } from '../../diagnose/report/run-command.ts';
 import { targetsOf } from '../../diagnose/targets.ts';
 import type { Target } from '../../redis/target/index.ts';
 import { runErrors } from '../../run/errors.ts';
-import type { RunRecord, RunStart } from '../../run/records.ts';
+import { nameInJournal } from '../../run/name-in-journal.ts';
+import type { RunRecord } from '../../run/records.ts';
+import { oneTarget } from '../../stack/one-target.ts';
 import type { World } from '../command.ts';
-import { oneTarget } from '../one-target.ts';
 import { meantAgain, meantBy, requestFor } from './surroundings.ts';
 
 /** `redis://user:***@host` and `redis://host` are the same Redis. */
 export const withoutLogin = (name: string): string => name.replace(/\/\/[^/]*@/, '//');
-
-/**
- * How a journal names a target: as the person did, but without a password. It comes from the environment when the run
- * is continued, or from `--target`.
- */
-export function nameInJournal(text: string | undefined, target: Target | null): Pick<RunStart, 'named' | 'target'> {
-  if (target === null) return { named: null, target: null };
-  const { fact } = target;
-  const isSecret = text !== undefined && /@|password/i.test(text);
-  const named = isSecret ? withoutPassword(fact.name) : (text ?? null);
-  return { named, target: fact.name };
-}
 
 /** The option that means the same Redis in the next command, which gets a password from the environment. */
 export function targetOption(text: string | undefined, target: Target | undefined): string {

@@ -1,15 +1,15 @@
 import { spawnSync } from 'node:child_process';
 import { dirname, join } from 'node:path';
 import { findProgram } from '../../common/find-program.ts';
+import { stackCommandErrors } from '../../stack/commands/errors.ts';
 import { accessTo } from '../../stack/connect/index.ts';
 import { secretsOf } from '../../stack/files/index.ts';
 import { layout } from '../../stack/layout.ts';
+import { type OpenedStack, openStack } from '../../stack/open-stack.ts';
 import { findMembers } from '../../stack/processes/members.ts';
 import { readStatus } from '../../stack/status.ts';
 import type { Call, Outcome, World } from '../command.ts';
 import { runProgram } from '../run-program.ts';
-import { stackCommandErrors } from './errors.ts';
-import { type OpenedStack, openStack } from './open-stack.ts';
 import type { cliOptions } from './options.ts';
 
 export async function runCli({ arguments: words, options }: Call<typeof cliOptions>, world: World): Promise<Outcome> {

@@ -1,7 +1,7 @@
 import { painter } from '../../common/text/paint.ts';
+import { again } from '../../stack/again.ts';
 import type { Access, ClientRecipe } from '../../stack/connect/index.ts';
 import type { Terminal } from '../command.ts';
-import { again } from './again.ts';
 
 /** All kinds of clients, with their code. */
 export function connectText(access: Access, chosen: readonly ClientRecipe[], terminal: Terminal): string[] {

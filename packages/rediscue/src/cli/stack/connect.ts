@@ -4,9 +4,9 @@ import { printable } from '../../common/printable.ts';
 import { quoted } from '../../common/quoted.ts';
 import { wrap } from '../../common/text/layout.ts';
 import { accessTo, recipes } from '../../stack/connect/index.ts';
+import { openStack } from '../../stack/open-stack.ts';
 import type { Call, Outcome, World } from '../command.ts';
 import { connectText } from './connect-text.ts';
-import { openStack } from './open-stack.ts';
 import type { connectOptions } from './options.ts';
 
 export async function runConnect(

@@ -1,18 +1,18 @@
+import { hasConsent } from '../../common/consent.ts';
 import { plural } from '../../common/plural.ts';
 import { forgetStack } from '../../run/forget.ts';
+import { again } from '../../stack/again.ts';
 import { takeDown } from '../../stack/await.ts';
+import { stackCommandErrors } from '../../stack/commands/errors.ts';
 import { deleteStack } from '../../stack/delete.ts';
 import { lastKeyCount } from '../../stack/held/held-data.ts';
 import { layout } from '../../stack/layout.ts';
+import { type OpenedStack, openStack } from '../../stack/open-stack.ts';
 import { findMembers } from '../../stack/processes/members.ts';
 import { forgetDrills } from '../../verify/drills/history.ts';
 import type { Call, Outcome, World } from '../command.ts';
-import { hasConsent } from '../consent.ts';
 import { stackName } from '../drills/record.ts';
 import { sentences } from '../sentences.ts';
-import { again } from './again.ts';
-import { stackCommandErrors } from './errors.ts';
-import { type OpenedStack, openStack } from './open-stack.ts';
 import type { downOptions } from './options.ts';
 
 export async function runDown({ options }: Call<typeof downOptions>, world: World): Promise<Outcome> {

@@ -1,14 +1,14 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseEnv } from 'node:util';
 import { groupsOf, isReadOnlyUse } from '../../diagnose/files/environment/names.ts';
+import { stackCommandErrors } from '../../stack/commands/errors.ts';
 import { accessTo, environmentText } from '../../stack/connect/index.ts';
 import { secretsOf } from '../../stack/files/index.ts';
 import { layout } from '../../stack/layout.ts';
+import { type OpenedStack, openStack } from '../../stack/open-stack.ts';
 import { findMembers, isProxyListening } from '../../stack/processes/members.ts';
 import type { Call, Outcome, World } from '../command.ts';
 import { runProgram } from '../run-program.ts';
-import { stackCommandErrors } from './errors.ts';
-import { type OpenedStack, openStack } from './open-stack.ts';
 import type { execOptions } from './options.ts';
 
 /** The supervisor starts the proxy again sooner. */

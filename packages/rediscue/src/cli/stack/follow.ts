@@ -1,13 +1,13 @@
 import { existsSync } from 'node:fs';
+import { again } from '../../stack/again.ts';
 import { takeDown } from '../../stack/await.ts';
+import { stackCommandErrors } from '../../stack/commands/errors.ts';
 import { followEvents } from '../../stack/events.ts';
 import { layout } from '../../stack/layout.ts';
+import type { OpenedStack } from '../../stack/open-stack.ts';
 import type { Outcome, World } from '../command.ts';
 import { clockTime } from '../local-time.ts';
 import { sentences } from '../sentences.ts';
-import { again } from './again.ts';
-import { stackCommandErrors } from './errors.ts';
-import type { OpenedStack } from './open-stack.ts';
 import { sentence } from './sentence.ts';
 
 interface Followed extends OpenedStack {

@@ -2,9 +2,9 @@ import { addressText } from '../../common/address.ts';
 import { bytes } from '../../common/bytes.ts';
 import { age, clean, wrap } from '../../common/text/layout.ts';
 import { painter } from '../../common/text/paint.ts';
+import { again } from '../../stack/again.ts';
 import type { Happening, MemberState, NodeLoad, NodeStatus, StackStatus } from '../../stack/contract.ts';
 import type { Terminal } from '../command.ts';
-import { again } from './again.ts';
 import { columns } from './columns.ts';
 import { sentence } from './sentence.ts';
 

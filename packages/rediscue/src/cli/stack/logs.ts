@@ -6,10 +6,10 @@ import type { LogEntry } from '../../stack/contract.ts';
 import { secretsOf } from '../../stack/files/index.ts';
 import { layout } from '../../stack/layout.ts';
 import { followLogs, logNames, openLogs, readLogs } from '../../stack/logs/index.ts';
+import { openStack } from '../../stack/open-stack.ts';
 import type { Call, Outcome, World } from '../command.ts';
 import { logLine } from '../log-line.ts';
 import { timeSince } from '../time-since.ts';
-import { openStack } from './open-stack.ts';
 import type { logsOptions } from './options.ts';
 
 /** Enough to see what happened last. */

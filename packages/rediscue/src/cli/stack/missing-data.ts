@@ -1,10 +1,10 @@
 import { quoted } from '../../common/quoted.ts';
 import { age, plural } from '../../common/text/layout.ts';
+import { again } from '../../stack/again.ts';
 import type { MissingData, StackStatus } from '../../stack/contract.ts';
+import type { OpenedStack } from '../../stack/open-stack.ts';
 import type { World } from '../command.ts';
-import { again } from './again.ts';
 import { type NewestBackup, newestBackup } from './newest-backup.ts';
-import type { OpenedStack } from './open-stack.ts';
 import { withProblems } from './with-problems.ts';
 
 /** A stack that has lost data is not healthy: that comes first, with the command that restores it. */

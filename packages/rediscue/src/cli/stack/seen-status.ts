@@ -3,13 +3,13 @@ import { fewDaysLeft } from '../../stack/certificates/index.ts';
 import type { Happening, NodeLoad, StackStatus } from '../../stack/contract.ts';
 import { lastEvents } from '../../stack/events.ts';
 import { layout } from '../../stack/layout.ts';
+import type { OpenedStack } from '../../stack/open-stack.ts';
 import { readStatus } from '../../stack/status.ts';
 import { readWanted } from '../../stack/wanted.ts';
 import type { Terminal, World } from '../command.ts';
 import { glance, stopped } from './glance.ts';
 import { withMissingData } from './missing-data.ts';
 import { newsOf } from './news.ts';
-import type { OpenedStack } from './open-stack.ts';
 import { running } from './waited-for.ts';
 import { withFullDisk, withProblems } from './with-problems.ts';
 

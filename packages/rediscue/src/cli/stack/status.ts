@@ -1,5 +1,5 @@
+import { openStack } from '../../stack/open-stack.ts';
 import type { Call, Outcome, World } from '../command.ts';
-import { openStack } from './open-stack.ts';
 import type { statusOptions } from './options.ts';
 import { currentStatus, readEvents, statusDocument, statusLines } from './seen-status.ts';
 import { watchStatus } from './watch-status.ts';

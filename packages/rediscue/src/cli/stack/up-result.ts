@@ -3,12 +3,12 @@ import { painter } from '../../common/text/paint.ts';
 import { accessTo } from '../../stack/connect/index.ts';
 import type { Change, CheckResult, StackStatus } from '../../stack/contract.ts';
 import { hostAdvice, readHostSettings } from '../../stack/host-advice.ts';
+import type { OpenedStack } from '../../stack/open-stack.ts';
 import type { Stack } from '../../stack/stack.ts';
 import type { Terminal } from '../command.ts';
 import { adviceText } from './advice-text.ts';
 import { nextSteps } from './connect-text.ts';
 import { glance } from './glance.ts';
-import type { OpenedStack } from './open-stack.ts';
 import { proofs } from './proofs.ts';
 
 export interface StartedStack extends OpenedStack {

@@ -2,9 +2,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { secretsOf } from '../../stack/files/index.ts';
 import { layout } from '../../stack/layout.ts';
 import { LoadMeter } from '../../stack/load-meter.ts';
+import { openStack } from '../../stack/open-stack.ts';
 import type { Outcome, World } from '../command.ts';
 import { changeLines, jsonLines, liveScreen } from './live-views.ts';
-import { openStack } from './open-stack.ts';
 import { currentStatus } from './seen-status.ts';
 
 const everyMs = 1000;

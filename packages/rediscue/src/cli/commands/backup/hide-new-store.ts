@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { isAbsolute, relative } from 'node:path';
+import { hideFromGit } from '../../../common/hide-from-git.ts';
 import type { BackupStore } from '../../../data/backup/stores/index.ts';
 import type { World } from '../../command.ts';
-import { hideFromGit } from '../../hide-from-git.ts';
 
 /**
  * Called before the first backup, which may be the copy that a restore makes, it returns what to do after it: a new

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { bytes } from '../../../common/bytes.ts';
+import { hasConsent } from '../../../common/consent.ts';
 import { errors } from '../../../common/errors.ts';
 import { printable } from '../../../common/printable.ts';
 import { quoted } from '../../../common/quoted.ts';
@@ -12,7 +13,6 @@ import { sweep } from '../../../data/backup/objects.ts';
 import { type Decision, planRetention, type RetentionRules } from '../../../data/backup/retention/plan.ts';
 import { removeBackup } from '../../../data/backup/retention/removal.ts';
 import type { Call, Outcome, World } from '../../command.ts';
-import { hasConsent } from '../../consent.ts';
 import { columns } from '../../stack/columns.ts';
 import { ageText } from './age-text.ts';
 import { existingStore } from './chosen-store.ts';

@@ -1,8 +1,8 @@
 import { grouped, reportWithoutTokens, toPlanText } from '../../../data/keys/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { matchingKeys } from '../../../run/keys/matching.ts';
+import { oneTarget } from '../../../stack/one-target.ts';
 import type { World } from '../../command.ts';
-import { oneTarget } from '../../one-target.ts';
 
 /** What a pattern means on a target: counted on a replica where there is one. */
 export interface Matched {

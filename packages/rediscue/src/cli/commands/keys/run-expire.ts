@@ -1,13 +1,13 @@
+import { hasConsent } from '../../../common/consent.ts';
 import { dayMs } from '../../../common/duration.ts';
 import { errors } from '../../../common/errors.ts';
 import { plural } from '../../../common/plural.ts';
 import type { Expired } from '../../../data/keys/index.ts';
 import { shortenExpiryStep } from '../../../run/operations/shorten-expiry.ts';
+import { performStep } from '../../../run/single-step.ts';
 import type { Call, Outcome, World } from '../../command.ts';
-import { hasConsent } from '../../consent.ts';
 import { durationOf } from '../../duration.ts';
 import { withVerdict } from '../../run/guarded.ts';
-import { performStep } from '../../run/single-step.ts';
 import type { expireOptions } from './change-options.ts';
 import { matchedBy } from './matched.ts';
 import { percent } from './percent.ts';

@@ -1,5 +1,6 @@
 import { createReadStream, statSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { hasConsent } from '../../../common/consent.ts';
 import { errors } from '../../../common/errors.ts';
 import { plural } from '../../../common/plural.ts';
 import { clean } from '../../../common/text/layout.ts';
@@ -14,9 +15,8 @@ import { evictionFor } from '../../../run/guard/harms.ts';
 import { withPrimaries } from '../../../run/keys/primaries.ts';
 import { readRuns, runsOf } from '../../../run/records.ts';
 import { textsOf } from '../../../run/server.ts';
+import { oneTarget } from '../../../stack/one-target.ts';
 import type { Call, Outcome, World } from '../../command.ts';
-import { hasConsent } from '../../consent.ts';
-import { oneTarget } from '../../one-target.ts';
 import { guarded } from '../../run/guarded.ts';
 import type { loadOptions } from './change-options.ts';
 import { assertFile } from './file.ts';

@@ -12,8 +12,8 @@ import {
   toReport,
 } from '../../../data/keys/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
+import { oneTarget } from '../../../stack/one-target.ts';
 import type { World } from '../../command.ts';
-import { oneTarget } from '../../one-target.ts';
 import { readableStore } from '../backup/readable-store.ts';
 import { assertFile } from './file.ts';
 import { liveReport } from './live-report.ts';

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { startServer, World } from '../../../../../../testbed/index.ts';
 import { paces } from '../../../data/keys/index.ts';
+import { oneTarget } from '../../../stack/one-target.ts';
 import type { World as CommandWorld } from '../../command.ts';
-import { oneTarget } from '../../one-target.ts';
 import type { LiveRequest } from './live-report.ts';
 import { inIdleClass } from './step-back.ts';
 

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
+import { hasConsent } from '../../../common/consent.ts';
 import { errors } from '../../../common/errors.ts';
 import { nearestWord } from '../../../common/nearest-word.ts';
 import { plural } from '../../../common/text/layout.ts';
@@ -17,7 +18,6 @@ import {
   writeFiles,
 } from '../../../stack/render/index.ts';
 import type { Call, Outcome, World } from '../../command.ts';
-import { hasConsent } from '../../consent.ts';
 import { unifiedDiff } from '../../fix/diff.ts';
 import { overlaid, readValues, takenOver } from './from.ts';
 import type { options as known } from './options.ts';

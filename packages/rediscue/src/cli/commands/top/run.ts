@@ -1,7 +1,7 @@
 import { top } from '../../../diagnose/top.ts';
+import { oneTarget } from '../../../stack/one-target.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import { durationOf } from '../../duration.ts';
-import { oneTarget } from '../../one-target.ts';
 import { kubernetesOf } from '../diagnose/kubernetes.ts';
 import { showLive } from './live.ts';
 import type { Order, options as topOptions } from './options.ts';

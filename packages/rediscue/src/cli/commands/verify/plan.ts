@@ -1,9 +1,9 @@
+import { hasConsent } from '../../../common/consent.ts';
+import { mayChange, productionName } from '../../../run/consent.ts';
 import type { Check } from '../../../verify/check.ts';
 import { verifyErrors } from '../../../verify/errors.ts';
 import type { Subject } from '../../../verify/subject.ts';
 import type { Outcome, World } from '../../command.ts';
-import { hasConsent } from '../../consent.ts';
-import { mayChange, productionName } from '../../run/production.ts';
 import type { VerifyCall } from './options.ts';
 
 /** Asks before a check disturbs the app. Null: go on. */

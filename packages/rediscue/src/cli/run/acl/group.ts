@@ -3,8 +3,8 @@ import type { Target } from '../../../redis/target/index.ts';
 import { withUsersWay } from '../../../run/managed.ts';
 import { openTools, type Tools } from '../../../run/tools.ts';
 import { type Group, type GroupServer, openGroup } from '../../../run/users/group.ts';
+import { oneTarget } from '../../../stack/one-target.ts';
 import type { World } from '../../command.ts';
-import { oneTarget } from '../../one-target.ts';
 
 interface Access extends Pick<Tools, 'target' | 'signal' | 'progress'> {
   group: Group;

@@ -1,4 +1,5 @@
 import { clean, wrap } from '../../../common/text/layout.ts';
+import { mayChange } from '../../../run/consent.ts';
 import type { RunDocument } from '../../../run/contract.ts';
 import { runErrors } from '../../../run/errors.ts';
 import { readRun, runsOf } from '../../../run/records.ts';
@@ -10,7 +11,6 @@ import { beginRun } from '../begin.ts';
 import { confirmationTime } from '../confirm/confirmation-time.ts';
 import { settleAll } from '../confirm/settle.ts';
 import { printed } from '../document.ts';
-import { mayChange } from '../production.ts';
 import { refuseUnfinished } from '../run.ts';
 import { meantBy } from '../surroundings.ts';
 import { settingsDocument, showPlan } from './plan.ts';

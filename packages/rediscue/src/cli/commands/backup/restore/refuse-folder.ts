@@ -4,9 +4,9 @@ import { errors } from '../../../../common/errors.ts';
 import { printable } from '../../../../common/printable.ts';
 import { loadConfig } from '../../../../config/load.ts';
 import { timeOf } from '../../../../data/backup/identity.ts';
+import { locate } from '../../../../stack/open-stack.ts';
 import { stackIn } from '../../../../stack/owner.ts';
 import type { World } from '../../../command.ts';
-import { locate } from '../../../stack/open-stack.ts';
 import type { RestoreCall } from './options.ts';
 
 /**

@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import { hasConsent } from '../../../../common/consent.ts';
 import { errors } from '../../../../common/errors.ts';
 import type { Manifest } from '../../../../data/backup/manifest.ts';
 import { type DataNames, defaultNames } from '../../../../data/backup/restore/data-folder.ts';
@@ -9,9 +10,8 @@ import type { ReadableStore } from '../../../../data/backup/shard-content.ts';
 import { parseRedisConf, type RedisConf } from '../../../../diagnose/files/redis-conf/index.ts';
 import { dropRebuilt } from '../../../../run/backup-source.ts';
 import { restoreFolder } from '../../../../run/operations/restore-folder.ts';
+import { performStep } from '../../../../run/single-step.ts';
 import type { Outcome, World } from '../../../command.ts';
-import { hasConsent } from '../../../consent.ts';
-import { performStep } from '../../../run/single-step.ts';
 import { fullerDocument, fullerLines } from '../fuller.ts';
 import { total } from '../total.ts';
 import { namedConfiguration } from './configuration.ts';

@@ -6,9 +6,9 @@ import { listArchived, listTimelines } from '../../../../data/archive/timeline.t
 import { listBackups, namesOf } from '../../../../data/backup/catalogue.ts';
 import { originOf } from '../../../../data/backup/identity.ts';
 import { keyPattern } from '../../../../redis/index.ts';
+import { oneTarget } from '../../../../stack/one-target.ts';
 import type { Call, Outcome, World } from '../../../command.ts';
 import { clockTime } from '../../../local-time.ts';
-import { oneTarget } from '../../../one-target.ts';
 import { timeSince } from '../../../time-since.ts';
 import { existingStore } from '../chosen-store.ts';
 import { readableStore } from '../readable-store.ts';

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { World } from '../../../../testbed/index.ts';
-import type { World as CommandWorld } from './command.ts';
+import type { Context } from '../common/context.ts';
 import { oneTarget } from './one-target.ts';
 
 it('takes a group for one target, whichever of its members are named', async () => {
@@ -16,7 +16,7 @@ it('takes a group for one target, whichever of its members are named', async () 
       folder: world.folder,
       environment: {},
       signal: new AbortController().signal,
-    } as unknown as CommandWorld);
+    } as unknown as Context);
   };
   expect((await declared('sentinel://s1,s2/shop', 'sentinel://s2,s1/shop')).fact.primaryName).toBe('shop');
   expect((await declared('cluster://n1:7000', 'cluster://n2:7001,n1:7000')).fact.kind).toBe('cluster');
@@ -46,7 +46,7 @@ it.each<[file: string, text: string, refusal: string | null]>([
   writeFileSync(join(world.folder, file), text);
   const { signal } = new AbortController();
   const environment = { DOCKER_HOST: 'unix:///nonexistent' };
-  const target = oneTarget(undefined, { folder: world.folder, environment, signal } as unknown as CommandWorld);
+  const target = oneTarget(undefined, { folder: world.folder, environment, signal } as unknown as Context);
   if (refusal === null) expect((await target).fact.addresses).toMatchObject([{ port: 6379 }]);
   else await expect(target).rejects.toThrow(refusal);
 });

@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { ignoresAll } from '../common/ignores-all.ts';
+import { ignoresAll } from './ignores-all.ts';
 
 /**
  * Keeps a folder of data out of `git add`. A `.gitignore` that is there stays, and where none can be written, the data

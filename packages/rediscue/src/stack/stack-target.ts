@@ -1,15 +1,15 @@
 import { type Address, addressText } from '../common/address.ts';
+import type { Context } from '../common/context.ts';
 import { parseTarget, type Target } from '../redis/target/index.ts';
-import { accessTo } from '../stack/connect/index.ts';
-import { secretsOf } from '../stack/files/index.ts';
-import { layout } from '../stack/layout.ts';
-import { stackIn } from '../stack/owner.ts';
-import { findMembers } from '../stack/processes/members.ts';
-import { primaryName, type Stack } from '../stack/stack.ts';
-import { readState } from '../stack/state-file.ts';
-import type { World } from './command.ts';
-import { stackCommandErrors } from './stack/errors.ts';
-import { locate } from './stack/open-stack.ts';
+import { stackCommandErrors } from './commands/errors.ts';
+import { accessTo } from './connect/index.ts';
+import { secretsOf } from './files/index.ts';
+import { layout } from './layout.ts';
+import { locate } from './open-stack.ts';
+import { stackIn } from './owner.ts';
+import { findMembers } from './processes/members.ts';
+import { primaryName, type Stack } from './stack.ts';
+import { readState } from './state-file.ts';
 
 const schemes = { standalone: 'redis', replicated: 'sentinel', cluster: 'cluster' } as const;
 
@@ -17,8 +17,8 @@ const schemes = { standalone: 'redis', replicated: 'sentinel', cluster: 'cluster
  * The stack that `rediscue up` keeps in a folder, with its own account for administration: what applications log in
  * with may neither copy all data nor bring them back. Null where there is none.
  */
-export async function stackTarget(text: string, world: World): Promise<Target | null> {
-  const { folder } = locate(text, world);
+export async function stackTarget(text: string, context: Pick<Context, 'folder'>): Promise<Target | null> {
+  const { folder } = locate(text, context);
   const stack = stackIn(folder);
   if (stack === null) return null;
   const { topology, tls, entryPoints, host, authority } = accessTo(stack, folder);
@@ -30,8 +30,8 @@ export async function stackTarget(text: string, world: World): Promise<Target | 
 }
 
 /** The address that leads to its primary. A target there means the stack, too. */
-export function proxyAddress(text: string, world: World): Address | null {
-  const stack = stackIn(locate(text, world).folder);
+export function proxyAddress(text: string, context: Pick<Context, 'folder'>): Address | null {
+  const stack = stackIn(locate(text, context).folder);
   return stack?.proxy === undefined ? null : { host: stack.host, port: stack.proxy.port };
 }
 
@@ -39,8 +39,8 @@ export function proxyAddress(text: string, world: World): Address | null {
  * Throws `stack/stopped` if nothing of the stack runs: another program may have its address, and must not get its
  * password.
  */
-export function refuseStopped(text: string, world: World): void {
-  const { folder, shown } = locate(text, world);
+export function refuseStopped(text: string, context: Pick<Context, 'folder'>): void {
+  const { folder, shown } = locate(text, context);
   const files = layout(folder);
   const stack = readState<Stack>(files.stack);
   if (stack !== null && findMembers(files, stack).size === 0) throw stackCommandErrors.stopped({ folder: shown });

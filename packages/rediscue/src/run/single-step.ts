@@ -1,21 +1,21 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { isRediscueError } from '../../common/errors.ts';
-import { isSystemError } from '../../common/system-error.ts';
-import type { Target } from '../../redis/target/index.ts';
-import { describe } from '../../run/bind.ts';
-import { perform } from '../../run/engine.ts';
-import { runErrors } from '../../run/errors.ts';
-import type { Verdict } from '../../run/guard/after.ts';
-import { Journal } from '../../run/journal.ts';
-import { lockProject } from '../../run/lock.ts';
-import type { Json, Operation } from '../../run/operation.ts';
-import { readRuns, runsOf } from '../../run/records.ts';
-import { openTools } from '../../run/tools.ts';
-import type { World } from '../command.ts';
-import { refuseUsed } from './begin.ts';
-import { nameInJournal } from './target-of-run.ts';
+import type { Context, Progress } from '../common/context.ts';
+import { isRediscueError } from '../common/errors.ts';
+import { isSystemError } from '../common/system-error.ts';
+import type { Target } from '../redis/target/index.ts';
+import { describe } from './bind.ts';
+import { perform } from './engine.ts';
+import { runErrors } from './errors.ts';
+import type { Verdict } from './guard/after.ts';
+import { Journal } from './journal.ts';
+import { lockProject } from './lock.ts';
+import { nameInJournal } from './name-in-journal.ts';
+import type { Json, Operation } from './operation.ts';
+import { refuseUsed } from './plans.ts';
+import { readRuns, runsOf } from './records.ts';
+import { openTools } from './tools.ts';
 
 interface SingleStep {
   /** The runbook that does the same: its runs are named like it. */
@@ -48,20 +48,20 @@ interface Performed {
  * Does one operation for a command of its own, and writes it into the project's journal, so that `rediscue run undo`
  * can undo it. Throws what the operation throws.
  */
-export async function performStep(given: SingleStep, world: World): Promise<Performed> {
+export async function performStep(given: SingleStep, context: Context & Progress): Promise<Performed> {
   const { operation, target, runbook } = given;
   const { title } = describe(operation);
   let doing = title;
-  using _ = world.progress(() => doing);
+  using _ = context.progress?.(() => doing);
   const start = { runbook, title, ...nameInJournal(given.named, target), by: 'person' } as const;
-  using kept = openJournal(world.folder, { ...start, operations: [operation], causes: [] });
+  using kept = openJournal(context.folder, { ...start, operations: [operation], causes: [] });
   const { journal } = kept;
   await using tools = openTools({
-    project: world.folder,
-    environment: world.environment,
+    project: context.folder,
+    environment: context.environment,
     folder: journal.folder,
     target: given.withLogin ?? target,
-    signal: world.signal,
+    signal: context.signal,
     acceptsDataLoss: given.acceptsDataLoss ?? false,
     progress: (text) => {
       doing = text;

@@ -1,6 +1,6 @@
 import { defineErrors } from '../../common/errors.ts';
 import { plural } from '../../common/text/layout.ts';
-import { again } from './again.ts';
+import { again } from '../again.ts';
 
 interface At {
   /** The stack's folder, as a person names it. */

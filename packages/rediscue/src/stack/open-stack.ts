@@ -1,9 +1,9 @@
 import { realpathSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
-import { stackIn } from '../../stack/owner.ts';
-import type { Stack } from '../../stack/stack.ts';
-import type { World } from '../command.ts';
-import { stackCommandErrors } from './errors.ts';
+import type { Context } from '../common/context.ts';
+import { stackCommandErrors } from './commands/errors.ts';
+import { stackIn } from './owner.ts';
+import type { Stack } from './stack.ts';
 
 /** The folder of a stack, which may not exist yet. */
 export interface StackLocation {
@@ -16,9 +16,9 @@ export interface OpenedStack extends StackLocation {
   stack: Stack;
 }
 
-export function locate(dir: string, world: World): StackLocation {
-  const folder = resolve(world.folder, dir);
-  const near = relative(world.folder, folder) || '.';
+export function locate(dir: string, context: Pick<Context, 'folder'>): StackLocation {
+  const folder = resolve(context.folder, dir);
+  const near = relative(context.folder, folder) || '.';
   const isOutside = near.startsWith('..') || isAbsolute(near);
   return { folder: real(folder), shown: isOutside ? folder : near };
 }
@@ -33,8 +33,8 @@ function real(path: string): string {
 }
 
 /** The stack of a folder. Throws `stack/none` where there is none. */
-export function openStack(dir: string, world: World): OpenedStack {
-  const location = locate(dir, world);
+export function openStack(dir: string, context: Pick<Context, 'folder'>): OpenedStack {
+  const location = locate(dir, context);
   const stack = stackIn(location.folder);
   if (stack === null) throw stackCommandErrors.none({ folder: location.shown });
   return { ...location, stack };

@@ -1,6 +1,8 @@
 import { type Address, addressText } from '../common/address.ts';
+import type { Context } from '../common/context.ts';
 import { errors, isRediscueError } from '../common/errors.ts';
 import { loadConfig } from '../config/load.ts';
+import { refuseNearMiss } from '../config/refuse-near-miss.ts';
 import { isServerAt } from '../diagnose/configured.ts';
 import { whyOtherServer } from '../diagnose/other-server.ts';
 import { probeErrors } from '../diagnose/probes/errors.ts';
@@ -8,8 +10,6 @@ import { activeTunnel } from '../diagnose/probes/tunnel.ts';
 import { withTimeToRead } from '../diagnose/project-files.ts';
 import { targetsOf } from '../diagnose/targets.ts';
 import { comparable, type Target } from '../redis/target/index.ts';
-import type { World } from './command.ts';
-import { refuseNearMiss } from './refuse-near-miss.ts';
 
 /** Time for reading what the project declares. */
 const readingMs = 10_000;
@@ -19,29 +19,29 @@ const readingMs = 10_000;
  * the project declares, where that is one place. The address of a stack of ours, or nothing at all, means the stack.
  * Throws `diagnose/no-target`, `cli/several-targets`, `config/unknown-target`, `stack/stopped` and `server/unusable`.
  */
-export async function oneTarget(text: string | undefined, world: World): Promise<Target> {
-  if (text?.includes('://') || activeTunnel() !== null) return declaredTarget(text, world);
+export async function oneTarget(text: string | undefined, context: Context): Promise<Target> {
+  if (text?.includes('://') || activeTunnel() !== null) return declaredTarget(text, context);
   const { proxyAddress, refuseStopped, stackTarget } = await import('./stack-target.ts');
-  const stack = await stackTarget(text ?? '.rediscue', world);
-  if (stack === null) return declaredTarget(text, world);
+  const stack = await stackTarget(text ?? '.rediscue', context);
+  if (stack === null) return declaredTarget(text, context);
   const declared =
     text !== undefined
       ? stack
-      : await declaredTarget(text, world, { target: stack, proxy: proxyAddress('.rediscue', world) }).catch(
+      : await declaredTarget(text, context, { target: stack, proxy: proxyAddress('.rediscue', context) }).catch(
           (thrown: unknown) => {
             if (isRediscueError(thrown) && thrown.code === 'diagnose/no-target') return stack;
             throw thrown;
           },
         );
   if (!isSame(declared, stack)) return declared;
-  refuseStopped(text ?? '.rediscue', world);
+  refuseStopped(text ?? '.rediscue', context);
   return stack;
 }
 
 /** `stack`: the one of ours in this folder, which shows that two seeds belong to one cluster. */
 async function declaredTarget(
   text: string | undefined,
-  { folder, environment, signal, budgetMs = readingMs }: World,
+  { folder, environment, signal, budgetMs = readingMs }: Context,
   stack: { target: Target; proxy: Address | null } | null = null,
 ): Promise<Target> {
   const config = await loadConfig(folder);

@@ -1,0 +1,22 @@
+/** What every command runs in, whoever calls it: the command line, the agent or an assistant. */
+export interface Context {
+  folder: string;
+  environment: Readonly<Record<string, string | undefined>>;
+  signal: AbortSignal;
+  /** Registers what must be taken back at once when the process is interrupted, until it is disposed of. */
+  onInterrupt(undo: () => void): Disposable;
+  /** Nothing may be written: not even a test key, and no earlier run is undone because its time is over. */
+  isReadOnly?: true;
+  /** No person has started this command: the agent or an assistant has. */
+  isUnattended?: true;
+  /** How long it may take to find and check servers. */
+  budgetMs?: number;
+}
+
+/** Callbacks of a request that report how the work goes. A caller that shows nothing leaves them out. */
+export interface Progress {
+  /** Shows that something is going on, until it is disposed of. */
+  progress?(text: () => string): Disposable;
+  /** Something that a person should know before the command goes on. It ends with a line break. */
+  note?(text: string): void;
+}

@@ -1,0 +1,15 @@
+import { withoutPassword } from '../diagnose/report/run-command.ts';
+import type { Target } from '../redis/target/index.ts';
+import type { RunStart } from './records.ts';
+
+/**
+ * How a journal names a target: as the person did, but without a password. It comes from the environment when the run
+ * is continued, or from `--target`.
+ */
+export function nameInJournal(text: string | undefined, target: Target | null): Pick<RunStart, 'named' | 'target'> {
+  if (target === null) return { named: null, target: null };
+  const { fact } = target;
+  const isSecret = text !== undefined && /@|password/i.test(text);
+  const named = isSecret ? withoutPassword(fact.name) : (text ?? null);
+  return { named, target: fact.name };
+}
