@@ -113,6 +113,7 @@ const parts = {
   'logs-search': source('cli/commands/logs/run-search.ts'),
   procedure: source('watch/procedure/index.ts'),
   mail: source('watch/notices/mail.ts'),
+  called: source('cli/called.ts'),
   scheduled: source('cli/scheduled.ts'),
   'facts-schema': source('facts/index.ts'),
   store: source('watch/store/index.ts'),

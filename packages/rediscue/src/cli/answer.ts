@@ -2,7 +2,7 @@ import { errors, type RediscueError } from '../common/errors.ts';
 import { similarWords } from '../common/nearest-word.ts';
 import { refuseOnWindows } from '../common/os/windows.ts';
 import { printable } from '../common/printable.ts';
-import { hideSecrets, rememberSecretsIn } from '../common/secrets/known-secrets.ts';
+import { hideSecrets, rememberSecretsIn, rememberSecretsOf } from '../common/secrets/known-secrets.ts';
 import { version } from '../common/version.ts';
 import type { Answer } from '../watch/agent/session-messages.ts';
 import { askingToAllow, withoutAllowOption } from './allow-commands.ts';
@@ -17,9 +17,6 @@ import { commandNames, loadAll, loadCommand } from './registry.ts';
 import { splitCall } from './split-call.ts';
 import { startScreen } from './start-screen.ts';
 
-/** The shell's own variables for folders. Elsewhere, `PWD=` may come before a password. */
-const workingFolders = new Set(['PWD', 'OLDPWD']);
-
 /** Runs a command line. Failures are answers too, and no part of a secret is in any of them. */
 export async function answer(
   argv: readonly string[],
@@ -27,12 +24,7 @@ export async function answer(
   onCommand: (command: Command) => void,
 ): Promise<Answer> {
   rememberSecretsIn(argv.join(' '));
-  rememberSecretsIn(
-    Object.entries(world.environment)
-      .filter(([name]) => !workingFolders.has(name))
-      .map(([name, value]) => `${name}=${value}`)
-      .join('\n'),
-  );
+  rememberSecretsOf(world.environment);
   const {
     stdout,
     stderr = '',

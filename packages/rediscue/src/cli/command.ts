@@ -1,4 +1,5 @@
 import type { QuestionOptions } from '../common/consent.ts';
+import type { Context } from '../common/context.ts';
 import type { LostReplica } from '../diagnose/probes/lost-replica.ts';
 import type { HeldServers } from '../run/server.ts';
 import type { Answer } from '../watch/agent/session-messages.ts';
@@ -63,10 +64,7 @@ export interface Call<O extends Options = Options> {
 }
 
 /** The world as a command may see it. Commands return text; only the entry writes it. */
-export interface World {
-  environment: Readonly<Record<string, string | undefined>>;
-  folder: string;
-  signal: AbortSignal;
+export interface World extends Context {
   /** What is piped into the program; null at a terminal. Absent where another program runs the command. */
   stdin?(): AsyncIterable<Buffer> | null;
   stdout: Terminal;
@@ -84,20 +82,12 @@ export interface World {
   ask(question: string, options?: QuestionOptions): Promise<boolean | null>;
   /** Asks for a secret, and shows nothing of it; null if there is no terminal. */
   askSecret(question: string): Promise<string | null>;
-  /** What takes back, at once, what must not stay when the person interrupts; until it is disposed of. */
-  onInterrupt(undo: () => void): Disposable;
   /** Until it is disposed of, Ctrl-C and other requests to end go to `handler` alone, and `signal` doesn't abort. */
   catchInterrupts?(handler: (signal: string) => void): Disposable;
   /** Writes the output of another program now, as it is. */
   passOn?(stream: 'stdout' | 'stderr', text: string): void;
-  /** Nothing may be written: not even a test key, and no earlier run is undone because its time is over. */
-  isReadOnly?: true;
-  /** `--budget`: how long it may take to find and check servers. */
-  budgetMs?: number;
   /** Connections that a plan keeps open for its run. */
   held?: HeldServers;
-  /** No person has started this command: the agent or an assistant has. */
-  isUnattended?: true;
   /** What the agent remembers and `diagnose` can't see: replicas that their primary no longer names. */
   lostReplicas?: readonly LostReplica[];
   /** Runs another command for a program. Absent in a process that has one purpose. */

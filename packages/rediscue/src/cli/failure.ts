@@ -1,5 +1,6 @@
 import { styleText } from 'node:util';
 import { errors, isRediscueError, type RediscueError } from '../common/errors.ts';
+import { jsonText } from '../common/json-text.ts';
 import { isUnusableFile, reason } from '../common/system-error.ts';
 import type { ErrorDocument, Report } from '../diagnose/report/contract.ts';
 import type { Terminal } from './command.ts';
@@ -17,7 +18,7 @@ export function asFailure(thrown: unknown): RediscueError {
 /** One JSON document, as docs/reference/error.schema.json has it; with what was found all the same. */
 export function failureJson({ code, message, hint, exit }: RediscueError, report?: Report): string {
   const document: ErrorDocument = { schema: 1, error: { code, message, hint, exit }, ...(report && { report }) };
-  return `${JSON.stringify(document, null, 2)}\n`;
+  return jsonText(document);
 }
 
 /** For people: what is wrong, its code, and what would be right. */

@@ -5,7 +5,6 @@ import { countingCommands } from '../redis/sent-commands.ts';
 import '../common/older-node.ts';
 import { forgetSecrets } from '../common/secrets/known-secrets.ts';
 import { shareProcess } from '../common/shared-process.ts';
-import { loadConfig } from '../config/load.ts';
 import type { Question, Request, Result, Surroundings } from '../watch/agent/session-messages.ts';
 import { answerUnattended } from './answer-unattended.ts';
 import { failed, readProject } from './read-project.ts';
@@ -24,17 +23,11 @@ async function reply(question: Question): Promise<Result> {
       );
       return { answer, sent };
     }
-    if ('wants' in question && question.wants === 'runbooks') return { runbooks: await runbooksIn(question.folder) };
     return await readProject(question);
   } finally {
     // The folder can be removed.
     process.chdir('/');
   }
-}
-
-async function runbooksIn(folder: string) {
-  const { runbooksDocument, runbooksOf, withFileFix } = await import('./run/index.ts');
-  return runbooksDocument(withFileFix(runbooksOf(await loadConfig(folder))));
 }
 
 /** Programs that a command starts, and Node.js itself, read their surroundings from the process. */

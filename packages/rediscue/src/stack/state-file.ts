@@ -1,5 +1,6 @@
 import { closeSync, openSync, readFileSync, renameSync, rmSync, statSync, writeFileSync, writeSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { jsonText } from '../common/json-text.ts';
 import { unusable } from './files/unusable.ts';
 import { keepOwner } from './owner.ts';
 
@@ -10,7 +11,7 @@ const isFull = ({ code }: NodeJS.ErrnoException): boolean => code === 'ENOSPC' |
  * `stack/unreadable`.
  */
 export function writeState(file: string, state: unknown): void {
-  const text = `${JSON.stringify(state, null, 2)}\n`;
+  const text = jsonText(state);
   const draft = join(dirname(file), `.${basename(file)}.${process.pid}`);
   try {
     writeFileSync(draft, text, { mode: 0o600 });

@@ -1,3 +1,4 @@
+import { jsonText } from '../common/json-text.ts';
 import type { Report } from '../diagnose/report/contract.ts';
 import type { RenderOptions } from '../diagnose/report/options.ts';
 import type { VerifyReport } from './contract.ts';
@@ -11,7 +12,7 @@ type Render = (report: VerifyReport, diagnosis: Report, options: RenderOptions) 
 
 export const formats = {
   text: renderText,
-  json: (report) => `${JSON.stringify(report, null, 2)}\n`,
+  json: (report) => jsonText(report),
   markdown: renderMarkdown,
   junit: renderJunit,
 } as const satisfies Record<string, Render>;

@@ -1,3 +1,4 @@
+import { jsonText } from '../../common/json-text.ts';
 import { milliseconds, plural } from '../../common/text/layout.ts';
 import type { DisturbanceDocument } from '../../verify/drills/contract.ts';
 import type { Measured } from '../../verify/drills/stack/measure.ts';
@@ -100,7 +101,7 @@ export function disturbanceResult(
   ];
   const text = sentences([...failures, ...lines, ''].join('\n'), world.stdout);
   return {
-    outcome: { status: failures.length === 0 ? 0 : 1, stdout: json ? `${JSON.stringify(document, null, 2)}\n` : text },
+    outcome: { status: failures.length === 0 ? 0 : 1, stdout: json ? jsonText(document) : text },
     found,
   };
 }

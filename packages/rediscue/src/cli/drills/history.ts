@@ -1,4 +1,5 @@
 import { duration } from '../../common/duration.ts';
+import { jsonText } from '../../common/json-text.ts';
 import { age, clean, milliseconds, plural, wrap } from '../../common/text/layout.ts';
 import type { DrillEntry, DrillHistory, Trend } from '../../verify/drills/contract.ts';
 import { readHistory, trendsOf } from '../../verify/drills/history.ts';
@@ -16,7 +17,7 @@ export async function runDrillHistory(
 ): Promise<Outcome> {
   const drills = readHistory(world.folder);
   const document: DrillHistory = { schema: 1, drills, trends: trendsOf(drills) };
-  return { status: 0, stdout: json ? `${JSON.stringify(document, null, 2)}\n` : historyText(document, world.stdout) };
+  return { status: 0, stdout: json ? jsonText(document) : historyText(document, world.stdout) };
 }
 
 function historyText({ drills, trends }: DrillHistory, { width }: Terminal): string {

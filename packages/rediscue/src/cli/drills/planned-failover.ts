@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { jsonText } from '../../common/json-text.ts';
 import { findSources } from '../../data/backup/sources/find.ts';
 import { configuredName } from '../../facts/source-name.ts';
 import type { Target } from '../../redis/target/index.ts';
@@ -73,7 +74,7 @@ export const nameOf = (target: Target): string => configuredName(target.fact) ??
 
 export const answer = (json: boolean, document: object, text: string): Outcome => ({
   status: 0,
-  stdout: json ? `${JSON.stringify({ schema: 1, ...document }, null, 2)}\n` : text,
+  stdout: json ? jsonText({ schema: 1, ...document }) : text,
 });
 
 /** What clients saw is the reason. */

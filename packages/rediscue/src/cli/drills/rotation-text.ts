@@ -1,3 +1,4 @@
+import { jsonText } from '../../common/json-text.ts';
 import { milliseconds, plural } from '../../common/text/layout.ts';
 import { together, usersText } from '../../run/rotation/words.ts';
 import type { RotationDrillDocument } from '../../verify/drills/contract.ts';
@@ -39,7 +40,7 @@ export function rotationResult(
   const document: RotationDrillDocument = { ...measured, summary, isInTime };
   const text = sentences([...failures, ...lines, ''].join('\n'), world.stdout);
   return {
-    outcome: { status: failures.length === 0 ? 0 : 1, stdout: json ? `${JSON.stringify(document, null, 2)}\n` : text },
+    outcome: { status: failures.length === 0 ? 0 : 1, stdout: json ? jsonText(document) : text },
     found: { summary, recoveryMs: longest, lostWrites: failedWrites },
   };
 }

@@ -1,3 +1,4 @@
+import { jsonText } from '../../common/json-text.ts';
 import { plural } from '../../common/plural.ts';
 import { describe } from '../../run/bind.ts';
 import type { RunDocument } from '../../run/contract.ts';
@@ -5,7 +6,7 @@ import { stepOf } from '../../run/document.ts';
 import type { Description } from '../../run/operation.ts';
 import type { Plan, Runbook } from '../../run/runbook.ts';
 
-export const printed = (document: object): string => `${JSON.stringify(document, null, 2)}\n`;
+export const printed = (document: object): string => jsonText(document);
 
 /** A plan that was not begun. `saved`: its ID. */
 export function planDocument(

@@ -1,3 +1,4 @@
+import { jsonText } from '../../common/json-text.ts';
 import { clean } from '../../common/text/layout.ts';
 import type { Target } from '../../redis/target/index.ts';
 import { type Verdict, watchChange } from '../../run/guard/after.ts';
@@ -14,7 +15,7 @@ export function withVerdict(outcome: Outcome, { harms, notes, afterRestart = [] 
   const status = outcome.status === 0 && harms.length > 0 ? 1 : outcome.status;
   const stdout =
     isJson && afterRestart.length > 0
-      ? `${JSON.stringify({ ...JSON.parse(outcome.stdout), afterRestart }, null, 2)}\n`
+      ? jsonText({ ...JSON.parse(outcome.stdout), afterRestart })
       : outcome.stdout + linesOf(afterRestart);
   const stderr = (outcome.stderr ?? '') + linesOf(warnings);
   return { ...outcome, status, stdout, ...(stderr !== '' && { stderr }) };

@@ -1,6 +1,4 @@
 // What runbooks need, in one part of the published program: each of their commands needs most of it.
-export { runbooksOf } from '../../run/all.ts';
-export { withFileFix } from '../../run/file-fix.ts';
 export { runAclApply } from './acl/apply.ts';
 export { runAclDrift } from './acl/drift.ts';
 export { runAclPlan } from './acl/plan.ts';
@@ -10,7 +8,6 @@ export { runConfirm } from './confirm/confirm.ts';
 export { guardRun } from './confirm/guard-run.ts';
 export { runHistory, runResume, runStop, runUndo } from './continue.ts';
 export { runLint } from './lint.ts';
-export { runbooksDocument } from './list.ts';
 export { runRehearse } from './rehearse.ts';
 export { runRotate } from './rotate.ts';
 export { runRun } from './run.ts';

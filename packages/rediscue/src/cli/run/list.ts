@@ -2,6 +2,7 @@ import { isRediscueError } from '../../common/errors.ts';
 import { clean, wrap } from '../../common/text/layout.ts';
 import { isSentinel } from '../../diagnose/causes/live/reach.ts';
 import type { TargetView } from '../../diagnose/causes/view.ts';
+import { runbooksDocument } from '../../run/commands/list.ts';
 import type { RunbooksDocument } from '../../run/contract.ts';
 import { type Listed, withFileFix } from '../../run/file-fix.ts';
 import type { Runbook } from '../../run/runbook.ts';
@@ -70,30 +71,3 @@ const targetsIn = ({ targets }: { targets: readonly TargetView[] }): RunbooksDoc
     name,
     servers: endpoints.filter((at) => !isSentinel(at)).map(({ subject }) => subject),
   }));
-
-export const runbooksDocument = (
-  runbooks: readonly Listed[],
-  fitting: readonly Listed[] = [],
-  about: Pick<RunbooksDocument, 'problems' | 'targets'> = { problems: [], targets: [] },
-): RunbooksDocument => ({
-  schema: 1,
-  ...about,
-  runbooks: [...fitting.filter((each) => !runbooks.includes(each)), ...runbooks].map((runbook) => ({
-    name: runbook.name,
-    what: runbook.what,
-    isFitting: fitting.includes(runbook),
-    causes: [...runbook.fits],
-    minutes: runbook.minutes,
-    owner: runbook.owner,
-    reviewed: runbook.reviewed,
-    parameters: Object.entries(runbook.parameters).map(
-      ([name, { what, example, isRequired = false, isServer = false }]) => ({
-        name,
-        what,
-        example,
-        isRequired,
-        isServer,
-      }),
-    ),
-  })),
-});

@@ -1,4 +1,5 @@
 import { errors } from '../../common/errors.ts';
+import { jsonText } from '../../common/json-text.ts';
 import { similarWords } from '../../common/nearest-word.ts';
 import { printable } from '../../common/printable.ts';
 import { quoted } from '../../common/quoted.ts';
@@ -41,7 +42,7 @@ export async function runConnect(
       environment: access.environment,
       ways: chosen.map(({ name, title, install, code }) => ({ name, title, install, code: code(access) })),
     };
-    return { status: 0, stdout: `${JSON.stringify(document, null, 2)}\n` };
+    return { status: 0, stdout: jsonText(document) };
   }
   const head = `Your connection settings are in ${access.environment}. Load them first, so the code below can use them:`;
   return {

@@ -1,4 +1,5 @@
 import { hasConsent } from '../../common/consent.ts';
+import { jsonText } from '../../common/json-text.ts';
 import { plural } from '../../common/plural.ts';
 import { forgetStack } from '../../run/forget.ts';
 import { again } from '../../stack/again.ts';
@@ -22,7 +23,12 @@ export async function runDown({ options }: Call<typeof downOptions>, world: Worl
   const end = (outcome: 'planned' | 'declined' | 'stopped' | 'deleted', text: string): Outcome => ({
     status: 0,
     stdout: options.json
-      ? `${JSON.stringify({ schema: 1, outcome, folder: opened.folder, stopped: outcome === 'stopped' || outcome === 'deleted' ? before : [] }, null, 2)}\n`
+      ? jsonText({
+          schema: 1,
+          outcome,
+          folder: opened.folder,
+          stopped: outcome === 'stopped' || outcome === 'deleted' ? before : [],
+        })
       : `${sentences(text, world.stdout)}\n`,
   });
   const keys = deletes ? lastKeyCount(layout(opened.folder)) : null;

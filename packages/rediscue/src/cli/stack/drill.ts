@@ -1,5 +1,6 @@
 import { addressText } from '../../common/address.ts';
 import { hasConsent } from '../../common/consent.ts';
+import { jsonText } from '../../common/json-text.ts';
 import { printable } from '../../common/printable.ts';
 import { milliseconds } from '../../common/text/layout.ts';
 import { Disproved } from '../../stack/acceptance/disproved.ts';
@@ -50,7 +51,7 @@ export async function runFailoverDrill(
   const planned =
     `The primary ${lead.name} (${addressText(lead)}) will be ${happens[fault]}, while test clients write to every ` +
     `node.\n${losses}`;
-  const json = (document: object) => `${JSON.stringify({ schema: 1, ...document }, null, 2)}\n`;
+  const json = (document: object) => jsonText({ schema: 1, ...document });
   if (options['dry-run'])
     return {
       status: 0,

@@ -2,6 +2,7 @@ import { type Address, addressText } from '../../common/address.ts';
 import { hasConsent } from '../../common/consent.ts';
 import { signalWithin } from '../../common/deadline.ts';
 import { isRediscueError } from '../../common/errors.ts';
+import { jsonText } from '../../common/json-text.ts';
 import { printable } from '../../common/printable.ts';
 import { parseTarget } from '../../redis/target/index.ts';
 import type { Verdict } from '../../run/guard/after.ts';
@@ -43,7 +44,7 @@ export async function runFailover(
   const planned =
     `${heirs.join(' or ')} becomes the primary, and ${from} becomes a replica.\nWrites pause briefly, and none are ` +
     "lost. If the replica can't catch up, nothing changes.";
-  const json = (document: object) => `${JSON.stringify({ schema: 1, ...document }, null, 2)}\n`;
+  const json = (document: object) => jsonText({ schema: 1, ...document });
   if (options['dry-run'])
     return {
       status: 0,

@@ -83,6 +83,15 @@ const beginning = (text: string, at: number): number =>
 /** The same for whatever is in a text where a password belongs, however torn it is. */
 export const rememberSecretsIn = (text: string): void => void known.texts.push(text);
 
+/** The shell's own variables for folders. Elsewhere, `PWD=` may come before a password. */
+const workingFolders = new Set(['PWD', 'OLDPWD']);
+
+/** The same for the variables of a process. */
+export function rememberSecretsOf(environment: Readonly<Record<string, string | undefined>>): void {
+  const variables = Object.entries(environment).filter(([name]) => !workingFolders.has(name));
+  rememberSecretsIn(variables.map(([name, value]) => `${name}=${value}`).join('\n'));
+}
+
 /** Those of one command mean nothing to the next one of the same process. */
 export function forgetSecrets(): void {
   forgetPasswords();

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { jsonText } from '../../common/json-text.ts';
 import { type ContentTransform, encryptedEnding } from '../backup/encryption/index.ts';
 import type { ReadableStore } from '../backup/shard-content.ts';
 import type { BackupStore } from '../backup/stores/index.ts';
@@ -25,9 +26,7 @@ export async function storeRenamed(
   renamed: RenamedCommands,
   signal: AbortSignal,
 ): Promise<void> {
-  const text = Buffer.from(
-    `${JSON.stringify({ schema: 1, target, commands: Object.fromEntries(renamed) }, null, 2)}\n`,
-  );
+  const text = Buffer.from(jsonText({ schema: 1, target, commands: Object.fromEntries(renamed) }));
   const bytes = encrypt === null ? text : await whole(encrypt(once(text)));
   const ending = encrypt === null ? '' : encryptedEnding;
   await store.put(`${folder}${id}-${digestOf(bytes)}.json${ending}`, once(bytes), { signal });

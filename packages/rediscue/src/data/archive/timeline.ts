@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { z } from 'zod';
+import { jsonText } from '../../common/json-text.ts';
 import type { Position } from '../../redis/replication/index.ts';
 import { textContent } from '../backup/objects.ts';
 import type { BackupStore } from '../backup/stores/index.ts';
@@ -50,7 +51,7 @@ export async function beginTimeline(
   const id = `${sortedAt.toISOString().replace(/[-:.]/g, '')}_${randomBytes(3).toString('hex')}`;
   const timeline: Timeline = { schema: 1, id, replicationId, offset, startedAt, ...about };
   if (jump !== null) timeline.clockWas = new Date(jump.from).toISOString();
-  const text = `${JSON.stringify(timeline, null, 2)}\n`;
+  const text = jsonText(timeline);
   await store.put(`${folder}${id}-${digestOf(Buffer.from(text))}.json`, textContent(text), { signal, ifAbsent: true });
   return timeline;
 }

@@ -1,7 +1,9 @@
 // `diagnose` only knows the store of rediscue.yaml. So a project notes each other store in which damage was found.
+
 import { existsSync, readFileSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { jsonText } from '../../common/json-text.ts';
 import { writeWhole } from '../../common/whole-file.ts';
 import { damagedIn } from './condition.ts';
 import type { BackupStore } from './stores/index.ts';
@@ -31,7 +33,7 @@ export async function noteDamage(store: BackupStore, project: string, signal: Ab
     const ignored = join(dirname(file), '.gitignore');
     if (!existsSync(ignored)) await writeFile(ignored, '*\n');
     const stores = isDamaged ? [...noted, store.address] : noted.filter((each) => each !== store.address);
-    await writeWhole(file, `${JSON.stringify(stores, null, 2)}\n`);
+    await writeWhole(file, jsonText(stores));
   } catch {
     // The store itself has the mark, and `backup list` shows it.
   }

@@ -1,5 +1,6 @@
 import { signalWithin } from '../../common/deadline.ts';
 import { dayMs } from '../../common/duration.ts';
+import { jsonText } from '../../common/json-text.ts';
 import { manifestOf, timeOf } from './identity.ts';
 import type { BackupStore } from './stores/index.ts';
 
@@ -10,8 +11,7 @@ export async function* textContent(text: string | Buffer): AsyncGenerator<Buffer
   yield Buffer.from(text as string);
 }
 
-export const jsonContent = (value: object): AsyncGenerator<Buffer> =>
-  textContent(`${JSON.stringify(value, null, 2)}\n`);
+export const jsonContent = (value: object): AsyncGenerator<Buffer> => textContent(jsonText(value));
 
 /**
  * Takes away what a failed work had put below a folder, also when that was interrupted. What stays is no backup, and is

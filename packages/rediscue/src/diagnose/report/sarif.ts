@@ -1,4 +1,5 @@
 import { isAbsolute, join } from 'node:path/posix';
+import { jsonText } from '../../common/json-text.ts';
 import type { FilePlace } from '../../facts/index.ts';
 import { byHand, needed } from './by-hand.ts';
 import type { Finding, Report, Severity } from './contract.ts';
@@ -47,7 +48,7 @@ export const renderSarif: Render = (report, { manual, within = '' }) => {
       },
     ],
   };
-  return `${JSON.stringify(log, null, 2)}\n`;
+  return jsonText(log);
 };
 
 function rule(report: Report, code: string, entry: ManualEntry | null): object {

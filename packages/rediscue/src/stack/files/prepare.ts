@@ -1,6 +1,7 @@
 import { chmod, mkdir, readdir, readFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { ignoresAll } from '../../common/ignores-all.ts';
+import { jsonText } from '../../common/json-text.ts';
 import { writeWhole } from '../../common/whole-file.ts';
 import { certificatesFor } from '../certificates/index.ts';
 import type { Change } from '../contract.ts';
@@ -53,7 +54,7 @@ export async function prepare(
   };
   // The folder is inside a project, and holds secrets and data.
   await revise(null, files.gitignore, (existing) => ({ text: existing ?? ignoresAll, edits: [] }));
-  await revise(null, files.secrets, () => ({ text: `${JSON.stringify(secrets, null, 2)}\n`, edits: [] }));
+  await revise(null, files.secrets, () => ({ text: jsonText(secrets), edits: [] }));
   if (stack.tls) {
     const { authority, server } = await certificatesFor(files, stack);
     const texts = [
@@ -83,7 +84,7 @@ export async function prepare(
   }
   // Written last: when it exists, all other files do.
   await revise(null, files.stack, (existing) => ({
-    text: `${JSON.stringify(stack, null, 2)}\n`,
+    text: jsonText(stack),
     edits: ofProgram(existing, stack),
   }));
   return toChanges(edits, stack, signal);

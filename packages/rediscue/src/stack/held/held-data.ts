@@ -1,5 +1,6 @@
 import { stat } from 'node:fs/promises';
 import { isDeepStrictEqual } from 'node:util';
+import { jsonText } from '../../common/json-text.ts';
 import { writeWhole } from '../../common/whole-file.ts';
 import type { Layout } from '../layout.ts';
 import { keepOwner } from '../owner.ts';
@@ -177,7 +178,7 @@ export class HeldData {
     this.#savedAt = performance.now();
     const saved: Saved = { servers: Object.fromEntries(this.#servers), losses: [...this.#losses] };
     // On a full disk the last version stays, and the next change is saved again.
-    this.#saving = writeWhole(this.#layout.held, `${JSON.stringify(saved, null, 2)}\n`)
+    this.#saving = writeWhole(this.#layout.held, jsonText(saved))
       .then(() => keepOwner(this.#layout.held))
       .catch(() => {
         this.#isSaved = false;

@@ -3,7 +3,6 @@ import type { Settings } from '../../config/schema/index.ts';
 import type { LostReplica } from '../../diagnose/probes/lost-replica.ts';
 import type { SentCommands } from '../../redis/sent-commands.ts';
 import type { ReachedTarget } from '../../redis/target/index.ts';
-import type { RunbooksDocument } from '../../run/contract.ts';
 
 // What the agent and the process that runs commands for it (`cli/session.ts`) say to each other.
 
@@ -36,10 +35,10 @@ interface CommandQuestion extends Surroundings {
   lostReplicas?: readonly LostReplica[];
 }
 
-/** A command, the question which servers `diagnose` would check, or what rediscue.yaml says and adds. */
+/** A command, the question which servers `diagnose` would check, or what rediscue.yaml says. */
 export type Question =
   | CommandQuestion
-  | (Surroundings & ({ targets: readonly string[] } | { wants: 'settings' | 'runbooks' }));
+  | (Surroundings & ({ targets: readonly string[] } | { wants: 'settings' }));
 export type Request = Question & { id: number };
 
 export interface Failure {
@@ -53,7 +52,6 @@ export type Result =
   | { answer: Answer; sent?: SentCommands }
   | { targets: ProjectTarget[] }
   | { settings: Settings }
-  | { runbooks: RunbooksDocument }
   | Failure;
 
 /** `passwords`: all that were read for this result. The agent masks what it stores with them. */

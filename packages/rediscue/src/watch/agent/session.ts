@@ -25,9 +25,6 @@ const frugal = [
   ...['--no-opt', '--no-maglev', '--no-sparkplug'],
 ];
 
-/** What answers it is many times as large as what a diagnosis needs, and would stay in memory. */
-const isLarge = (question: Question): boolean => 'wants' in question && question.wants === 'runbooks';
-
 interface Waiting {
   /** The process that was asked. One that was closed before it may still be exiting. */
   child: ChildProcess;
@@ -71,10 +68,7 @@ export class Session {
     });
     late?.clear();
     this.#waiting.delete(id);
-    if (this.#waiting.size === 0) {
-      if (isLarge(question)) this.close();
-      else this.#idle = setTimeout(() => this.close(), this.#options.idleMs).unref();
-    }
+    if (this.#waiting.size === 0) this.#idle = setTimeout(() => this.close(), this.#options.idleMs).unref();
     return reply;
   }
 

@@ -11,7 +11,6 @@ test.each([
   const runs = new ProjectRuns({
     folder: tmpdir(),
     environment: {},
-    session: { ask: async () => null },
     report: () => null,
     planned: () => [],
   });

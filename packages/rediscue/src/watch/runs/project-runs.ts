@@ -8,7 +8,7 @@ import { presentRun } from '../../run/document.ts';
 import { runErrors } from '../../run/errors.ts';
 import { askToStop, readRun, readRuns, runsOf } from '../../run/records.ts';
 import type { Planned } from '../agent/plan.ts';
-import type { Session } from '../agent/session.ts';
+import { callInProcess, documentOrThrow } from '../calls/call.ts';
 import { watchErrors } from '../errors.ts';
 import { runProgram } from '../schedule/program.ts';
 import { fittingFirst, targetsOf } from './fitting.ts';
@@ -17,7 +17,6 @@ import { type Lasting, startLasting } from './lasting.ts';
 interface Options {
   folder: string;
   environment: Record<string, string>;
-  session: Pick<Session, 'ask'>;
   /** What is wrong now. */
   report: () => Report | null;
   /** The servers that are watched. */
@@ -54,11 +53,11 @@ export class ProjectRuns {
 
   /** Those for the present problems first. */
   async runbooks(): Promise<RunbooksDocument> {
-    const { folder, environment, session, report, planned } = this.#options;
+    const { folder, environment, report, planned } = this.#options;
     if (this.#listed === null || performance.now() - this.#listed.at > listedForMs) {
-      const reply = await session.ask({ folder, environment, wants: 'runbooks' }, listMs);
-      if (reply === null || !('runbooks' in reply)) throw watchErrors.noAnswer({});
-      this.#listed = { at: performance.now(), document: reply.runbooks };
+      const { signal } = new AbortController();
+      const reply = await callInProcess('runbooks', {}, { folder, environment, timeoutMs: listMs, signal, isUrgent: true });
+      this.#listed = { at: performance.now(), document: documentOrThrow(reply) };
     }
     return { ...fittingFirst(this.#listed.document, report()), targets: targetsOf(planned()) };
   }

@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { errors } from '../../../common/errors.ts';
+import { jsonText } from '../../../common/json-text.ts';
 import { hideSecrets } from '../../../common/secrets/known-secrets.ts';
 import { isSystemError, reason } from '../../../common/system-error.ts';
 import { decodeText } from '../../../common/text-file.ts';
@@ -13,7 +14,7 @@ export type Baseline = (findings: readonly Finding[]) => ReadonlySet<string>;
 /** Writes the keys of all findings, in an order that does not change from run to run. */
 export async function writeBaseline(file: string, report: Report): Promise<void> {
   const findings = report.findings.map(({ key }) => key).toSorted();
-  await writePrivately(file, `${JSON.stringify({ schema: 2, findings }, null, 2)}\n`);
+  await writePrivately(file, jsonText({ schema: 2, findings }));
 }
 
 /** Throws `audit/bad-baseline` for a file that is none. */

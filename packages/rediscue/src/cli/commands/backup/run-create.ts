@@ -1,5 +1,6 @@
 import { bytes, parseBytes } from '../../../common/bytes.ts';
 import { errors } from '../../../common/errors.ts';
+import { jsonText } from '../../../common/json-text.ts';
 import { printable } from '../../../common/printable.ts';
 import { quoted } from '../../../common/quoted.ts';
 import { milliseconds, plural } from '../../../common/text/layout.ts';
@@ -62,7 +63,7 @@ export async function runCreate(
   if (options.json)
     return {
       status: 0,
-      stdout: `${JSON.stringify({ ...documentOf(manifest), fullerBackup: fullerDocument(fuller) }, null, 2)}\n`,
+      stdout: jsonText({ ...documentOf(manifest), fullerBackup: fullerDocument(fuller) }),
     };
   const { keys, stored } = total(manifest);
   const from = manifest.shards.map((shard) => `${shard.source.role} ${shard.source.server}`).join(', ');

@@ -1,6 +1,7 @@
 import { minuteMs, parseDuration } from '../../../common/duration.ts';
 import { errors } from '../../../common/errors.ts';
 import { isInFuture } from '../../../common/is-in-future.ts';
+import { jsonText } from '../../../common/json-text.ts';
 import { plural } from '../../../common/plural.ts';
 import { printable } from '../../../common/printable.ts';
 import { age, milliseconds } from '../../../common/text/layout.ts';
@@ -89,7 +90,7 @@ export async function runDrill(
         fullerBackup: fullerDocument(fuller),
         ...skippedDocument(backup),
       };
-      return { outcome: { status, stdout: `${JSON.stringify(document, null, 2)}\n` }, found };
+      return { outcome: { status, stdout: jsonText(document) }, found };
     }
     const stdout = [
       `Restored backup ${drill.backup} of ${drill.target}. ${matchText(drill)}`,

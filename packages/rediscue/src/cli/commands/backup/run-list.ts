@@ -1,4 +1,5 @@
 import { bytes } from '../../../common/bytes.ts';
+import { jsonText } from '../../../common/json-text.ts';
 import { numberText } from '../../../common/number-text.ts';
 import { plural } from '../../../common/text/layout.ts';
 import { findBackup, listBackups } from '../../../data/backup/catalogue.ts';
@@ -25,7 +26,7 @@ export async function runList({ options }: ListCall, world: World): Promise<Outc
   const status = damaged.length === 0 ? 0 : 1;
   if (options.json) {
     const document = await listDocument(store, { backups, damaged }, world.signal);
-    return { status, stdout: `${JSON.stringify(document, null, 2)}\n` };
+    return { status, stdout: jsonText(document) };
   }
   return { status, stdout: listText(store.address, { backups, damaged }, world.stdout, Date.now()) };
 }
@@ -34,8 +35,7 @@ export async function runShow({ arguments: [id = 'latest'], options }: ListCall,
   await refuseFile(id, world);
   const backup = await findBackup(await existingStore(options.store, world), id, world.signal);
   const { manifest, verified } = backup;
-  if (options.json)
-    return { status: 0, stdout: `${JSON.stringify({ ...manifest, verified, ...skippedDocument(backup) }, null, 2)}\n` };
+  if (options.json) return { status: 0, stdout: jsonText({ ...manifest, verified, ...skippedDocument(backup) }) };
   const { keys, stored, source } = total(manifest);
   const lines = [
     `${manifest.id}: ${proof(backup)}`,

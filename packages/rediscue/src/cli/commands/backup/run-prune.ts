@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { bytes } from '../../../common/bytes.ts';
 import { hasConsent } from '../../../common/consent.ts';
 import { errors } from '../../../common/errors.ts';
+import { jsonText } from '../../../common/json-text.ts';
 import { printable } from '../../../common/printable.ts';
 import { quoted } from '../../../common/quoted.ts';
 import { plural } from '../../../common/text/layout.ts';
@@ -63,7 +64,15 @@ export async function runPrune({ options }: Call<typeof pruneOptions>, world: Wo
     );
     return {
       status,
-      stdout: `${JSON.stringify({ schema: 1, store: store.address, isDone, removed: going, kept, damaged: damaged.map(({ id }) => id), bytes: freed }, null, 2)}\n`,
+      stdout: jsonText({
+        schema: 1,
+        store: store.address,
+        isDone,
+        removed: going,
+        kept,
+        damaged: damaged.map(({ id }) => id),
+        bytes: freed,
+      }),
     };
   }
   let end = 'Nothing was deleted.';

@@ -1,3 +1,4 @@
+import { jsonText } from '../../../common/json-text.ts';
 import { milliseconds, plural } from '../../../common/text/layout.ts';
 import { verifyWithAnyProgram } from '../../../data/backup/any-program.ts';
 import { findBackup } from '../../../data/backup/catalogue.ts';
@@ -48,7 +49,7 @@ export async function runVerify(
       ...skippedDocument(backup),
       ...(strayKeys && { strayKeys }),
     };
-    return { status: 0, stdout: `${JSON.stringify(document, null, 2)}\n` };
+    return { status: 0, stdout: jsonText(document) };
   }
   const proof =
     `Restored ${plural(verified.keys, 'key')} to a temporary server (${verified.server}) in ` +

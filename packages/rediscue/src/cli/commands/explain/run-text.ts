@@ -1,6 +1,7 @@
 import { createReadStream, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { errors } from '../../../common/errors.ts';
+import { jsonText } from '../../../common/json-text.ts';
 import { rememberSecretsIn } from '../../../common/secrets/known-secrets.ts';
 import { isSystemError, reason } from '../../../common/system-error.ts';
 import { checkFor, codesOf, explainErrors } from '../../../diagnose/error-text/index.ts';
@@ -41,7 +42,7 @@ export async function runExplainText(
   const explanation = explainErrors(found);
   return {
     status: explanation.errors.length > 0 ? 0 : 1,
-    stdout: options.json ? json(explanation) : explanationText(explanation, options.verbose, world.stdout),
+    stdout: options.json ? jsonText(explanation) : explanationText(explanation, options.verbose, world.stdout),
   };
 }
 
@@ -84,9 +85,17 @@ async function readLog(name: string, bytes: AsyncIterable<Buffer> | null, world:
   }
 }
 
-const json = (document: object): string => `${JSON.stringify(document, null, 2)}\n`;
-
 function rowJson(row: ErrorRow): string {
   const { id, origin, title, meaning, causes, examples } = row;
-  return json({ schema: 1, id, origin, title, meaning, causes, check: checkFor(row), codes: codesOf(row), examples });
+  return jsonText({
+    schema: 1,
+    id,
+    origin,
+    title,
+    meaning,
+    causes,
+    check: checkFor(row),
+    codes: codesOf(row),
+    examples,
+  });
 }

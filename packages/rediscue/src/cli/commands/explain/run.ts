@@ -1,4 +1,5 @@
 import { errors } from '../../../common/errors.ts';
+import { jsonText } from '../../../common/json-text.ts';
 import { similarWords } from '../../../common/nearest-word.ts';
 import { printable } from '../../../common/printable.ts';
 import { shownOn, wrap } from '../../../common/text/layout.ts';
@@ -22,10 +23,10 @@ export async function runExplain(
   { stdout }: World,
 ): Promise<Outcome> {
   if (options.list)
-    return { status: 0, stdout: options.json ? json({ schema: 1, codes: codes.map(entry) }) : list(stdout) };
+    return { status: 0, stdout: options.json ? jsonText({ schema: 1, codes: codes.map(entry) }) : list(stdout) };
   if (extra !== undefined) throw errors.unexpectedArgument({ text: printable(extra), command: 'explain' });
   if (!Object.hasOwn(catalogue, code)) throw errors.unknownCode({ code: printable(code), nearest: similar(code) });
-  if (options.json) return { status: 0, stdout: json({ schema: 1, ...entry(code as CauseCode) }) };
+  if (options.json) return { status: 0, stdout: jsonText({ schema: 1, ...entry(code as CauseCode) }) };
   const cause = causeOf(code);
   return { status: 0, stdout: cause === undefined ? reserved(code, stdout) : page(cause, options.verbose, stdout) };
 }
@@ -57,8 +58,6 @@ function entry(code: CauseCode): object {
   const { severity, title, meaning, detection, advice, source = null, needs, explains } = cause;
   return { code, severity, title, meaning, detection, advice, source, needs, explains };
 }
-
-const json = (document: object): string => `${JSON.stringify(document, null, 2)}\n`;
 
 function list(terminal: Terminal): string {
   const width = Math.max(...codes.map(({ length }) => length));

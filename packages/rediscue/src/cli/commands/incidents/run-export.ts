@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { errors } from '../../../common/errors.ts';
+import { jsonText } from '../../../common/json-text.ts';
 import { printable } from '../../../common/printable.ts';
 import { hidePasswords } from '../../../common/secrets/known-passwords.ts';
 import { hideSecrets, rememberSecret } from '../../../common/secrets/known-secrets.ts';
@@ -45,7 +46,7 @@ export async function runExport(
   });
   // Where it can't be written, the next export finds the issue by its text.
   await send(home, { type: 'exported', incident: report.incident, exported }).catch(() => undefined);
-  if (options.json) return { status: 0, stdout: `${JSON.stringify({ schema: 1, ...exported, isNew }, null, 2)}\n` };
+  if (options.json) return { status: 0, stdout: jsonText({ schema: 1, ...exported, isNew }) };
   const note = isUnlabelled
     ? `${title} left out the labels, as the token may not set them. An export from another machine would create a second issue.\n`
     : '';

@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import { jsonText } from '../../../common/json-text.ts';
 import { printable } from '../../../common/printable.ts';
 import { clean, shownOn } from '../../../common/text/layout.ts';
 import { loadConfig } from '../../../config/load.ts';
@@ -45,7 +46,7 @@ export async function runProcedure(
   const document = procedureDocument(procedure, settings, { waiters, now: Date.now() });
   return {
     status: 0,
-    stdout: options.json ? `${JSON.stringify(document, null, 2)}\n` : shownOn(world.stdout, textOf(document)),
+    stdout: options.json ? jsonText(document) : shownOn(world.stdout, textOf(document)),
   };
 }
 
@@ -58,7 +59,7 @@ export async function runDeed(id: string, deed: Deed['do'], text: string | null,
   const why = typeof said === 'string' ? said : refusalOf(procedure, said, settings, now);
   if (why !== null || typeof said === 'string') throw incidentErrors.refused({ id, why: why ?? '' });
   await sendSaid(home, { incident: procedure.incident, at: now, said }).catch(notWritable(home));
-  const done = options.json ? `${JSON.stringify({ schema: 1, incident: id, ...said }, null, 2)}\n` : 'Recorded.\n';
+  const done = options.json ? jsonText({ schema: 1, incident: id, ...said }) : 'Recorded.\n';
   return { status: 0, stdout: done } satisfies Outcome;
 }
 

@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { dayMs } from '../../../common/duration.ts';
 import { errors } from '../../../common/errors.ts';
+import { jsonText } from '../../../common/json-text.ts';
 import { printable } from '../../../common/printable.ts';
 import { clean, shownOn } from '../../../common/text/layout.ts';
 import { loadProjectPasswords } from '../../../config/project-passwords.ts';
@@ -53,7 +54,7 @@ export async function exportedBefore(home: string, id: string, to: string): Prom
 
 export async function runReport({ arguments: [id = ''], options }: Call<typeof known>, world: World): Promise<Outcome> {
   const report = await readReport(homeIn(options, world), id);
-  return { status: 0, stdout: options.json ? json(report) : shownOn(world.stdout, report.markdown) };
+  return { status: 0, stdout: options.json ? jsonText(report) : shownOn(world.stdout, report.markdown) };
 }
 
 export async function runNote(
@@ -79,7 +80,8 @@ export async function runNote(
     seconds: ms === null ? null : Math.round(ms / 1_000),
   };
   await send(home, { type: 'event', event }).catch(notWritable(home));
-  if (options.json) return { status: 0, stdout: json({ schema: 1, ...event, at: new Date(event.at).toISOString() }) };
+  if (options.json)
+    return { status: 0, stdout: jsonText({ schema: 1, ...event, at: new Date(event.at).toISOString() }) };
   return { status: 0, stdout: sentences(`Added to the timeline: ${what}\n`, world.stdout) };
 }
 
@@ -96,7 +98,7 @@ export async function runDone(
     await send(home, { ...letter, by: ownName(world), at: Date.now() }).catch(notWritable(home));
   }
   const { followUps } = await readReport(home, id);
-  if (options.json) return { status: 0, stdout: json({ schema: 1, followUps }) };
+  if (options.json) return { status: 0, stdout: jsonText({ schema: 1, followUps }) };
   const lines = followUps.map(({ number: each, what, command, who: name, due, isOverdue, done }) => {
     const until =
       done === null ? `${name === null ? '' : `${clean(name)}, `}until ${due}${isOverdue ? ', overdue' : ''}` : 'done';
@@ -105,5 +107,3 @@ export async function runDone(
   const text = lines.length === 0 ? 'This incident has no follow-ups.' : lines.join('\n');
   return { status: 0, stdout: shownOn(world.stdout, `${text}\n`) };
 }
-
-const json = (content: object): string => `${JSON.stringify(content, null, 2)}\n`;

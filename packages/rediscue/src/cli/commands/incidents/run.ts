@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import { jsonText } from '../../../common/json-text.ts';
 import { printable } from '../../../common/printable.ts';
 import { clean, shownOn } from '../../../common/text/layout.ts';
 import { acknowledge, acknowledged, homeOf } from '../../../watch/agent/home.ts';
@@ -89,4 +90,4 @@ async function read({ options }: Pick<IncidentCall, 'options'>, { folder }: Worl
   }
 }
 
-const json = (content: object): string => `${JSON.stringify({ schema: 1, ...content }, null, 2)}\n`;
+const json = (content: object): string => jsonText({ schema: 1, ...content });

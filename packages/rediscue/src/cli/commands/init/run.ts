@@ -2,6 +2,7 @@ import { lstat, readFile, stat } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
 import { changeFile } from '../../../common/change-file.ts';
 import { errors } from '../../../common/errors.ts';
+import { jsonText } from '../../../common/json-text.ts';
 import { plural } from '../../../common/text/layout.ts';
 import { version } from '../../../common/version.ts';
 import { configName, configNames } from '../../../config/load.ts';
@@ -42,7 +43,7 @@ export async function runInit({ options }: Call<typeof known>, world: World): Pr
       leftOut: found.leftOut,
       content: text,
     };
-    return { status: 0, stdout: `${JSON.stringify(document, null, 2)}\n` };
+    return { status: 0, stdout: jsonText(document) };
   }
   if (options['dry-run']) return { status: 0, stdout: text };
   const what =

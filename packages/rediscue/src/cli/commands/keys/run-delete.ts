@@ -1,4 +1,5 @@
 import { errors } from '../../../common/errors.ts';
+import { jsonText } from '../../../common/json-text.ts';
 import { plural } from '../../../common/plural.ts';
 import { quoted } from '../../../common/quoted.ts';
 import type { Deleted } from '../../../data/keys/index.ts';
@@ -25,7 +26,7 @@ export async function runDelete(
   const name = options['no-keep'] ? null : keptName(options.keep);
   const { target, database, keys, bytes, text: plan } = await matchedBy(pattern, text, world);
   const document = (done: Deleted, kept: string | null, run: string | null) =>
-    `${JSON.stringify({ schema: 1, pattern, target: target.fact.name, database, keys, bytes, ...done, kept, run }, null, 2)}\n`;
+    jsonText({ schema: 1, pattern, target: target.fact.name, database, keys, bytes, ...done, kept, run });
   const question =
     name === null
       ? `Delete ${plural(keys, 'key')} for good? This can't be undone.`

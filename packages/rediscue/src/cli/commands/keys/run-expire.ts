@@ -1,6 +1,7 @@
 import { hasConsent } from '../../../common/consent.ts';
 import { dayMs } from '../../../common/duration.ts';
 import { errors } from '../../../common/errors.ts';
+import { jsonText } from '../../../common/json-text.ts';
 import { plural } from '../../../common/plural.ts';
 import type { Expired } from '../../../data/keys/index.ts';
 import { shortenExpiryStep } from '../../../run/operations/shorten-expiry.ts';
@@ -25,7 +26,7 @@ export async function runExpire(
   const jitter = percent('--jitter', options.jitter, 0);
   const { target, database, keys, bytes, text: plan } = await matchedBy(pattern, text, world);
   const document = (done: Expired, run: string | null) =>
-    `${JSON.stringify({ schema: 1, pattern, target: target.fact.name, database, withinMs, keys, bytes, ...done, run }, null, 2)}\n`;
+    jsonText({ schema: 1, pattern, target: target.fact.name, database, withinMs, keys, bytes, ...done, run });
   const question = `Let ${plural(keys, 'key')} expire within ${options.in}?`;
   const refusal = errors.noConsent({ what: `keys of ${target.fact.name}` });
   const isIdle = keys === 0 || options['dry-run'];

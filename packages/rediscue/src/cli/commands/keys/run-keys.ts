@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import { errors } from '../../../common/errors.ts';
+import { jsonText } from '../../../common/json-text.ts';
 import { printable } from '../../../common/printable.ts';
 import {
   differenceOf,
@@ -47,14 +48,14 @@ export async function runKeys({ arguments: [source, later], options }: KeysCall,
     const shown = options['whole-names'] ? difference : differenceWithoutTokens(difference);
     return {
       status: isWhole(report) && isWhole(laterReport) ? 0 : 1,
-      stdout: options.json ? json(difference) : differenceText(shown, world.stdout, most ?? usualChanges),
+      stdout: options.json ? jsonText(difference) : differenceText(shown, world.stdout, most ?? usualChanges),
     };
   }
   const shown = options['whole-names'] ? report : reportWithoutTokens(report);
   if (options.html !== undefined) await writePrivately(resolve(world.folder, options.html), toFlameGraph(shown));
   return {
     status: isWhole(report) ? 0 : 1,
-    stdout: options.json ? json(report) : textOf(shown, most, world),
+    stdout: options.json ? jsonText(report) : textOf(shown, most, world),
     stderr: options.html === undefined ? '' : `Flame graph: ${options.html}\n`,
   };
 }
@@ -68,8 +69,6 @@ const textOf = (report: KeysReport, most: number | null, { stdout }: World): str
  */
 const isWhole = ({ source, notChecked, missingSlots }: KeysReport): boolean =>
   missingSlots === undefined && (source.kind === 'server' || notChecked.length === 0);
-
-const json = (document: object): string => `${JSON.stringify(document, null, 2)}\n`;
 
 function wishOf(options: KeysCall['options']): Wish {
   const { match, primary: onlyPrimary, 'via-replication': viaReplication } = options;

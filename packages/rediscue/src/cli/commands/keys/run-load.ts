@@ -2,6 +2,7 @@ import { createReadStream, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { hasConsent } from '../../../common/consent.ts';
 import { errors } from '../../../common/errors.ts';
+import { jsonText } from '../../../common/json-text.ts';
 import { plural } from '../../../common/plural.ts';
 import { clean } from '../../../common/text/layout.ts';
 import { assertWritable } from '../../../data/backup/restore/to-server.ts';
@@ -157,4 +158,4 @@ async function* unlessSnapshot(content: AsyncIterable<Buffer>, file: string): As
   }
 }
 
-const json = (what: object): string => `${JSON.stringify({ schema: 1, ...what }, null, 2)}\n`;
+const json = (what: object): string => jsonText({ schema: 1, ...what });

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import { errors } from '../../../common/errors.ts';
+import { jsonText } from '../../../common/json-text.ts';
 import { printable } from '../../../common/printable.ts';
 import { homeOf } from '../../../watch/agent/home.ts';
 import { readStore } from '../../../watch/store/index.ts';
@@ -27,7 +28,7 @@ export async function runSearch(
     });
     const lines = found.toReversed().map(shown);
     const status = lines.length === 0 ? 1 : 0;
-    if (json) return { status, stdout: `${JSON.stringify({ schema: 1, lines }, null, 2)}\n` };
+    if (json) return { status, stdout: jsonText({ schema: 1, lines }) };
     if (lines.length === 0) return { status, stdout: 'No line fits.\n' };
     const width = Math.max(...lines.map(({ source }) => source.length));
     const text = lines.map((line) =>

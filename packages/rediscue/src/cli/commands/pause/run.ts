@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { dayMs, minuteMs } from '../../../common/duration.ts';
 import { errors } from '../../../common/errors.ts';
+import { jsonText } from '../../../common/json-text.ts';
 import { printable } from '../../../common/printable.ts';
 import { isSystemError, reason as reasonOf } from '../../../common/system-error.ts';
 import { clean } from '../../../common/text/layout.ts';
@@ -96,5 +97,5 @@ export const notWritable =
 async function outcome(home: string, isJson: boolean, { stdout }: World, text: string): Promise<Outcome> {
   if (!isJson) return { status: 0, stdout: sentences(text, stdout) };
   const pauses = pausesDocument(await currentPauses(home, Date.now()));
-  return { status: 0, stdout: `${JSON.stringify({ schema: 1, ...pauses }, null, 2)}\n` };
+  return { status: 0, stdout: jsonText({ schema: 1, ...pauses }) };
 }

@@ -1,3 +1,4 @@
+import { jsonText } from '../../../common/json-text.ts';
 import { plural, wrap } from '../../../common/text/layout.ts';
 import type { ConvertedValues, Format, PlannedFile, Rendered } from '../../../stack/render/index.ts';
 import type { Outcome } from '../../command.ts';
@@ -67,6 +68,6 @@ export function asJson(planned: readonly Planned[], written: boolean, from: Conv
   }));
   return {
     status: 0,
-    stdout: `${JSON.stringify({ schema: 1, written, formats, ...(from === null ? {} : { from }) }, null, 2)}\n`,
+    stdout: jsonText({ schema: 1, written, formats, ...(from === null ? {} : { from }) }),
   };
 }

@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { dayMs, minuteMs } from '../../../common/duration.ts';
 import { RediscueError } from '../../../common/errors.ts';
+import { jsonText } from '../../../common/json-text.ts';
 import { printable } from '../../../common/printable.ts';
 import { clean } from '../../../common/text/layout.ts';
 import { instantOf } from '../../../config/schema/instant.ts';
@@ -61,7 +62,7 @@ export async function runEnd({ arguments: [id], options }: Call<typeof endOption
 /** What is silenced now. */
 async function outcome(home: string, isJson: boolean, { stdout }: World): Promise<Outcome> {
   const silences = await readSilences(home, Date.now());
-  if (isJson) return { status: 0, stdout: `${JSON.stringify({ schema: 1, silences }, null, 2)}\n` };
+  if (isJson) return { status: 0, stdout: jsonText({ schema: 1, silences }) };
   const lines = silences.map((silence) => {
     const { id, until, by, reason } = silence;
     const why = reason === undefined ? '' : `: ${clean(reason)}`;

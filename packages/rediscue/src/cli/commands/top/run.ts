@@ -1,3 +1,4 @@
+import { jsonText } from '../../../common/json-text.ts';
 import { top } from '../../../diagnose/top.ts';
 import { oneTarget } from '../../../stack/one-target.ts';
 import type { Call, Outcome, World } from '../../command.ts';
@@ -24,7 +25,7 @@ export async function runTop({ arguments: [text], options }: Call<typeof topOpti
   return {
     status: document.findings.length > 0 ? 1 : withoutFindings,
     stdout: options.json
-      ? `${JSON.stringify({ ...document, lines: sortedLines(document, order) }, null, 2)}\n`
+      ? jsonText({ ...document, lines: sortedLines(document, order) })
       : `${topText(document, { order }, world.stdout).join('\n')}\n`,
   };
 }

@@ -188,7 +188,7 @@ export async function assemble(
     problems: () => [...problems, ...ownProblems(), ...automatic.problems(), ...moreProblems()].map(named),
   });
   const runs = new ProjectRuns({
-    ...{ folder, environment, session, report: () => agent.diagnosis?.report ?? null },
+    ...{ folder, environment, report: () => agent.diagnosis?.report ?? null },
     planned: () => [...agent.members].map(({ planned: each }) => each),
   });
   const reports = new ReportDesk({

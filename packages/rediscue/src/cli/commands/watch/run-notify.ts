@@ -3,6 +3,7 @@ import { mkdir, readFile, realpath, stat } from 'node:fs/promises';
 import { join, posix, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { errors } from '../../../common/errors.ts';
+import { jsonText } from '../../../common/json-text.ts';
 import { printable } from '../../../common/printable.ts';
 import { isSystemError, reason } from '../../../common/system-error.ts';
 import { shownOn } from '../../../common/text/layout.ts';
@@ -47,8 +48,7 @@ export async function runNotify(call: Call<typeof notifyOptions>, world: World):
   const { status, lines, channels } = await testChannels([same ?? channel], world);
   const secretFile = status === 0 && save !== null ? await save() : null;
   const isAdded = status === 0 && save !== null;
-  if (json)
-    return { status, stdout: `${JSON.stringify({ schema: 1, ...channels[0], isAdded, file, secretFile }, null, 2)}\n` };
+  if (json) return { status, stdout: jsonText({ schema: 1, ...channels[0], isAdded, file, secretFile }) };
   if (status !== 0) lines.push('  Nothing was saved.');
   else if (!isAdded) lines.push(`  It is in ${file} already.`);
   else

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import { errors } from '../../../common/errors.ts';
+import { jsonText } from '../../../common/json-text.ts';
 import { printable } from '../../../common/printable.ts';
 import { shownOn } from '../../../common/text/layout.ts';
 import { loadConfig } from '../../../config/load.ts';
@@ -28,7 +29,7 @@ export async function runTestAlert({ options }: Call<typeof testAlertOptions>, w
       right: `The channels are ${all.map(({ name }) => name).join(', ') || 'missing in rediscue.yaml'}.`,
     });
   const { status, lines, channels } = await testChannels(chosen, world);
-  if (options.json) return { status, stdout: `${JSON.stringify({ schema: 1, channels }, null, 2)}\n` };
+  if (options.json) return { status, stdout: jsonText({ schema: 1, channels }) };
   if (chosen.length === 0) return { status, stdout: 'No channel is configured. Add one: rediscue watch notify\n' };
   lines.push(...wakeWarnings(entries).map((warning) => `! ${warning}`));
   lines.push('Check that the messages arrived: some services accept what they never show.');

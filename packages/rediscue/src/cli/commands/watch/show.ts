@@ -1,3 +1,4 @@
+import { jsonText } from '../../../common/json-text.ts';
 import { clean, plural } from '../../../common/text/layout.ts';
 import type { Agent } from '../../../watch/agent/agent.ts';
 import { unclearOf } from '../../../watch/agent/now.ts';
@@ -72,5 +73,13 @@ export function onceDocument(agent: Agent): string {
   const { rootCauses = [], notChecked = [] } = agent.diagnosis?.report ?? {};
   const servers = [...agent.members].map(serverDocument);
   const incidents = agent.open.map(incidentDocument);
-  return `${JSON.stringify({ schema: 1, status: statusOf(agent), ...shardOf(agent), servers, incidents, rootCauses, notChecked }, null, 2)}\n`;
+  return jsonText({
+    schema: 1,
+    status: statusOf(agent),
+    ...shardOf(agent),
+    servers,
+    incidents,
+    rootCauses,
+    notChecked,
+  });
 }

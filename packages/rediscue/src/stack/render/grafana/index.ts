@@ -1,3 +1,4 @@
+import { jsonText } from '../../../common/json-text.ts';
 import { newSecret } from '../../files/secrets.ts';
 import type { Deployment } from '../deployment.ts';
 import type { Format, RenderedFile } from '../format.ts';
@@ -18,14 +19,12 @@ export const grafana: Format = {
   render: (deployment) => ({ files: grafanaFiles(deployment), byHand: [], next: [] }),
 };
 
-const json = (value: unknown): string => `${JSON.stringify(value, null, 2)}\n`;
-
 export const grafanaFiles = ({ applications }: Deployment): RenderedFile[] => [
   { path: 'grafana/provisioning/datasources/datasources.yml', text: datasources },
   { path: 'grafana/provisioning/dashboards/provider.yml', text: provider },
-  { path: 'grafana/dashboards/redis.json', text: json(redisDashboard()) },
+  { path: 'grafana/dashboards/redis.json', text: jsonText(redisDashboard()) },
   ...(applications.length > 0
-    ? [{ path: 'grafana/dashboards/applications.json', text: json(applicationDashboard()) }]
+    ? [{ path: 'grafana/dashboards/applications.json', text: jsonText(applicationDashboard()) }]
     : []),
   { path: `secrets/${grafanaSecret}`, text: newSecret(), secret: true, mounted: true },
 ];

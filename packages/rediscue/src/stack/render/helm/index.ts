@@ -1,3 +1,4 @@
+import { jsonText } from '../../../common/json-text.ts';
 import { agentInClusterByHand } from '../agent/kubernetes.ts';
 import { certificateFiles } from '../certificates.ts';
 import type { Deployment } from '../deployment.ts';
@@ -37,7 +38,7 @@ export const helm: Format = {
           path: 'chart/values.yaml',
           text: valuesText(deployment, usesReleaseName(existing?.('chart/values.yaml') ?? null)),
         },
-        { path: 'chart/values.schema.json', text: `${JSON.stringify(valuesSchema, null, 2)}\n` },
+        { path: 'chart/values.schema.json', text: jsonText(valuesSchema) },
         ...templates(deployment),
         ...serverFiles(deployment).map((file) => ({ ...file, path: `chart/${file.path}` })),
         ...passwordFiles(),

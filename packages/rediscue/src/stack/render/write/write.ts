@@ -1,5 +1,6 @@
 import { chmod, copyFile, mkdir, realpath } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { jsonText } from '../../../common/json-text.ts';
 import { isSystemError, reason } from '../../../common/system-error.ts';
 import { writeWhole } from '../../../common/whole-file.ts';
 import { renderErrors } from '../errors.ts';
@@ -21,8 +22,7 @@ export async function writeFiles(folder: string, planned: readonly PlannedFile[]
     if (!each.secret) record.files[each.path] = digest(each.text);
   }
   const file = join(folder, recordName);
-  if (Object.keys(record.files).length > 0)
-    await orRefuse(file, written, () => writeWhole(file, `${JSON.stringify(record, null, 2)}\n`));
+  if (Object.keys(record.files).length > 0) await orRefuse(file, written, () => writeWhole(file, jsonText(record)));
 }
 
 async function write(path: string, { text, state, executable, secret, mounted }: PlannedFile): Promise<void> {

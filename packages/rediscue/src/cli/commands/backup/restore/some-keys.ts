@@ -1,4 +1,5 @@
 import { errors } from '../../../../common/errors.ts';
+import { jsonText } from '../../../../common/json-text.ts';
 import { plural } from '../../../../common/text/layout.ts';
 import { backupErrors } from '../../../../data/backup/errors.ts';
 import { keysLost, type Loss, lossLines } from '../../../../data/backup/restore/losses.ts';
@@ -112,7 +113,7 @@ export async function runRestoreKeys(
   if (options['dry-run'])
     return {
       status: 0,
-      stdout: options.json ? asJson({ ...document, restored: false }) : `${plan}\nNothing was changed.\n`,
+      stdout: options.json ? jsonText({ ...document, restored: false }) : `${plan}\nNothing was changed.\n`,
     };
   // A full cache evicts for every write anyway.
   const isRoutine =
@@ -153,7 +154,7 @@ export async function runRestoreKeys(
     return withVerdict(
       {
         status,
-        stdout: asJson({ ...document, restored: true, keys, left, losses: restored.losses, keptAs: kept }),
+        stdout: jsonText({ ...document, restored: true, keys, left, losses: restored.losses, keptAs: kept }),
       },
       verdict,
       true,
@@ -171,5 +172,3 @@ export async function runRestoreKeys(
   ];
   return withVerdict({ status, stdout: `${lines.join('\n')}\n` }, verdict);
 }
-
-const asJson = (document: object): string => `${JSON.stringify(document, null, 2)}\n`;

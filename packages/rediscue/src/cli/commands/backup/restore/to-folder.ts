@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { hasConsent } from '../../../../common/consent.ts';
 import { errors } from '../../../../common/errors.ts';
+import { jsonText } from '../../../../common/json-text.ts';
 import type { Manifest } from '../../../../data/backup/manifest.ts';
 import { type DataNames, defaultNames } from '../../../../data/backup/restore/data-folder.ts';
 import { extraContent, type RestoredExtras } from '../../../../data/backup/restore/extras.ts';
@@ -55,7 +56,7 @@ export async function runRestoreToFolder(
   if (options['dry-run'])
     return {
       status: 0,
-      stdout: options.json ? asJson({ ...document, restored: false }) : `${plan}\nNothing was changed.\n`,
+      stdout: options.json ? jsonText({ ...document, restored: false }) : `${plan}\nNothing was changed.\n`,
     };
   if (!(await hasConsent(`${plan}\n\nRestore it now?`, options, errors.noConsent({ what: folder }), world)))
     return { status: 0, stdout: 'Nothing was changed.\n' };
@@ -73,7 +74,7 @@ export async function runRestoreToFolder(
   );
   const { folders: restored, written, left } = data as unknown as RestoredExtras & { folders: RestoredFolder[] };
   if (options.json)
-    return { status: 0, stdout: asJson({ ...document, restored: true, folders: restored, written, left }) };
+    return { status: 0, stdout: jsonText({ ...document, restored: true, folders: restored, written, left }) };
   const lines = [
     `Restored ${title}`,
     ...restored.map(
@@ -100,8 +101,6 @@ export async function runRestoreToFolder(
   ];
   return { status: 0, stdout: `${lines.join('\n')}\n` };
 }
-
-const asJson = (document: object): string => `${JSON.stringify(document, null, 2)}\n`;
 
 /** How the configuration of the server names its files. */
 function namesIn(conf: RedisConf): DataNames {

@@ -1,4 +1,5 @@
 import { errors } from '../../../../common/errors.ts';
+import { jsonText } from '../../../../common/json-text.ts';
 import { plural } from '../../../../common/text/layout.ts';
 import { expiredIn } from '../../../../data/backup/restore/expired-keys.ts';
 import { lossLines } from '../../../../data/backup/restore/losses.ts';
@@ -95,7 +96,7 @@ export async function runRestoreToServer(
     return {
       status: 0,
       stdout: options.json
-        ? asJson({
+        ? jsonText({
             ...document,
             restored: false,
             replacedKeys: present,
@@ -140,7 +141,7 @@ export async function runRestoreToServer(
     return withVerdict(
       {
         status,
-        stdout: asJson({
+        stdout: jsonText({
           ...document,
           restored: true,
           ...counts,
@@ -184,5 +185,3 @@ const refusedLine = ({ server, why }: RefusedWrites): string =>
   (why === 'too-few-replicas'
     ? 'It has fewer replicas than `min-replicas-to-write`. Start them, or set it to 0 for the restore.'
     : "It can't save its data. `rediscue diagnose` says why.");
-
-const asJson = (document: object): string => `${JSON.stringify(document, null, 2)}\n`;

@@ -1,4 +1,5 @@
 import { errors } from '../../../../common/errors.ts';
+import { jsonText } from '../../../../common/json-text.ts';
 import { archiveErrors } from '../../../../data/archive/errors.ts';
 import { latestBeforeJump } from '../../../../data/archive/repeated-times.ts';
 import { archivedSpan, findAccidents } from '../../../../data/archive/restore.ts';
@@ -113,5 +114,5 @@ export async function runTimeline(
     /** Smaller ones that are missing here. */
     left,
   };
-  return { status: 0, stdout: `${JSON.stringify(document, null, 2)}\n` };
+  return { status: 0, stdout: jsonText(document) };
 }
