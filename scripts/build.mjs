@@ -82,7 +82,7 @@ const parts = {
   fix: source('cli/fix/index.ts'),
   pause: source('cli/commands/pause/run.ts'),
   silence: source('cli/commands/silence/run.ts'),
-  app: source('verify/drills/stack/apps/main.ts'),
+  app: source('verify/drills/apps/main.ts'),
   drills: source('cli/drills/index.ts'),
   'drill-rotation': source('cli/drills/rotation.ts'),
   'network-guard': source('verify/drills/network/guard.ts'),

@@ -3,9 +3,9 @@ import { clientHost } from '../common/address.ts';
 import { isLoopback } from '../common/own-machine.ts';
 import { clientPrograms, type LocalProgram, listeningProgram } from '../diagnose/probes/host/client-programs.ts';
 import { isApplication } from '../diagnose/probes/server/own-traces.ts';
+import { CheckFailed } from '../redis/checks/check.ts';
 import { type ClientLine, parseClientList } from '../redis/index.ts';
 import type { Endpoint } from '../redis/target/index.ts';
-import { CheckFailed } from './proof.ts';
 import type { Subject } from './subject.ts';
 import type { UsedRedis } from './used-redis.ts';
 

@@ -1,5 +1,5 @@
 import type { RootCause } from '../diagnose/report/contract.ts';
-import type { Check } from './check.ts';
+import type { VerifyCheck } from './check.ts';
 
 /** Causes that say nothing about whether the app can use Redis: `rediscue audit` and `diagnose` report them. */
 export const unrelated: readonly string[] = ['backup/*', 'delivery/*', 'host/*', 'queue/*', 'security/*'];
@@ -8,14 +8,14 @@ export const unrelated: readonly string[] = ['backup/*', 'delivery/*', 'host/*',
  * The check that a root cause belongs to: the one that names its code, or else the one that names its family. Null for
  * one that no check is about.
  */
-function checkFor(code: string, checks: readonly Check[]): Check | null {
+function checkFor(code: string, checks: readonly VerifyCheck[]): VerifyCheck | null {
   const named = (name: string) => checks.find(({ causes }) => (causes as readonly string[]).includes(name));
   return named(code) ?? named(familyOf(code)) ?? null;
 }
 
 /** Root causes by the check that they belong to, the most harmful first. Warnings make no check fail. */
-export function byCheck(causes: readonly RootCause[], checks: readonly Check[]): Map<Check, RootCause[]> {
-  const found = new Map<Check, RootCause[]>();
+export function byCheck(causes: readonly RootCause[], checks: readonly VerifyCheck[]): Map<VerifyCheck, RootCause[]> {
+  const found = new Map<VerifyCheck, RootCause[]>();
   for (const cause of causes.filter(isSerious)) {
     const check = checkFor(cause.code, checks);
     if (check !== null) found.set(check, [...(found.get(check) ?? []), cause]);

@@ -1,4 +1,4 @@
-import type { Proof } from './proof.ts';
+import type { Proof } from './check.ts';
 import type { Subject } from './subject.ts';
 import type { UsedRedis } from './used-redis.ts';
 

@@ -1,15 +1,15 @@
 import { parseDuration } from '../common/duration.ts';
 import { milliseconds } from '../common/text/layout.ts';
 import type { OwnCheckSettings, VerifySettings } from '../config/schema/index.ts';
-import { type Check, defineCheck } from './check.ts';
+import { CheckFailed } from '../redis/checks/check.ts';
+import { defineCheck, type Proof, type VerifyCheck } from './check.ts';
 import { runOwnCommand } from './own-command.ts';
-import { CheckFailed, type Proof } from './proof.ts';
 import type { Subject } from './subject.ts';
 
 const usualMs = 60_000;
 
 /** Commands of the project that `verify.checks` of rediscue.yaml declares. */
-export const ownChecks = ({ checks = {} }: VerifySettings): Check[] =>
+export const ownChecks = ({ checks = {} }: VerifySettings): VerifyCheck[] =>
   Object.entries(checks).map(([name, settings]) =>
     defineCheck({
       name,

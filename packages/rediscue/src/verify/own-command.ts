@@ -1,7 +1,7 @@
 import { runProgram } from '../common/run-program.ts';
 import { hideSecrets } from '../common/secrets/known-secrets.ts';
 import { milliseconds } from '../common/text/layout.ts';
-import { CheckFailed } from './proof.ts';
+import { CheckFailed } from '../redis/checks/check.ts';
 import type { Subject } from './subject.ts';
 import type { UsedRedis } from './used-redis.ts';
 

@@ -1,6 +1,6 @@
+import { CheckFailed } from '../redis/checks/check.ts';
 import { RedisError } from '../redis/index.ts';
 import type { Endpoint } from '../redis/target/index.ts';
-import { CheckFailed } from './proof.ts';
 import type { Subject } from './subject.ts';
 import type { UsedRedis } from './used-redis.ts';
 

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { RediscueError } from '../common/errors.ts';
 import type { Report, RootCause } from '../diagnose/report/contract.ts';
+import { CheckFailed } from '../redis/checks/check.ts';
 import { ConnectionLost } from '../redis/index.ts';
-import { type Check, defineCheck } from './check.ts';
-import { CheckFailed } from './proof.ts';
+import { defineCheck, type VerifyCheck } from './check.ts';
 import { verify } from './run.ts';
 import type { Subject } from './subject.ts';
 
 const proof = { summary: 'Seen.', servers: [{ address: '127.0.0.1:6379', id: 'a'.repeat(40), commands: 1 }] } as const;
-const check = (name: string, category: Check['category'], more: Partial<Check> = {}): Check =>
+const check = (name: string, category: VerifyCheck['category'], more: Partial<VerifyCheck> = {}): VerifyCheck =>
   defineCheck({ name, category, level: 'must', what: name, causes: [], run: async () => proof, ...more });
 const failing = (error: Error) => ({
   run: async () => {
@@ -36,7 +36,7 @@ const subject = (...codes: string[]): Subject =>
     signal: new AbortController().signal,
   }) as unknown as Subject;
 
-async function outcomes(checks: readonly Check[], of: Subject): Promise<string[]> {
+async function outcomes(checks: readonly VerifyCheck[], of: Subject): Promise<string[]> {
   const report = await verify(checks, of);
   return report.checks.map(({ name, status, because }) => [name, status, because].filter(Boolean).join(' '));
 }
@@ -118,7 +118,7 @@ test('a cause of a check that does not run makes no other check fail', async () 
   const authentication = check('authentication', 'foundation', { causes: ['auth/*'] });
   const operations = check('operations', 'client', { causes: ['auth/command-denied'] });
   const all = [authentication, operations];
-  const run = async (code: string, more: Partial<Check> = {}) =>
+  const run = async (code: string, more: Partial<VerifyCheck> = {}) =>
     (await verify([{ ...authentication, ...more }], subject(code), { all })).checks[0];
   expect(await run('auth/command-denied')).toMatchObject({ status: 'passed' });
   expect(await run('auth/command-denied', failing(unusable))).toMatchObject({

@@ -2,11 +2,11 @@ import { isRediscueError } from '../common/errors.ts';
 import { upperFirst } from '../common/text/letter-case.ts';
 import { version } from '../common/version.ts';
 import type { RootCause } from '../diagnose/report/contract.ts';
+import { CheckFailed, runCheck } from '../redis/checks/check.ts';
 import { ConnectionLost } from '../redis/index.ts';
 import { byCheck, mostHarmful } from './attribute.ts';
-import type { Check } from './check.ts';
+import type { VerifyCheck } from './check.ts';
 import type { CheckResult, VerifyReport } from './contract.ts';
-import { CheckFailed } from './proof.ts';
 import type { Subject } from './subject.ts';
 
 /** Checks that don't run, by name, and why: somebody asked for that. */
@@ -15,19 +15,19 @@ export type LeftOut = ReadonlyMap<string, string>;
 interface Options {
   leftOut?: LeftOut;
   /** Every check that there is. A cause belongs to one of them, whether it runs or not. Default: those that run. */
-  all?: readonly Check[];
+  all?: readonly VerifyCheck[];
   /** If not, every check runs, whatever the others say. */
   isOrdered?: boolean;
-  onCheck?: (check: Check) => void;
+  onCheck?: (check: VerifyCheck) => void;
 }
 
 /** Where a run stands: what stopped it, if anything did. */
 interface Progress {
   results: CheckResult[];
   /** A failed check. The rest of its category only shows causes that are known, and later ones are not reached. */
-  failed: Check | null;
+  failed: VerifyCheck | null;
   /** A later check that explains a failure: those before it are not reached. */
-  culprit: Check | null;
+  culprit: VerifyCheck | null;
 }
 
 /**
@@ -35,7 +35,7 @@ interface Progress {
  * noticed it: if a firewall drops all packets, `firewall` fails, and not `connectivity`.
  */
 export async function verify(
-  checks: readonly Check[],
+  checks: readonly VerifyCheck[],
   subject: Subject,
   { leftOut = new Map(), all = checks, isOrdered = true, onCheck = () => undefined }: Options = {},
 ): Promise<VerifyReport> {
@@ -68,12 +68,12 @@ export async function verify(
 }
 
 interface Known {
-  causes: ReadonlyMap<Check, RootCause[]>;
-  wanted: readonly Check[];
+  causes: ReadonlyMap<VerifyCheck, RootCause[]>;
+  wanted: readonly VerifyCheck[];
   isOrdered: boolean;
 }
 
-async function next(check: Check, subject: Subject, progress: Progress, known: Known): Promise<CheckResult> {
+async function next(check: VerifyCheck, subject: Subject, progress: Progress, known: Known): Promise<CheckResult> {
   const { failed, culprit } = known.isOrdered ? progress : { failed: null, culprit: null };
   const [cause] = known.causes.get(check) ?? [];
   const isLater = failed !== null && failed.category !== check.category;
@@ -83,39 +83,47 @@ async function next(check: Check, subject: Subject, progress: Progress, known: K
   }
   const first = failed ?? culprit;
   if (first !== null) return notReached(check, first);
-  const began = performance.now();
-  try {
-    const { summary, servers } = await check.run(subject);
-    return result(check, { status: 'passed', summary, servers: [...servers], durationMs: performance.now() - began });
-  } catch (thrown) {
-    subject.signal.throwIfAborted();
-    const error =
-      thrown instanceof ConnectionLost
-        ? new CheckFailed(`The connection to Redis was lost: ${thrown.message}.`, null, { cause: thrown })
-        : thrown;
-    if (!(error instanceof CheckFailed) && !isRediscueError(error)) throw error;
-    // Only a server that can't be used has its cause elsewhere. What a check has measured is its own failure.
-    const isUnusable = known.isOrdered && isRediscueError(error) && error.code === 'server/unusable';
-    progress.culprit = isUnusable ? (known.wanted.find((later) => known.causes.has(later)) ?? null) : null;
-    if (progress.culprit !== null) return notReached(check, progress.culprit);
-    progress.failed ??= check;
+  const outcome = await runCheck(check, subject, asFailure);
+  const { durationMs } = outcome;
+  if (outcome.status === 'passed')
     return result(check, {
-      status: 'failed',
-      summary: sentence(error.message),
-      hint: error.hint,
-      // The check that it belongs to doesn't run this time.
-      cause: isUnusable ? mostHarmful(subject.report.rootCauses) : null,
-      servers: error instanceof CheckFailed ? [...error.servers] : [],
-      durationMs: performance.now() - began,
+      status: 'passed',
+      summary: outcome.proof.summary,
+      servers: [...outcome.proof.servers],
+      durationMs,
     });
-  }
+  const summary = sentence(outcome.error.message);
+  if (outcome.status === 'left-out') return result(check, { status: 'left-out', summary });
+  const { error } = outcome;
+  // Only a server that can't be used has its cause elsewhere. What a check has measured is its own failure.
+  const isUnusable = known.isOrdered && error instanceof ServerUnusable;
+  progress.culprit = isUnusable ? (known.wanted.find((later) => known.causes.has(later)) ?? null) : null;
+  if (progress.culprit !== null) return notReached(check, progress.culprit);
+  progress.failed ??= check;
+  return result(check, {
+    status: 'failed',
+    summary,
+    hint: error.hint,
+    // The check that the cause belongs to doesn't run this time.
+    cause: isUnusable ? mostHarmful(subject.report.rootCauses) : null,
+    servers: [...error.servers],
+    durationMs,
+  });
 }
 
-const notReached = (check: Check, first: Check): CheckResult =>
+class ServerUnusable extends CheckFailed {}
+
+function asFailure(error: unknown): CheckFailed | null {
+  if (error instanceof ConnectionLost) return new CheckFailed(`The connection to Redis was lost: ${error.message}.`);
+  if (!isRediscueError(error)) return null;
+  return new (error.code === 'server/unusable' ? ServerUnusable : CheckFailed)(error.message, error.hint);
+}
+
+const notReached = (check: VerifyCheck, first: VerifyCheck): CheckResult =>
   result(check, { status: 'not-reached', summary: `Not reached: ${first.name} fails.`, because: first.name });
 
 const result = (
-  { name, category, level, what }: Check,
+  { name, category, level, what }: VerifyCheck,
   measured: Partial<CheckResult> & Pick<CheckResult, 'status' | 'summary'>,
 ): CheckResult => ({
   name,

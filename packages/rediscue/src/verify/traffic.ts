@@ -1,4 +1,4 @@
-import type { CountedServer } from './proof.ts';
+import type { CountedServer } from '../redis/checks/check.ts';
 import type { UsedRedis, Watch } from './used-redis.ts';
 
 /** Commands of monitoring and of idle connections. */

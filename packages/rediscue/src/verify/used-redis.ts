@@ -1,6 +1,7 @@
 import { findSources } from '../data/backup/sources/find.ts';
 import { openServer } from '../diagnose/probes/open-server.ts';
 import { kindText, serverKind } from '../facts/server-kind.ts';
+import { CheckFailed, type CountedServer } from '../redis/checks/check.ts';
 import { isUnknownCommand } from '../redis/errors/reply.ts';
 import {
   type Command,
@@ -13,7 +14,6 @@ import {
   type Reply,
 } from '../redis/index.ts';
 import { type Endpoint, reachedPort, render, type Target } from '../redis/target/index.ts';
-import { CheckFailed, type CountedServer } from './proof.ts';
 
 const answerMs = 5000;
 

@@ -1,7 +1,7 @@
 import type { EndpointView, TargetView } from '../diagnose/causes/view.ts';
 import { projectView } from '../diagnose/view.ts';
+import { CheckFailed } from '../redis/checks/check.ts';
 import type { Endpoint } from '../redis/target/index.ts';
-import { CheckFailed } from './proof.ts';
 import type { Subject } from './subject.ts';
 import type { UsedRedis } from './used-redis.ts';
 

@@ -1,7 +1,7 @@
 import { signalWithin } from '../common/deadline.ts';
 import { reasonOf } from '../common/request-error.ts';
+import { CheckFailed } from '../redis/checks/check.ts';
 import { decoded } from '../watch/notices/post.ts';
-import { CheckFailed } from './proof.ts';
 
 const answerMs = 10_000;
 const mostHops = 3;

@@ -10,7 +10,7 @@ import {
   startServer,
   World,
 } from '../../../../testbed/index.ts';
-import persistence from '../../src/verify/checks/persistence/persistence.ts';
+import persistence from '../../src/verify/checks/persistence.ts';
 import { composeUp, onMachineOf, withPodmanCompose } from '../run/docker-compose.ts';
 import { type RunOptions, rediscue, runCommand } from '../run.ts';
 import { subjectAt } from './subject.ts';

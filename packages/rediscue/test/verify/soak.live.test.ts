@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, expect, test } from 'vitest';
 import { freePort, listenSlowly, startServer, World } from '../../../../testbed/index.ts';
-import soak from '../../src/verify/checks/soak/soak.ts';
+import soak from '../../src/verify/checks/soak.ts';
 import { startEcho } from './echo-server.ts';
 import { subjectAt } from './subject.ts';
 

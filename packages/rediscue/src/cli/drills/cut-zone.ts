@@ -1,7 +1,7 @@
 import type { Target } from '../../redis/target/index.ts';
+import type { Group } from '../../verify/drills/measure.ts';
 import type { Order } from '../../verify/drills/network/order.ts';
-import type { Group } from '../../verify/drills/stack/measure.ts';
-import type { WrittenServer } from '../../verify/drills/stack/witness.ts';
+import type { DrillServer } from '../../verify/drills/server-writer.ts';
 import type { Call } from '../command.ts';
 import type { zoneOptions } from '../commands/drill/options.ts';
 
@@ -19,7 +19,7 @@ export interface Zone {
   /** How the network is cut until then. */
   order(until: Date): Pick<Order, 'cut' | 'heal' | 'environment'>;
   /** The same servers, as a client reaches them that is cut off with them. Empty if we can't. */
-  inside: readonly WrittenServer[];
+  inside: readonly DrillServer[];
   /** Waits until all servers are healthy. The time since `began`, or null. */
   untilHealthy(began: number): Promise<number | null>;
   hasConsent(question: string): Promise<boolean>;

@@ -1,7 +1,7 @@
 import { jsonText } from '../../common/json-text.ts';
 import { milliseconds, plural } from '../../common/text/layout.ts';
 import type { DisturbanceDocument } from '../../verify/drills/contract.ts';
-import type { Measured } from '../../verify/drills/stack/measure.ts';
+import type { Measured } from '../../verify/drills/measure.ts';
 import type { Outcome, World } from '../command.ts';
 import { sentences } from '../sentences.ts';
 import { waitLines } from '../stack/wait-text.ts';

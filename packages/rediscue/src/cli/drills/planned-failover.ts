@@ -2,12 +2,12 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { jsonText } from '../../common/json-text.ts';
 import { findSources } from '../../data/backup/sources/find.ts';
 import { configuredName } from '../../facts/source-name.ts';
+import { CheckFailed } from '../../redis/checks/check.ts';
 import type { Target } from '../../redis/target/index.ts';
 import { mayChange } from '../../run/consent.ts';
 import { promoteReplica } from '../../run/library/promote-replica/index.ts';
-import { Disproved } from '../../stack/acceptance/disproved.ts';
 import { drillErrors } from '../../verify/drills/errors.ts';
-import { measure } from '../../verify/drills/stack/measure.ts';
+import { measure } from '../../verify/drills/measure.ts';
 import { groupOfTarget, type TargetGroup } from '../../verify/drills/target-group.ts';
 import type { Call, Outcome, World } from '../command.ts';
 import { durationOf } from '../duration.ts';
@@ -79,7 +79,7 @@ export const answer = (json: boolean, document: object, text: string): Outcome =
 
 /** What clients saw is the reason. */
 export function explained(error: unknown): never {
-  throw error instanceof Disproved
+  throw error instanceof CheckFailed
     ? drillErrors.failed({ why: error.message, now: 'Find out why: rediscue diagnose' }, { cause: error })
     : error;
 }

@@ -11,7 +11,7 @@ import type { RotationDrillDocument } from '../../verify/drills/contract.ts';
 import { drillErrors } from '../../verify/drills/errors.ts';
 import { createDrillUser, deleteDrillUser } from '../../verify/drills/rotation/drill-user.ts';
 import { Refusals } from '../../verify/drills/rotation/refusals.ts';
-import { RotationClient } from '../../verify/drills/rotation/rotation-client.ts';
+import { RotationWriter } from '../../verify/drills/rotation/writer.ts';
 import { groupOfTarget } from '../../verify/drills/target-group.ts';
 import type { World } from '../command.ts';
 import { beginRun, type PlannedRun } from '../run/begin.ts';
@@ -57,8 +57,9 @@ export async function rotateMeasured(rotation: Rotation, world: World): Promise<
       return { username: user, password: next === null ? first : readFileSync(next, 'utf8') };
     };
     const { endpoint, apps } = await groupOfTarget(target, [], world.signal);
-    await using client = new RotationClient(endpoint, apps[0], login);
-    await client.start(world.signal);
+    await using client = new RotationWriter(endpoint, apps[0], login);
+    if (!(await client.nextWrite(world.signal, againMs)))
+      throw drillErrors.notPossible({ why: "a test client can't write", instead: 'Find out why: rediscue diagnose' });
     await using refusals = await Refusals.of(await group(), user);
     const step = (run: RunRecord, index: number) => {
       state.run = run;
@@ -82,12 +83,16 @@ export async function rotateMeasured(rotation: Rotation, world: World): Promise<
       state.hasNew = false;
     }
     if (!isRotated && world.signal.aborted) throw drillErrors.interrupted({ now: "Your app's password is as before." });
-    const isWriting = await client.writesAgain(againMs, signal);
+    const isWriting = await client.nextWrite(signal, againMs);
     return {
       ...{ schema: 1, outcome: 'done', user, isOwnUser, isRotated, why: ending.why ?? harm },
       isAppValid: await isAccepted(state.run, rotation, world),
       durationMs: performance.now() - began,
-      ...{ writes: client.writes, failedWrites: client.failed + (isWriting ? 0 : 1), waitedMs: client.waitedMs },
+      ...{
+        writes: client.acknowledged,
+        failedWrites: client.failed + (isWriting ? 0 : 1),
+        waitedMs: client.longestWaitMs,
+      },
       ...{ refusedMs: refusals.ms, refusedClients: [...refusals.hosts] },
     };
   } finally {

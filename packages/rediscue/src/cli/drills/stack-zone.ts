@@ -9,7 +9,7 @@ import { stackTarget } from '../../stack/stack-target.ts';
 import { readStatus } from '../../stack/status.ts';
 import { drillErrors } from '../../verify/drills/errors.ts';
 import { firewallFor, localRules, spared } from '../../verify/drills/network/local-rules.ts';
-import { groupOfStack, writtenNode } from '../../verify/drills/stack/stack-group.ts';
+import { groupOfStack, writtenNode } from '../../verify/drills/stack-group.ts';
 import type { World } from '../command.ts';
 import { primaryOf } from '../stack/drill.ts';
 import type { Zone, ZoneCall } from './cut-zone.ts';

@@ -3,14 +3,14 @@ import { hasConsent } from '../../common/consent.ts';
 import { jsonText } from '../../common/json-text.ts';
 import { printable } from '../../common/printable.ts';
 import { milliseconds } from '../../common/text/layout.ts';
-import { Disproved } from '../../stack/acceptance/disproved.ts';
+import { CheckFailed } from '../../redis/checks/check.ts';
 import { stackCommandErrors } from '../../stack/commands/errors.ts';
 import type { FailoverDrill, NodeStatus, StackStatus } from '../../stack/contract.ts';
 import { secretsOf } from '../../stack/files/index.ts';
 import { openStack } from '../../stack/open-stack.ts';
 import { stackTarget } from '../../stack/stack-target.ts';
 import { readStatus } from '../../stack/status.ts';
-import { drillFailover } from '../../verify/drills/stack/failover.ts';
+import { drillFailover } from '../../verify/drills/stack-failover.ts';
 import type { Call, Outcome, World } from '../command.ts';
 import { failuresOf, foundOf } from '../drills/disturbance.ts';
 import { limitsOf, recordedWithGuard, stackName } from '../drills/record.ts';
@@ -85,7 +85,7 @@ export async function runFailoverDrill(
       return { outcome: { status: failures.length === 0 ? 0 : 1, stdout }, found };
     } catch (error) {
       if (world.signal.aborted) throw stackCommandErrors.interruptedFailover({}, { cause: error });
-      throw error instanceof Disproved ? stackCommandErrors.noDrill({ why: error.message }, { cause: error }) : error;
+      throw error instanceof CheckFailed ? stackCommandErrors.noDrill({ why: error.message }, { cause: error }) : error;
     }
   });
 }

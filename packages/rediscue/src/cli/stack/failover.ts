@@ -17,8 +17,8 @@ import { openStack } from '../../stack/open-stack.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { stackTarget } from '../../stack/stack-target.ts';
 import { readStatus } from '../../stack/status.ts';
-import { Apps } from '../../verify/drills/stack/apps/index.ts';
-import { appsOfStack } from '../../verify/drills/stack/apps/of-stack.ts';
+import { Apps } from '../../verify/drills/apps/index.ts';
+import { appsOfStack } from '../../verify/drills/apps/of-stack.ts';
 import type { Call, Outcome, World } from '../command.ts';
 import { withVerdict } from '../run/guarded.ts';
 import { sentences } from '../sentences.ts';
@@ -63,17 +63,17 @@ export async function runFailover(
     );
     using apps = new Apps(appsOfStack({ stack, folder, password: secrets.app, tag: writer.tag }));
     const soon = signalWithin(healedMs, world.signal);
-    await writer.next(soon);
+    await writer.nextWrite(soon);
     await apps.start(soon);
     const { answer, verdict } = await failOver(
       { folder, from: stack.topology === 'cluster' ? null : primary.name, to },
       { host: primary.host, port: stack.proxy?.port ?? primary.port },
       world,
     );
-    await writer.next(soon);
+    await writer.nextWrite(soon);
     const clients = await apps.recover(soon);
     // What apps could write was accepted, too.
-    const outageMs = Math.min(writer.longestMs, ...clients.map(({ waitedMs }) => waitedMs ?? Infinity));
+    const outageMs = Math.min(writer.longestWaitMs, ...clients.map(({ waitedMs }) => waitedMs ?? Infinity));
     const { status } = await untilUp(folder, stack, {
       signal: world.signal,
       timeoutMs: healedMs,

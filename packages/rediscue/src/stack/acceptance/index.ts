@@ -1,20 +1,20 @@
+import { readFileSync } from 'node:fs';
 import { isUnusableFile, reason } from '../../common/system-error.ts';
+import { CheckFailed, runCheck } from '../../redis/checks/check.ts';
+import { keySeconds, testKey, Writer } from '../../redis/checks/writer.ts';
 import type { CheckResult } from '../contract.ts';
-import type { Check } from './check.ts';
+import { layout } from '../layout.ts';
 import { defaultUser, encryption, password, wrongPassword } from './checks/access.ts';
 import { read, replication, write } from './checks/data.ts';
 import { failover } from './checks/failover.ts';
 import { persistence } from './checks/persistence.ts';
 import { proxy } from './checks/proxy.ts';
 import { settings } from './checks/settings.ts';
-import { Disproved, LeftOut } from './disproved.ts';
-import { Writer } from './outage.ts';
+import { enter } from './session.ts';
 import { shardsOf } from './shards.ts';
-import { Trial } from './trial.ts';
+import { type RunningStack, type StackCheck, Trial } from './trial.ts';
 
-type About = ConstructorParameters<typeof Trial>[0];
-
-const checks: readonly Check[] = [
+const checks: readonly StackCheck[] = [
   write,
   read,
   replication,
@@ -32,51 +32,57 @@ const checks: readonly Check[] = [
  * Proves that a stack works, with real commands. `onResult` gets each result as soon as it is known. Nothing is skipped
  * silently: a check that does not apply says why. Rejects only when `signal` is aborted.
  */
-export async function accept(about: About, onResult?: (result: CheckResult) => void): Promise<CheckResult[]> {
-  const trial = new Trial(about);
+export async function accept(running: RunningStack, onResult?: (result: CheckResult) => void): Promise<CheckResult[]> {
+  const trial = new Trial(running);
   const results: CheckResult[] = [];
   for (const check of checks) {
-    const result = await carryOut(check, trial);
+    const result = await resultOf(check, trial);
     onResult?.(result);
     results.push(result);
   }
   return results;
 }
 
-/** Writes all the time to keys of this node, to measure how long nobody accepts a write. */
-export async function startWriter(about: About, node: string): Promise<Writer> {
-  const trial = new Trial(about);
-  try {
-    const shards = await shardsOf(trial);
-    const shard =
-      shards.find(({ primary, replicas }) => [primary, ...replicas].some(({ name }) => name === node)) ?? shards[0];
-    return new Writer(about.stack, about.folder, about.secrets.app, shard.tag);
-  } finally {
-    trial.end();
-  }
+async function resultOf(check: StackCheck, trial: Trial): Promise<CheckResult> {
+  trial.begin();
+  const outcome = await runCheck(check, trial, asFailure).finally(() => trial.end());
+  return {
+    id: check.name,
+    title: check.what,
+    outcome: outcome.status,
+    said: outcome.status === 'passed' ? outcome.proof : outcome.error.message,
+    executed: trial.executed,
+    durationMs: outcome.durationMs,
+  };
 }
 
-async function carryOut({ id, title, run }: Check, trial: Trial): Promise<CheckResult> {
-  const began = performance.now();
-  trial.begin();
-  const end = (outcome: CheckResult['outcome'], said: string): CheckResult => ({
-    id,
-    title,
-    outcome,
-    said,
-    executed: trial.executed,
-    durationMs: performance.now() - began,
+/** The copy of a node's files needs disk space. */
+const asFailure = (error: unknown): CheckFailed | null =>
+  isUnusableFile(error) ? new CheckFailed(`can't use ${error.path}: ${reason(error)}`) : null;
+
+/**
+ * Writes to the shard of this node. After a refusal it tries all nodes in turn, so it measures the outage itself, without
+ * the delays of a client library. `tag` selects that shard in a cluster.
+ */
+export async function startWriter(running: RunningStack, node: string): Promise<Writer & { tag: string }> {
+  const { stack, folder, secrets } = running;
+  const trial = new Trial(running);
+  const shards = await shardsOf(trial).finally(() => trial.end());
+  const { tag } =
+    shards.find(({ primary, replicas }) => [primary, ...replicas].some(({ name }) => name === node)) ?? shards[0];
+  const key = testKey('acceptance', tag, `outage:${process.pid}`);
+  const authority = stack.tls ? readFileSync(layout(folder).certificates.authority) : null;
+  let attempts = 0;
+  const writer = new Writer({
+    everyMs: 1,
+    connect: async (signal) => {
+      const port = stack.nodes[attempts++ % stack.nodes.length]?.port ?? 0;
+      const session = await enter({ host: stack.host, port }, authority, 'app', secrets.app, signal);
+      return {
+        write: (number) => session.call('SET', key, String(number), 'EX', String(keySeconds)),
+        close: () => session.close(),
+      };
+    },
   });
-  try {
-    return end('passed', await run(trial));
-  } catch (error) {
-    trial.signal.throwIfAborted();
-    if (error instanceof LeftOut) return end('left-out', error.message);
-    if (error instanceof Disproved) return end('failed', error.message);
-    // The copy of a node's files needs disk space.
-    if (isUnusableFile(error)) return end('failed', `can't use ${error.path}: ${reason(error)}`);
-    throw error;
-  } finally {
-    trial.end();
-  }
+  return Object.assign(writer, { tag });
 }

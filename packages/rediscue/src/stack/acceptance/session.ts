@@ -3,8 +3,8 @@ import { connect as connectTls, TLSSocket } from 'node:tls';
 import { type Address, addressText } from '../../common/address.ts';
 import { deadline } from '../../common/deadline.ts';
 import { dial } from '../../common/os/unix-socket.ts';
+import { CheckFailed } from '../../redis/checks/check.ts';
 import { Connection, ConnectionLost, RedisError, type Reply } from '../../redis/index.ts';
-import { Disproved } from './disproved.ts';
 
 /** Limit for each step: servers on this machine answer in less than a millisecond. */
 const patienceMs = 5000;
@@ -23,7 +23,7 @@ export class Session {
     this.#signal = signal;
   }
 
-  /** `authority`: use TLS and trust certificates signed by it. Throws Disproved when the server cannot be reached. */
+  /** `authority`: use TLS and trust certificates signed by it. Throws CheckFailed when the server cannot be reached. */
   static async open(
     at: Address | { path: string },
     authority: Buffer | null,
@@ -34,12 +34,12 @@ export class Session {
     const server = 'path' in at ? at.path : addressText(at);
     // Unix sockets never use TLS.
     const socket = 'path' in at ? dial(at.path) : connectTo(at, authority, localAddress);
-    if (socket === null) throw new Disproved(`${server} is not there`);
+    if (socket === null) throw new CheckFailed(`${server} is not there`);
     await opened(socket, socket instanceof TLSSocket ? 'secureConnect' : 'connect', server, signal);
     return new Session(server, socket, record, signal);
   }
 
-  /** Returns error replies as values. Throws Disproved when there is no answer. */
+  /** Returns error replies as values. Throws CheckFailed when there is no answer. */
   async ask(...words: readonly string[]): Promise<Reply> {
     // Arguments of AUTH may be secrets.
     this.#record(words[0] === 'AUTH' ? `AUTH ${words.length > 2 ? `${words[1]} ` : ''}***` : words.join(' '));
@@ -48,15 +48,15 @@ export class Session {
     } catch (error) {
       this.#signal.throwIfAborted();
       if (error instanceof ConnectionLost)
-        throw new Disproved(`${this.server} did not answer ${words[0]}: ${error.message}`, { cause: error });
+        throw new CheckFailed(`${this.server} did not answer ${words[0]}: ${error.message}`, null, { cause: error });
       throw error;
     }
   }
 
-  /** Throws Disproved for error replies as well. */
+  /** Throws CheckFailed for error replies as well. */
   async call(...words: readonly string[]): Promise<Reply> {
     const reply = await this.ask(...words);
-    if (reply instanceof RedisError) throw new Disproved(`${this.server} refused ${words[0]}: ${reply.text}`);
+    if (reply instanceof RedisError) throw new CheckFailed(`${this.server} refused ${words[0]}: ${reply.text}`);
     return reply;
   }
 
@@ -65,7 +65,7 @@ export class Session {
   }
 }
 
-/** A connection of one of the stack's users, without a record, from this address of the machine. Throws Disproved. */
+/** A connection of one of the stack's users, without a record, from this address of the machine. Throws CheckFailed. */
 export async function enter(
   at: Address,
   authority: Buffer | null,
@@ -99,7 +99,7 @@ function opened(
     const fail = (why: string) =>
       end(() => {
         socket.destroy();
-        reject(new Disproved(`can't reach ${server}: ${why}`));
+        reject(new CheckFailed(`can't reach ${server}: ${why}`));
       });
     const onAbort = () =>
       end(() => {

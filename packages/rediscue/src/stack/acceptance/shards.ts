@@ -1,8 +1,8 @@
 import { tagForSlot } from '../../diagnose/probes/wire/slots.ts';
 import { ownSlots } from '../../diagnose/probes/wire/write.ts';
+import { CheckFailed } from '../../redis/checks/check.ts';
 import { parseClusterNodes, text } from '../../redis/index.ts';
 import type { NodeStatus } from '../contract.ts';
-import { Disproved } from './disproved.ts';
 import type { Trial } from './trial.ts';
 
 /** A primary with its replicas. A stack that is no cluster has one shard. */
@@ -13,12 +13,12 @@ export interface Shard {
   tag: string;
 }
 
-/** Throws Disproved when some slots have no primary. */
+/** Throws CheckFailed when some slots have no primary. */
 export async function shardsOf(trial: Trial): Promise<[Shard, ...Shard[]]> {
   const primaries = trial.running.filter(({ role }) => role === 'primary');
   if (trial.stack.topology !== 'cluster') {
     const primary = primaries.find(({ port }) => port === trial.primary.port) ?? primaries[0];
-    if (primary === undefined) throw new Disproved('there is no primary');
+    if (primary === undefined) throw new CheckFailed('there is no primary');
     return [{ primary, replicas: trial.replicas, tag: '' }];
   }
   // Nodes learn of a failover by gossip. Until then a replica may seem to have no primary, and would be missing here.
@@ -38,7 +38,7 @@ async function shardOf(trial: Trial, primary: NodeStatus): Promise<Shard> {
   const nodes = parseClusterNodes(table) ?? [];
   const id = nodes.find(({ myself }) => myself)?.id;
   const [slots] = ownSlots(table);
-  if (slots === undefined) throw new Disproved(`${primary.name} serves no keys`);
+  if (slots === undefined) throw new CheckFailed(`${primary.name} serves no keys`);
   const replicas = trial.replicas.filter(({ port }) =>
     nodes.some((node) => node.primaryId === id && node.port === port),
   );

@@ -3,16 +3,29 @@ import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Address, addressText } from '../../common/address.ts';
 import { noteTestKey } from '../../common/test-keys.ts';
+import { type Check, CheckFailed } from '../../redis/checks/check.ts';
+import { testKey } from '../../redis/checks/writer.ts';
 import type { NodeStatus, StackStatus } from '../contract.ts';
 import type { Secrets } from '../files/index.ts';
 import { layout } from '../layout.ts';
 import type { Stack } from '../stack.ts';
-import { Disproved } from './disproved.ts';
 import { Session } from './session.ts';
 
 const everyMs = 20;
 /** Limit for what spreads by itself: replication, and Sentinels that discover each other. */
 const spreadMs = 15_000;
+
+/** Its proof is what was observed, as a part of a sentence. */
+export type StackCheck = Check<Trial, string>;
+
+/** A running stack, with all that is needed to log in to it. */
+export interface RunningStack {
+  stack: Stack;
+  folder: string;
+  status: StackStatus;
+  secrets: Secrets;
+  signal: AbortSignal;
+}
 
 /** What all checks of one run share. */
 export class Trial {
@@ -26,13 +39,7 @@ export class Trial {
   /** The commands since the last `begin`. */
   executed: { server: string; command: string }[] = [];
 
-  constructor({
-    stack,
-    folder,
-    status,
-    secrets,
-    signal,
-  }: { stack: Stack; folder: string; status: StackStatus; secrets: Secrets; signal: AbortSignal }) {
+  constructor({ stack, folder, status, secrets, signal }: RunningStack) {
     this.stack = stack;
     this.folder = folder;
     this.status = status;
@@ -41,9 +48,9 @@ export class Trial {
     this.#authority = stack.tls ? readFileSync(layout(folder).certificates.authority) : null;
   }
 
-  /** Throws Disproved when there is no primary. */
+  /** Throws CheckFailed when there is no primary. */
   get primary(): Address {
-    if (this.status.primary === null) throw new Disproved('there is no primary');
+    if (this.status.primary === null) throw new CheckFailed('there is no primary');
     return this.status.primary;
   }
 
@@ -79,13 +86,13 @@ export class Trial {
     return session;
   }
 
-  /** Repeats `ask` until it returns something other than null. Throws Disproved with `otherwise` when time is up. */
+  /** Repeats `ask` until it returns something other than null. Throws CheckFailed with `otherwise` when time is up. */
   async until<T>(ask: () => Promise<T | null>, otherwise: () => string, withinMs = spreadMs): Promise<T> {
     const end = performance.now() + withinMs;
     for (;;) {
       const found = await ask();
       if (found !== null) return found;
-      if (performance.now() > end) throw new Disproved(otherwise());
+      if (performance.now() > end) throw new CheckFailed(otherwise());
       await sleep(everyMs, undefined, { signal: this.signal });
     }
   }
@@ -93,7 +100,7 @@ export class Trial {
   /** A unique name for a test key. The common prefix marks the keys as ours. */
   key(purpose: string, tag = ''): string {
     noteTestKey();
-    return `rediscue:acceptance:${tag === '' ? '' : `{${tag}}:`}${purpose}:${randomBytes(8).toString('hex')}`;
+    return testKey('acceptance', tag, `${purpose}:${randomBytes(8).toString('hex')}`);
   }
 
   begin(): void {

@@ -1,5 +1,5 @@
 import type { StepSettings } from '../../config/schema/verify-browser.ts';
-import { CheckFailed } from '../proof.ts';
+import { CheckFailed } from '../../redis/checks/check.ts';
 import type { Subject } from '../subject.ts';
 
 /** What users do in the app. Throws CheckFailed if nobody has said it. */

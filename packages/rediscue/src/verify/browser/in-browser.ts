@@ -1,5 +1,6 @@
 import type { Browser } from 'playwright-core';
-import { CheckFailed, type Proof } from '../proof.ts';
+import { CheckFailed } from '../../redis/checks/check.ts';
+import type { Proof } from '../check.ts';
 import type { Subject } from '../subject.ts';
 import { Traffic } from '../traffic.ts';
 import { withBrowser } from './launch.ts';

@@ -2,7 +2,7 @@ import { createRequire } from 'node:module';
 import { join, resolve } from 'node:path';
 import type { Browser, BrowserType } from 'playwright-core';
 import { findProgram } from '../../common/find-program.ts';
-import { CheckFailed } from '../proof.ts';
+import { CheckFailed } from '../../redis/checks/check.ts';
 import type { Subject } from '../subject.ts';
 
 const packages = ['playwright-core', 'playwright', '@playwright/test'];

@@ -1,6 +1,6 @@
 import type { BrowserContextOptions } from 'playwright-core';
+import { CheckFailed } from '../../redis/checks/check.ts';
 import { decoded } from '../../watch/notices/post.ts';
-import { CheckFailed } from '../proof.ts';
 import type { Subject } from '../subject.ts';
 
 /** The app as a browser sees it, and who may get the secrets of its users. */

@@ -1,8 +1,8 @@
 import { runProgram } from '../../common/run-program.ts';
 import { rememberSecret } from '../../common/secrets/known-secrets.ts';
 import type { AppUserSettings } from '../../config/schema/verify-browser.ts';
+import { CheckFailed } from '../../redis/checks/check.ts';
 import { withSecrets } from '../../watch/notices/channels.ts';
-import { CheckFailed } from '../proof.ts';
 import type { Subject } from '../subject.ts';
 
 const answerMs = 60_000;

@@ -3,7 +3,7 @@ import type { Browser, Page } from 'playwright-core';
 import { parseDuration } from '../../common/duration.ts';
 import type { VerifySettings } from '../../config/schema/index.ts';
 import type { StepSettings, TokenPlaceSettings } from '../../config/schema/verify-browser.ts';
-import { CheckFailed } from '../proof.ts';
+import { CheckFailed } from '../../redis/checks/check.ts';
 import type { Subject } from '../subject.ts';
 import { evidence } from './evidence.ts';
 import { Site } from './site.ts';

@@ -1,4 +1,4 @@
-import type { CountedServer } from '../proof.ts';
+import type { CountedServer } from '../../redis/checks/check.ts';
 import type { Subject } from '../subject.ts';
 import type { UsedRedis } from '../used-redis.ts';
 import { ownName, type Shard } from './own-keys.ts';

@@ -1,9 +1,10 @@
+import { CheckFailed } from '../../redis/checks/check.ts';
+import { keySeconds } from '../../redis/checks/writer.ts';
 import { isErrorOf } from '../../redis/errors/reply.ts';
 import { RedisError, text } from '../../redis/index.ts';
-import { CheckFailed } from '../proof.ts';
 import type { Subject } from '../subject.ts';
 import type { UsedRedis } from '../used-redis.ts';
-import { keySeconds, ownKey, ownName, type Shard } from './own-keys.ts';
+import { ownKey, ownName, type Shard } from './own-keys.ts';
 import { AppSession, refused } from './session.ts';
 
 /** Not every app needs these, so its user may lack the right, and a proxy may lack the command. */

@@ -1,9 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { CheckFailed } from '../../redis/checks/check.ts';
+import { keySeconds } from '../../redis/checks/writer.ts';
 import { type Connection, ConnectionLost, RedisError } from '../../redis/index.ts';
-import { CheckFailed } from '../proof.ts';
 import type { Subject } from '../subject.ts';
 import type { UsedRedis } from '../used-redis.ts';
-import { keySeconds, ownKey, type Shard } from './own-keys.ts';
+import { ownKey, type Shard } from './own-keys.ts';
 
 const connectionsPerServer = 4;
 const keysPerConnection = 25;

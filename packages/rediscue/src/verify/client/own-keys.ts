@@ -5,9 +5,6 @@ import type { Endpoint } from '../../redis/target/index.ts';
 import type { Subject } from '../subject.ts';
 import type { UsedRedis } from '../used-redis.ts';
 
-/** If we are killed, our keys expire after this time. */
-export const keySeconds = 60;
-
 /** A server that takes the app's writes. */
 export interface Shard {
   endpoint: Endpoint;

@@ -1,4 +1,4 @@
-import { CheckFailed } from '../proof.ts';
+import { CheckFailed } from '../../redis/checks/check.ts';
 import type { Subject } from '../subject.ts';
 
 /** The same, without what the app only reads. */

@@ -4,13 +4,13 @@ import { printable } from '../../common/printable.ts';
 import { type Candidate, findSources } from '../../data/backup/sources/find.ts';
 import { endpointsOf, openServer } from '../../diagnose/probes/open-server.ts';
 import { tagForSlot } from '../../diagnose/probes/wire/slots.ts';
+import { CheckFailed } from '../../redis/checks/check.ts';
 import { ConnectionLost, RedisError } from '../../redis/index.ts';
 import type { Credentials, Endpoint, Target } from '../../redis/target/index.ts';
-import { Disproved } from '../../stack/acceptance/disproved.ts';
+import type { AppTls, Setup } from './apps/client.ts';
 import { drillErrors } from './errors.ts';
-import type { AppTls, Setup } from './stack/apps/client.ts';
-import type { Group } from './stack/measure.ts';
-import type { AppSession } from './stack/witness.ts';
+import type { Group } from './measure.ts';
+import type { DrillSession } from './server-writer.ts';
 
 export interface TargetGroup extends Group {
   /** `10.0.0.5:6379` */
@@ -67,17 +67,17 @@ export async function groupOfTarget(
   };
 }
 
-/** Logs in as the app does, and never as an administrator. Throws Disproved. */
-async function openAsApp(endpoint: Endpoint, target: Target, signal: AbortSignal): Promise<AppSession> {
+/** Logs in as the app does, and never as an administrator. Throws CheckFailed. */
+async function openAsApp(endpoint: Endpoint, target: Target, signal: AbortSignal): Promise<DrillSession> {
   const { connection } = await openServer(endpoint, { ...target, admin: null }, signal, answerMs).catch((error) => {
-    throw isRediscueError(error) ? new Disproved(error.message, { cause: error }) : error;
+    throw isRediscueError(error) ? new CheckFailed(error.message, null, { cause: error }) : error;
   });
   return {
     ask: async (...words) => {
       try {
         return await connection.call(words, { timeoutMs: answerMs, signal });
       } catch (error) {
-        throw error instanceof ConnectionLost ? new Disproved(error.message, { cause: error }) : error;
+        throw error instanceof ConnectionLost ? new CheckFailed(error.message, null, { cause: error }) : error;
       }
     },
     close: () => connection.close(),

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { openAny } from '../../diagnose/probes/open-server.ts';
 import { kindText, serverKind } from '../../facts/server-kind.ts';
+import { CheckFailed } from '../../redis/checks/check.ts';
 import { parseInfo } from '../../redis/index.ts';
 import { type BoundOperation, bind } from '../../run/bind.ts';
 import type { Json, Operation } from '../../run/operation.ts';
@@ -10,7 +11,6 @@ import { stackFailover } from '../../run/operations/replication/stack-failover.t
 import { openTools } from '../../run/tools.ts';
 import { readStatus } from '../../stack/status.ts';
 import { runOwnCommand } from '../own-command.ts';
-import { CheckFailed } from '../proof.ts';
 import type { Subject } from '../subject.ts';
 import type { UsedRedis } from '../used-redis.ts';
 import { type Group, groupsOf } from './groups.ts';

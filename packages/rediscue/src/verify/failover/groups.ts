@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isRediscueError } from '../../common/errors.ts';
+import { CheckFailed } from '../../redis/checks/check.ts';
 import { ConnectionLost, parseClusterNodes, parseInfo } from '../../redis/index.ts';
 import { announcedAt, type Endpoint } from '../../redis/target/index.ts';
-import { CheckFailed } from '../proof.ts';
 import type { Subject } from '../subject.ts';
 import type { UsedRedis } from '../used-redis.ts';
 

@@ -1,7 +1,7 @@
 import { addressText, parseAddress } from '../../common/address.ts';
 import { runProgram } from '../../common/run-program.ts';
 import type { VerifySettings } from '../../config/schema/index.ts';
-import { CheckFailed } from '../proof.ts';
+import { CheckFailed } from '../../redis/checks/check.ts';
 import type { Subject } from '../subject.ts';
 
 /** A packet that a firewall drops is never answered. */

@@ -2,8 +2,8 @@ import type { Container } from '../../diagnose/causes/live/index.ts';
 import { askInside, isContainers } from '../../diagnose/probes/from-container/enter.ts';
 import { openEngines } from '../../diagnose/probes/runtime/engines.ts';
 import type { Inspected } from '../../diagnose/probes/runtime/inspect.ts';
+import { CheckFailed } from '../../redis/checks/check.ts';
 import type { Endpoint } from '../../redis/target/index.ts';
-import { CheckFailed } from '../proof.ts';
 import type { Subject } from '../subject.ts';
 
 const engineMs = 2500;

@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser, Page } from 'playwright-core';
 import type { StepSettings } from '../../config/schema/verify-browser.ts';
+import { CheckFailed } from '../../redis/checks/check.ts';
 import { evidence } from '../browser/evidence.ts';
 import { openPage } from '../browser/open-page.ts';
 import type { AppUser } from '../browser/users.ts';
 import { Visitor } from '../browser/visitor.ts';
-import { CheckFailed } from '../proof.ts';
 import type { Subject } from '../subject.ts';
 
 /** What arrives late, such as a message over a web socket, has to be seen, too. */

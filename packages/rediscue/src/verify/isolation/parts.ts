@@ -1,7 +1,7 @@
+import { CheckFailed } from '../../redis/checks/check.ts';
 import { type Connection, keyPattern, RedisError } from '../../redis/index.ts';
 import type { Endpoint } from '../../redis/target/index.ts';
 import { parseRights } from '../../run/acl/index.ts';
-import { CheckFailed } from '../proof.ts';
 import type { Subject } from '../subject.ts';
 import type { UsedRedis } from '../used-redis.ts';
 

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseDuration } from '../../common/duration.ts';
 import { milliseconds } from '../../common/text/layout.ts';
-import { CheckFailed } from '../proof.ts';
+import { CheckFailed } from '../../redis/checks/check.ts';
 import type { Subject } from '../subject.ts';
 import type { Alertmanager, AlertState, Sent } from './alertmanager.ts';
 import { waitForArrival } from './arrival.ts';

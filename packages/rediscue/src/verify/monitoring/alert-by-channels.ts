@@ -1,5 +1,5 @@
+import { CheckFailed } from '../../redis/checks/check.ts';
 import { resolveTestAlert, sendTestAlert } from '../../watch/notices/test-alert.ts';
-import { CheckFailed } from '../proof.ts';
 import type { Subject } from '../subject.ts';
 import { waitForArrival } from './arrival.ts';
 

@@ -1,4 +1,4 @@
-import { CheckFailed } from '../proof.ts';
+import { CheckFailed } from '../../redis/checks/check.ts';
 import type { Subject } from '../subject.ts';
 import { Alertmanager } from './alertmanager.ts';
 import { Prometheus } from './prometheus.ts';

@@ -1,4 +1,4 @@
-import { CheckFailed } from '../proof.ts';
+import { CheckFailed } from '../../redis/checks/check.ts';
 import { request, type Service } from './request.ts';
 
 export interface AlertState {

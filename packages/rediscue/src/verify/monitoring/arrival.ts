@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { parseDuration } from '../../common/duration.ts';
 import { runProgram } from '../../common/run-program.ts';
 import { milliseconds } from '../../common/text/layout.ts';
-import { CheckFailed } from '../proof.ts';
+import { CheckFailed } from '../../redis/checks/check.ts';
 import type { Subject } from '../subject.ts';
 
 const usualMs = 60_000;

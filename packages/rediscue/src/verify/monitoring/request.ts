@@ -1,4 +1,4 @@
-import { CheckFailed } from '../proof.ts';
+import { CheckFailed } from '../../redis/checks/check.ts';
 import { ask, shownUrl } from '../web.ts';
 
 /** What answers there, and how messages call it. `url` may hold a login, which only goes there. */

@@ -1,6 +1,7 @@
 import type { Container } from '../../diagnose/causes/live/containers.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
 import { openServer } from '../../diagnose/probes/open-server.ts';
+import { CheckFailed } from '../../redis/checks/check.ts';
 import type { Endpoint } from '../../redis/target/index.ts';
 import { EngineClient } from '../../run/engine-client.ts';
 import { composeOf } from '../../run/library/recreate-container.ts';
@@ -8,7 +9,6 @@ import { keptImage } from '../../run/operations/containers/kept.ts';
 import { replaceContainer } from '../../run/operations/containers/replace-container.ts';
 import { keepData } from '../../run/operations/processes/held.ts';
 import { RunServer } from '../../run/server.ts';
-import { CheckFailed } from '../proof.ts';
 import type { Subject } from '../subject.ts';
 import type { UsedRedis } from '../used-redis.ts';
 import { performOperation } from './perform.ts';

@@ -1,11 +1,11 @@
 import { servingContainers } from '../../diagnose/causes/live/containers.ts';
 import { persists } from '../../diagnose/causes/live/server.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
+import { CheckFailed } from '../../redis/checks/check.ts';
 import type { Endpoint } from '../../redis/target/index.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { ownStackOf } from '../failover/initiator.ts';
 import { runOwnCommand } from '../own-command.ts';
-import { CheckFailed } from '../proof.ts';
 import type { Subject } from '../subject.ts';
 import type { UsedRedis } from '../used-redis.ts';
 import { seenAt } from '../view.ts';

@@ -1,5 +1,6 @@
 import { readdirSync, rmdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { CheckFailed } from '../../redis/checks/check.ts';
 import { describe } from '../../run/bind.ts';
 import { perform, undo } from '../../run/engine.ts';
 import { Journal } from '../../run/journal.ts';
@@ -7,7 +8,6 @@ import { lockProject } from '../../run/lock.ts';
 import type { Operation } from '../../run/operation.ts';
 import { runsOf } from '../../run/records.ts';
 import { openTools } from '../../run/tools.ts';
-import { CheckFailed } from '../proof.ts';
 import type { Subject } from '../subject.ts';
 import type { UsedRedis } from '../used-redis.ts';
 

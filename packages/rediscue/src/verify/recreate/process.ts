@@ -1,9 +1,9 @@
 import { isRediscueError } from '../../common/errors.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
+import { CheckFailed } from '../../redis/checks/check.ts';
 import { restartOf } from '../../run/library/restart-redis.ts';
 import type { Operation } from '../../run/operation.ts';
 import { openTools } from '../../run/tools.ts';
-import { CheckFailed } from '../proof.ts';
 import type { Subject } from '../subject.ts';
 import type { UsedRedis } from '../used-redis.ts';
 import { performOperation } from './perform.ts';

@@ -1,7 +1,7 @@
+import { CheckFailed } from '../../redis/checks/check.ts';
 import { takeDown, untilUp } from '../../stack/await.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { writeWanted } from '../../stack/wanted.ts';
-import { CheckFailed } from '../proof.ts';
 
 /** Servers may need long to save their data. */
 const downMs = 180_000;

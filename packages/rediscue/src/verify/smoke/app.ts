@@ -1,6 +1,6 @@
+import { CheckFailed } from '../../redis/checks/check.ts';
 import { defineCheck } from '../check.ts';
 import { askHealth } from '../health-check.ts';
-import { CheckFailed } from '../proof.ts';
 import { shownUrl } from '../web.ts';
 
 export default defineCheck({

@@ -1,6 +1,6 @@
 import { plural } from '../../common/plural.ts';
+import { CheckFailed } from '../../redis/checks/check.ts';
 import { defineCheck } from '../check.ts';
-import { CheckFailed } from '../proof.ts';
 import { ask, shownUrl } from '../web.ts';
 
 /** Of OpenTelemetry's exporter for Prometheus. */

@@ -1,6 +1,6 @@
 import { hasConsent } from '../../../common/consent.ts';
 import { mayChange, productionName } from '../../../run/consent.ts';
-import type { Check } from '../../../verify/check.ts';
+import type { VerifyCheck } from '../../../verify/check.ts';
 import { verifyErrors } from '../../../verify/errors.ts';
 import type { Subject } from '../../../verify/subject.ts';
 import type { Outcome, World } from '../../command.ts';
@@ -8,7 +8,7 @@ import type { VerifyCall } from './options.ts';
 
 /** Asks before a check disturbs the app. Null: go on. */
 export async function agree(
-  checks: readonly Check[],
+  checks: readonly VerifyCheck[],
   subject: Subject,
   { arguments: named, options }: VerifyCall,
   world: World,
@@ -37,7 +37,7 @@ export async function agree(
 
 const cancelled: Outcome = { status: 0, stdout: 'Cancelled. Nothing was changed.\n' };
 
-function planText(checks: readonly Check[], disturbing: readonly string[]): string {
+function planText(checks: readonly VerifyCheck[], disturbing: readonly string[]): string {
   const width = Math.max(...checks.map(({ name }) => name.length));
   return [
     ...checks.map(({ name, what }) => `${name.padEnd(width)}  ${what}`),

@@ -1,6 +1,6 @@
 import { errors } from '../../../common/errors.ts';
 import { usualCategories } from '../../../verify/category.ts';
-import type { Check } from '../../../verify/check.ts';
+import type { VerifyCheck } from '../../../verify/check.ts';
 import { checksFor } from '../../../verify/checks/index.ts';
 import { formats, verify } from '../../../verify/index.ts';
 import { smokeChecks } from '../../../verify/smoke/index.ts';
@@ -49,21 +49,21 @@ export async function runSmoke(call: SmokeCall, world: World): Promise<Outcome> 
 
 interface Shown {
   leftOut: ReturnType<typeof leftOutOf>;
-  all: readonly Check[];
+  all: readonly VerifyCheck[];
   format: keyof typeof formats;
   isOrdered: boolean;
   call: SmokeCall;
 }
 
 async function show(
-  checks: readonly Check[],
+  checks: readonly VerifyCheck[],
   subject: Parameters<typeof verify>[1],
   { leftOut, all, format, isOrdered, call }: Shown,
   world: World,
 ): Promise<Outcome> {
   let current = 'Starting';
   using _ = world.progress(() => current);
-  const onCheck = ({ name }: Check) => {
+  const onCheck = ({ name }: VerifyCheck) => {
     current = `Checking ${name}`;
   };
   const report = await verify(checks, subject, { leftOut, all, isOrdered, onCheck });
@@ -86,7 +86,7 @@ function formatOf({ json, format }: SmokeCall['options']): keyof typeof formats 
   return json ? 'json' : ((format as keyof typeof formats | undefined) ?? 'text');
 }
 
-function chosen(all: readonly Check[], { category, level }: VerifyCall['options']): readonly Check[] {
+function chosen(all: readonly VerifyCheck[], { category, level }: VerifyCall['options']): readonly VerifyCheck[] {
   const named: readonly string[] = category.length > 0 ? category : usualCategories;
   return all.filter((check) => named.includes(check.category) && (level === 'gate' || check.level === 'must'));
 }

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { quoted } from '../../../common/quoted.ts';
-import { Disproved } from '../../../stack/acceptance/disproved.ts';
+import { CheckFailed } from '../../../redis/checks/check.ts';
 import { Session } from '../../../stack/acceptance/session.ts';
 import { askFailover } from '../../../stack/ask-failover.ts';
 import type { StackStatus } from '../../../stack/contract.ts';
@@ -65,7 +65,7 @@ async function clientsLeftOn(folder: string, name: string | null, { signal }: To
     return await refusedWrites(node.name, session.ask.bind(session), signal);
   } catch (error) {
     // A server that has stopped, or has disconnected everybody, keeps no clients.
-    if (error instanceof Disproved) return null;
+    if (error instanceof CheckFailed) return null;
     throw error;
   } finally {
     session?.close();

@@ -1,45 +1,45 @@
 import { randomBytes } from 'node:crypto';
+import { CheckFailed, CheckLeftOut } from '../../../redis/checks/check.ts';
 import { RedisError } from '../../../redis/index.ts';
-import type { Check } from '../check.ts';
-import { Disproved, LeftOut } from '../disproved.ts';
-import type { Trial } from '../trial.ts';
+import type { StackCheck, Trial } from '../trial.ts';
 
 const wrong = (): string => randomBytes(16).toString('hex');
 
-export const encryption: Check = {
-  id: 'tls-required',
-  title: 'TLS is required',
+export const encryption: StackCheck = {
+  name: 'tls-required',
+  what: 'TLS is required',
   run: async (trial) => {
-    if (!trial.stack.tls) throw new LeftOut('TLS is off, and only this machine can connect. Turn it on with --tls');
+    if (!trial.stack.tls)
+      throw new CheckLeftOut('TLS is off, and only this machine can connect. Turn it on with --tls');
     for (const member of trial.members) {
       const plain = await trial.connect(member, { plain: true });
       // A server that requires TLS does not answer plain text, or closes the connection.
       const reply = await plain.ask('PING').catch((error: unknown) => {
         trial.signal.throwIfAborted();
-        if (error instanceof Disproved) return null;
+        if (error instanceof CheckFailed) return null;
         throw error;
       });
-      if (reply !== null) throw new Disproved(`${member.name} accepts connections without TLS`);
+      if (reply !== null) throw new CheckFailed(`${member.name} accepts connections without TLS`);
     }
     return `all ${trial.members.length} servers refuse connections without TLS`;
   },
 };
 
-export const password: Check = {
-  id: 'password-required',
-  title: 'A password is required',
+export const password: StackCheck = {
+  name: 'password-required',
+  what: 'A password is required',
   run: (trial) => refused(trial, null, 'connections without a password'),
 };
 
-export const wrongPassword: Check = {
-  id: 'wrong-password-refused',
-  title: 'Wrong passwords are refused',
+export const wrongPassword: StackCheck = {
+  name: 'wrong-password-refused',
+  what: 'Wrong passwords are refused',
   run: (trial) => refused(trial, ['AUTH', 'app', wrong()], 'a wrong password'),
 };
 
-export const defaultUser: Check = {
-  id: 'default-user-refused',
-  title: 'The default user is disabled',
+export const defaultUser: StackCheck = {
+  name: 'default-user-refused',
+  what: 'The default user is disabled',
   run: (trial) => refused(trial, ['AUTH', wrong()], 'the default user'),
 };
 
@@ -56,7 +56,7 @@ async function refused(trial: Trial, login: readonly string[] | null, what: stri
       (reply) => !(reply instanceof RedisError && ['NOAUTH', 'WRONGPASS'].includes(reply.code)),
     );
     if (accepted !== undefined)
-      throw new Disproved(
+      throw new CheckFailed(
         `${member.name} ${accepted instanceof RedisError ? `answers: ${accepted.text}` : 'accepts the connection'}`,
       );
   }

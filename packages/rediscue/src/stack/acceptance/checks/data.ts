@@ -1,18 +1,15 @@
 import { randomBytes } from 'node:crypto';
+import { CheckFailed, CheckLeftOut } from '../../../redis/checks/check.ts';
+import { keySeconds } from '../../../redis/checks/writer.ts';
 import { text } from '../../../redis/index.ts';
-import type { Check } from '../check.ts';
-import { Disproved, LeftOut } from '../disproved.ts';
 import type { Session } from '../session.ts';
 import { type Shard, shardsOf } from '../shards.ts';
-import type { Trial } from '../trial.ts';
-
-/** Longer than the slowest check takes. It removes the key if we die. */
-const expirySeconds = '60';
+import type { StackCheck, Trial } from '../trial.ts';
 
 /** Sets a test key, calls `use`, and always removes the key. */
 export async function withKey<T>(session: Session, key: string, use: (value: string) => Promise<T>): Promise<T> {
   const value = randomBytes(8).toString('hex');
-  await session.call('SET', key, value, 'EX', expirySeconds);
+  await session.call('SET', key, value, 'EX', String(keySeconds));
   try {
     return await use(value);
   } finally {
@@ -37,31 +34,31 @@ async function atEach(
 
 const names = (nodes: readonly { name: string }[]): string => nodes.map(({ name }) => name).join(', ');
 
-export const write: Check = {
-  id: 'write',
-  title: 'Writes work',
+export const write: StackCheck = {
+  name: 'write',
+  what: 'Writes work',
   run: async (trial) =>
     `${names((await atEach(trial, 'write', async () => undefined)).map(({ primary }) => primary))} accepted a write`,
 };
 
-export const read: Check = {
-  id: 'read',
-  title: 'Reads return what was written',
+export const read: StackCheck = {
+  name: 'read',
+  what: 'Reads return what was written',
   run: async (trial) => {
     const shards = await atEach(trial, 'read', async (app, key, value) => {
       const found = text(await app.call('GET', key));
       if (found !== value)
-        throw new Disproved(`${app.server} returned ${found === undefined ? 'nothing' : 'another value'}`);
+        throw new CheckFailed(`${app.server} returned ${found === undefined ? 'nothing' : 'another value'}`);
     });
     return `${names(shards.map(({ primary }) => primary))} returned the same value`;
   },
 };
 
-export const replication: Check = {
-  id: 'replication',
-  title: 'Every replica receives new writes',
+export const replication: StackCheck = {
+  name: 'replication',
+  what: 'Every replica receives new writes',
   run: async (trial) => {
-    if (trial.stack.nodes.length === trial.stack.primaries) throw new LeftOut('there are no replicas');
+    if (trial.stack.nodes.length === trial.stack.primaries) throw new CheckLeftOut('there are no replicas');
     const shards = await atEach(trial, 'replication', async (_, key, value, { replicas }) => {
       for (const node of replicas) {
         const replica = await trial.enter(node, 'app');
@@ -72,7 +69,7 @@ export const replication: Check = {
       }
     });
     const replicas = shards.flatMap((shard) => shard.replicas);
-    if (replicas.length === 0) throw new Disproved('no replica is running');
+    if (replicas.length === 0) throw new CheckFailed('no replica is running');
     return `${names(replicas)} received the write`;
   },
 };

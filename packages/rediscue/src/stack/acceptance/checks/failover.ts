@@ -1,17 +1,16 @@
 import { addressText } from '../../../common/address.ts';
+import { CheckLeftOut } from '../../../redis/checks/check.ts';
 import { parseInfo, parseSentinelAddress, RedisError, text } from '../../../redis/index.ts';
 import type { NodeStatus } from '../../contract.ts';
 import { primaryName } from '../../stack.ts';
-import type { Check } from '../check.ts';
-import { LeftOut } from '../disproved.ts';
 import { shardsOf } from '../shards.ts';
-import type { Trial } from '../trial.ts';
+import type { StackCheck, Trial } from '../trial.ts';
 
-export const failover: Check = {
-  id: 'failover-readiness',
-  title: 'A replica can take over',
+export const failover: StackCheck = {
+  name: 'failover-readiness',
+  what: 'A replica can take over',
   run: async (trial) => {
-    if (trial.stack.nodes.length === trial.stack.primaries) throw new LeftOut('there are no replicas');
+    if (trial.stack.nodes.length === trial.stack.primaries) throw new CheckLeftOut('there are no replicas');
     const shards = await shardsOf(trial);
     for (const { primary } of shards) await hasHeir(trial, primary);
     const { sentinels, quorum } = trial.stack;

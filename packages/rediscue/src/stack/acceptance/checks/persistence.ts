@@ -1,15 +1,14 @@
 import { bytes } from '../../../common/bytes.ts';
+import { CheckFailed, CheckLeftOut } from '../../../redis/checks/check.ts';
 import { parseConfig, parseInfo, text } from '../../../redis/index.ts';
 import { ScratchServer } from '../../../redis/scratch-server.ts';
 import type { NodeStatus } from '../../contract.ts';
 import { quoted, writtenDirectives } from '../../files/directives.ts';
 import { layout } from '../../layout.ts';
-import type { Check } from '../check.ts';
 import { copyData, type DataNames, dataBytes } from '../data-copy.ts';
-import { Disproved, LeftOut } from '../disproved.ts';
 import type { Session } from '../session.ts';
 import { shardsOf } from '../shards.ts';
-import type { Trial } from '../trial.ts';
+import type { StackCheck, Trial } from '../trial.ts';
 import { withKey } from './data.ts';
 
 /** Loading more would take time, disk and memory that the stack itself may need. */
@@ -21,9 +20,9 @@ const loadMs = 30_000;
  * Starts a second server on a copy of a node's files, and asks it for the key. The node itself keeps running.
  * Restarting it would prove less: a replica gets its data from the primary again.
  */
-export const persistence: Check = {
-  id: 'persistence',
-  title: 'Data survives a restart',
+export const persistence: StackCheck = {
+  name: 'persistence',
+  what: 'Data survives a restart',
   run: async (trial) => {
     // Prefer a replica: the primary has enough to do.
     const [{ primary, replicas, tag }] = await shardsOf(trial);
@@ -33,7 +32,7 @@ export const persistence: Check = {
     const { data } = layout(trial.folder).member(node);
     const size = await dataBytes(data, names);
     if (size > maxBytes)
-      throw new LeftOut(
+      throw new CheckLeftOut(
         `${node.name} has ${bytes(size)} of data, too much for a test restart (limit: ${bytes(maxBytes)})`,
       );
     const app = await trial.enter(primary, 'app');
@@ -48,7 +47,7 @@ export const persistence: Check = {
   },
 };
 
-/** Which files the node writes. Throws LeftOut when it is configured to write none. */
+/** Which files the node writes. Throws CheckLeftOut when it is configured to write none. */
 async function namesOf(admin: Session): Promise<DataNames> {
   const settings = new Map([
     ...(parseConfig(await admin.call('CONFIG', 'GET', 'append*')) ?? []),
@@ -56,7 +55,7 @@ async function namesOf(admin: Session): Promise<DataNames> {
   ]);
   const hasLog = settings.get('appendonly') === 'yes';
   const save = parseConfig(await admin.call('CONFIG', 'GET', 'save'))?.get('save');
-  if (!hasLog && save === '') throw new LeftOut('persistence is off');
+  if (!hasLog && save === '') throw new CheckLeftOut('persistence is off');
   return {
     log: hasLog ? (settings.get('appendfilename') ?? null) : null,
     logFolder: hasLog ? (settings.get('appenddirname') ?? null) : null,
@@ -86,7 +85,7 @@ async function recreate(
     ['databases', parseConfig(await admin.call('CONFIG', 'GET', 'databases'))?.get('databases') ?? '16'],
   ]);
   if (!(await server.start(configuration, loadMs)))
-    throw new Disproved(`no server can start with a copy of the files of ${node.name}`);
+    throw new CheckFailed(`no server can start with a copy of the files of ${node.name}`);
   const copy = await trial.connect({ path: server.socket });
   return text(await copy.ask('GET', key)) === value ? Number(text(await copy.call('DBSIZE'))) : null;
 }

@@ -1,12 +1,12 @@
+import { CheckFailed } from '../../../redis/checks/check.ts';
 import { differences } from '../../files/index.ts';
-import type { Check } from '../check.ts';
-import { Disproved } from '../disproved.ts';
+import type { StackCheck } from '../trial.ts';
 
 const asked = { node: ['ACL LIST', 'CONFIG GET *'], sentinel: ['ACL LIST', 'SENTINEL MASTERS'] };
 
-export const settings: Check = {
-  id: 'settings',
-  title: 'All servers have the right settings and users',
+export const settings: StackCheck = {
+  name: 'settings',
+  what: 'All servers have the right settings and users',
   run: async (trial) => {
     const { nodes, sentinels } = trial.stack;
     const found = await differences(trial.folder, trial.stack, trial.signal);
@@ -16,7 +16,7 @@ export const settings: Check = {
     ] as const)
       for (const { name } of members) trial.executed.push(...commands.map((command) => ({ server: name, command })));
     if (found.length > 0)
-      throw new Disproved(
+      throw new CheckFailed(
         found
           .map(
             ({ member, what, from, to }) =>

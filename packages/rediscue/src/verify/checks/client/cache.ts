@@ -1,11 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { milliseconds } from '../../../common/text/layout.ts';
+import { CheckFailed } from '../../../redis/checks/check.ts';
+import { keySeconds } from '../../../redis/checks/writer.ts';
 import { defineCheck } from '../../check.ts';
-import { keySeconds, ownKey, type Shard, shardsOf } from '../../client/own-keys.ts';
+import { ownKey, type Shard, shardsOf } from '../../client/own-keys.ts';
 import { AppSession } from '../../client/session.ts';
 import { written } from '../../client/written.ts';
 import { forEachRedis } from '../../for-each-redis.ts';
-import { CheckFailed } from '../../proof.ts';
 import type { Subject } from '../../subject.ts';
 import type { UsedRedis } from '../../used-redis.ts';
 

@@ -2,16 +2,16 @@ import { parseDuration } from '../../../common/duration.ts';
 import { numberText } from '../../../common/number-text.ts';
 import { plural } from '../../../common/plural.ts';
 import { milliseconds } from '../../../common/text/layout.ts';
+import { CheckFailed } from '../../../redis/checks/check.ts';
 import { watchChange } from '../../../run/guard/after.ts';
-import { defineCheck } from '../../check.ts';
+import { defineCheck, type Proof } from '../../check.ts';
 import { shardsOf } from '../../client/own-keys.ts';
-import { Writer } from '../../client/writer.ts';
+import { AppWriter } from '../../client/writer.ts';
 import { written } from '../../client/written.ts';
 import { failoverOf } from '../../failover/fail-over.ts';
 import { isReplaced, oncePerServer, serverId } from '../../failover/groups.ts';
 import { initiatorOf } from '../../failover/initiator.ts';
 import { forEachRedis } from '../../for-each-redis.ts';
-import { CheckFailed, type Proof } from '../../proof.ts';
 import type { Subject } from '../../subject.ts';
 import type { UsedRedis } from '../../used-redis.ts';
 
@@ -44,8 +44,9 @@ async function goesOn(redis: UsedRedis, subject: Subject): Promise<Proof> {
   const [shard] = await shardsOf(redis);
   const before = await serverId(redis);
   if (shard === undefined) throw new CheckFailed(`${redis.name} has no server that takes writes.`);
-  await using writer = new Writer(redis, shard, subject);
-  if (!(await writer.goesOn(startMs))) throw new CheckFailed(`The app can't write to ${redis.name}: ${writer.problem}`);
+  await using writer = new AppWriter(redis, shard, subject);
+  if (!(await writer.nextWrite(subject.signal, startMs)))
+    throw new CheckFailed(`The app can't write to ${redis.name}: ${writer.problem}`);
   const access = { target: redis.target, folder: '', signal: subject.signal };
   const judge = await watchChange(access, { errors: ['READONLY'] });
   await failover.start();
@@ -59,14 +60,14 @@ async function goesOn(redis: UsedRedis, subject: Subject): Promise<Proof> {
   }
   let lost = 0;
   const servers = await redis.counted({ hkeys: 1 }, async () => {
-    lost = await writer.lost();
+    lost = await writer.countLost();
   });
-  const { longestMs, errors, acknowledged } = writer;
+  const { longestWaitMs, failed, acknowledged } = writer;
   const summary =
-    `The app's writes to ${redis.name} waited for at most ${milliseconds(longestMs)}. ${plural(errors, 'write')} ` +
+    `The app's writes to ${redis.name} waited for at most ${milliseconds(longestWaitMs)}. ${plural(failed, 'write')} ` +
     `failed. Of ${plural(acknowledged, 'acknowledged write')}, ${numberText(lost)} were lost.`;
   if (lost > 0) throw new CheckFailed(summary, lossy, { servers });
-  if (longestMs > limitMs) throw new CheckFailed(summary, `The limit is ${milliseconds(limitMs)}.`, { servers });
+  if (longestWaitMs > limitMs) throw new CheckFailed(summary, `The limit is ${milliseconds(limitMs)}.`, { servers });
   const [harm] = (await judge()).harms;
   if (harm !== undefined) throw new CheckFailed(harm.summary, 'See why: rediscue diagnose', { servers });
   return { summary, servers };
@@ -74,7 +75,7 @@ async function goesOn(redis: UsedRedis, subject: Subject): Promise<Proof> {
 
 /** Throws if the app can't write to the new primary in time. */
 async function continues(
-  writer: Writer,
+  writer: AppWriter,
   before: string,
   redis: UsedRedis,
   { limitMs, signal }: { limitMs: number; signal: AbortSignal },
@@ -83,7 +84,7 @@ async function continues(
   // A provider may take a while after its command.
   if (!(await isReplaced(before, redis, { withinMs: limitMs, signal })))
     throw new CheckFailed(`${redis.name} still leads to the same server ${milliseconds(limitMs)} after the failover.`);
-  if (await writer.goesOn(limitMs)) return;
+  if (await writer.nextWrite(signal, limitMs)) return;
   throw new CheckFailed(
     `After a replica of ${redis.name} took over, the app couldn't write for ${milliseconds(limitMs)}: ${writer.problem}`,
     'The replica needs the same users and passwords as the primary.',

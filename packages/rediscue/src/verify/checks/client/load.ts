@@ -1,12 +1,12 @@
 import { parseDuration } from '../../../common/duration.ts';
 import { numberText } from '../../../common/number-text.ts';
 import { milliseconds } from '../../../common/text/layout.ts';
-import { defineCheck } from '../../check.ts';
+import { CheckFailed } from '../../../redis/checks/check.ts';
+import { defineCheck, type Proof } from '../../check.ts';
 import { contact } from '../../client/contact.ts';
 import { atMost, type Load, type Measured, putLoad } from '../../client/load.ts';
 import { shardsOf } from '../../client/own-keys.ts';
 import { forEachRedis } from '../../for-each-redis.ts';
-import { CheckFailed, type Proof } from '../../proof.ts';
 import type { Subject } from '../../subject.ts';
 import type { UsedRedis } from '../../used-redis.ts';
 

@@ -1,7 +1,8 @@
+import { keySeconds } from '../../../redis/checks/writer.ts';
 import { defineCheck } from '../../check.ts';
 import { contact } from '../../client/contact.ts';
 import { type Feature, features } from '../../client/features.ts';
-import { keySeconds, ownKey, type Shard, shardsOf } from '../../client/own-keys.ts';
+import { ownKey, type Shard, shardsOf } from '../../client/own-keys.ts';
 import { AppSession } from '../../client/session.ts';
 import { forEachRedis } from '../../for-each-redis.ts';
 import type { Subject } from '../../subject.ts';

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
+import { keySeconds } from '../../../redis/checks/writer.ts';
 import { defineCheck } from '../../check.ts';
-import { keySeconds, ownKey, type Shard, shardsOf } from '../../client/own-keys.ts';
+import { ownKey, type Shard, shardsOf } from '../../client/own-keys.ts';
 import { AppSession } from '../../client/session.ts';
 import { written } from '../../client/written.ts';
 import { forEachRedis } from '../../for-each-redis.ts';

@@ -1,10 +1,10 @@
 import { masker } from '../../../common/secrets/mask-log.ts';
 import { namesRedis } from '../../../diagnose/causes/app/looks.ts';
 import { healthOf } from '../../../diagnose/probes/app/health-body.ts';
+import { CheckFailed, type CountedServer } from '../../../redis/checks/check.ts';
 import { causedCommand } from '../../caused-command.ts';
 import { defineCheck } from '../../check.ts';
 import { askHealth } from '../../health-check.ts';
-import { CheckFailed, type CountedServer } from '../../proof.ts';
 import { type Answer, shownUrl } from '../../web.ts';
 
 export default defineCheck({

@@ -1,10 +1,10 @@
+import { CheckFailed } from '../../../redis/checks/check.ts';
 import { flowOf } from '../../browser/flow.ts';
 import { inBrowser } from '../../browser/in-browser.ts';
 import { appUsers } from '../../browser/users.ts';
 import { defineCheck } from '../../check.ts';
 import { separatePages } from '../../isolation/pages.ts';
 import { separateParts } from '../../isolation/parts.ts';
-import { CheckFailed } from '../../proof.ts';
 
 export default defineCheck({
   name: 'users',

@@ -1,11 +1,11 @@
 import { randomBytes } from 'node:crypto';
 import { isRediscueError } from '../../../common/errors.ts';
 import { exposure } from '../../../diagnose/causes/security/exposure.ts';
+import { CheckFailed } from '../../../redis/checks/check.ts';
 import { RedisError } from '../../../redis/index.ts';
 import type { Endpoint } from '../../../redis/target/index.ts';
 import { defineCheck } from '../../check.ts';
 import { forEachRedis } from '../../for-each-redis.ts';
-import { CheckFailed } from '../../proof.ts';
 import type { Subject } from '../../subject.ts';
 import type { UsedRedis } from '../../used-redis.ts';
 import { seenAt } from '../../view.ts';

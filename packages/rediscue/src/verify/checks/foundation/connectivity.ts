@@ -1,9 +1,9 @@
 import { isRediscueError } from '../../../common/errors.ts';
 import { milliseconds } from '../../../common/text/layout.ts';
+import { CheckFailed } from '../../../redis/checks/check.ts';
 import { defineCheck } from '../../check.ts';
 import { forEachRedis } from '../../for-each-redis.ts';
 import { pingTimes } from '../../ping.ts';
-import { CheckFailed } from '../../proof.ts';
 
 /** One of several servers behind an address may be gone: then only some connections fail. */
 const connections = 5;

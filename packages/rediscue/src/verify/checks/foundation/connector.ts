@@ -1,11 +1,11 @@
 import { connectorOf, targetsFor } from '../../../diagnose/causes/cloud/cloud.ts';
 import { looksFrom } from '../../../diagnose/causes/live/index.ts';
 import type { TargetView } from '../../../diagnose/causes/view.ts';
+import { CheckFailed } from '../../../redis/checks/check.ts';
 import { connectedTo } from '../../app-clients.ts';
 import { defineCheck } from '../../check.ts';
 import { forEachRedis } from '../../for-each-redis.ts';
 import { pingEach } from '../../ping.ts';
-import { CheckFailed } from '../../proof.ts';
 import { seenOf } from '../../view.ts';
 
 export default defineCheck({

@@ -3,10 +3,10 @@ import { isPrivate } from '../../../diagnose/causes/cloud/cloud.ts';
 import { crossesHosts, usedAddress } from '../../../diagnose/causes/security/exposure.ts';
 import { ownHandshake } from '../../../diagnose/causes/tls/certificate.ts';
 import type { EndpointView } from '../../../diagnose/causes/view.ts';
+import { CheckFailed } from '../../../redis/checks/check.ts';
 import { defineCheck } from '../../check.ts';
 import { forEachRedis } from '../../for-each-redis.ts';
 import { pingEach } from '../../ping.ts';
-import { CheckFailed } from '../../proof.ts';
 import { seenAt } from '../../view.ts';
 
 /** Certificates that renew themselves do so a month before they end. */

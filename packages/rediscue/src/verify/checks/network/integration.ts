@@ -1,10 +1,10 @@
 import { get } from '../../../diagnose/probes/app/http.ts';
+import { CheckFailed } from '../../../redis/checks/check.ts';
 import { numberOf, parseInfo } from '../../../redis/index.ts';
 import { connectedTo } from '../../app-clients.ts';
 import { defineCheck } from '../../check.ts';
 import { forEachRedis } from '../../for-each-redis.ts';
 import { pingEach } from '../../ping.ts';
-import { CheckFailed } from '../../proof.ts';
 import type { Subject } from '../../subject.ts';
 import type { UsedRedis } from '../../used-redis.ts';
 

@@ -1,11 +1,11 @@
 import { availableParallelism, loadavg } from 'node:os';
 import { parseDuration } from '../../../common/duration.ts';
 import { milliseconds } from '../../../common/text/layout.ts';
+import { CheckFailed } from '../../../redis/checks/check.ts';
 import type { Endpoint } from '../../../redis/target/index.ts';
 import { defineCheck } from '../../check.ts';
 import { forEachRedis } from '../../for-each-redis.ts';
 import { pingTimes } from '../../ping.ts';
-import { CheckFailed } from '../../proof.ts';
 import type { Subject } from '../../subject.ts';
 import type { UsedRedis } from '../../used-redis.ts';
 

@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseDuration } from '../../../common/duration.ts';
 import { milliseconds } from '../../../common/text/layout.ts';
+import { CheckFailed } from '../../../redis/checks/check.ts';
 import { numberOf, parseInfo } from '../../../redis/index.ts';
 import type { Endpoint } from '../../../redis/target/index.ts';
 import { defineCheck } from '../../check.ts';
 import { forEachRedis } from '../../for-each-redis.ts';
 import { Prometheus, selector } from '../../monitoring/prometheus.ts';
-import { CheckFailed } from '../../proof.ts';
 import type { Subject } from '../../subject.ts';
 import type { UsedRedis } from '../../used-redis.ts';
 

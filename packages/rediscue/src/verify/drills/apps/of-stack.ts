@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
-import { accessTo } from '../../../../stack/connect/index.ts';
-import type { ClientWait } from '../../../../stack/contract.ts';
-import { layout } from '../../../../stack/layout.ts';
-import { isProxyListening } from '../../../../stack/processes/members.ts';
-import { primaryName, type Stack } from '../../../../stack/stack.ts';
+import { accessTo } from '../../../stack/connect/index.ts';
+import type { ClientWait } from '../../../stack/contract.ts';
+import { layout } from '../../../stack/layout.ts';
+import { isProxyListening } from '../../../stack/processes/members.ts';
+import { primaryName, type Stack } from '../../../stack/stack.ts';
 import type { Setup } from './client.ts';
 
 interface About {

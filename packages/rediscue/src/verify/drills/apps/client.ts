@@ -1,6 +1,9 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { createClient, createCluster, createSentinel } from '@redis/client';
-import { type Address, addressText } from '../../../../common/address.ts';
-import type { ClientWait } from '../../../../stack/contract.ts';
+import { type Address, addressText } from '../../../common/address.ts';
+import { CheckFailed } from '../../../redis/checks/check.ts';
+import { keySeconds, Writer } from '../../../redis/checks/writer.ts';
+import type { ClientWait } from '../../../stack/contract.ts';
 
 interface Login {
   username?: string | undefined;
@@ -62,3 +65,23 @@ const known = ({ username, password }: Login) => ({
   ...(username !== undefined && { username }),
   ...(password !== undefined && { password }),
 });
+
+/** Writes with a client of node-redis, which reconnects by itself. `tries`: how often each write is sent at most. */
+export class LibraryWriter extends Writer {
+  readonly #deleteKey: () => Promise<unknown>;
+
+  constructor(client: Pick<Client, 'set' | 'del'>, key: string, tries: 1 | 2) {
+    const set = (number: number) => client.set(key, String(number), { expiration: { type: 'EX', value: keySeconds } });
+    const write = (number: number) =>
+      (tries === 1 ? set(number) : set(number).catch(() => set(number))).catch((error: unknown) => {
+        throw new CheckFailed(String(error));
+      });
+    super({ everyMs: 5, connect: async () => ({ write, close: () => undefined }) });
+    this.#deleteKey = () => client.del(key);
+  }
+
+  /** Doesn't wait long, because the key expires anyway. */
+  async deleteKey(): Promise<void> {
+    await Promise.race([this.#deleteKey().catch(() => undefined), sleep(100)]);
+  }
+}

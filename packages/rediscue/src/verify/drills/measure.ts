@@ -1,15 +1,16 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { RedisError, text } from '../../../redis/index.ts';
-import { Disproved } from '../../../stack/acceptance/disproved.ts';
-import type { ClientWait } from '../../../stack/contract.ts';
+import { CheckFailed } from '../../redis/checks/check.ts';
+import { keySeconds } from '../../redis/checks/writer.ts';
+import { RedisError, text } from '../../redis/index.ts';
+import type { ClientWait } from '../../stack/contract.ts';
 import type { Setup } from './apps/client.ts';
 import { Apps } from './apps/index.ts';
-import { longestDouble, longestGap } from './reigns.ts';
-import { Witness, type WrittenServer } from './witness.ts';
+import { longestGap, longestOverlap } from './periods.ts';
+import { type DrillServer, ServerWriter } from './server-writer.ts';
 
 /** Servers with the same data, and the apps that write to them. */
 export interface Group {
-  servers: readonly WrittenServer[];
+  servers: readonly DrillServer[];
   apps: readonly Setup[];
   /** In a cluster, a hash tag of the primary's slots. */
   tag: string;
@@ -22,7 +23,7 @@ export interface Disturbance<After> {
   cut?: {
     servers: readonly string[];
     /** The same servers, as a client reaches them that is cut off with them. */
-    inside: readonly WrittenServer[];
+    inside: readonly DrillServer[];
     /** Ends it. */
     relieve(): Promise<void>;
   };
@@ -56,7 +57,7 @@ export interface Measured<After> {
 /** A client that needs longer has given up. */
 const usualMs = 25_000;
 /** Our keys expire after a minute, or later if servers may take longer: lost writes have to be counted before. */
-const expiryOf = (patienceMs: number): number => Math.max(60, Math.ceil((patienceMs * 3) / 1000));
+const expiryOf = (patienceMs: number): number => Math.max(keySeconds, Math.ceil((patienceMs * 3) / 1000));
 const everyMs = 5;
 /** A primary that needs its replicas refuses writes 10 s after it has lost them (`min-replicas-max-lag`). */
 const withoutReplicasMs = 15_000;
@@ -64,7 +65,7 @@ const withoutReplicasMs = 15_000;
 const manyWrites = 200;
 
 /**
- * Disturbs a group while clients write to every server, and measures the effect. Throws Disproved when no server takes
+ * Disturbs a group while clients write to every server, and measures the effect. Throws CheckFailed when no server takes
  * writes in time, and the reason of `signal`.
  */
 export async function measure<After>(
@@ -72,26 +73,26 @@ export async function measure<After>(
   { strike, cut, settle, patienceMs = usualMs }: Disturbance<After>,
   signal: AbortSignal,
 ): Promise<Measured<After>> {
-  const witness = (server: WrittenServer) => new Witness(server, tag, expiryOf(patienceMs));
-  const witnesses = servers.map(witness);
-  const inside = cut?.inside.map(witness) ?? [];
+  const startWriter = (server: DrillServer) => new ServerWriter(server, tag, expiryOf(patienceMs));
+  const writers = servers.map(startWriter);
+  const inside = cut?.inside.map(startWriter) ?? [];
   using apps = new Apps(setups);
-  const end = () => Promise.all([...witnesses, ...inside].map((each) => each[Symbol.asyncDispose]()));
+  const end = () => Promise.all([...writers, ...inside].map((each) => each.stop()));
   try {
     const before = performance.now();
-    if (!(await isWritten(before, witnesses, { least: manyWrites, patienceMs: usualMs, signal })))
+    if (!(await isWritten(before, writers, { least: manyWrites, patienceMs: usualMs, signal })))
       throw noWrites(usualMs);
     await apps.start(signal);
-    const isCut = ({ node }: Witness) => cut?.servers.includes(node) === true;
-    const lead = newest(witnesses);
+    const isCut = ({ node }: ServerWriter) => cut?.servers.includes(node) === true;
+    const lead = newest(writers);
     // A zone without the primary should interrupt nothing.
     const isSame = cut !== undefined && !isCut(lead);
     const began = performance.now();
     await strike();
     const cutAt = performance.now();
     if (isSame) await sleep(Math.min(withoutReplicasMs, patienceMs), undefined, { signal });
-    const isUncut = isSame && witnesses.some((each) => isCut(each) && each.answered > cutAt);
-    const others = witnesses.filter((each) => !isCut(each));
+    const isUncut = isSame && writers.some((each) => isCut(each) && each.lastAnswered > cutAt);
+    const others = writers.filter((each) => !isCut(each));
     const isTakenOver = await isWritten(isSame ? performance.now() : began, others, {
       least: 0,
       patienceMs,
@@ -102,30 +103,30 @@ export async function measure<After>(
     let clients = isTakenOver ? await apps.recover(signal) : [];
     await cut?.relieve();
     if (!isTakenOver) {
-      if (!(await isWritten(performance.now(), witnesses, { least: 0, patienceMs: usualMs, signal, isSame: true })))
+      if (!(await isWritten(performance.now(), writers, { least: 0, patienceMs: usualMs, signal, isSame: true })))
         throw noWrites(usualMs);
       clients = await apps.recover(signal);
     }
     const after = await settle();
     await end();
-    const last = newest(witnesses);
-    const server = servers.find(({ name }) => name === last.node) as WrittenServer;
-    const kept = await keptBy(server, [...witnesses, ...inside], signal);
-    const lostOf = (all: readonly Witness[]) =>
+    const last = newest(writers);
+    const server = servers.find(({ name }) => name === last.node) as DrillServer;
+    const kept = await keptBy(server, [...writers, ...inside], signal);
+    const lostOf = (all: readonly ServerWriter[]) =>
       all.reduce((sum, each) => sum + Math.max(0, each.acknowledged - (kept.get(each) ?? 0)), 0);
-    const reignsOf = ({ node }: Witness) =>
-      [...witnesses, ...inside].filter((each) => each.node === node).flatMap(({ reigns }) => reigns);
+    const periodsOf = ({ node }: ServerWriter) =>
+      [...writers, ...inside].filter((each) => each.node === node).flatMap(({ periods }) => periods);
     return {
       ...{ after, began, lead: lead.node, to: last.node, isTakenOver, isUncut, clients },
       // What apps could write was accepted, too.
       outageMs: Math.min(
-        longestGap(witnesses.flatMap(({ reigns }) => reigns)),
+        longestGap(writers.flatMap(({ periods }) => periods)),
         ...clients.map(({ waitedMs }) => waitedMs ?? Infinity),
       ),
-      acknowledged: witnesses.reduce((sum, { acknowledged }) => sum + acknowledged, 0),
-      lost: lostOf(witnesses),
+      acknowledged: writers.reduce((sum, { acknowledged }) => sum + acknowledged, 0),
+      lost: lostOf(writers),
       lostInside: lostOf(inside),
-      twoPrimariesMs: longestDouble(witnesses.map(reignsOf)),
+      twoPrimariesMs: longestOverlap(writers.map(periodsOf)),
     };
   } finally {
     await end();
@@ -133,10 +134,10 @@ export async function measure<After>(
 }
 
 /** The one whose server took the last write. */
-const newest = (witnesses: readonly Witness[]): Witness =>
-  witnesses.toSorted((a, b) => (b.reigns.at(-1)?.to ?? 0) - (a.reigns.at(-1)?.to ?? 0))[0] as Witness;
+const newest = (writers: readonly ServerWriter[]): ServerWriter =>
+  writers.toSorted((a, b) => (b.periods.at(-1)?.to ?? 0) - (a.periods.at(-1)?.to ?? 0))[0] as ServerWriter;
 
-const noWrites = (ms: number) => new Disproved(`no node accepted writes for ${ms / 1000} s`);
+const noWrites = (ms: number) => new CheckFailed(`no node accepted writes for ${ms / 1000} s`);
 
 interface Waiting {
   /** How many writes it has to have taken. */
@@ -153,14 +154,14 @@ interface Waiting {
  */
 async function isWritten(
   began: number,
-  witnesses: readonly Witness[],
+  writers: readonly ServerWriter[],
   { least, patienceMs, signal, isSame = false }: Waiting,
 ): Promise<boolean> {
   const end = performance.now() + patienceMs;
   // A late answer may come from a node that is dead by now. Only questions asked since then count.
-  const leads = ({ reigns }: Witness) =>
-    reigns.slice(-1).some(({ from, to }) => (isSame || from > began) && to > began);
-  while (!witnesses.some((witness) => leads(witness) && witness.acknowledged > least)) {
+  const leads = ({ periods }: ServerWriter) =>
+    periods.slice(-1).some(({ from, to }) => (isSame || from > began) && to > began);
+  while (!writers.some((writer) => leads(writer) && writer.acknowledged > least)) {
     if (performance.now() > end) return false;
     await sleep(everyMs, undefined, { signal });
   }
@@ -169,21 +170,21 @@ async function isWritten(
 
 /** Each writer counts up in its own key. A server has the writes up to the number that is there. Deletes the keys. */
 async function keptBy(
-  { name, open }: WrittenServer,
-  witnesses: readonly Witness[],
+  { name, open }: DrillServer,
+  writers: readonly ServerWriter[],
   signal: AbortSignal,
-): Promise<Map<Witness, number>> {
+): Promise<Map<ServerWriter, number>> {
   const session = await open(signal);
   const ask = async (...words: string[]) => {
     const reply = await session.ask(...words);
-    if (reply instanceof RedisError) throw new Disproved(`${name} refused ${words[0]}: ${reply.text}`);
+    if (reply instanceof RedisError) throw new CheckFailed(`${name} refused ${words[0]}: ${reply.text}`);
     return reply;
   };
   try {
-    const kept = new Map<Witness, number>();
-    for (const witness of witnesses) {
-      kept.set(witness, Number(text(await ask('GET', witness.key)) ?? 0));
-      await ask('DEL', witness.key);
+    const kept = new Map<ServerWriter, number>();
+    for (const writer of writers) {
+      kept.set(writer, Number(text(await ask('GET', writer.key)) ?? 0));
+      await ask('DEL', writer.key);
     }
     return kept;
   } finally {

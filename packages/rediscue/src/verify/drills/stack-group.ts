@@ -1,34 +1,32 @@
 import { readFileSync } from 'node:fs';
-import { enter } from '../../../stack/acceptance/session.ts';
-import { shardsOf } from '../../../stack/acceptance/shards.ts';
-import { Trial } from '../../../stack/acceptance/trial.ts';
-import type { NodeStatus } from '../../../stack/contract.ts';
-import { layout } from '../../../stack/layout.ts';
+import { enter } from '../../stack/acceptance/session.ts';
+import { shardsOf } from '../../stack/acceptance/shards.ts';
+import { type RunningStack, Trial } from '../../stack/acceptance/trial.ts';
+import type { NodeStatus } from '../../stack/contract.ts';
+import { layout } from '../../stack/layout.ts';
 import { appsOfStack } from './apps/of-stack.ts';
 import type { Group } from './measure.ts';
-import type { WrittenServer } from './witness.ts';
-
-type About = ConstructorParameters<typeof Trial>[0];
+import type { DrillServer } from './server-writer.ts';
 
 /** The nodes of a stack that have the data of this primary. */
-export async function groupOfStack(about: About, lead: NodeStatus): Promise<Group> {
-  const { stack, folder, secrets } = about;
-  const trial = new Trial(about);
+export async function groupOfStack(running: RunningStack, lead: NodeStatus): Promise<Group> {
+  const { stack, folder, secrets } = running;
+  const trial = new Trial(running);
   const shards = await shardsOf(trial).finally(() => trial.end());
   const { primary, replicas, tag } = shards.find((shard) => shard.primary.name === lead.name) ?? shards[0];
   return {
     tag,
-    servers: [primary, ...replicas].map((node) => writtenNode(about, node)),
+    servers: [primary, ...replicas].map((node) => writtenNode(running, node)),
     apps: appsOfStack({ stack, folder, password: secrets.app, tag }),
   };
 }
 
 /** `from`: the address of this machine that its connections come from. */
 export function writtenNode(
-  { stack, folder, secrets }: About,
+  { stack, folder, secrets }: RunningStack,
   { name, host, port }: NodeStatus,
   from?: string,
-): WrittenServer {
+): DrillServer {
   const authority = stack.tls ? readFileSync(layout(folder).certificates.authority) : null;
   return { name, open: (signal) => enter({ host, port }, authority, 'app', secrets.app, signal, from) };
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { longestDouble, longestGap } from './reigns.ts';
+import { longestGap, longestOverlap } from './periods.ts';
 
 test('an outage is the longest time without a write anywhere', () => {
   expect(longestGap([])).toBe(0);
@@ -26,7 +26,7 @@ test('two primaries are two nodes that take writes at once, and not one that doe
     { from: 0, to: 10 },
     { from: 50, to: 90 },
   ];
-  expect(longestDouble([first, []])).toBe(0);
-  expect(longestDouble([first, [{ from: 10, to: 40 }]])).toBe(0);
-  expect(longestDouble([first, [{ from: 8, to: 70 }], [{ from: 100, to: 110 }]])).toBe(20);
+  expect(longestOverlap([first, []])).toBe(0);
+  expect(longestOverlap([first, [{ from: 10, to: 40 }]])).toBe(0);
+  expect(longestOverlap([first, [{ from: 8, to: 70 }], [{ from: 100, to: 110 }]])).toBe(20);
 });

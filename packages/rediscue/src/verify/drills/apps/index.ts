@@ -2,8 +2,8 @@ import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import type { ClientWait } from '../../../../stack/contract.ts';
-import { environmentOfPrograms } from '../../../../stack/processes/environment.ts';
+import type { ClientWait } from '../../../stack/contract.ts';
+import { environmentOfPrograms } from '../../../stack/processes/environment.ts';
 import type { Setup } from './client.ts';
 
 /** In a checkout it is beside this file; in the published package it is a separate bundle. */

@@ -1,9 +1,9 @@
-import type { Reign } from './witness.ts';
+import type { WritablePeriod } from '../../redis/checks/writer.ts';
 
 /** The longest time between the first and the last write in which no node took a write; 0 when there was none. */
-export function longestGap(reigns: readonly Reign[]): number {
+export function longestGap(periods: readonly WritablePeriod[]): number {
   let [gap, until] = [0, Number.POSITIVE_INFINITY];
-  for (const { from, to } of reigns.toSorted((a, b) => a.from - b.from)) {
+  for (const { from, to } of periods.toSorted((a, b) => a.from - b.from)) {
     gap = Math.max(gap, from - until);
     until = until === Number.POSITIVE_INFINITY ? to : Math.max(until, to);
   }
@@ -11,12 +11,12 @@ export function longestGap(reigns: readonly Reign[]): number {
 }
 
 /** The longest time in which two nodes took writes at once. One list for each node. */
-export function longestDouble(nodes: readonly (readonly Reign[])[]): number {
-  const overlaps = nodes.flatMap((reigns, index) =>
+export function longestOverlap(nodes: readonly (readonly WritablePeriod[])[]): number {
+  const overlaps = nodes.flatMap((periods, index) =>
     nodes
       .slice(index + 1)
       .flatMap((others) =>
-        reigns.flatMap((one) => others.map((other) => Math.min(one.to, other.to) - Math.max(one.from, other.from))),
+        periods.flatMap((one) => others.map((other) => Math.min(one.to, other.to) - Math.max(one.from, other.from))),
       ),
   );
   return Math.max(0, ...overlaps);

@@ -1,6 +1,6 @@
-import type { Trial } from '../../../stack/acceptance/trial.ts';
-import { type Awaited, untilUp } from '../../../stack/await.ts';
-import type { FailoverDrill, NodeStatus, StackStatus } from '../../../stack/contract.ts';
+import type { RunningStack } from '../../stack/acceptance/trial.ts';
+import { type Awaited, untilUp } from '../../stack/await.ts';
+import type { FailoverDrill, NodeStatus, StackStatus } from '../../stack/contract.ts';
 import { measure } from './measure.ts';
 import { groupOfStack } from './stack-group.ts';
 
@@ -16,16 +16,16 @@ interface Drilled {
 }
 
 /**
- * Takes the primary away while clients write to every node, and measures the effect. Throws Disproved when no node
+ * Takes the primary away while clients write to every node, and measures the effect. Throws CheckFailed when no node
  * takes writes in time, and the reason of `signal`.
  */
 export async function drillFailover(
-  about: ConstructorParameters<typeof Trial>[0],
+  running: RunningStack,
   lead: NodeStatus,
   fault: Fault,
   onStatus: (status: StackStatus) => void,
 ): Promise<Drilled> {
-  const { stack, folder, signal } = about;
+  const { stack, folder, signal } = running;
   let healedAt = 0;
   const disturbance = {
     strike: async () => {
@@ -38,7 +38,7 @@ export async function drillFailover(
     },
   };
   const { after, began, to, outageMs, clients, acknowledged, lost, twoPrimariesMs } = await measure(
-    await groupOfStack(about, lead),
+    await groupOfStack(running, lead),
     disturbance,
     signal,
   );

@@ -1,13 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { duration, minuteMs, parseDuration } from '../../../common/duration.ts';
-import { isRediscueError } from '../../../common/errors.ts';
-import { numberText } from '../../../common/number-text.ts';
-import { milliseconds } from '../../../common/text/layout.ts';
-import { defineCheck } from '../../check.ts';
-import { AppSession } from '../../client/session.ts';
-import { CheckFailed, type CountedServer, type Proof } from '../../proof.ts';
-import type { Subject } from '../../subject.ts';
-import type { UsedRedis } from '../../used-redis.ts';
+import { duration, minuteMs, parseDuration } from '../../common/duration.ts';
+import { isRediscueError } from '../../common/errors.ts';
+import { numberText } from '../../common/number-text.ts';
+import { milliseconds } from '../../common/text/layout.ts';
+import { CheckFailed, type CountedServer } from '../../redis/checks/check.ts';
+import { defineCheck, type Proof } from '../check.ts';
+import { AppSession } from '../client/session.ts';
+import type { Subject } from '../subject.ts';
+import type { UsedRedis } from '../used-redis.ts';
 
 const usualMs = 30 * minuteMs;
 const everyMs = 1000;

@@ -1,16 +1,17 @@
-import { numberText } from '../../../common/number-text.ts';
-import { plural } from '../../../common/plural.ts';
-import { milliseconds } from '../../../common/text/layout.ts';
-import { defineCheck } from '../../check.ts';
-import { keySeconds, shardsOf } from '../../client/own-keys.ts';
-import { Writer } from '../../client/writer.ts';
-import { written } from '../../client/written.ts';
-import { isReplaced, oncePerServer, serverId } from '../../failover/groups.ts';
-import { forEachRedis } from '../../for-each-redis.ts';
-import { CheckFailed, type Proof } from '../../proof.ts';
-import { recreate } from '../../recreate/index.ts';
-import type { Subject } from '../../subject.ts';
-import type { UsedRedis } from '../../used-redis.ts';
+import { numberText } from '../../common/number-text.ts';
+import { plural } from '../../common/plural.ts';
+import { milliseconds } from '../../common/text/layout.ts';
+import { CheckFailed } from '../../redis/checks/check.ts';
+import { keySeconds } from '../../redis/checks/writer.ts';
+import { defineCheck, type Proof } from '../check.ts';
+import { shardsOf } from '../client/own-keys.ts';
+import { AppWriter } from '../client/writer.ts';
+import { written } from '../client/written.ts';
+import { isReplaced, oncePerServer, serverId } from '../failover/groups.ts';
+import { forEachRedis } from '../for-each-redis.ts';
+import { recreate } from '../recreate/index.ts';
+import type { Subject } from '../subject.ts';
+import type { UsedRedis } from '../used-redis.ts';
 
 /** A server may need long to load its data. */
 const backMs = 300_000;
@@ -34,14 +35,14 @@ async function keeps(redis: UsedRedis, subject: Subject): Promise<Proof> {
   const proofs: Proof[] = [];
   for (const [index, shard] of (await shardsOf(redis)).entries()) {
     const before = await serverId(redis, index);
-    await using writer = new Writer(redis, shard, subject);
-    if (!(await writer.goesOn(answerMs)))
+    await using writer = new AppWriter(redis, shard, subject);
+    if (!(await writer.nextWrite(subject.signal, answerMs)))
       throw new CheckFailed(`The app can't write to ${shard.endpoint.subject}: ${writer.problem}`);
     const done = await recreate(redis, shard.endpoint, subject);
     await redis.findAgain();
     if (!(await isReplaced(before, redis, { index, withinMs: backMs, sameMs, signal: subject.signal })))
       throw new CheckFailed(`${done} But ${shard.endpoint.subject} is still the same server.`);
-    if (!(await writer.goesOn(backMs)))
+    if (!(await writer.nextWrite(subject.signal, backMs)))
       throw new CheckFailed(`${done} Since then, the app can't write: ${writer.problem}`, 'rediscue diagnose');
     proofs.push(await proofOf(done, redis, writer));
   }
@@ -51,14 +52,14 @@ async function keeps(redis: UsedRedis, subject: Subject): Promise<Proof> {
   };
 }
 
-async function proofOf(done: string, redis: UsedRedis, writer: Writer): Promise<Proof> {
+async function proofOf(done: string, redis: UsedRedis, writer: AppWriter): Promise<Proof> {
   let lost = 0;
   const servers = await redis.counted({ hkeys: 1 }, async () => {
-    lost = await writer.lost();
+    lost = await writer.countLost();
   });
-  const { longestMs, acknowledged } = writer;
-  const away = `Writes waited for ${milliseconds(longestMs)}`;
-  if (lost > 0 && longestMs > keySeconds * 1000)
+  const { longestWaitMs, acknowledged } = writer;
+  const away = `Writes waited for ${milliseconds(longestWaitMs)}`;
+  if (lost > 0 && longestWaitMs > keySeconds * 1000)
     throw new CheckFailed(
       `${done} ${away}, and the keys of this check expire after ${keySeconds} s: nothing shows whether data survives.`,
       'Try it with less data, or look for a key of your own.',

@@ -1,4 +1,0 @@
-import type { Check } from '../../check.ts';
-import recreation from './persistence.ts';
-
-export const persistence: readonly Check[] = [recreation];
