@@ -21,6 +21,14 @@ it('backs up and restores a server that has no replication', { timeout: 60_000 }
   const client = await usual.client();
   const workload = new Workload(3);
   for (let step = 0; step < 600; step += 1) await workload.step(client);
+  // A key that expired during the test would be in one reading and not in the other.
+  const prolong =
+    "for _, key in ipairs(redis.call('KEYS', '*')) do if redis.call('PTTL', key) >= 0 then " +
+    "redis.call('EXPIRE', key, 900) end end";
+  for (let db = 0; db < 8; db += 1) {
+    await client.call('SELECT', String(db));
+    await client.call('EVAL', prolong, '0');
+  }
   client.close();
   const readable = async (name: string) => ({ store: await openStore(join(world.folder, name), {}), decrypt: null });
   const [first, second] = [await readable('first'), await readable('second')];
