@@ -3,6 +3,8 @@ import { errors } from '../../../common/errors.ts';
 import { printable } from '../../../common/printable.ts';
 import { plural, shownOn } from '../../../common/text/layout.ts';
 import type { Agent } from '../../../watch/agent/agent.ts';
+import { agentClock } from '../../../watch/agent/clock.ts';
+import { confirmChanges } from '../../../watch/agent/once.ts';
 import { parseShard, type Shard } from '../../../watch/agent/shard.ts';
 import { statusOf } from '../../../watch/agent/status.ts';
 import { OtlpSender } from '../../../watch/metrics/otlp-sender.ts';
@@ -49,6 +51,9 @@ export async function runWatch({ arguments: targets, options }: Call<typeof know
     await unlessCancelled(agent.start(), world.signal);
     if (once) {
       await unlessCancelled(agent.settled(world.signal), world.signal);
+      // Without a channel, nobody waits for a message, and CI gets its answer at once.
+      if (notices.status().length > 0)
+        await unlessCancelled(confirmChanges(agent, agentClock, world.signal), world.signal);
       await notices.settled();
       return { status: exitOf(agent), stdout: json ? onceDocument(agent) : shown(onceText(agent)) };
     }
