@@ -102,6 +102,24 @@ describe.skipIf(!can('namespaces'))('what users have', () => {
     expect(await once('elsewhere', elsewhere)).toMatchObject({ status: 3 });
   });
 
+  test.concurrent('--once, as from cron, sends one message when a fault begins and one when it ends', async () => {
+    const server = await site.server(6414);
+    const project = site.project('cron', { '.env': `REDIS_URL=${site.url(6414)}` });
+    const once = async () => [await project.start('watch', '--once').status, project.messages().length];
+    await server.call('CONFIG', 'SET', 'maxmemory', '1');
+    expect([await once(), await once()]).toEqual([
+      [1, 1],
+      [1, 1],
+    ]);
+    await server.call('CONFIG', 'SET', 'maxmemory', '0');
+    expect(await once()).toEqual([0, 2]);
+    const cause = 'memory/full-noeviction';
+    expect(project.messages()).toMatchObject([
+      { event: 'opened', cause },
+      { event: 'resolved', cause },
+    ]);
+  });
+
   test.concurrent('a service of compose is watched by its name', async () => {
     const server = await site.server(6406);
     const project = site.project('composed', { 'docker-compose.yml': compose.replaceAll('PASSWORD', site.password) });

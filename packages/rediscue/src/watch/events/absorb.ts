@@ -66,7 +66,8 @@ const asDeparture = ({ group, since, servers }: Blackout): Story => ({ kind: 're
 function isOfBlackout({ rule, cause, since }: Consequence, story: Blackout, now: number): boolean {
   const endedAt = story.waitedMs === null ? now : story.since + story.waitedMs;
   if (rule?.startsWith('budget-burns')) return since <= endedAt + alertLagMs;
-  return (rule === 'unavailable' || ofLostPrimary.test(cause ?? '')) && now - endedAt < 2 * alertLagMs;
+  const isOutage = rule === 'unavailable' || rule === 'cluster-broken' || cause === 'cluster/slots-uncovered';
+  return (isOutage || ofLostPrimary.test(cause ?? '')) && now - endedAt < 2 * alertLagMs;
 }
 
 function outageEndOf(story: Story): number | null {

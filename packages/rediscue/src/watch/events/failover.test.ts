@@ -184,3 +184,18 @@ test('in a cluster, the replica of the same shard takes over', async () => {
   replica.set({ ...asPrimary, master_replid: 'b', master_replid2: 'a' });
   expect(await group.run(60)).toEqual([`opened ${died}`]);
 });
+
+test('in a cluster, a shard that dies with its replica is one page, until one of them is the primary', async () => {
+  const group = new MadeUpGroup();
+  const shard = (id: string, info = {}) => ({ cluster_enabled: 1, master_replid: id, ...info });
+  group.add('10.0.0.3', shard('x'));
+  group.add('10.0.0.4', shard('x', asReplica));
+  const [primary, replica] = [group.add('10.0.0.1', shard('a')), group.add('10.0.0.2', shard('a', asReplica))];
+  await group.run(3);
+  [primary.fault, replica.fault] = ['refused', 'refused'];
+  const headline = 'The primary 10.0.0.1:6379 and the replica 10.0.0.2:6379 died. No node serves their slots.';
+  expect(await group.run(60)).toEqual([`opened page: ${headline}`]);
+  primary.restart();
+  replica.restart();
+  expect(await group.run(60)).toEqual([`resolved page: ${headline}`]);
+});

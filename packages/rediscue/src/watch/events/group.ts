@@ -52,6 +52,14 @@ export class Group {
     );
   }
 
+  /** The servers that hold the same keys as this one: in a cluster its shard, and otherwise all but the Sentinels. */
+  shardOf({ reading }: TrackedServer): TrackedServer[] {
+    return [...this.servers.values()].filter(
+      (each) =>
+        !each.planned.isSentinel && (!reading?.isClustered || each.reading?.replicationId === reading.replicationId),
+    );
+  }
+
   hear(server: TrackedServer, result: ProbeResult, now: number): Heard {
     const { reading: before, isAbsent: wasAbsent, isPrimary: wasPrimary, instance } = server;
     const reading = server.hear(result, now);
@@ -74,7 +82,7 @@ export class Group {
       // Nobody misses an empty server for a moment.
       const isNoticed = (events.hasRestarted && keysIn(before) !== 0) || (waitedMs ?? 0) >= noticeableMs;
       if (events.lostKeys !== null) this.#lose(server, events.lostKeys, before, waitedMs);
-      else if (wasPrimary && server.isPrimary && isNoticed && !this.#has('blackout')) {
+      else if (wasPrimary && server.isPrimary && isNoticed && !this.#isInBlackout(instance)) {
         const trouble = events.hasRestarted || ended === null ? 'restarted' : ended.trouble;
         this.#replace((story) => story.kind === 'interruption' && story.server === instance, {
           ...{ kind: 'interruption', group: this.name, since: ended?.from ?? reading.at, server: instance, trouble },
@@ -86,7 +94,7 @@ export class Group {
       this.#promote(server, [result.formerReplicationId, before?.replicationId ?? null], before !== null, now);
     this.#follow(now);
     if (server.isPrimary) this.#countWait(server);
-    this.#findBlackout(now);
+    this.#findBlackouts(now);
     return heard;
   }
 
@@ -98,10 +106,13 @@ export class Group {
     const workingSince = Math.max(...working.map(({ absence }) => absence?.to ?? 0));
     const replaced = [...this.stories].flatMap((story) => (story.kind === 'failover' ? [story.server] : []));
     for (const [kind, role] of [['replicas', 'replica'] as const, ['sentinels', 'sentinel'] as const]) {
-      const gone = [...this.servers.values()].filter(
-        ({ reading, absence, isAbsent, instance }) =>
-          isAbsent && reading?.role === role && absence?.trouble !== 'loading' && !replaced.includes(instance),
-      );
+      const gone = [...this.servers.values()]
+        .filter(
+          ({ reading, absence, isAbsent, instance }) =>
+            isAbsent && reading?.role === role && absence?.trouble !== 'loading' && !replaced.includes(instance),
+        )
+        // A shard that has lost its primary too is an outage, and has a message of its own.
+        .filter((each) => !each.reading?.isClustered || !this.shardOf(each).some(isLostPrimary));
       if (gone.length === 0) continue;
       const since = Math.min(...gone.map(({ absence }) => absence?.from ?? now));
       const servers = gone.map(({ instance }) => instance);
@@ -119,8 +130,8 @@ export class Group {
     this.servers.delete(server.instance);
   }
 
-  #has(kind: Story['kind']): boolean {
-    return [...this.stories].some((story) => story.kind === kind);
+  #isInBlackout(instance: string): boolean {
+    return [...this.stories].some((story) => story.kind === 'blackout' && story.servers.includes(instance));
   }
 
   /** The outage of a primary that is back ends when its applications have connected again. */
@@ -132,18 +143,19 @@ export class Group {
       if ('waitedMs' in story && story.since === absence.from) story.waitedMs = waitedIn(absence);
   }
 
-  /** Without a Sentinel that answers, the alert about their machine or their address says it better. */
-  #findBlackout(now: number): void {
+  /** Without a Sentinel or another node that answers, the alert about their machine or their address says it better. */
+  #findBlackouts(now: number): void {
     const all = [...this.servers.values()];
-    const servers = all.filter(({ planned }) => !planned.isSentinel);
-    if (servers.length < 2 || !servers.every(({ isAbsent, absence }) => isAbsent && absence?.trouble === 'died'))
-      return;
-    const primary = servers.find(({ isPrimary }) => isPrimary);
-    const since = primary?.absence?.from ?? now;
-    const isSeen = all.some(({ planned, last }) => planned.isSentinel && last?.isUp && last.at > since + 1_000);
-    if (primary === undefined || !isSeen || this.#has('blackout')) return;
-    const instances = [primary, ...servers.filter((each) => each !== primary)].map(({ instance }) => instance);
-    this.stories.add({ kind: 'blackout', group: this.name, since, servers: instances, waitedMs: null });
+    for (const primary of all.filter(isLostPrimary)) {
+      const servers = this.shardOf(primary);
+      if (servers.length < 2 || !servers.every(({ isAbsent, absence }) => isAbsent && absence?.trouble === 'died'))
+        continue;
+      const since = primary.absence?.from ?? now;
+      const isSeen = all.some((each) => !servers.includes(each) && each.last?.isUp && each.last.at > since + 1_000);
+      if (!isSeen || this.#isInBlackout(primary.instance)) continue;
+      const instances = [primary, ...servers.filter((each) => each !== primary)].map(({ instance }) => instance);
+      this.stories.add({ kind: 'blackout', group: this.name, since, servers: instances, waitedMs: null });
+    }
   }
 
   #endOutage(instance: string, at: number): void {
@@ -234,6 +246,8 @@ export class Group {
     }
   }
 }
+
+const isLostPrimary = ({ isPrimary, isAbsent }: TrackedServer): boolean => isPrimary && isAbsent;
 
 const hasFollowed = (apps: readonly string[], successor: TrackedServer | undefined): boolean =>
   namedIn(apps).some((name) => successor?.apps.includes(name));

@@ -4,7 +4,7 @@ import type { Incident } from '../store/tables/incidents.ts';
 import type { Group } from './group.ts';
 import { keysIn } from './reading.ts';
 import type { TrackedServer } from './server.ts';
-import type { DataLoss, Failover, Story } from './story.ts';
+import type { Blackout, DataLoss, Failover, Story } from './story.ts';
 
 /** For how long the message about a failover waits for applications to show up on the new primary. */
 const followWaitMs = 5_000;
@@ -23,7 +23,7 @@ const refilled = 0.9;
 
 /** Whether enough is known for its first message. */
 export function isDue(story: Story, group: Group, now: number): boolean {
-  if (story.kind === 'blackout') return now - story.since >= settleMs && group.working.length === 0;
+  if (story.kind === 'blackout') return now - story.since >= settleMs && primariesAfter(story, group).length === 0;
   if (story.kind === 'interruption')
     return now - story.backAt >= settleMs && group.servers.get(story.server)?.isServing(now) !== false;
   if (story.kind === 'data-loss') return now - story.since - (story.waitedMs ?? 0) >= settleMs;
@@ -34,6 +34,10 @@ export function isDue(story: Story, group: Group, now: number): boolean {
   return areAppsKnown && (trouble !== 'frozen' || now - since >= busyReplyMs);
 }
 
+/** Working primaries that have the role of the dead ones. Those of other shards never had their keys. */
+const primariesAfter = ({ servers }: Blackout, { working }: Group): TrackedServer[] =>
+  working.filter(({ instance, reading }) => !reading?.isClustered || servers.includes(instance));
+
 export const isBrief = ({ since, promotedAt, trouble }: Failover): boolean =>
   trouble !== 'paused' && promotedAt - since < briefMs;
 
@@ -42,7 +46,7 @@ export function endOf(story: Story, group: Group, incident: Incident | undefined
   if (story.kind === 'failover') return endOfFailover(story, group, incident !== undefined, now);
   if (story.kind === 'data-loss') return endOfLoss(story, group, incident, now);
   if (story.kind === 'blackout') {
-    const primary = group.working.find((each) => each.isServing(now));
+    const primary = primariesAfter(story, group).find((each) => each.isServing(now));
     if (story.servers.every((instance) => !group.servers.has(instance))) return 'They are no longer part of the group.';
     return primary === undefined ? null : `${primary.instance} takes writes again.`;
   }

@@ -93,7 +93,7 @@ export function blackoutText({ servers }: Blackout, group: Group, startOf: Start
   return {
     ...{ rule: 'unavailable', cause: 'network/nothing-listening', severity: 'critical', wake: 'page', why: null },
     happened: `The primary ${primary} and the replica${replicas.length > 1 ? 's' : ''} ${listed(replicas)} died.`,
-    state: 'No server takes writes.',
+    state: gone[0]?.reading?.isClustered ? 'No node serves their slots.' : 'No server takes writes.',
     next: revive(gone, 'died', startOf),
   };
 }

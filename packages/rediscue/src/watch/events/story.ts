@@ -48,7 +48,7 @@ export interface Interruption extends About {
   keys: number | null;
 }
 
-/** The primary and all its replicas died, while their Sentinels run. */
+/** The primary and all its replicas died, while their Sentinels or the other nodes of their cluster run. */
 export interface Blackout extends About {
   kind: 'blackout';
   /** The primary first. */
