@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { World } from '../../../../testbed/index.ts';
 import { forgetSecrets } from '../common/secrets/known-secrets.ts';
-import { Running } from '../stack/files/running.fixture.ts';
+import { RunningStack } from '../stack/files/running.fixture.ts';
 import { answer } from './answer.ts';
 
 /** What a command sees of its surroundings, without a terminal. */
@@ -19,7 +19,7 @@ const worldIn = (folder: string, environment: Record<string, string>, signal = n
 test('a command that throws the reason of its signal was interrupted: that is no bug', async () => {
   const world = new World();
   onTestFinished(() => world.end());
-  const { folder } = await Running.prepared(world);
+  const { folder } = await RunningStack.prepared(world);
   const interrupted = worldIn(folder, {}, AbortSignal.abort());
   expect(await answer(['status', '--dir', folder], interrupted, () => undefined)).toMatchObject({
     status: 130,

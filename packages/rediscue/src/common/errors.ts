@@ -3,18 +3,18 @@ import { hasWrittenTestKey } from './test-keys.ts';
 
 export { defineErrors, type FailureStatus, isRediscueError, RediscueError } from './define-errors.ts';
 
-interface Named {
+interface NameSuggestion {
   name: string;
   nearest: string | null;
 }
 const didYouMean = ({ nearest }: { nearest: string | null }, otherwise: string): string =>
   nearest === null ? otherwise : `Did you mean ${nearest}?`;
 
-interface At {
+interface FileLine {
   file: string;
   line?: number | undefined;
 }
-const spot = ({ file, line }: At): string => (line === undefined ? file : `${file}:${line}`);
+const spot = ({ file, line }: FileLine): string => (line === undefined ? file : `${file}:${line}`);
 const further = (more: number): string =>
   more === 0 ? '' : `; ${more} more ${more === 1 ? 'line is' : 'lines are'} wrong`;
 
@@ -24,8 +24,8 @@ export const errors = defineErrors({
     code: 'cli/unknown-command',
     exit: 2,
     when: "The command doesn't exist.",
-    say: ({ name }: Named & { group?: string }) => `unknown command ${name}`,
-    hint: (detail: Named & { group?: string }) =>
+    say: ({ name }: NameSuggestion & { group?: string }) => `unknown command ${name}`,
+    hint: (detail: NameSuggestion & { group?: string }) =>
       didYouMean(detail, `rediscue ${detail.group === undefined ? '' : `${detail.group} `}--help lists all commands.`),
   },
   needsWsl: {
@@ -45,8 +45,9 @@ export const errors = defineErrors({
     code: 'cli/unknown-option',
     exit: 2,
     when: "The command doesn't have this option.",
-    say: ({ name, command }: Named & { command: string | null }) => `${command ?? 'rediscue'} has no option ${name}`,
-    hint: (detail: Named & { command: string | null }) =>
+    say: ({ name, command }: NameSuggestion & { command: string | null }) =>
+      `${command ?? 'rediscue'} has no option ${name}`,
+    hint: (detail: NameSuggestion & { command: string | null }) =>
       didYouMean(
         detail,
         `rediscue ${detail.command === null ? '' : `${detail.command} `}--help lists all ${detail.command === null ? 'commands' : 'options'}.`,
@@ -112,7 +113,7 @@ export const errors = defineErrors({
     code: 'config/not-yaml',
     exit: 2,
     when: "`rediscue.yaml` isn't valid YAML.",
-    say: ({ place, why }: { place: At; why: string }) => `${spot(place)} isn't valid YAML: ${why}`,
+    say: ({ place, why }: { place: FileLine; why: string }) => `${spot(place)} isn't valid YAML: ${why}`,
   },
   configUnknownKey: {
     code: 'config/unknown-key',
@@ -123,7 +124,7 @@ export const errors = defineErrors({
       key,
       more,
     }: {
-      place: At;
+      place: FileLine;
       key: string;
       nearest: string | null;
       known: readonly string[];
@@ -133,7 +134,7 @@ export const errors = defineErrors({
       nearest,
       known,
     }: {
-      place: At;
+      place: FileLine;
       key: string;
       nearest: string | null;
       known: readonly string[];
@@ -151,20 +152,20 @@ export const errors = defineErrors({
       value,
       more,
     }: {
-      place: At;
+      place: FileLine;
       key: string;
       value: string | null;
       allowed: string;
       more: number;
     }) => `${spot(place)}: ${key} ${value === null ? 'has an invalid value' : `can't be ${value}`}${further(more)}`,
-    hint: ({ allowed }: { place: At; key: string; value: string | null; allowed: string; more: number }) =>
+    hint: ({ allowed }: { place: FileLine; key: string; value: string | null; allowed: string; more: number }) =>
       `It must be ${allowed}.`,
   },
   configBadPath: {
     code: 'config/bad-path',
     exit: 2,
     when: "A path in `rediscue.yaml` has a variable that isn't set, or a `~` that can't be replaced.",
-    say: ({ place, key, why }: { place: At; key: string; why: string }) => `${spot(place)}: in ${key}, ${why}`,
+    say: ({ place, key, why }: { place: FileLine; key: string; why: string }) => `${spot(place)}: in ${key}, ${why}`,
     hint: 'Write the path in full, set the variable, or give it a default: ${NAME:-backups}',
   },
   configUnknownTarget: {
@@ -327,7 +328,7 @@ export const errors = defineErrors({
     code: 'cloud/facts-invalid',
     exit: 2,
     when: "The file in --cloud-facts isn't output of a cloud provider's tool.",
-    say: ({ place, why }: { place: At; why: string }) => `can't use the cloud facts in ${spot(place)}: ${why}`,
+    say: ({ place, why }: { place: FileLine; why: string }) => `can't use the cloud facts in ${spot(place)}: ${why}`,
     hint:
       'The file needs the output of `gcloud … --format json`, `aws … --output json` or `az … --output json` for a ' +
       'managed Redis, a service, a connector or a secret. It may have several, one after the other. ' +

@@ -20,7 +20,7 @@ const kinds = Uint8Array.from({ length: 256 }, (_, byte) => {
 /** Parts deeper than this stay together. */
 const deepest = 8;
 /** Longer parts are no words. */
-const longestWord = 64;
+const maxWordLength = 64;
 /** So many digits in a row number things; fewer may be a version. */
 const numberDigits = 4;
 /** Letters and digits that change so often are random: hexadecimal, UUID, Base64. */
@@ -106,7 +106,7 @@ export class NameParts {
     const isWhole =
       (digits > 0 && letters === 0) ||
       (changes >= randomChanges && to - first >= randomLength) ||
-      to - first > longestWord;
+      to - first > maxWordLength;
     const cut = isWhole ? first : number;
     if (isWhole) [hash, secondHash] = [this.hash, this.secondHash];
     else if (cut !== -1) [hash, secondHash] = [hashBefore, secondBefore];

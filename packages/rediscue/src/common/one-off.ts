@@ -10,7 +10,7 @@ export const isOneOff = (command: readonly string[]): boolean =>
       .at(-1) ?? '',
   );
 
-interface Started {
+interface StartedProgram {
   name: string;
   group: string;
   command: { value: readonly string[] } | null;
@@ -18,7 +18,7 @@ interface Started {
 }
 
 /** The same of a program that a file starts: others may wait until it has ended. */
-export const runsOnce = (program: Started, all: readonly Started[]): boolean =>
+export const runsOnce = (program: StartedProgram, all: readonly StartedProgram[]): boolean =>
   isOneOff(program.command?.value ?? []) ||
   all.some(
     ({ group, dependsOn }) =>

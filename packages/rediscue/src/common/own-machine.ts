@@ -6,7 +6,7 @@ export const plainAddress = (address: string): string =>
     .replace(/^::ffff:(?=\d+\.)/, '');
 
 /** IPv6 has many spellings of one address: `0:0:0:0:0:0:0:1` is `::1`. */
-function shortest(address: string): string {
+function normalizeAddress(address: string): string {
   const plain = plainAddress(address);
   const url = `http://[${plain}]`;
   return plain.includes(':') && URL.canParse(url) ? plainAddress(new URL(url).hostname) : plain;
@@ -14,7 +14,7 @@ function shortest(address: string): string {
 
 /** Only its own machine reaches what listens there. */
 export const isLoopback = (host: string): boolean =>
-  /^(?:localhost|::1|127(?:\.\d{1,3}){1,3}|::ffff:7f[\da-f]{2}:[\da-f]{1,4})$/.test(shortest(host));
+  /^(?:localhost|::1|127(?:\.\d{1,3}){1,3}|::ffff:7f[\da-f]{2}:[\da-f]{1,4})$/.test(normalizeAddress(host));
 
 /** Addresses as redis.conf lists them: `127.0.0.1 -::1`. */
 export const bindAddresses = (bind = ''): string[] =>
@@ -34,10 +34,11 @@ export function bindsLoopbackOnly(bind?: string): boolean {
  * redis.conf as `*`.
  */
 export const isEveryAddress = (address: string): boolean =>
-  ['', '*', '::*', '0.0.0.0', '::'].includes(shortest(address));
+  ['', '*', '::*', '0.0.0.0', '::'].includes(normalizeAddress(address));
 
 /** A client that connects to it reaches its own machine, or its own container. */
-export const isOwnMachine = (host: string): boolean => isLoopback(host) || ['0.0.0.0', '::'].includes(shortest(host));
+export const isOwnMachine = (host: string): boolean =>
+  isLoopback(host) || ['0.0.0.0', '::'].includes(normalizeAddress(host));
 
 /** How containers call the machine on which they run. */
 export const isHostOfContainers = (host: string): boolean =>

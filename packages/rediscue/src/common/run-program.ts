@@ -3,13 +3,13 @@ import { refuseOnWindows } from './os/windows.ts';
 
 const lastWordsMs = 1000;
 
-interface Given {
+interface RunOptions {
   input?: string;
   timeoutMs?: number;
   environment?: NodeJS.ProcessEnv;
 }
 
-export interface Finished {
+export interface ProgramResult {
   /** 127: there is no such program. 128 and more: it was killed. */
   status: number;
   stdout: string;
@@ -21,8 +21,8 @@ export async function runProgram(
   [program = '', ...words]: readonly string[],
   folder: string,
   signal: AbortSignal,
-  { input = '', timeoutMs = 60_000, environment = process.env }: Given = {},
-): Promise<Finished> {
+  { input = '', timeoutMs = 60_000, environment = process.env }: RunOptions = {},
+): Promise<ProgramResult> {
   if (program === 'sh') refuseOnWindows('running a shell command');
   // A group of its own, so that what it has started can be stopped with it.
   const child = spawn(program, words, { cwd: folder, env: environment, detached: true });

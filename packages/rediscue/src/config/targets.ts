@@ -20,7 +20,7 @@ import type { TargetSettings } from './schema/index.ts';
 import { readSecretFile } from './secret-file.ts';
 
 /** What the settings of a target may refer to. */
-export interface Around {
+export interface TargetContext {
   /** The folder of the file, from which its paths count. */
   folder: string;
   environment: Readonly<Record<string, string | undefined>>;
@@ -29,7 +29,7 @@ export interface Around {
 }
 
 /** A target of the file, by its name. Never throws: if it leads nowhere, the target's problems say why. */
-export function targetOf(name: string, config: Config, around: Around): Target | null {
+export function targetOf(name: string, config: Config, context: TargetContext): Target | null {
   const targets = config.settings.targets ?? {};
   const given = Object.hasOwn(targets, name) ? targets[name] : undefined;
   if (given === undefined) return null;
@@ -37,13 +37,13 @@ export function targetOf(name: string, config: Config, around: Around): Target |
   const place = config.place(['targets', name]);
   const at = (key: keyof TargetSettings): FilePlace => config.place(['targets', name, key]);
   const source: Source = { kind: 'file', name: `targets.${name}`, place };
-  const parts = placeOf(settings, source, at, around);
+  const parts = placeOf(settings, source, at, context);
   for (const entry of parts.problems) entry.place ??= source.place;
-  const secret = passwordOf(settings, at, around);
+  const secret = passwordOf(settings, at, context);
   const sentinelPassword =
     settings.sentinelPasswordEnv === undefined
       ? null
-      : fromVariable(settings.sentinelPasswordEnv, at('sentinelPasswordEnv'), 'sentinel-password', around);
+      : fromVariable(settings.sentinelPasswordEnv, at('sentinelPasswordEnv'), 'sentinel-password', context);
   const username = settings.username ?? parts.username;
   const hasSentinelLogin = settings.sentinelUsername !== undefined || sentinelPassword !== null;
   return buildTarget({
@@ -55,7 +55,7 @@ export function targetOf(name: string, config: Config, around: Around): Target |
     sentinelCredentials: hasSentinelLogin
       ? { username: settings.sentinelUsername ?? null, password: sentinelPassword?.password ?? null }
       : parts.sentinelCredentials,
-    tls: { ...parts.tls, ...tlsFiles(settings, around) },
+    tls: { ...parts.tls, ...tlsFiles(settings, context) },
     use: settings.use?.toLowerCase() ?? null,
     readOnly: settings.readOnly ?? false,
     problems: [
@@ -71,7 +71,7 @@ function placeOf(
   settings: TargetSettings,
   source: Source,
   at: (key: keyof TargetSettings) => FilePlace,
-  { environment, variable }: Around,
+  { environment, variable }: TargetContext,
 ): Parts {
   const { url, urlEnv, host, port, sentinels, primary, nodes, tls } = settings;
   const isEncrypted = tls !== undefined && tls !== false;
@@ -121,19 +121,19 @@ interface Secret {
 function passwordOf(
   { password, passwordEnv, passwordFile }: TargetSettings,
   at: (key: keyof TargetSettings) => FilePlace,
-  around: Around,
+  context: TargetContext,
 ): Secret | null {
-  if (passwordEnv !== undefined) return fromVariable(passwordEnv, at('passwordEnv'), 'password', around);
-  if (passwordFile !== undefined) return fromFile(passwordFile, at('passwordFile'), around);
+  if (passwordEnv !== undefined) return fromVariable(passwordEnv, at('passwordEnv'), 'password', context);
+  if (passwordFile !== undefined) return fromFile(passwordFile, at('passwordFile'), context);
   return password === undefined
     ? null
-    : { password, problems: placed(secretLeftover('password', password, null, around.environment), at('password')) };
+    : { password, problems: placed(secretLeftover('password', password, null, context.environment), at('password')) };
 }
 
 const placed = (problems: readonly Problem[], place: FilePlace): Problem[] =>
   problems.map((entry) => ({ ...entry, place }));
 
-function fromVariable(name: string, place: FilePlace, part: string, { environment, variable }: Around): Secret {
+function fromVariable(name: string, place: FilePlace, part: string, { environment, variable }: TargetContext): Secret {
   const password = variable(name);
   if (password !== undefined && password !== '')
     return { password, problems: placed(secretLeftover(part, password, null, environment), place) };
@@ -141,7 +141,7 @@ function fromVariable(name: string, place: FilePlace, part: string, { environmen
   return { password: null, problems: [problem('unset-variable', part, reason, { text: name, place })] };
 }
 
-function fromFile(path: string, place: FilePlace, { folder, environment }: Around): Secret {
+function fromFile(path: string, place: FilePlace, { folder, environment }: TargetContext): Secret {
   try {
     const password = readSecretFile(path, folder);
     return { password, problems: placed(secretLeftover('password', password, null, environment), place) };
@@ -160,7 +160,7 @@ function fromFile(path: string, place: FilePlace, { folder, environment }: Aroun
   }
 }
 
-function tlsFiles({ tls }: TargetSettings, { folder, environment }: Around): Partial<TlsFiles> {
+function tlsFiles({ tls }: TargetSettings, { folder, environment }: TargetContext): Partial<TlsFiles> {
   const files: Partial<TlsFiles> = environment.NODE_EXTRA_CA_CERTS
     ? { extraAuthorityFile: environment.NODE_EXTRA_CA_CERTS }
     : {};

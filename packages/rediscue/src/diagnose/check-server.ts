@@ -3,7 +3,7 @@ import { type FactsOfServer, neverAnswered, stoppedAnswering } from '../facts/ti
 import type { Endpoint, Target } from '../redis/target/types.ts';
 import { recordApplicationView } from './application-view.ts';
 import type { ProbeContext } from './probes/context.ts';
-import type { CompareReadings, HostProbe, Reached } from './probes/interface.ts';
+import type { CompareReadings, HostProbe, ReachedServer } from './probes/interface.ts';
 import type { Consumers } from './probes/machine.ts';
 import { probeServer } from './probes/server/index.ts';
 import { noteStall, provesNothing } from './probes/stall.ts';
@@ -14,7 +14,7 @@ import { sampleFor } from './sampled-traffic.ts';
 import { trafficBetween } from './traffic/between.ts';
 import { probeQueues } from './traffic/queues/probe.ts';
 
-const notReached: Reached = {
+const notReached: ReachedServer = {
   connection: null,
   adminConnection: null,
   speaks: 'nothing',
@@ -80,7 +80,7 @@ export async function checkServer(
   return outcome === true;
 }
 
-function close({ connection, adminConnection }: Reached): void {
+function close({ connection, adminConnection }: ReachedServer): void {
   connection?.close();
   adminConnection?.close();
 }
@@ -89,7 +89,7 @@ function close({ connection, adminConnection }: Reached): void {
 async function inspect(
   endpoint: Endpoint,
   target: Target,
-  reached: Reached,
+  reached: ReachedServer,
   { isAbsent, isElsewhere }: Whereabouts,
   consumers: Consumers,
   context: ProbeContext,
@@ -126,7 +126,7 @@ async function seenByApplication(
   endpoint: Endpoint,
   target: Target,
   consumers: Consumers,
-  reached: Reached,
+  reached: ReachedServer,
   context: ProbeContext,
 ) {
   const as = context.get('learned', endpoint.subject, target.fact.name)?.as;

@@ -7,7 +7,7 @@ import { recordConsumers } from './declared-facts.ts';
 import { declaredServerOf } from './declared-server.ts';
 import type { DeclaredTarget } from './files/project/index.ts';
 import { announcements } from './probes/announce.ts';
-import type { Announced } from './probes/interface.ts';
+import type { AnnouncedEndpoint } from './probes/interface.ts';
 import type { LostReplica } from './probes/lost-replica.ts';
 import type { Consumers } from './probes/machine.ts';
 import { endpointsOf } from './probes/open-server.ts';
@@ -124,9 +124,9 @@ class ServerGroup {
   }
 
   /** Servers that nobody has named before. */
-  #announcedBy(endpoint: Endpoint): Announced[] {
+  #announcedBy(endpoint: Endpoint): AnnouncedEndpoint[] {
     const { context } = this.#run;
-    const added: Announced[] = [];
+    const added: AnnouncedEndpoint[] = [];
     for (const one of announcements(endpoint, this.#target, context)) {
       if (this.#seen.has(one.endpoint.subject)) continue;
       if (this.#seen.size >= maxEndpoints) {
@@ -141,13 +141,16 @@ class ServerGroup {
     return added;
   }
 
-  #learn({ subject }: Endpoint, data: { from: Announced['from'] | 'target'; by: string; as: Announced['as'] }): void {
+  #learn(
+    { subject }: Endpoint,
+    data: { from: AnnouncedEndpoint['from'] | 'target'; by: string; as: AnnouncedEndpoint['as'] },
+  ): void {
     const { context } = this.#run;
     context.record('learned', subject, this.#target.fact.name, data, context.clock.tick());
   }
 
   /** Announced servers get the same credentials, and replicas are not written to. */
-  #learnedTarget(as: Announced['as']): Target {
+  #learnedTarget(as: AnnouncedEndpoint['as']): Target {
     const target = this.#target;
     return as === 'replica' ? { ...target, fact: { ...target.fact, readOnly: true } } : target;
   }

@@ -2,7 +2,7 @@ import { errors } from '../common/errors.ts';
 import type { NotChecked } from '../facts/index.ts';
 import type { Cluster, ClusterRequest } from './probes/kubernetes/cluster.ts';
 
-interface Joined {
+interface ClusterResult {
   /** Null: it could not be read, and there is something else to check. */
   cluster: Cluster | null;
   notChecked: readonly NotChecked[];
@@ -17,7 +17,7 @@ export async function joinCluster(
   budgetMs: number,
   isAlone: boolean,
   signal: AbortSignal,
-): Promise<Joined> {
+): Promise<ClusterResult> {
   const { Cluster: Reading, ClusterFault } = await import('./probes/kubernetes/index.ts');
   try {
     const cluster = await Reading.read(request, budgetMs, signal);

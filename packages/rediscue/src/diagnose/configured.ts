@@ -1,7 +1,7 @@
 import type { Address } from '../common/address.ts';
 import { isLoopback, isOwnMachine } from '../common/own-machine.ts';
 import type { Config } from '../config/read.ts';
-import { type Around, targetOf } from '../config/targets.ts';
+import { type TargetContext, targetOf } from '../config/targets.ts';
 import { buildTarget, partsOfTarget, type Target } from '../redis/target/index.ts';
 import type { SettingsLayer } from './files/app/index.ts';
 import { applyEnvironment } from './files/environment/index.ts';
@@ -11,23 +11,23 @@ import type { DeclaredTarget, ProjectModel } from './files/project/index.ts';
 export function configuredTargets(
   names: readonly string[],
   config: Config,
-  around: Around,
+  context: TargetContext,
   model: ProjectModel,
 ): { name: string; target: Target; declared: DeclaredTarget | null }[] {
   const found = names.flatMap((name) => {
     // The password may be set only where the application's own declaration has it.
-    const variable = (variableName: string) => around.variable(variableName) ?? passwordNamed(variableName, model);
-    const plain = targetOf(name, config, { ...around, variable });
+    const variable = (variableName: string) => context.variable(variableName) ?? passwordNamed(variableName, model);
+    const plain = targetOf(name, config, { ...context, variable });
     if (plain === null) return [];
     const twin = model.targets.find(({ target }) => isSame(target, plain)) ?? null;
-    const ofEnvironment = hasLogin(plain) ? plain : applyEnvironment(plain, around.environment);
+    const ofEnvironment = hasLogin(plain) ? plain : applyEnvironment(plain, context.environment);
     // The application's own declaration already has what the application reads of the environment, and nothing else
     // counts.
     const isKnown = twin !== null && !twin.isLoginUnknown && !hasLogin(plain);
     const given = isKnown
       ? { ...plain, admin: ofEnvironment.admin, fact: { ...plain.fact, adminGiven: ofEnvironment.fact.adminGiven } }
       : ofEnvironment;
-    const target = twin === null ? given : completedBy(twin.target, given, saysTls(name, config));
+    const target = twin === null ? given : completedBy(twin.target, given, setsTls(name, config));
     return [
       { name, target, declared: twin && { ...twin, target, isLoginUnknown: twin.isLoginUnknown && !hasLogin(target) } },
     ];
@@ -77,7 +77,7 @@ export function configuredApp(config: Config | null | undefined): SettingsLayer[
 
 /** Variables of the environment, and of the env files beside rediscue.yaml. */
 export function variablesOf(
-  environment: Around['environment'],
+  environment: TargetContext['environment'],
   layers: readonly SettingsLayer[],
 ): (name: string) => string | undefined {
   const beside = layers.filter(({ folder }) => folder === '.').flatMap(({ variables }) => variables);
@@ -108,7 +108,7 @@ export function isServerAt({ fact }: Target, at: Address): boolean {
   return address.host === at.host || (isOwnMachine(address.host) && isLoopback(at.host));
 }
 
-const saysTls = (name: string, { settings }: Config): boolean => {
+const setsTls = (name: string, { settings }: Config): boolean => {
   const given = settings.targets?.[name];
   return typeof given === 'object' && given.tls !== undefined;
 };

@@ -1,7 +1,7 @@
 import type { Fact, Facts } from '../facts/index.ts';
 import { basisOf, withDoubt } from './basis.ts';
 import { providersWay } from './causes/cloud/managed.ts';
-import type { Basis, Cause, Cited, Finding, Severity, Undecided } from './causes/define.ts';
+import type { Basis, Cause, Citation, Finding, Severity, Undecided } from './causes/define.ts';
 import { sparingOwnReplicas } from './causes/fixes/full-replicas.ts';
 import { forMac } from './causes/fixes/on-mac.ts';
 import { stacksWay } from './causes/fixes/own-stack.ts';
@@ -30,7 +30,7 @@ export interface JudgedFinding {
   evidence: string[];
 }
 
-export interface Detected {
+export interface DetectionResult {
   findings: JudgedFinding[];
   undecided: { cause: Cause; target: string | null; note: Undecided }[];
 }
@@ -38,7 +38,7 @@ export interface Detected {
 /**
  * Runs every cause over what it judges. A cause that throws is a fault of ours and is never taken for "nothing found".
  */
-export function detectAll(facts: Facts, project: ProjectView, causes: readonly Cause[]): Detected {
+export function detectAll(facts: Facts, project: ProjectView, causes: readonly Cause[]): DetectionResult {
   const answers = causes.flatMap((cause) => answersOf(cause, project));
   const cite = citations(facts);
   const isSpared = sparedBySwitch(project);
@@ -118,7 +118,7 @@ function isLocal(endpoint: EndpointView): boolean {
 
 /** Turns what a cause cites into ids of facts. A citation of a fact that was not gathered is left out. */
 function citations({ facts }: Facts) {
-  const factsOf = (one: Cited, target: string | null, subject: string | null): readonly Fact[] => {
+  const factsOf = (one: Citation, target: string | null, subject: string | null): readonly Fact[] => {
     const { probe, subject: where } = typeof one === 'string' ? { probe: one, subject } : one;
     const matches = facts.filter(
       (fact) => fact.probe === probe && (where === null || fact.subject === where || fact.subject === thisMachine),
@@ -131,7 +131,7 @@ function citations({ facts }: Facts) {
     // Of a question that was asked again, the last answer counts.
     return where === null ? best : best.slice(-1);
   };
-  return (cited: readonly Cited[], target: string | null, subject: string | null): string[] => [
+  return (cited: readonly Citation[], target: string | null, subject: string | null): string[] => [
     ...new Set(cited.flatMap((one) => factsOf(one, target, subject).map(({ id }) => id))),
   ];
 }

@@ -1,6 +1,6 @@
 import type { NotChecked } from '../facts/index.ts';
 import type { SettingsLayer } from './files/app/index.ts';
-import type { Running } from './files/project/consumers.ts';
+import type { RunningContainer } from './files/project/consumers.ts';
 import type { ProjectModel } from './files/project/index.ts';
 import type { Files, Reader } from './files/reading.ts';
 import { withStackOf } from './own-stack.ts';
@@ -12,7 +12,7 @@ import type { DiagnoseRequest } from './request.ts';
 /** Share of the budget in which the project's files may be read: the rest is for checking what they declare. */
 const readingShare = 0.4;
 /** They get so much of it in any case: on a busy machine, loading the code that reads them may take all the rest. */
-const leastShare = 0.1;
+const minShare = 0.1;
 /** An engine gets this time, or this share of a larger budget. On a busy machine, it gets several times as much. */
 const engineMs = 1000;
 const engineShare = 0.1;
@@ -35,7 +35,7 @@ export async function readProjectFiles(
   { environment, project, budgetMs, ownStack = null }: DiagnoseRequest,
   cluster: Cluster | null,
   signal: AbortSignal,
-  named?: { engines: Engines; running: Running[] },
+  named?: { engines: Engines; running: RunningContainer[] },
 ): Promise<ProjectFiles> {
   const {
     envFileLayers,
@@ -54,7 +54,7 @@ export async function readProjectFiles(
     (named && { opened: { engines: Promise.resolve(named.engines) }, running: named.running }) ??
     (hasCompose ? await openedEngines(environment, budgetMs, signal) : { opened: {}, running: [] });
   const readers = await readersFor(files.paths);
-  until = Math.max(until, performance.now() + budgetMs * leastShare);
+  until = Math.max(until, performance.now() + budgetMs * minShare);
   const model =
     cluster === null
       ? withStackOf(ownStack, projectModel(files, readers, running))

@@ -3,8 +3,8 @@ import { appState } from './app-state.ts';
 import { worded } from './basis.ts';
 import type { JudgedFinding } from './findings.ts';
 import type { Judgement } from './judge.ts';
-import { type ReadFile, remediesOf } from './remedies.ts';
 import type { Report } from './report/contract.ts';
+import { type ReadFile, reportedFixes } from './reported-fixes.ts';
 import { isOfWatchedApp } from './seen-wins.ts';
 import { wasLookedAt } from './unusable.ts';
 
@@ -56,7 +56,7 @@ export function toReport(
       })),
       evidence: finding.evidence,
       ...(finding.found.likely && { likely: [...finding.found.likely] }),
-      remedies: remediesOf(finding.found.remedies ?? [], read),
+      remedies: reportedFixes(finding.found.remedies ?? [], read),
       ...(finding.found.question && { question: finding.found.question }),
     })),
     findings: findings.map(({ finding, explainedBy }) => ({

@@ -12,7 +12,7 @@ import jobsPileUp from './causes/queue/jobs-pile-up.ts';
 import noWorker from './causes/queue/no-worker.ts';
 import unacknowledged from './causes/queue/unacknowledged.ts';
 import { judge } from './judge.ts';
-import type { Measured } from './traffic/server-meter.ts';
+import type { ServerMeasurement } from './traffic/server-meter.ts';
 
 /** A finding of `diagnose` about one window of traffic. */
 export interface Harm {
@@ -24,7 +24,7 @@ export interface Harm {
   advice: string | null;
 }
 
-export type JudgedWindow = Measured & { queues?: Queues | null };
+export type JudgedWindow = ServerMeasurement & { queues?: Queues | null };
 
 /** The causes that are about what clients do, and need no more than one window. */
 const causes = [

@@ -4,8 +4,8 @@ import type { Facts } from '../facts/index.ts';
 import type { Cause } from './causes/define.ts';
 import { causes } from './causes/generated/index.ts';
 import { type Judgement, judge } from './judge.ts';
-import type { ReadFile } from './remedies.ts';
 import type { Report } from './report/contract.ts';
+import type { ReadFile } from './reported-fixes.ts';
 import { toReport } from './to-report.ts';
 
 /** Judges facts by every cause. */

@@ -12,7 +12,7 @@ import type { ObservedFact } from '../facts/observed.ts';
 import type { Target } from '../redis/target/index.ts';
 import { type Observation, type ObserveRequest, observeApp } from './app/observe.ts';
 import { ProjectSearch } from './app/project-search.ts';
-import { type Traced, traceConnections } from './app/trace.ts';
+import { type TracedTargets, traceConnections } from './app/trace.ts';
 import { addFact, factsFor } from './index.ts';
 import type { Report } from './report/contract.ts';
 import type { DiagnoseRequest } from './request.ts';
@@ -120,7 +120,7 @@ const declaredHere = ({ targets, model }: ChosenTargets): Target[] =>
   );
 
 /** An unused target keeps what the files say about it, as that decides whether its server may get its password. */
-const withTraced = (chosen: ChosenTargets, { used, unused }: Traced): ChosenTargets => ({
+const withTraced = (chosen: ChosenTargets, { used, unused }: TracedTargets): ChosenTargets => ({
   ...chosen,
   targets: [...used, ...unused.values()],
   model: chosen.model && {

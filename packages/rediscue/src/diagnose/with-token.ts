@@ -9,7 +9,7 @@ import { contentsOf } from './tokens/contents.ts';
 import { tokenErrors } from './tokens/errors.ts';
 import { tokenOf } from './tokens/renew.ts';
 
-type Surroundings = Pick<TokenSource, 'folder' | 'environment'>;
+type TokenContext = Pick<TokenSource, 'folder' | 'environment'>;
 
 const clouds = { 'aws-iam': 'aws', 'microsoft-entra': 'azure', 'google-iam': 'google' } as const;
 
@@ -21,11 +21,11 @@ export async function withToken(
   name: string,
   target: Target,
   config: Config,
-  around: Surroundings,
+  context: TokenContext,
   signal: AbortSignal,
   mayLackToken = false,
 ): Promise<Target> {
-  const source = sourceOf(name, target, config, around);
+  const source = sourceOf(name, target, config, context);
   if (source === null) return target;
   if (!isAllowed(source)) throw tokenErrors.notAllowed({ target: name, what: consentText(source) }, { cause: source });
   const password = await tokenOf(source, signal).catch((error: unknown) => {
@@ -44,7 +44,7 @@ export async function withToken(
   };
 }
 
-function sourceOf(name: string, { fact, credentials }: Target, { settings }: Config, around: Surroundings) {
+function sourceOf(name: string, { fact, credentials }: Target, { settings }: Config, context: TokenContext) {
   const given = settings.targets?.[name];
   if (typeof given !== 'object') return null;
   const { passwordCommand: command, passwordFrom: provider, cacheName = null, serverless = false } = given;
@@ -55,5 +55,5 @@ function sourceOf(name: string, { fact, credentials }: Target, { settings }: Con
   // Without an address, the target's problems say what is wrong.
   if (from === null || server === '') return null;
   const host = fact.addresses[0]?.host ?? '';
-  return { ...around, target: name, from, server, host, username: credentials.username } satisfies TokenSource;
+  return { ...context, target: name, from, server, host, username: credentials.username } satisfies TokenSource;
 }

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { FilePlace } from './shared.ts';
 
-const moment = z.object({ id: z.string(), at: z.string() }).nullable();
+const backupReference = z.object({ id: z.string(), at: z.string() }).nullable();
 
 /** What the store that rediscue.yaml names says of the project's backups. */
 export const BackupsFact = z.object({
@@ -12,10 +12,10 @@ export const BackupsFact = z.object({
   provenWithinMs: z.number(),
   /** Why the store cannot be read; null when it was. */
   unreadable: z.string().nullable(),
-  oldest: moment,
-  newest: moment,
+  oldest: backupReference,
+  newest: backupReference,
   /** The backup that was last restored into a scratch server and found equal, and when. */
-  proven: moment,
+  proven: backupReference,
   /** The last try to make one, where it failed and none came after it. */
   failure: z.object({ at: z.string(), code: z.string(), why: z.string() }).nullable(),
   /** Backups that were checked and are damaged. */

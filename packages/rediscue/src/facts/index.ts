@@ -14,7 +14,7 @@ import * as place from './place.ts';
 import * as project from './project.ts';
 import { QueuesFact } from './queues.ts';
 import * as server from './server.ts';
-import type { Asked } from './shared.ts';
+import type { CommandResult } from './shared.ts';
 import { RivalsFact, TargetFact } from './target.ts';
 import { TrafficFact } from './traffic.ts';
 import * as wire from './wire.ts';
@@ -87,7 +87,7 @@ export type ProbeName = keyof typeof factSchemas;
 export type FactData<K extends ProbeName> = z.infer<(typeof factSchemas)[K]>;
 
 /** Probes whose data is an answer of the server that may also be refused. */
-export type AskedProbe = { [K in ProbeName]: FactData<K> extends Asked<unknown> ? K : never }[ProbeName];
+export type AskedProbe = { [K in ProbeName]: FactData<K> extends CommandResult<unknown> ? K : never }[ProbeName];
 export type Answer<K extends AskedProbe> = Extract<FactData<K>, { state: 'ok' }> extends { value: infer V } ? V : never;
 
 /** One gathered fact; it is the evidence that reports cite. */
@@ -192,7 +192,7 @@ export type { ScrapeTarget } from './monitoring-objects.ts';
 export type { DeclaredObject, ObjectKind, ObjectOf } from './objects.ts';
 export type { PlaceFact, PlaceLook } from './place.ts';
 export type { ConsumerFact, ProgramFact } from './project.ts';
-export type { Asked, FilePlace, SecretShape } from './shared.ts';
+export type { CommandResult, FilePlace, SecretShape } from './shared.ts';
 export type { RivalsFact, TargetFact } from './target.ts';
 export type { VariableOrigin } from './variable-origin.ts';
 export type { AuthFact, ConnectFact, ResolveFact, SpeakFact, TlsFact, WriteFact } from './wire.ts';

@@ -35,9 +35,9 @@ const common = new Set(
 );
 
 /** Shortest that is not called short: eight random characters still take an attacker years at a server's pace. */
-const shortest = 8;
+const minLength = 8;
 /** Digits alone have a third of the strength of mixed characters for each place. */
-const shortestDigits = 12;
+const minDigits = 12;
 
 const leet: Readonly<Record<string, string>> = {
   '0': 'o',
@@ -72,7 +72,7 @@ function weakness(text: string, username: string | null): SecretShape['weak'] {
   if (username !== null && username !== '' && lower === username.toLowerCase()) return 'same-as-user';
   if (isMonotonous(lower) || lower === '1234567890' || lower === '0123456789') return 'common';
   if (defaults.has(plain(text)) || common.has(plain(text)) || common.has(lower)) return 'common';
-  if (text.length < shortest || (/^\d+$/.test(text) && text.length < shortestDigits)) return 'short';
+  if (text.length < minLength || (/^\d+$/.test(text) && text.length < minDigits)) return 'short';
   return null;
 }
 

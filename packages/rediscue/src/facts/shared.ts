@@ -17,7 +17,7 @@ export const asked = <T extends z.ZodType>(value: T) =>
     z.object({ state: z.literal('not-asked'), why: z.string() }),
   ]);
 
-export type Asked<T> =
+export type CommandResult<T> =
   | { state: 'ok'; value: T }
   | { state: 'refused'; reply: string }
   | { state: 'unknown-command'; reply: string }

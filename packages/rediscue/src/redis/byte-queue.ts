@@ -1,7 +1,7 @@
 const nothing = Buffer.alloc(0);
 const nearBytes = 16;
 /** A number of so many digits is exact. */
-const mostDigits = 15;
+const maxDigits = 15;
 
 /**
  * Bytes in, bytes out, in order. Appending many small chunks costs as much as one large one: the store doubles when it
@@ -74,7 +74,7 @@ export class ByteQueue {
   numberLine(): number {
     const store = this.#store;
     const first = this.#start + 1;
-    const end = Math.min(this.#end - 1, first + mostDigits);
+    const end = Math.min(this.#end - 1, first + maxDigits);
     let value = 0;
     let at = first;
     for (; at < end; at++) {

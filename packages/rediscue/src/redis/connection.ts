@@ -38,7 +38,7 @@ type Settle = (outcome: Outcome) => void;
 
 const headBytes = 256;
 /** Beyond this Node fires a timer at once. */
-const longestTimer = 2 ** 31 - 1;
+const maxTimerMs = 2 ** 31 - 1;
 /** How often `limitAll` looks for an answer within its limit. */
 const looks = 10;
 
@@ -101,7 +101,7 @@ export class Connection {
   async ask(commands: readonly Command[], options?: CallOptions): Promise<Outcome[]> {
     if (options === undefined || this.#lost || commands.length === 0) return this.#send(commands);
     const { timeoutMs, signal } = options;
-    const timer = deadline(Math.min(timeoutMs, longestTimer), () => this.#giveUp(timeoutMs));
+    const timer = deadline(Math.min(timeoutMs, maxTimerMs), () => this.#giveUp(timeoutMs));
     const stopListening = this.#endWith(signal);
     try {
       return await this.#send(commands);

@@ -17,10 +17,10 @@ export type Ask = (commands: readonly Command[]) => Promise<Reply[]>;
 
 /** The default of `databases`. Higher ones are only searched if INFO has given no reason to trust it. */
 const usualDatabases = 16;
-const mostDatabases = 16_384;
+const maxDatabases = 16_384;
 /** No server has this database. One that accepts it ignores SELECT, as Kvrocks does. */
 const impossibleDatabase = 2_147_483_646;
-const mostEmptyPages = 1000;
+const maxEmptyPages = 1000;
 
 /** An empty server has this section, too, without lines. ElastiCache Serverless doesn't have it. */
 export const hasKeyspaceSection = (info: Reply): boolean => /^# Keyspace\b/im.test(text(info) ?? '');
@@ -45,7 +45,7 @@ export async function findUsedDatabases(ask: Ask, selected: number): Promise<Use
   let isComplete = true;
   for (let from = 0, to = 1; ; from = to, to *= 2) {
     if (from >= usualDatabases && listed.length > 0 && found.length === 0) break;
-    if (from >= mostDatabases) {
+    if (from >= maxDatabases) {
       isComplete = false;
       break;
     }
@@ -87,7 +87,7 @@ async function inspect(ask: Ask, databases: readonly number[], selected: number)
   const empty = databases.filter((database) => states.get(database) === 'empty');
   for (const [database, first] of await askEach(ask, empty, scanFrom('0'), selected)) {
     let page = first.reply;
-    for (let pages = 1; isEmptyPage(page) && text(page[0]) !== '0' && pages < mostEmptyPages; pages++)
+    for (let pages = 1; isEmptyPage(page) && text(page[0]) !== '0' && pages < maxEmptyPages; pages++)
       page = (await askEach(ask, [database], scanFrom(text(page[0]) ?? '0'), selected)).get(database)?.reply ?? null;
     if (!Array.isArray(page)) states.set(database, uncounted.has(database) ? 'refused' : 'empty');
     else if (!isEmptyPage(page)) states.set(database, { keys: null });

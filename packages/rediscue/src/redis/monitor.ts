@@ -4,12 +4,12 @@ import { type MonitoredCommand, parseMonitorLine } from './replies/index.ts';
 import { noteSent } from './sent-commands.ts';
 
 /** MONITOR slows a server down: no sample is longer or bigger than this. */
-const longestMs = 5000;
-const mostCommands = 1000;
+const maxMs = 5000;
+const maxCommands = 1000;
 /** What comes behind it are further values, or so many keys that the first ones say enough. */
 const lineBytes = 256 * 1024;
 /** A longer word is a value or a script. */
-const longestWord = 1024;
+const maxWordLength = 1024;
 
 export interface SampledCommand extends MonitoredCommand {
   /** About as many as the client has sent. */
@@ -49,8 +49,8 @@ export async function takeSample(
     resolve();
   };
   const close = () => stop('closed');
-  const stopAfter = (ms: number) => setTimeout(() => stop('time'), Math.min(ms, longestMs));
-  let timer = stopAfter(longestMs);
+  const stopAfter = (ms: number) => setTimeout(() => stop('time'), Math.min(ms, maxMs));
+  let timer = stopAfter(maxMs);
   let hasBegun = false;
   signal.addEventListener('abort', close);
   for (const event of ['error', 'close']) socket.on(event, close);
@@ -64,14 +64,14 @@ export async function takeSample(
     }
     if (line.text === '+OK') return;
     if (line.text.startsWith('-')) {
-      sample.refusal = line.text.slice(1, longestWord);
+      sample.refusal = line.text.slice(1, maxWordLength);
       return close();
     }
     // Lines are parsed after the end, because the server is slow for as long as this takes.
     lines.push(line);
     const command = onCommand && commandIn(line);
     if (command) onCommand(command);
-    if (lines.length === mostCommands) stop('commands');
+    if (lines.length === maxCommands) stop('commands');
   });
   socket.on('data', (chunk: Buffer) => {
     sample.receivedBytes += chunk.length;
@@ -105,7 +105,7 @@ function commandIn({ text, bytes }: Line): SampledCommand | null {
   if (command === null) return null;
   // Each word has about six more bytes in the protocol.
   const sent = bytes > lineBytes ? bytes : command.words.reduce((sum, word) => sum + word.length + 6, 4);
-  return { ...command, words: command.words.map((word) => word.slice(0, longestWord)), bytes: sent };
+  return { ...command, words: command.words.map((word) => word.slice(0, maxWordLength)), bytes: sent };
 }
 
 class LineSplitter {

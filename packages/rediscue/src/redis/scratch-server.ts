@@ -34,7 +34,7 @@ cd / && ${withSystemTools('rm -rf "$2"')}`;
 const answerMs = 10_000;
 /** A small server is there after some ten milliseconds; one that loads much is not asked as often. */
 const [firstPauseMs, longestPauseMs] = [3, 50];
-const mostOutputBytes = 8192;
+const maxOutputBytes = 8192;
 
 /**
  * A server of our own in a folder of its own, reachable through a socket there alone. Its end takes the folder along,
@@ -122,10 +122,10 @@ export class ScratchServer implements AsyncDisposable {
       await using handle = await open(join(this.folder, 'server.log'));
       const { size } = await handle.stat();
       const { buffer, bytesRead } = await handle.read(
-        Buffer.alloc(mostOutputBytes),
+        Buffer.alloc(maxOutputBytes),
         0,
-        mostOutputBytes,
-        Math.max(0, size - mostOutputBytes),
+        maxOutputBytes,
+        Math.max(0, size - maxOutputBytes),
       );
       return buffer.toString('utf8', 0, bytesRead);
     } catch {

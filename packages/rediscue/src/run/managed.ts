@@ -1,5 +1,5 @@
 import { isRediscueError, RediscueError } from '../common/errors.ts';
-import { type Managed, managedBy, wayOf } from '../diagnose/causes/cloud/managed.ts';
+import { type ManagedServer, managedBy, wayOf } from '../diagnose/causes/cloud/managed.ts';
 import type { TargetView } from '../diagnose/causes/view.ts';
 import { kindText, type ServerKind } from '../facts/server-kind.ts';
 import { runErrors } from './errors.ts';
@@ -35,7 +35,7 @@ const ofOperations: Readonly<Record<string, Topic>> = {
   'withdraw-passwords': 'passwords',
 };
 
-const ways: Readonly<Record<Topic, (managed: Managed) => { why: string; instead: string }>> = {
+const ways: Readonly<Record<Topic, (managed: ManagedServer) => { why: string; instead: string }>> = {
   size: (managed) => ({ why: 'its size sets the memory limit', instead: `${wayOf(managed, 'maxmemory')}.` }),
   persistence: ({ service }) => ({
     why: 'its provider saves the data',
@@ -52,7 +52,7 @@ const ways: Readonly<Record<Topic, (managed: Managed) => { why: string; instead:
 };
 
 /** The service that runs the target. Null also where a server shows where it saves: it is an ordinary one, then. */
-function lockedService(view: TargetView): Managed | null {
+function lockedService(view: TargetView): ManagedServer | null {
   return view.endpoints.some((at) => at.config('dir') !== undefined) ? null : managedBy(view);
 }
 

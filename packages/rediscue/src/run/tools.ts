@@ -1,6 +1,6 @@
 import { duration } from '../common/duration.ts';
 import { errors } from '../common/errors.ts';
-import { type Finished, runProgram } from '../common/run-program.ts';
+import { type ProgramResult, runProgram } from '../common/run-program.ts';
 import type { Target } from '../redis/target/index.ts';
 import { type HeldServers, type RunServer, RunServers } from './server.ts';
 
@@ -27,7 +27,7 @@ export interface Tools {
   /** The same for a server that may have no free connection: it keeps trying, and a plan keeps it for its run. */
   hold(name: string, withinMs: number): Promise<RunServer>;
   /** Runs a program on this machine. Its status is part of the result; throws only if it can't be started. */
-  program(argv: readonly string[], options?: { input?: string; timeoutMs?: number }): Promise<Finished>;
+  program(argv: readonly string[], options?: { input?: string; timeoutMs?: number }): Promise<ProgramResult>;
   /** What the current step is doing now: `120,000 of 448,000 keys`. */
   progress(text: string): void;
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { eventually, World } from '../../../../testbed/index.ts';
 import { takeDown } from './await.ts';
 import { bringUp } from './bring-up.ts';
-import { Running } from './files/running.fixture.ts';
+import { RunningStack } from './files/running.fixture.ts';
 import { layout } from './layout.ts';
 import { processOf } from './processes/find.ts';
 import { findMembers } from './processes/members.ts';
@@ -12,7 +12,7 @@ const limitMs = 60_000;
 
 test('other programs in the folders of a stack are not its processes, and a paused supervisor still exits', async () => {
   await using world = new World();
-  const running = await Running.prepared(world, { topology: 'standalone' });
+  const running = await RunningStack.prepared(world, { topology: 'standalone' });
   const { folder, stack } = running;
   const files = layout(folder);
   const bystanders = [folder, files.member(running.node(1)).data].map((cwd) => world.spawn('sleep', ['600'], { cwd }));

@@ -18,20 +18,20 @@ const aloneMs = 1000;
 /** Servers need this long to save much data when they stop. */
 const endingMs = 150_000;
 
-export interface Waiting {
+export interface WaitOptions {
   signal: AbortSignal;
   /** Called after each status check. */
   onStatus?: (status: StackStatus) => void;
 }
 
-export type Awaited = { isUp: true; status: StackStatus } | { isUp: false; status: StackStatus; why: string };
+export type WaitResult = { isUp: true; status: StackStatus } | { isUp: false; status: StackStatus; why: string };
 
 /** Waits until the whole stack is healthy. Gives up when time is over, or at once when a member keeps crashing. */
 export async function untilUp(
   folder: string,
   stack: Stack,
-  { signal, timeoutMs, onStatus }: Waiting & { timeoutMs: number },
-): Promise<Awaited> {
+  { signal, timeoutMs, onStatus }: WaitOptions & { timeoutMs: number },
+): Promise<WaitResult> {
   const began = Date.now();
   const end = performance.now() + timeoutMs;
   for (;;) {
@@ -70,7 +70,7 @@ export async function untilCompared(
   }
 }
 
-interface Ending {
+interface StopOptions {
   signal: AbortSignal;
   /** Called after each check with the members that still run. */
   onStatus?: (left: readonly string[]) => void;
@@ -80,7 +80,7 @@ interface Ending {
  * Stops all servers of a stack, in an order that loses no writes. Returns the names of those that still run when time
  * is over.
  */
-export async function takeDown(folder: string, stack: Stack, { signal, onStatus }: Ending): Promise<string[]> {
+export async function takeDown(folder: string, stack: Stack, { signal, onStatus }: StopOptions): Promise<string[]> {
   writeWanted(folder, { state: 'down' });
   const end = performance.now() + endingMs;
   let supervisedAt = performance.now();

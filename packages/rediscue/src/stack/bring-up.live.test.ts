@@ -6,7 +6,7 @@ import type { StackSettings } from '../config/schema/index.ts';
 import { takeDown } from './await.ts';
 import { bringUp } from './bring-up.ts';
 import { differences, prepare, secretsOf, stackOf } from './files/index.ts';
-import { Running } from './files/running.fixture.ts';
+import { RunningStack } from './files/running.fixture.ts';
 import { layout } from './layout.ts';
 import { findSupervision } from './processes/find.ts';
 import type { Stack } from './stack.ts';
@@ -24,7 +24,7 @@ async function changed(folder: string, existing: Stack, settings: StackSettings)
 test('a stack that grows gets its new node, also where nothing else is changed by it', async () => {
   await using world = new World();
   const directives = { maxmemory: '100mb', 'min-replicas-to-write': 0, 'io-threads': 1 };
-  const { folder, stack } = await Running.prepared(world, { replicas: 1, sentinels: 0, directives });
+  const { folder, stack } = await RunningStack.prepared(world, { replicas: 1, sentinels: 0, directives });
   await changed(folder, stack, { directives });
   const grown = await changed(folder, stack, { directives, replicas: 2 });
   // An `up` that was killed had written the files, but informed no server.
@@ -34,7 +34,7 @@ test('a stack that grows gets its new node, also where nothing else is changed b
 
 test('a stopped stack becomes a cache, and keeps its log of writes again when it is none any more', async () => {
   await using world = new World();
-  const { folder, stack } = await Running.prepared(world, { topology: 'standalone' });
+  const { folder, stack } = await RunningStack.prepared(world, { topology: 'standalone' });
   let now = await changed(folder, stack, {});
   for (const cache of [true, false]) {
     expect(await takeDown(folder, now, { signal })).toEqual([]);
@@ -45,7 +45,7 @@ test('a stopped stack becomes a cache, and keeps its log of writes again when it
 
 test('a stack whose passwords are lost can be stopped, and brought up with new ones', async () => {
   await using world = new World();
-  const running = await Running.prepared(world, { topology: 'standalone' });
+  const running = await RunningStack.prepared(world, { topology: 'standalone' });
   const { folder, stack, secrets } = running;
   await changed(folder, stack, {});
   rmSync(layout(folder).secrets);
@@ -58,7 +58,7 @@ test('a stack whose passwords are lost can be stopped, and brought up with new o
 
 test('a stack does not start where another server uses its port', async () => {
   await using world = new World();
-  const running = await Running.prepared(world, { topology: 'standalone' });
+  const running = await RunningStack.prepared(world, { topology: 'standalone' });
   const { port } = running.node(1);
   const stranger = createServer().listen(port, running.stack.host);
   world.defer(() => stranger.close());

@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
-import { type Awaited, takeDown, untilUp, type Waiting } from './await.ts';
+import { takeDown, untilUp, type WaitOptions, type WaitResult } from './await.ts';
 import { writeAccess } from './connect/index.ts';
 import { applyLive, hasSecrets, prepare, secretsOf } from './files/index.ts';
 import { layout } from './layout.ts';
-import type { Stack, Wanted } from './stack.ts';
+import type { DesiredState, Stack } from './stack.ts';
 import { readState } from './state-file.ts';
 import { ensureSupervisor, isBehind, renewSupervisor } from './supervisor/ensure.ts';
 import { readWanted, restartOf, writeWanted } from './wanted.ts';
@@ -17,8 +17,8 @@ import { readWanted, restartOf, writeWanted } from './wanted.ts';
 export async function bringUp(
   folder: string,
   stack: Stack,
-  { mayDiffer, ...waiting }: Waiting & { timeoutMs: number; mayDiffer: boolean },
-): Promise<Awaited> {
+  { mayDiffer, ...waiting }: WaitOptions & { timeoutMs: number; mayDiffer: boolean },
+): Promise<WaitResult> {
   const { signal } = waiting;
   const description = layout(folder).stack;
   // Running members don't know the new passwords, and would refuse every connection.
@@ -40,6 +40,6 @@ export async function bringUp(
 }
 
 /** Continues a restart that has begun, but drops a failover that was requested earlier: it would surprise people. */
-function want(folder: string, more: Pick<Wanted, 'freshSince' | 'outdated'>): void {
+function want(folder: string, more: Pick<DesiredState, 'freshSince' | 'outdated'>): void {
   writeWanted(folder, { state: 'up', ...restartOf({ ...readWanted(folder), ...more }) });
 }

@@ -66,7 +66,7 @@ const StackStatus = z.object({
 });
 export type StackStatus = z.infer<typeof StackStatus>;
 
-export const Happening = z.object({
+export const StackEvent = z.object({
   at: z.iso.datetime(),
   event: z.enum([
     'supervisor-started',
@@ -87,7 +87,7 @@ export const Happening = z.object({
   member: z.string().nullable().meta({ description: '`node-2`; null where it is about the whole stack.' }),
   text: z.string(),
 });
-export type Happening = z.infer<typeof Happening>;
+export type StackEvent = z.infer<typeof StackEvent>;
 
 /** One line of `rediscue logs --json`. */
 export const LogEntry = z.object({
@@ -156,7 +156,7 @@ export const StatusDocument = StackStatus.extend({
   load: z.array(NodeLoad).optional().meta({ description: 'Only with `--watch`: what each node does now.' }),
   wanted: z.enum(['up', 'down']).meta({ description: 'The last command of a person: `up` or `down`.' }),
   ...kind,
-  events: z.array(Happening).meta({ description: 'The last events, oldest first.' }),
+  events: z.array(StackEvent).meta({ description: 'The last events, oldest first.' }),
 });
 
 export const UpDocument = StackStatus.extend({

@@ -1,5 +1,5 @@
 import { open, stat } from 'node:fs/promises';
-import type { Happening } from './contract.ts';
+import type { StackEvent } from './contract.ts';
 import { layout } from './layout.ts';
 
 const everyMs = 50;
@@ -11,7 +11,7 @@ export const journalEnd = async (folder: string): Promise<number> =>
   (await stat(layout(folder).journal).catch(() => null))?.size ?? 0;
 
 /** Yields events from byte `from` of the journal on, as they are written, until the signal is aborted. */
-export async function* followEvents(folder: string, from: number, signal: AbortSignal): AsyncGenerator<Happening> {
+export async function* followEvents(folder: string, from: number, signal: AbortSignal): AsyncGenerator<StackEvent> {
   let at = from;
   while (!signal.aborted) {
     const { events, end } = await readFrom(folder, at);
@@ -22,12 +22,12 @@ export async function* followEvents(folder: string, from: number, signal: AbortS
 }
 
 /** The last events, the oldest first. */
-export async function lastEvents(folder: string, count: number): Promise<Happening[]> {
+export async function lastEvents(folder: string, count: number): Promise<StackEvent[]> {
   const end = await journalEnd(folder);
   return (await readFrom(folder, Math.max(0, end - tailBytes))).events.slice(-count);
 }
 
-async function readFrom(folder: string, from: number): Promise<{ events: Happening[]; end: number }> {
+async function readFrom(folder: string, from: number): Promise<{ events: StackEvent[]; end: number }> {
   const handle = await open(layout(folder).journal).catch(() => null);
   if (handle === null) return { events: [], end: from };
   try {
@@ -40,7 +40,7 @@ async function readFrom(folder: string, from: number): Promise<{ events: Happeni
   }
 }
 
-function parsed(line: string): Happening[] {
+function parsed(line: string): StackEvent[] {
   try {
     return line === '' ? [] : [JSON.parse(line)];
   } catch {

@@ -11,7 +11,7 @@ import {
 import type { NodeLoad } from './contract.ts';
 import type { Layout } from './layout.ts';
 import type { Stack } from './stack.ts';
-import { Talk } from './supervisor/talk.ts';
+import { MemberConnection } from './supervisor/member-connection.ts';
 
 /** A healthy server answers within this time. */
 const patienceMs = 500;
@@ -25,7 +25,7 @@ const upkeep =
 /** At most: each Sentinel says hello to each node by PUBLISH. */
 const hellosPerSecond = 2;
 
-interface Counted {
+interface CommandCount {
   at: number;
   commands: number;
   hellos: number;
@@ -34,8 +34,8 @@ interface Counted {
 /** Measures what apps do with each node, without the stack's own clients and commands. */
 export class LoadMeter implements Disposable {
   readonly #password: string;
-  readonly #talks = new Map<string, Talk>();
-  readonly #counted = new Map<string, Counted>();
+  readonly #talks = new Map<string, MemberConnection>();
+  readonly #counted = new Map<string, CommandCount>();
 
   constructor(password: string) {
     this.#password = password;
@@ -88,7 +88,7 @@ export class LoadMeter implements Disposable {
 
   /** Null when it doesn't answer in time. The connection is opened by the first call, and ready for the next one. */
   async #ask(name: string, socket: string, question: Command): Promise<Reply[] | null> {
-    const talk = this.#talks.get(name) ?? new Talk(socket, this.#password, () => undefined);
+    const talk = this.#talks.get(name) ?? new MemberConnection(socket, this.#password, () => undefined);
     this.#talks.set(name, talk);
     talk.open();
     const late = new AbortController();

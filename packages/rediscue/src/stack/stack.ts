@@ -47,7 +47,7 @@ export interface Stack {
  * What users requested last, as stored in `wanted.json`. The supervisor carries it out, even if one of the two
  * processes dies meanwhile.
  */
-export interface Wanted {
+export interface DesiredState {
   state: 'up' | 'down';
   /**
    * A planned failover to this node, or to the best one. `request` is the ISO time of the request, and identifies it.

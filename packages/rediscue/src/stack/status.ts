@@ -8,7 +8,7 @@ import { logFault, unusableFile } from './held/log-fault.ts';
 import { persistenceOf } from './held/on-disk.ts';
 import { layout } from './layout.ts';
 import { hasPort } from './processes/members.ts';
-import type { Stack, Wanted } from './stack.ts';
+import type { DesiredState, Stack } from './stack.ts';
 import { supervisorOf } from './supervisor/ensure.ts';
 import { Members } from './supervisor/members.ts';
 import type { NodeAnswer, SentinelAnswer } from './supervisor/questions.ts';
@@ -45,7 +45,7 @@ export const missingData = (folder: string, held = new HeldData(layout(folder)))
 type FileFaults = ReadonlyMap<string, Pick<NodeFact, 'isLogDeleted' | 'unusableFile'>>;
 
 /** What is wrong with the data files of each node. */
-async function fileFaults({ nodes, layout: stackFiles }: Members, wanted: Wanted | null): Promise<FileFaults> {
+async function fileFaults({ nodes, layout: stackFiles }: Members, wanted: DesiredState | null): Promise<FileFaults> {
   const faults = nodes.map(async ({ member, answer, process, isHomeless }) => {
     const files = stackFiles.member(member);
     const isSettled = answer !== null && !answer.isLoading && !answer.isSaving && !isHomeless;
@@ -69,7 +69,7 @@ function summary(
   members: Members,
   proxy: ProxyStatus | null,
   supervisor: number | null,
-  wanted: Wanted | null,
+  wanted: DesiredState | null,
   faults: FileFaults,
 ): Omit<StackStatus, 'missing'> {
   const { stack, nodes, sentinels } = members;
@@ -126,7 +126,7 @@ function offsetOfPrimary(answer: NodeAnswer | null, nodes: Members['nodes']): nu
 
 const memberFact = (
   { member, process, answer, isHomeless, pid, startedAt }: Watch<NodeAnswer> | Watch<SentinelAnswer>,
-  wanted: Wanted | null,
+  wanted: DesiredState | null,
 ) => ({
   name: member.name,
   state: stateOf(process, answer),
@@ -134,7 +134,7 @@ const memberFact = (
   isOutdated: pid !== null && isOutdated(wanted, member, startedAt),
 });
 
-function nodeFact(node: Watch<NodeAnswer>, wanted: Wanted | null): NodeFact {
+function nodeFact(node: Watch<NodeAnswer>, wanted: DesiredState | null): NodeFact {
   const { replication = null, table = null } = node.answer ?? {};
   const cluster = table && {
     isPrimary: table.self.role === 'primary',

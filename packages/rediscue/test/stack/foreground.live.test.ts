@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { eventually, freePortBlock, serverBinary } from '../../../../testbed/index.ts';
-import { Happening, UpDocument } from '../../src/stack/contract.ts';
+import { StackEvent, UpDocument } from '../../src/stack/contract.ts';
 import { Shop } from './shop.ts';
 
 it('stops what it has started on Ctrl-C, and keeps the data', async () => {
@@ -45,7 +45,7 @@ it('prints events for programs, one document a line', async () => {
     .trim()
     .split('\n')
     .slice(1)
-    .map((line) => Happening.strict().parse(JSON.parse(line)).event);
+    .map((line) => StackEvent.strict().parse(JSON.parse(line)).event);
   expect(events.slice(0, 2)).toEqual(['ended', 'started']);
   await shop.world.end();
 });

@@ -1,7 +1,7 @@
 import { isRediscueError } from '../../common/errors.ts';
 import { findBackup } from '../../data/backup/catalogue.ts';
 import { backupErrors } from '../../data/backup/errors.ts';
-import { undisturbed } from '../../data/backup/undisturbed.ts';
+import { explainInterruption } from '../../data/backup/explain-interruption.ts';
 import type { RehearsalDocument } from '../../run/contract.ts';
 import { runErrors } from '../../run/errors.ts';
 import { runbooks } from '../../run/library/index.ts';
@@ -30,7 +30,7 @@ export async function runRehearse(call: RehearseCall, world: World): Promise<Out
   const given = valuesFor(runbook, words, options.set);
   let doing = 'starting a server';
   using _ = world.progress(() => `Rehearsing ${runbook.name}: ${doing}`);
-  return undisturbed(world.signal, 'your servers and files are unchanged', async () => {
+  return explainInterruption(world.signal, 'your servers and files are unchanged', async () => {
     const backup = await newestBackup(options, world);
     const { program, scratch: parent } = await scratchOf(options, world);
     await using stage = await Stage.open({ program, parent, backup, signal: world.signal });

@@ -2,13 +2,13 @@ import { expect, test } from 'vitest';
 import { World } from '../../../../../testbed/index.ts';
 import { bringUp } from '../../stack/bring-up.ts';
 import { FailoverDrillDocument } from '../../stack/contract.ts';
-import { Running } from '../../stack/files/running.fixture.ts';
+import { RunningStack } from '../../stack/files/running.fixture.ts';
 import type { World as CommandWorld } from '../command.ts';
 import { runFailoverDrill } from './drill.ts';
 
 test('a drill freezes the process that is the primary after the person agreed, and sees a single server recover', async () => {
   await using world = new World();
-  const { folder, stack } = await Running.prepared(world, { topology: 'standalone' });
+  const { folder, stack } = await RunningStack.prepared(world, { topology: 'standalone' });
   const { signal } = new AbortController();
   const up = () => bringUp(folder, stack, { signal, timeoutMs: 60_000, mayDiffer: false });
   const { status } = await up();

@@ -3,7 +3,7 @@ import { bytes } from '../../common/bytes.ts';
 import { age, clean, wrap } from '../../common/text/layout.ts';
 import { painter } from '../../common/text/paint.ts';
 import { again } from '../../stack/again.ts';
-import type { Happening, MemberState, NodeLoad, NodeStatus, StackStatus } from '../../stack/contract.ts';
+import type { MemberState, NodeLoad, NodeStatus, StackEvent, StackStatus } from '../../stack/contract.ts';
 import type { Terminal } from '../command.ts';
 import { columns } from './columns.ts';
 import { sentence } from './sentence.ts';
@@ -28,7 +28,7 @@ interface Glance {
   /** For a live view: shown in place of the processes. */
   load?: readonly NodeLoad[] | undefined;
   /** The last events, the oldest first. */
-  events: readonly Happening[];
+  events: readonly StackEvent[];
   /** Ms since the epoch. */
   now: number;
 }

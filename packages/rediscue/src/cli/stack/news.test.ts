@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import type { Happening } from '../../stack/contract.ts';
+import type { StackEvent } from '../../stack/contract.ts';
 import { newsOf } from './news.ts';
 
-const events = (...all: [Happening['event'], string, string][]): Happening[] =>
+const events = (...all: [StackEvent['event'], string, string][]): StackEvent[] =>
   all.map(([event, member, text]) => ({ at: '2026-12-23T02:25:03.839Z', event, member, text }));
-const texts = (all: readonly Happening[]) => all.map(({ text }) => text);
+const texts = (all: readonly StackEvent[]) => all.map(({ text }) => text);
 
 test('a first start is no news, a failover and what comes back is', () => {
   const seen = events(

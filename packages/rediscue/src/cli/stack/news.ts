@@ -1,10 +1,10 @@
-import type { Happening } from '../../stack/contract.ts';
+import type { StackEvent } from '../../stack/contract.ts';
 
 /**
  * Events that a person wants to know of. The start of a stack is none, and neither is the end of a server where the
  * next event says what came of it.
  */
-export function newsOf(events: readonly Happening[]): Happening[] {
+export function newsOf(events: readonly StackEvent[]): StackEvent[] {
   /** Members that have started since the supervisor did; null while its start isn't in view. */
   let started: Set<string | null> | null = null;
   const ended = new Set<string | null>();

@@ -1,6 +1,6 @@
 import { plural } from '../../common/plural.ts';
 import { fewDaysLeft } from '../../stack/certificates/index.ts';
-import type { Happening, NodeLoad, StackStatus } from '../../stack/contract.ts';
+import type { NodeLoad, StackEvent, StackStatus } from '../../stack/contract.ts';
 import { lastEvents } from '../../stack/events.ts';
 import { layout } from '../../stack/layout.ts';
 import type { OpenedStack } from '../../stack/open-stack.ts';
@@ -23,7 +23,7 @@ export interface SeenStatus extends OpenedStack {
   /** A person has stopped it. */
   isMeantDown: boolean;
   /** The last events, the oldest first. */
-  events: readonly Happening[];
+  events: readonly StackEvent[];
 }
 
 export async function currentStatus(opened: OpenedStack, world: World, eventCount: number): Promise<SeenStatus> {

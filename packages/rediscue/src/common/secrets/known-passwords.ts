@@ -2,9 +2,9 @@
 // hide what looks random (`known-secrets.ts`): there, a plain word may be the name of a host or a file.
 
 /** Shorter ones are part of many words. */
-const shortest = 6;
+const minPasswordLength = 6;
 /** More is no password: a key or a whole file was given for one. */
-const longest = 1_024;
+const maxPasswordLength = 1_024;
 
 interface KnownPasswords {
   values: Set<string>;
@@ -21,8 +21,8 @@ const known = shared[registry];
 
 /** `isCommonWord`: such as `password` or `postgres`. Masking it would garble logs, and give it away. */
 export function addKnownPassword(value: string, isCommonWord = false): void {
-  if (value.length < shortest || isCommonWord) known.hasUnmaskable = true;
-  else if (value.length <= longest && !known.values.has(value)) {
+  if (value.length < minPasswordLength || isCommonWord) known.hasUnmaskable = true;
+  else if (value.length <= maxPasswordLength && !known.values.has(value)) {
     known.values.add(value);
     known.pattern = null;
   }

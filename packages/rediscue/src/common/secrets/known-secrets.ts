@@ -3,9 +3,9 @@ import { marks } from './random-looking.ts';
 import { secretsInText } from './secrets-in-text.ts';
 
 /** Shorter pieces are in many texts by chance. */
-const shortest = 6;
+const minSecretLength = 6;
 /** More is no password: a key or a whole file was given for one. */
-const longest = 4_096;
+const maxSecretLength = 4_096;
 
 interface KnownSecrets {
   values: Set<string>;
@@ -27,7 +27,8 @@ const known = shared[registry];
  * From now on no part of it is printed or saved, unless it looks like words: these are in ordinary sentences, too.
  */
 export function rememberSecret(value: string | null | undefined): void {
-  if (value == null || value.length < shortest || value.length > longest || known.values.has(value)) return;
+  if (value == null || value.length < minSecretLength || value.length > maxSecretLength || known.values.has(value))
+    return;
   known.values.add(value);
   // Of a URL, its login is the secret.
   if (value.includes('://')) rememberSecretsIn(value);
@@ -40,12 +41,12 @@ const longWord = /[a-z]{16}/i;
 /** The same for what is certainly a password: it is also hidden if it is several words without spaces. */
 export function rememberPassword(value: string): void {
   rememberSecret(value);
-  if (value.length <= longest && longWord.test(value)) addPieces(value);
+  if (value.length <= maxSecretLength && longWord.test(value)) addPieces(value);
 }
 
 /** Whether this run has seen exactly this value in the place of a secret, even if it looks like words. */
 export function isKnownSecret(value: string): boolean {
-  if (value.length < shortest) return false;
+  if (value.length < minSecretLength) return false;
   searchTexts();
   return known.values.has(value);
 }
@@ -70,8 +71,8 @@ export function rememberUnlessPath(name: string): void {
 
 function addPieces(value: string): void {
   for (const form of formsOf(value).map(lowerCase))
-    for (let at = 0; at + shortest <= form.length; at += 1) {
-      known.pieces.add(form.slice(at, at + shortest));
+    for (let at = 0; at + minSecretLength <= form.length; at += 1) {
+      known.pieces.add(form.slice(at, at + minSecretLength));
       known.beginnings[beginning(form, at)] = 1;
     }
 }
@@ -109,11 +110,12 @@ export function hideSecrets(text: string): string {
   if (known.pieces.size === 0) return text;
   const lower = lowerCase(text);
   const runs: { start: number; end: number }[] = [];
-  for (let at = 0; at + shortest <= text.length; at += 1) {
-    if (known.beginnings[beginning(lower, at)] === 0 || !known.pieces.has(lower.slice(at, at + shortest))) continue;
+  for (let at = 0; at + minSecretLength <= text.length; at += 1) {
+    if (known.beginnings[beginning(lower, at)] === 0 || !known.pieces.has(lower.slice(at, at + minSecretLength)))
+      continue;
     const last = runs.at(-1);
-    if (last !== undefined && at <= last.end) last.end = at + shortest;
-    else runs.push({ start: at, end: at + shortest });
+    if (last !== undefined && at <= last.end) last.end = at + minSecretLength;
+    else runs.push({ start: at, end: at + minSecretLength });
   }
   const parts: string[] = [];
   let from = 0;
@@ -147,7 +149,7 @@ function formsOf(value: string): string[] {
     }),
   );
   const forms = new Set([...plain, ...plain.map((each) => encodeURIComponent(each.toWellFormed())), ...base64]);
-  return [...forms].flatMap((form) => form.split(/[\s"\\<>&|]+/)).filter((form) => form.length >= shortest);
+  return [...forms].flatMap((form) => form.split(/[\s"\\<>&|]+/)).filter((form) => form.length >= minSecretLength);
 }
 
 function decoded(value: string): string {

@@ -38,7 +38,7 @@ export type DependentsSettings = z.infer<typeof Dependents>;
 /** Pagers know incidents alone: they can't say that something works. */
 export const pagers = ['alertmanager', 'goalert', 'pagerduty'];
 
-interface Around {
+interface RelatedSettings {
   targets?: object | undefined;
   watch?:
     | {
@@ -49,7 +49,7 @@ interface Around {
 }
 
 /** Every name has to exist, and nothing may wait for itself. */
-export function checkDependents({ targets = {}, watch }: Around, context: z.RefinementCtx): void {
+export function checkDependents({ targets = {}, watch }: RelatedSettings, context: z.RefinementCtx): void {
   const { dependents = {}, notify = [] } = watch ?? {};
   const places = Object.keys(targets);
   const channels = channelNames(notify).filter((_, index) => !pagers.includes(notify[index]?.service ?? ''));

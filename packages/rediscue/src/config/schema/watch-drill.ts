@@ -60,13 +60,13 @@ const optionsOf = {
 type Entry =
   | string
   | { what?: keyof typeof optionsOf | undefined; target?: string | undefined; production?: boolean | undefined };
-interface Around {
+interface RelatedSettings {
   targets?: Record<string, string | { environment?: string | undefined }> | undefined;
   watch?: { schedule?: { drill?: Entry | Entry[] | undefined } | undefined } | undefined;
 }
 
 /** Each drill has its own options, and none disturbs production unless the file says so. */
-export function checkDrills({ targets = {}, watch }: Around, context: z.RefinementCtx): void {
+export function checkDrills({ targets = {}, watch }: RelatedSettings, context: z.RefinementCtx): void {
   const given = watch?.schedule?.drill ?? [];
   for (const [index, entry] of [given].flat().entries()) {
     if (typeof entry === 'string') continue;

@@ -51,13 +51,13 @@ export const OnCall = z
   .meta({ description: 'Who is woken, and who is next if nobody acknowledges.' });
 export type OnCallSettings = z.infer<typeof OnCall>;
 
-interface Given {
+interface RelatedSettings {
   onCall?: OnCallSettings | undefined;
   notify?: readonly { person?: string | undefined; wake?: string | readonly string[] | undefined }[] | undefined;
 }
 
 /** Everybody on the rota can be woken, and nobody else has a channel of their own. */
-export function checkPeople({ onCall, notify = [] }: Given, context: z.RefinementCtx): void {
+export function checkPeople({ onCall, notify = [] }: RelatedSettings, context: z.RefinementCtx): void {
   const issue = (path: (string | number)[], message: string) => context.addIssue({ code: 'custom', path, message });
   const rota = onCall?.rota ?? [];
   for (const [index, { person }] of notify.entries()) {

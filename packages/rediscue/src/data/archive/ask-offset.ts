@@ -28,7 +28,7 @@ function positionIn(info: ReadonlyMap<string, string> | undefined): Position | n
     : null;
 }
 
-export interface Asking {
+export interface OffsetRequest {
   endpoint: Endpoint;
   target: Target;
   replicationId: string;
@@ -51,7 +51,7 @@ export async function askOffset({
   keys,
   lateSince,
   signal,
-}: Asking): Promise<void> {
+}: OffsetRequest): Promise<void> {
   while (!signal.aborted) {
     const opened = await openServer(endpoint, target, signal).catch(() => null);
     let shownName = '';

@@ -7,7 +7,7 @@ export interface SetBack {
 }
 
 /** After a smaller jump, writes keep the time before it until the clock has caught up. */
-const leastMs = 500;
+const minMs = 500;
 export const checkEveryMs = 250;
 
 /** Notices that the clock of this machine was set back. All shards share it, so that they record the same times. */
@@ -28,7 +28,7 @@ export class ClockWatch {
     const now = Date.now();
     this.#recent = this.#recent.filter((at) => performance.now() - at < dayMs);
     // Each jump begins a timeline, and the clock of some virtual machines jumps every few seconds.
-    if (this.#latest - now > leastMs * 2 ** this.#recent.length) {
+    if (this.#latest - now > minMs * 2 ** this.#recent.length) {
       this.#recent.push(performance.now());
       const jump = { from: this.#latest, to: now };
       this.#jumps.push(jump);
@@ -48,7 +48,7 @@ export class ClockWatch {
   /** The jump since an earlier run, which recorded until this time. Null if there was none. */
   sinceRun(endedAt: number): SetBack | null {
     // A run beside this one may have recorded more since this one started.
-    if (endedAt - Date.now() <= leastMs) return null;
+    if (endedAt - Date.now() <= minMs) return null;
     const jump = { from: endedAt, to: this.#startedAt };
     this.#onSetBack(jump);
     return jump;

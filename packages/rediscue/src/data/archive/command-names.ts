@@ -22,7 +22,7 @@ export interface CommandNamesOptions {
 
 const retryMs = 2000;
 /** Those of modules are asked for too. More can only be a stream that is misread. */
-const mostAsked = 256;
+const maxLookups = 256;
 
 /** Watches a stream for commands that no other server would know, and finds out what they are while it can be asked. */
 export class CommandNames {
@@ -52,7 +52,7 @@ export class CommandNames {
   }
 
   #wants(name: string): number | null {
-    return usualCommands.has(name) || this.#asked.has(name) || this.#asked.size >= mostAsked ? null : 0;
+    return usualCommands.has(name) || this.#asked.has(name) || this.#asked.size >= maxLookups ? null : 0;
   }
 
   /** Asks until there is an answer: the server may be away for a moment. */

@@ -28,8 +28,8 @@ export interface ScannerOptions {
 
 const [star, dollar, carriageReturn, zero] = [0x2a, 0x24, 0x0d, 0x30];
 /** `*12\r\n` with as many digits as any number here has. */
-const longestLine = 16;
-const longestName = 128;
+const maxLineLength = 16;
+const maxNameLength = 128;
 
 /** Finds some commands in a stream of any length, and skips everything else: values are never kept. */
 export class CommandScanner {
@@ -98,7 +98,7 @@ export class CommandScanner {
       const count = lineAt(this.bytes, at, star);
       const length = typeof count === 'object' ? lineAt(this.bytes, count.next, dollar) : count;
       if (length === 'more') return false;
-      if (length !== 'lost' && length.value <= longestName) {
+      if (length !== 'lost' && length.value <= maxNameLength) {
         if (length.next + length.value + 2 > this.bytes.length) return false;
         const name = this.bytes.toString('latin1', length.next, length.next + length.value);
         if (usualCommands.has(name.toUpperCase())) {
@@ -126,7 +126,7 @@ export class CommandScanner {
     if (typeof line === 'string') return line;
     const end = line.next + line.value + 2;
     if (this.#isName) {
-      if (line.value > longestName) return 'lost';
+      if (line.value > maxNameLength) return 'lost';
       if (end > this.bytes.length) return 'more';
       this.#isName = false;
       this.#left -= 1;
@@ -165,7 +165,7 @@ function lineAt(bytes: Buffer, at: number, mark: number): { value: number; next:
   if (at >= bytes.length) return 'more';
   if (bytes[at] !== mark) return 'lost';
   let value = 0;
-  for (let next = at + 1; next < at + longestLine; next += 1) {
+  for (let next = at + 1; next < at + maxLineLength; next += 1) {
     const byte = bytes[next];
     if (byte === undefined) return 'more';
     if (byte === carriageReturn && next > at + 1) return next + 1 < bytes.length ? { value, next: next + 2 } : 'more';

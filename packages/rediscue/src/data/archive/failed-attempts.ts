@@ -2,13 +2,13 @@ import { hourMs } from '../../common/duration.ts';
 import { isRediscueError } from '../../common/errors.ts';
 
 /** What the archive tries again by itself, until it works. */
-type Retried = 'server' | 'store' | 'backup';
+type RetrySubject = 'server' | 'store' | 'backup';
 
 /** `forMs`: since the first failed attempt. */
 export type TroubleEvent =
   /** One for each failed attempt. `isRepeated`: it is nothing new, and no reminder is due. */
-  | { event: 'trouble'; with: Retried | 'test'; error: unknown; forMs: number; isRepeated: boolean }
-  | { event: 'recovered'; with: Retried; forMs: number };
+  | { event: 'trouble'; with: RetrySubject | 'test'; error: unknown; forMs: number; isRepeated: boolean }
+  | { event: 'recovered'; with: RetrySubject; forMs: number };
 
 interface Failure {
   since: number;
@@ -24,13 +24,13 @@ const remindMs = hourMs;
 /** Knows which failed attempts are news, and when it works again. */
 export class FailedAttempts {
   readonly #onEvent: (event: TroubleEvent) => void;
-  readonly #open = new Map<Retried, Failure>();
+  readonly #open = new Map<RetrySubject, Failure>();
 
   constructor(onEvent: (event: TroubleEvent) => void) {
     this.#onEvent = onEvent;
   }
 
-  failed(what: Retried, error: unknown, slot: number | null = null): void {
+  failed(what: RetrySubject, error: unknown, slot: number | null = null): void {
     const now = performance.now();
     const failure: Failure = this.#open.get(what) ?? {
       since: now,
@@ -47,7 +47,7 @@ export class FailedAttempts {
     this.#onEvent({ event: 'trouble', with: what, error, forMs: Math.round(now - failure.since), isRepeated });
   }
 
-  works(what: Retried, slot: number | null = null): void {
+  works(what: RetrySubject, slot: number | null = null): void {
     const failure = this.#open.get(what);
     if (!failure?.slots.delete(slot) || failure.slots.size > 0) return;
     this.#open.delete(what);

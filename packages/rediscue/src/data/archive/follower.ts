@@ -43,7 +43,7 @@ export interface FollowerOptions {
 }
 
 const retry = { firstMs: 100, mostMs: 5000 };
-const mostSideBySide = 8;
+const maxConcurrent = 8;
 /** A store that is slow for a moment is no fault yet. */
 const lateMs = 10_000;
 /** A server that answers nothing for longer may have written what we don't know of. */
@@ -195,7 +195,7 @@ export class Follower {
     };
     const first = await endOf(newest, 0);
     // Of two archives side by side the one that began last may have ended first.
-    const others = await Promise.all(older.slice(0, mostSideBySide).map((timeline) => endOf(timeline, first.at)));
+    const others = await Promise.all(older.slice(0, maxConcurrent).map((timeline) => endOf(timeline, first.at)));
     const [last = first] = lastEndFirst([first, ...others], timelines);
     this.#jumpBefore = clock.sinceRun(last.at);
     this.#timeline = last.timeline;

@@ -10,8 +10,8 @@ import { archiveErrors } from './errors.ts';
 import { FailedAttempts, type TroubleEvent } from './failed-attempts.ts';
 import { Follower } from './follower.ts';
 import { awaitNewPart } from './parts.ts';
-import { type Covered, type SelfTestOptions, testRegularly } from './self-test.ts';
-import { type Missing, watchStore } from './store-watch.ts';
+import { type RestorableRange, type SelfTestOptions, testRegularly } from './self-test.ts';
+import { type MissingPart, watchStore } from './store-watch.ts';
 
 /** What happens, for whoever shows it. */
 export type ArchiveEvent =
@@ -24,9 +24,9 @@ export type ArchiveEvent =
   | { event: 'late'; lagMs: number }
   | { event: 'in-time' }
   /** Somebody emptied the store, or its disk is gone. The archive begins again, with a new backup. */
-  | { event: 'missing'; what: Missing }
+  | { event: 'missing'; what: MissingPart }
   /** How far back one can go, and whether a restore was tried. */
-  | ({ event: 'covered' } & Covered)
+  | ({ event: 'covered' } & RestorableRange)
   /** The server has another name for this command (`rename-command`). The archive knows it now. */
   | { event: 'renamed'; command: string }
   /** No other server may know this command, so that a restore would stop before it. */

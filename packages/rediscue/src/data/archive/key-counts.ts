@@ -7,7 +7,7 @@ export interface KeyCount {
 }
 
 /** More than come in a minute. Where the archive is held back, only every second one is kept. */
-const mostCounts = 64;
+const maxCounts = 64;
 
 /** Collects the counts of one history until they are stored: they show later when keys were lost. */
 export class KeyCounts {
@@ -17,7 +17,7 @@ export class KeyCounts {
     // Nothing was written meanwhile.
     if (this.#counts.at(-1)?.offset === count.offset) this.#counts.pop();
     this.#counts.push(count);
-    if (this.#counts.length > mostCounts) this.#counts = this.#counts.filter((_, index) => index % 2 === 0);
+    if (this.#counts.length > maxCounts) this.#counts = this.#counts.filter((_, index) => index % 2 === 0);
   }
 
   /** Removes and returns those up to an offset. */

@@ -1,5 +1,5 @@
-import { clearings } from '../../common/clearings.ts';
 import { matchOf } from '../../common/command-match.ts';
+import { restoreCommandNames } from '../../common/restore-commands.ts';
 import type { ReadableStore } from '../backup/shard-content.ts';
 import { CommandScanner } from './command-scanner.ts';
 import type { Route } from './lineage.ts';
@@ -26,7 +26,7 @@ export interface LastCommand {
 }
 
 /** Two commands of one script are rarely further apart. */
-const mostBetweenMs = 10_000;
+const maxGapMs = 10_000;
 
 /**
  * The last command on the route that begins with these words; null without one. The last word may be the beginning of a
@@ -52,7 +52,7 @@ export async function lastCommand(
   });
   for await (const { bytes, marks } of timedStreamOf(readable, route, signal))
     for (const command of scanner.scan(bytes)) {
-      const match = clearings.has(command.name) ? null : matchOf(command.arguments, given);
+      const match = restoreCommandNames.has(command.name) ? null : matchOf(command.arguments, given);
       if (match === null) continue;
       const { offset } = command;
       const at = timeAt(marks, offset);
@@ -67,7 +67,7 @@ function following(
   before: Omit<LastCommand, 'isExact'> | null,
   { offset, at }: { offset: number; at: number },
 ): Omit<LastCommand, 'isExact'> {
-  if (before === null || at - before.at > mostBetweenMs) return { offset, at, earlier: null };
+  if (before === null || at - before.at > maxGapMs) return { offset, at, earlier: null };
   // Several commands of one transaction are left out together.
   if (offset === before.offset) return before;
   const { count, ...first } = before.earlier ?? { count: 0, offset: before.offset, at: before.at };

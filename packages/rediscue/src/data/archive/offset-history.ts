@@ -8,7 +8,7 @@ interface Answer {
 }
 
 /** As many as come in half an hour. Where the archive is held back for longer, times become coarser. */
-const mostAnswers = 8192;
+const maxAnswers = 8192;
 /** The server's answer and its stream come through two connections: neither is much later than the other. */
 const promptMs = 50;
 
@@ -21,7 +21,7 @@ export class OffsetHistory {
     const last = this.#answers.at(-1);
     if (last?.offset === offset) last.lastAt = Math.max(last.lastAt, askedAt);
     else this.#answers.push({ offset, firstAt: answeredAt, lastAt: askedAt });
-    if (this.#answers.length > mostAnswers) this.#answers = this.#answers.filter((_, index) => index % 2 === 0);
+    if (this.#answers.length > maxAnswers) this.#answers = this.#answers.filter((_, index) => index % 2 === 0);
   }
 
   /** The latest answer; null before the first one. */

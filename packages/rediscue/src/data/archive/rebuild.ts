@@ -29,7 +29,7 @@ export interface RebuildRequest {
  * A moment as the backup that it was made from would be then, in a store of its own that goes when this is disposed of
  * or the process ends.
  */
-export interface Rebuilt extends AsyncDisposable {
+export interface RebuiltBackup extends AsyncDisposable {
   readable: ReadableStore;
   manifest: Manifest;
 }
@@ -47,7 +47,7 @@ export async function rebuild({
   usualName = async () => null,
   onStep,
   signal,
-}: RebuildRequest): Promise<Rebuilt> {
+}: RebuildRequest): Promise<RebuiltBackup> {
   const servers: SnapshotServer[] = [];
   const end = async () => {
     for (const server of servers) await server[Symbol.asyncDispose]();

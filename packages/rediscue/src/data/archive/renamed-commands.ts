@@ -15,7 +15,7 @@ export type RenamedCommands = ReadonlyMap<string, string>;
 const Stored = z.object({ schema: z.literal(1), target: z.string(), commands: z.record(z.string(), z.string()) });
 
 const folder = 'archive/commands/';
-const mostBytes = 64 * 1024;
+const maxBytes = 64 * 1024;
 /** `TIMELINE-DIGEST.json`, with `.age` if it is encrypted. */
 const form = /-([0-9a-f]{16})\.json(\.age)?$/;
 
@@ -42,7 +42,7 @@ export async function readRenamed(
   for await (const { name } of store.list(folder, { signal })) {
     const [, digest, isEncrypted] = form.exec(name) ?? [];
     if (digest === undefined || (isEncrypted !== undefined && decrypt === null)) continue;
-    const bytes = await whole(store.get(name, { signal, length: mostBytes }));
+    const bytes = await whole(store.get(name, { signal, length: maxBytes }));
     if (digestOf(bytes) !== digest) continue;
     const text = isEncrypted === undefined || decrypt === null ? bytes : await whole(decrypt(once(bytes)));
     const stored = documentIn(Stored, text.toString('utf8'));

@@ -4,10 +4,12 @@ import { contentsOf, restored, startArchive } from './archive.fixture.ts';
 import { listTimelines } from './timeline.ts';
 
 /** `ARCHIVE_MOMENTS=200 ARCHIVE_SEED=7` tries more of them, with another workload. */
-const moments = Number(process.env.ARCHIVE_MOMENTS ?? 20);
+const pointsInTime = Number(process.env.ARCHIVE_MOMENTS ?? 20);
 const seed = Number(process.env.ARCHIVE_SEED ?? 1);
 
-it(`restores ${moments} moments of a random workload exactly`, { timeout: 60_000 + moments * 30_000 }, async () => {
+it(`restores ${pointsInTime} moments of a random workload exactly`, {
+  timeout: 60_000 + pointsInTime * 30_000,
+}, async () => {
   await using world = new World();
   const server = await startServer(world);
   const client = await server.client();
@@ -16,7 +18,7 @@ it(`restores ${moments} moments of a random workload exactly`, { timeout: 60_000
   for (let steps = 0; steps < 200; steps += 1) await workload.step(client);
   const archive = await startArchive(world, server.port);
   const seen = [];
-  for (let moment = 0; moment < moments; moment += 1) {
+  for (let point = 0; point < pointsInTime; point += 1) {
     for (let steps = random(150); steps >= 0; steps -= 1) await workload.step(client);
     seen.push(await contentsOf(server));
   }

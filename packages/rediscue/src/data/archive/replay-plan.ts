@@ -264,7 +264,7 @@ async function endIn(timeline: Timeline, base: Manifest, search: Search): Promis
 }
 
 /** An archive that continues a second later has missed nothing that a person would notice. */
-const leastAwayMs = 1000;
+const minAwayMs = 1000;
 
 /** Between which times nothing was recorded, if the point in time is there. */
 async function awayAt(routes: readonly Route[], search: Search): Promise<ReplayPlan['away']> {
@@ -274,7 +274,7 @@ async function awayAt(routes: readonly Route[], search: Search): Promise<ReplayP
     const next = timelines.find((each) => each.continues === timeline.id && Date.parse(each.startedAt) > at);
     if (next === undefined) continue;
     const [from, until] = [await endedAt(timeline, search), Date.parse(next.startedAt)];
-    if (from < at && until - from > leastAwayMs) return { from: new Date(from), until: new Date(until) };
+    if (from < at && until - from > minAwayMs) return { from: new Date(from), until: new Date(until) };
   }
   return null;
 }
@@ -302,7 +302,7 @@ function upTo({ spans, ...route }: Route, offset: number): Route {
   return { ...route, spans: [...spans.slice(0, last), { ...(spans[last] as Span), until: offset }] };
 }
 
-const mostPeriods = 3;
+const maxPeriods = 3;
 
 /** The latest periods that can be restored, each from its first backup to its last write; null if there is none. */
 async function coveredBy(backups: readonly KeptBackup[], search: Search): Promise<string | null> {
@@ -318,7 +318,7 @@ async function coveredBy(backups: readonly KeptBackup[], search: Search): Promis
     const from = completeAt(first.manifest);
     const until = await endedAt(last, search);
     periods.set(first, `from ${zonedTime(from)} to ${zonedTime(new Date(Math.max(Number(from), until)))}`);
-    if (periods.size === mostPeriods) break;
+    if (periods.size === maxPeriods) break;
   }
   return periods.size === 0 ? null : `all writes ${[...periods.values()].toReversed().join(', and ')}`;
 }

@@ -4,14 +4,14 @@ import type { ContentTransform } from '../backup/encryption/index.ts';
 import type { BackupStore } from '../backup/stores/index.ts';
 import type { KeyCounts } from './key-counts.ts';
 import type { OffsetHistory } from './offset-history.ts';
-import { encodeSegment, type Mark, mostSegmentBytes, once, type SegmentContent } from './segment.ts';
+import { encodeSegment, type Mark, maxSegmentBytes, once, type SegmentContent } from './segment.ts';
 
 /** How exactly a time can be found again. */
 const markEveryMs = 20;
 /** A server sends one every ten seconds when there are no writes. */
 const pingBytes = 14;
 /** Segments that are being compressed or stored while the next one grows. */
-const mostUnderWay = 2;
+const maxInFlight = 2;
 const retry = { firstMs: 250, mostMs: 15_000 };
 
 export interface WriterOptions {
@@ -114,12 +114,12 @@ export class SegmentWriter {
   }
 
   get #isFull(): boolean {
-    return this.#to - this.#from >= mostSegmentBytes;
+    return this.#to - this.#from >= maxSegmentBytes;
   }
 
   #goOn(): void {
     // Where the store is slow, segments become larger and not more.
-    if ((this.#isDue && this.#underWay === 0) || (this.#isFull && this.#underWay < mostUnderWay)) this.#seal();
+    if ((this.#isDue && this.#underWay === 0) || (this.#isFull && this.#underWay < maxInFlight)) this.#seal();
   }
 
   #sealAfter(ms: number): void {

@@ -40,9 +40,9 @@ export interface SegmentContent {
 }
 
 /** No segment has more raw bytes, so that one fits into memory. */
-export const mostSegmentBytes = 8 * 1024 * 1024;
+export const maxSegmentBytes = 8 * 1024 * 1024;
 /** A chunk that comes last may reach beyond. */
-const mostReadBytes = 2 * mostSegmentBytes;
+const maxReadBytes = 2 * maxSegmentBytes;
 
 const folderOf = (timeline: string) => `archive/segments/${timeline}/`;
 const dayOf = (at: number): string => new Date(at).toISOString().slice(0, 10).replaceAll('-', '');
@@ -106,7 +106,7 @@ export async function readSegment(
   signal: AbortSignal,
 ): Promise<SegmentContent> {
   const unreadable = (why: string, cause?: unknown) => archiveErrors.unreadable({ file: name, why }, { cause });
-  const stored = await whole(store.get(name, { signal, length: 2 * mostReadBytes }));
+  const stored = await whole(store.get(name, { signal, length: 2 * maxReadBytes }));
   if (!name.includes(`-${digestOf(stored)}.zst`)) throw unreadable('its bytes are not those that were written');
   const isEncrypted = name.endsWith(encryptedEnding);
   if (isEncrypted && decrypt === null) throw encryptionErrors.noKey({});
@@ -114,7 +114,7 @@ export async function readSegment(
   const start = object.length < frameHeadBytes ? 0 : frameHeadBytes + object.readUInt32LE(4);
   const head = documentIn(Head, object.toString('utf8', frameHeadBytes, start));
   if (head === null) throw unreadable('it is nothing that this version knows');
-  const bytes = await whole(createZstdDecompress({}).end(object.subarray(start)), mostReadBytes).catch(
+  const bytes = await whole(createZstdDecompress({}).end(object.subarray(start)), maxReadBytes).catch(
     (error: Error) => {
       throw unreadable(error.message, error);
     },

@@ -14,7 +14,7 @@ import { planReplay } from './replay-plan.ts';
 import { usualNames } from './usual-names.ts';
 
 /** From when until when data can be restored, and whether that was tried. */
-export interface Covered {
+export interface RestorableRange {
   from: string;
   until: string;
   tested: Rehearsal | null;
@@ -29,7 +29,7 @@ export interface SelfTestOptions {
   bases: Bases;
   /** Null: it is never tested, and only reported how far back a restore can go. */
   test: { everyMs: number; server: () => Promise<{ program: string; scratch: string }> } | null;
-  onCovered: (covered: Covered) => void;
+  onCovered: (covered: RestorableRange) => void;
   onFailed: (error: unknown) => void;
   signal: AbortSignal;
 }
@@ -47,12 +47,12 @@ export async function testRegularly(options: SelfTestOptions): Promise<void> {
   const wait = (ms: number) => sleep(ms, undefined, { signal }).catch(() => undefined);
   while (bases.current === null && !signal.aborted) await wait(pollMs);
   let replacedAt = 0;
-  const report = async (tried: Pick<Covered, 'tested' | 'notTested'>) => {
+  const report = async (tried: Pick<RestorableRange, 'tested' | 'notTested'>) => {
     const covered = await coverageOf(store, originOf(target), signal);
     if (covered !== null) onCovered({ from: covered.from.toISOString(), until: covered.until.toISOString(), ...tried });
   };
   const everyMs = test?.everyMs ?? hourMs;
-  let tried: Pick<Covered, 'tested' | 'notTested'> = { tested: null, notTested: null };
+  let tried: Pick<RestorableRange, 'tested' | 'notTested'> = { tested: null, notTested: null };
   for (let waitMs = Math.min(firstMs, everyMs); !signal.aborted; ) {
     const started = performance.now();
     // A store that can't be read is reported by those who write to it.
@@ -76,7 +76,7 @@ export async function testRegularly(options: SelfTestOptions): Promise<void> {
 async function tryOnce(
   { target, store, isEncrypted, signal }: SelfTestOptions,
   server: () => Promise<{ program: string; scratch: string }>,
-): Promise<Pick<Covered, 'tested' | 'notTested'>> {
+): Promise<Pick<RestorableRange, 'tested' | 'notTested'>> {
   const not = (notTested: string) => ({ tested: null, notTested });
   if (isEncrypted) return not("it is encrypted, and the archive doesn't have the private key");
   const place = await server().catch((error: unknown) => {

@@ -4,20 +4,20 @@ import type { Bases } from './bases.ts';
 import type { Follower } from './follower.ts';
 
 /** What is missing in the store, though the archive needs it. */
-export type Missing = 'archive' | 'backup';
+export type MissingPart = 'archive' | 'backup';
 
 interface StoreWatchOptions {
   store: BackupStore;
   followers: readonly Follower[];
   bases: Bases;
-  onMissing: (missing: Missing) => void;
+  onMissing: (missing: MissingPart) => void;
   signal: AbortSignal;
 }
 
 /** Listing names in a bucket costs money. */
 const everyMs = ({ address }: BackupStore): number => (address.includes('://') ? 60_000 : 2000);
 /** What is missing twice was not only being replaced, or read too early. */
-const againMs = 500;
+const recheckDelayMs = 500;
 
 /**
  * Notices that somebody emptied the store, or that its disk is gone, and begins again: without its beginning, nothing
@@ -28,7 +28,7 @@ export async function watchStore({ store, followers, bases, onMissing, signal }:
     // The followers report a store that can't be read.
     const isThere = () => check().catch(() => true);
     if (await isThere()) return false;
-    await sleep(againMs, undefined, { signal });
+    await sleep(recheckDelayMs, undefined, { signal });
     return !(await isThere());
   };
   for (;;) {

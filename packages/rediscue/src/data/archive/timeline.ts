@@ -33,7 +33,7 @@ const Timeline = z.object({
 export type Timeline = z.infer<typeof Timeline>;
 
 const folder = 'archive/timelines/';
-const mostBytes = 64 * 1024;
+const maxBytes = 64 * 1024;
 /** `ID-DIGEST.json`. */
 const form = /^([0-9TZ]+_[0-9a-f]+)-([0-9a-f]{16})\.json$/;
 
@@ -82,7 +82,7 @@ export async function listTimelines(store: BackupStore, signal: AbortSignal): Pr
   for await (const { name } of store.list(folder, { signal })) {
     const [, id, digest] = form.exec(name.slice(folder.length)) ?? [];
     if (id === undefined) continue;
-    const bytes = await whole(store.get(name, { signal, length: mostBytes }));
+    const bytes = await whole(store.get(name, { signal, length: maxBytes }));
     const timeline = digestOf(bytes) === digest ? documentIn(Timeline, bytes.toString('utf8')) : null;
     if (timeline === null) listed.damaged.push({ file: name, startedAt: timeOf(id) });
     else listed.timelines.push(timeline);

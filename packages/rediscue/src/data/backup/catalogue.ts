@@ -10,9 +10,9 @@ import type { BackupStore } from './stores/index.ts';
 const unreadableCode = backupErrors.table.unreadable.code;
 const goneCode = storeErrors.table.notThere.code;
 /** No manifest of even a thousand shards is longer. */
-const mostBytes = 16 * 1024 * 1024;
+const maxBytes = 16 * 1024 * 1024;
 
-export interface Listed {
+export interface BackupListing {
   /**
    * Every good backup, the newest first, but those dated in the future last: their age is unknown. Files without a
    * manifest belong to none: they are being written, or were cut off.
@@ -52,9 +52,9 @@ interface Choice {
 /** Names of a store, with their sizes. */
 type Sizes = ReadonlyMap<string, number>;
 
-export async function listBackups(store: BackupStore, signal: AbortSignal): Promise<Listed> {
+export async function listBackups(store: BackupStore, signal: AbortSignal): Promise<BackupListing> {
   const sizes = await sizesOf(store, 'redis_', signal);
-  const listed: Listed = { backups: [], damaged: [] };
+  const listed: BackupListing = { backups: [], damaged: [] };
   for (const name of sizes.keys()) {
     const id = name.slice(0, name.indexOf('/'));
     if (name !== manifestOf(id) || timeOf(id) === null) continue;
@@ -129,7 +129,7 @@ export const namesOf = (origin: string, targets: ReadonlySet<string>): string[] 
   targets.has(origin) ? [origin] : [...targets].filter((each) => asLocalhost(each) === asLocalhost(origin));
 
 /** Throws `backup/unknown`. */
-function latestOf({ backups, damaged }: Listed, origin: string | null, store: string): FoundBackup {
+function latestOf({ backups, damaged }: BackupListing, origin: string | null, store: string): FoundBackup {
   const usual = backups.filter(({ manifest }) => !manifest.incident);
   const broken = damaged.filter(({ id }) => isRegular(id));
   // The data of another server is no substitute for a damaged backup.
@@ -258,7 +258,7 @@ async function read(store: BackupStore, id: string, sizes: Sizes, signal: AbortS
 
 async function json(store: BackupStore, name: string, signal: AbortSignal): Promise<unknown> {
   const pieces: Buffer[] = [];
-  for await (const piece of store.get(name, { signal, length: mostBytes })) pieces.push(piece);
+  for await (const piece of store.get(name, { signal, length: maxBytes })) pieces.push(piece);
   try {
     return JSON.parse(Buffer.concat(pieces).toString('utf8'));
   } catch {

@@ -1,12 +1,12 @@
 import { isRediscueError } from '../../common/errors.ts';
 import { isInFuture } from '../../common/is-in-future.ts';
-import { type Emptied, emptiedServers } from './emptied.ts';
+import { type EmptiedServer, emptiedServers } from './emptied.ts';
 import { damageOf, isRegular, manifestOf, timeOf, verificationOf } from './identity.ts';
 import { jsonContent } from './objects.ts';
 import type { BackupStore } from './stores/index.ts';
 
 const failureName = 'last-failure.json';
-const mostBytes = 64 * 1024;
+const maxBytes = 64 * 1024;
 
 interface DatedBackup {
   id: string;
@@ -23,11 +23,11 @@ export interface BackupCondition {
   failure: { at: string; code: string; why: string } | null;
   damaged: DatedBackup[];
   /** Servers whose newest backup is empty, though an older one holds data. */
-  emptied: Emptied[];
+  emptied: EmptiedServer[];
 }
 
 /** An empty backup is smaller, even with users' functions. */
-const mostEmptyBytes = 64 * 1024;
+const maxEmptyBytes = 64 * 1024;
 
 /**
  * Known from the names, sizes and times in the store, so that it is quick however many backups there are. Manifests are
@@ -57,7 +57,7 @@ export async function conditionOf(store: BackupStore, signal: AbortSignal): Prom
   const whole = usable(dated.whole).toSorted((one, other) => (one.at < other.at ? -1 : 1));
   const [oldest = null, newest = null] = [whole.at(0), whole.at(-1)];
   const regular = whole.map(({ id }) => id).filter(isRegular);
-  const mayBeEmpty = regular.some((id) => (bytesOf.get(id) ?? 0) <= mostEmptyBytes);
+  const mayBeEmpty = regular.some((id) => (bytesOf.get(id) ?? 0) <= maxEmptyBytes);
   const failure = await readFailure(store, signal);
   // Both times come from the clock of the store: the machine that failed may have another time.
   let failedAt = '';
@@ -95,7 +95,7 @@ export async function recordFailure(store: BackupStore, error: unknown, signal: 
 async function readFailure(store: BackupStore, signal: AbortSignal): Promise<BackupCondition['failure']> {
   let text = '';
   try {
-    for await (const chunk of store.get(failureName, { signal, length: mostBytes })) text += chunk.toString('utf8');
+    for await (const chunk of store.get(failureName, { signal, length: maxBytes })) text += chunk.toString('utf8');
     const { at, code, why } = JSON.parse(text);
     return typeof at === 'string' && typeof code === 'string' && typeof why === 'string' ? { at, code, why } : null;
   } catch (error) {

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { World } from '../../../../../testbed/index.ts';
 import { findBackup } from './catalogue.ts';
 import { conditionOf } from './condition.ts';
-import { fullerBefore } from './emptied.ts';
+import { findFullerBackup } from './emptied.ts';
 import { manifestOf } from './identity.ts';
 import { storeBackup } from './stored.fixture.ts';
 import { type BackupStore, openStore } from './stores/index.ts';
@@ -23,7 +23,7 @@ afterEach(() => world.end());
 const keep = (ageDays: number, parts: readonly number[], more: Parameters<typeof storeBackup>[2] = {}) =>
   storeBackup(world.folder, ageDays, { ...more, parts });
 const fullerThan = async (id: string) =>
-  (await fullerBefore(store, (await findBackup(store, id, signal)).manifest, signal))?.id ?? null;
+  (await findFullerBackup(store, (await findBackup(store, id, signal)).manifest, signal))?.id ?? null;
 
 it.each([
   ['empty', [0], [500], true],

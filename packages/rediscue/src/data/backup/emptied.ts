@@ -9,18 +9,18 @@ import type { BackupStore } from './stores/index.ts';
  */
 const noteworthy = 1 / 10;
 /** Reading thousands of backups would take too long. If a server shrank for good, a few backups show it. */
-const mostRead = { empty: 200, smaller: 8 };
+const maxManifests = { empty: 200, smaller: 8 };
 
-const mostReadFor = ({ keys }: Contents): number => (keys === 0 ? mostRead.empty : mostRead.smaller);
+const maxManifestsFor = ({ keys }: Contents): number => (keys === 0 ? maxManifests.empty : maxManifests.smaller);
 
 /** The newest older backup of the same server with data that this one lacks. Null if there is none. */
-export async function fullerBefore(
+export async function findFullerBackup(
   store: BackupStore,
   manifest: Manifest,
   signal: AbortSignal,
 ): Promise<Manifest | null> {
   const own = contentsOf(manifest);
-  let left = mostReadFor(own);
+  let left = maxManifestsFor(own);
   for await (const older of olderBackups(store, manifest, signal)) {
     if (!canReplace(own, contentsOf(older), noteworthy)) return older;
     left -= 1;
@@ -30,39 +30,39 @@ export async function fullerBefore(
 }
 
 /** The same among backups that were read: `older` are those of the same server, the newest first. */
-export function fullerAmong(manifest: Manifest, older: readonly Manifest[]): Manifest | null {
+export function pickFullerBackup(manifest: Manifest, older: readonly Manifest[]): Manifest | null {
   const own = contentsOf(manifest);
-  return older.slice(0, mostReadFor(own)).find((each) => !canReplace(own, contentsOf(each), noteworthy)) ?? null;
+  return older.slice(0, maxManifestsFor(own)).find((each) => !canReplace(own, contentsOf(each), noteworthy)) ?? null;
 }
 
 /** A server whose newest backup is empty, though an older one holds data. */
-export interface Emptied {
+export interface EmptiedServer {
   target: string;
   id: string;
   at: string;
   full: { id: string; at: string; keys: number };
 }
 
-const mostNewest = 32;
+const maxNewest = 32;
 
 /** `ids`: those of regular backups, the newest first. */
 export async function emptiedServers(
   store: BackupStore,
   ids: readonly string[],
   signal: AbortSignal,
-): Promise<Emptied[]> {
-  const read = await Promise.all(ids.slice(0, mostNewest).map((id) => readManifest(store, id, signal)));
+): Promise<EmptiedServer[]> {
+  const read = await Promise.all(ids.slice(0, maxNewest).map((id) => readManifest(store, id, signal)));
   // IDs don't show which of two backups of the same second is newer.
   const inOrder = read
     .filter((manifest) => manifest !== null)
     .toSorted((one, other) => other.createdAt.localeCompare(one.createdAt));
   const newest = Map.groupBy(inOrder, ({ target }) => target);
-  const emptied: Emptied[] = [];
+  const emptied: EmptiedServer[] = [];
   for (const [target, [last]] of newest) {
     if (last === undefined) continue;
     const own = contentsOf(last);
     if (own.keys > 0 || own.isUncounted) continue;
-    const full = await fullerBefore(store, last, signal);
+    const full = await findFullerBackup(store, last, signal);
     if (full === null) continue;
     const { id, createdAt } = full;
     emptied.push({ target, id: last.id, at: last.createdAt, full: { id, at: createdAt, keys: contentsOf(full).keys } });

@@ -4,7 +4,7 @@ import { quoted } from '../../common/quoted.ts';
 import { replyClass } from '../../redis/errors/reply.ts';
 import { shortId } from './identity.ts';
 
-interface Damaged {
+interface DamageDetails {
   server: string;
   why: string;
   /** `server` is the name of a file that a person gave. */
@@ -53,7 +53,7 @@ interface Ambiguous {
   /** The newest first. */
   candidates: readonly { id: string; at: string }[];
 }
-const mostCandidates = 10;
+const maxCandidates = 10;
 
 interface WhichLatest {
   because: 'servers' | 'clock';
@@ -64,11 +64,11 @@ interface WhichLatest {
 }
 
 function whichHint({ choices, hasPointInTime, how }: WhichLatest): string {
-  const more = choices.length - mostCandidates;
+  const more = choices.length - maxCandidates;
   return [
     `Nothing was changed. Which backup do you mean? ${how}:`,
     ...choices
-      .slice(0, mostCandidates)
+      .slice(0, maxCandidates)
       .map(
         ({ id, target, createdAt, isDamaged }) =>
           `  ${shortId(id)}  ${createdAt.slice(0, 16).replace('T', ' ')} UTC  ` +
@@ -168,8 +168,8 @@ export const backupErrors = defineErrors({
     code: 'backup/snapshot-damaged',
     exit: 3,
     when: 'The server sent an incomplete snapshot, or its checksum is wrong.',
-    say: ({ server, why, isFile }: Damaged) => `the snapshot ${isFile ? '' : 'of '}${server} is damaged: ${why}`,
-    hint: ({ isFile }: Damaged) =>
+    say: ({ server, why, isFile }: DamageDetails) => `the snapshot ${isFile ? '' : 'of '}${server} is damaged: ${why}`,
+    hint: ({ isFile }: DamageDetails) =>
       isFile
         ? 'Nothing was changed. Use another copy of the file, or copy it again.'
         : "Nothing was saved. Try again. If it happens again, check the server's log and the machine's memory.",
@@ -209,9 +209,9 @@ export const backupErrors = defineErrors({
     say: ({ text, candidates }: Ambiguous) => `${candidates.length} backups begin with ${text}`,
     hint: ({ candidates }: Ambiguous) =>
       `Use one of these IDs: ${candidates
-        .slice(0, mostCandidates)
+        .slice(0, maxCandidates)
         .map(({ id, at }) => `${id} (${at.slice(0, 16).replace('T', ' ')} UTC)`)
-        .join(', ')}${candidates.length > mostCandidates ? ', …' : ''}.`,
+        .join(', ')}${candidates.length > maxCandidates ? ', …' : ''}.`,
   },
   whichLatest: {
     code: 'backup/which-latest',

@@ -1,7 +1,8 @@
 import { type ContentDigest, isNewerThanReader, SnapshotReader } from '../../redis/rdb/index.ts';
 import type { Shard } from './manifest.ts';
 
-interface Seen extends Pick<Shard, 'rdbVersion' | 'sourceBytes' | 'keys' | 'functions' | 'databases' | 'notAnalysed'> {
+interface ShardSummary
+  extends Pick<Shard, 'rdbVersion' | 'sourceBytes' | 'keys' | 'functions' | 'databases' | 'notAnalysed'> {
   server: { software: 'redis' | 'valkey'; version: string | null };
   /** Why the snapshot cannot be trusted; null when it is whole and its checksum fits. */
   damage: string | null;
@@ -42,7 +43,7 @@ export class Examination {
     this.#reader.write(chunk);
   }
 
-  end(): Seen {
+  end(): ShardSummary {
     const report = this.#reader.end();
     const { version, valkey, auxiliary, bytes, libraries, damage } = report;
     const isNewer = isNewerThanReader(report);

@@ -10,12 +10,12 @@ export function fullDisk(error: unknown): NodeJS.ErrnoException | null {
 }
 
 /** Less is not enough for a small file and its folder on every file system. */
-const leastFreeBytes = 256 * 1024;
+const minFreeBytes = 256 * 1024;
 
 /** Whether the disk of a store is full. False if that is unknown, as for a bucket. */
 export const isFullFolder = (address: string): Promise<boolean> =>
   statfs(address).then(
-    ({ blocks, bavail, bsize }) => blocks > 0 && bavail * bsize < leastFreeBytes,
+    ({ blocks, bavail, bsize }) => blocks > 0 && bavail * bsize < minFreeBytes,
     () => false,
   );
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { manifestOf, newId, verificationOf } from './identity.ts';
 import type { Manifest, Verification } from './manifest.ts';
 
-interface Stored {
+interface StoredBackupOptions {
   isProven?: boolean;
   incident?: boolean;
   target?: string;
@@ -26,7 +26,7 @@ export function storeBackup(
     target = 'redis://127.0.0.1:6379',
     parts = [0],
     replicationId = '0'.repeat(40),
-  }: Stored = {},
+  }: StoredBackupOptions = {},
 ): string {
   const createdAt = daysAgo(ageDays);
   const id = newId(createdAt, incident);

@@ -1,6 +1,6 @@
-export { type Deleted, deleteKeys } from './change/delete.ts';
-export { type Expired, expireKeys } from './change/expire.ts';
-export { type KeyServers, type Restored, restoreExpiry, restoreKeys } from './change/restore.ts';
+export { type DeleteResult, deleteKeys } from './change/delete.ts';
+export { type ExpireResult, expireKeys } from './change/expire.ts';
+export { type KeyServers, type RestoreResult, restoreExpiry, restoreKeys } from './change/restore.ts';
 export { keysErrors } from './errors.ts';
 export { type Pace, paces } from './live/governor.ts';
 export { type Holders, inspectServers } from './live/inspect.ts';

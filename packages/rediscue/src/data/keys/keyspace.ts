@@ -18,16 +18,16 @@ interface TypeTally extends Tally {
 }
 
 /** The biggest keys that are kept, by memory and by elements. */
-const mostLargest = 20;
+const maxLargestKeys = 20;
 /** Modules may bring any number of types: after the thirtieth they are counted together. */
-const mostTypes = 30;
+const maxTypes = 30;
 /**
  * Tables with at most so many elements may also be packed: `hash-max-listpack-entries` and its like are usually set so.
  */
 const packableElements = 512;
 
 const knownNames = new Set<string>([...attackNames, ...suspectNames]);
-const longestKnownName = Math.max(...[...knownNames].map((name) => name.length));
+const maxKnownNameLength = Math.max(...[...knownNames].map((name) => name.length));
 
 /**
  * What a keyspace holds: fed with one key after the other, and small whatever comes. `at` is the moment as of which
@@ -42,8 +42,8 @@ export class Keyspace {
   readonly types = new Map<string, TypeTally>();
   readonly ttls = new TtlClasses();
   readonly prefixes = new PrefixTree();
-  readonly biggest = new Largest(mostLargest);
-  readonly longest = new Largest(mostLargest);
+  readonly biggest = new Largest(maxLargestKeys);
+  readonly longest = new Largest(maxLargestKeys);
   /** Small collections in the form for big ones: hash tables and skip lists of few elements. */
   readonly unpacked = { keys: 0, elements: 0 };
 
@@ -83,7 +83,7 @@ export class Keyspace {
         this.unpacked.elements += elements;
       }
     }
-    if (key.keyEnd - key.keyStart <= longestKnownName) {
+    if (key.keyEnd - key.keyStart <= maxKnownNameLength) {
       const name = key.keyBuffer.toString('latin1', key.keyStart, key.keyEnd);
       if (knownNames.has(name)) this.suspects.add(name);
     }
@@ -92,12 +92,12 @@ export class Keyspace {
   }
 
   #newType(name: string): TypeTally {
-    const shown = this.types.size < mostTypes ? name : 'other';
+    const shown = this.types.size < maxTypes ? name : 'other';
     const type = this.types.get(shown) ?? {
       keys: 0,
       bytes: 0,
       elements: 0,
-      bit: 2 ** Math.min(this.types.size, mostTypes),
+      bit: 2 ** Math.min(this.types.size, maxTypes),
       encodings: new Map(),
     };
     this.types.set(shown, type);

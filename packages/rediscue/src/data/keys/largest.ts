@@ -13,13 +13,13 @@ export interface LargeKey {
   expiresAt: number | null;
 }
 
-const longestName = 1024;
+const maxNameLength = 1024;
 
 /** A copy that stays valid after the next key. */
 export function toLargeKey(key: KeyFacts): LargeKey {
   const { db, keyBuffer, keyStart, keyEnd, type, encoding, memoryBytes: bytes, elements, expiresAt } = key;
-  const name = Buffer.from(keyBuffer.subarray(keyStart, Math.min(keyEnd, keyStart + longestName)));
-  return { db, name, isCut: keyEnd - keyStart > longestName, type, encoding, bytes, elements, expiresAt };
+  const name = Buffer.from(keyBuffer.subarray(keyStart, Math.min(keyEnd, keyStart + maxNameLength)));
+  return { db, name, isCut: keyEnd - keyStart > maxNameLength, type, encoding, bytes, elements, expiresAt };
 }
 
 export const biggerOf = (one: LargeKey | null, other: LargeKey | null): LargeKey | null =>

@@ -35,7 +35,7 @@ export interface Source {
   close(): void;
 }
 
-export interface Collected extends Pick<ObservedFact, 'clients' | 'connections' | 'variables' | 'files'> {
+export interface CollectedEvents extends Pick<ObservedFact, 'clients' | 'connections' | 'variables' | 'files'> {
   seenBy: Observer[];
   isCutShort: boolean;
   passwords: Map<number, string>;
@@ -77,7 +77,7 @@ interface ClientObject {
   isClosed: boolean;
 }
 
-interface Open {
+interface OpenConnection {
   connection: Connection;
   needsLogin: boolean;
   isWorking: boolean;
@@ -88,7 +88,7 @@ interface Open {
 interface Reporter {
   number: number;
   clients: Map<number, ClientObject>;
-  open: Map<number, Open>;
+  open: Map<number, OpenConnection>;
 }
 
 type EventOf<Name extends HookEvent['event']> = Extract<HookEvent, { event: Name }>;
@@ -160,7 +160,7 @@ export class Collector {
     return this.#progress;
   }
 
-  result(): Collected {
+  result(): CollectedEvents {
     const { mask } = this.#options;
     const passwords = new Map<number, string>();
     const hosts = new Map<number, string>();
@@ -402,7 +402,7 @@ export class Collector {
     return true;
   }
 
-  #addReply(open: Open, { command, count = 1 }: EventOf<'replied'>): void {
+  #addReply(open: OpenConnection, { command, count = 1 }: EventOf<'replied'>): void {
     const { connection } = open;
     this.#markAsAnswered(open, command);
     if (!open.isWorking) open.earlierServerReply = connection.owner.serverReply;
@@ -433,7 +433,7 @@ export class Collector {
     if (working.now > working.most) Object.assign(working, { most: working.now, sinceMs: connection.lastAtMs });
   }
 
-  #addRefusal(open: Open, event: EventOf<'refused'>): void {
+  #addRefusal(open: OpenConnection, event: EventOf<'refused'>): void {
     const { connection } = open;
     const command = event.command ?? null;
     const read = readRefusal(command, event.reply);
@@ -447,7 +447,7 @@ export class Collector {
     addRefusal(connection.refusals, key, { command, ...read, calledAt, count: 1, ...times, owner: connection.owner });
   }
 
-  #markAsAnswered(open: Open, command: string): void {
+  #markAsAnswered(open: OpenConnection, command: string): void {
     const { connection } = open;
     this.#markAsRedis(connection, 'protocol');
     Object.assign(connection, { result: 'replied', errorCode: null, answeredWith: null });
@@ -461,7 +461,7 @@ export class Collector {
     this.#stopWorking(open);
   }
 
-  #stopWorking(open: Open): void {
+  #stopWorking(open: OpenConnection): void {
     if (!open.isWorking) return;
     open.isWorking = false;
     open.connection.owner.working -= 1;

@@ -16,7 +16,7 @@ import {
 import { HookEvent, projectVariable, socketVariable } from './events.ts';
 import type { Mechanism } from './mechanism.ts';
 
-type Named<Name> = Extract<HookEvent, { event: Name }>;
+type EventNamed<Name> = Extract<HookEvent, { event: Name }>;
 
 /** Runs a program to its end with one mechanism, and returns all that it reported. Each event must fit `events.ts`. */
 export async function eventsOf(
@@ -62,7 +62,7 @@ export async function eventsOf(
     events,
     text: lines.join('\n'),
     all: <Name extends HookEvent['event']>(name: Name) =>
-      events.filter((event): event is Named<Name> => event.event === name),
+      events.filter((event): event is EventNamed<Name> => event.event === name),
     /** The innermost frame in the project, as `file:line`. */
     placeOf: (event: { stack?: [string, number][] | undefined } | undefined) =>
       event?.stack

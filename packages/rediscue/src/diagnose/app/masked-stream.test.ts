@@ -2,7 +2,7 @@ import { afterEach, expect, test } from 'vitest';
 import { seeded } from '../../../../../testbed/index.ts';
 import { forgetSecrets } from '../../common/secrets/known-secrets.ts';
 import { MaskedStream, Secrets } from './masked-stream.ts';
-import { Said } from './said.ts';
+import { OutputBuffer } from './output-buffer.ts';
 
 afterEach(forgetSecrets);
 
@@ -45,7 +45,7 @@ test('a line without an end is passed on in pieces, and masked', () => {
 });
 
 test('an error is still known after megabytes of other output', () => {
-  const said = new Said({ secrets: [], redisAddresses: [] });
+  const said = new OutputBuffer({ secrets: [], redisAddresses: [] });
   said.add('stderr', '[ioredis] Unhandled error event: Error: connect ');
   said.add('stdout', 'started\n');
   said.add('stderr', 'ECONNREFUSED 127.0.0.1:6379\n');

@@ -4,7 +4,7 @@ import { maskLine } from '../../common/secrets/mask-log.ts';
 import { maskInLogs } from '../../facts/secret-shape.ts';
 
 /** A shorter password is part of many words. It is masked only where its place shows that it is one. */
-const shortest = 6;
+const minPasswordLength = 6;
 const maxSecrets = 200;
 /** Masking takes more than linear time, so a longer line is masked in pieces. */
 const maxPiece = 4096;
@@ -16,7 +16,7 @@ export class Secrets {
   #forms: string[] = [];
 
   add(password: string): void {
-    if (password.length < shortest || this.values.includes(password)) return;
+    if (password.length < minPasswordLength || this.values.includes(password)) return;
     // Tokens that serve as passwords are renewed. The first ones are those of the project.
     if (this.values.length >= maxSecrets) this.values.splice(maxSecrets / 2, 1);
     else {
@@ -26,7 +26,9 @@ export class Secrets {
     }
     this.values.push(password);
     const forms = this.values.flatMap(writtenForms).flatMap((form) => form.split(/[\r\n]+/));
-    this.#forms = [...new Set(forms)].filter(({ length }) => length >= shortest).sort((a, b) => b.length - a.length);
+    this.#forms = [...new Set(forms)]
+      .filter(({ length }) => length >= minPasswordLength)
+      .sort((a, b) => b.length - a.length);
   }
 
   hide(text: string): string {

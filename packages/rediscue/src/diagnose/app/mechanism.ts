@@ -22,7 +22,7 @@ export interface MechanismContext {
   openSource(): { send(event: HookEvent): void; close(): void };
 }
 
-interface Prepared extends Partial<Launch> {
+interface PreparedLaunch extends Partial<Launch> {
   /** Called when the app has exited, to read what is left and close. It must not wait for long. */
   finish?(): Promise<void>;
 }
@@ -31,4 +31,7 @@ interface Prepared extends Partial<Launch> {
  * A way to see what an app does. It returns the whole environment with its additions, or the command wrapped in
  * another one, or null if it doesn't apply. Each one gets the result of those before it.
  */
-export type Mechanism = (launch: Launch, context: MechanismContext) => Prepared | null | Promise<Prepared | null>;
+export type Mechanism = (
+  launch: Launch,
+  context: MechanismContext,
+) => PreparedLaunch | null | Promise<PreparedLaunch | null>;

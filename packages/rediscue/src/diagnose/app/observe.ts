@@ -16,9 +16,9 @@ import { listenForHooks } from './hook-socket.ts';
 import { Secrets } from './masked-stream.ts';
 import type { Launch, MechanismContext } from './mechanism.ts';
 import { mechanisms } from './mechanisms.ts';
+import { OutputBuffer } from './output-buffer.ts';
 import { ProcessGroups } from './process-groups.ts';
 import { redisSettingsIn } from './redis-setting.ts';
-import { Said } from './said.ts';
 import { reasonToStop, type Times, usualTimes } from './when-to-stop.ts';
 
 export interface ObserveRequest {
@@ -71,7 +71,7 @@ export interface StartContext extends Pick<MechanismContext, 'project' | 'openSo
   onStart(): void;
 }
 
-interface Started {
+interface StartedApp {
   app: AppProcess;
   processes: Pick<ProcessGroups, 'update' | 'signal'>;
   /** Waits until the events that were written so far have been read. */
@@ -80,17 +80,17 @@ interface Started {
   finish(): Promise<void>;
 }
 
-export type Start = (context: StartContext) => Promise<Started>;
+export type Start = (context: StartContext) => Promise<StartedApp>;
 
 type EndedBy = ObservedFact['run']['endedBy'];
 
 /** An app that has been started, and all that follows it. */
-interface Watched {
+interface WatchedApp {
   app: AppProcess;
-  groups: Started['processes'];
+  groups: StartedApp['processes'];
   output: AppOutput;
   collector: Collector;
-  said: Said;
+  said: OutputBuffer;
   times: Times;
   now(): number;
 }
@@ -121,7 +121,7 @@ export async function observe(request: WatchRequest, start: Start): Promise<Obse
     mask: (text) => secrets.mask(text),
     isRedisSetting: redisSettingsIn(project),
   });
-  const said = new Said({ secrets: secrets.values, redisAddresses });
+  const said = new OutputBuffer({ secrets: secrets.values, redisAddresses });
   const openSource = () => collector.openSource();
 
   const cleanUps: (() => unknown)[] = [];
@@ -168,7 +168,7 @@ export async function observe(request: WatchRequest, start: Start): Promise<Obse
 async function startHere(
   request: ObserveRequest,
   { project, openSource, defer, onStart }: StartContext,
-): Promise<Started> {
+): Promise<StartedApp> {
   const folder = privateFolder();
   const socket = join(folder, 'events');
   defer(() => rmSync(folder, { recursive: true, force: true }));
@@ -221,7 +221,7 @@ async function prepare(
 }
 
 /** Returns when the app has exited, or should be stopped. */
-async function watch(watched: Watched, { keep = false, mayStop, signal }: WatchRequest): Promise<EndedBy> {
+async function watch(watched: WatchedApp, { keep = false, mayStop, signal }: WatchRequest): Promise<EndedBy> {
   const { app, collector, said, now, times } = watched;
   const hasExited = exitCheck(watched);
   let isKept = keep;
@@ -241,7 +241,7 @@ async function watch(watched: Watched, { keep = false, mayStop, signal }: WatchR
 }
 
 /** The app has exited when all its processes have: the first one may only have started the others. */
-function exitCheck({ app, groups, now }: Watched): () => Promise<boolean> {
+function exitCheck({ app, groups, now }: WatchedApp): () => Promise<boolean> {
   let searchedAtMs = 0;
   let knewExit = false;
   return async () => {
@@ -255,7 +255,7 @@ function exitCheck({ app, groups, now }: Watched): () => Promise<boolean> {
 
 /** False also if the app exits, or the signal aborts, before the answer. */
 async function ask(
-  watched: Watched,
+  watched: WatchedApp,
   question: (signal: AbortSignal) => Promise<boolean>,
   signal: AbortSignal | undefined,
 ): Promise<boolean> {
@@ -279,7 +279,7 @@ async function ask(
 }
 
 /** SIGTERM, and SIGKILL if the app is still there after its time. Returns whether that was needed. */
-async function stop({ groups, output, times }: Watched, { onStep, killSignal }: WatchRequest): Promise<boolean> {
+async function stop({ groups, output, times }: WatchedApp, { onStep, killSignal }: WatchRequest): Promise<boolean> {
   const isGone = async (): Promise<boolean> => !(await groups.update());
   const isOver = async (): Promise<boolean> => killSignal?.aborted || isGone();
   const say = (step: 'stopping' | 'waiting' | 'killing'): void => {

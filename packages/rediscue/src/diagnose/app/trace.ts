@@ -11,7 +11,7 @@ import type { ProjectSearch } from './project-search.ts';
 import { asUnused, freeName, hasAddress, isUsedAsDeclared, targetOfConnection } from './seen-targets.ts';
 
 /** What to check after an app was watched. */
-export interface Traced {
+export interface TracedTargets {
   /** What the app used. A declared target is the same object as before. */
   used: Target[];
   /** For each declared target that the app didn't use, its copy that only shows whether it works. */
@@ -31,7 +31,7 @@ export function traceConnections(
   declared: readonly Target[],
   search: ProjectSearch,
   environment: Environment,
-): Traced {
+): TracedTargets {
   const isBad = (connection: ObservedConnection) => hasFailed(connection, fact) || faultsOf(connection).length > 0;
   const current = fact.connections
     .filter(({ isHealed }) => !isHealed)

@@ -4,7 +4,7 @@ import { type Facts, parseFacts } from '../../facts/index.ts';
 import { answersOf, isFinding, liveAnswers } from '../detect.ts';
 import { filesOf } from '../files/files.fixture.ts';
 import { factsOfFiles } from '../project.ts';
-import { remediesOf } from '../remedies.ts';
+import { reportedFixes } from '../reported-fixes.ts';
 import { projectView } from '../view.ts';
 import { type CauseCode, catalogue } from './catalogue.ts';
 import { type Cause, isOfFiles, isRecorded, type Scope } from './define.ts';
@@ -115,7 +115,7 @@ describe.each(causes)('$file', ({ file, cause }) => {
       expect(one.summary).toMatch(/\.$|: rediscue [^.:]+$/);
       expect(one.summary).not.toMatch(/undefined|null\b|NaN|\[object/);
       expect(one.summary.length).toBeLessThan(400);
-      const edited = remediesOf(one.remedies ?? []).flatMap(({ places }) => places.map(({ file }) => file));
+      const edited = reportedFixes(one.remedies ?? []).flatMap(({ places }) => places.map(({ file }) => file));
       const logs = bundle.facts.flatMap(({ probe, data }) =>
         /^(app)?log$/i.test(probe) && 'file' in data ? data.file : [],
       );
@@ -196,7 +196,7 @@ describe.each(causes)('$file', ({ file, cause }) => {
   test('its remedies say how to check, and hold no secret', () => {
     for (const { facts } of bad.filter(isRecorded))
       for (const { found } of findings(cause, recorded(facts)))
-        for (const remedy of remediesOf(found.remedies ?? [])) {
+        for (const remedy of reportedFixes(found.remedies ?? [])) {
           expect(remedy.title.trim()).not.toBe('');
           expect(remedy.verify.trim()).not.toBe('');
           for (const command of [...remedy.commands, remedy.verify]) {

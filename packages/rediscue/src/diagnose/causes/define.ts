@@ -37,10 +37,10 @@ export function allOf<T>(some: Some<T>): T[] {
 }
 
 /** A probe's fact to cite, of the cause's own endpoint or of another. */
-export type Cited = ProbeName | { probe: ProbeName; subject: string };
+export type Citation = ProbeName | { probe: ProbeName; subject: string };
 
 /** A probe's facts of other endpoints than the cause's own. */
-export const cite = (probe: ProbeName, ...of: readonly (EndpointView | undefined)[]): Cited[] =>
+export const cite = (probe: ProbeName, ...of: readonly (EndpointView | undefined)[]): Citation[] =>
   of.flatMap((at) => (at ? [{ probe, subject: at.subject }] : []));
 
 /** What a cause found. */
@@ -50,7 +50,7 @@ export interface Finding {
   /** Link of the chain: why the next symptom follows from this, or what shows it. Defaults to the summary. */
   why?: string;
   /** The facts that prove it. At least one. */
-  evidence: readonly Cited[];
+  evidence: readonly Citation[];
   /**
    * Names that tell it from others of this cause about the same server, target or file: a user, a variable, a service.
    * A fault in the settings of one application, and not in the server, also names its target. These names are a part of
@@ -90,7 +90,7 @@ export interface Finding {
 /** The same as the cause says it: what a condition leaves out is not said. */
 export interface CauseFinding extends Conditional<Omit<Finding, 'summary' | 'evidence' | 'where' | 'remedies'>> {
   summary: string;
-  evidence: Some<Cited>;
+  evidence: Some<Citation>;
   where?: Some<FilePlace>;
   remedies?: Some<Action>;
 }

@@ -3,7 +3,7 @@ import { filesOf } from '../files/files.fixture.ts';
 import { detectAll } from '../findings.ts';
 import { edited } from '../fixes/edit.ts';
 import { factsOfFiles } from '../project.ts';
-import { remediesOf } from '../remedies.ts';
+import { reportedFixes } from '../reported-fixes.ts';
 import { projectView } from '../view.ts';
 import type { CauseCode } from './catalogue.ts';
 import { isRecorded } from './define.ts';
@@ -129,7 +129,7 @@ test('the check of a corrected argument takes the right one', () => {
   const [cause] = causes.filter(({ code }) => code === 'tls/server-expects-tls');
   const facts = exampleFacts(cause?.examples.bad.find(isRecorded)?.facts ?? {});
   const [finding] = detectAll(facts, projectView(facts), cause ? [cause] : []).findings;
-  expect(remediesOf(finding?.found.remedies ?? [])[0]?.verify).toBe(
+  expect(reportedFixes(finding?.found.remedies ?? [])[0]?.verify).toBe(
     "rediscue diagnose 'rediss://:***@redis.example:6379/0'",
   );
 });
@@ -146,7 +146,7 @@ test.each([
     data: dataOf({ directory: '/', owner: 'root', mode: '0755', writableByServer: false }),
   });
   const [finding] = detectAll(facts, projectView(facts), cause).findings;
-  const [fix] = remediesOf(finding?.found.remedies ?? []);
+  const [fix] = reportedFixes(finding?.found.remedies ?? []);
   expect(fix?.needs.filter((need) => need === 'root')).toEqual(needs);
   expect(fix?.commands.join('\n')).toMatch(command);
 });
@@ -156,6 +156,6 @@ test('only the database that was emptied is restored if others have data', () =>
   const example = cause.flatMap(({ examples }) => examples.bad.filter(isRecorded)).find(({ name }) => /two/.test(name));
   const facts = exampleFacts(example?.facts ?? {});
   const [finding] = detectAll(facts, projectView(facts), cause).findings;
-  const [fix] = remediesOf(finding?.found.remedies ?? []);
+  const [fix] = reportedFixes(finding?.found.remedies ?? []);
   expect(fix?.commands.join('\n')).toContain('--before-command FLUSHDB --db 3 --to');
 });

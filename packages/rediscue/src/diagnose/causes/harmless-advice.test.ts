@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { detectAll } from '../findings.ts';
-import { remediesOf } from '../remedies.ts';
+import { reportedFixes } from '../reported-fixes.ts';
 import { projectView } from '../view.ts';
 import keyDenied from './auth/key-denied.ts';
 import changeNotApplied from './config/change-not-applied.ts';
@@ -27,7 +27,7 @@ function adviceOf(cause: Cause, example: EndpointExample): string {
   return detectAll(facts, projectView(facts), [cause])
     .findings.flatMap(({ found }) => [
       found.summary,
-      ...remediesOf(found.remedies ?? []).flatMap(({ title, commands }) => [title, ...commands]),
+      ...reportedFixes(found.remedies ?? []).flatMap(({ title, commands }) => [title, ...commands]),
     ])
     .join('\n');
 }

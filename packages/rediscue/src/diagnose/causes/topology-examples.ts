@@ -129,7 +129,7 @@ export function monitored(subject: string, over: Partial<MonitoredPrimary> = {})
   };
 }
 
-export const sentinelSays = (primaries: MonitoredPrimary[], tilt = false, myId = runId('s')): EndpointExample => ({
+export const sentinelReports = (primaries: MonitoredPrimary[], tilt = false, myId = runId('s')): EndpointExample => ({
   role: { state: 'ok', value: { role: 'sentinel', primaries: primaries.map(({ name }) => name) } },
   sentinel: { state: 'ok', value: { myId, tilt, resolveHostnames: false, announceHostnames: false, primaries } },
 });
@@ -155,7 +155,7 @@ export function sentinelAt(
     ping: {},
     speak: { reply: 'PONG', error: null },
     info: { value: { redis_mode: 'sentinel', role: 'sentinel', run_id: runId(subject), uptime_in_seconds: '86400' } },
-    ...sentinelSays(primaries, tilt, runId(subject)),
+    ...sentinelReports(primaries, tilt, runId(subject)),
     ...facts,
   };
 }

@@ -15,12 +15,16 @@ export const connected = (...apps: Partial<ClientGroup>[]): EndpointExample => (
   },
 });
 
-type Sent = Partial<TrafficLine> & { command: string; calls: number; micros: number; by?: string };
+type SentCommand = Partial<TrafficLine> & { command: string; calls: number; micros: number; by?: string };
 
 /** One second of traffic, the most expensive line first. `by` is the name of its client. */
-export const secondOf = (...sent: Sent[]): EndpointExample => trafficOver(1000, null, sent);
+export const secondOf = (...sent: SentCommand[]): EndpointExample => trafficOver(1000, null, sent);
 
-export function trafficOver(windowMs: number, growthBytes: number | null, sent: readonly Sent[]): EndpointExample {
+export function trafficOver(
+  windowMs: number,
+  growthBytes: number | null,
+  sent: readonly SentCommand[],
+): EndpointExample {
   const commandMicros = sent.reduce((sum, { micros }) => sum + micros, 0);
   const unknown = { bytesIn: null, bytesOut: null, growthBytes: null };
   return {

@@ -56,7 +56,7 @@ export async function call(address: string | URL, request: Call): Promise<unknow
     const status = response?.status ?? null;
     // A change that got no clear answer may have been made.
     const mayRepeat = status === 429 || isBusy(answer) || (reads && (status === null || status >= 500));
-    const failed = Object.assign(new CallFailed(why ?? saidBy(status, answer), status, answer), {
+    const failed = Object.assign(new CallFailed(why ?? errorMessageOf(status, answer), status, answer), {
       isUnclear: status === null || status >= 500 || response?.ok === true,
     });
     const waitMs = waitOf(response?.headers) ?? firstWaitMs * 2 ** (tries - 1);
@@ -69,14 +69,14 @@ export async function call(address: string | URL, request: Call): Promise<unknow
 
 const isDocument = (answer: unknown): boolean => typeof answer === 'object' && answer !== null;
 
-interface Sent {
+interface CallResult {
   response: Response | null;
   answer: unknown;
   /** Why there is no usable answer; null: `answer` says it. */
   why: string | null;
 }
 
-async function send(address: string | URL, method: string, request: Call): Promise<Sent> {
+async function send(address: string | URL, method: string, request: Call): Promise<CallResult> {
   const { headers, body, text, parse = JSON.parse, signal } = request;
   const isJson = body !== undefined && !(body instanceof URLSearchParams);
   const sent = text ?? (isJson ? JSON.stringify(body) : (body as URLSearchParams | undefined));
@@ -100,7 +100,7 @@ async function send(address: string | URL, method: string, request: Call): Promi
   }
 }
 
-async function readAnswer(response: Response, parse: (text: string) => unknown): Promise<Omit<Sent, 'response'>> {
+async function readAnswer(response: Response, parse: (text: string) => unknown): Promise<Omit<CallResult, 'response'>> {
   const { status, body } = response;
   if (status >= 300 && status < 400) {
     await body?.cancel();
@@ -134,7 +134,7 @@ function waitOf(headers: Headers | undefined): number | null {
 }
 
 /** What most providers' errors have in common. */
-function saidBy(status: number | null, answer: unknown): string {
+function errorMessageOf(status: number | null, answer: unknown): string {
   const said = [answer, inside(answer, 'error'), inside(answer, 'errors')]
     .flatMap((each) => [each, inside(each, 'message')])
     .findLast((each) => typeof each === 'string');

@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process';
 import { findProgram } from '../../common/find-program.ts';
-import type { Around } from './provider.ts';
+import type { CloudContext } from './provider.ts';
 
 const limitMs = 8_000;
 
@@ -8,10 +8,10 @@ const limitMs = 8_000;
  * What the provider's own client prints as JSON, such as the token of its login. Null if it isn't installed, and a
  * sentence of the client if it fails.
  */
-export async function clientSays(
+export async function readClientJson(
   program: string,
   args: readonly string[],
-  { environment, signal }: Pick<Around, 'environment' | 'signal'>,
+  { environment, signal }: Pick<CloudContext, 'environment' | 'signal'>,
 ): Promise<{ says: unknown } | { error: string } | null> {
   const path = await findProgram(program, environment.PATH ?? '');
   if (path === null) return null;

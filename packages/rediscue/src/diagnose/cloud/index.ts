@@ -1,9 +1,9 @@
 import { signalWithin } from '../../common/deadline.ts';
 import type { Answer } from './facts/index.ts';
 import type { HostedLog } from './hosted-log.ts';
-import type { Around, Cloud } from './provider.ts';
+import type { Cloud, CloudContext } from './provider.ts';
 
-export type { Around, Cloud, HostedService, HostedServices, Scope } from './provider.ts';
+export type { Cloud, CloudContext, HostedService, HostedServices, Scope } from './provider.ts';
 
 /** Each is loaded only when it is asked. */
 const clouds = {
@@ -26,7 +26,7 @@ interface Unasked {
   why: string;
 }
 
-export interface Heard {
+export interface ProviderResults {
   answers: Answer[];
   unasked: Unasked[];
   logs: HostedLog[];
@@ -34,25 +34,25 @@ export interface Heard {
 
 /** Asks these providers side by side, for at most `ms`. What was answered until then counts. */
 export async function askClouds(
-  scopes: ReadonlyMap<CloudName, Around['scope']>,
+  scopes: ReadonlyMap<CloudName, CloudContext['scope']>,
   ms: number,
-  around: Omit<Around, 'scope'>,
+  context: Omit<CloudContext, 'scope'>,
   { readsLogs = false } = {},
-): Promise<Heard> {
-  const heard: Heard = { answers: [], unasked: [], logs: [] };
-  const signal = signalWithin(ms, around.signal);
+): Promise<ProviderResults> {
+  const heard: ProviderResults = { answers: [], unasked: [], logs: [] };
+  const signal = signalWithin(ms, context.signal);
   const ended = new Promise<void>((resolve) => signal.addEventListener('abort', () => resolve(), { once: true }));
   await Promise.all(
     [...scopes].map(async ([name, scope]) => {
       const cloud = await cloudNamed(name);
       let isOver = false;
       const listener = {
-        tell: (answer: Answer) => void (isOver || heard.answers.push(answer)),
+        report: (answer: Answer) => void (isOver || heard.answers.push(answer)),
         miss: (what: string, why: string) => void (isOver || heard.unasked.push({ what, why })),
         ...(readsLogs && { log: (log: HostedLog) => void (isOver || heard.logs.push(log)) }),
       };
       const done = cloud
-        .lookUp({ ...around, scope, signal }, listener)
+        .lookUp({ ...context, scope, signal }, listener)
         // A fault of one look-up must not end the diagnosis of the servers.
         .catch((error: unknown) => listener.miss(cloud.title, error instanceof Error ? error.message : String(error)))
         .then(() => true);

@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import type { World } from '../../../../../testbed/index.ts';
 
-export interface Asked {
+export interface FakeRequest {
   method: string;
   url: URL;
   headers: IncomingHttpHeaders;
@@ -11,20 +11,20 @@ export interface Asked {
   body: string;
 }
 
-export interface Answered {
+export interface FakeResponse {
   status: number;
   /** Sent as JSON, or as it is if it is a text. */
   says?: unknown;
   headers?: Record<string, string>;
 }
 
-type Answer = Answered | 'never';
+type Answer = FakeResponse | 'never';
 
 /** A provider's API on an address of this machine, until the test ends. `never`: it hangs. Returns its URL. */
 export async function startApi(
   world: World,
   host: string,
-  answer: (asked: Asked) => Answer | Promise<Answer>,
+  answer: (asked: FakeRequest) => Answer | Promise<Answer>,
 ): Promise<string> {
   const server = createServer(async (request, response) => {
     const { method = 'GET', headers } = request;
@@ -44,7 +44,7 @@ export async function startApi(
 }
 
 /** Refuses a request before this one: the provider asks to wait. */
-export const busy = (seconds: string, says: unknown = { message: 'Too Many Requests' }): Answered => ({
+export const busy = (seconds: string, says: unknown = { message: 'Too Many Requests' }): FakeResponse => ({
   status: 429,
   says,
   headers: { 'retry-after': seconds },

@@ -21,7 +21,7 @@ export interface Scope {
 }
 
 /** What a login of this machine is used for. */
-export interface Around {
+export interface CloudContext {
   environment: Readonly<Record<string, string | undefined>>;
   scope: Scope;
   /** The app's folder: some clients remember what belongs to it. */
@@ -34,7 +34,7 @@ export interface Around {
 
 /** Takes answers as they come. */
 export interface Listener {
-  tell(answer: Answer): void;
+  report(answer: Answer): void;
   /** Something that could not be asked. `why` is a clause that says what to do: `you aren't logged in: run …`. */
   miss(what: string, why: string): void;
   /** Without it, no log is read. */
@@ -46,7 +46,7 @@ export interface Cloud {
   /** `Google Cloud` */
   readonly title: string;
   /** Asks for everything that concerns Redis. It only reads, and never throws: `miss` takes what fails. */
-  lookUp(around: Around, listener: Listener): Promise<void>;
+  lookUp(context: CloudContext, listener: Listener): Promise<void>;
   /** Services whose variables can be set, for providers that run apps. */
   readonly services?: HostedServices;
 }
@@ -66,9 +66,9 @@ export interface HostedService {
 /** Each call throws `CallFailed`, whose message says what to do. */
 export interface HostedServices {
   /** Null: no service has this name. */
-  read(name: string, around: Around): Promise<HostedService | null>;
+  read(name: string, context: CloudContext): Promise<HostedService | null>;
   /** Sets variables (null removes one), and deploys what makes them effective. Does not wait for it. */
-  setVariables(name: string, changes: ReadonlyMap<string, string | null>, around: Around): Promise<void>;
+  setVariables(name: string, changes: ReadonlyMap<string, string | null>, context: CloudContext): Promise<void>;
   /** Starts all instances again with the same settings. Does not wait for it. */
-  restart(name: string, around: Around): Promise<void>;
+  restart(name: string, context: CloudContext): Promise<void>;
 }

@@ -19,7 +19,7 @@ export interface Program {
    * variants too.
    */
   variant: string | null;
-  image: Placed<string> | null;
+  image: PlacedValue<string> | null;
   /** Folder of its sources (compose's `build`, the folder of a Procfile), to tie code and Dockerfile to it. */
   folder: string | null;
   /** Folder in its container in which its command starts, where the file says one. */
@@ -35,7 +35,7 @@ export interface Program {
   /**
    * Entry point and arguments as words; null where the image's own count. A shell's line is one word behind `sh`, `-c`.
    */
-  command: Placed<string[]> | null;
+  command: PlacedValue<string[]> | null;
   /** The stronger first. */
   layers: VariableLayer[];
   /** It also gets all variables of something that is not here. */
@@ -53,10 +53,10 @@ export interface Program {
   /** Only for what runs in a cluster: the content of one of its files. Null: not known. */
   mountedFile?: (path: string) => string | null;
   /** `command` as words with `CMD-SHELL` or `CMD` left out: a shell's line is one word. Null: switched off. */
-  healthCheck: Placed<string[] | null> | null;
-  restart: Placed<string> | null;
-  memoryLimitBytes: Placed<number> | null;
-  user: Placed<string> | null;
+  healthCheck: PlacedValue<string[] | null> | null;
+  restart: PlacedValue<string> | null;
+  memoryLimitBytes: PlacedValue<number> | null;
+  user: PlacedValue<string> | null;
   /** How many of it run; null: the format does not say. */
   replicas: number | null;
   dependsOn: { name: string; condition: string | null; place: FilePlace }[];
@@ -70,7 +70,7 @@ export interface VariableLine {
   form: 'item' | 'pair';
 }
 
-export interface Placed<T> {
+export interface PlacedValue<T> {
   value: T;
   place: FilePlace;
 }
@@ -122,7 +122,7 @@ export interface Variable {
   /** What other lines give to the value: the host of `redis://${CACHE_HOST}:6379`. */
   parts?: { name: string; value: string; place: FilePlace }[];
   /** The program reads another value than the file seems to say; `value` is what it reads. */
-  altered?: Altered;
+  altered?: AlteredValue;
   /** Where the value comes from when it is not at `place`: a Secret, a file. */
   from?: { what: string; place: FilePlace | null; name?: string; entry?: StoreEntry };
 }
@@ -135,7 +135,7 @@ export interface StoreEntry {
 }
 
 /** A program reads another value than the one that a person sees in the file. */
-export interface Altered {
+export interface AlteredValue {
   /** A clause without secrets: `dotenv ends the value at \`#\``. */
   why: string;
   /** How to write the value so that it is read as it is meant; null where the program has no way. */

@@ -24,13 +24,13 @@ export interface Reader {
    */
   read(paths: readonly string[], files: Files): Declarations;
   /** The project as it is once its templates of this format are filled in; null where it has none. */
-  fill?(files: Files): Filled | readonly Filled[] | null;
+  fill?(files: Files): FilledTemplates | readonly FilledTemplates[] | null;
   /** For files of an application's settings: all that one of them says, whatever it is about. */
   entries?(path: string, files: Files): readonly Entry[];
 }
 
 /** Files with texts that are made from templates. */
-export interface Filled {
+export interface FilledTemplates {
   files: Files;
   /** Where a place in such a text comes from. */
   placeOf(place: FilePlace): FilePlace;
@@ -90,7 +90,7 @@ export interface Declarations {
   /** Where code or a framework's settings read what they connect to. */
   uses?: Use[];
   /** Names that are used and declared nowhere. */
-  dangling?: Dangling[];
+  dangling?: DanglingReference[];
   /** Services, secrets, pipelines, scrape targets, … : things that only some causes look at. They hold no secrets. */
   objects?: DeclaredObject[];
   /** Profiles of Spring's applications. */
@@ -202,7 +202,7 @@ export interface EnvProgram {
   mode?: { variable?: string; usual: string };
 }
 
-export interface Dangling {
+export interface DanglingReference {
   kind:
     | 'network'
     | 'volume'

@@ -1,5 +1,5 @@
 import type { FilePlace } from '../../facts/index.ts';
-import type { Altered } from './program.ts';
+import type { AlteredValue } from './program.ts';
 
 /** Code or a framework's settings that read what they connect to, with what they fall back to. */
 export interface Use {
@@ -21,7 +21,7 @@ export interface Use {
    * Variables that the same expression asks before this one, in its order: `A_URL` for `REDIS_URL` in `A_URL ??
    * REDIS_URL`.
    */
-  after?: readonly Asked[];
+  after?: readonly PreferredVariable[];
   /** An address that the client takes in one form alone: `host:port` without a scheme, or a URL with one. */
   form?: 'address' | 'url' | 'host';
   /** The library connects to other kinds of servers as well: only a value that leads to a Redis counts. */
@@ -35,14 +35,14 @@ export interface Use {
   /** The client sends any password that it is given, even an empty one. */
   sendsEmpty?: true;
   /** What is given to the client for its address, and it doesn't read. */
-  ignored?: Ignored;
+  ignored?: IgnoredSetting;
   /**
    * What isn't written at its place. `name`: the variable, which only the library asks for; `address`: the library's
    * own default.
    */
   implicit?: 'name' | 'address' | undefined;
   /** The fixed value, or the fallback, is read otherwise than it is written. */
-  altered?: Altered;
+  altered?: AlteredValue;
   /** What uses it, where the code shows: `bullmq`, `celery`, `ioredis`, `redis-py`, `spring`. */
   library: string | null;
   /**
@@ -53,7 +53,7 @@ export interface Use {
   /** File of settings over which this one's are laid. */
   within?: string;
   /** Code takes the URL apart there, and gives the client none of these. */
-  lost?: Lost;
+  lost?: LostParts;
   /** That client is given more than files show, such as a password. */
   mayHoldMore?: true;
   /** Something that files don't show, such as a condition, may turn TLS on for that client. */
@@ -62,7 +62,7 @@ export interface Use {
   client?: FilePlace;
 }
 
-interface Lost {
+interface LostParts {
   parts: ('username' | 'password' | 'tls')[];
   place: FilePlace;
 }
@@ -71,7 +71,7 @@ interface Lost {
 export type Misfit = 'has-login' | 'has-scheme' | 'no-scheme' | 'no-port';
 
 /** A setting that a library doesn't read, whatever its name says. */
-export interface Ignored {
+export interface IgnoredSetting {
   name: string;
   place: FilePlace;
   /** What the library reads in its place, as code or settings write it. */
@@ -85,7 +85,7 @@ export interface Ignored {
 }
 
 /** A variable that code asks before another one. */
-export interface Asked {
+export interface PreferredVariable {
   variable: string;
   /** When the next one is asked: where this one is not set (`??`), or also where it is empty (`||`). */
   yields: Yields;

@@ -5,11 +5,11 @@ import { numberOf, parseInfoReplicas } from '../../redis/index.ts';
 import { endpointAt } from '../../redis/target/render.ts';
 import type { Endpoint, Target } from '../../redis/target/types.ts';
 import type { ProbeContext } from './context.ts';
-import type { Announced, Announcements } from './interface.ts';
+import type { AnnouncedEndpoint, Announcements } from './interface.ts';
 
 /** Servers of one kind that one server may send us to. */
-export const mostNodes = 32;
-export const mostPrimaries = 4;
+export const maxNodes = 32;
+export const maxPrimaries = 4;
 
 /**
  * The servers that a server's facts name. What Sentinel and cluster announce is taken as it is, because clients go
@@ -22,7 +22,7 @@ export const announcements: Announcements = (endpoint, target, context) => {
     const fact = context.get(probe, endpoint.subject, name) as { state: string; value?: Answer<K> } | undefined;
     return fact?.state === 'ok' ? fact.value : undefined;
   };
-  const announced = (): Announced[] => {
+  const announced = (): AnnouncedEndpoint[] => {
     const sentinel = value('sentinel');
     if (sentinel !== undefined) return ofSentinel(sentinel, target.fact.primaryName);
     const cluster = value('cluster');
@@ -38,26 +38,26 @@ export const announcements: Announcements = (endpoint, target, context) => {
   return announced().map((each) => ({ ...each, endpoint: { ...each.endpoint, announcedBy: endpoint.subject } }));
 };
 
-function ofSentinel({ primaries }: Answer<'sentinel'>, wanted: string | null): Announced[] {
+function ofSentinel({ primaries }: Answer<'sentinel'>, wanted: string | null): AnnouncedEndpoint[] {
   const chosen =
-    wanted === null ? primaries.slice(0, mostPrimaries) : primaries.filter((primary) => primary.name === wanted);
-  const found: Announced[] = [];
-  const add = (as: Announced['as'], host: string, port: number) => {
+    wanted === null ? primaries.slice(0, maxPrimaries) : primaries.filter((primary) => primary.name === wanted);
+  const found: AnnouncedEndpoint[] = [];
+  const add = (as: AnnouncedEndpoint['as'], host: string, port: number) => {
     const endpoint = announcedAt(host, port);
     if (endpoint !== null) found.push({ endpoint, as, from: 'sentinel' });
   };
   for (const primary of chosen) {
     if (primary.answered !== null) add('primary', primary.answered.host, primary.answered.port);
-    for (const { host, port } of primary.replicaList.slice(0, mostNodes)) add('replica', host, port);
-    for (const { host, port } of primary.sentinelList.slice(0, mostNodes)) add('sentinel', host, port);
+    for (const { host, port } of primary.replicaList.slice(0, maxNodes)) add('replica', host, port);
+    for (const { host, port } of primary.sentinelList.slice(0, maxNodes)) add('sentinel', host, port);
   }
   return found;
 }
 
-function ofCluster({ nodes }: Answer<'cluster'>): Announced[] {
+function ofCluster({ nodes }: Answer<'cluster'>): AnnouncedEndpoint[] {
   return nodes
     .filter((node) => !node.myself && !node.flags.includes('noaddr') && !node.flags.includes('handshake'))
-    .slice(0, mostNodes)
+    .slice(0, maxNodes)
     .flatMap((node) => {
       const endpoint = announcedAt(node.host, node.port);
       return endpoint === null ? [] : [{ endpoint, as: 'node' as const, from: 'cluster' as const }];
@@ -68,7 +68,7 @@ function ofCluster({ nodes }: Answer<'cluster'>): Announced[] {
  * One name may have several servers, and each connection reaches another of them. The IPv4 and IPv6 address of one host
  * are no such case, and with TLS the name is needed.
  */
-function ofName(endpoint: Endpoint, { fact }: Target, context: ProbeContext): Announced[] {
+function ofName(endpoint: Endpoint, { fact }: Target, context: ProbeContext): AnnouncedEndpoint[] {
   const connect = context.get('connect', endpoint.subject, fact.name);
   const used = connect?.used;
   if (!connect || !used || fact.tls || fact.kind !== 'server' || endpoint.path !== null) return [];
@@ -82,11 +82,11 @@ function ofName(endpoint: Endpoint, { fact }: Target, context: ProbeContext): An
 }
 
 /** By ROLE and by INFO: INFO alone is what many accounts may ask. */
-function ofReplication(role: Answer<'role'> | undefined, info: Answer<'info'> | undefined): Announced[] {
-  const found: Announced[] = [];
-  const add = (as: Announced['as'], host: string | undefined, port: number | undefined) => {
+function ofReplication(role: Answer<'role'> | undefined, info: Answer<'info'> | undefined): AnnouncedEndpoint[] {
+  const found: AnnouncedEndpoint[] = [];
+  const add = (as: AnnouncedEndpoint['as'], host: string | undefined, port: number | undefined) => {
     const endpoint = host === undefined || port === undefined ? null : announcedAt(host, port);
-    if (endpoint !== null && found.length < mostNodes) found.push({ endpoint, as, from: 'replication' });
+    if (endpoint !== null && found.length < maxNodes) found.push({ endpoint, as, from: 'replication' });
   };
   if (role?.role === 'replica') add('primary', role.primaryHost, role.primaryPort);
   else add('primary', info?.master_host, numberOf(info?.master_port));

@@ -4,7 +4,7 @@ import type { Endpoint, Target } from '../../redis/target/types.ts';
 import type { ProbeContext } from './context.ts';
 
 /** What the connection stages pass on to later probes. */
-export interface Reached {
+export interface ReachedServer {
   /** Logged in, with the database selected. Null when a stage failed. */
   connection: Connection | null;
   /** A second connection with the admin credential, if there is one and it works. */
@@ -35,23 +35,28 @@ export type CompareReadings = (
 ) => Traffic | null;
 
 /** resolve → connect → TLS → speak → authenticate → select → role → write → ping. Each stage records one fact. */
-export type WireProbe = (endpoint: Endpoint, target: Target, context: ProbeContext) => Promise<Reached>;
+export type WireProbe = (endpoint: Endpoint, target: Target, context: ProbeContext) => Promise<ReachedServer>;
 
 /** Everything that the server reports about itself, as far as the user's rights allow. */
 export type ServerProbe = (
   endpoint: Endpoint,
   target: Target,
-  reached: Reached,
+  reached: ReachedServer,
   context: ProbeContext,
 ) => Promise<void>;
 
 /** Everything that this machine knows about an endpoint whose server is running here, or should be. */
-export type HostProbe = (endpoint: Endpoint, target: Target, reached: Reached, context: ProbeContext) => Promise<void>;
+export type HostProbe = (
+  endpoint: Endpoint,
+  target: Target,
+  reached: ReachedServer,
+  context: ProbeContext,
+) => Promise<void>;
 
 /** Endpoints that the facts of one endpoint announce, and that should be checked too. */
-export interface Announced {
+export interface AnnouncedEndpoint {
   endpoint: Endpoint;
   as: 'entry' | 'primary' | 'replica' | 'sentinel' | 'node';
   from: 'name' | 'replication' | 'sentinel' | 'cluster';
 }
-export type Announcements = (endpoint: Endpoint, target: Target, context: ProbeContext) => Announced[];
+export type Announcements = (endpoint: Endpoint, target: Target, context: ProbeContext) => AnnouncedEndpoint[];

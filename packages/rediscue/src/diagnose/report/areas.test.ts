@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { areas } from './areas.ts';
-import { endpointsOf } from './figures.ts';
+import { endpointsOf } from './endpoint-facts.ts';
 import { sample } from './sample-report.ts';
 
-const figuresOf = (subject: string) => {
+const measurementsOf = (subject: string) => {
   const at = sample.targets.flatMap(({ name }) => endpointsOf(sample, name)).find((each) => each.subject === subject);
   if (at === undefined) throw new Error(`no ${subject}`);
   return Object.fromEntries(
@@ -16,7 +16,7 @@ const figuresOf = (subject: string) => {
 
 describe('the six areas', () => {
   it('are always there, and what nobody knows is unknown, never zero', () => {
-    const areasOfSilent = figuresOf('cache.example:6379');
+    const areasOfSilent = measurementsOf('cache.example:6379');
     expect(Object.keys(areasOfSilent)).toEqual([
       'connectivity',
       'memory',
@@ -35,7 +35,7 @@ describe('the six areas', () => {
   });
 
   it('say a limit of 0 is none, and measure the hit rate over the window', () => {
-    const { memory, performance } = figuresOf('queue.example:6380');
+    const { memory, performance } = measurementsOf('queue.example:6380');
     expect(memory).toMatchObject({ used: '1.0 MiB', limit: 'none', 'used of limit': 'no limit' });
     expect(performance).toMatchObject({ operations: '500/s', 'hit rate': '75 % over 200 ms' });
   });

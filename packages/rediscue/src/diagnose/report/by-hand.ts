@@ -1,12 +1,12 @@
 import type { RootCause } from './contract.ts';
 
-type Remedy = RootCause['remedies'][number];
+type ReportedFix = RootCause['remedies'][number];
 
 const at = ({ file, line }: { file: string; line?: number | undefined }): string =>
   line === undefined ? file : `${file}, line ${line}`;
 
 /** What is changed in files, exactly where that is known; then what has to be at hand for the commands. */
-export function byHand({ places, edits = [] }: Remedy): string[] {
+export function byHand({ places, edits = [] }: ReportedFix): string[] {
   if (edits.length === 0) return places.map((place) => `Edit ${at(place)}`);
   return edits.map((edit) =>
     'find' in edit
@@ -16,13 +16,14 @@ export function byHand({ places, edits = [] }: Remedy): string[] {
 }
 
 /** A title that names the place says it all. */
-export const isInTitle = ({ title, places, edits = [] }: Remedy): boolean =>
+export const isInTitle = ({ title, places, edits = [] }: ReportedFix): boolean =>
   edits.length === 0 && places.every(({ file, line }) => line !== undefined && title.includes(`${file}:${line}`));
 
-const sentences: Partial<Record<Remedy['needs'][number], string>> = {
+const sentences: Partial<Record<ReportedFix['needs'][number], string>> = {
   password: "Set REDISCLI_AUTH to the application's password first.",
   'admin-password': "Set REDISCLI_AUTH to an administrator's password first.",
   root: 'Run this as root.',
 };
 
-export const needed = ({ needs }: Pick<Remedy, 'needs'>): string[] => needs.flatMap((need) => sentences[need] ?? []);
+export const needed = ({ needs }: Pick<ReportedFix, 'needs'>): string[] =>
+  needs.flatMap((need) => sentences[need] ?? []);

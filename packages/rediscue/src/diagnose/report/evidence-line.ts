@@ -1,16 +1,16 @@
 import type { ProbeName } from '../../facts/index.ts';
 import type { Evidence } from './contract.ts';
 import { connection } from './evidence/connection.ts';
+import { environment } from './evidence/environment.ts';
 import { server } from './evidence/server.ts';
-import { surroundings } from './evidence/surroundings.ts';
-import type { Say } from './evidence/words.ts';
+import type { Describers } from './evidence/words.ts';
 
 /** A new probe does not compile without its words. */
-const says: Say = { ...connection, ...server, ...surroundings };
+const describers: Describers = { ...connection, ...server, ...environment };
 
 /** A fact in a few words with its numbers, those that matter to `code` first; null if there is nothing to say. */
 export function evidenceLine({ probe, data }: Evidence, code = ''): string | null {
-  const say = says[probe as ProbeName] as ((data: unknown, family: string) => string | null) | undefined;
+  const say = describers[probe as ProbeName] as ((data: unknown, family: string) => string | null) | undefined;
   if (say === undefined) return null;
   try {
     return say(data, code.slice(0, Math.max(0, code.indexOf('/')))) || null;

@@ -3,8 +3,8 @@ import { areas, unknown } from './areas.ts';
 import { byHand, needed } from './by-hand.ts';
 import type { Report, RootCause } from './contract.ts';
 import { isSwitchedOff } from './declared-at.ts';
+import { endpointsOf } from './endpoint-facts.ts';
 import { evidenceLine } from './evidence-line.ts';
-import { endpointsOf } from './figures.ts';
 import type { Render } from './options.ts';
 import { isSerious } from './verdict-line.ts';
 
@@ -23,7 +23,7 @@ export const renderMarkdown: Render = (report) => {
     ...(report.notChecked.length === 0
       ? []
       : ['## Not checked', report.notChecked.map(({ what, why }) => `- ${escaped(what)}: ${escaped(why)}`).join('\n')]),
-    ...report.targets.flatMap(({ name }) => endpointsOf(report, name).flatMap(figures)),
+    ...report.targets.flatMap(({ name }) => endpointsOf(report, name).flatMap(measurementTable)),
   ];
   return `${blocks.join('\n\n')}\n`;
 };
@@ -90,7 +90,7 @@ function warning({ summary, code: name, where, remedies }: RootCause): string {
 }
 
 /** Nothing for a server of which nothing is known. */
-function figures(at: ReturnType<typeof endpointsOf>[number]): string[] {
+function measurementTable(at: ReturnType<typeof endpointsOf>[number]): string[] {
   const rows = areas(at).flatMap(({ name, figures: all }) =>
     all
       .filter(({ text }) => text !== unknown)

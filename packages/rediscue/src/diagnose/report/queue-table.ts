@@ -7,7 +7,7 @@ import type { RenderOptions } from './options.ts';
 
 /** A finding's table must leave room for its fix. */
 const rowsOfFinding = 5;
-const leastNameWidth = 16;
+const minNameWidth = 16;
 const unknown = '?';
 
 const compact = (value: number): string => (value >= 1e6 ? `${numberText(value / 1e6, 1)}M` : numberText(value));
@@ -51,11 +51,11 @@ export function queueTable(queues: readonly Queue[], width: number, maxRows: num
       .map(({ heading, need, cell }) => ({ need, cells: toRight([heading, ...rows.map(cell)]) })),
   ];
   const room = () => width - 2 - shown.reduce((all, { cells }) => all + 2 + (cells[0]?.length ?? 0), 0);
-  const wanted = Math.min(leastNameWidth, Math.max(...names.map((name) => name.length)));
+  const wanted = Math.min(minNameWidth, Math.max(...names.map((name) => name.length)));
   for (const column of shown.toSorted((a, b) => a.need - b.need))
     if (room() < wanted && shown.length > 1) shown.splice(shown.indexOf(column), 1);
-  const most = Math.max(5, room());
-  const cut = names.map((name) => (name.length > most ? `${name.slice(0, most - 1)}…` : name));
+  const nameWidth = Math.max(5, room());
+  const cut = names.map((name) => (name.length > nameWidth ? `${name.slice(0, nameWidth - 1)}…` : name));
   const more = queues.length - rows.length;
   return [
     ...tableOf([toLeft(cut), ...shown.map(({ cells }) => cells)]),

@@ -1,9 +1,9 @@
 import { clean, milliseconds, wrap } from '../../common/text/layout.ts';
 import type { Paint } from '../../common/text/paint.ts';
-import { areas, type Figure, unknown } from './areas.ts';
+import { areas, type Measurement, unknown } from './areas.ts';
 import type { Report } from './contract.ts';
+import { endpointsOf } from './endpoint-facts.ts';
 import { evidenceLine } from './evidence-line.ts';
-import { endpointsOf } from './figures.ts';
 import type { RenderOptions } from './options.ts';
 
 /**
@@ -31,7 +31,7 @@ function areasOf(at: ReturnType<typeof endpointsOf>[number], { width }: RenderOp
 }
 
 /** What is known, and the names of what is not. */
-function inShort(figures: readonly Figure[]): string {
+function inShort(figures: readonly Measurement[]): string {
   const missing = figures.filter(({ text }) => text === unknown).map(({ name }) => name);
   const known = figures.filter(({ text }) => text !== unknown).map(({ name, text }) => `${name} ${clean(text)}`);
   if (known.length === 0) return unknown;

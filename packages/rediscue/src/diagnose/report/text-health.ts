@@ -8,7 +8,7 @@ import { writtenName } from '../../facts/source-name.ts';
 import { pingMs, roleOf, serverOf, share } from './areas.ts';
 import type { Report } from './contract.ts';
 import { inWords, isSwitchedOff, sourcesOf } from './declared-at.ts';
-import { endpointsOf, type Gathered, isEntry } from './figures.ts';
+import { type EndpointFacts, endpointsOf, isEntry } from './endpoint-facts.ts';
 import type { RenderOptions } from './options.ts';
 
 type Row = readonly [label: string, text: string];
@@ -82,14 +82,14 @@ function labelOf(report: Report, target: string): string {
 }
 
 /** Behind Sentinels the primary counts. */
-function chief(endpoints: readonly Gathered[]): Gathered | undefined {
+function chief(endpoints: readonly EndpointFacts[]): EndpointFacts | undefined {
   const data = endpoints.filter((each) => roleOf(each) !== 'sentinel');
   return (
     data.find((each) => isEntry(each)) ?? data.find((each) => roleOf(each) === 'primary') ?? data[0] ?? endpoints[0]
   );
 }
 
-function identity(at: Gathered): string | undefined {
+function identity(at: EndpointFacts): string | undefined {
   const uptime = at.number('uptime_in_seconds');
   const role = roleOf(at);
   const server = serverOf(at);
@@ -102,12 +102,12 @@ function identity(at: Gathered): string | undefined {
 }
 
 /** Only where it isn't an ordinary Redis or Valkey. */
-function kindOf(at: Gathered): string | undefined {
+function kindOf(at: EndpointFacts): string | undefined {
   const kind = serverKind({ host: parseAddress(at.subject)?.host, info: at.value('info') && { get: at.info } });
   return kind === null ? undefined : `${kind.product}${kind.basis === 'guessed' ? ' (a guess)' : ''}`;
 }
 
-function memory(at: Gathered): string | undefined {
+function memory(at: EndpointFacts): string | undefined {
   const { usedBytes: used, limitBytes: limit } = dataSizeIn({ get: at.info });
   if (used === undefined) return undefined;
   if (limit === undefined) return bytes(used);
@@ -115,22 +115,23 @@ function memory(at: Gathered): string | undefined {
 }
 
 /** One full shard fails its writes, however empty the others are. Undefined if there are no shards to compare. */
-function fullestShard(endpoints: readonly Gathered[]): string | undefined {
+function fullestShard(endpoints: readonly EndpointFacts[]): string | undefined {
   const shards = endpoints.filter((each) => each.info('cluster_enabled') === '1' && roleOf(each) === 'primary');
-  const fill = (at: Gathered) => (at.number('used_memory') ?? 0) / (at.number('maxmemory') || Number.MAX_SAFE_INTEGER);
+  const fill = (at: EndpointFacts) =>
+    (at.number('used_memory') ?? 0) / (at.number('maxmemory') || Number.MAX_SAFE_INTEGER);
   const [fullest] = shards.toSorted((a, b) => fill(b) - fill(a));
   const text = shards.length > 1 && fullest !== undefined ? memory(fullest) : undefined;
   return text && `${text}, on the fullest shard`;
 }
 
-function clients(at: Gathered): string | undefined {
+function clients(at: EndpointFacts): string | undefined {
   const count = at.number('connected_clients');
-  const most = at.number('maxclients');
+  const maxClients = at.number('maxclients');
   if (count === undefined) return undefined;
-  return `${numberText(count)}${most === undefined ? '' : ` of ${numberText(most)}`}`;
+  return `${numberText(count)}${maxClients === undefined ? '' : ` of ${numberText(maxClients)}`}`;
 }
 
-function ping(at: Gathered): string | undefined {
+function ping(at: EndpointFacts): string | undefined {
   const ms = pingMs(at);
   return ms === undefined ? undefined : milliseconds(ms);
 }

@@ -50,8 +50,8 @@ export function watchedApp(report: Report, { width, verbose }: RenderOptions): s
   const head = `Watched ${what} for ${milliseconds(durationMs)}, ${
     endedBy === 'exit' ? exit : 'then stopped it'
   }${observed.connections.length === 0 ? '.' : ':'}`;
-  const telling = observed.connections.filter((each) => each.result !== 'connecting' || hasFailed(each, observed));
-  const cells = (telling.length > 0 ? telling : observed.connections).map((each) => {
+  const relevant = observed.connections.filter((each) => each.result !== 'connecting' || hasFailed(each, observed));
+  const cells = (relevant.length > 0 ? relevant : observed.connections).map((each) => {
     const [made] = clientFrames(each, observed);
     return [made ? place(made) : '', connectionAddress(each), resultText(each)].map(clean);
   });

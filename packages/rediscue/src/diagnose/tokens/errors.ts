@@ -1,14 +1,14 @@
 import { defineErrors } from '../../common/errors.ts';
 
-type About = { target: string; what: string };
+type TokenSubject = { target: string; what: string };
 
 export const tokenErrors = defineErrors({
   notAllowed: {
     code: 'config/not-allowed',
     exit: 2,
     when: "A target of rediscue.yaml has `passwordCommand` or `passwordFrom`, and you haven't allowed that yet.",
-    say: ({ what }: About) => `rediscue.yaml wants to ${what}, and you haven't allowed that yet`,
-    hint: ({ target }: About) =>
+    say: ({ what }: TokenSubject) => `rediscue.yaml wants to ${what}, and you haven't allowed that yet`,
+    hint: ({ target }: TokenSubject) =>
       `Run \`rediscue diagnose ${target}\` in a terminal: it asks once. In CI, add --allow-commands.`,
   },
   noToken: {

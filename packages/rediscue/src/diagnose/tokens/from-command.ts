@@ -5,7 +5,7 @@ import type { TokenSource } from '../../redis/target/index.ts';
 
 const timeoutMs = 30_000;
 /** Tokens of Entra have about 2,000 characters. */
-const longest = 16_384;
+const maxTokenLength = 16_384;
 
 /** The one line that a command prints. Throws an Error whose message is a clause, and never has that output. */
 export async function tokenOfCommand(
@@ -27,7 +27,7 @@ export async function tokenOfCommand(
     throw new Error(`\`passwordCommand\` exited with ${status}${said === '' ? '' : `: ${said}`}`);
   }
   if (token === '') throw new Error('`passwordCommand` printed nothing. It must print the password');
-  if (token.length > longest || /[\r\n]/.test(token))
+  if (token.length > maxTokenLength || /[\r\n]/.test(token))
     throw new Error('`passwordCommand` printed more than a password. It must print one line, of at most 16 KiB');
   return token;
 }

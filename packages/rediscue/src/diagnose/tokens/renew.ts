@@ -12,7 +12,7 @@ interface Token {
   expiresAt: number | null;
 }
 
-interface Held {
+interface CachedToken {
   token: Token | null;
   fetching: Promise<Token> | null;
   failed: { at: number; error: unknown } | null;
@@ -27,7 +27,7 @@ const retryMs = 5000;
 const fetchMs = 35_000;
 
 /** By source: all servers of a cluster share one token. */
-const held = new Map<string, Held>();
+const held = new Map<string, CachedToken>();
 
 /**
  * A valid token. Halfway to its expiry, the next one is fetched in the background, so nobody waits for it.
@@ -48,7 +48,7 @@ export async function tokenOf(source: TokenSource, signal: AbortSignal, refused:
   return token.password;
 }
 
-function fetchOnce(state: Held, source: TokenSource, signal: AbortSignal): Promise<Token> {
+function fetchOnce(state: CachedToken, source: TokenSource, signal: AbortSignal): Promise<Token> {
   if (state.failed !== null && Date.now() - state.failed.at < retryMs) return Promise.reject(state.failed.error);
   state.fetching ??= fetchToken(source, signal)
     .then(

@@ -73,13 +73,13 @@ function divideBytes(
 /** Memory also changes for other reasons, so no line gets more than it can have added. */
 function addGrowth(drafts: readonly Draft[], growthBytes: number | null): void {
   if (growthBytes === null) return;
-  const mostOf = ({ line }: Draft) => {
+  const maxBytesOf = ({ line }: Draft) => {
     const isWriter = (isScript(line.command) ? line.scriptCalls : [line.command]).some((each) => addsData.test(each));
     return isWriter ? 2 * ((line.bytesIn ?? 0) + overheadBytes * line.calls) : 0;
   };
-  const scale = Math.min(1, Math.max(0, growthBytes) / Math.max(1, sum(drafts, mostOf)));
+  const scale = Math.min(1, Math.max(0, growthBytes) / Math.max(1, sum(drafts, maxBytesOf)));
   for (const draft of drafts) {
-    draft.line.growthBytes = mostOf(draft) * scale;
+    draft.line.growthBytes = maxBytesOf(draft) * scale;
     if (draft.line.growthBytes > 0) draft.line.estimated.push('growth');
   }
 }

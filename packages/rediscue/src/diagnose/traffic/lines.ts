@@ -8,7 +8,7 @@ import { isScript, isUpkeep } from './reading.ts';
 import type { Sighting, Sightings } from './sightings.ts';
 
 /** A sighting of an app's command, with the pattern of its key. */
-interface Placed extends Sighting {
+interface ClientSighting extends Sighting {
   client: TrafficClient;
   keys: string | null;
 }
@@ -18,7 +18,7 @@ interface Part {
   client: TrafficClient | null;
   from: TrafficLine['clientFrom'];
   weight: number;
-  sightings: readonly Placed[];
+  sightings: readonly ClientSighting[];
 }
 
 /** Divides the measured time of each command among the apps that send it, and among their keys. */
@@ -41,9 +41,9 @@ export function linesOf(
 
 /** Who sends which command. */
 class Senders {
-  readonly sampled: readonly Placed[];
-  readonly logged: readonly Placed[];
-  readonly #byCommand: ReadonlyMap<string, Placed[]>;
+  readonly sampled: readonly ClientSighting[];
+  readonly logged: readonly ClientSighting[];
+  readonly #byCommand: ReadonlyMap<string, ClientSighting[]>;
   readonly #sampledCalls: ReadonlyMap<TrafficClient, number>;
   readonly #active: ReadonlyMap<TrafficClient, App>;
   /** The only app that can have sent anything. */
@@ -58,7 +58,7 @@ class Senders {
   ) {
     const patterns = patternsOf([...sampled, ...logged].flatMap(({ key }) => key ?? []));
     const unlisted = new Map<string, TrafficClient>();
-    const place = (sighting: Sighting): Placed[] => {
+    const place = (sighting: Sighting): ClientSighting[] => {
       const { address, clientName, key } = sighting;
       const app = apps.byAddress.get(address);
       // The slow log has the commands of a script without a real address.
@@ -244,9 +244,9 @@ function divide(command: string, calls: number, micros: number | null, parts: re
 }
 
 /** A logged call is known exactly. It moves to the line of its client and key, and the others share what is left. */
-function withLogged(drafts: Draft[], logged: readonly Placed[]): Draft[] {
+function withLogged(drafts: Draft[], logged: readonly ClientSighting[]): Draft[] {
   const [calls, micros] = [sum(drafts, ({ line }) => line.calls), sum(drafts, ({ line }) => line.micros ?? 0)];
-  const microsOf = (each: Placed) => each.micros ?? micros / calls;
+  const microsOf = (each: ClientSighting) => each.micros ?? micros / calls;
   const [loggedCalls, loggedMicros] = [Math.min(calls, logged.length), Math.min(micros, sum(logged, microsOf))];
   if (logged.length === 0) return drafts;
   for (const { line } of drafts) {

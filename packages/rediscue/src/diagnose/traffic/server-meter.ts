@@ -38,7 +38,7 @@ interface FullReading extends Reading {
   slots: SlotStats[] | undefined;
 }
 
-export interface Measured extends Omit<ServerTraffic, 'server' | 'role' | 'problem' | 'queues'> {
+export interface ServerMeasurement extends Omit<ServerTraffic, 'server' | 'role' | 'problem' | 'queues'> {
   notChecked: NotChecked[];
   /** The same window as causes know it. */
   facts: { [Probe in 'info' | 'rates' | 'ping' | 'slowlog' | 'clients' | 'traffic']: FactData<Probe> };
@@ -66,7 +66,7 @@ export class ServerMeter implements Disposable {
   }
 
   /** Throws `server/unusable`, `top/no-info` and ConnectionLost. The next call connects again. */
-  async measure(windowMs: number): Promise<Measured> {
+  async measure(windowMs: number): Promise<ServerMeasurement> {
     try {
       return await this.#measure(windowMs);
     } catch (error) {
@@ -80,7 +80,7 @@ export class ServerMeter implements Disposable {
     this.#last = null;
   }
 
-  async #measure(windowMs: number): Promise<Measured> {
+  async #measure(windowMs: number): Promise<ServerMeasurement> {
     const { signal, nameHosts } = this.#options;
     const session = this.#session;
     await session.connect();

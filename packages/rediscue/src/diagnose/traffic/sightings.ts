@@ -34,9 +34,9 @@ export interface Sightings {
   logged: Sighting[];
 }
 
-const longestKey = 200;
+const maxKeyLength = 200;
 /** The script of a longer EVAL may have been cut. */
-const longestScript = 1023;
+const maxScriptLength = 1023;
 const readsWhole = /^(?:GET|GETEX|MGET|HGETALL|HKEYS|HVALS|SMEMBERS|SUNION|DUMP|JSON\.GET)$/;
 
 /** Drops all values. The commands of a script become part of the script's sighting. */
@@ -44,9 +44,9 @@ export function sightingsOf(commands: readonly SampledCommand[]): Sighting[] {
   const sightings: Sighting[] = [];
   const names = new Map<string, string>();
   for (const { client, database, words, bytes } of commands) {
-    const named = nameCommand(words.map((word) => word.slice(0, longestKey)));
+    const named = nameCommand(words.map((word) => word.slice(0, maxKeyLength)));
     const command = clean(named.command);
-    const name = named.key ?? subjectOf(command, words)?.slice(0, longestKey);
+    const name = named.key ?? subjectOf(command, words)?.slice(0, maxKeyLength);
     const raw = name === undefined ? null : Buffer.from(name, 'latin1');
     const key = raw && shownName(raw);
     if (client === 'lua') {
@@ -81,13 +81,13 @@ function scriptOf(command: string, word: string): string | null {
   if (!isScript(command)) return null;
   if (command.startsWith('FCALL')) return clean(word.slice(0, 64));
   if (command.startsWith('EVALSHA')) return /^[\da-f]{40}$/i.test(word) ? word.slice(0, 8).toLowerCase() : null;
-  return word.length > longestScript ? null : createHash('sha1').update(word, 'latin1').digest('hex').slice(0, 8);
+  return word.length > maxScriptLength ? null : createHash('sha1').update(word, 'latin1').digest('hex').slice(0, 8);
 }
 
 /** An entry of the log of large replies has bytes in the place of microseconds. */
 export const loggedSighting = (entry: SlowlogLine, log: 'slow' | 'large-reply'): Sighting => ({
   command: clean(entry.command),
-  key: entry.key === null ? null : shownName(Buffer.from(entry.key.slice(0, longestKey))),
+  key: entry.key === null ? null : shownName(Buffer.from(entry.key.slice(0, maxKeyLength))),
   ...{ address: entry.client, clientName: clean(entry.clientName) || null, script: null, inner: new Map() },
   ...{ bytesIn: null, reads: null },
   bytesOut: log === 'slow' ? null : entry.micros,

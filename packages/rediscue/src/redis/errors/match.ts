@@ -28,7 +28,7 @@ type Wording = { row: ErrorRow; isOnlyRedis: boolean } | { rule: Rule; rank: num
 /** Other programs write such lines, too. */
 const sharedKinds = /^(?:killed|bind|huge|crash|chdir|log|module|fork)-|^(?:config-unreadable|tls-unusable)$/;
 /** Of a longer line, only the part around the wording is checked. */
-const [mostBefore, mostAfter] = [1500, 2500];
+const [maxCharactersBefore, maxCharactersAfter] = [1500, 2500];
 
 let find: ((text: string) => FoundPhrase<Wording>[]) | undefined;
 const ranks = new Map<ErrorRow, number>();
@@ -45,12 +45,12 @@ function buildFinder(): (text: string) => FoundPhrase<Wording>[] {
 }
 
 function lineAround(text: string, at: number): string {
-  const from = Math.max(0, at - mostBefore);
+  const from = Math.max(0, at - maxCharactersBefore);
   const before = text.slice(from, at);
   const lineStart = before.lastIndexOf('\n') + 1;
   // A cut at any other place could leave the end of a secret, without the name that says what it is.
   const beginning = lineStart === 0 && from > 0 ? '' : before.slice(lineStart);
-  return beginning + (text.slice(at, at + mostAfter).split('\n', 1)[0] ?? '');
+  return beginning + (text.slice(at, at + maxCharactersAfter).split('\n', 1)[0] ?? '');
 }
 
 /** The first rule for server logs that fits. */
@@ -87,7 +87,7 @@ export function matchText(whole: string, isServer = false): TextMatch {
     if (known !== undefined || refused.has(row)) continue;
     const line = lineAround(text, at);
     const wording = row.quotesSecret && phrase.includes('*') ? phrase.replace('*', '***') : words;
-    if (row.when?.test(text.length > mostAfter ? line : text) === false) refused.add(row);
+    if (row.when?.test(text.length > maxCharactersAfter ? line : text) === false) refused.add(row);
     else fitting.set(row, { row, wording, line, isOnlyRedis });
   }
   const rows = [...fitting.values()].sort((a, b) => (ranks.get(a.row) ?? 0) - (ranks.get(b.row) ?? 0));

@@ -37,7 +37,7 @@ const carriageReturn = 0x0d;
 const zero = 0x30;
 const largestCount = 0xffffffff;
 /** Longest annotation line that is taken for one. */
-const longestAnnotation = 4096;
+const maxAnnotationLength = 4096;
 
 const cut = (from: ByteWindow, reason = 'the file ends inside a command') => new Damage('cut', from.size, reason);
 
@@ -93,10 +93,10 @@ function endArgument(from: ByteWindow): void {
  * one.
  */
 function readAnnotation(from: ByteWindow): number | null {
-  const here = Math.min(from.end, from.at + longestAnnotation);
+  const here = Math.min(from.end, from.at + maxAnnotationLength);
   const end = from.buffer.subarray(from.at, here).indexOf(newline);
   if (end < 0) {
-    if (here - from.at === longestAnnotation)
+    if (here - from.at === maxAnnotationLength)
       throw new Damage('structure', from.offset, 'an annotation without an end');
     if (from.remaining <= here - from.at) throw cut(from, 'the file ends inside an annotation');
     from.need(here - from.at + 1);

@@ -11,7 +11,7 @@ import { readSnapshot } from './read-snapshot.ts';
  */
 const corpus = process.env.RDB_CORPUS;
 
-interface Expected {
+interface ExpectedContents {
   keys: (CollectedKey & { encoding_loaded?: string })[];
   aux: [string, string][];
   checksum: string | null;
@@ -40,7 +40,7 @@ describe.skipIf(!corpus)('damaged files of the corpus', () => {
     });
 });
 
-function elementsOf({ type, value }: Pick<Expected['keys'][number], 'type' | 'value'>): number {
+function elementsOf({ type, value }: Pick<ExpectedContents['keys'][number], 'type' | 'value'>): number {
   if (type === 'string') return 1;
   return type === 'stream' ? (value as { entries: unknown[] }).entries.length : (value as unknown[]).length;
 }
@@ -57,7 +57,7 @@ describe.skipIf(!corpus)('corpus', () => {
             join(folder, file === 'dump.rdb' ? 'expected.json' : file.replace('.rdb', '.expected.json')),
             'utf8',
           ),
-        ) as Expected;
+        ) as ExpectedContents;
         const contents = new Collector();
         const report = await readSnapshot(join(folder, file), { contents });
         expect(report).toMatchObject({ damage: null, keys: expected.keys.length });

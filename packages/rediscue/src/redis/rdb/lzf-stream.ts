@@ -1,4 +1,4 @@
-import { longestInstruction, longestRun, unpacked, unpackLzf } from './lzf.ts';
+import { maxInstructionLength, maxRunLength, unpacked, unpackLzf } from './lzf.ts';
 import type { Drain } from './window.ts';
 
 /** References reach back at most this far. */
@@ -10,10 +10,10 @@ const pieceBytes = 256 * 1024;
  * it does not unpack to `size` bytes.
  */
 export function lzfStream(size: number, drain: Drain, broken: () => Error): Drain {
-  const output = Buffer.allocUnsafeSlow(historyBytes + pieceBytes + longestRun);
+  const output = Buffer.allocUnsafeSlow(historyBytes + pieceBytes + maxRunLength);
   const enough = historyBytes + pieceBytes;
   // An instruction that is cut between two pieces is put together here.
-  const joint = Buffer.alloc(2 * longestInstruction);
+  const joint = Buffer.alloc(2 * maxInstructionLength);
   let kept = 0;
   let made = 0;
   let given = 0;

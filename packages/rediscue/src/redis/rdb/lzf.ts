@@ -1,7 +1,7 @@
 /** The most that one instruction gives. An output has to have this much room behind what is asked for. */
-export const longestRun = 264;
+export const maxRunLength = 264;
 /** The longest instruction: 32 literal bytes behind their control byte. */
-export const longestInstruction = 33;
+export const maxInstructionLength = 33;
 
 /** Where the latest unpacking ended: the first instruction that was not taken, and how far the output is filled. */
 export const unpacked = { at: 0, made: 0 };

@@ -1,7 +1,7 @@
 import type { KeyRecord } from './key-record.ts';
 
 /** Two words for each place: 128 MiB at most. A larger snapshot is not searched any further. */
-const mostPlaces = 1 << 24;
+const maxPlaces = 1 << 24;
 
 /**
  * Finds a key that a snapshot names twice, which no server loads. Keeps 64 bits of each name: two names of ten million
@@ -15,7 +15,7 @@ export class RepeatedKeys {
   found: { key: string; db: number; offset: number } | null = null;
 
   add({ keyBuffer, keyStart, keyEnd, db, valueOffset, expiresAt }: KeyRecord): void {
-    if (this.found !== null || this.#count >= mostPlaces / 2) return;
+    if (this.found !== null || this.#count >= maxPlaces / 2) return;
     // A server passes over keys that have expired.
     if (expiresAt !== null && expiresAt < this.#now) return;
     let one = 0x811c9dc5 ^ db;

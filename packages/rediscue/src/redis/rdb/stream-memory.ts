@@ -10,7 +10,7 @@ export interface StreamMemory {
   consumer(name: number, pending: number): number;
 }
 
-interface Counting {
+interface StreamCounters {
   /** A stream without the tree of its nodes. */
   frame: number;
   /** A radix tree of so many stream identifiers. */
@@ -22,7 +22,7 @@ interface Counting {
   pending: number;
 }
 
-const counted = ({ frame, tree, entries, group, pending: each }: Counting): StreamMemory => ({
+const counted = ({ frame, tree, entries, group, pending: each }: StreamCounters): StreamMemory => ({
   stream: (nodes) => frame + tree(nodes),
   entries,
   group: (pending) => group + tree(pending) + each * pending,
@@ -33,7 +33,7 @@ const counted = ({ frame, tree, entries, group, pending: each }: Counting): Stre
  * Up to Redis 8.4 and Valkey 8.0, `MEMORY USAGE` reckons 244 bytes for each node of a tree. Each identifier has two,
  * and the first two part behind a beginning that they share.
  */
-const reckoned: Counting = {
+const reckoned: StreamCounters = {
   frame: 96,
   tree: (identifiers) => 16 * identifiers + 244 * (2 * identifiers + (identifiers > 1 ? 2 : 1 - identifiers)),
   entries: allocated,
@@ -42,7 +42,7 @@ const reckoned: Counting = {
 };
 
 /** Later servers know what their trees take. */
-const known: Counting = {
+const known: StreamCounters = {
   ...{ frame: 86, entries: allocated, group: 40, pending: 24 },
   tree: (identifiers) => (identifiers < 2 ? 40 + 50 * identifiers : 72 + 50 * identifiers),
 };

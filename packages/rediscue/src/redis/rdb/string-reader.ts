@@ -1,6 +1,6 @@
 import type { Contents } from './contents.ts';
 import { integerDigits, writeInteger } from './integers.ts';
-import { longestRun, unpacked, unpackLzf } from './lzf.ts';
+import { maxRunLength, unpacked, unpackLzf } from './lzf.ts';
 import { lzfStream } from './lzf-stream.ts';
 import { notUnpacking, readStringHead, type StringHead, unpackWhole } from './strings.ts';
 import type { ByteWindow, Drain } from './window.ts';
@@ -89,7 +89,7 @@ export class StringReader {
   }
 
   #room(bytes: number): Buffer {
-    const wanted = bytes + longestRun;
+    const wanted = bytes + maxRunLength;
     if (this.#scratch.length >= wanted) return this.#scratch;
     const room = Buffer.allocUnsafeSlow(Math.max(wanted, 2 * this.#scratch.length));
     if (wanted <= keptBytes) this.#scratch = room;

@@ -1,6 +1,6 @@
 import { Damage } from './damage.ts';
 import { readInt32, readUint32 } from './integers.ts';
-import { longestRun, unpacked, unpackLzf } from './lzf.ts';
+import { maxRunLength, unpacked, unpackLzf } from './lzf.ts';
 import type { ByteWindow } from './window.ts';
 
 const beyond = (offset: number) => new Damage('cut', offset, 'a length points beyond the end of the file');
@@ -92,12 +92,12 @@ export function readString(from: ByteWindow): Buffer {
   const view = from.take(stored);
   if (kind === 'plain') return view;
   if (kind === 'integer') return Buffer.from(String(view.readIntLE(0, stored)), 'latin1');
-  const output = Buffer.allocUnsafe(bytes + longestRun);
+  const output = Buffer.allocUnsafe(bytes + maxRunLength);
   unpackWhole(view, 0, stored, output, bytes, offset);
   return output.subarray(0, bytes);
 }
 
-/** Unpacks to exactly `size` bytes at the beginning of `output`, which has `longestRun` more. */
+/** Unpacks to exactly `size` bytes at the beginning of `output`, which has `maxRunLength` more. */
 export function unpackWhole(
   input: Buffer,
   start: number,

@@ -93,7 +93,7 @@ function framingOf(line: string): Framing {
     : replicationErrors.unexpected({ line });
 }
 
-const longestLine = 1024;
+const maxLineLength = 1024;
 
 /** One line. Empty ones before it are signs of life. */
 async function lineOf(inflow: Inflow): Promise<string> {
@@ -103,7 +103,7 @@ async function lineOf(inflow: Inflow): Promise<string> {
     if (chunk === null) throw replicationErrors.cut({ during: 'greeting', received: text.length });
     const end = chunk.indexOf(10);
     text += chunk.toString('latin1', 0, end === -1 ? chunk.length : end);
-    if (text.length > longestLine) throw replicationErrors.unexpected({ line: printable(text) });
+    if (text.length > maxLineLength) throw replicationErrors.unexpected({ line: printable(text) });
     if (end === -1) continue;
     inflow.unread(chunk.subarray(end + 1));
     text = text.replace(/\r$/, '');

@@ -3,7 +3,7 @@ import { type Deadline, deadline } from '../../common/deadline.ts';
 import { replicationErrors } from './errors.ts';
 
 /** Bytes that may wait here for their reader before the peer is held back. */
-const mostWaiting = 1024 * 1024;
+const maxBufferedBytes = 1024 * 1024;
 /**
  * One read of a socket brings 64 KiB at most, and a little less of them through TLS. After a much shorter one, nothing
  * more is there yet.
@@ -79,7 +79,7 @@ export class Inflow {
       if (this.#isSilent) throw replicationErrors.silent({ seconds: Math.round(this.#silenceMs / 1000) });
       return null;
     }
-    const wasHeldBack = this.#waitingBytes >= mostWaiting;
+    const wasHeldBack = this.#waitingBytes >= maxBufferedBytes;
     this.#waitingBytes -= piece.bytes.length;
     if (wasHeldBack) this.#fetch(false);
     this.since = piece.since;
@@ -94,7 +94,7 @@ export class Inflow {
   }
 
   #fetch(mayRest: boolean): void {
-    if (this.#isOver || this.#isResting || this.#waitingBytes >= mostWaiting) return;
+    if (this.#isOver || this.#isResting || this.#waitingBytes >= maxBufferedBytes) return;
     const bytes: Buffer | null = this.#socket.read();
     if (bytes !== null) this.#keep(bytes);
     clearImmediate(this.#settling);

@@ -1,4 +1,4 @@
-import { letGo } from '../../common/let-go.ts';
+import { releaseBuffer } from '../../common/release-buffer.ts';
 import { replicationErrors } from './errors.ts';
 import type { Inflow } from './inflow.ts';
 
@@ -29,7 +29,7 @@ export async function* snapshotFrom(inflow: Inflow, framing: Framing): AsyncGene
       [piece, other] = [other, piece];
       filled = 0;
     }
-    letGo(chunk);
+    releaseBuffer(chunk);
   }
   if (filled > 0) yield piece.subarray(0, filled);
 }

@@ -11,14 +11,14 @@ export interface AclUser {
   allKeys: boolean;
 }
 
-const most = 1000;
+const maxUsers = 1000;
 
 /** ACL LIST: `user NAME on #hash ~* &* +@all` a line. Hashes are not kept. */
 export function parseAclList(reply: Reply): AclUser[] | undefined {
   const lines = list(reply);
   if (lines === undefined) return undefined;
   const users: AclUser[] = [];
-  for (const line of lines.slice(0, most)) {
+  for (const line of lines.slice(0, maxUsers)) {
     const user = parseAclLine(text(line) ?? '');
     if (user) users.push(user);
   }

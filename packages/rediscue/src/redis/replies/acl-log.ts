@@ -16,7 +16,7 @@ export interface AclLogLine {
   context: string;
 }
 
-const most = 128;
+const maxEntries = 128;
 const reasons = ['auth', 'command', 'key', 'channel', 'database'] as const;
 
 /** ACL LOG, newest first. Entries without count or object are left out. */
@@ -24,7 +24,7 @@ export function parseAclLog(reply: Reply): AclLogLine[] | undefined {
   const entries = list(reply);
   if (entries === undefined) return undefined;
   const found: AclLogLine[] = [];
-  for (const entry of entries.slice(0, most)) {
+  for (const entry of entries.slice(0, maxEntries)) {
     const named = fields(entry);
     const count = number(named?.get('count'));
     const object = clipped(named?.get('object'), 256);

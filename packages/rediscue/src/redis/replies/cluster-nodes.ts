@@ -20,7 +20,7 @@ export interface ClusterNode {
   ranges: [number, number][];
 }
 
-const most = 1000;
+const maxNodes = 1000;
 
 /**
  * CLUSTER NODES: one line a node. The address has grown from `ip:port` over `ip:port@bus` to
@@ -30,7 +30,7 @@ export function parseClusterNodes(reply: Reply): ClusterNode[] | undefined {
   const whole = text(reply);
   if (whole === undefined) return undefined;
   const nodes: ClusterNode[] = [];
-  for (const line of whole.split('\n', most)) {
+  for (const line of whole.split('\n', maxNodes)) {
     const node = parseLine(line.trim());
     if (node) nodes.push(node);
   }

@@ -12,7 +12,7 @@ export interface HotKeys {
   byBytes: [key: Buffer, bytes: number][];
 }
 
-const most = 64;
+const maxKeys = 64;
 
 /** HOTKEYS GET. Null if the server has no run. */
 export function parseHotKeys(reply: Reply): HotKeys | null | undefined {
@@ -27,7 +27,7 @@ export function parseHotKeys(reply: Reply): HotKeys | null | undefined {
   if (active === undefined || ratio === undefined || startedAt === undefined || durationMs === undefined)
     return undefined;
   const pairs = (name: string) =>
-    (list(run?.get(name)) ?? []).slice(0, 2 * most).flatMap((key, at, all): [Buffer, number][] => {
+    (list(run?.get(name)) ?? []).slice(0, 2 * maxKeys).flatMap((key, at, all): [Buffer, number][] => {
       const value = number(all[at + 1]);
       return at % 2 === 0 && Buffer.isBuffer(key) && value !== undefined ? [[key, value]] : [];
     });

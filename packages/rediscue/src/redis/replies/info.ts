@@ -3,7 +3,7 @@ import { type Reply, text } from '../resp.ts';
 import { clip, colonLines, numberOf } from './shape.ts';
 
 /** About 1000 fields of a server that ran every command of every module, and one for each database that has keys. */
-const most = 100_000;
+const maxFields = 100_000;
 
 /**
  * INFO: fields by name, sections left out; Valkey's `server_mode` also by its older name `redis_mode`. Undefined when
@@ -13,7 +13,7 @@ export function parseInfo(reply: Reply): Map<string, string> | undefined {
   const whole = text(reply);
   if (whole === undefined || typeof reply === 'number' || typeof reply === 'bigint') return undefined;
   const named = new Map<string, string>();
-  for (const [name, value] of colonLines(whole, most))
+  for (const [name, value] of colonLines(whole, maxFields))
     if (!isPlaceholder(name, value)) named.set(clip(name, 128), value);
   const mode = named.get('server_mode');
   if (mode !== undefined && !named.has('redis_mode')) named.set('redis_mode', mode);

@@ -1,7 +1,7 @@
 import type { Reply } from '../resp.ts';
 import { clip, fields, number } from './shape.ts';
 
-const most = 1000;
+const maxFields = 1000;
 
 /**
  * MEMORY STATS: numbers by name; those of a database as `db.0.overhead.hashtable.main`. Other values are left out.
@@ -12,15 +12,15 @@ export function parseMemoryStats(reply: Reply): Record<string, number> | undefin
   const stats: Record<string, number> = {};
   let count = 0;
   const add = (name: string, value: Reply) => {
-    const figure = number(value);
-    if (figure === undefined || count >= most || name === '__proto__') return;
-    stats[clip(name, 128)] = figure;
+    const amount = number(value);
+    if (amount === undefined || count >= maxFields || name === '__proto__') return;
+    stats[clip(name, 128)] = amount;
     count += 1;
   };
   for (const [name, value] of named) {
     const inner = Array.isArray(value) || value instanceof Map ? fields(value) : undefined;
     if (inner === undefined) add(name, value);
-    else for (const [part, figure] of inner) add(`${name}.${part}`, figure);
+    else for (const [part, amount] of inner) add(`${name}.${part}`, amount);
   }
   return count > 0 ? stats : undefined;
 }

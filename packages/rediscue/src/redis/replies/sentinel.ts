@@ -104,14 +104,17 @@ export function parseQuorumCheck(reply: Reply): string | null {
   return sentence === undefined ? null : clip(sentence, 200);
 }
 
-interface At {
+interface InstanceAddress {
   host: string;
   port: number;
   flags: string[];
 }
 
 /** A list of instances; those without address and port are left out. */
-function instances<T>(reply: Reply, read: (named: Map<string, Reply>, at: At) => T | undefined): T[] | undefined {
+function instances<T>(
+  reply: Reply,
+  read: (named: Map<string, Reply>, at: InstanceAddress) => T | undefined,
+): T[] | undefined {
   const entries = list(reply);
   if (entries === undefined) return undefined;
   const found: T[] = [];

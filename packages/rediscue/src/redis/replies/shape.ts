@@ -1,16 +1,16 @@
 import { type Reply, text } from '../resp.ts';
 
 /** Longest text that is kept of one field: names and addresses are far shorter, garbage is not. */
-const longest = 512;
+const maxTextLength = 512;
 
 /** Text of a string reply without its excess; undefined for anything else. */
-export function clipped(reply: Reply | undefined, length = longest): string | undefined {
+export function clipped(reply: Reply | undefined, length = maxTextLength): string | undefined {
   const whole = text(reply);
   return whole === undefined ? undefined : clip(whole, length);
 }
 
 /** Cut to so many characters, with `…` for the rest. */
-export const clip = (whole: string, length = longest): string =>
+export const clip = (whole: string, length = maxTextLength): string =>
   whole.length > length ? `${whole.slice(0, length - 1)}…` : whole;
 
 /** A list, or undefined when the reply is none. */

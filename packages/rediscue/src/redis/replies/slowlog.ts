@@ -26,14 +26,14 @@ function scriptIn([command = '', body = '']: readonly string[]): LoggedScript | 
   return { name: null, calls: [...new Set(calls.map(([, name = '']) => name.toUpperCase()))].slice(0, 5) };
 }
 
-const most = 128;
+const maxEntries = 128;
 
 /** SLOWLOG GET and COMMANDLOG GET … slow, newest first; the client is known since 4.0. */
 export function parseSlowlog(reply: Reply): SlowlogLine[] | undefined {
   const entries = list(reply);
   if (entries === undefined) return undefined;
   const found: SlowlogLine[] = [];
-  for (const entry of entries.slice(0, most)) {
+  for (const entry of entries.slice(0, maxEntries)) {
     const [id, at, micros, words, client, clientName] = list(entry) ?? [];
     const [idNumber, atNumber, microsNumber, wordList] = [number(id), number(at), number(micros), list(words)];
     if (idNumber === undefined || atNumber === undefined || microsNumber === undefined || wordList === undefined)

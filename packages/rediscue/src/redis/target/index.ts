@@ -9,6 +9,7 @@ export {
   problem,
   type Source,
 } from './build.ts';
+export { readDatabase } from './location.ts';
 export { secretLeftover } from './login.ts';
 export { hasOptions, meantOption, passwordOptionIn } from './options-text.ts';
 export { isTorn, parseTarget, readParts } from './parse.ts';
@@ -26,4 +27,3 @@ export {
   type TokenProvider,
   type TokenSource,
 } from './types.ts';
-export { readDatabase } from './where.ts';

@@ -44,7 +44,7 @@ export const hasOptions = (text: string): boolean =>
 /** The value of a switch, as these clients read it. */
 const isOn = (text: string | undefined): boolean => /^(?:true|yes|on|1)$/i.test(text ?? '');
 
-interface Read {
+interface ParsedOptions {
   endpoints: Piece[];
   options: Map<string, Piece>;
   problems: Problem[];
@@ -103,8 +103,8 @@ export const passwordOptionIn = (text: string): string | null =>
 /** `ssl=True`, as the text has it; null where it says nothing of TLS. */
 export const tlsOptionIn = (text: string): string | null => /(?:^|,)\s*(ssl\s*=\s*[^,\s]*)/i.exec(text)?.[1] ?? null;
 
-function piecesOf(text: string, offset: number): Read {
-  const read: Read = { endpoints: [], options: new Map(), problems: [] };
+function piecesOf(text: string, offset: number): ParsedOptions {
+  const read: ParsedOptions = { endpoints: [], options: new Map(), problems: [] };
   let at = offset;
   let before: string | null = null;
   for (const raw of text.split(',')) {
@@ -126,12 +126,12 @@ function piecesOf(text: string, offset: number): Read {
 }
 
 /** Behind a password, what is no option and no address with its port is more of the password. */
-const isRest = (text: string, name: string | null, { endpoints }: Read): boolean =>
+const isRest = (text: string, name: string | null, { endpoints }: ParsedOptions): boolean =>
   name === null
     ? text !== '' && endpoints.length > 0 && !/^[\w.-]+:\d{1,5}$|^\[[\da-f:.]+\]/i.test(text)
     : !name.startsWith('$') && !Object.hasOwn(meant, name);
 
-function addToPassword({ options, problems }: Read, { text, at }: Piece): void {
+function addToPassword({ options, problems }: ParsedOptions, { text, at }: Piece): void {
   const password = options.get('password');
   if (!password) return;
   options.set('password', { ...password, text: `${password.text},${text}` });

@@ -1,6 +1,7 @@
 import { isStringifiedNothing, placeholderIn, variableIn } from '../../common/secrets/placeholder.ts';
 import { type Environment, unexpanded } from './address.ts';
 import { buildTarget, noParts, type Parts, type Problem, problem, type Source, shownName } from './build.ts';
+import { readDatabase, readHosts, readSocket } from './location.ts';
 import { type Login, readLogin } from './login.ts';
 import { type Options, readOptions } from './options.ts';
 import { hasOptions, readOptionsText, tlsOptionIn } from './options-text.ts';
@@ -8,7 +9,6 @@ import { maskedWithEscapes, render } from './render.ts';
 import { nearestScheme, plainServer, type Scheme, schemeNamed } from './schemes.ts';
 import { type Split, split } from './split.ts';
 import type { Target } from './types.ts';
-import { readDatabase, readHosts, readSocket } from './where.ts';
 
 /**
  * Reads a target of any form. Never throws: what is wrong is in `fact.problems`, with the position in the raw text,
@@ -25,7 +25,7 @@ export function parseTarget(raw: string, source: Source, environment: Environmen
  * The URL of a cluster of two hundred nodes is shorter; what is longer is a torn file, and each of its parts would be a
  * problem.
  */
-const longest = 16 * 1024;
+const maxTargetLength = 16 * 1024;
 
 /** The same, before it is made a target. */
 export function readParts(raw: string, source: Source, environment: Environment): Parts {
@@ -34,12 +34,12 @@ export function readParts(raw: string, source: Source, environment: Environment)
   const base: Parts = { ...noParts, scheme: plainServer, sources: [source], problems };
   const whole = wholeIsNothing(text, offset, environment);
   if (whole !== null) return { ...base, problems: [...problems, whole] };
-  if (text.length > longest)
+  if (text.length > maxTargetLength)
     return {
       ...base,
       problems: [
         ...problems,
-        problem('invalid-url', 'url', `a target of more than ${longest} characters is none`, { position: 0 }),
+        problem('invalid-url', 'url', `a target of more than ${maxTargetLength} characters is none`, { position: 0 }),
       ],
     };
   if (hasOptions(text)) {

@@ -17,12 +17,12 @@ export const announcedAt = (host: string, port: number, by: Endpoint): Endpoint 
 export const endpointOfSocket = (path: string): Endpoint => ({ subject: path, host: 'localhost', port: 0, path });
 
 /** For comparing: of several addresses any may be asked first, and names of hosts have no case. */
-export const comparable = (addresses: Shown['addresses']): { host: string; port: number }[] =>
+export const comparable = (addresses: UrlParts['addresses']): { host: string; port: number }[] =>
   addresses
     .map(({ host, port }) => ({ host: host.toLowerCase(), port }))
     .toSorted((one, other) => (addressText(one) < addressText(other) ? -1 : 1));
 
-export interface Shown {
+export interface UrlParts {
   scheme: string;
   username: string | null;
   /** How the password is shown; null when there is none. */
@@ -34,7 +34,7 @@ export interface Shown {
 }
 
 /** A target as it may be shown: `redis://user:***@host:6379/0`. */
-export function render({ scheme, username, password, addresses, path, primaryName, database }: Shown): string {
+export function render({ scheme, username, password, addresses, path, primaryName, database }: UrlParts): string {
   const login =
     username === null && password === null
       ? ''

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { minuteMs } from '../../common/duration.ts';
 import type { CallFailed } from '../../diagnose/cloud/call.ts';
 import {
-  type Around,
+  type CloudContext,
   type CloudName,
   cloudNamed,
   cloudNames,
@@ -88,7 +88,7 @@ export class ServiceHost {
 
   /** Without a clear answer, the service shows whether it was done. */
   async #change(
-    call: (services: HostedServices, around: Around) => Promise<void>,
+    call: (services: HostedServices, around: CloudContext) => Promise<void>,
     isDone: (service: HostedService) => boolean,
   ): Promise<void> {
     try {
@@ -103,7 +103,7 @@ export class ServiceHost {
     }
   }
 
-  async #ask<Result>(call: (services: HostedServices, around: Around) => Promise<Result>): Promise<Result> {
+  async #ask<Result>(call: (services: HostedServices, around: CloudContext) => Promise<Result>): Promise<Result> {
     const { environment, project: folder, signal } = this.#tools;
     const { title, services } = await cloudNamed(this.#id.cloud);
     if (services === undefined) throw runErrors.notPossible({ why: `${title} runs no apps`, instead: null });

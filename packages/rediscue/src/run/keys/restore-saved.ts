@@ -1,5 +1,5 @@
 import { plural } from '../../common/plural.ts';
-import type { KeyServers, Restored } from '../../data/keys/index.ts';
+import type { KeyServers, RestoreResult } from '../../data/keys/index.ts';
 import { runErrors } from '../errors.ts';
 import type { Result } from '../operation.ts';
 import type { Tools } from '../tools.ts';
@@ -10,7 +10,7 @@ type Restore = (
   content: AsyncIterable<Buffer>,
   servers: KeyServers,
   onProgress: (done: number) => void,
-) => Promise<Restored>;
+) => Promise<RestoreResult>;
 
 /** Restores what a step has saved, and says how much of it. Throws `run/refused` if a server refuses something. */
 export async function restoreSaved(copy: Copy, database: number, restore: Restore, tools: Tools): Promise<Result> {

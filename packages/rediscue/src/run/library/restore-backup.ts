@@ -7,11 +7,11 @@ import { readTime } from '../../common/written-time.ts';
 import { loadConfig } from '../../config/load.ts';
 import { occurrenceNotes } from '../../data/archive/restore.ts';
 import { assertCertain, findBackup } from '../../data/backup/catalogue.ts';
-import { fullerBefore } from '../../data/backup/emptied.ts';
+import { findFullerBackup } from '../../data/backup/emptied.ts';
 import { originOf } from '../../data/backup/identity.ts';
 import type { KeptBackup, Manifest } from '../../data/backup/manifest.ts';
 import { storeAddress } from '../../data/backup/project-store.ts';
-import { presentIn } from '../../data/backup/restore/present.ts';
+import { readCurrentData } from '../../data/backup/restore/current-data.ts';
 import { shortageOf } from '../../data/backup/restore/shortage.ts';
 import { shardsOf, wholeClusterLines } from '../../data/backup/restore/slot-coverage.ts';
 import { assertWritable } from '../../data/backup/restore/to-server.ts';
@@ -74,7 +74,7 @@ type Steps = Required<Pick<Plan, 'operations' | 'notes'>>;
 
 async function toServer({ target, project, tools }: Situation, source: BackupSource, keys: number): Promise<Steps> {
   await assertWritable(target, tools.signal);
-  const { keys: present, libraries } = await presentIn(target, tools.signal);
+  const { keys: present, libraries } = await readCurrentData(target, tools.signal);
   const isEmpty = present === 0 && libraries === 0;
   const program = async () => (await findServerProgram(await namedProgram(project), tools.signal)).path;
   const safety = isEmpty ? null : { program: await program(), scratch: tmpdir() };
@@ -164,7 +164,7 @@ async function chosen(
       notes: [...skippedLines(found), ...occurrenceNotes(route)],
     };
   }
-  const fuller = id === 'latest' ? await fullerBefore(store, newest, signal) : null;
+  const fuller = id === 'latest' ? await findFullerBackup(store, newest, signal) : null;
   const manifest = fuller ?? newest;
   return {
     manifest,

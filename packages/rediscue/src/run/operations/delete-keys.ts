@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { bytes } from '../../common/bytes.ts';
 import { plural } from '../../common/plural.ts';
 import { quoted } from '../../common/quoted.ts';
-import { type Deleted, deleteKeys, grouped, keysErrors, restoreKeys } from '../../data/keys/index.ts';
+import { type DeleteResult, deleteKeys, grouped, keysErrors, restoreKeys } from '../../data/keys/index.ts';
 import { encodeCommands } from '../../redis/index.ts';
 import { runErrors } from '../errors.ts';
 import { evictionFor } from '../guard/harms.ts';
@@ -22,7 +22,7 @@ const Input = z.object({
 });
 
 /** What it reports. */
-export type DeletedKeys = Deleted & { isSaved: boolean };
+export type DeletedKeys = DeleteResult & { isSaved: boolean };
 
 /** Deletes all keys that match a pattern, on every primary of the target. */
 export const deleteKeysStep = defineOperation('delete-keys', Input, {

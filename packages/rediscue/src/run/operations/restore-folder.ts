@@ -1,13 +1,13 @@
 import { readdir, rmdir } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { z } from 'zod';
+import { explainInterruption } from '../../data/backup/explain-interruption.ts';
 import { isThere, move, putBack } from '../../data/backup/restore/aside.ts';
 import { asideIn, DataNames, namesOf } from '../../data/backup/restore/data-folder.ts';
 import { placesOf, restoreExtras } from '../../data/backup/restore/extras.ts';
 import { whenUnused } from '../../data/backup/restore/running-server.ts';
 import { settleLossIn } from '../../data/backup/restore/settle-loss.ts';
 import { beforeRestore, foldersOf, restoreToFolder } from '../../data/backup/restore/to-folder.ts';
-import { undisturbed } from '../../data/backup/undisturbed.ts';
 import { BackupSource, dataName, keysIn, openBackup, restoreCommands } from '../backup-source.ts';
 import { defineOperation } from '../operation.ts';
 import { openData } from '../point-in-time.ts';
@@ -62,11 +62,11 @@ export const restoreFolder = defineOperation<typeof Input, Saved>('restore-folde
     await using opened = await openData(source, tools);
     const { readable, manifest, extras } = opened;
     const before = { at: new Date(at), earlier: earlier.map((each) => each ?? []) };
-    const folders = await undisturbed(signal, `${folder} is unchanged`, () =>
+    const folders = await explainInterruption(signal, `${folder} is unchanged`, () =>
       restoreToFolder(readable, manifest, folder, names, signal, before),
     );
     for (const each of folders) settleLossIn(each.folder);
-    const { written, left } = await undisturbed(
+    const { written, left } = await explainInterruption(
       signal,
       `the data was restored into ${folder}, but not its users and configuration`,
       () => restoreExtras(extras, manifest, folder, own, signal),

@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { plural } from '../../common/plural.ts';
 import { backupErrors } from '../../data/backup/errors.ts';
+import { explainInterruption } from '../../data/backup/explain-interruption.ts';
 import { lossFailure } from '../../data/backup/restore/losses.ts';
 import { deleteNames, namesIn, type RestoredName } from '../../data/backup/restore/restored-names.ts';
 import { restoreKeys, type Selection } from '../../data/backup/restore/some-keys.ts';
-import { undisturbed } from '../../data/backup/undisturbed.ts';
 import { keyPattern } from '../../redis/index.ts';
 import { BackupSource, openBackup } from '../backup-source.ts';
 import { typedTarget } from '../by-hand.ts';
@@ -52,7 +52,7 @@ export const restoreKeysStep = defineOperation<typeof Input, { keptAs: string | 
     const keptAs = safety === null ? null : await saveData(input, tools);
     const request = { ...tools, readable, manifest, selection: selectionOf(input), databases: new Set(input.found) };
     await writeFile(listIn(tools), '', { mode: 0o600 });
-    await undisturbed(tools.signal, `${name} is unchanged`, async () => {
+    await explainInterruption(tools.signal, `${name} is unchanged`, async () => {
       for await (const names of namesIn(request)) await appendFile(listIn(tools), names.map(lineOf).join(''));
     });
     return { keptAs };
@@ -64,14 +64,18 @@ export const restoreKeysStep = defineOperation<typeof Input, { keptAs: string | 
       tools.progress(`Restoring to ${name}: ${done} of ${plural(input.keys, 'key')}`);
     const selected = { readable, manifest, selection: selectionOf(input), databases: new Set(input.found) };
     const request = { ...selected, overwrite };
-    const { keys, left, losses } = await undisturbed(tools.signal, `${name} has only some of these keys`, async () => {
-      const restored = await restoreKeys({ ...tools, ...request, onProgress });
-      // A full cache deletes keys all the time: what counts is whether these are there.
-      const sent = restored.keys + restored.left;
-      const deleted = restored.evicted === 0 ? 0 : sent - (await countPresent({ ...tools, ...selected }));
-      if (deleted > 0) throw backupErrors.memoryFull({ server: name, deleted });
-      return restored;
-    });
+    const { keys, left, losses } = await explainInterruption(
+      tools.signal,
+      `${name} has only some of these keys`,
+      async () => {
+        const restored = await restoreKeys({ ...tools, ...request, onProgress });
+        // A full cache deletes keys all the time: what counts is whether these are there.
+        const sent = restored.keys + restored.left;
+        const deleted = restored.evicted === 0 ? 0 : sent - (await countPresent({ ...tools, ...selected }));
+        if (deleted > 0) throw backupErrors.memoryFull({ server: name, deleted });
+        return restored;
+      },
+    );
     return {
       text: `${plural(keys, 'key')} restored`,
       data: { keys, left, losses, keptAs },

@@ -1,7 +1,8 @@
 import { z } from 'zod';
 import { plural } from '../../common/plural.ts';
+import { explainInterruption } from '../../data/backup/explain-interruption.ts';
+import { readCurrentData } from '../../data/backup/restore/current-data.ts';
 import { lossFailure } from '../../data/backup/restore/losses.ts';
-import { presentIn } from '../../data/backup/restore/present.ts';
 import { saveCurrentData } from '../../data/backup/restore/safety-copy.ts';
 import { settleLossOf } from '../../data/backup/restore/settle-loss.ts';
 import { strayLines } from '../../data/backup/restore/stray-keys.ts';
@@ -11,7 +12,6 @@ import {
   restoreToServer,
 } from '../../data/backup/restore/to-server.ts';
 import { openStore } from '../../data/backup/stores/index.ts';
-import { undisturbed } from '../../data/backup/undisturbed.ts';
 import { BackupSource, dataName, keysIn, keysOf, openBackup, restoreCommands } from '../backup-source.ts';
 import { typedTarget } from '../by-hand.ts';
 import { runErrors } from '../errors.ts';
@@ -87,7 +87,7 @@ function comparisonOf({ missing, isCompared, isUnreadable }: RestoredData): stri
 
 /** A plan for an empty server saves nothing, and somebody may agree to it hours later. Throws `run/plan-outdated`. */
 async function assertStillEmpty(name: string, { target, signal }: Tools): Promise<void> {
-  const { keys, libraries } = await presentIn(target, signal);
+  const { keys, libraries } = await readCurrentData(target, signal);
   if (keys === 0 && libraries === 0) return;
   const now = keys === null ? 'it is not known whether it still is' : 'has data now';
   throw runErrors.planOutdated({ why: `${typedTarget(name)} was empty, and ${now}`, runbook: 'restore-backup' });
@@ -119,7 +119,9 @@ async function restore(
   const onProgress = ({ step, keys }: { step: string; keys: number }) =>
     progress(`Restoring ${manifest.id}: ${keys === 0 ? step : `${step}, ${keys} of ${all} keys`}`);
   const left = `${name} has only part of the backup${keptAs === null ? '' : `; its old data is in backup ${keptAs}`}`;
-  const restored = await undisturbed(signal, left, () => restoreToServer({ ...from, target, onProgress, signal }));
+  const restored = await explainInterruption(signal, left, () =>
+    restoreToServer({ ...from, target, onProgress, signal }),
+  );
   // The data is restored: whatever happens here is no failure of that.
   await settleLossOf(target, signal).catch(() => undefined);
   return restored;

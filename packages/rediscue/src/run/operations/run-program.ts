@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { quoted } from '../../common/quoted.ts';
-import type { Finished } from '../../common/run-program.ts';
+import type { ProgramResult } from '../../common/run-program.ts';
 import { runErrors } from '../errors.ts';
 import { defineOperation } from '../operation.ts';
 
@@ -55,13 +55,13 @@ const shellLine = (words: readonly string[]): string => lineOf(words) ?? words.m
 const lineOf = ([shell, option, line]: readonly string[]): string | undefined =>
   shell === 'sh' && option === '-c' ? line : undefined;
 
-function refuseFailure(words: readonly string[], finished: Finished): void {
+function refuseFailure(words: readonly string[], finished: ProgramResult): void {
   if (finished.status !== 0)
     throw runErrors.failed({ program: lineOf(words) ?? words[0] ?? '', why: failure(finished) });
 }
 
 /** Its last line says most. It is shortened: a program may print anything. */
-function failure({ status, stdout, stderr }: Finished): string {
+function failure({ status, stdout, stderr }: ProgramResult): string {
   if (status === 127) return "isn't installed";
   const last = (stderr.trim() || stdout.trim()).split('\n').at(-1) ?? '';
   return `exited with ${status}${last === '' ? '' : `: ${last.slice(0, 200)}`}`;

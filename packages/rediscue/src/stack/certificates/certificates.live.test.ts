@@ -3,7 +3,7 @@ import { connect } from 'node:tls';
 import { expect, test } from 'vitest';
 import { Authority, Client, eventually, World } from '../../../../../testbed/index.ts';
 import { applyLive, differences, prepare, stackOf } from '../files/index.ts';
-import { Running } from '../files/running.fixture.ts';
+import { RunningStack } from '../files/running.fixture.ts';
 import { layout } from '../layout.ts';
 import { fewDaysLeft } from './index.ts';
 
@@ -11,7 +11,7 @@ const { signal } = new AbortController();
 
 test('with TLS every link is encrypted, and the certificate holds for all that use it', async () => {
   await using world = new World();
-  const running = await Running.prepared(world, { tls: true, replicas: 1 });
+  const running = await RunningStack.prepared(world, { tls: true, replicas: 1 });
   const { stack, folder } = running;
   for (const member of [...stack.nodes, ...stack.sentinels]) await running.start(member);
   await eventually(
@@ -58,7 +58,7 @@ test('with TLS every link is encrypted, and the certificate holds for all that u
 
 test('a certificate is replaced when it expires soon, is missing or has another authority, and the authority stays', async () => {
   await using world = new World();
-  const { folder, stack } = await Running.prepared(world, { tls: true, topology: 'standalone' });
+  const { folder, stack } = await RunningStack.prepared(world, { tls: true, topology: 'standalone' });
   const { certificates: files } = layout(folder);
   const authority = readFileSync(files.authority, 'utf8');
   const other = new Authority(world).issue('other', { toDays: 20 });
@@ -84,7 +84,7 @@ test('a certificate is replaced when it expires soon, is missing or has another 
 
 test('a stopped stack starts again without TLS, and without a log of writes', async () => {
   await using world = new World();
-  const running = await Running.prepared(world, { tls: true, replicas: 1 });
+  const running = await RunningStack.prepared(world, { tls: true, replicas: 1 });
   const first = await running.start(running.node(1));
   first.kill('SIGTERM');
   await eventually('it has exited', () => first.exitCode !== null);

@@ -4,14 +4,14 @@ import { isIP } from 'node:net';
 import { dayMs } from '../../common/duration.ts';
 import type { Layout } from '../layout.ts';
 import type { Stack } from '../stack.ts';
-import type { Issued } from './issue.ts';
+import type { IssuedCertificate } from './issue.ts';
 
 /** Renew a certificate that expires sooner. */
 const renewWithinMs = 30 * dayMs;
 
 export interface Certificates {
-  authority: Issued;
-  server: Issued;
+  authority: IssuedCertificate;
+  server: IssuedCertificate;
 }
 
 /**
@@ -29,12 +29,12 @@ export const certificatesFor = async ({ certificates: files }: Layout, { id, hos
  * Keeps existing certificates that are valid for another 30 days and for these names and addresses. Creates the others.
  */
 export async function renewed(
-  known: { [Of in keyof Certificates]: Issued | null },
+  known: { [Of in keyof Certificates]: IssuedCertificate | null },
   name: string,
   hosts: readonly string[],
 ): Promise<Certificates> {
-  const authority = known.authority !== null && isLasting(known.authority) ? known.authority : null;
-  if (authority !== null && known.server !== null && isLasting(known.server) && isOf(known.server, authority, hosts))
+  const authority = known.authority !== null && staysValid(known.authority) ? known.authority : null;
+  if (authority !== null && known.server !== null && staysValid(known.server) && isOf(known.server, authority, hosts))
     return { authority, server: known.server };
   const { newAuthority, newServerCertificate } = await import('./issue.ts');
   const issuing = authority ?? (await newAuthority(name));
@@ -47,7 +47,7 @@ export async function fewDaysLeft({ certificates: files }: Layout): Promise<numb
   return ends - Date.now() < renewWithinMs ? Math.floor((ends - Date.now()) / dayMs) : null;
 }
 
-async function read(certificate: string, key: string): Promise<Issued | null> {
+async function read(certificate: string, key: string): Promise<IssuedCertificate | null> {
   try {
     return { certificate: await readFile(certificate, 'utf8'), key: await readFile(key, 'utf8') };
   } catch {
@@ -56,12 +56,12 @@ async function read(certificate: string, key: string): Promise<Issued | null> {
   }
 }
 
-function isLasting({ certificate }: Issued): boolean {
+function staysValid({ certificate }: IssuedCertificate): boolean {
   const parsed = parse(certificate);
   return parsed !== null && Date.parse(parsed.validTo) - Date.now() > renewWithinMs;
 }
 
-function isOf(server: Issued, authority: Issued, hosts: readonly string[]): boolean {
+function isOf(server: IssuedCertificate, authority: IssuedCertificate, hosts: readonly string[]): boolean {
   const [own, issuer] = [parse(server.certificate), parse(authority.certificate)];
   return (
     own !== null &&

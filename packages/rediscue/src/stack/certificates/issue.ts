@@ -18,7 +18,7 @@ import {
 } from '@peculiar/x509';
 
 /** Both as PEM. */
-export interface Issued {
+export interface IssuedCertificate {
   certificate: string;
   key: string;
 }
@@ -29,13 +29,13 @@ const authorityDays = 3650;
 const serverDays = 397;
 
 /** An authority for this stack only. */
-export async function newAuthority(name: string): Promise<Issued> {
+export async function newAuthority(name: string): Promise<IssuedCertificate> {
   const keys = await crypto.subtle.generateKey(algorithm, true, ['sign', 'verify']);
   const certificate = await X509CertificateGenerator.createSelfSigned({
     name: `CN=Authority of the Rediscue ${name}`,
     keys,
     signingAlgorithm: algorithm,
-    ...lasting(authorityDays),
+    ...validFor(authorityDays),
     extensions: [
       new BasicConstraintsExtension(true, 0, true),
       new KeyUsagesExtension(KeyUsageFlags.keyCertSign | KeyUsageFlags.cRLSign, true),
@@ -47,7 +47,10 @@ export async function newAuthority(name: string): Promise<Issued> {
 }
 
 /** The certificate that all members use, as servers and as clients of each other. */
-export async function newServerCertificate(authority: Issued, hosts: readonly string[]): Promise<Issued> {
+export async function newServerCertificate(
+  authority: IssuedCertificate,
+  hosts: readonly string[],
+): Promise<IssuedCertificate> {
   const issuer = new X509Certificate(authority.certificate);
   const signingKey = await crypto.subtle.importKey('pkcs8', derOf(authority.key), algorithm, false, ['sign']);
   const keys = await crypto.subtle.generateKey(algorithm, true, ['sign', 'verify']);
@@ -58,7 +61,7 @@ export async function newServerCertificate(authority: Issued, hosts: readonly st
     publicKey: keys.publicKey,
     signingKey,
     signingAlgorithm: algorithm,
-    ...lasting(serverDays),
+    ...validFor(serverDays),
     extensions: [
       new BasicConstraintsExtension(false, undefined, true),
       new KeyUsagesExtension(KeyUsageFlags.digitalSignature, true),
@@ -72,7 +75,7 @@ export async function newServerCertificate(authority: Issued, hosts: readonly st
 }
 
 /** Valid since yesterday, because clocks differ. */
-const lasting = (days: number) => ({
+const validFor = (days: number) => ({
   notBefore: new Date(Date.now() - dayMs),
   notAfter: new Date(Date.now() + days * dayMs),
 });

@@ -63,8 +63,8 @@ const ended: Partial<ClusterNodeView> = {
 const nodes = (entries: readonly ClusterEntry[], changed: Record<number, Partial<ClusterNodeView>> = {}) =>
   [1, 2, 3, 4, 5, 6].map((number) => node(number, entries, changed[number]));
 const decide = (view: ClusterNodeView[]) =>
-  decideCluster({ profile: profiles.balanced, primaries: 3, nodes: view }).map(said);
-const said = (action: ClusterAction): string => {
+  decideCluster({ profile: profiles.balanced, primaries: 3, nodes: view }).map(describeAction);
+const describeAction = (action: ClusterAction): string => {
   const { why, ...rest } = { why: '', ...action };
   return Object.values(rest).filter(Boolean).join(' ');
 };

@@ -46,10 +46,10 @@ const sentinel = (number: number, said: Partial<SentinelView['answer']> = {}): S
 const leader: Leader = { name: 'node-1', epoch: 1, history: ids };
 const allSentinels = [1, 2, 3].map((number) => sentinel(number));
 const decide = (nodes: NodeView[], more: Partial<View> = {}): string[] =>
-  decideReplicated({ profile: profiles.balanced, leader, nodes, sentinels: allSentinels, ...more }).map(said);
+  decideReplicated({ profile: profiles.balanced, leader, nodes, sentinels: allSentinels, ...more }).map(describeAction);
 
 /** Writes an action as text: `promote node-2`, `start node-1 as a replica of node-2`. */
-function said(action: Action): string {
+function describeAction(action: Action): string {
   const parts: string[] = [action.do];
   if ('member' in action) parts.push(action.member);
   if ('node' in action) parts.push(action.node);

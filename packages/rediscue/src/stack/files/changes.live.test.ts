@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { eventually, serverBinary, World } from '../../../../../testbed/index.ts';
 import { layout } from '../layout.ts';
 import { applyLive, differences, prepare, stackOf } from './index.ts';
-import { Running } from './running.fixture.ts';
+import { RunningStack } from './running.fixture.ts';
 
 const { signal } = new AbortController();
 
@@ -15,7 +15,7 @@ test('changed settings are listed, applied at once where the server can, and the
     'client-output-buffer-limit': 'slave 512mb 64mb 60',
     save: ['60 1'],
   };
-  const running = await Running.prepared(world, { topology: 'standalone', directives });
+  const running = await RunningStack.prepared(world, { topology: 'standalone', directives });
   const { folder, stack } = running;
   const node = running.node(1);
   const first = await running.start(node);
@@ -47,10 +47,10 @@ test('changed settings are listed, applied at once where the server can, and the
 
 test('the log of writes is switched on and off on a running server alone, and no data are lost by it', async () => {
   await using world = new World();
-  const running = await Running.prepared(world, { topology: 'standalone', directives: { appendonly: false } });
+  const running = await RunningStack.prepared(world, { topology: 'standalone', directives: { appendonly: false } });
   const { folder, stack } = running;
   const node = running.node(1);
-  const restart = async (server: Awaited<ReturnType<Running['start']>>) => {
+  const restart = async (server: Awaited<ReturnType<RunningStack['start']>>) => {
     server.kill('SIGTERM');
     await eventually('it has exited', () => server.exitCode !== null);
     return running.start(node);
@@ -75,7 +75,7 @@ test('the log of writes is switched on and off on a running server alone, and no
 
 test('missing settings are written again, and additions of people stay', async () => {
   await using world = new World();
-  const running = await Running.prepared(world, { topology: 'standalone' });
+  const running = await RunningStack.prepared(world, { topology: 'standalone' });
   const { folder, stack } = running;
   const node = running.node(1);
   const { home, users } = layout(folder).member(node);

@@ -26,7 +26,7 @@ type Ask = (command: Command) => Promise<Reply>;
 /** CONFIG GET returns other values for these than were written. That the member answers proves them. */
 const notReported = new Set(['dir', 'logfile', 'aclfile', 'unixsocket', 'unixsocketperm', 'daemonize']);
 
-export interface Expected {
+export interface ExpectedSetup {
   /** The directives that are the same for all nodes, with the names of this version. */
   directives: ReadonlyMap<string, string>;
   /** The file that the server program runs, which may be a script or a link. */
@@ -34,7 +34,10 @@ export interface Expected {
 }
 
 /** The settings that a server would have if it started now. */
-export async function expectedOfNodes({ stack, secrets, version }: Context, signal: AbortSignal): Promise<Expected> {
+export async function expectedOfNodes(
+  { stack, secrets, version }: Context,
+  signal: AbortSignal,
+): Promise<ExpectedSetup> {
   const [first] = stack.nodes;
   if (first === undefined) return { directives: new Map(), executable: null };
   const shared = nodeConfiguration(first, { stack, secrets, version, data: '' }).filter(
@@ -55,7 +58,7 @@ export async function expectedOfNodes({ stack, secrets, version }: Context, sign
 }
 
 /** A member that still runs another program, or one that was replaced since, for example by an update. */
-export function programDeviation({ name }: Member, pid: number, { executable }: Expected): Deviation[] {
+export function programDeviation({ name }: Member, pid: number, { executable }: ExpectedSetup): Deviation[] {
   const from = executableOf(pid);
   if (from === null || executable === null || from === executable) return [];
   return [{ member: name, isNew: false, what: 'server', from, to: executable, correction: [] }];
@@ -63,7 +66,7 @@ export function programDeviation({ name }: Member, pid: number, { executable }: 
 
 export async function nodeDeviations(
   node: Member,
-  { directives }: Expected,
+  { directives }: ExpectedSetup,
   { stack, secrets, version }: Context,
   ask: Ask,
 ): Promise<Deviation[]> {

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { eventually, World } from '../../../../../testbed/index.ts';
 import { isSentinel } from '../stack.ts';
 import { applyLive, differences, prepare, stackOf } from './index.ts';
-import { Running } from './running.fixture.ts';
+import { RunningStack } from './running.fixture.ts';
 
 const { signal } = new AbortController();
 
@@ -12,7 +12,7 @@ test(
     'stays as wanted',
   async () => {
     await using world = new World();
-    const running = await Running.prepared(world, { profile: 'patient' });
+    const running = await RunningStack.prepared(world, { profile: 'patient' });
     const { stack, folder } = running;
     expect({ nodes: stack.nodes.length, sentinels: stack.sentinels.length, quorum: stack.quorum }).toEqual({
       nodes: 3,
@@ -24,7 +24,7 @@ test(
       'files that others may read',
     ).toBe('');
 
-    const processes = new Map<string, Awaited<ReturnType<Running['start']>>>();
+    const processes = new Map<string, Awaited<ReturnType<RunningStack['start']>>>();
     for (const member of [...stack.nodes, ...stack.sentinels]) processes.set(member.name, await running.start(member));
     for (const replica of stack.nodes.slice(1))
       await eventually(

@@ -2,7 +2,7 @@ import { totalmem } from 'node:os';
 import { afterEach, expect, test, vi } from 'vitest';
 import { World } from '../../../../../testbed/index.ts';
 import { prepare, stackOf } from './index.ts';
-import { Running } from './running.fixture.ts';
+import { RunningStack } from './running.fixture.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -11,7 +11,7 @@ const mebibyte = 1024 ** 2;
 test('a stack keeps the memory that was chosen for it while the machine has about as much', async () => {
   await using world = new World();
   const limit = vi.spyOn(process, 'constrainedMemory').mockReturnValue(totalmem() / 2);
-  const { folder, stack } = await Running.prepared(world, { topology: 'standalone' });
+  const { folder, stack } = await RunningStack.prepared(world, { topology: 'standalone' });
   limit.mockReturnValue(totalmem() / 2 - 12 * mebibyte);
   const same = await stackOf({}, stack);
   expect(await prepare(folder, same)).toEqual([]);

@@ -15,13 +15,13 @@ export interface MemberContext {
   isUsed: boolean;
 }
 
-interface Revised {
+interface RevisedFile {
   text: string;
   edits: DirectiveEdit[];
 }
 
 /** A node's redis.conf: a new one, or the existing one with the current settings. */
-export function revisedNode(node: Member, existing: string | null, context: MemberContext): Revised {
+export function revisedNode(node: Member, existing: string | null, context: MemberContext): RevisedFile {
   const { stack, isUsed } = context;
   const wanted = nodeConfiguration(node, context);
   if (existing === null) {
@@ -47,7 +47,7 @@ export function revisedNode(node: Member, existing: string | null, context: Memb
 }
 
 /** A Sentinel's file. It keeps the address of the primary that the Sentinel has learnt. */
-export function revisedSentinel(sentinel: Member, existing: string | null, context: MemberContext): Revised {
+export function revisedSentinel(sentinel: Member, existing: string | null, context: MemberContext): RevisedFile {
   const wanted = sentinelConfiguration(sentinel, context);
   if (existing === null) return { text: writtenDirectives(wanted), edits: [] };
   const monitor = `sentinel monitor ${primaryName}`;

@@ -4,7 +4,7 @@ import { freePortBlock, serverBinary, World } from '../../../../../testbed/index
 import { isRediscueError } from '../../common/errors.ts';
 import type { StackSettings } from '../../config/schema/index.ts';
 import { differences, prepare, stackOf } from './index.ts';
-import { Running } from './running.fixture.ts';
+import { RunningStack } from './running.fixture.ts';
 
 const { signal } = new AbortController();
 
@@ -67,7 +67,7 @@ test('a stack grows, and neither moves nor shrinks', async () => {
 
 test('a chosen port is in use: the error names the program; default ports are moved', async () => {
   await using world = new World();
-  const running = await Running.prepared(world, { topology: 'standalone' });
+  const running = await RunningStack.prepared(world, { topology: 'standalone' });
   await running.start(running.node(1));
   const { port } = running.node(1);
   await expect(settled({ port: port - 1, replicas: 1 })).rejects.toMatchObject({
@@ -111,7 +111,7 @@ test('whatever is not refused starts, and is as it was wanted', async () => {
       ),
       async (settings) => {
         await using world = new World();
-        const running = await Running.prepared(world, {
+        const running = await RunningStack.prepared(world, {
           ...settings,
           ...(settings.topology === 'replicated' ? { sentinels: 0 } : {}),
         }).catch((error: unknown) => {

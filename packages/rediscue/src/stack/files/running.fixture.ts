@@ -6,7 +6,7 @@ import { isSentinel, type Member, primaryName, type Stack } from '../stack.ts';
 import { prepare, type Secrets, secretsOf, stackOf, type UserName } from './index.ts';
 
 /** A stack whose members a test starts by hand from the files that were prepared, as the supervisor would. */
-export class Running {
+export class RunningStack {
   readonly world: World;
   readonly folder: string;
   readonly stack: Stack;
@@ -19,14 +19,14 @@ export class Running {
     this.secrets = secrets;
   }
 
-  static async prepared(world: World, settings: StackSettings = {}): Promise<Running> {
+  static async prepared(world: World, settings: StackSettings = {}): Promise<RunningStack> {
     const folder = join(world.folder, '.rediscue');
     const stack = await stackOf(
       { port: await freePortBlock(), profile: 'fast', server: serverBinary, ...settings },
       null,
     );
     await prepare(folder, stack);
-    return new Running(world, folder, stack, await secretsOf(folder));
+    return new RunningStack(world, folder, stack, await secretsOf(folder));
   }
 
   node(number: number): Member {

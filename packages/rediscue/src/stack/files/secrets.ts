@@ -53,10 +53,10 @@ function parseSecrets(file: string, text: string): Partial<Secrets> {
     // The parser's own message would quote the text.
     throw unusable(file, "it isn't valid JSON");
   }
-  const isSound =
+  const isValid =
     typeof value === 'object' &&
     value !== null &&
     Object.values(value).every((each) => typeof each === 'string' && /^[\w-]{16,}$/.test(each));
-  if (!isSound) throw unusable(file, "it isn't a list of passwords");
+  if (!isValid) throw unusable(file, "it isn't a list of passwords");
   return value as Partial<Secrets>;
 }

@@ -2,16 +2,16 @@ import { createClient } from '@redis/client';
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { World } from '../../../../../testbed/index.ts';
-import { Running } from './running.fixture.ts';
+import { RunningStack } from './running.fixture.ts';
 import type { UserName } from './secrets.ts';
 import { rightsOf, usersFile, withUsers } from './users.ts';
 
 let world: World;
-let running: Running;
+let running: RunningStack;
 
 beforeAll(async () => {
   world = new World();
-  running = await Running.prepared(world, { topology: 'standalone' });
+  running = await RunningStack.prepared(world, { topology: 'standalone' });
   await running.start(running.node(1));
 });
 afterAll(() => world.end());

@@ -141,12 +141,12 @@ export function withUsers(text: string, wanted: string): { text: string; edits: 
     const isRefused = goneWith7.every((word) => words.includes(word) && !line.includes(word));
     const had = grantedIn(words);
     const isTooLittle = before9.has(had) && had !== grantedIn(line.split(' '));
-    const isSound =
+    const isValid =
       !isRefused &&
       !isTooLittle &&
       words.includes(state as string) &&
       (state === 'off' || (words.includes(password as string) && !words.includes('nopass')));
-    if (isSound) continue;
+    if (isValid) continue;
     edits.push({ what: `user ${name}`, from: null, to: null });
     if (at < 0) lines.push(line);
     else lines[at] = line;

@@ -8,13 +8,13 @@ import { readState } from '../state-file.ts';
 import type { NodeAnswer } from '../supervisor/questions.ts';
 import type { Watch } from '../supervisor/watch.ts';
 import { logFault } from './log-fault.ts';
-import { type Held, isBack, isSameProcess, type Loss, lossOf, overlap } from './loss.ts';
+import { type DataSummary, isBack, isSameProcess, type Loss, lossOf, overlap } from './loss.ts';
 import { goesOn, logEnd, persistenceOf } from './on-disk.ts';
 import { startFromSnapshot } from './start-from-snapshot.ts';
 
 /** The content of `held.json`. Only the supervisor writes it. */
-interface Saved {
-  servers: Record<string, Held>;
+interface HeldFile {
+  servers: Record<string, DataSummary>;
   losses: Loss[];
 }
 
@@ -29,7 +29,7 @@ const laterMs = 3000;
  */
 export class HeldData {
   readonly #layout: Layout;
-  #servers: Map<string, Held>;
+  #servers: Map<string, DataSummary>;
   #losses: readonly Loss[];
   /** When the servers were last recorded, and when that was saved. Measured with the monotonic clock. */
   #notedAt = Number.NEGATIVE_INFINITY;
@@ -40,7 +40,7 @@ export class HeldData {
 
   constructor(layout: Layout) {
     this.#layout = layout;
-    const saved = readState<Partial<Saved>>(layout.held);
+    const saved = readState<Partial<HeldFile>>(layout.held);
     this.#servers = new Map(Object.entries(saved?.servers ?? {}));
     this.#losses = saved?.losses ?? [];
   }
@@ -146,11 +146,11 @@ export class HeldData {
     return loss === null ? [] : [loss];
   }
 
-  async #note(node: Watch<NodeAnswer>, accepted: string, isLast: boolean): Promise<Held> {
+  async #note(node: Watch<NodeAnswer>, accepted: string, isLast: boolean): Promise<DataSummary> {
     const { member, answer, pid, startedAt, isHomeless } = node;
     const files = this.#layout.member(member);
     const persistence = await persistenceOf(files);
-    const held: Held = {
+    const held: DataSummary = {
       pid: pid ?? 0,
       startedAt,
       at: new Date().toISOString(),
@@ -176,7 +176,7 @@ export class HeldData {
     this.#isSaving = true;
     this.#isSaved = true;
     this.#savedAt = performance.now();
-    const saved: Saved = { servers: Object.fromEntries(this.#servers), losses: [...this.#losses] };
+    const saved: HeldFile = { servers: Object.fromEntries(this.#servers), losses: [...this.#losses] };
     // On a full disk the last version stays, and the next change is saved again.
     this.#saving = writeWhole(this.#layout.held, jsonText(saved))
       .then(() => keepOwner(this.#layout.held))
@@ -192,14 +192,14 @@ export class HeldData {
 
 /** How many keys all primaries had when they were last counted; null if that never happened. */
 export function lastKeyCount(layout: Layout): number | null {
-  const servers = Object.values(readState<Partial<Saved>>(layout.held)?.servers ?? {});
+  const servers = Object.values(readState<Partial<HeldFile>>(layout.held)?.servers ?? {});
   const primaries = servers.filter(({ serves }) => serves.length > 0);
   return primaries.length === 0 ? null : primaries.reduce((sum, { keys }) => sum + keys, 0);
 }
 
 /** Replication adds to the stream even without writes. That is no reason to write to the disk. */
-function hasChanged(known: Held, held: Held): boolean {
-  const counted = ({ at: _, offset: __, log, ...rest }: Held) => ({ ...rest, part: log.part });
+function hasChanged(known: DataSummary, held: DataSummary): boolean {
+  const counted = ({ at: _, offset: __, log, ...rest }: DataSummary) => ({ ...rest, part: log.part });
   return (
     !isDeepStrictEqual(counted(known), counted(held)) || held.log.bytes - known.log.bytes > known.log.bytes * noteworthy
   );

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { type Held, isBack, lossOf } from './loss.ts';
+import { type DataSummary, isBack, lossOf } from './loss.ts';
 
 const whole = [[0, 16_383]] as const;
-const held = (more: Partial<Held> = {}): Held => ({
+const held = (more: Partial<DataSummary> = {}): DataSummary => ({
   pid: 1,
   startedAt: 0,
   at: '2026-11-20T09:00:00.000Z',
@@ -15,16 +15,16 @@ const held = (more: Partial<Held> = {}): Held => ({
   ...more,
 });
 /** After a start. */
-const started = (more: Partial<Held> = {}): Held => held({ pid: 2, startedAt: 60_000, ...more });
+const started = (more: Partial<DataSummary> = {}): DataSummary => held({ pid: 2, startedAt: 60_000, ...more });
 const replica = held({ serves: [] });
 const empty = { keys: 0, log: { part: 1, bytes: 88 } };
 
-const missing = (now: Held, before: Record<string, Held>) => {
+const missing = (now: DataSummary, before: Record<string, DataSummary>) => {
   const loss = lossOf('node-1', now, new Map(Object.entries(before)));
   return loss && [loss.servers.join(), loss.keys, loss.left];
 };
 
-test.each<[string, Held, Record<string, Held>]>([
+test.each<[string, DataSummary, Record<string, DataSummary>]>([
   ['the first start', started(empty), {}],
   ['an empty stack', started(empty), { 'node-1': held(empty) }],
   ['FLUSHALL while it runs', held({ keys: 0 }), { 'node-1': held() }],
@@ -47,7 +47,7 @@ test.each<[string, Held, Record<string, Held>]>([
   expect(missing(now, before)).toBeNull();
 });
 
-test.each<[string, Held, Record<string, Held>, unknown[]]>([
+test.each<[string, DataSummary, Record<string, DataSummary>, unknown[]]>([
   ['its files were deleted', started(empty), { 'node-1': held() }, ['node-1', 300, 0]],
   [
     'half of its log was cut off',

@@ -4,7 +4,7 @@ import { goesOn, type LogEnd, type Persistence } from './on-disk.ts';
 export type Slots = readonly [from: number, to: number];
 
 /** A server's data at its last answer. */
-export interface Held {
+export interface DataSummary {
   pid: number;
   /** When its process was started, in ms since 1970. */
   startedAt: number;
@@ -41,7 +41,7 @@ const minShare = 0.9;
 /** The start time of a process is less exact than this. */
 const sameStartMs = 1000;
 
-type Process = Pick<Held, 'pid' | 'startedAt'>;
+type Process = Pick<DataSummary, 'pid' | 'startedAt'>;
 export const isSameProcess = (one: Process, other: Process): boolean =>
   one.pid === other.pid && Math.abs(one.startedAt - other.startedAt) < sameStartMs;
 
@@ -61,17 +61,19 @@ export const overlap = (some: readonly Slots[], others: readonly Slots[]): boole
  * important is missing. When the log of writes is complete, the keys were deleted or have expired. `name`: of the
  * server `now`.
  */
-export function lossOf(name: string, now: Held, before: ReadonlyMap<string, Held>): Loss | null {
+export function lossOf(name: string, now: DataSummary, before: ReadonlyMap<string, DataSummary>): Loss | null {
   const own = before.get(name);
   if (now.keeps === 'nothing' || (own !== undefined && isSameProcess(own, now))) return null;
   const served = [...before].filter(([, held]) => overlap(held.serves, now.serves));
-  const share = ({ serves }: Held) => sizeOf(common(serves, now.serves)) / sizeOf(serves);
-  const total = (count: (held: Held) => number) => served.reduce((sum, [, held]) => sum + count(held) * share(held), 0);
+  const share = ({ serves }: DataSummary) => sizeOf(common(serves, now.serves)) / sizeOf(serves);
+  const total = (count: (held: DataSummary) => number) =>
+    served.reduce((sum, [, held]) => sum + count(held) * share(held), 0);
   const keys = total((held) => held.keys);
   const isLogWhole = own !== undefined && !own.isIncomplete && now.keeps === 'log' && goesOn(now.log, own.log);
   if (isLogWhole && own.keys >= keys * minShare) return null;
   // A snapshot is older than the last known data. Keys may have expired since then.
-  const lasting = (held: Held) => (now.keeps === 'snapshot' && now.keys > 0 ? held.keys - held.expiring : held.keys);
+  const lasting = (held: DataSummary) =>
+    now.keeps === 'snapshot' && now.keys > 0 ? held.keys - held.expiring : held.keys;
   if (lasting(now) >= total(lasting) * minShare) return null;
   const at =
     served
@@ -82,7 +84,7 @@ export function lossOf(name: string, now: Held, before: ReadonlyMap<string, Held
 }
 
 /** Whether a start has brought the missing data back: the server now has as much as was lost, and did not before. */
-export const isBack = (loss: Loss, now: Held, own: Held | undefined): boolean =>
+export const isBack = (loss: Loss, now: DataSummary, own: DataSummary | undefined): boolean =>
   overlap(loss.serves, now.serves) &&
   now.keys >= loss.keys * minShare &&
   own !== undefined &&

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { readLine } from '../../diagnose/probes/host/log/line.ts';
-import type { Happening, LogEntry } from '../contract.ts';
+import type { LogEntry, StackEvent } from '../contract.ts';
 import type { Layout } from '../layout.ts';
 import type { Stack } from '../stack.ts';
-import { type Beginning, LogFile, type ParsedLine } from './log-file.ts';
+import { LogFile, type LogStart, type ParsedLine } from './log-file.ts';
 
 const everyMs = 100;
 const levels: Readonly<Record<string, LogEntry['level']>> = { '#': 'warning', '-': 'verbose', '.': 'debug' };
@@ -18,7 +18,7 @@ export const logNames = ({ nodes, sentinels, proxy }: Stack): string[] => [
 ];
 
 /** The logs with these names, each from its beginning point on. */
-export async function openLogs(files: Layout, names: readonly string[], beginning: Beginning): Promise<LogFile[]> {
+export async function openLogs(files: Layout, names: readonly string[], beginning: LogStart): Promise<LogFile[]> {
   const logs = names.flatMap((name) =>
     name === supervisor
       ? [new LogFile(name, files.journal, readEvents), new LogFile(name, files.supervisorLog, readServerLines)]
@@ -71,7 +71,7 @@ function readServerLines(lines: readonly string[]): ParsedLine[] {
 const readEvents = (lines: readonly string[]): ParsedLine[] =>
   lines.flatMap((line) => {
     try {
-      const { at, text }: Happening = JSON.parse(line);
+      const { at, text }: StackEvent = JSON.parse(line);
       return [{ at: Date.parse(at), level: 'notice', text }];
     } catch {
       // A full disk may cut a line.

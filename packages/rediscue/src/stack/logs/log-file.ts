@@ -12,7 +12,7 @@ export interface ParsedLine {
 }
 
 /** How far back to begin. */
-export interface Beginning {
+export interface LogStart {
   /** At least this many lines from the end. */
   lines: number;
   /** Ms since the epoch: earlier lines aren't needed. */
@@ -38,7 +38,7 @@ export class LogFile {
   }
 
   /** Moves back from the end, by whole chunks. */
-  async begin({ lines, since }: Beginning): Promise<void> {
+  async begin({ lines, since }: LogStart): Promise<void> {
     const handle = await open(this.#path).catch(() => null);
     if (handle === null) return;
     try {

@@ -3,7 +3,7 @@ import { type Command, numberOf, parseConfig, parseInfo, RedisError, type Reply 
 import type { Layout } from '../layout.ts';
 import type { Member, Stack } from '../stack.ts';
 import { readState } from '../state-file.ts';
-import { Talk } from '../supervisor/talk.ts';
+import { MemberConnection } from '../supervisor/member-connection.ts';
 
 /** A healthy node answers within this time. */
 const answerMs = 200;
@@ -23,7 +23,7 @@ type Role = 'primary' | 'primary-without-replicas' | 'replica';
 
 interface Node {
   member: Member;
-  talk: Talk;
+  talk: MemberConnection;
 }
 
 /**
@@ -52,7 +52,7 @@ export class PrimaryFinder {
     this.#nodes = nodes.map((member) => ({
       member,
       // A primary that is replaced closes its connections.
-      talk: new Talk(layout.member(member).socket, password, () => void this.find()),
+      talk: new MemberConnection(layout.member(member).socket, password, () => void this.find()),
     }));
   }
 

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Client, eventually, World } from '../../../../../testbed/index.ts';
 import type { NodeStatus, ProxyStatus, StackStatus } from '../contract.ts';
-import { Running } from '../files/running.fixture.ts';
+import { RunningStack } from '../files/running.fixture.ts';
 import { processOf } from '../processes/find.ts';
 import { readStatus } from '../status.ts';
 import { ensureSupervisor } from '../supervisor/ensure.ts';
@@ -9,11 +9,11 @@ import { answeredFailover, writeWanted } from '../wanted.ts';
 
 const { signal } = new AbortController();
 let world: World;
-let running: Running;
+let running: RunningStack;
 
 beforeAll(async () => {
   world = new World();
-  running = await Running.prepared(world, { profile: 'balanced' });
+  running = await RunningStack.prepared(world, { profile: 'balanced' });
   writeWanted(running.folder, { state: 'up' });
   await ensureSupervisor(running.folder, signal);
   await healthy();

@@ -1,7 +1,7 @@
 import type { Topology } from '../stack.ts';
 import type { Deployment } from './deployment.ts';
 import { renderErrors } from './errors.ts';
-import type { EarlierStack, Format, Rendered, SecretReader, StackFormat } from './format.ts';
+import type { EarlierStack, Format, RenderResult, SecretReader, StackFormat } from './format.ts';
 import { checksumsFile, type PasswordChanges, passwordChanges } from './passwords.ts';
 
 /**
@@ -13,7 +13,7 @@ export function renderChange(
   description: Deployment,
   existing: SecretReader,
   { isStopped = false } = {},
-): Rendered {
+): RenderResult {
   const { stack } = format;
   if (stack === undefined) return format.render(description, existing);
   const earlier = stack.earlier(existing, description);

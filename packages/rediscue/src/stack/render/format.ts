@@ -22,7 +22,7 @@ export interface RenderedFile {
 /** The existing content of a file in the output folder; null when it is missing. */
 export type SecretReader = (path: string) => string | null;
 
-export interface Rendered {
+export interface RenderResult {
   files: readonly RenderedFile[];
   /** What the user has to set before it works, one sentence each. */
   byHand: readonly string[];
@@ -45,7 +45,7 @@ export interface Format {
    * Pure, except for new passwords and the `existing` files in the output folder. Throws `render/…` for what this format
    * cannot do.
    */
-  render(deployment: Deployment, existing?: SecretReader): Rendered;
+  render(deployment: Deployment, existing?: SecretReader): RenderResult;
   /** Certificates, which need the existing files: they are renewed before they expire. */
   certificates?(deployment: Deployment, kept: SecretReader): Promise<RenderedFile[]>;
   /** For formats that run the servers. */

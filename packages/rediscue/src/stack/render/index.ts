@@ -2,7 +2,7 @@ export { renderChange } from './changes.ts';
 export type { Deployment } from './deployment.ts';
 export { deploymentOf } from './deployment-of.ts';
 export { renderErrors } from './errors.ts';
-export type { Format, Rendered } from './format.ts';
+export type { Format, RenderResult } from './format.ts';
 export { formats } from './formats.ts';
 export { type ConvertedValues, stackFromValues } from './from/index.ts';
 export { projectIn } from './project.ts';

@@ -1,4 +1,4 @@
-import type { Happening } from '../contract.ts';
+import type { StackEvent } from '../contract.ts';
 import type { Action } from '../decide/view.ts';
 import { answersAt } from './answers-at.ts';
 import { handOver } from './hand-over.ts';
@@ -16,7 +16,7 @@ const primaryText = ({ node, why }: { node: string; why: string | null }): strin
 /** Carries out a decision. Throws Refused when a member refuses: the next check decides again. */
 export async function act(action: Action, members: Members, leadership: Leadership): Promise<void> {
   const { stack, layout } = members;
-  const record = (event: Happening['event'], member: string | null, text: string) =>
+  const record = (event: StackEvent['event'], member: string | null, text: string) =>
     write(layout.journal, { event, member, text });
   switch (action.do) {
     case 'start': {

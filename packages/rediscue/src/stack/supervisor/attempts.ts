@@ -1,7 +1,7 @@
 import { write } from './journal.ts';
 
 /** A repeated error is reported again after this time. */
-const againMs = 60_000;
+const repeatAfterMs = 60_000;
 
 /**
  * Carries out decisions. When a member disconnects, or the disk is full, it reports that and continues with the other
@@ -36,7 +36,7 @@ export class Attempts {
 
   #report(text: string): void {
     const now = performance.now();
-    for (const [reported, at] of this.#reportedAt) if (now - at > againMs) this.#reportedAt.delete(reported);
+    for (const [reported, at] of this.#reportedAt) if (now - at > repeatAfterMs) this.#reportedAt.delete(reported);
     if (this.#reportedAt.has(text)) return;
     this.#reportedAt.set(text, now);
     write(this.#journal, { event: 'not-done', member: null, text });

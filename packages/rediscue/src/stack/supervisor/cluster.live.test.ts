@@ -6,7 +6,7 @@ import { eventually, World } from '../../../../../testbed/index.ts';
 import { hasEnded } from '../../../../../testbed/replicated/index.ts';
 import { askFailover } from '../ask-failover.ts';
 import type { NodeStatus } from '../contract.ts';
-import { Running } from '../files/running.fixture.ts';
+import { RunningStack } from '../files/running.fixture.ts';
 import { layout } from '../layout.ts';
 import { readStatus } from '../status.ts';
 import { writeWanted } from '../wanted.ts';
@@ -14,11 +14,11 @@ import { ensureSupervisor, supervisorOf } from './ensure.ts';
 
 const { signal } = new AbortController();
 let world: World;
-let running: Running;
+let running: RunningStack;
 
 beforeAll(async () => {
   world = new World();
-  running = await Running.prepared(world, { topology: 'cluster', profile: 'fast' });
+  running = await RunningStack.prepared(world, { topology: 'cluster', profile: 'fast' });
   writeWanted(running.folder, { state: 'up' });
   await ensureSupervisor(running.folder, signal);
 });

@@ -1,7 +1,7 @@
 import { parseInfo } from '../../redis/index.ts';
-import type { Happening } from '../contract.ts';
+import type { StackEvent } from '../contract.ts';
 import { type ClusterAction, type ClusterNodeView, decideCluster } from '../decide/cluster.ts';
-import type { Wanted } from '../stack.ts';
+import type { DesiredState } from '../stack.ts';
 import { savedTable } from './cluster-table.ts';
 import { write } from './journal.ts';
 import type { Leadership } from './leadership.ts';
@@ -29,7 +29,7 @@ export class ClusterKeeper {
   }
 
   /** The actions that are needed now. */
-  decide(wanted: Wanted | null): ClusterAction[] {
+  decide(wanted: DesiredState | null): ClusterAction[] {
     const members = this.#members;
     const { profile, nodes } = members.view(wanted);
     const withTables = nodes.map((node, index): ClusterNodeView => {
@@ -44,7 +44,7 @@ export class ClusterKeeper {
    * Handles a user's request that a replica take over from its primary, without losing a write. It is answered when
    * that is done, or cannot be.
    */
-  async fulfil({ to, request }: NonNullable<Wanted['failover']>, leadership: Leadership): Promise<void> {
+  async fulfil({ to, request }: NonNullable<DesiredState['failover']>, leadership: Leadership): Promise<void> {
     const successor = this.#members.nodes.find(({ member }) => member.name === to);
     // The user may have seen a newer state than our last answer shows. On a slow machine, we may have none at all.
     if (successor?.process === 'running' && successor.answer?.table?.self.role !== 'replica')
@@ -146,7 +146,7 @@ export class ClusterKeeper {
     node.forget();
   }
 
-  #record(event: Happening['event'], member: string | null, text: string): void {
+  #record(event: StackEvent['event'], member: string | null, text: string): void {
     write(this.#members.layout.journal, { event, member, text });
   }
 }

@@ -9,7 +9,7 @@ import type { Watch } from './watch.ts';
 
 const everyMs = 1000;
 /** While a repair doesn't help, as on a full disk, it is tried less and less often: each try forks the server. */
-const longestWaitMs = 300_000;
+const maxWaitMs = 300_000;
 
 type Fault = 'folder' | 'log-deleted' | 'log-truncated' | 'snapshot' | 'socket';
 
@@ -42,7 +42,7 @@ export class DataFiles {
       else if (known?.fault !== fault) this.#faults.set(pid, { fault, tries: 0, dueAt: now });
       else if (now >= known.dueAt) {
         known.tries += 1;
-        known.dueAt = now + Math.min(everyMs * 2 ** known.tries, longestWaitMs);
+        known.dueAt = now + Math.min(everyMs * 2 ** known.tries, maxWaitMs);
         await this.#repair(node, fault);
       }
     }

@@ -77,7 +77,7 @@ export async function ensureSupervisor(folder: string, signal: AbortSignal): Pro
 }
 
 /** The start time of a process and the time of a file are less exact than this. */
-const sameMomentMs = 100;
+const clockToleranceMs = 100;
 
 /**
  * Whether the stack's description changed after its supervisor started. An `up` that was interrupted could not restart
@@ -85,7 +85,7 @@ const sameMomentMs = 100;
  */
 export function isBehind(folder: string): boolean {
   const [running] = findSupervisors(realpathSync(folder));
-  return running !== undefined && running.startedAt + sameMomentMs < statSync(layout(folder).stack).mtimeMs;
+  return running !== undefined && running.startedAt + clockToleranceMs < statSync(layout(folder).stack).mtimeMs;
 }
 
 /** Replaces the supervisor by a new one, which reads `stack.json` again. Servers are not affected. */

@@ -1,5 +1,5 @@
 import { bestReplica } from '../decide/replicated.ts';
-import type { Wanted } from '../stack.ts';
+import type { DesiredState } from '../stack.ts';
 import { write } from './journal.ts';
 import type { Leadership } from './leadership.ts';
 import type { Members } from './members.ts';
@@ -18,7 +18,7 @@ const patienceMs = 5000;
 
 /** Carries out a user's request for a failover, or says why it cannot. The request is answered either way. */
 export async function fulfil(
-  { to, request }: NonNullable<Wanted['failover']>,
+  { to, request }: NonNullable<DesiredState['failover']>,
   members: Members,
   leadership: Leadership,
 ): Promise<void> {

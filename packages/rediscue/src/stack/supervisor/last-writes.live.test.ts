@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
 import { eventually, World } from '../../../../../testbed/index.ts';
-import { Running } from '../files/running.fixture.ts';
+import { RunningStack } from '../files/running.fixture.ts';
 import { layout } from '../layout.ts';
 import { awaitLastWrites } from './last-writes.ts';
 import { Members } from './members.ts';
 
 test('after the primary exits, replicas are compared by all that they have read, and not by earlier answers', async () => {
   await using world = new World();
-  const running = await Running.prepared(world);
+  const running = await RunningStack.prepared(world);
   const { stack, folder, secrets } = running;
   const [primary, ...replicas] = stack.nodes.map((node) => node.name);
-  const processes = new Map<string, Awaited<ReturnType<Running['start']>>>();
+  const processes = new Map<string, Awaited<ReturnType<RunningStack['start']>>>();
   for (const node of stack.nodes) processes.set(node.name, await running.start(node));
   for (const node of stack.nodes.slice(1))
     await eventually(`${node.name} follows`, async () => (await running.info(node, 'master_link_status')) === 'up');

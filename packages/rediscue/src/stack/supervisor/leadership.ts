@@ -3,7 +3,7 @@ import { readState, writeState } from '../state-file.ts';
 import type { NodeAnswer } from './questions.ts';
 import type { Watch } from './watch.ts';
 
-interface Saved {
+interface SavedLeadership {
   node: string;
   epoch: number;
   /** Missing in files of older versions. */
@@ -20,7 +20,7 @@ export class Leadership {
 
   constructor(file: string) {
     this.#file = file;
-    const saved = readState<Saved>(file);
+    const saved = readState<SavedLeadership>(file);
     if (saved === null) return;
     this.#current = { name: saved.node, epoch: saved.epoch, history: saved.history ?? [] };
     this.#answered = saved.answered;
@@ -60,6 +60,6 @@ export class Leadership {
   #save(): void {
     if (this.#current === null) return;
     const { name, epoch, history } = this.#current;
-    writeState(this.#file, { node: name, epoch, history, answered: this.#answered } satisfies Saved);
+    writeState(this.#file, { node: name, epoch, history, answered: this.#answered } satisfies SavedLeadership);
   }
 }

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { eventually, World } from '../../../../../testbed/index.ts';
-import { Running } from '../files/running.fixture.ts';
+import { RunningStack } from '../files/running.fixture.ts';
 import { layout } from '../layout.ts';
 import { Members } from './members.ts';
 import { ProcessWatch } from './process-watch.ts';
 
 test('a missing server program does not stop the supervisor: the next start waits, and does not count as a crash', async () => {
   await using world = new World();
-  const { stack, folder, secrets } = await Running.prepared(world);
+  const { stack, folder, secrets } = await RunningStack.prepared(world);
   const members = new Members(
     { ...stack, server: `${folder}/gone` },
     layout(folder),

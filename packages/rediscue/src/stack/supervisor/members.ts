@@ -6,7 +6,7 @@ import type { Layout } from '../layout.ts';
 import { findServers } from '../processes/find.ts';
 import { startServer } from '../processes/start.ts';
 import { profiles } from '../profiles.ts';
-import type { Member, Stack, Wanted } from '../stack.ts';
+import type { DesiredState, Member, Stack } from '../stack.ts';
 import { isOutdated } from '../wanted.ts';
 import { tableQuestions } from './cluster-table.ts';
 import { write } from './journal.ts';
@@ -142,7 +142,7 @@ export class Members {
   }
 
   /** `wanted` says which members run with outdated settings. */
-  view(wanted: Wanted | null = null): Pick<View, 'nodes' | 'sentinels' | 'profile'> {
+  view(wanted: DesiredState | null = null): Pick<View, 'nodes' | 'sentinels' | 'profile'> {
     // Without its folder a node cannot save. It is not restarted when it has the only copy of the data.
     const hasCopy =
       this.stack.topology === 'cluster'

@@ -17,7 +17,7 @@ import type { Watch } from './watch.ts';
 const pauseMs = 15_000;
 const renewEveryMs = 2000;
 const connectMs = 5000;
-const longestMs = hourMs;
+const maxMs = hourMs;
 
 /**
  * A server whose folder was removed can't write a file any more, and its folder can't be changed while it runs. So this
@@ -54,7 +54,7 @@ export async function rescueData(members: Members, node: Watch<NodeAnswer>): Pro
 
 /** Its socket went with its folder, so this uses its port. */
 async function saveCopy({ stack, layout }: Members, { member }: Watch<NodeAnswer>, file: string): Promise<void> {
-  const signal = AbortSignal.timeout(longestMs);
+  const signal = AbortSignal.timeout(maxMs);
   const { supervisor } = await secretsOf(layout.folder);
   const at = { host: stack.host, port: member.port };
   const socket = stack.tls ? connectTls({ ...at, ca: readFileSync(layout.certificates.authority) }) : connectTcp(at);

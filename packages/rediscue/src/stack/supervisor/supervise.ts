@@ -6,7 +6,7 @@ import { unusableFile } from '../held/log-fault.ts';
 import { persistenceOf } from '../held/on-disk.ts';
 import { layout as layoutOf } from '../layout.ts';
 import { profiles } from '../profiles.ts';
-import type { Stack, Wanted } from '../stack.ts';
+import type { DesiredState, Stack } from '../stack.ts';
 import { readState } from '../state-file.ts';
 import { act } from './actions.ts';
 import { Attempts } from './attempts.ts';
@@ -56,7 +56,7 @@ export async function supervise(folder: string, secret: string): Promise<void> {
       const text = why === null ? `keeps crashing. The reason is in ${files.log}` : `can't start: ${why}`;
       write(layout.journal, { event: 'dies-often', member: member.name, text: `${member.name} ${text}` });
     }
-    const wanted = readState<Wanted>(layout.wanted);
+    const wanted = readState<DesiredState>(layout.wanted);
     // Someone who removes the whole folder doesn't want the stack any more.
     if (!existsSync(layout.stack)) return stopAll(members);
     if (wanted?.state === 'down') {
@@ -92,7 +92,7 @@ async function homelessPrimaries({ nodes, layout, stack }: Members): Promise<Mem
 async function remember(
   members: Members,
   { current }: Leadership,
-  wanted: Wanted | null,
+  wanted: DesiredState | null,
   isLast = false,
 ): Promise<void> {
   const isHeard = ({ member, answer }: Members['nodes'][number]) =>
@@ -106,7 +106,7 @@ async function remember(
 
 /** Carries out what is needed now. True when anything was done. */
 async function step(
-  wanted: Wanted | null,
+  wanted: DesiredState | null,
   members: Members,
   leadership: Leadership,
   cluster: ClusterKeeper | null,

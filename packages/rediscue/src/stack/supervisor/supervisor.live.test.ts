@@ -5,7 +5,7 @@ import { eventually, World } from '../../../../../testbed/index.ts';
 import { bringUp } from '../bring-up.ts';
 import type { NodeStatus, SentinelStatus, StackStatus } from '../contract.ts';
 import { lastEvents } from '../events.ts';
-import { Running } from '../files/running.fixture.ts';
+import { RunningStack } from '../files/running.fixture.ts';
 import { layout } from '../layout.ts';
 import type { Member } from '../stack.ts';
 import { readStatus } from '../status.ts';
@@ -16,11 +16,11 @@ const { signal } = new AbortController();
 /** For conditions that last once they are true, and that search all processes or ask all servers. */
 const calmly = { everyMs: 200 };
 let world: World;
-let running: Running;
+let running: RunningStack;
 
 beforeAll(async () => {
   world = new World();
-  running = await Running.prepared(world, { profile: 'balanced' });
+  running = await RunningStack.prepared(world, { profile: 'balanced' });
   await up();
 });
 afterAll(() => world.end());

@@ -2,8 +2,8 @@ import type { ChildProcess } from 'node:child_process';
 import type { Command, Reply } from '../../redis/index.ts';
 import type { Layout } from '../layout.ts';
 import type { Member } from '../stack.ts';
+import { MemberConnection } from './member-connection.ts';
 import { ProcessWatch } from './process-watch.ts';
-import { Talk } from './talk.ts';
 
 /** After we were paused for this long, other processes may have changed something: earlier answers no longer count. */
 const standstillMs = 500;
@@ -12,7 +12,7 @@ const connectionTestMs = 500;
 
 /** One supervised member: its process, our connection to it, and its last answer. `Answer` is the type of that. */
 export class Watch<Answer> extends ProcessWatch {
-  readonly talk: Talk;
+  readonly talk: MemberConnection;
   readonly #questions: readonly Command[];
   readonly #read: (replies: Reply[]) => Answer | null;
   #isAsking = false;
@@ -39,7 +39,7 @@ export class Watch<Answer> extends ProcessWatch {
     super(member, layout, onNews);
     this.#questions = questions;
     this.#read = read;
-    this.talk = new Talk(layout.member(member).socket, password, () => {
+    this.talk = new MemberConnection(layout.member(member).socket, password, () => {
       this.forget();
       onNews();
     });

@@ -1,5 +1,5 @@
 import type { RunningStack } from '../../stack/acceptance/trial.ts';
-import { type Awaited, untilUp } from '../../stack/await.ts';
+import { untilUp, type WaitResult } from '../../stack/await.ts';
 import type { FailoverDrill, NodeStatus, StackStatus } from '../../stack/contract.ts';
 import { measure } from './measure.ts';
 import { groupOfStack } from './stack-group.ts';
@@ -12,7 +12,7 @@ const healedWithinMs = 25_000;
 
 interface Drilled {
   drill: FailoverDrill;
-  after: Awaited;
+  after: WaitResult;
 }
 
 /**

@@ -1,7 +1,7 @@
 import type { Container } from '../../diagnose/causes/live/index.ts';
 import { askInside, isContainers } from '../../diagnose/probes/from-container/enter.ts';
 import { openEngines } from '../../diagnose/probes/runtime/engines.ts';
-import type { Inspected } from '../../diagnose/probes/runtime/inspect.ts';
+import type { InspectedContainer } from '../../diagnose/probes/runtime/inspect.ts';
 import { CheckFailed } from '../../redis/checks/check.ts';
 import type { Endpoint } from '../../redis/target/index.ts';
 import type { Subject } from '../subject.ts';
@@ -26,7 +26,7 @@ export async function triedFromContainers(
   );
   const strangers = (await Promise.all(listed)).filter((box) => box !== null && isStranger(box, server));
   const tried: string[] = [];
-  for (const { entry } of strangers.slice(0, most) as Inspected[])
+  for (const { entry } of strangers.slice(0, most) as InspectedContainer[])
     for (const { address } of server.networks) {
       if (address === null || entry.pid === null || !isContainers(entry.pid, entry.id, entry.startedAt)) continue;
       const question = { host: address, port, tls: false, fromHostsFile: [], resolver, endMs: askMs };
@@ -46,7 +46,7 @@ export async function triedFromContainers(
 /** Addresses need no name server. */
 const resolver = { nameServers: [], search: [], dots: 1 };
 
-const isStranger = ({ entry }: Inspected, { id, networks }: Container): boolean =>
+const isStranger = ({ entry }: InspectedContainer, { id, networks }: Container): boolean =>
   entry.id !== id &&
   entry.networks.length > 0 &&
   entry.networks.every(({ name }) => name !== 'host' && !networks.some((each) => each.name === name));

@@ -1,5 +1,5 @@
 import { isOwnMachine } from '../../common/own-machine.ts';
-import { announcedAt, mostNodes, mostPrimaries } from '../../diagnose/probes/announce.ts';
+import { announcedAt, maxNodes, maxPrimaries } from '../../diagnose/probes/announce.ts';
 import type { Endpoint } from '../../redis/target/index.ts';
 import { isAnswering } from '../probes/answering.ts';
 import type { Member } from './members.ts';
@@ -14,14 +14,14 @@ export function namedBy({ planned, last }: Pick<Member, 'planned' | 'last'>, mac
   if (last.role === 'sentinel')
     return last.monitored
       .filter(({ name }) => primaryName === null || name === primaryName)
-      .slice(0, mostPrimaries)
+      .slice(0, maxPrimaries)
       .flatMap(({ address }) => {
         // INFO has no brackets around an IPv6 address.
         const colon = address.lastIndexOf(':');
         return announcedAt(address.slice(0, colon), Number(address.slice(colon + 1))) ?? [];
       });
   // A program that only fetches a snapshot never gets online.
-  const replicas = last.replicas.filter(({ state }) => state === 'online').slice(0, mostNodes);
+  const replicas = last.replicas.filter(({ state }) => state === 'online').slice(0, maxNodes);
   const isHere = planned.subject.host === machine && planned.endpoint.via === undefined;
   return [...(last.primary === null ? [] : [last.primary]), ...replicas]
     .filter(({ host }) => isHere || !isOwnMachine(host))

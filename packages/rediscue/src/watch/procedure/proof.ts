@@ -1,5 +1,5 @@
 import { milliseconds } from '../../common/text/layout.ts';
-import { median } from '../../diagnose/report/figures.ts';
+import { median } from '../../diagnose/report/endpoint-facts.ts';
 import type { FactData, ProbeName } from '../../facts/index.ts';
 import type { Diagnosis } from '../incidents/root-cause.ts';
 

@@ -2,7 +2,7 @@ import { bytes } from '../../common/bytes.ts';
 import { numberText } from '../../common/number-text.ts';
 import { plural } from '../../common/plural.ts';
 import { milliseconds } from '../../common/text/layout.ts';
-import { insteadOf } from '../../diagnose/causes/latency/instead-of.ts';
+import { fasterAlternative } from '../../diagnose/causes/latency/alternatives.ts';
 import type { Evidence } from '../../diagnose/report/contract.ts';
 import type { Agent } from '../agent/agent.ts';
 import type { Member } from '../agent/members.ts';
@@ -71,7 +71,7 @@ export function slowCommandsOf(evidence: readonly Evidence[], instance: string):
     .map(({ all, first, slowest }) => ({
       ...{ command: textOf(first), from: fromOf(first), times: all.length, slowest: milliseconds(slowest / 1000) },
       lastAt: new Date(Date.parse(at) - 1000 * Math.min(...all.map(({ ageSeconds }) => ageSeconds))).toISOString(),
-      instead: insteadOf(first.command),
+      instead: fasterAlternative(first.command),
     }));
   const limit = thresholdMicros === null ? null : `Only commands that took ${milliseconds(thresholdMicros / 1000)}.`;
   return { ...none, at, note: limit, rows: rows.slice(0, mostRows) };

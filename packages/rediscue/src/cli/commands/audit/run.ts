@@ -6,7 +6,7 @@ import { plural } from '../../../common/text/layout.ts';
 import { loadConfig } from '../../../config/load.ts';
 import { audit } from '../../../diagnose/audit.ts';
 import type { Finding } from '../../../diagnose/report/contract.ts';
-import { without } from '../../../diagnose/report/without.ts';
+import { withoutFindings } from '../../../diagnose/report/without-findings.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import { repeatedCall } from '../../repeated-call.ts';
 import { fixAndShow, formatOf, showReport } from '../../show-report.ts';
@@ -34,10 +34,10 @@ export async function runAudit(call: Call<typeof known>, world: World): Promise<
   const isAccepted = suppressedBy((file) => textOf(join(project, file)));
   const auditNow = async () => {
     const { report } = await audit(project, world.environment);
-    const asked = without(report, (finding) => !isAsked(finding));
-    const open = without(asked, isAccepted);
+    const asked = withoutFindings(report, (finding) => !isAsked(finding));
+    const open = withoutFindings(asked, isAccepted);
     const accepted = acceptedBy(open.findings);
-    return { asked, open, remaining: without(open, ({ key }) => accepted.has(key)) };
+    return { asked, open, remaining: withoutFindings(open, ({ key }) => accepted.has(key)) };
   };
   const { asked, open, remaining } = await auditNow();
   const notes: string[] = [];

@@ -1,12 +1,12 @@
 import { archivedSpan } from '../../../data/archive/restore.ts';
-import type { Listed } from '../../../data/backup/catalogue.ts';
-import { fullerAmong } from '../../../data/backup/emptied.ts';
+import type { BackupListing } from '../../../data/backup/catalogue.ts';
+import { pickFullerBackup } from '../../../data/backup/emptied.ts';
 import type { KeptBackup } from '../../../data/backup/manifest.ts';
 import type { BackupStore } from '../../../data/backup/stores/index.ts';
 import { total } from './total.ts';
 
 /** What `backup list --json` prints. More may be added. */
-export async function listDocument(store: BackupStore, { backups, damaged }: Listed, signal: AbortSignal) {
+export async function listDocument(store: BackupStore, { backups, damaged }: BackupListing, signal: AbortSignal) {
   const targets = Map.groupBy(backups.filter(isRegular), ({ manifest }) => manifest.target);
   const archived = await Promise.all(
     [...targets].map(async ([target, own]) => {
@@ -40,7 +40,7 @@ function fullerBefore({ manifest }: KeptBackup, all: readonly KeptBackup[]): { i
   const older = all.filter(({ manifest: other }) => other.createdAt < manifest.createdAt);
   const found = manifest.incident
     ? null
-    : fullerAmong(
+    : pickFullerBackup(
         manifest,
         older.map((each) => each.manifest),
       );

@@ -3,7 +3,7 @@ import { cut } from '../../../common/cut.ts';
 import { isInFuture } from '../../../common/is-in-future.ts';
 import { tableOf, toLeft, toRight, widthOf } from '../../../common/text/columns.ts';
 import { ascii, plural, wrap } from '../../../common/text/layout.ts';
-import type { Listed } from '../../../data/backup/catalogue.ts';
+import type { BackupListing } from '../../../data/backup/catalogue.ts';
 import { shortIds, timeOf } from '../../../data/backup/identity.ts';
 import type { KeptBackup } from '../../../data/backup/manifest.ts';
 import type { Terminal } from '../../command.ts';
@@ -26,7 +26,7 @@ interface Row {
 /** A table with a line for each backup, the newest first. Servers are named in it only if there are several. */
 export function listText(
   address: string,
-  { backups, damaged }: Listed,
+  { backups, damaged }: BackupListing,
   { width, unicode }: Pick<Terminal, 'width' | 'unicode'>,
   now: number,
 ): string {
@@ -80,7 +80,7 @@ function rowOf({ manifest, verified }: KeptBackup): Row {
 
 const serverOf = (target: string): string => target.replace(/^[a-z]+:\/\//, '');
 
-const damagedRow = ({ id, manifest }: Listed['damaged'][number]): Row => ({
+const damagedRow = ({ id, manifest }: BackupListing['damaged'][number]): Row => ({
   id,
   at: timeOf(id)?.getTime() ?? 0,
   size: '',

@@ -6,14 +6,14 @@ import { quoted } from '../../../common/quoted.ts';
 import { milliseconds, plural } from '../../../common/text/layout.ts';
 import { recordFailure } from '../../../data/backup/condition.ts';
 import { createBackup } from '../../../data/backup/create/index.ts';
-import { fullerBefore } from '../../../data/backup/emptied.ts';
+import { findFullerBackup } from '../../../data/backup/emptied.ts';
 import { createEncryption } from '../../../data/backup/encryption/index.ts';
+import { explainInterruption } from '../../../data/backup/explain-interruption.ts';
 import { shortId } from '../../../data/backup/identity.ts';
-import { isKnownNowhere } from '../../../data/backup/known-nowhere.ts';
 import type { Manifest } from '../../../data/backup/manifest.ts';
 import { findSources } from '../../../data/backup/sources/find.ts';
 import { assertNoneLost } from '../../../data/backup/sources/own-snapshot.ts';
-import { undisturbed } from '../../../data/backup/undisturbed.ts';
+import { isUnknownServer } from '../../../data/backup/unknown-server.ts';
 import { oneTarget } from '../../../stack/one-target.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import { sentences } from '../../sentences.ts';
@@ -32,7 +32,7 @@ export async function runCreate(
   { arguments: [text], options }: Call<typeof createOptions>,
   world: World,
 ): Promise<Outcome> {
-  const mostPerSecond = rateOf(options['max-rate']);
+  const maxPerSecond = rateOf(options['max-rate']);
   const target = await oneTarget(text, world);
   const store = await chosenStore(options.store, world);
   const hide = hideNewStore(store, world);
@@ -49,17 +49,17 @@ export async function runCreate(
     await assertNoneLost(target, groups, signal);
     const { incident } = options;
     letServerGoFirst(groups);
-    return createBackup({ target, groups, store, encrypt, incident, mostPerSecond, onProgress, signal });
+    return createBackup({ target, groups, store, encrypt, incident, maxPerSecond, onProgress, signal });
   };
-  const manifest = await undisturbed(signal, 'no backup was saved', () =>
+  const manifest = await explainInterruption(signal, 'no backup was saved', () =>
     create().catch(async (error: unknown) => {
-      if (!(await isKnownNowhere(target, store, signal).catch(() => false))) await recordFailure(store, error, signal);
+      if (!(await isUnknownServer(target, store, signal).catch(() => false))) await recordFailure(store, error, signal);
       throw error;
     }),
   );
   await hide();
   // The backup is there, whether or not others can be read.
-  const fuller = options.incident ? null : await fullerBefore(store, manifest, signal).catch(() => null);
+  const fuller = options.incident ? null : await findFullerBackup(store, manifest, signal).catch(() => null);
   if (options.json)
     return {
       status: 0,

@@ -10,9 +10,9 @@ import { archivedUntil, planReplay, rehearseIfRoom, usualNames } from '../../../
 import { findBackup } from '../../../data/backup/catalogue.ts';
 import { noteDamage } from '../../../data/backup/damage-notes.ts';
 import { type DrillRecord, drillRestore } from '../../../data/backup/drill.ts';
-import { fullerBefore } from '../../../data/backup/emptied.ts';
+import { findFullerBackup } from '../../../data/backup/emptied.ts';
+import { explainInterruption } from '../../../data/backup/explain-interruption.ts';
 import { skippedDocument, skippedLines } from '../../../data/backup/skipped-lines.ts';
-import { undisturbed } from '../../../data/backup/undisturbed.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import { limitsOf, recorded } from '../../drills/record.ts';
 import { existingStore } from './chosen-store.ts';
@@ -52,7 +52,7 @@ export async function runDrill(
   };
   const limits = limitsOf({ 'recovery-within': options['recovery-within'], 'loss-within': options['loss-within'] });
   return await recorded({ drill: 'restore', target: backup.manifest.target, limits }, world, async () => {
-    const drill = await undisturbed(signal, 'the temporary server was deleted', async () =>
+    const drill = await explainInterruption(signal, 'the temporary server was deleted', async () =>
       drillRestore(store, {
         readable,
         backup,
@@ -65,7 +65,7 @@ export async function runDrill(
       }),
     );
     const { recoveryMs, lossMs, keys, server } = drill;
-    const fuller = await fullerBefore(store, backup.manifest, signal).catch(() => null);
+    const fuller = await findFullerBackup(store, backup.manifest, signal).catch(() => null);
     const isSlow = (recoveryMs ?? 0) > recoveryWithin;
     // A loss that nobody knows is not within a limit.
     const isLossUnknown = drill.archivedUntil === null && isInFuture(backup.manifest.createdAt, Date.now());

@@ -6,7 +6,7 @@ import { jsonText } from '../../../common/json-text.ts';
 import { printable } from '../../../common/printable.ts';
 import { quoted } from '../../../common/quoted.ts';
 import { plural } from '../../../common/text/layout.ts';
-import { type Listed, listBackups } from '../../../data/backup/catalogue.ts';
+import { type BackupListing, listBackups } from '../../../data/backup/catalogue.ts';
 import { contentsOf } from '../../../data/backup/contents.ts';
 import { shortIds, timeOf } from '../../../data/backup/identity.ts';
 import { isFullFolder } from '../../../data/backup/no-room.ts';
@@ -149,7 +149,7 @@ const reasons: Readonly<Record<NonNullable<Decision['keptAs']>, string>> = {
 function planText(
   address: string,
   decisions: readonly Decision[],
-  damaged: Listed['damaged'],
+  damaged: BackupListing['damaged'],
   freed: number,
   now: Date,
 ): string {

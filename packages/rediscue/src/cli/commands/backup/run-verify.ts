@@ -3,10 +3,10 @@ import { milliseconds, plural } from '../../../common/text/layout.ts';
 import { verifyWithAnyProgram } from '../../../data/backup/any-program.ts';
 import { findBackup } from '../../../data/backup/catalogue.ts';
 import { noteDamage } from '../../../data/backup/damage-notes.ts';
-import { fullerBefore } from '../../../data/backup/emptied.ts';
+import { findFullerBackup } from '../../../data/backup/emptied.ts';
+import { explainInterruption } from '../../../data/backup/explain-interruption.ts';
 import { findStrays, strayDocument, strayLines } from '../../../data/backup/restore/stray-keys.ts';
 import { skippedDocument, skippedLines } from '../../../data/backup/skipped-lines.ts';
-import { undisturbed } from '../../../data/backup/undisturbed.ts';
 import { verifyBackup } from '../../../data/backup/verify.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import { sentences } from '../../sentences.ts';
@@ -35,11 +35,11 @@ export async function runVerify(
     step = next;
   };
   const verify = options.server === undefined ? verifyWithAnyProgram : verifyBackup;
-  const verified = await undisturbed(signal, 'the temporary server was deleted', () =>
+  const verified = await explainInterruption(signal, 'the temporary server was deleted', () =>
     verify({ readable, backup, program, scratch, onStep, signal }),
   );
   const proven = backup.manifest.id;
-  const fuller = await fullerBefore(store, backup.manifest, signal).catch(() => null);
+  const fuller = await findFullerBackup(store, backup.manifest, signal).catch(() => null);
   const strayKeys = strayDocument(await findStrays(readable, backup.manifest, signal));
   if (options.json) {
     const document = {

@@ -2,7 +2,7 @@ import { errors } from '../../../common/errors.ts';
 import { jsonText } from '../../../common/json-text.ts';
 import { plural } from '../../../common/plural.ts';
 import { quoted } from '../../../common/quoted.ts';
-import type { Deleted } from '../../../data/keys/index.ts';
+import type { DeleteResult } from '../../../data/keys/index.ts';
 import { mayChangeData } from '../../../run/consent.ts';
 import { type DeletedKeys, deleteKeysStep } from '../../../run/operations/delete-keys.ts';
 import { performStep } from '../../../run/single-step.ts';
@@ -12,7 +12,7 @@ import type { deleteOptions } from './change-options.ts';
 import { keptName, prepareFor } from './kept-file.ts';
 import { matchedBy } from './matched.ts';
 
-const nothing: Deleted = { deleted: 0, tooBig: 0, failed: 0, firstFailure: null };
+const nothing: DeleteResult = { deleted: 0, tooBig: 0, failed: 0, firstFailure: null };
 
 export async function runDelete(
   { arguments: [pattern = '', text], options }: Call<typeof deleteOptions>,
@@ -25,7 +25,7 @@ export async function runDelete(
     });
   const name = options['no-keep'] ? null : keptName(options.keep);
   const { target, database, keys, bytes, text: plan } = await matchedBy(pattern, text, world);
-  const document = (done: Deleted, kept: string | null, run: string | null) =>
+  const document = (done: DeleteResult, kept: string | null, run: string | null) =>
     jsonText({ schema: 1, pattern, target: target.fact.name, database, keys, bytes, ...done, kept, run });
   const question =
     name === null

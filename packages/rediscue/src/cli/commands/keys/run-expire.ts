@@ -3,7 +3,7 @@ import { dayMs } from '../../../common/duration.ts';
 import { errors } from '../../../common/errors.ts';
 import { jsonText } from '../../../common/json-text.ts';
 import { plural } from '../../../common/plural.ts';
-import type { Expired } from '../../../data/keys/index.ts';
+import type { ExpireResult } from '../../../data/keys/index.ts';
 import { shortenExpiryStep } from '../../../run/operations/shorten-expiry.ts';
 import { performStep } from '../../../run/single-step.ts';
 import type { Call, Outcome, World } from '../../command.ts';
@@ -13,7 +13,7 @@ import type { expireOptions } from './change-options.ts';
 import { matchedBy } from './matched.ts';
 import { percent } from './percent.ts';
 
-const nothing: Expired = { shortened: 0, left: 0, failed: 0, firstFailure: null };
+const nothing: ExpireResult = { shortened: 0, left: 0, failed: 0, firstFailure: null };
 /** A century. */
 const longestMs = 36_525 * dayMs;
 
@@ -25,7 +25,7 @@ export async function runExpire(
   const withinMs = durationOf('--in', options.in, 1, longestMs);
   const jitter = percent('--jitter', options.jitter, 0);
   const { target, database, keys, bytes, text: plan } = await matchedBy(pattern, text, world);
-  const document = (done: Expired, run: string | null) =>
+  const document = (done: ExpireResult, run: string | null) =>
     jsonText({ schema: 1, pattern, target: target.fact.name, database, withinMs, keys, bytes, ...done, run });
   const question = `Let ${plural(keys, 'key')} expire within ${options.in}?`;
   const refusal = errors.noConsent({ what: `keys of ${target.fact.name}` });
@@ -39,7 +39,7 @@ export async function runExpire(
   const how = { within: options.in, withinMs, jitter };
   const operation = shortenExpiryStep({ pattern, database, keys, ...how });
   const { id, data, verdict } = await performStep({ runbook: 'shorten-expiry', operation, target, named: text }, world);
-  const total = data as unknown as Expired;
+  const total = data as unknown as ExpireResult;
   const lines = [
     `${plural(total.shortened, 'key')} now ${total.shortened === 1 ? 'expires' : 'expire'} within ${options.in}.`,
     ...(total.left === 0 ? [] : [`${plural(total.left, 'key')} already had a shorter TTL.`]),

@@ -1,12 +1,12 @@
 import { jsonText } from '../../../common/json-text.ts';
 import { plural, wrap } from '../../../common/text/layout.ts';
-import type { ConvertedValues, Format, PlannedFile, Rendered } from '../../../stack/render/index.ts';
+import type { ConvertedValues, Format, PlannedFile, RenderResult } from '../../../stack/render/index.ts';
 import type { Outcome } from '../../command.ts';
 
 /** A format with what rendering does to the files of its folder. */
 export interface Planned {
   format: Format;
-  rendered: Rendered;
+  rendered: RenderResult;
   /** As a person names it from where they are. */
   folder: string;
   files: readonly PlannedFile[];

@@ -1,5 +1,5 @@
 import type { Accident } from './accident.ts';
-import type { PlacedAccident, Surroundings } from './levels.ts';
+import type { CommandPosition, PlacedAccident } from './levels.ts';
 
 /** One DEL or UNLINK. */
 export interface Deletion {
@@ -11,18 +11,18 @@ export interface Deletion {
   /** How many keys it names. */
   count: number;
   position: Accident['position'];
-  surroundings: Surroundings;
+  amongCounts: CommandPosition;
 }
 
 /** Commands of one script are rarely further apart. */
-const mostBetweenMs = 2000;
-const leastKeys = 10;
+const maxGapMs = 2000;
+const minKeys = 10;
 /** A lock may be deleted many times a second. From then on, such deletions share a group. */
-const mostRepeats = 10_000;
+const maxRepeats = 10_000;
 /** Names of one group that are remembered. */
-const mostNames = 1_000_000;
+const maxNames = 1_000_000;
 /** Names may have no order at all: others then share one group. */
-const mostGroups = 1000;
+const maxGroups = 1000;
 
 /** Finds bursts of deletions among those that belong to every day, and holds only those that still go on. */
 export class Deletions {
@@ -38,14 +38,14 @@ export class Deletions {
     this.#isEach = isEach;
   }
 
-  add({ at, occurrence, database, keys, count, position, surroundings }: Deletion): void {
-    if (at - this.#checkedAt > mostBetweenMs) this.#endBefore(at - mostBetweenMs);
-    if (at - this.#checkedAt > mostBetweenMs) this.#checkedAt = at;
+  add({ at, occurrence, database, keys, count, position, amongCounts }: Deletion): void {
+    if (at - this.#checkedAt > maxGapMs) this.#endBefore(at - maxGapMs);
+    if (at - this.#checkedAt > maxGapMs) this.#checkedAt = at;
     const own = patternOf(keys);
-    const pattern = this.#groups.size < mostGroups || this.#groups.has(`${database} ${own}`) ? own : '*';
+    const pattern = this.#groups.size < maxGroups || this.#groups.has(`${database} ${own}`) ? own : '*';
     const name = `${database} ${pattern}`;
     const names = this.#isEach ? keys.map((key) => key.toString('latin1')) : [];
-    if (this.#repeats < mostRepeats && names.some((each) => this.#groups.get(name)?.names.has(each))) {
+    if (this.#repeats < maxRepeats && names.some((each) => this.#groups.get(name)?.names.has(each))) {
       this.#repeats += 1;
       this.#end(name);
     }
@@ -56,15 +56,15 @@ export class Deletions {
           ...{ kind: 'deleted', at, until: at, database, pattern, commands: 1, named: count, position },
           ...{ occurrence, keysBefore: null, keysAfter: null },
         },
-        ...{ first: surroundings, last: surroundings, names: new Set(names) },
+        ...{ first: amongCounts, last: amongCounts, names: new Set(names) },
       });
     else {
       const { accident } = group;
       accident.until = at;
       accident.commands += 1;
       accident.named = (accident.named ?? 0) + count;
-      group.last = surroundings;
-      if (group.names.size < mostNames) for (const each of names) group.names.add(each);
+      group.last = amongCounts;
+      if (group.names.size < maxNames) for (const each of names) group.names.add(each);
     }
   }
 
@@ -82,7 +82,7 @@ export class Deletions {
     this.#groups.delete(name);
     if (group === undefined) return;
     const { names: _, ...burst } = group;
-    if (this.#isEach || (burst.accident.named ?? 0) >= leastKeys) this.#onBurst(burst);
+    if (this.#isEach || (burst.accident.named ?? 0) >= minKeys) this.#onBurst(burst);
   }
 }
 
@@ -93,11 +93,11 @@ export function patternOf(keys: readonly Buffer[]): string {
   return others.length === 0 ? only : '*';
 }
 
-const longestPattern = 40;
+const maxPatternLength = 40;
 
 function formOf(key: string): string {
   const separator = /[:/|]/.exec(key);
   const name = separator === null ? key.replace(/\d.*$/s, '') : key.slice(0, separator.index + 1);
-  if (!/^[\x21-\x7e]+$/.test(name) || name.length > longestPattern) return '*';
+  if (!/^[\x21-\x7e]+$/.test(name) || name.length > maxPatternLength) return '*';
   return name === key ? name : `${name}*`;
 }

@@ -18,7 +18,7 @@ export interface Accidents {
 }
 
 /** Of so many, the smaller half is dropped: an archive may hold years. */
-const mostKept = 2000;
+const maxAccidents = 2000;
 
 /** What the archive holds that a person may want to undo. One segment at a time is in memory. */
 export async function findAccidents(request: AccidentsRequest): Promise<Accidents> {
@@ -32,9 +32,9 @@ export async function findAccidents(request: AccidentsRequest): Promise<Accident
   const add = (accident: Accident) => {
     if (accident.until < since || accident.at > until) return;
     found.accidents.push(accident);
-    if (found.accidents.length < mostKept) return;
+    if (found.accidents.length < maxAccidents) return;
     found.accidents.sort(byWeight);
-    found.left += found.accidents.splice(mostKept / 2).length;
+    found.left += found.accidents.splice(maxAccidents / 2).length;
   };
   const shards = Map.groupBy(own, ({ slot }) => slot);
   for (const shard of shards.values()) {

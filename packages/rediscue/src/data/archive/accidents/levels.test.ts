@@ -25,13 +25,13 @@ it('notices a loss after any quiet time', () => {
 
 it('says nothing of a loss that a command explains', () => {
   const levels = levelsOf(1000, 1000);
-  const surroundings = levels.pass(1);
+  const position = levels.pass(1);
   levels.add({ offset: 3, at: 3000, keys: 0 });
   const accident = {} as Accident;
-  expect(levels.drops([{ accident, first: surroundings, last: surroundings }])).toEqual([]);
+  expect(levels.drops([{ accident, first: position, last: position }])).toEqual([]);
   levels.add({ offset: 4, at: 20_000, keys: 1000 });
   levels.add({ offset: 5, at: 21_000, keys: 0 });
-  expect(levels.drops([{ accident, first: surroundings, last: surroundings }])).toHaveLength(1);
+  expect(levels.drops([{ accident, first: position, last: position }])).toHaveLength(1);
 });
 
 it('knows the number of keys around a command only if nothing else can have changed it much', () => {
@@ -55,7 +55,7 @@ it('tells a burst from what is deleted beside it', () => {
   const deletions = new Deletions(({ accident }) => bursts.push(accident));
   const remove = (second: number, key: string): Deletion => ({
     ...{ at: second * 1000, database: 0, keys: [Buffer.from(key)], count: 1, position: null },
-    surroundings: new Levels().pass(1),
+    amongCounts: new Levels().pass(1),
   });
   for (let second = 0; second < 60; second += 1) {
     deletions.add(remove(second, `session:${second}`));
@@ -75,7 +75,7 @@ it('keeps deletions of the same key apart where single ones count', () => {
   for (const [second, key] of ['cart:7', 'cart:8', 'cart:7', 'cart:9'].entries())
     deletions.add({
       ...{ at: second * 1000, database: 0, keys: [Buffer.from(key)], count: 1, position: null },
-      surroundings: new Levels().pass(1),
+      amongCounts: new Levels().pass(1),
     });
   deletions.end();
   expect(bursts.map(({ at, named }) => [at, named])).toEqual([

@@ -6,9 +6,9 @@ const suddenMs = 10_000;
 /** Caches and queues lose some all the time. */
 const [leastShare, leastKeys] = [0.2, 100];
 /** Those of six days. Of more, every second one is dropped. */
-const mostCounts = 500_000;
+const maxCounts = 500_000;
 /** A count holds until so large a part of the keys may have come or gone. */
-const mostChanged = 0.05;
+const maxChangedShare = 0.05;
 
 interface Count {
   keys: number;
@@ -19,7 +19,7 @@ interface Count {
 }
 
 /** Where a command is among the counts. */
-export interface Surroundings {
+export interface CommandPosition {
   /** How many keys there were just before it; null: not known. */
   before: number | null;
   /** As in the count behind it, with what the command changed. */
@@ -32,24 +32,24 @@ export interface Surroundings {
 /** An accident, with what was around its first and its last command. Both may be the same. */
 export interface PlacedAccident {
   accident: Accident;
-  first: Surroundings;
-  last: Surroundings;
+  first: CommandPosition;
+  last: CommandPosition;
 }
 
 /** Either way: the clock may have been set back. */
 const isApart = (one: number, other: number): boolean => Math.abs(other - one) > suddenMs;
 
 const keysAt = (count: Count | null, changed: number): number | null =>
-  count !== null && Math.abs(changed - count.changed) <= mostChanged * count.keys ? count.keys : null;
+  count !== null && Math.abs(changed - count.changed) <= maxChangedShare * count.keys ? count.keys : null;
 
 /** How many keys there were just after a command; null: not known. */
-export const keysAfter = ({ next, changed }: Surroundings): number | null => keysAt(next.count, changed);
+export const keysAfter = ({ next, changed }: CommandPosition): number | null => keysAt(next.count, changed);
 
 /** How many keys a server had in the course of time. It gets commands and counts in the order of the stream. */
 export class Levels {
   #counts: (KeyCount & Pick<Accident, 'occurrence'> & { index: number })[] = [];
   #last: Count | null = null;
-  #next: Surroundings['next'] = { count: null };
+  #next: CommandPosition['next'] = { count: null };
   #changed = 0;
   #index = 0;
 
@@ -59,7 +59,7 @@ export class Levels {
   }
 
   /** The same, by a command whose surroundings are of interest. */
-  pass(keys: number): Surroundings {
+  pass(keys: number): CommandPosition {
     const before = keysAt(this.#last, this.#changed);
     this.change(keys);
     return { before, changed: this.#changed, index: this.#index, next: this.#next };
@@ -71,7 +71,7 @@ export class Levels {
     this.#next = { count: null };
     this.#counts.push({ ...count, index: this.#index });
     this.#index += 1;
-    if (this.#counts.length > mostCounts) this.#counts = this.#counts.filter((_, each) => each % 2 === 0);
+    if (this.#counts.length > maxCounts) this.#counts = this.#counts.filter((_, each) => each % 2 === 0);
   }
 
   /** Sudden losses that none of these explains. */

@@ -1,5 +1,5 @@
-import { clearings } from '../../../common/clearings.ts';
 import { dayMs } from '../../../common/duration.ts';
+import { restoreCommandNames } from '../../../common/restore-commands.ts';
 import type { KeyPattern } from '../../../redis/index.ts';
 import type { ReadableStore } from '../../backup/shard-content.ts';
 import { CommandScanner, type ScannedCommand } from '../command-scanner.ts';
@@ -161,14 +161,14 @@ export class ShardReader {
         this.#add({ kind: 'swapdb', at, position, database: null, commands: 1, swapped }, 0);
       return;
     }
-    const isRestore = clearings.has(given);
+    const isRestore = restoreCommandNames.has(given);
     if (removing.has(name)) {
-      const surroundings = this.levels.pass(count);
+      const amongCounts = this.levels.pass(count);
       const { keys } = this.#request;
       const meant = keys ? parts.filter(keys.matches) : parts;
       if (!isRestore && meant.length > 0)
         this.#deletions.add({
-          ...{ at, occurrence: this.#occurrenceAt(at), database, position, surroundings },
+          ...{ at, occurrence: this.#occurrenceAt(at), database, position, amongCounts },
           ...{ keys: meant, count: keys ? meant.length : count },
         });
       return;
@@ -202,11 +202,11 @@ export class ShardReader {
     accident: Pick<Accident, 'kind' | 'at' | 'database' | 'commands' | 'position' | 'swapped'>,
     changed = allKeys,
   ): void {
-    const surroundings = this.levels.pass(changed);
+    const amongCounts = this.levels.pass(changed);
     const unknown = { pattern: null, named: null, keysBefore: null, keysAfter: null };
     this.accidents.push({
       accident: { ...accident, until: accident.at, occurrence: this.#occurrenceAt(accident.at), ...unknown },
-      ...{ first: surroundings, last: surroundings },
+      ...{ first: amongCounts, last: amongCounts },
     });
   }
 }

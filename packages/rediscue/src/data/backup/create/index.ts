@@ -20,7 +20,7 @@ export interface CreateRequest {
   /** Taken for an incident: it is never pruned by age. */
   incident: boolean;
   /** Bytes that are taken from the servers in a second, all of them together; as fast as they come when absent. */
-  mostPerSecond?: number | undefined;
+  maxPerSecond?: number | undefined;
   /**
    * Called with the bytes of all snapshots together. The total is null until every server has said how much it sends.
    */
@@ -38,7 +38,7 @@ export async function createBackup({
   store,
   encrypt,
   incident,
-  mostPerSecond,
+  maxPerSecond,
   onProgress,
   signal,
 }: CreateRequest): Promise<Manifest> {
@@ -49,7 +49,7 @@ export async function createBackup({
   // When one part fails, the others are not waited for.
   const failed = new AbortController();
   const working = AbortSignal.any([signal, failed.signal]);
-  const pace = mostPerSecond === undefined ? null : new Pace(mostPerSecond);
+  const pace = maxPerSecond === undefined ? null : new Pace(maxPerSecond);
   const progress = groups.map(() => ({ bytes: 0, expected: null as number | null }));
   const files = groups.map(
     (_, index) =>

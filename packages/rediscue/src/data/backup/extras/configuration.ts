@@ -6,7 +6,7 @@ import { quoted } from '../../../stack/files/directives.ts';
 /** Settings that belong to one machine. A restore sets the first two for the new server. */
 const ofThePlace: ReadonlySet<string> = new Set(['dir', 'aclfile', 'replicaof', 'masteruser', 'pidfile']);
 /** Longer values come cut off. */
-const mostCharacters = 4096;
+const maxCharacters = 4096;
 
 /** Settings whose values are several arguments; all others are one. */
 const lists: Readonly<Record<string, (words: readonly string[]) => string[][]>> = {
@@ -25,7 +25,7 @@ export function configurationText(reply: Reply): Buffer | null {
   const lines = new Set<string>();
   for (const [name, value] of [...settings].toSorted()) {
     const known = canonicalName(name);
-    if (isSecretSetting(name) || ofThePlace.has(known) || value.length >= mostCharacters) continue;
+    if (isSecretSetting(name) || ofThePlace.has(known) || value.length >= maxCharacters) continue;
     const words = value.split(' ').filter(Boolean);
     const values = words.length > 0 && Object.hasOwn(lists, known) ? (lists[known]?.(words) ?? []) : [[value]];
     for (const each of values) lines.add(`${known} ${each.map(quoted).join(' ')}\n`);

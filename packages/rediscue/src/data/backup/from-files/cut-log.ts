@@ -1,6 +1,6 @@
 import { basename, dirname } from 'node:path';
-import { clearings } from '../../../common/clearings.ts';
 import { matchOf } from '../../../common/command-match.ts';
+import { restoreCommandNames } from '../../../common/restore-commands.ts';
 import { readLog } from '../../../redis/rdb/index.ts';
 
 /** Where an append-only file is cut: everything in the files before it counts, and its own bytes up to the offset. */
@@ -33,7 +33,7 @@ export async function cutBefore(
       {
         onCommand: ({ arguments: [first, ...parts], transaction, offset }) => {
           const own = first?.toString('latin1') ?? '';
-          if (own.toUpperCase() !== name.toUpperCase() || clearings.has(own)) return;
+          if (own.toUpperCase() !== name.toUpperCase() || restoreCommandNames.has(own)) return;
           const match = matchOf(parts, words);
           if (match !== null) offsets.set(match, transaction ?? offset);
         },

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { clearing } from '../../../common/clearings.ts';
+import { restoreCommand } from '../../../common/restore-commands.ts';
 import { isErrorOf, isUnknownCommand } from '../../../redis/errors/reply.ts';
 import {
   type Command,
@@ -11,7 +11,7 @@ import {
 } from '../../../redis/index.ts';
 import { backupErrors } from '../errors.ts';
 
-const { flushAll, flushOne, unlink, remove } = clearing;
+const { flushAll, flushOne, unlink, remove } = restoreCommand;
 const answerMs = 60_000;
 const pollMs = 50;
 /** Few enough for others not to wait. */

@@ -27,7 +27,7 @@ export const defaultNames: DataNames = {
   usesLog: null,
 };
 
-export interface Replaced {
+export interface ReplacedFiles {
   /** Where the earlier files were put; null: there were none. */
   aside: string | null;
   /** An append-only log was made of the backup too: the server loads it, or may do so. */
@@ -39,7 +39,7 @@ export const asideIn = (folder: string, at: Date): string =>
   join(folder, `before-restore-${at.toISOString().replace(/[:.]/g, '-')}`);
 
 /** A snapshot in the folder, under a temporary name. */
-interface Prepared extends Pick<Shard, 'rdbVersion'> {
+interface PreparedSnapshot extends Pick<Shard, 'rdbVersion'> {
   file: string;
 }
 
@@ -63,11 +63,11 @@ export const namesOf = ({ snapshot, log, logFolder }: DataNames): string[] => [s
  */
 export async function replaceData(
   folder: string,
-  { file: prepared, rdbVersion }: Prepared,
+  { file: prepared, rdbVersion }: PreparedSnapshot,
   names: DataNames,
   at: Date,
   earlier: readonly string[],
-): Promise<Replaced> {
+): Promise<ReplacedFiles> {
   const there = new Set(earlier);
   const usesLog = names.usesLog ?? true;
   await ownedLike(prepared, there.has(names.snapshot) ? join(folder, names.snapshot) : folder);

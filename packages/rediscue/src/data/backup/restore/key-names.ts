@@ -4,21 +4,21 @@ import { shownName } from '../../../common/shown-name.ts';
 import type { KeyRecord } from '../../../redis/rdb/index.ts';
 
 /** Reports and journals have the number of all keys, and the names of so many. */
-const mostKept = 1000;
-const mostShown = 5;
+const maxRecordedNames = 1000;
+const maxShownNames = 5;
 
 export type NamedKeys = { count: number; names: string[] };
 
 /** Counts a key, and keeps its name as a report may show it. */
 export function addKey(named: NamedKeys, { db, key }: Pick<KeyRecord, 'db' | 'key'>): void {
   named.count += 1;
-  if (named.names.length < mostKept)
+  if (named.names.length < maxRecordedNames)
     named.names.push(`${withoutTokens(shownName(key))}${db === 0 ? '' : ` (database ${db})`}`);
 }
 
 /** `cart:1, cart:2 and 98 more` */
 export function namesText({ count, names }: NamedKeys): string {
-  const shown = [...new Set(names)].slice(0, mostShown);
+  const shown = [...new Set(names)].slice(0, maxShownNames);
   const more = count - names.filter((name) => shown.includes(name)).length;
   return `${shown.join(', ')}${more > 0 ? ` and ${numberText(more)} more` : ''}`;
 }

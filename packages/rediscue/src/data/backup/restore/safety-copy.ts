@@ -5,10 +5,10 @@ import { findBackup } from '../catalogue.ts';
 import { createBackup } from '../create/index.ts';
 import { createDecryption, createEncryptionLike, type DecryptionKeys } from '../encryption/index.ts';
 import { backupErrors } from '../errors.ts';
+import { explainInterruption } from '../explain-interruption.ts';
 import { withHint } from '../no-room.ts';
 import { storeErrors } from '../stores/errors.ts';
 import type { BackupStore } from '../stores/index.ts';
-import { undisturbed } from '../undisturbed.ts';
 
 interface SafetyCopyRequest {
   target: Target;
@@ -22,7 +22,7 @@ interface SafetyCopyRequest {
 
 /** Backs up a server before its data is replaced. Returns the ID of the backup. */
 export const saveCurrentData = ({ target, store, keys, safety, signal }: SafetyCopyRequest): Promise<string> =>
-  undisturbed(signal, `${target.fact.name} is unchanged`, async () => {
+  explainInterruption(signal, `${target.fact.name} is unchanged`, async () => {
     const encrypt = keys === null ? null : await createEncryptionLike(keys);
     const { id } = await createBackup({ target, store, encrypt, incident: true, onProgress: () => undefined, signal });
     if (safety === null) return id;

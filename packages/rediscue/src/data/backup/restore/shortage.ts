@@ -88,7 +88,8 @@ async function shortageIn(
   const bytes = sumOf(rooms);
   const usedBytes = await usedAtSource(readable, manifest, signal);
   // That server also used memory for its clients and replicas. Only if this is too much, the keys are worth counting.
-  if ((usedBytes ?? mostFor(manifest)) <= bytes || !(await needMore(bytes, readable, manifest, signal))) return null;
+  if ((usedBytes ?? maxBytesFor(manifest)) <= bytes || !(await needMore(bytes, readable, manifest, signal)))
+    return null;
   return { ...smallest, bytes: Math.max(0, bytes), usedBytes };
 }
 
@@ -132,7 +133,7 @@ async function usedAtSource(
 /** Texts in a snapshot are compressed, and each key takes some memory beside its contents. */
 const growth = { compressed: 8, keyBytes: 200 };
 
-const mostFor = ({ shards }: Manifest): number =>
+const maxBytesFor = ({ shards }: Manifest): number =>
   shards.reduce((sum, { sourceBytes, keys }) => sum + growth.compressed * sourceBytes + growth.keyBytes * keys, 0);
 
 /** Buckets of the table of keys, and an entry in a second table for each TTL. */

@@ -19,13 +19,13 @@ export interface SlotCoverage {
 /** Less likely than this, a range of slots without keys is no accident. */
 const chance = 1e-6;
 /** Names that count upwards don't spread evenly, and leave smaller gaps than this. */
-const leastGap = slotCount / 4;
+const minGap = slotCount / 4;
 
 /** The longest range without a key, where the last slot is followed by the first. Null if chance explains it. */
 export function unlikelyGap(slots: ReadonlySet<number>): number | null {
   const used = [...slots].sort((a, b) => a - b);
   const gap = Math.max(0, ...used.map((slot, at) => (used[at + 1] ?? (used[0] as number) + slotCount) - slot - 1));
-  return gap >= leastGap && used.length * (1 - gap / slotCount) ** (used.length - 1) < chance ? gap : null;
+  return gap >= minGap && used.length * (1 - gap / slotCount) ** (used.length - 1) < chance ? gap : null;
 }
 
 /** A snapshot file doesn't say which slots its server owned, so its keys have to show it. */

@@ -5,11 +5,11 @@ import { isSystemError, reason } from '../../../common/system-error.ts';
 import { backupErrors } from '../errors.ts';
 import type { Manifest } from '../manifest.ts';
 import { extractShard, type ReadableStore } from '../shard-content.ts';
-import { type DataNames, dataIn, type Replaced, replaceData } from './data-folder.ts';
+import { type DataNames, dataIn, type ReplacedFiles, replaceData } from './data-folder.ts';
 import { draftIn, sweepDrafts } from './draft.ts';
 import { assertUnused } from './running-server.ts';
 
-export interface RestoredFolder extends Replaced {
+export interface RestoredFolder extends ReplacedFiles {
   folder: string;
 }
 

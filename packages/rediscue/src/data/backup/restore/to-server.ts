@@ -7,12 +7,12 @@ import { backupErrors } from '../errors.ts';
 import type { Manifest } from '../manifest.ts';
 import type { ReadableStore } from '../shard-content.ts';
 import { findSources, type SourceGroup } from '../sources/find.ts';
+import { assertHolds } from './check-restored.ts';
 import { clear, hasRoom } from './clear.ts';
+import { readCurrentData } from './current-data.ts';
 import { keysLost, type Loss, lossesText } from './losses.ts';
 import { countMissing } from './missing-keys.ts';
 import { type WriteCounts, writeCountsOf } from './other-writers.ts';
-import { presentIn } from './present.ts';
-import { assertHolds } from './proof.ts';
 import { findStrays, type StrayKeys, strayDocument } from './stray-keys.ts';
 import { loseLibrary, planTransfer, type Transfer } from './transfer.ts';
 import { proveAndSample } from './trial.ts';
@@ -120,7 +120,7 @@ export async function restoreToServer({
     const { losses } = transfer;
     const strayKeys = strayDocument(await findStrays(readable, manifest, signal));
     return {
-      ...{ keys: (await presentIn(target, signal)).keys ?? written(), expired, ...proof },
+      ...{ keys: (await readCurrentData(target, signal)).keys ?? written(), expired, ...proof },
       ...(losses.length > 0 && { losses }),
       ...(strayKeys !== null && { strayKeys }),
     };

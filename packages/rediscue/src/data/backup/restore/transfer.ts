@@ -62,7 +62,7 @@ export async function planTransfer(request: TransferRequest): Promise<Transfer> 
   if (noFunctions !== undefined) for (const code of samples.libraries) loseLibrary(losses, code, noFunctions);
   if (samples.searchIndexes > 0)
     lossIn(losses, 'search-indexes', 'they are not keys, so create them with FT.CREATE').count = samples.searchIndexes;
-  if (dumps.size === 0 && samples.longestBytes <= bulkBytes) return transfer;
+  if (dumps.size === 0 && samples.maxElementBytes <= bulkBytes) return transfer;
 
   const tooLong = (bytes: number) =>
     backupErrors.notTaken({
@@ -85,8 +85,8 @@ export async function planTransfer(request: TransferRequest): Promise<Transfer> 
       return mayLose || key.contentBytes > bulkBytes;
     },
     onDump: (key, dump) => {
-      const { fieldTtls, released, producers, longestBytes } = needsOf(dump, now);
-      if (longestBytes > bulkBytes) throw tooLong(longestBytes);
+      const { fieldTtls, released, producers, maxElementBytes } = needsOf(dump, now);
+      if (maxElementBytes > bulkBytes) throw tooLong(maxElementBytes);
       if (fieldTtls > 0 && noFieldTtls !== undefined) addKey(lossIn(losses, 'field-ttls', noFieldTtls), key);
       if (released > 0) addKey(lossIn(losses, 'released-entries', 'XNACK needs Redis 8.8, with RESTORE'), key);
       if (producers > 0) addKey(lossIn(losses, 'producers', 'IDMP needs Redis 8.6, with RESTORE'), key);

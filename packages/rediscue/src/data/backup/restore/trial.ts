@@ -32,11 +32,11 @@ export class Samples {
   readonly libraries = new Set<string>();
   searchIndexes = 0;
   /** The length of the largest value. */
-  longestBytes = 0;
+  maxElementBytes = 0;
 
   wants(key: KeyRecord): boolean {
     const bytes = dumpBytesOf(key);
-    this.longestBytes = Math.max(this.longestBytes, bytes);
+    this.maxElementBytes = Math.max(this.maxElementBytes, bytes);
     return bytes < (this.kinds.get(kindOf(key))?.dump.length ?? Number.POSITIVE_INFINITY);
   }
 
@@ -124,7 +124,7 @@ export interface TriedServer {
  */
 export async function trySamples(
   servers: readonly TriedServer[],
-  { kinds, libraries, longestBytes }: Samples,
+  { kinds, libraries, maxElementBytes }: Samples,
   signal: AbortSignal,
 ): Promise<Refusals> {
   const options = { timeoutMs: answerMs, signal };
@@ -152,7 +152,7 @@ export async function trySamples(
       else throw backupErrors.notTaken({ server, reply: reply.text });
     }
   }
-  const needsCommands = found.dumps.size > 0 || longestBytes > found.bulkBytes;
+  const needsCommands = found.dumps.size > 0 || maxElementBytes > found.bulkBytes;
   for (const { connection, slots } of servers)
     for (const [purpose, commands] of Object.entries(commandsFor(unusedKey(slots)))) {
       if (purpose === 'functions' ? libraries.size === 0 : !needsCommands) continue;

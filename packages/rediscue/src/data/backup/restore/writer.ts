@@ -12,7 +12,7 @@ import { isCounted } from './other-writers.ts';
  */
 const batch = { bytes: 1024 * 1024, commands: 500 };
 /** Batches that may be unanswered, so that the server never waits for us. */
-const mostUnderWay = 4;
+const maxInFlight = 4;
 const answerMs = 120_000;
 /** A draft that an interrupted restore leaves behind expires after a day. */
 const draftMs = String(dayMs);
@@ -120,7 +120,7 @@ export class KeyWriter {
       this.#readers = new Map();
       this.#bytes = 0;
     }
-    while (this.#underWay.length >= mostUnderWay) await this.#underWay.shift();
+    while (this.#underWay.length >= maxInFlight) await this.#underWay.shift();
   }
 
   async finish(): Promise<void> {

@@ -3,7 +3,7 @@ import { isInFuture } from '../../../common/is-in-future.ts';
 import { type Contents, canReplaceEachDatabase } from '../contents.ts';
 
 /** Where no backup was proven for longer, something is wrong, and nothing old may go. */
-const leastProofDays = 7;
+const minProofDays = 7;
 
 /** How long backups stay. Days, weeks, months and years are those of UTC. */
 export interface RetentionRules {
@@ -89,7 +89,7 @@ function reasonsOf(newestFirst: readonly Candidate[], rules: RetentionRules, now
   // Of a target that is no more, or has another address now, the newest one was proven once, and nothing newer comes.
   const proven = regular.filter(({ isProven }) => isProven);
   const isRecent =
-    regular[0]?.isProven === true || proven.some((backup) => isYounger(backup, Math.max(leastProofDays, rules.days)));
+    regular[0]?.isProven === true || proven.some((backup) => isYounger(backup, Math.max(minProofDays, rules.days)));
   const newestProven = proven[0]?.createdAt ?? now;
   keep(
     'nothing newer is proven',

@@ -19,7 +19,7 @@ const replicaMs = 3000;
  */
 const noPort = 65_536;
 
-export interface Attached extends Candidate {
+export interface AttachedSource extends Candidate {
   replica: Replica;
 }
 
@@ -34,7 +34,7 @@ export async function attach(
   greeting: (connection: Connection) => Promise<Partial<GreetingOptions>> | Partial<GreetingOptions> = () => ({
     snapshotOnly: true,
   }),
-): Promise<Attached> {
+): Promise<AttachedSource> {
   const written = await writtenOffset(candidates, target, signal);
   let failure: unknown;
   for (const candidate of candidates) {

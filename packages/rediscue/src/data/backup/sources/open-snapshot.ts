@@ -4,11 +4,11 @@ import { replicationErrors } from '../../../redis/replication/errors.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { backupErrors } from '../errors.ts';
 import type { Manifest } from '../manifest.ts';
-import { type Attached, attach } from './attach.ts';
+import { type AttachedSource, attach } from './attach.ts';
 import type { SourceGroup } from './find.ts';
 import { type ScannedServer, scanServer } from './scan.ts';
 
-type OpenedSnapshot = (Attached | ScannedServer) &
+type OpenedSnapshot = (AttachedSource | ScannedServer) &
   Pick<ScannedServer, 'hasExactExpiry' | 'streamRefusal'> & {
     /** Once the snapshot was read: what it lacks because the keys were read one by one. */
     notSaved(): Manifest['notSaved'];

@@ -7,7 +7,7 @@ import { askPrimaries } from './ask-primaries.ts';
 import type { SourceGroup } from './source-group.ts';
 
 /** Clocks differ, and servers give their start in whole seconds. */
-const sameMomentSeconds = 60;
+const clockToleranceSeconds = 60;
 
 /**
  * A server with `repl-diskless-sync no`, the default before 7.0, writes what it sends into its own snapshot file first.
@@ -32,7 +32,7 @@ export async function assertNoneLost(
       if (info === undefined || (await usedDatabases())?.length) return;
       const uptime = infoNumber(info, 'uptime_in_seconds');
       const savedAt = infoNumber(info, 'rdb_last_save_time');
-      const hasSaved = uptime !== undefined && isAbove(savedAt, Date.now() / 1000 - uptime + sameMomentSeconds);
+      const hasSaved = uptime !== undefined && isAbove(savedAt, Date.now() / 1000 - uptime + clockToleranceSeconds);
       const isDiskless = parseConfig(replies[1] ?? null)?.get('repl-diskless-sync') !== 'no';
       if (info.get('aof_enabled') === '1' && !hasSaved && !isDiskless) endangered ??= endpoint.subject;
     }

@@ -73,7 +73,7 @@ type One = (...command: Command) => Promise<Reply>;
 
 /** As `stream-node-max-entries`. */
 const entriesOfNode = 100;
-const mostPending = '2147483647';
+const maxPending = '2147483647';
 
 const idOf = (id: Reply | undefined): bigint[] => String(id).split('-').map(BigInt);
 
@@ -97,7 +97,7 @@ async function readStream(key: Buffer, one: One): Promise<Buffer> {
   parts.push(...[entries.length, ...idOf(lastId), groups.length].map(lengthOf));
   for (const group of groups) {
     const name = Buffer.from(fieldOf(group, 'name') as Buffer);
-    const pending = (await one('XPENDING', key, name, '-', '+', mostPending)) as [Buffer, Buffer, number, number][];
+    const pending = (await one('XPENDING', key, name, '-', '+', maxPending)) as [Buffer, Buffer, number, number][];
     const consumers = (await one('XINFO', 'CONSUMERS', key, name)) as Reply[];
     const now = Date.now();
     parts.push(stringOf(name), ...[...idOf(fieldOf(group, 'last-delivered-id')), pending.length].map(lengthOf));

@@ -4,7 +4,7 @@ import { isUnknownCommand, withoutArguments } from '../../../redis/errors/reply.
 import { type Command, findUsedDatabases, parseInfo, RedisError, type Reply, text } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { backupErrors } from '../errors.ts';
-import type { Attached } from './attach.ts';
+import type { AttachedSource } from './attach.ts';
 import { lengthOf, stringOf, timeOf } from './encode-rdb.ts';
 import type { SourceGroup } from './find.ts';
 import { type EncodedValue, readValue, type ValueSource, valueTypes } from './read-value.ts';
@@ -13,7 +13,7 @@ const answerMs = 60_000;
 /** Few enough for others not to wait. */
 const scannedAtOnce = '200';
 /** Keys come and go during a scan, so one that finds too few is repeated before it counts as incomplete. */
-const mostScans = 3;
+const maxScans = 3;
 /** Behind each dumped value: the version of the format in two bytes, and a checksum of eight. */
 const footerBytes = 10;
 /** Opcodes of the format. Source: rdb.h of the server. */
@@ -25,8 +25,8 @@ const oldestFormat = 9;
 /** A reply is a whole value here, however large. */
 const wholeValues = { replyBytes: 2 ** 31, replyValues: 2 ** 26, depth: 16 };
 
-export type ScannedServer = Pick<Attached, 'endpoint' | 'role'> & {
-  replica: Pick<Attached['replica'], 'start' | 'snapshotBytes' | 'snapshot'> & Disposable;
+export type ScannedServer = Pick<AttachedSource, 'endpoint' | 'role'> & {
+  replica: Pick<AttachedSource['replica'], 'start' | 'snapshotBytes' | 'snapshot'> & Disposable;
   /** Servers before 7.0 say only how long a key has left: its time of expiry is then a few milliseconds off. */
   hasExactExpiry: boolean;
   /** How it refuses to show its functions, if it may have some. */
@@ -129,7 +129,7 @@ async function* snapshotBy(scan: Scan, libraries: Reply): AsyncGenerator<Buffer,
       if (before === null || seen.size * 2 >= before) break;
       const after = await scan.call(['DBSIZE']);
       if (typeof after !== 'number' || seen.size * 2 >= after) break;
-      if (scans === mostScans) {
+      if (scans === maxScans) {
         const reply = `SCAN lists ${numberText(seen.size)} of the ${numberText(after)} keys of database ${database}`;
         throw backupErrors.notScanned({ server, reply });
       }

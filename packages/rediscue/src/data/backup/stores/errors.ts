@@ -1,11 +1,11 @@
 import { defineErrors } from '../../../common/errors.ts';
 import { quoted } from '../../../common/quoted.ts';
 
-interface Where {
+interface ObjectLocation {
   address: string;
   name: string;
 }
-interface Failed {
+interface FailureDetails {
   address: string;
   doing: string;
   why: string;
@@ -46,13 +46,13 @@ export const storeErrors = defineErrors({
     code: 'store/not-there',
     exit: 3,
     when: 'A file is missing from the backups.',
-    say: ({ address, name }: Where) => `${address} has no ${name}`,
+    say: ({ address, name }: ObjectLocation) => `${address} has no ${name}`,
   },
   alreadyThere: {
     code: 'store/already-there',
     exit: 3,
     when: 'A file in the backups would be overwritten, which is never allowed.',
-    say: ({ address, name }: Where) => `${address} already has ${name}`,
+    say: ({ address, name }: ObjectLocation) => `${address} already has ${name}`,
   },
   failed: {
     code: 'store/failed',
@@ -60,8 +60,8 @@ export const storeErrors = defineErrors({
     when:
       "Reading or writing backups failed: the disk is full, a permission is missing, or the endpoint doesn't " +
       'answer.',
-    say: ({ address, doing, why }: Failed) => `${doing} ${address} failed: ${why}`,
-    hint: ({ address, isFull }: Failed) =>
+    say: ({ address, doing, why }: FailureDetails) => `${doing} ${address} failed: ${why}`,
+    hint: ({ address, isFull }: FailureDetails) =>
       isFull
         ? 'Free some space, or use another --store. To delete old backups: ' +
           `rediscue backup prune --store ${quoted(address)}`

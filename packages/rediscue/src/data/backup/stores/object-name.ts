@@ -4,10 +4,10 @@ const part = '[A-Za-z0-9_=+-][A-Za-z0-9._=+-]*';
 const wholeName = new RegExp(`^${part}(/${part})*$`);
 const namePrefix = new RegExp(`^(${part}/)*(${part})?$`);
 /** What object stores allow for a key, less room for their own prefix. */
-const mostCharacters = 800;
+const maxCharacters = 800;
 
 /** Whether it can be the name of one of our objects. Others in the store are ignored. */
-export const isName = (name: string): boolean => name.length <= mostCharacters && wholeName.test(name);
+export const isName = (name: string): boolean => name.length <= maxCharacters && wholeName.test(name);
 
 /** A name may come from a person: it must not lead out of the store. Throws `store/bad-name`. */
 export function checkName(name: string): void {
@@ -15,5 +15,5 @@ export function checkName(name: string): void {
 }
 
 export function checkPrefix(prefix: string): void {
-  if (prefix.length > mostCharacters || !namePrefix.test(prefix)) throw storeErrors.badName({});
+  if (prefix.length > maxCharacters || !namePrefix.test(prefix)) throw storeErrors.badName({});
 }

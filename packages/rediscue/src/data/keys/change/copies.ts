@@ -10,7 +10,7 @@ import { restoring } from './restoring.ts';
 /**
  * A server serializes a key in one go, and others wait for it, up to 5 ms for this much: bigger ones are not copied.
  */
-const longestCopyBytes = 1024 * 1024;
+const maxCopyBytes = 1024 * 1024;
 /** Several keys are asked for at a time where they have no more than this together. */
 const pieceBytes = 256 * 1024;
 
@@ -45,7 +45,7 @@ export async function* copiesOf(
       const bytes = replies[index];
       if (bytes instanceof RedisError) throw keysErrors.refused({ server: server.name, reply: bytes.text });
       if (typeof bytes !== 'number') return [];
-      if (bytes <= longestCopyBytes) return { key, bytes };
+      if (bytes <= maxCopyBytes) return { key, bytes };
       onTooBig();
       return [];
     });

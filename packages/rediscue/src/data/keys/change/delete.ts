@@ -3,7 +3,7 @@ import type { LiveServer } from '../live/server.ts';
 import { copiesOf, sizeOf } from './copies.ts';
 import { changePages } from './pages.ts';
 
-export interface Deleted {
+export interface DeleteResult {
   deleted: number;
   /** Keys that are too big to be copied without a stall, and were therefore left. */
   tooBig: number;
@@ -23,8 +23,8 @@ export async function deleteKeys(
   keep: ((commands: Buffer) => Promise<void>) | null,
   signal: AbortSignal,
   onProgress: (deleted: number) => void,
-): Promise<Deleted> {
-  const done: Deleted = { deleted: 0, tooBig: 0, failed: 0, firstFailure: null };
+): Promise<DeleteResult> {
+  const done: DeleteResult = { deleted: 0, tooBig: 0, failed: 0, firstFailure: null };
   const fail = (reply: RedisError) => {
     done.failed++;
     done.firstFailure ??= reply.text;

@@ -2,7 +2,7 @@ import { type Command, encodeCommands, isAtLeast, RedisError } from '../../../re
 import type { LiveServer } from '../live/server.ts';
 import { changePages } from './pages.ts';
 
-export interface Expired {
+export interface ExpireResult {
   /** Keys that now live shorter. */
   shortened: number;
   /** Keys that would have ended sooner anyway. */
@@ -35,8 +35,8 @@ export async function expireKeys(
   keep: (records: Buffer) => Promise<void>,
   signal: AbortSignal,
   onProgress: (done: number) => void,
-): Promise<Expired> {
-  const done: Expired = { shortened: 0, left: 0, failed: 0, firstFailure: null };
+): Promise<ExpireResult> {
+  const done: ExpireResult = { shortened: 0, left: 0, failed: 0, firstFailure: null };
   const canShorten = server.isValkey || isAtLeast(server.version ?? '0', '7.0');
   const shorten = (key: Buffer, ms: string): Command =>
     canShorten ? ['PEXPIRE', key, ms, 'LT'] : ['EVAL', shortenScript, '1', key, ms];

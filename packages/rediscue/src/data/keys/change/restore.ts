@@ -5,7 +5,7 @@ import { type LoadTarget, partOf } from '../load/load.ts';
 /** The servers that have the keys: one, or the parts of a cluster. */
 export type KeyServers = readonly [LoadTarget, ...LoadTarget[]];
 
-export interface Restored {
+export interface RestoreResult {
   restored: number;
   /** Keys that were written, deleted or given another TTL since: they stay as they are. */
   left: number;
@@ -24,7 +24,7 @@ export const restoreKeys = (
   content: AsyncIterable<Buffer>,
   servers: KeyServers,
   onProgress: (done: number) => void,
-): Promise<Restored> =>
+): Promise<RestoreResult> =>
   restore(content, servers, onProgress, async ({ server }, commands) => {
     const replies = await server.ask(
       commands.map((words) => words.filter((word, index) => index < 4 || String(word) !== 'REPLACE')),
@@ -51,7 +51,7 @@ export const restoreExpiry = (
   records: AsyncIterable<Buffer>,
   servers: KeyServers,
   onProgress: (done: number) => void,
-): Promise<Restored> =>
+): Promise<RestoreResult> =>
   restore(records, servers, onProgress, async ({ server }, shortened) => {
     const now = Date.now();
     const lefts = await server.ask(shortened.map(([, key = '']) => ['PTTL', key]));
@@ -79,8 +79,8 @@ async function restore(
   servers: KeyServers,
   onProgress: (done: number) => void,
   work: (part: LoadTarget, commands: readonly Command[]) => Promise<(Reply | null)[]>,
-): Promise<Restored> {
-  const done: Restored = { restored: 0, left: 0, failed: 0, firstFailure: null };
+): Promise<RestoreResult> {
+  const done: RestoreResult = { restored: 0, left: 0, failed: 0, firstFailure: null };
   const take = (reply: Reply | null) => {
     if (reply === null || reply === 0) done.left++;
     else if (reply instanceof RedisError) {

@@ -2,7 +2,7 @@ export interface Pace {
   /** How long others may have to wait for one of our pages, in milliseconds. */
   sliceMs: number;
   /** The same while nobody else uses the server, or while others wait longer for the machine. Default: `sliceMs`. */
-  longestSliceMs?: number;
+  maxSliceMs?: number;
   /** Keys of one page, at least and at most. */
   least: number;
   most: number;
@@ -22,7 +22,7 @@ export const paces = {
   gentle: {
     // About as long as a server takes for one step of `redis-cli --memkeys`.
     sliceMs: 0.02,
-    longestSliceMs: 0.15,
+    maxSliceMs: 0.15,
     least: 8,
     most: 50,
     ahead: 1,
@@ -39,19 +39,19 @@ export const paces = {
  * Each key takes at least three commands. Where a server is near, a page of a few keys is sometimes answered as fast as
  * a ping, and would seem to cost it nothing.
  */
-const leastKeyMs = 0.0025;
+const minKeyMs = 0.0025;
 /** Pages whose best time is what a key costs. */
 const window = 32;
 /** Above this use of its thread a server's clients begin to wait for each other. */
 const fullUse = 0.8;
-const longestPauseMs = 100;
+const maxPauseMs = 100;
 /** A page that takes this share of what others wait for the machine anyway isn't noticed. */
 const unnoticedShare = 1 / 20;
 /** Change of the typical delay with each answer: single ones hardly matter. */
 const delayStep = 1.1;
-const leastDelayMs = 0.01;
+const minDelayMs = 0.01;
 /** A page of names costs at least this much, even if it was once answered faster than a ping. */
-const leastListingMs = 0.005;
+const minListingMs = 0.005;
 /** Share of its thread that a server's own checks and a few connections take. */
 const aloneUse = 0.0005;
 
@@ -68,7 +68,7 @@ export class Governor {
   #costs = { now: Number.POSITIVE_INFINITY, before: Number.POSITIVE_INFINITY, pages: 0 };
   #share: number;
   /** Half of all answers take longer than their work by this time. */
-  #delayMs = leastDelayMs;
+  #delayMs = minDelayMs;
   #isAlone = false;
   #owedMs = 0;
   #listingMs = Number.POSITIVE_INFINITY;
@@ -88,7 +88,7 @@ export class Governor {
   after(keys: number, tookMs: number | null): number {
     const { least, most } = this.#pace;
     if (keys === 0) return 0;
-    if (tookMs !== null) this.#learn(Math.max(leastKeyMs, (tookMs - this.#roundTripMs) / keys));
+    if (tookMs !== null) this.#learn(Math.max(minKeyMs, (tookMs - this.#roundTripMs) / keys));
     const keyMs = Math.min(this.#costs.now, this.#costs.before);
     if (tookMs !== null) this.#learnDelay(tookMs - this.#roundTripMs - keyMs * keys);
     this.pageKeys = Math.round(Math.min(most, Math.max(least, this.#sliceMs() / keyMs)));
@@ -98,7 +98,7 @@ export class Governor {
   /** The same for a page that only listed keys, of which few matched. */
   afterListing(tookMs: number): number {
     // It forgets slowly, as the server may get slower.
-    this.#listingMs = Math.max(leastListingMs, Math.min(this.#listingMs * 1.01, tookMs - this.#roundTripMs));
+    this.#listingMs = Math.max(minListingMs, Math.min(this.#listingMs * 1.01, tookMs - this.#roundTripMs));
     return this.#pauseAfter(this.#listingMs);
   }
 
@@ -106,7 +106,7 @@ export class Governor {
     this.#owedMs += costMs * (1 / this.#share - 1);
     // Timers know whole milliseconds only.
     if (this.#owedMs < 1) return 0;
-    const pauseMs = Math.min(longestPauseMs, this.#owedMs);
+    const pauseMs = Math.min(maxPauseMs, this.#owedMs);
     this.#owedMs -= pauseMs;
     return pauseMs;
   }
@@ -119,13 +119,13 @@ export class Governor {
   }
 
   #sliceMs(): number {
-    const { sliceMs, longestSliceMs = sliceMs } = this.#pace;
-    return this.#isAlone ? longestSliceMs : Math.min(longestSliceMs, Math.max(sliceMs, this.#delayMs * unnoticedShare));
+    const { sliceMs, maxSliceMs = sliceMs } = this.#pace;
+    return this.#isAlone ? maxSliceMs : Math.min(maxSliceMs, Math.max(sliceMs, this.#delayMs * unnoticedShare));
   }
 
   #learnDelay(delayMs: number): void {
     this.#delayMs = delayMs > this.#delayMs ? this.#delayMs * delayStep : this.#delayMs / delayStep;
-    this.#delayMs = Math.max(leastDelayMs, this.#delayMs);
+    this.#delayMs = Math.max(minDelayMs, this.#delayMs);
   }
 
   #learn(keyMs: number): void {

@@ -1,6 +1,6 @@
 import type { LiveServer } from './server.ts';
 
-const leastPings = 8;
+const minPings = 8;
 /**
  * The first answers take several times as long as later ones, until the engine has made quick code for them. Compared
  * with those, a page of keys would seem to cost the server nothing.
@@ -11,7 +11,7 @@ const warmUpMs = 100;
 export async function roundTripOf(server: LiveServer): Promise<number> {
   let best = Number.POSITIVE_INFINITY;
   const until = performance.now() + warmUpMs;
-  for (let pings = 0; pings < leastPings || performance.now() < until; pings++) {
+  for (let pings = 0; pings < minPings || performance.now() < until; pings++) {
     const began = performance.now();
     await server.ask([['PING']]);
     best = Math.min(best, performance.now() - began);

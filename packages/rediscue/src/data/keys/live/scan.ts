@@ -90,9 +90,9 @@ export async function scanDatabase(
   };
   const { ahead, yields } = options.pace;
   /** Names may be so long that fewer of them fit into an answer. */
-  let mostListed = Number.POSITIVE_INFINITY;
+  let maxListed = Number.POSITIVE_INFINITY;
   const listedAtOnce = () =>
-    Math.min(mostListed, options.match === undefined ? ahead * governor.pageKeys : matchedCount);
+    Math.min(maxListed, options.match === undefined ? ahead * governor.pageKeys : matchedCount);
   const filter = options.match === undefined ? [] : ['MATCH', options.match];
   const listing = (from: string): Command => ['SCAN', from, 'COUNT', String(listedAtOnce()), ...filter];
 
@@ -140,7 +140,7 @@ export async function scanDatabase(
     listed.unshift(...again);
     asked -= again.length;
     cursor = from;
-    mostListed = Math.ceil(listedAtOnce() / 4);
+    maxListed = Math.ceil(listedAtOnce() / 4);
     return true;
   };
   for (;;) {

@@ -5,7 +5,7 @@ import type { LiveServer } from './server.ts';
 
 const everyMs = 250;
 /** What a command costs that comes alone, as most do: ours come many at a time, and take less. */
-const leastCommandMs = 0.005;
+const minCommandMs = 0.005;
 
 interface Measurement {
   at: number;
@@ -57,6 +57,6 @@ function useByOthers(before: Measurement, now: Measurement): number {
   const commands = now.commands - before.commands;
   const others = Math.max(0, commands - (now.own - before.own));
   if (others === 0) return 0;
-  const busyMs = Math.max((others / commands) * (now.busyMs - before.busyMs), others * leastCommandMs);
+  const busyMs = Math.max((others / commands) * (now.busyMs - before.busyMs), others * minCommandMs);
   return busyMs / (now.at - before.at);
 }

@@ -16,7 +16,7 @@ export const nameOf = ([name]: Command): string =>
 
 /** A server takes no longer value either. */
 const bounds = { replyBytes: 600 * 1024 * 1024, replyValues: 2 ** 21, depth: 2 };
-const longestLine = 64 * 1024 * 1024;
+const maxLineLength = 64 * 1024 * 1024;
 const newline = 10;
 
 /**
@@ -90,7 +90,7 @@ class LineReader {
     }
     this.#rest.push(Buffer.from(chunk.subarray(from)));
     this.#restBytes += chunk.length - from;
-    if (this.#restBytes > longestLine) {
+    if (this.#restBytes > maxLineLength) {
       this.isBroken = true;
       commands.push({ number: this.#line + 1, words: [], fault: 'the line is longer than 64 MiB' });
     }

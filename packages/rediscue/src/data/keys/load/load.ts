@@ -4,7 +4,7 @@ import { type FileCommand, nameOf, readCommands } from './commands.ts';
 import { locksOut } from './lockout.ts';
 import { type Failure, Transaction } from './transaction.ts';
 
-export interface Loaded {
+export interface LoadResult {
   commands: number;
   failed: number;
   /** The first failures, with the number of the command or line. */
@@ -74,8 +74,8 @@ export async function loadCommands(
   signal: AbortSignal,
   onProgress: (commands: number) => void,
   lockout: Lockout = null,
-): Promise<Loaded> {
-  const done: Loaded = { commands: 0, failed: 0, failures: [] };
+): Promise<LoadResult> {
+  const done: LoadResult = { commands: 0, failed: 0, failures: [] };
   const fail = ({ command: { number, words }, why }: Failure) => {
     done.failed++;
     if (done.failures.length < shownFailures) done.failures.push({ number, command: nameOf(words), why });

@@ -7,7 +7,7 @@ import { PrefixNode } from './prefix-node.ts';
 /** One of so many new parts is kept apart where there are too many: a heavy one comes again. */
 const newcomerShare = 8;
 /** Databases beyond this number are counted together. */
-const mostDatabases = 64;
+const maxDatabases = 64;
 
 /**
  * Keys by the parts of their names. Parts that number things are one (`*`) from the beginning; where others become too
@@ -66,7 +66,7 @@ export class PrefixTree {
   #databaseOf(db: number): PrefixNode {
     const known = this.databases.get(db);
     if (known !== undefined) return known;
-    const shown = this.databases.size < mostDatabases ? db : -1;
+    const shown = this.databases.size < maxDatabases ? db : -1;
     const node = this.databases.get(shown) ?? new PrefixNode();
     this.databases.set(shown, node);
     return node;

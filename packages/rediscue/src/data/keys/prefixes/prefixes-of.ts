@@ -22,7 +22,7 @@ export interface Prefix {
 }
 
 /** More children are only kept apart where they are heavy. */
-const mostChildren = 24;
+const maxChildren = 24;
 /** Share of its parent that makes a child heavy. */
 const heavyShare = 1 / 50;
 /** So many siblings that differ in a number only are numbered things. */
@@ -52,7 +52,7 @@ function tidy(node: PrefixNode): void {
   for (const [stem, parts] of stems)
     if (parts.length >= numbered || (parts.length > 1 && parts.includes(stem)))
       for (const part of parts) moveInto(node, part, stem);
-  if (node.isCrowded || node.children.size > mostChildren) {
+  if (node.isCrowded || node.children.size > maxChildren) {
     node.weigh();
     const { keys, bytes } = node.weight;
     for (const [part, { weight }] of node.children)

@@ -6,7 +6,7 @@ import type { KeysReport, ReportKey } from './contract.ts';
 import { prefixRows } from './prefix-rows.ts';
 import type { Screen } from './screen.ts';
 
-const leastName = 20;
+const minNameWidth = 20;
 
 /** The biggest key of each prefix: thousands that are alike would fill any list. */
 export function biggestKeys(report: KeysReport, screen: Screen, most: number): string[] {
@@ -24,7 +24,7 @@ export function biggestKeys(report: KeysReport, screen: Screen, most: number): s
 export function keyLines(keys: readonly { key: ReportKey; note: string }[], { width }: Screen): string[] {
   const notes = keys.map(({ key, note }) => `${whatOf(key)}${note}`);
   const names = keys.map(({ key }) => key.key + (key.isCut ? '…' : ''));
-  const room = Math.max(leastName, width - Math.max(...notes.map((note) => note.length)) - 14);
+  const room = Math.max(minNameWidth, width - Math.max(...notes.map((note) => note.length)) - 14);
   const longest = Math.min(room, Math.max(...names.map((name) => name.length)));
   return keys.map(
     ({ key }, index) =>

@@ -8,8 +8,8 @@ import type { KeysReport } from './contract.ts';
 import { type Screen, section } from './screen.ts';
 
 const barWidth = 12;
-const mostOfElements = 5;
-const leastNote = 8;
+const maxRowsByElements = 5;
+const minNoteWidth = 8;
 
 /** Types, expiry, and the keys with the most elements. */
 export const detailBlocks = (report: KeysReport, screen: Screen, most: number, paint: Paint): string[][] => [
@@ -27,7 +27,7 @@ export const detailBlocks = (report: KeysReport, screen: Screen, most: number, p
   section(
     '  Most elements',
     keyLines(
-      report.mostElements.slice(0, Math.min(mostOfElements, most)).map((key) => ({ key, note: '' })),
+      report.mostElements.slice(0, Math.min(maxRowsByElements, most)).map((key) => ({ key, note: '' })),
       screen,
     ),
     paint,
@@ -50,7 +50,7 @@ function rows(all: readonly Row[], total: number, { unicode, width: most }: Scre
     const count = `${grouped(keys).padStart(counts)} ${keys === 1 ? 'key ' : 'keys'}`;
     const line = `  ${[name.padEnd(width), ...numbers, count].join('  ')}`;
     const room = most - line.length - 2;
-    return note === '' || room < leastNote ? line.trimEnd() : `${line}  ${paint('dim', cut(note, room))}`;
+    return note === '' || room < minNoteWidth ? line.trimEnd() : `${line}  ${paint('dim', cut(note, room))}`;
   });
 }
 

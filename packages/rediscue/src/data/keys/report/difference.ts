@@ -11,7 +11,7 @@ const nothing = { keys: 0, bytes: 0 };
 const explains = 0.8;
 /** A smaller share of the whole change is left out. */
 const reportedShare = 0.005;
-const most = 200;
+const maxRows = 200;
 
 /** The prefixes that grew or shrank between two reports. */
 export function differenceOf(before: KeysReport, after: KeysReport): KeysDifference {
@@ -30,7 +30,7 @@ export function differenceOf(before: KeysReport, after: KeysReport): KeysDiffere
     prefixes: changes
       .filter(({ growthBytes }) => Math.abs(growthBytes) > moved * reportedShare)
       .toSorted((a, b) => Math.abs(b.growthBytes) - Math.abs(a.growthBytes))
-      .slice(0, most),
+      .slice(0, maxRows),
     notChecked: [...before.notChecked, ...after.notChecked],
   };
 }

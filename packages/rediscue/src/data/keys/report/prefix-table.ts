@@ -8,7 +8,7 @@ import { type PrefixRow, tableRows } from './prefix-rows.ts';
 import type { Screen } from './screen.ts';
 
 const [widestBar, narrowestBar] = [12, 4];
-const leastName = 16;
+const minNameWidth = 16;
 
 /** Every key has a size, so a sum of 0 means that the server gave none. */
 export const hasSizes = ({ keys, bytes }: Pick<KeysReport, 'keys' | 'bytes'>): boolean => keys === 0 || bytes > 0;
@@ -36,7 +36,7 @@ export function prefixTable(report: KeysReport, screen: Screen, most: number): s
     report.sample === null
       ? toLeft(['', ...shares.map((share) => bar(share, barWidth, screen.unicode))])
       : toRight(['', ...rows.map(({ marginBytes }) => (marginBytes === null ? '' : `±${bytes(marginBytes)}`))]);
-  const nameWidth = Math.max(leastName, room - widthOf(middle));
+  const nameWidth = Math.max(minNameWidth, room - widthOf(middle));
   return tableOf([...before, toLeft(names.map((name) => cut(name, nameWidth))), sizes, middle, ...after]);
 }
 

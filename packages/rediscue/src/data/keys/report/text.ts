@@ -13,7 +13,7 @@ import { type Screen, section } from './screen.ts';
 
 const shortRows = 7;
 const shortKeys = 3;
-const leastName = 20;
+const minNameWidth = 20;
 
 /** The report on one screen. */
 export function toText(report: KeysReport, screen: Screen): string {
@@ -72,7 +72,7 @@ function head({ source, keys, bytes: total, sample }: KeysReport, { width }: Scr
   ].join(', ');
   const sum = `${plural(keys, 'key')}${hasSizes({ keys, bytes: total }) ? `, ${bytes(total)}` : ' of unknown size'}`;
   return [
-    `${paint('bold', sum)} in ${cut(source.name, Math.max(leastName, width - sum.length - 4))}`,
+    `${paint('bold', sum)} in ${cut(source.name, Math.max(minNameWidth, width - sum.length - 4))}`,
     ...(notes === '' ? [] : [paint('dim', upperFirst(notes))]),
   ];
 }

@@ -8,7 +8,7 @@ import { type Prefix, prefixesOf } from '../prefixes/prefixes-of.ts';
 import { ttlLimits } from '../ttl-classes.ts';
 import type { KeysReport, ReportKey, ReportPrefix } from './contract.ts';
 
-export interface Inspected {
+export interface InspectionResult {
   source: Omit<KeysReport['source'], 'at'>;
   keyspace: Keyspace;
   /** The number of all keys, if only some were checked. */
@@ -36,7 +36,7 @@ export function toReport({
   missingSlots = 0,
   memory = [],
   serverWords = () => '',
-}: Inspected): KeysReport {
+}: InspectionResult): KeysReport {
   const seen = keyspace.keys;
   const isSample = total !== null && seen > 0 && total > seen;
   const whole = isSample ? total : seen;

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { projectFolder, World } from '../../../../../../testbed/index.ts';
 import { parseTarget } from '../../../redis/target/index.ts';
-import { type Inspected, readInspect } from '../../probes/runtime/inspect.ts';
+import { type InspectedContainer, readInspect } from '../../probes/runtime/inspect.ts';
 import { copySettings } from './copy-settings.ts';
 import { withHooks } from './hook-archive.ts';
 import { ContainerPaths } from './paths.ts';
 import { whyProduction } from './production.ts';
 
 const box = (Config: object, more: object = {}) =>
-  readInspect({ Id: 'c0ffee', Name: '/shop-app-1', Config, ...more }) as Inspected;
+  readInspect({ Id: 'c0ffee', Name: '/shop-app-1', Config, ...more }) as InspectedContainer;
 const target = (url: string) => parseTarget(url, { kind: 'argument', name: null, place: null }, {});
 
 test('paths of a container become those of the project', async () => {

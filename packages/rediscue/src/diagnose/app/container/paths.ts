@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { realFolder } from '../../../redis/target/compose-origin.ts';
-import type { Inspected } from '../../probes/runtime/inspect.ts';
+import type { InspectedContainer } from '../../probes/runtime/inspect.ts';
 import { inProject, packageOf } from '../call-site.ts';
 
 /** Where images have the files of the system and of a language. */
@@ -18,7 +18,11 @@ export class ContainerPaths {
   readonly #known: { inside: string; folder: string }[];
 
   /** `built`: the folder of the project that the image is built from. */
-  constructor({ entry, workingFolder }: Pick<Inspected, 'entry' | 'workingFolder'>, project: string, built: string) {
+  constructor(
+    { entry, workingFolder }: Pick<InspectedContainer, 'entry' | 'workingFolder'>,
+    project: string,
+    built: string,
+  ) {
     this.#project = realFolder(project);
     this.#built = built;
     const mounted = entry.mounts.flatMap(({ type, source, destination }) => {

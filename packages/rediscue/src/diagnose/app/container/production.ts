@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import type { Target } from '../../../redis/target/index.ts';
-import { type Inspected, variablesOf } from '../../probes/runtime/inspect.ts';
+import { type InspectedContainer, variablesOf } from '../../probes/runtime/inspect.ts';
 
 const production = /(?:^|[^a-z])(?:prod|production)(?:$|[^a-z])/i;
 /** NODE_ENV, RAILS_ENV and the like are missing: most images set them to `production` wherever they run. */
@@ -16,7 +16,7 @@ const hostsOf = ({ fact }: Target): string[] => fact.addresses.map(({ host }) =>
 
 /** Why the container may be production, as a clause; null if nothing says so. `used`: the targets that it is given. */
 export function whyProduction(
-  box: Pick<Inspected, 'entry' | 'environment' | 'composeFiles'>,
+  box: Pick<InspectedContainer, 'entry' | 'environment' | 'composeFiles'>,
   used: readonly Target[],
   marked: readonly ProductionTarget[],
 ): string | null {

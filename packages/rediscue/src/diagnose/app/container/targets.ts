@@ -3,10 +3,10 @@ import type { Target } from '../../../redis/target/index.ts';
 import { processLayer, targetsFromLayers } from '../../files/environment/index.ts';
 import type { DeclaredTarget } from '../../files/project/index.ts';
 import type { Program } from '../../files/reading.ts';
-import { type Inspected, variablesOf } from '../../probes/runtime/inspect.ts';
+import { type InspectedContainer, variablesOf } from '../../probes/runtime/inspect.ts';
 
 /** The Redis servers that the container's own variables name. */
-export function targetsInEnvironment(box: Inspected): Target[] {
+export function targetsInEnvironment(box: InspectedContainer): Target[] {
   // A path in a variable is one of the container. The file with that path on this machine is another one.
   const values = [...variablesOf(box)].filter(([name]) => !/_FILE$|^NODE_EXTRA_CA_CERTS$/.test(name));
   const origin = { kind: 'running', what: 'container', name: box.entry.name } as const;
@@ -14,7 +14,7 @@ export function targetsInEnvironment(box: Inspected): Target[] {
 }
 
 /** A target as this container uses it: its names and its `localhost` mean what they do there. */
-export function usedIn(box: Inspected, target: Target, services: readonly Program[]): DeclaredTarget {
+export function usedIn(box: InspectedContainer, target: Target, services: readonly Program[]): DeclaredTarget {
   const host = target.fact.addresses[0]?.host.toLowerCase() ?? '';
   const isServer = ({ reachedAs }: Program) => reachedAs.some((name) => name.toLowerCase() === host);
   const hasPasswordFile = [...variablesOf(box).keys()].some((name) => /(?:REDIS|VALKEY).*PASS.*_FILE$/.test(name));

@@ -17,7 +17,7 @@ const notYet = ['EINPROGRESS', 'EALREADY', 'EAGAIN', 'EINTR'];
 /** How long a failure waits for the app to try the name's next address, or the next search domain. */
 const nextTryMs = 300;
 /** A socket that is closed sooner without an answer was not waited for. */
-const shortestTimeoutMs = 200;
+const minTimeoutMs = 200;
 const maxEntries = 10_000;
 
 interface Connection {
@@ -270,7 +270,7 @@ export class Trace {
     // A child closes its copies of the parent's sockets.
     if (connection?.process !== process) return;
     this.#connections.delete(socket);
-    const hasWaited = this.#nowMs - connection.sinceMs >= shortestTimeoutMs;
+    const hasWaited = this.#nowMs - connection.sinceMs >= minTimeoutMs;
     const { state, conversation } = connection;
     if (state === 'connecting' && hasWaited) this.#onConnectResult(connection, 'ETIMEDOUT');
     else if (state === 'open' && hasWaited && conversation.unanswered !== null)

@@ -34,16 +34,20 @@ export type Measure =
   | (Selection & { kind: 'time-until-empty'; seconds: number })
   | { kind: 'time-until-full'; part: Selection; whole: Selection; seconds: number };
 
-type Narrowed = Omit<Selection, 'metric'>;
+type SelectionFilter = Omit<Selection, 'metric'>;
 
-export const value = (metric: MetricName, narrowed: Narrowed = {}): Measure => ({ kind: 'value', metric, ...narrowed });
-export const rate = (metric: MetricName, seconds: number, narrowed: Narrowed = {}): Measure => ({
+export const value = (metric: MetricName, narrowed: SelectionFilter = {}): Measure => ({
+  kind: 'value',
+  metric,
+  ...narrowed,
+});
+export const rate = (metric: MetricName, seconds: number, narrowed: SelectionFilter = {}): Measure => ({
   kind: 'rate',
   metric,
   seconds,
   ...narrowed,
 });
-export const increase = (metric: MetricName, seconds: number, narrowed: Narrowed = {}): Measure => ({
+export const increase = (metric: MetricName, seconds: number, narrowed: SelectionFilter = {}): Measure => ({
   kind: 'increase',
   metric,
   seconds,
@@ -53,5 +57,5 @@ export const ratio = (part: Measure, whole: Measure): Measure => ({ kind: 'ratio
 export const sum = (one: Measure, other: Measure): Measure => ({ kind: 'sum', of: [one, other] });
 
 /** What a rule says of a metric that must not be 0. */
-export const isZero = (metric: MetricName, narrowed: Narrowed = {}) =>
+export const isZero = (metric: MetricName, narrowed: SelectionFilter = {}) =>
   ({ measure: value(metric, narrowed), unit: 'state', bad: 'below' }) as const;

@@ -46,7 +46,7 @@ export function containerFindings(project: ProjectView, code: CauseCode): CauseF
         concerns: [],
         causedBy,
         explainsNothing: true,
-        remedies: remedyFor(container, state, fact.runtime),
+        remedies: fixFor(container, state, fact.runtime),
       },
     ];
   });
@@ -72,7 +72,7 @@ function causesOfExit({ name }: AppContainer, project: ProjectView): string[] {
   return [...seen, ...ofApp, 'app/logged-error', 'app/readiness-timeout'];
 }
 
-function remedyFor({ name, service, place, image }: AppContainer, state: AppContainerState, runtime: string): Action {
+function fixFor({ name, service, place, image }: AppContainer, state: AppContainerState, runtime: string): Action {
   const up = service !== null && place !== null && composeUp({ name: service, place }, runtime);
   if (state === 'no-image') return fix(`Start it. If ${image} can't be downloaded, correct its name or log in`, up);
   if (name === null) return fix('Create and start it', up);

@@ -62,7 +62,7 @@ const weight = (look: AppLook): number =>
   (look.isGuess ? 0 : 2) +
   (look.body === null ? 0 : 1);
 
-function saysOf(look: AppLook): string {
+function describeResponse(look: AppLook): string {
   const { redis, others } = failedDependencies(look);
   const failed = [...redis, ...others]
     .slice(0, 3)
@@ -123,12 +123,12 @@ function ofLooks(project: ProjectView): (CauseFinding | Undecided)[] {
     const beside = neighbours
       .map(({ address, state }) => `PostgreSQL at ${address} is ${state === 'timed-out' ? 'silent' : state}`)
       .slice(0, 2);
-    const summary = `${worst.url} (${name}) ${saysOf(worst)}${beside.length > 0 ? `; ${beside.join(', ')}` : ''}.`;
+    const summary = `${worst.url} (${name}) ${describeResponse(worst)}${beside.length > 0 ? `; ${beside.join(', ')}` : ''}.`;
     return [
       {
         which: name,
         summary,
-        why: `${worst.url} ${saysOf(worst)}`,
+        why: `${worst.url} ${describeResponse(worst)}`,
         severity: isMild && 'warning',
         evidence: ['app', isRedisInLog && 'appLog', beside.length > 0 && 'neighbours'],
         where: worst.place,

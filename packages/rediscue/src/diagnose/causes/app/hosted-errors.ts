@@ -15,7 +15,7 @@ import {
   isOfConnection,
   type LoggedError,
   mayPass,
-  mostTelling,
+  mostRelevant,
   namesOf,
   severityOf,
 } from './logged-errors.ts';
@@ -36,7 +36,7 @@ const currentMs = { passing: 600_000, lasting: hourMs };
 export function hostedErrors(project: ProjectView): HostedError[] {
   return (project.machine.get('hostedLogs')?.logs ?? []).flatMap(({ app, log }) => {
     const errors = log.events.flatMap((event) => judged(event, log, app, project) ?? []);
-    return mostTelling(errors);
+    return mostRelevant(errors);
   });
 }
 

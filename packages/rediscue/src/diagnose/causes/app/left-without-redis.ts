@@ -4,7 +4,7 @@ import { defineCause } from '../define.ts';
 import type { ExampleFacts } from '../examples.ts';
 import { fix, run } from '../fixes/index.ts';
 
-const longestMs = hourMs;
+const maxMs = hourMs;
 
 const off = (since: string): ExampleFacts => ({
   endpoints: { 'redis.example:6379': {} },
@@ -24,7 +24,7 @@ export default defineCause({
   advice: 'If Redis is healthy again, switch it on.',
   detect: ({ machine, nowMs }) => {
     const since = machine.get('switchedOff')?.since;
-    if (since === undefined || ageOf(since, nowMs) < longestMs) return null;
+    if (since === undefined || ageOf(since, nowMs) < maxMs) return null;
     return {
       summary: `Your application has worked without Redis for ${agedText(ageOf(since, nowMs))}.`,
       evidence: 'switchedOff',

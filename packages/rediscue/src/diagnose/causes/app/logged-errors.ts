@@ -39,19 +39,19 @@ export function loggedErrors(project: ProjectView): LoggedError[] {
   const all = log.events.filter(({ isOver }) => !isOver).flatMap((event) => judged(event, log, project) ?? []);
   const ofRedis = all.filter((each) => isOfRedis(each, project));
   const meant = ofRedis.some(isFailure) ? ofRedis : [...all.filter((each) => isMeant(each, project)), ...ofRedis];
-  return mostTelling([...new Set(meant)]);
+  return mostRelevant([...new Set(meant)]);
 }
 
 /** The worst first, without those that only repeat another. */
-export function mostTelling<T extends LoggedError>(errors: readonly T[]): T[] {
-  const telling = errors
+export function mostRelevant<T extends LoggedError>(errors: readonly T[]): T[] {
+  const relevant = errors
     .toSorted(
       (a, b) =>
         ranks.indexOf(a.severity) - ranks.indexOf(b.severity) || (b.event.lastLine ?? 0) - (a.event.lastLine ?? 0),
     )
     .filter((each, _, others) => !others.some((other) => follows(each, other)));
-  return telling
-    .filter((each, index) => telling.findIndex((other) => isSame(each, other)) === index)
+  return relevant
+    .filter((each, index) => relevant.findIndex((other) => isSame(each, other)) === index)
     .slice(0, maxErrors);
 }
 

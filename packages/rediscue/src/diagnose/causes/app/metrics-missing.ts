@@ -11,7 +11,7 @@ const metrics = (over: Partial<AppLook> = {}) =>
 const isThere = ({ state, status }: AppLook): boolean =>
   state === 'answered' && status !== null && (status < 400 || status === 401 || status === 403);
 
-function said({ state, status, ms }: AppLook): string {
+function describeResponse({ state, status, ms }: AppLook): string {
   if (state === 'answered') return `answers ${status}`;
   if (state === 'refused') return 'refuses the connection';
   return state === 'timed-out' ? `does not answer within ${Math.round(ms)} ms` : `cannot be checked (${state})`;
@@ -39,7 +39,7 @@ export default defineCause({
       if (own.length === 0 ? one.from === 'file' : !own.some(answers)) return null;
       return {
         which: one.name,
-        summary: `The application's metrics are missing: ${one.url} (${one.name}) ${said(one)}.`,
+        summary: `The application's metrics are missing: ${one.url} (${one.name}) ${describeResponse(one)}.`,
         evidence: 'app',
         where: one.place,
         concerns: [],

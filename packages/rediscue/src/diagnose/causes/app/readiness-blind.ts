@@ -5,7 +5,7 @@ import { quoted } from '../live/index.ts';
 import { health, look, refused, withApp } from './example-looks.ts';
 import { looksOf, namesRedis, stateOf, usedEndpoints } from './looks.ts';
 
-const isWell = ({ state, status }: AppLook): boolean =>
+const isHealthy = ({ state, status }: AppLook): boolean =>
   state === 'answered' && status !== null && status >= 200 && status < 300;
 
 /** The targets that a check may mean: those whose use has the same name, or all. */
@@ -31,7 +31,7 @@ export default defineCause({
     const failing = project.targets.filter((target) => stateOf(target) === 'failing');
     if (failing.length === 0) return null;
     return looksOf(project).map((one) => {
-      if (one.role === 'metrics' || !isWell(one)) return null;
+      if (one.role === 'metrics' || !isHealthy(one)) return null;
       const named = (one.health?.dependencies ?? []).filter(({ name }) => namesRedis(name));
       const ok = named.find(
         ({ name, isOk }) => isOk === true && meant(name, project.targets).every((target) => failing.includes(target)),

@@ -34,7 +34,11 @@ function isWhy(means: string, target: TargetView): boolean {
   return isLogin ? refuses : isNotReached || refuses;
 }
 
-function said({ name: who, program }: Consumer, { name, place, instead }: Unread, { project }: TargetView): string {
+function describeMismatch(
+  { name: who, program }: Consumer,
+  { name, place, instead }: Unread,
+  { project }: TargetView,
+): string {
   const image = project.programs.find(({ subject }) => subject === program)?.image?.place;
   // What a published image reads is known by its name: there is no code to show.
   const isImage = image !== undefined && placeText(image) === placeText(instead.place);
@@ -79,7 +83,7 @@ function renamed({ name, place, instead }: Unread): Action {
 
 const found = (one: Unread, consumer: Consumer, target: TargetView): CauseFinding => ({
   which: [consumer.name, one.name],
-  summary: `${said(consumer, one, target)}.`,
+  summary: `${describeMismatch(consumer, one, target)}.`,
   why: `the code reads ${one.instead.name}, but ${one.name} is set`,
   evidence: ['consumers', 'target'],
   where: [one.place, one.instead.place],

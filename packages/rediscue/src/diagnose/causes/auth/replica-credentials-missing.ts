@@ -3,7 +3,7 @@ import { endpointsOf, inServers, programs } from '../declared/faults.ts';
 import { isOwn } from '../declared/purpose.ts';
 import { isWhole, passwordOf, placeOfSetting } from '../declared/server.ts';
 import { declaredAt, sourceOfReplica } from '../declared/topology.ts';
-import { type Cited, defineCause, type EndpointView, staleReplicas } from '../define.ts';
+import { type Citation, defineCause, type EndpointView, staleReplicas } from '../define.ts';
 import { logOf } from '../example-parts.ts';
 import { administer, fix, keepSettings } from '../fixes/index.ts';
 import { hostOf, lastEvent, needsPassword, quoted, sourceOf } from '../live/index.ts';
@@ -101,7 +101,7 @@ export default defineCause({
     }
     const where = subject ?? 'its primary';
     const reason = refused ? quoted(refused.detail.reason ?? refused.text.slice(0, 120)) : null;
-    const evidence: [Cited, ...Cited[]] = ['role', 'info', 'config'];
+    const evidence: [Citation, ...Citation[]] = ['role', 'info', 'config'];
     if (refused) evidence.push('log');
     if (primary) evidence.push({ probe: refused ? 'speak' : 'acl', subject: primary.subject });
     return {

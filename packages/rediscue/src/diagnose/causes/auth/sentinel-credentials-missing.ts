@@ -3,7 +3,7 @@ import { endpointsOf, inSentinels, programs } from '../declared/faults.ts';
 import { passwordOf } from '../declared/server.ts';
 import { declaredAt, sentinelSetting } from '../declared/topology.ts';
 import {
-  type Cited,
+  type Citation,
   defineCause,
   type EndpointView,
   type ProgramView,
@@ -13,7 +13,7 @@ import {
 import type { EndpointExample } from '../examples.ts';
 import { administer, fix } from '../fixes/index.ts';
 import { isFlaggedDown, type MonitoredPrimary, needsPassword } from '../live/index.ts';
-import { monitored, sentinelSays } from '../topology-examples.ts';
+import { monitored, sentinelReports } from '../topology-examples.ts';
 
 /** A primary that answers Sentinel's PING with an error: neither dead nor disconnected. */
 const answersWithError = (primary: MonitoredPrimary): boolean => primary.lastErrorReply !== null;
@@ -24,7 +24,7 @@ const answersWithError = (primary: MonitoredPrimary): boolean => primary.lastErr
 const hasLink = (primary: MonitoredPrimary): boolean => !primary.flags.includes('disconnected');
 /** If the disk is full, even a PING after a login is answered with an error. */
 const isUnableToSave = (at: EndpointView | undefined): boolean => at?.get('write')?.error === 'MISCONF';
-const saysRefused = (primary: MonitoredPrimary): boolean =>
+const reportsAuthError = (primary: MonitoredPrimary): boolean =>
   /NOAUTH|WRONGPASS|NOPERM/.test(primary.lastErrorReply ?? '');
 
 function endpointOf(target: TargetView, primary: MonitoredPrimary): EndpointView | undefined {
@@ -43,7 +43,7 @@ const doubting = (target: TargetView, name: string): EndpointView[] =>
 
 const entry = (over: Partial<MonitoredPrimary>): EndpointExample => ({
   target: { kind: 'sentinel', primaryName: 'main' },
-  ...sentinelSays([monitored('192.0.2.10:6379', { name: 'main', ...over })]),
+  ...sentinelReports([monitored('192.0.2.10:6379', { name: 'main', ...over })]),
 });
 const learnedPrimary = { learned: { from: 'sentinel', by: 'sentinel.example:26379', as: 'primary' } } as const;
 
@@ -86,7 +86,7 @@ export default defineCause({
           !(isFlaggedDown(primary) || answersWithError(primary)) ||
           isUnableToSave(at) ||
           !(
-            saysRefused(primary) ||
+            reportsAuthError(primary) ||
             (at?.get('speak')?.state === 'resp' && needsPassword(at) && (answersWithError(primary) || hasLink(primary)))
           )
         )
@@ -96,7 +96,7 @@ export default defineCause({
         found.set(primary.name, known);
       }
     return [...found.values()].map(({ primary, at, by }) => {
-      const evidence: [Cited, ...Cited[]] = [{ probe: 'sentinel', subject: by[0]?.subject ?? '' }];
+      const evidence: [Citation, ...Citation[]] = [{ probe: 'sentinel', subject: by[0]?.subject ?? '' }];
       for (const other of by.slice(1)) evidence.push({ probe: 'sentinel', subject: other.subject });
       if (at) evidence.push({ probe: 'speak', subject: at.subject });
       const names = by.map((each) => each.subject);

@@ -4,7 +4,7 @@ import type { CloudFact, FactData } from '../../../facts/index.ts';
 import type { Outside, ProjectView, TargetView } from '../define.ts';
 import { type Action, fix, type Step } from '../fixes/index.ts';
 import { isUsable } from '../live/index.ts';
-import { clientOf, type Described } from './clients/index.ts';
+import { clientOf, type InstanceReference } from './clients/index.ts';
 
 export type CloudInstance = CloudFact['instances'][number];
 
@@ -12,7 +12,7 @@ export type CloudService = CloudFact['services'][number];
 
 export type CloudRefusal = CloudFact['refusals'][number];
 
-type Declared = FactData<'target'> | undefined;
+type DeclaredTarget = FactData<'target'> | undefined;
 
 /** Addresses of private networks: RFC 1918, RFC 6598, RFC 4193. */
 export const isPrivate = (host: string): boolean =>
@@ -24,7 +24,7 @@ const plain = (host: string): string =>
     .replace(/\.$/, '')
     .replace(/^\[|\]$/g, '');
 
-const hostsOf = (declared: Declared): string[] => (declared?.addresses ?? []).map(({ host }) => plain(host));
+const hostsOf = (declared: DeclaredTarget): string[] => (declared?.addresses ?? []).map(({ host }) => plain(host));
 
 /** No provider runs it. */
 export const isOnThisMachine = ({ declared }: TargetView): boolean => hostsOf(declared).every(isOwnMachine);
@@ -51,7 +51,11 @@ export const nameInHost = (host: string): string | null =>
 export const isNamed = (name: string, host: string): boolean => isOfCache(name, nameInHost(host) ?? '');
 
 /** The managed instance behind declared addresses, and behind those that their names resolve to. */
-function instanceAt(cloud: CloudFact, declared: Declared, resolved: readonly string[] = []): CloudInstance | null {
+function instanceAt(
+  cloud: CloudFact,
+  declared: DeclaredTarget,
+  resolved: readonly string[] = [],
+): CloudInstance | null {
   const hosts = hostsOf(declared);
   return (
     cloud.instances.find((each) => hasHost(each, [...hosts, ...resolved.map(plain)])) ??
@@ -112,7 +116,7 @@ export function targetsFor(project: ProjectView, service: CloudService): TargetV
 }
 
 /** Why a target that did not answer here may still work for the application; null if there is no such reason. */
-export function outsideOf(cloud: CloudFact, declared: Declared, resolved: readonly string[]): Outside | null {
+export function outsideOf(cloud: CloudFact, declared: DeclaredTarget, resolved: readonly string[]): Outside | null {
   const hosts = hostsOf(declared);
   if (hosts.length === 0) return null;
   const instance = instanceAt(cloud, declared, resolved);
@@ -169,7 +173,7 @@ const inConsole = "the provider's console shows it";
 type Provider = CloudInstance['provider'];
 
 /** The command of the provider's client that shows an instance; a sentence if there is none. */
-export const describe = (instance: Described & { provider: Provider }): Step | string =>
+export const describe = (instance: InstanceReference & { provider: Provider }): Step | string =>
   clientOf(instance).show(instance) ?? inConsole;
 
 /** Services that take a variable of Redis from a secret. */

@@ -30,7 +30,7 @@ import { missingInstances, otherInstances } from './missing-examples.ts';
 import { isNotFound, isOf, listOf, wholeList } from './service.ts';
 
 type Refusal = ProjectView['cloud']['refusals'][number];
-type Missing = Pick<Refusal, 'provider' | 'name' | 'region' | 'project'> & { product?: string };
+type MissingInstance = Pick<Refusal, 'provider' | 'name' | 'region' | 'project'> & { product?: string };
 
 const placeText = ({ project, region }: Pick<Refusal, 'project' | 'region'>): string =>
   [
@@ -42,13 +42,13 @@ const placeText = ({ project, region }: Pick<Refusal, 'project' | 'region'>): st
 const declaredAs = (name: string | null, project: ProjectView) =>
   project.objects('managed-redis').find(({ data }) => name !== null && data.id === name) ?? null;
 
-function create({ name, ...at }: Missing, project: ProjectView): Some<Step> {
+function create({ name, ...at }: MissingInstance, project: ProjectView): Some<Step> {
   const declared = declaredAs(name, project);
   if (declared !== null) return run('terraform', 'apply', `-target=${declared.name}`);
   return name === null ? null : clientOf(at).create({ ...at, name }, project.cloud);
 }
 
-function remedies(refusal: Missing, project: ProjectView): Action[] {
+function fixesFor(refusal: MissingInstance, project: ProjectView): Action[] {
   const { name } = refusal;
   const verify = describe(refusal);
   const made = allOf(create(refusal, project));
@@ -90,7 +90,7 @@ function answeredMissing(project: ProjectView): Verdict {
         evidence: ['cloud'],
         where: declaredAs(name, project)?.place ?? refusal.place,
         ...concerning(meant),
-        remedies: remedies(refusal, project),
+        remedies: fixesFor(refusal, project),
       };
     });
 }
@@ -136,7 +136,7 @@ function notListed(project: ProjectView): Verdict {
       evidence: ['cloud'],
       where: whole.place,
       ...concerning([target]),
-      remedies: remedies({ ...whole, name, product }, project),
+      remedies: fixesFor({ ...whole, name, product }, project),
     };
   });
 }

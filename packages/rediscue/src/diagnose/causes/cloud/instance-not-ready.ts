@@ -25,7 +25,7 @@ import {
 import { mayLeadTo } from './managed.ts';
 import { wholeList } from './service.ts';
 
-const says = {
+const stateTexts = {
   creating: 'it is still being created and cannot be reached yet',
   changing: 'it is being changed and may not answer until that is finished',
   stopped: 'it takes no connections',
@@ -88,7 +88,7 @@ export default defineCause({
         which: instance.name,
         summary:
           `${titleOf(instance)} is ` +
-          `${status ?? state}${isUsed ? ', but it still answers' : `: ${says[state]}`}${message === null ? '' : ` (${message.slice(0, 150).replace(/\.$/, '')})`}.`,
+          `${status ?? state}${isUsed ? ', but it still answers' : `: ${stateTexts[state]}`}${message === null ? '' : ` (${message.slice(0, 150).replace(/\.$/, '')})`}.`,
         why: `${titleOf(instance)} is ${status ?? state}`,
         evidence: ['cloud'],
         where: instance.place,

@@ -7,17 +7,17 @@ import { clientOf, type Limit } from './clients/index.ts';
 import { concerning, describe, instanceOf, isSeenWorking, look, titleOf } from './cloud.ts';
 import { aside, upstashDatabase } from './cloud-fact-examples.ts';
 
-type Limited = Pick<Limit, 'of' | 'per'>;
+type LimitKind = Pick<Limit, 'of' | 'per'>;
 
 /** How Upstash refuses commands: upstash.com/docs/redis/troubleshooting. */
-const refusals: readonly [RegExp, Limited][] = [
+const refusals: readonly [RegExp, LimitKind][] = [
   [/max daily request limit exceeded/i, { of: 'commands', per: 'day' }],
   [/max requests limit exceeded/i, { of: 'commands', per: 'month' }],
   [/DB capacity quota exceeded/i, { of: 'data', per: null }],
   [/max concurrent connections exceeded/i, { of: 'connections', per: null }],
 ];
 
-function refusalOf({ entries }: TargetView): Limited | null {
+function refusalOf({ entries }: TargetView): LimitKind | null {
   const replies = entries.flatMap((at) => [
     at.get('speak')?.reply,
     ...(at.get('auth')?.tries.map(({ reply }) => reply) ?? []),
@@ -50,7 +50,7 @@ const amounts: Readonly<Record<Limit['of'], (value: number) => string>> = {
   budget: (value) => `$${numberText(value, 2)}`,
 };
 
-function sentence({ of, per }: Limited, name: string, isRefused: boolean): string {
+function sentence({ of, per }: LimitKind, name: string, isRefused: boolean): string {
   if (of === 'data') return `${name} is full${isRefused ? ', and refuses writes' : ''}`;
   if (of === 'connections') return `${name} accepts no more connections`;
   return `${name} has used up its ${of} for ${per === 'day' ? 'today' : 'this month'}`;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { remediesOf } from '../../remedies.ts';
+import { reportedFixes } from '../../reported-fixes.ts';
 import { projectView } from '../../view.ts';
 import { type ExampleFacts, exampleFacts } from '../examples.ts';
 import { administer, fix } from '../fixes/index.ts';
@@ -21,7 +21,7 @@ const fixed = (subject: string, setting = 'maxmemory-policy', cloud?: ReturnType
     [administer(at, 'CONFIG', 'SET', setting, 'allkeys-lru'), administer(at, 'CONFIG', 'REWRITE')],
     { verify: administer(at, 'CONFIG', 'GET', setting) },
   );
-  const [shown] = remediesOf([providersWay(whole, at.target)]);
+  const [shown] = reportedFixes([providersWay(whole, at.target)]);
   return shown as NonNullable<typeof shown>;
 };
 

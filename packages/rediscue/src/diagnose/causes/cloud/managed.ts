@@ -5,7 +5,7 @@ import { clientOf } from './clients/index.ts';
 import { type CloudInstance, instanceOf, isOnThisMachine, isSeenWorking, nameInHost } from './cloud.ts';
 
 /** A Redis that a provider runs: it refuses CONFIG and similar commands, and is changed with the provider's tools. */
-export interface Managed extends ServerKind {
+export interface ManagedServer extends ServerKind {
   provider: CloudInstance['provider'];
   service: ManagedService;
   name: string | null;
@@ -16,7 +16,7 @@ export interface Managed extends ServerKind {
 }
 
 /** The service that runs the Redis of a target, by the cloud facts or by `serverKind`; null where nothing shows one. */
-export function managedBy(target: TargetView): Managed | null {
+export function managedBy(target: TargetView): ManagedServer | null {
   const instance = instanceOf(target);
   if (instance) return { ...instance, service: serviceNamed(instance.provider, instance.product), basis: 'seen' };
   const at = target.entries.find((each) => each.value('info') !== undefined) ?? target.entries[0];
@@ -57,14 +57,14 @@ const isOfServer = (setting: string): boolean =>
   /^(save|append\w+|dir|dbfilename|stop-writes-on-bgsave-error|bind|port|protected-mode|tls-.+)$/.test(setting);
 
 /** The commands by which a provider changes a setting; none where it can't, or the instance is not known. */
-export function changeSetting(target: TargetView, managed: Managed, setting: string, value: string): Step[] {
+export function changeSetting(target: TargetView, managed: ManagedServer, setting: string, value: string): Step[] {
   if (isSize(setting) || isLogin(setting) || isOfServer(setting)) return [];
   const name = managed.name ?? nameInHost(target.declared?.addresses[0]?.host ?? '');
   return allOf(clientOf(managed).set({ ...managed, name }, setting, value));
 }
 
 /** Where a person changes a setting of this service, as a sentence without its full stop. */
-export function wayOf({ product, service }: Managed, setting: string): string {
+export function wayOf({ product, service }: ManagedServer, setting: string): string {
   if (isSize(setting)) return `Choose a larger size or plan in ${service.console}`;
   if (isLogin(setting)) return `Change users and passwords in ${service.users}`;
   if (service.settings === null) return `${product} doesn't let you change ${setting}`;
@@ -94,7 +94,7 @@ function settingIn(step: Step): [name: string, value: string | undefined] | null
 }
 
 /** What a person does in place of a refused step that the provider has no command for. */
-function wayInstead(step: Step, managed: Managed): string {
+function wayInstead(step: Step, managed: ManagedServer): string {
   const setting = settingIn(step);
   if (setting !== null) return wayOf(managed, setting[0]);
   const isForUsers = step.do === 'command' && step.words[0]?.toUpperCase() === 'ACL';

@@ -5,13 +5,13 @@ import { atLeast, hostOf, portOf } from '../live/index.ts';
 import { type ClusterNode, type ClusterView, isWithoutAddress } from './nodes.ts';
 import { countOf, type Range, rangeWords, without, withoutOwner } from './slots.ts';
 
-interface Seen {
+interface NodeView {
   at: EndpointView;
   view: ClusterView;
 }
 
 /** Nodes of the target that know no other node, beside a cluster that does not know them. */
-export function strangersIn(views: readonly Seen[]): Seen[] {
+export function strangersIn(views: readonly NodeView[]): NodeView[] {
   return views.some(({ view }) => view.knownNodes > 1) ? views.filter(({ view }) => view.knownNodes === 1) : [];
 }
 
@@ -19,7 +19,7 @@ export function strangersIn(views: readonly Seen[]): Seen[] {
  * A node that starts without its `nodes.conf` has a new identity. The others keep the old one, which owns the slots and
  * has no address. Giving the slots to anybody else would lose the keys that the node still has.
  */
-export function forgotten(views: readonly Seen[]): CauseFinding[] {
+export function forgotten(views: readonly NodeView[]): CauseFinding[] {
   const strangers = strangersIn(views);
   const members = views.filter((each) => !strangers.includes(each));
   const [first] = members;
@@ -65,11 +65,11 @@ export function forgotten(views: readonly Seen[]): CauseFinding[] {
   ];
 }
 
-const ownRanges = ({ view }: Seen): ClusterNode['ranges'] => view.nodes.find(({ myself }) => myself)?.ranges ?? [];
+const ownRanges = ({ view }: NodeView): ClusterNode['ranges'] => view.nodes.find(({ myself }) => myself)?.ranges ?? [];
 
-function join(members: readonly Seen[], stranger: Seen, id: string | null, slots: readonly Range[]): Action {
+function join(members: readonly NodeView[], stranger: NodeView, id: string | null, slots: readonly Range[]): Action {
   const { at, view } = stranger;
-  const [first] = members as [Seen];
+  const [first] = members as [NodeView];
   const busPort = view.nodes.find(({ myself }) => myself)?.busPort;
   const host = at.get('connect')?.used ?? hostOf(at);
   const meet = administer(first.at, ...words`CLUSTER MEET ${host} ${String(portOf(at))} ${busPort ?? []}`);

@@ -230,14 +230,14 @@ export default defineCause({
   },
 });
 
-interface Seen {
+interface NodeView {
   at: EndpointView;
   view: ClusterView;
 }
 
 /** Servers in cluster mode that have never been joined. */
-function created(views: readonly Seen[]): Action[] {
-  const [{ at }] = views as [Seen];
+function created(views: readonly NodeView[]): Action[] {
+  const [{ at }] = views as [NodeView];
   const several = `Join three or more nodes with \`redis-cli --cluster create\``;
   if (views.length > 2)
     return [
@@ -259,7 +259,7 @@ function created(views: readonly Seen[]): Action[] {
 /**
  * The free slots go to the node that owns their neighbours. Most likely they were its own, and it still has their keys.
  */
-function assigned({ at, view }: Seen): Action[] {
+function assigned({ at, view }: NodeView): Action[] {
   const steps = withoutOwner(view.nodes).flatMap((range) => {
     const beside =
       view.nodes.find(({ ranges }) => ranges.some(([first]) => first === range[1] + 1)) ??

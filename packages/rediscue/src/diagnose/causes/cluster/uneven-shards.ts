@@ -45,8 +45,8 @@ export default defineCause({
     const others = at.target.endpoints
       .filter((other) => roleOf(other) === 'primary' && other.info('run_id') !== at.info('run_id'))
       .map((other) => other.infoNumber('used_memory') ?? Number.POSITIVE_INFINITY);
-    const most = Math.max(...others);
-    if (others.length === 0 || most > used / 2) return null;
+    const largestOther = Math.max(...others);
+    if (others.length === 0 || largestOther > used / 2) return null;
     const tag = at.value('keys')?.hashTag;
     const isTag = tag !== undefined && tag.keys >= 10 && tag.keys >= tag.of / 2;
     const slots = slotShare(at);
@@ -58,7 +58,7 @@ export default defineCause({
     return {
       summary:
         `The shard ${at.subject} is ${Math.round((used / limit) * 100)} % full (${bytes(used)}), while no other shard ` +
-        `uses more than ${bytes(most)}.${why}`,
+        `uses more than ${bytes(largestOther)}.${why}`,
       evidence: ['info', 'keys', 'cluster'],
       remedies: [
         isTag && fix(`Remove {${tag.tag}} from the names, or use a tag with many values, such as the ID of a user`),

@@ -1,7 +1,7 @@
 import { endpointsOf, programs } from '../declared/faults.ts';
 import { placeText } from '../declared/places.ts';
 import {
-  type Cited,
+  type Citation,
   defineCause,
   type EndpointView,
   type FilePlace,
@@ -32,7 +32,7 @@ interface Refusal {
   /** The server whose command has it. */
   flagOf?: ProgramView;
   lineOfLog?: FilePlace;
-  evidence: Cited;
+  evidence: Citation;
 }
 
 /** What the server printed when it exited. */

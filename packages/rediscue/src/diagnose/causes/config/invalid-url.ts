@@ -16,7 +16,7 @@ import { type Action, change, correct, edit, fix } from '../fixes/index.ts';
 import { isOnlyRead, works } from '../live/index.ts';
 
 /** The invalid text, if it is not a secret and not in the reason already. */
-const said = ({ text, reason }: Problem): string =>
+const quoteInvalidText = ({ text, reason }: Problem): string =>
   text === null || text === '' || reason.includes(text) ? '' : ` (${text})`;
 
 /** Clients read the URL as it was meant, so it matters only if a host name or a login failed because of it. */
@@ -184,7 +184,7 @@ export default defineCause({
           severity: problem.part === 'host' && isForUnknownCode(target) && 'warning',
           summary:
             `The ${problem.part === 'url' ? 'URL' : problem.part} in ${sourceText(target, problem.part)} is not ` +
-            `valid${at}: ${problem.reason.replace(/\.$/, '')}${said(problem)}.`,
+            `valid${at}: ${problem.reason.replace(/\.$/, '')}${quoteInvalidText(problem)}.`,
           why: `clients do not read the URL as it was meant: ${problem.reason}`,
           evidence: 'target',
           where: placesOf(problem, target),

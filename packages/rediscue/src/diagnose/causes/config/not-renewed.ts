@@ -2,7 +2,7 @@ import { placeOf, places, placeText, sourceText } from '../declared/places.ts';
 import type { CauseFinding, EndpointView } from '../define.ts';
 import { composeUp, edit, fix, kubectlStep, objectAt } from '../fixes/index.ts';
 import { engine, hurt, isUsable } from '../live/index.ts';
-import { type Running, workingRivals } from './rivals.ts';
+import { type RunningOrigin, workingRivals } from './rivals.ts';
 
 /** What runs works, and the manifest says something else: the next time it is applied, that counts. */
 function driftedFromManifest(at: EndpointView): CauseFinding | null {
@@ -27,7 +27,7 @@ function driftedFromManifest(at: EndpointView): CauseFinding | null {
 /** What the cluster runs differs from its manifest: it was changed there, or the manifest was not applied since. */
 function liveNotRenewed(
   at: EndpointView,
-  { what, name }: Running,
+  { what, name }: RunningOrigin,
   { rival, other, does }: ReturnType<typeof workingRivals>[number],
 ): CauseFinding {
   const place = rival.place ?? placeOf(other);

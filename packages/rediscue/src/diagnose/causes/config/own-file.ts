@@ -50,10 +50,10 @@ export interface Difference {
 }
 
 /** Lines of a configuration, wherever they are written. */
-type Written = Pick<ConfigFileFact, 'directives'>;
+type ConfigLines = Pick<ConfigFileFact, 'directives'>;
 
 /** Save points in one text. Undefined: the file leaves the default. */
-function savePoints(file: Written): string | undefined {
+function savePoints(file: ConfigLines): string | undefined {
   let points: string[] | undefined;
   for (const { name, values } of file.directives) {
     if (name !== 'save') continue;
@@ -111,7 +111,7 @@ const setByCommand = (at: EndpointView): ReadonlySet<string> =>
  * Settings of a file, each with its value on the running server. Those that the command line sets are left out; where
  * that command is a part of what is written, nothing is (`onCommandLine`).
  */
-function settingsOf(at: EndpointView, file: Written, onCommandLine: ReadonlySet<string>): Difference[] {
+function settingsOf(at: EndpointView, file: ConfigLines, onCommandLine: ReadonlySet<string>): Difference[] {
   const values = at.value('config')?.values ?? {};
   const found: Difference[] = [];
   for (const name of compared) {
@@ -134,11 +134,11 @@ function settingsOf(at: EndpointView, file: Written, onCommandLine: ReadonlySet<
 }
 
 /** The file sets something that can be compared with the running server. */
-export const isComparable = (at: EndpointView, file: Written, onCommandLine = setByCommand(at)): boolean =>
+export const isComparable = (at: EndpointView, file: ConfigLines, onCommandLine = setByCommand(at)): boolean =>
   settingsOf(at, file, onCommandLine).length > 0;
 
 /** Settings of a file that the running server holds otherwise. `onCommandLine`: see `settingsOf`. */
-export function differences(at: EndpointView, file: Written, onCommandLine = setByCommand(at)): Difference[] {
+export function differences(at: EndpointView, file: ConfigLines, onCommandLine = setByCommand(at)): Difference[] {
   const live = at.value('config');
   if (!live) return [];
   return [
@@ -152,7 +152,7 @@ export function differences(at: EndpointView, file: Written, onCommandLine = set
 /** A password that only one of the two has. Users of an ACL file or of `user` lines say it elsewhere. */
 function secretDifference(
   secrets: Record<string, { set: boolean }>,
-  file: Written,
+  file: ConfigLines,
   onCommandLine: ReadonlySet<string>,
 ): Difference[] {
   const elsewhere = file.directives.some(

@@ -22,7 +22,7 @@ const isWrong = (target: TargetView): boolean =>
   !works(target) &&
   (target.entries.length > 0 ? target.entries.every(isWrongPlace) : (target.declared?.problems.length ?? 0) > 0);
 
-export type Running = Extract<VariableOrigin, { kind: 'running' }>;
+export type RunningOrigin = Extract<VariableOrigin, { kind: 'running' }>;
 
 interface BeatenRival {
   rival: FactData<'rivals'>['overridden'][number];
@@ -31,7 +31,7 @@ interface BeatenRival {
   /** What the winning one does, as a clause. */
   does: string;
   /** The winner is what this was started with, and the loser its file of now. */
-  outdated: Running | null;
+  outdated: RunningOrigin | null;
 }
 
 /** Declarations that were overridden and work, while the winning one doesn't. */

@@ -5,7 +5,7 @@ import { container, containers, unconnected } from '../example-parts.ts';
 import { administer, correct, fix, keepSettings, replacedData, type Step } from '../fixes/index.ts';
 import { connectFailure, hostOf, hurt, isSentinel, portOf } from '../live/index.ts';
 import { rightPort } from '../network/other-ports.ts';
-import { monitorAgain } from '../sentinel/monitor-again.ts';
+import { monitorAgain } from '../sentinel/reset-monitoring.ts';
 import { learnedFrom, monitored, primaryAt, replicaAt, sentinelAt } from '../topology-examples.ts';
 import { closedPorts, cloudExamples } from './cloud-port.ts';
 import { wrongPortInFiles } from './declared-port.ts';
@@ -15,9 +15,10 @@ import { targetPortExamples, wrongTargetPort } from './target-port.ts';
 
 /** Corrects the port on the replica, or on each Sentinel. */
 function leadTo(at: EndpointView, port: number): Step[] {
-  const teller = at.target.endpoint(at.get('learned')?.by ?? '');
-  if (teller === undefined) return [];
-  if (!isSentinel(teller)) return [administer(teller, 'REPLICAOF', hostOf(at), String(port)), ...keepSettings(teller)];
+  const announcer = at.target.endpoint(at.get('learned')?.by ?? '');
+  if (announcer === undefined) return [];
+  if (!isSentinel(announcer))
+    return [administer(announcer, 'REPLICAOF', hostOf(at), String(port)), ...keepSettings(announcer)];
   return at.target.endpoints.flatMap((sentinel) =>
     (sentinel.value('sentinel')?.primaries ?? [])
       .filter((primary) => primary.port === portOf(at) && primary.host === hostOf(at))

@@ -10,7 +10,7 @@ import { runningContainer } from '../live/index.ts';
 import { fitsBelow } from '../memory/room.ts';
 
 /** Buffers, fragmentation and snapshots need at least the rest of the memory. */
-const mostOfLimit = 0.9;
+const maxShareOfLimit = 0.9;
 const gibibyte = 1024 ** 3;
 
 export default defineCause({
@@ -26,10 +26,17 @@ export default defineCause({
   detect: (at) => {
     const box = runningContainer(at);
     const limit = box?.memoryLimitBytes ?? null;
-    const most = at.infoNumber('maxmemory') ?? at.configNumber('maxmemory');
-    if (!box || limit === null || limit <= 0 || most === undefined || most <= 0 || most <= limit * mostOfLimit)
+    const maxmemory = at.infoNumber('maxmemory') ?? at.configNumber('maxmemory');
+    if (
+      !box ||
+      limit === null ||
+      limit <= 0 ||
+      maxmemory === undefined ||
+      maxmemory <= 0 ||
+      maxmemory <= limit * maxShareOfLimit
+    )
       return null;
-    const wanted = Math.ceil(most / 0.75 / mebibyte);
+    const wanted = Math.ceil(maxmemory / 0.75 / mebibyte);
     const lasting = changeStart(
       at,
       `Raise the memory limit of the container to ${wanted} MiB`,
@@ -41,7 +48,7 @@ export default defineCause({
       changeSettings(at, { maxmemory: `${lowered}mb` }, { title: `Lower maxmemory to ${lowered} MiB. The data fits` });
     return {
       summary:
-        `${at.subject} may use ${bytes(most)} (maxmemory), but the kernel kills its container ${box.name} at ` +
+        `${at.subject} may use ${bytes(maxmemory)} (maxmemory), but the kernel kills its container ${box.name} at ` +
         `${bytes(limit)}.`,
       evidence: ['containers', 'info'],
       remedies: [
@@ -57,15 +64,15 @@ export default defineCause({
   },
   inFiles: inServers((server) => {
     const limit = server.memoryLimitBytes;
-    const most = bytesIn(server.setting('maxmemory') ?? '') ?? 0;
-    if (limit === null || most <= limit.value * mostOfLimit) return null;
+    const maxmemory = bytesIn(server.setting('maxmemory') ?? '') ?? 0;
+    if (limit === null || maxmemory <= limit.value * maxShareOfLimit) return null;
     return {
       summary:
-        `\`${server.name}\` may use ${bytes(most)} (maxmemory), but the kernel kills its container at ` +
+        `\`${server.name}\` may use ${bytes(maxmemory)} (maxmemory), but the kernel kills its container at ` +
         `${bytes(limit.value)}.`,
       where: [limit.place, placeOfSetting(server, 'maxmemory')],
       fix:
-        `Raise the memory limit of \`${server.name}\` to ${Math.ceil(most / 0.75 / mebibyte)} MiB, or ` +
+        `Raise the memory limit of \`${server.name}\` to ${Math.ceil(maxmemory / 0.75 / mebibyte)} MiB, or ` +
         `lower maxmemory to ${Math.floor((limit.value * 0.75) / mebibyte)}mb if the data fits`,
     };
   }),

@@ -1,7 +1,7 @@
 import { compose } from '../compose-examples.ts';
 import { serversAndSentinels } from '../declared/connections.ts';
 import { endpointsOf, inServers } from '../declared/faults.ts';
-import { isSeenWell } from '../declared/purpose.ts';
+import { passedLiveCheck } from '../declared/purpose.ts';
 import { imageFamily } from '../declared/server.ts';
 import {
   type CauseFinding,
@@ -146,7 +146,7 @@ export default defineCause({
         const isMilder =
           (server.variant !== null &&
             project.programs.some(({ variant, format }) => variant === null && format === server.format)) ||
-          isSeenWell(project, endpointsOf(project, server)) ||
+          passedLiveCheck(project, endpointsOf(project, server)) ||
           !isRead(server, mount);
         return {
           severity: isMilder && 'warning',

@@ -36,7 +36,7 @@ export default defineCause({
     const steps = containerSteps(at, box);
     const limitMiB = box.memoryLimitBytes === null ? null : box.memoryLimitBytes / mebibyte;
     const wanted = limitMiB === null ? null : Math.ceil(limitMiB * 2);
-    const most = limitMiB === null ? null : Math.floor(limitMiB * 0.75);
+    const maxmemoryMiB = limitMiB === null ? null : Math.floor(limitMiB * 0.75);
     const again = box.pod === null && !answersRedis(at) ? [steps.start] : [];
     // Podman can change the limit of a running container only.
     const raise = wanted === null ? [] : [steps.limitMemory(wanted)];
@@ -60,9 +60,9 @@ export default defineCause({
             now,
           ),
         fix(
-          most === null
+          maxmemoryMiB === null
             ? 'If the data fits, set `maxmemory` to 75 % of what the container may use'
-            : `If the data fits, set \`maxmemory ${most}mb\` in the Redis configuration`,
+            : `If the data fits, set \`maxmemory ${maxmemoryMiB}mb\` in the Redis configuration`,
         ),
       ],
     };

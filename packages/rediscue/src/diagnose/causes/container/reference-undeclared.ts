@@ -1,7 +1,7 @@
 import { compose, services } from '../compose-examples.ts';
 import { declaredSentinels, declaredServers } from '../declared/connections.ts';
 import { programs } from '../declared/faults.ts';
-import { isSeenWell } from '../declared/purpose.ts';
+import { passedLiveCheck } from '../declared/purpose.ts';
 import { listed } from '../declared/server.ts';
 import { type CauseFinding, defineCause, type EndpointView } from '../define.ts';
 import { container, containers, unconnected } from '../example-parts.ts';
@@ -120,7 +120,7 @@ export default defineCause({
           ((name.madeFrom !== null || name.isOfFreshClone) && project.look === 'files') ||
           (!isCompose && project.look === 'live' && objectAt(name.place) === null) ||
           isDeclaredElsewhere(name, by, project) ||
-          isSeenWell(project, concerns);
+          passedLiveCheck(project, concerns);
         const users = [...new Set(uses.map((each) => each.name.by))];
         if (isFromTemplate(name)) return notCopied(uses, isMilder, concerns);
         const isFile = name.kind === 'env-file';

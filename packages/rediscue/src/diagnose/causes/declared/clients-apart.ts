@@ -6,7 +6,7 @@ import { type Action, change } from '../fixes/steps.ts';
 import { placeText } from './places.ts';
 import { listed } from './server.ts';
 
-type Apart = ObjectOf<'client-apart'>;
+type SeparateClient = ObjectOf<'client-apart'>;
 
 /**
  * Clients that take their default address, while others of the same application are given an address: `unset` by a
@@ -29,7 +29,7 @@ export const clientsApart =
         which: [place.file, variable ?? ''],
         summary:
           `The client in ${placeText(place)} ` +
-          `${says(data)} ${address}. ` +
+          `${describeClient(data)} ${address}. ` +
           (addon ? `The ${addon} sets ${listed(others)} (${at}).` : `Other clients of the application ${rest}.`),
         why: variable === null ? `one client connects to ${address}` : `nothing sets ${variable}`,
         evidence: { probe: 'objects', subject: place.file },
@@ -39,14 +39,14 @@ export const clientsApart =
     });
   };
 
-function says({ isWritten, others, variable }: Apart['data']): string {
+function describeClient({ isWritten, others, variable }: SeparateClient['data']): string {
   if (isWritten) return 'always connects to';
   const there = others.includes('VCAP_SERVICES') ? ' on Cloud Foundry' : '';
   const why = variable === null ? 'is given no address' : `reads ${variable}, which nothing sets${there}`;
   return `${why}, so it connects to`;
 }
 
-function correction({ name, place, data }: Apart): Action {
+function correction({ name, place, data }: SeparateClient): Action {
   const { address, beside, elsewhere, others, variable } = data;
   const [only, ...more] = others;
   if (variable === null) {

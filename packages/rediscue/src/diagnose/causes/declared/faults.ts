@@ -3,7 +3,7 @@ import {
   allOf,
   type Cause,
   type CauseFinding,
-  type Cited,
+  type Citation,
   type FilePlace,
   type Finding,
   type ProgramView,
@@ -33,9 +33,9 @@ export const about = (target: TargetView) => ({
 });
 
 /** Facts of programs to cite. */
-export const programs = (first: ProgramView, ...more: ProgramView[]): [Cited, ...Cited[]] => [
+export const programs = (first: ProgramView, ...more: ProgramView[]): [Citation, ...Citation[]] => [
   { probe: 'program', subject: first.subject },
-  ...more.map(({ subject }): Cited => ({ probe: 'program', subject })),
+  ...more.map(({ subject }): Citation => ({ probe: 'program', subject })),
 ];
 
 /** A fault that files show. What follows from where it was found is filled in, unless the fault says it itself. */

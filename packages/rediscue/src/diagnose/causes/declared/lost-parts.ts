@@ -8,14 +8,14 @@ const anyName = /^(?:|default|h|x|user|username|redis|none|ignored)$/i;
 const hasUsers = ({ server }: ProgramView): boolean =>
   server === null || server.settings.some(({ name }) => name === 'aclfile' || name === 'user');
 
-const says = {
+const partTexts = {
   username: { what: 'the user name', so: 'logs in as `default`', option: 'username' },
   password: { what: 'the password', so: 'sends none', option: 'password' },
   tls: { what: 'that it asks for TLS', so: 'connects without TLS', option: 'tls' },
 } as const;
 
 /** Code takes the URL apart that it is given, and hands on only some of its parts. */
-export const lostPart = (part: keyof typeof says) =>
+export const lostPart = (part: keyof typeof partTexts) =>
   inConnections(({ target, consumer, server, link }) => {
     const { declared } = target;
     const lost = consumer.client?.lost;
@@ -27,7 +27,7 @@ export const lostPart = (part: keyof typeof says) =>
       tls,
     }[part];
     if (!isGiven) return null;
-    const { what, so, option } = says[part];
+    const { what, so, option } = partTexts[part];
     return {
       which: [consumer.name, part],
       summary:

@@ -13,7 +13,7 @@ export const isThrowaway = ({ variant, place, name }: ProgramView): boolean =>
   /(^|[-_])tests?($|[-_])/i.test(name);
 
 /** A live check showed that these endpoints work: what the files say about them can only hurt later. */
-export function isSeenWell({ look, targets }: ProjectView, subjects: readonly string[]): boolean {
+export function passedLiveCheck({ look, targets }: ProjectView, subjects: readonly string[]): boolean {
   const all = targets.flatMap(({ endpoints }) => endpoints);
   const own = all.filter(({ subject }) => subjects.includes(subject));
   const asked = own.length > 0 ? own : all;

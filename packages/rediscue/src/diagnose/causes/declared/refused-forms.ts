@@ -4,9 +4,9 @@ import type { CauseFinding, ProjectView } from '../define.ts';
 import { type Action, change } from '../fixes/steps.ts';
 import { placeText } from './places.ts';
 
-type Refused = ObjectOf<'refused-form'>;
+type RefusedForm = ObjectOf<'refused-form'>;
 
-const says = {
+const formTexts = {
   'has-scheme': { takes: 'takes no URL', is: 'a URL' },
   'no-scheme': { takes: 'takes only a URL', is: 'an address without a scheme' },
   'no-parameter': {
@@ -23,7 +23,7 @@ const says = {
 export const refusedForms = (project: ProjectView): CauseFinding[] =>
   project.objects('refused-form').map((refused) => {
     const { name, place, data } = refused;
-    const { takes, is } = says[data.misfit];
+    const { takes, is } = formTexts[data.misfit];
     const source = data.shownAt === null ? data.platform && ` on ${data.platform}` : ` in ${placeText(data.shownAt)}`;
     // Not all that these platforms give uses TLS.
     const isOpen = data.misfit === 'no-parameter' && data.platform !== null && data.platform !== 'Heroku';
@@ -41,7 +41,7 @@ export const refusedForms = (project: ProjectView): CauseFinding[] =>
   });
 
 /** The code has to take a URL; what is missing in a URL is written where the value is. */
-function correction({ name, place, data: { library, misfit, platform, shownAt, text } }: Refused): Action {
+function correction({ name, place, data: { library, misfit, platform, shownAt, text } }: RefusedForm): Action {
   if (misfit === 'no-parameter') {
     const check = platform?.startsWith('Heroku') ? 'CERT_NONE' : 'CERT_REQUIRED';
     return change(`Add \`?ssl_cert_reqs=${check}\` to the URL that Celery gets`, shownAt ?? place);

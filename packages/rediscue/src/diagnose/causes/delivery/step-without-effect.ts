@@ -143,7 +143,7 @@ const promise =
   /\b(deploy(ing|ment)?|roll(ing)?[\s-]?back|notify(ing)?|notifications?|alert|(smoke |unit |e2e |integration |load )?tests?|testing|health[\s-]?checks?|back[\s-]?ups?|migrat(e|ing|ions?)|restore)\b/i;
 const notice = /^\W*(notify|send|alert)\b/i;
 /** A name that only promises to report something. */
-const telling =
+const reportingName =
   /\b(summary|reports?|results?|status|info(rmation)?|urls?|links?|versions?|variables?|env vars?|outputs?|print|show|display|log|list|debug|echo|dump|skip(ped|ping)?|no|not|if|whether|determine|set|get|compute|matrix|pass(ed)?|success(ful(ly)?)?|complete[d]?|finished|done|gate|required|dry[- ]?run|instructions?|manual(ly)?|wait|announce|message|start(ed|ing)?|begin|mark|approv(e|al|ed))\b/i;
 const nothingToDo =
   /\bskip|\bno (\S+ ){0,3}(needed|required|necessary|changes?|to\b)|\bnothing to\b|\bnot (needed|required|necessary|configured|enabled|set|available)\b|\bwould\b/i;
@@ -156,7 +156,7 @@ function idle(step: PipelineStep, job: PipelineJob): CauseFinding | null {
   const text = textOf(step);
   if (!commands?.length || !isIdle(step) || nothingToDo.test(text)) return null;
   const pretends =
-    name === null ? isAlone(step, job, text) : is(notice, name) || (is(promise, name) && !is(telling, name));
+    name === null ? isAlone(step, job, text) : is(notice, name) || (is(promise, name) && !is(reportingName, name));
   return pretends
     ? withoutEffect(step, ` of the job ${job.job} in ${file} only prints: it reports success but does nothing.`)
     : null;
@@ -173,7 +173,7 @@ const isPreparation = ({ uses }: PipelineStep): boolean =>
 function isAlone(step: PipelineStep, job: PipelineJob, text: string): boolean {
   const others = job.steps.filter((each) => each !== step && !isPreparation(each));
   const promises =
-    is(promise, job.job.replaceAll('-', ' '), job.name) && !is(telling, job.job.replaceAll('-', ' '), job.name);
+    is(promise, job.job.replaceAll('-', ' '), job.name) && !is(reportingName, job.job.replaceAll('-', ' '), job.name);
   const isGate = job.needs.length > 0 && is(/\btest/i, job.job, job.name);
   return others.every(isIdle) && promises && !isGate && is(promise, text);
 }

@@ -83,7 +83,7 @@ function unpinnedActions(jobs: readonly PipelineJob[]): Verdict {
   ];
 }
 
-type Steps = { uses: Used; job: string }[];
+type Steps = { uses: ActionReference; job: string }[];
 
 function howIn(steps: Steps): string {
   const [first] = steps;
@@ -108,9 +108,9 @@ function unpinned(subject: string, what: string, [first, ...more]: Steps): Verdi
   });
 }
 
-type Used = NonNullable<PipelineStep['uses']>;
+type ActionReference = NonNullable<PipelineStep['uses']>;
 
-const isMoving = ({ kind, action, ref, isPinned }: Used): boolean => {
+const isMoving = ({ kind, action, ref, isPinned }: ActionReference): boolean => {
   if (isPinned || kind === 'local') return false;
   return (
     kind === 'docker' ||
@@ -119,5 +119,5 @@ const isMoving = ({ kind, action, ref, isPinned }: Used): boolean => {
 };
 
 /** All actions of one repository are moved by the same people. */
-const nameOf = ({ action, kind }: Used): string =>
+const nameOf = ({ action, kind }: ActionReference): string =>
   kind === 'docker' ? `docker://${action.replace(/:[^/:]*$/, '')}` : action.split('/').slice(0, 2).join('/');

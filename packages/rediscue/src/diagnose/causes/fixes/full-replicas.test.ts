@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { detectAll } from '../../findings.ts';
-import { remediesOf } from '../../remedies.ts';
+import { reportedFixes } from '../../reported-fixes.ts';
 import { projectView } from '../../view.ts';
 import fatalDirective from '../config/fatal-directive.ts';
 import type { Cause } from '../define.ts';
@@ -21,7 +21,7 @@ function fixesOf(cause: Cause, down: EndpointExample, keys = 500) {
   const info = { master_link_status: 'down', db0: `keys=${keys},expires=0,avg_ttl=0` };
   const waiting = replicaAt(replica, primary, learnedFrom(primary, 'replica', 'replication'), { info });
   const facts = exampleFacts({ endpoints: { [primary]: down, [replica]: waiting } });
-  return remediesOf(detectAll(facts, projectView(facts), [cause]).findings[0]?.found.remedies ?? []);
+  return reportedFixes(detectAll(facts, projectView(facts), [cause]).findings[0]?.found.remedies ?? []);
 }
 
 const deadWith = (...lines: string[]): EndpointExample => ({ ...deadServer, configFile: configFileOf(...lines) });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { filesOf } from '../../files/files.fixture.ts';
 import { detectAll } from '../../findings.ts';
 import { factsOfFiles } from '../../project.ts';
-import { remediesOf } from '../../remedies.ts';
+import { reportedFixes } from '../../reported-fixes.ts';
 import { projectView } from '../../view.ts';
 import { compose } from '../compose-examples.ts';
 import type { Cause, EndpointView } from '../define.ts';
@@ -23,7 +23,7 @@ async function endpointOf(
   return at;
 }
 
-const shown = (...actions: (Action | null)[]) => remediesOf(actions.flatMap((action) => action ?? []));
+const shown = (...actions: (Action | null)[]) => reportedFixes(actions.flatMap((action) => action ?? []));
 const commandsOf = (...actions: (Action | null)[]) =>
   shown(...actions)
     .flatMap(({ commands }) => commands)

@@ -4,7 +4,7 @@ import { type Facts, parseFacts } from '../../../facts/index.ts';
 import { detectAll } from '../../findings.ts';
 import { riskOf } from '../../fixes/risk.ts';
 import { shellLines } from '../../fixes/shell.ts';
-import { remediesOf } from '../../remedies.ts';
+import { reportedFixes } from '../../reported-fixes.ts';
 import { projectView } from '../../view.ts';
 import { type Cause, type EndpointView, isOfFiles } from '../define.ts';
 import { configFileOf, deadServer } from '../example-servers.ts';
@@ -37,7 +37,7 @@ describe.each((causes as readonly Cause[]).map((cause) => [cause.code, cause] as
       const project = projectView(facts);
       if (facts.facts.some(({ probe }) => probe === 'containers' || probe === 'kubernetes')) continue;
       const fixesOf = (all: Facts) =>
-        detectAll(all, projectView(all), [cause]).findings.flatMap(({ found }) => remediesOf(found.remedies ?? []));
+        detectAll(all, projectView(all), [cause]).findings.flatMap(({ found }) => reportedFixes(found.remedies ?? []));
       const fixes = fixesOf(facts);
       const isHere = project.targets.every(({ endpoints }) =>
         endpoints.every(({ subject }) => /^(127|\/)/.test(subject)),
@@ -73,7 +73,7 @@ it('leaves facts that name no platform as they were', () => {
   const { platform: _, ...saved } = onMac(deadServer);
   const facts = parseFacts(saved);
   const lines = detectAll(facts, projectView(facts), causes as Cause[]).findings.flatMap(({ found }) =>
-    remediesOf(found.remedies ?? []).flatMap(({ commands }) => commands),
+    reportedFixes(found.remedies ?? []).flatMap(({ commands }) => commands),
   );
   expect(lines).toContain('ss -ltnp');
 });

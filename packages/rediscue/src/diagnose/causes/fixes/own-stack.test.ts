@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { remediesOf } from '../../remedies.ts';
+import { reportedFixes } from '../../reported-fixes.ts';
 import { projectView } from '../../view.ts';
 import type { EndpointView } from '../define.ts';
 import { exampleFacts } from '../examples.ts';
@@ -15,7 +15,7 @@ function endpointOn(configuration: string): EndpointView {
 }
 
 const shown = (at: EndpointView, ...words: string[]) =>
-  remediesOf([
+  reportedFixes([
     stacksWay(fix('Change it', [administer(at, ...words)], { verify: diagnoseTarget(at.target) }), at.target),
   ])[0];
 const own = endpointOn('/srv/shop/.rediscue/node-1/redis.conf');
@@ -25,7 +25,7 @@ test('servers of `rediscue up` are changed by their description', () => {
   expect(change).toMatchObject({ commands: ['rediscue up --detach'], places: [{ file: 'rediscue.yaml' }] });
   expect(change?.title).toContain('`maxmemory: 1gb`');
   expect(shown(own, 'REPLICAOF', 'NO', 'ONE')?.commands).toEqual(['rediscue up --detach']);
-  expect(remediesOf([startAgain(own.target, 'the primary 127.0.0.1:6380')])[0]?.commands).toEqual([
+  expect(reportedFixes([startAgain(own.target, 'the primary 127.0.0.1:6380')])[0]?.commands).toEqual([
     'rediscue up --detach',
   ]);
 });

@@ -4,7 +4,7 @@ import type { TrafficLine } from '../../../facts/traffic.ts';
 import type { EndpointView } from '../define.ts';
 import { type Action, fix } from '../fixes/index.ts';
 import { appsBy, appText, roleOf } from '../live/index.ts';
-import { insteadOf, nameOf } from './instead-of.ts';
+import { fasterAlternative, nameOf } from './alternatives.ts';
 
 /** The command that took the most time in the window. */
 export interface Culprit {
@@ -65,7 +65,7 @@ function patternsBehind(at: EndpointView, { command }: Culprit): number | null {
 }
 
 /** The other primaries of its cluster, if each has less than a fifth of its commands. */
-export function calmShards(at: EndpointView): { count: number; mostPerSecond: number } | null {
+export function calmShards(at: EndpointView): { count: number; maxPerSecond: number } | null {
   const own = at.rate('total_commands_processed');
   if (own === undefined || at.info('cluster_enabled') !== '1') return null;
   const rates = at.target.endpoints
@@ -73,7 +73,7 @@ export function calmShards(at: EndpointView): { count: number; mostPerSecond: nu
     .map((other) => other.rate('total_commands_processed'));
   const known = rates.filter((rate) => rate !== undefined);
   if (known.length === 0 || known.length < rates.length || known.some((rate) => rate > own / 5)) return null;
-  return { count: known.length, mostPerSecond: Math.round(Math.max(...known)) };
+  return { count: known.length, maxPerSecond: Math.round(Math.max(...known)) };
 }
 
 /** Why the command costs so much here, as a sentence after a space; empty if nothing more is known. */
@@ -87,7 +87,7 @@ export function reasonText(at: EndpointView, culprit: Culprit | null): string {
   const calm = calmShards(at);
   if (calm === null) return '';
   const others = calm.count === 1 ? 'The other shard gets' : 'The other shards get at most';
-  return ` ${others} ${plural(calm.mostPerSecond, 'command')} a second.`;
+  return ` ${others} ${plural(calm.maxPerSecond, 'command')} a second.`;
 }
 
 /** What helps against this very command. */
@@ -98,7 +98,7 @@ export function culpritFix(at: EndpointView, culprit: Culprit | null): Action {
     // A full SCAN does the same work as KEYS, so it doesn't help against many calls.
     if (['keys', 'scan'].includes(nameOf(culprit.command)))
       return fix(`Don't search all keys so often: keep their names in a set, or cache the result in the application`);
-    const better = insteadOf(culprit.command);
+    const better = fasterAlternative(culprit.command);
     return fix(`Call ${culprit.command} less often, ${better ? `or use ${better}` : 'or give it less to do'}`);
   }
   if (calmShards(at) !== null)

@@ -1,6 +1,6 @@
 import { defineCause, type EndpointView } from '../define.ts';
 import { administer, call, fix, keepUsers } from '../fixes/index.ts';
-import { insteadOf, nameOf } from './instead-of.ts';
+import { fasterAlternative, nameOf } from './alternatives.ts';
 import { afterFlush, isFlush } from './slow-flush.ts';
 
 type Entry = NonNullable<ReturnType<typeof recent>>[number];
@@ -32,12 +32,12 @@ const constant = new Set(
 const manyArguments = 100;
 const scripts = new Set(['eval', 'evalsha', 'fcall']);
 
-type Logged = { command: string; micros: number; ageSeconds: number };
+type LoggedCommand = { command: string; micros: number; ageSeconds: number };
 
-export const isScript = ({ command }: Logged): boolean => scripts.has(nameOf(command));
+export const isScript = ({ command }: LoggedCommand): boolean => scripts.has(nameOf(command));
 
 /** Whether an entry of the slow log is recent, long enough to count, and no administrator's. */
-export const isOfApplication = ({ command, micros, ageSeconds }: Logged): boolean =>
+export const isOfApplication = ({ command, micros, ageSeconds }: LoggedCommand): boolean =>
   ageSeconds <= windowSeconds && micros >= threeMicros && !acts.has(nameOf(command));
 
 /** Entries of the slow log that this cause judges. */
@@ -84,7 +84,7 @@ export default defineCause({
     const worst = entries.find(({ command }) => isFlush(nameOf(command))) ?? slowest;
     const blockedMicros = entries.reduce((sum, { micros }) => sum + micros, 0);
     const name = nameOf(worst.command);
-    const better = insteadOf(name);
+    const better = fasterAlternative(name);
     const same = entries.filter(({ command }) => nameOf(command) === name);
     const others = [...new Set(entries.map(({ command }) => nameOf(command)))]
       .filter((each) => each !== name)
@@ -95,7 +95,7 @@ export default defineCause({
       same.length > 1 ? `, ${same.length} times in five minutes` : ''
     }${others.length > 0 ? `; also ${others.slice(0, 3).join(', ')}` : ''}`;
     const account = at.target.declared?.username;
-    const forSlowest = insteadOf(slowest.command);
+    const forSlowest = fasterAlternative(slowest.command);
     if (isFlush(name))
       return {
         summary:

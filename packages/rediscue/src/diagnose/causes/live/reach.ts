@@ -89,7 +89,7 @@ export function isUsable(at: EndpointView): boolean {
  * A primary that only a replica names, while the replica's link is down: replication/link-down or
  * replication/stale-refused reports the fault at the replica, which the application uses.
  */
-export function isToldOfReplica(at: EndpointView): boolean {
+export function isNamedOnlyByReplica(at: EndpointView): boolean {
   const learned = at.get('learned');
   if (at.isEntry || learned?.from !== 'replication' || learned.as !== 'primary') return false;
   if (at.target.project.targets.some((target) => target.entries.some(({ subject }) => subject === at.subject)))

@@ -44,8 +44,8 @@ export function replicationNeighbours(at: EndpointView): { concerns?: string[] }
   const subjects = at.target.endpoints.flatMap((other) => {
     const theirs = other.get('learned');
     const isNamed = theirs?.from === 'replication' && theirs.by === at.subject;
-    const tells = learned?.from === 'replication' && learned.by === other.subject;
-    return other !== at && (isNamed || tells) ? [other.subject] : [];
+    const announcesIt = learned?.from === 'replication' && learned.by === other.subject;
+    return other !== at && (isNamed || announcesIt) ? [other.subject] : [];
   });
   return subjects.length > 0 ? { concerns: subjects } : {};
 }
@@ -123,15 +123,15 @@ export function logPlace(at: EndpointView, event: LogEvent | undefined, file?: s
 }
 
 /** A shorter measurement says nothing about the load. */
-const shortestWindowMs = 100;
+const minWindowMs = 100;
 
 /** How much of its core the main thread used, by the kernel or by INFO; undefined when both are silent. */
 export function mainThreadShare(at: EndpointView): number | undefined {
   const cpu = at.get('cpu');
-  if (cpu !== undefined && cpu.mainThreadShare !== null && cpu.windowMs >= shortestWindowMs) return cpu.mainThreadShare;
+  if (cpu !== undefined && cpu.mainThreadShare !== null && cpu.windowMs >= minWindowMs) return cpu.mainThreadShare;
   const rates = at.value('rates');
   const [user, system] = [rates?.delta.used_cpu_user_main_thread, rates?.delta.used_cpu_sys_main_thread];
-  return rates === undefined || rates.windowMs < shortestWindowMs || user === undefined || system === undefined
+  return rates === undefined || rates.windowMs < minWindowMs || user === undefined || system === undefined
     ? undefined
     : (user + system) / 1000 / rates.windowMs;
 }

@@ -29,8 +29,8 @@ export function fillerText(at: EndpointView): string {
 }
 
 /** In a shorter window, or with less growth, one batch of writes would look like a trend. */
-const leastWindowMs = 2000;
-const leastGrowthBytes = 128 * 1024;
+const minWindowMs = 2000;
+const minGrowthBytes = 128 * 1024;
 
 export interface Growth {
   /** Of the window. */
@@ -44,7 +44,7 @@ export interface Growth {
 export function growthOf(at: EndpointView, used: number, limit: number): Growth | null {
   const traffic = at.value('traffic');
   const grown = traffic?.totals.growthBytes;
-  if (!traffic || !grown || traffic.windowMs < leastWindowMs || grown < leastGrowthBytes) return null;
+  if (!traffic || !grown || traffic.windowMs < minWindowMs || grown < minGrowthBytes) return null;
   const perSecond = (grown / traffic.windowMs) * 1000;
   const fullInSeconds = (limit - used - grown) / perSecond;
   if (fullInSeconds <= 0) return null;

@@ -5,7 +5,7 @@ import { changeSettings, fix, showKeys } from '../fixes/index.ts';
 import { keyCounts } from '../live/index.ts';
 import { fillerText } from './filler.ts';
 import { raisedMebibytes, room } from './room.ts';
-import { holdsLasting } from './work.ts';
+import { holdsDurableData } from './work.ts';
 
 /** Why nothing can be evicted, in a few words; null when the policy leaves keys to evict. */
 function whyNothing(at: EndpointView, policy: string | undefined): string | null {
@@ -94,7 +94,7 @@ export default defineCause({
               runbook: 'raise-memory-limit',
             },
           ),
-        !holdsLasting(at) &&
+        !holdsDurableData(at) &&
           changeSettings(
             at,
             { 'maxmemory-policy': 'allkeys-lru' },

@@ -1,7 +1,7 @@
 import { defineCause } from '../define.ts';
 import { call, changeSettings, fix, run, through, words } from '../fixes/index.ts';
 import { isCacheName, neverExpire } from './key-names.ts';
-import { hasWorkBelow, holdsLasting } from './work.ts';
+import { hasWorkBelow, holdsDurableData } from './work.ts';
 
 /** Sampled keys of a prefix below which its share without expiry says little. */
 const enough = 10;
@@ -54,7 +54,7 @@ export default defineCause({
             )
           : fix('Set a TTL where the application writes these keys'),
         isCache &&
-          !holdsLasting(at) &&
+          !holdsDurableData(at) &&
           changeSettings(
             at,
             { 'maxmemory-policy': 'allkeys-lru' },

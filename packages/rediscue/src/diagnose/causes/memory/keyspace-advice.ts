@@ -67,7 +67,7 @@ export function keyspaceAdvice(
 ): Advice[] {
   const isWorth = (saves: number) => saves > report.bytes * worthShare && saves > 1024 * 1024;
   const found = report.databases.flatMap(({ database, prefixes }) =>
-    prefixes.flatMap((prefix) => [...lastingCaches(prefix, database, server), ...smallStrings(prefix)]),
+    prefixes.flatMap((prefix) => [...cachesWithoutTtl(prefix, database, server), ...smallStrings(prefix)]),
   );
   const packed = Math.round(unpacked.elements * tableElementBytes);
   found.push({
@@ -110,9 +110,9 @@ const hasWork = ({ prefix, types, children }: Prefix): boolean =>
   (isQueueName(prefix) && types.some((type) => type !== 'string')) || children.some(hasWork);
 
 /** The highest prefix that is named like a cache and has keys which never expire. */
-function lastingCaches(prefix: Prefix, database: number, server: ServerWords): Advice[] {
+function cachesWithoutTtl(prefix: Prefix, database: number, server: ServerWords): Advice[] {
   if (!isTemporaryName(prefix.prefix) || hasWork(prefix))
-    return prefix.children.flatMap((child) => lastingCaches(child, database, server));
+    return prefix.children.flatMap((child) => cachesWithoutTtl(child, database, server));
   const pattern = withoutTokens(patternOf(prefix));
   const call = ['rediscue keys expire', quoted(pattern), server(database), '--in 1d --dry-run']
     .filter(Boolean)
@@ -122,7 +122,7 @@ function lastingCaches(prefix: Prefix, database: number, server: ServerWords): A
   return [
     {
       what: `Set a TTL on ${pattern}${database === 0 ? '' : ` of database ${database}`}`,
-      why: `${lastingText(prefix, pattern)} That is ${bytes(prefix.withoutExpiryBytes)}.`,
+      why: `${withoutTtlText(prefix, pattern)} That is ${bytes(prefix.withoutExpiryBytes)}.`,
       savesBytes: prefix.withoutExpiryBytes,
       step: isOther ? null : 'Preview a one-day limit',
       commands: isOther ? [] : [call],
@@ -130,7 +130,7 @@ function lastingCaches(prefix: Prefix, database: number, server: ServerWords): A
   ];
 }
 
-function lastingText({ keys, withoutExpiry }: Prefix, pattern: string): string {
+function withoutTtlText({ keys, withoutExpiry }: Prefix, pattern: string): string {
   if (keys === 1) return `${pattern} never expires.`;
   const all = plural(keys, `${isCacheName(pattern) ? 'cache' : 'session'} key`);
   if (withoutExpiry === keys) return `None of the ${all} ever expires.`;

@@ -8,7 +8,7 @@ export interface ServerMemory {
 }
 
 /** Below this, keys and the tables around them are small beside an idle server. */
-const leastBytes = 16 * 1024 * 1024;
+const minBytes = 16 * 1024 * 1024;
 
 /** Parts of the memory that are no keys, and what to call them. */
 const parts: readonly (readonly [field: string, name: string])[] = [
@@ -21,11 +21,11 @@ const parts: readonly (readonly [field: string, name: string])[] = [
 
 /** The largest part of the memory that is no keys, as a sentence; null if none takes more than so many bytes. */
 export function largestOutsideKeys(servers: readonly InfoFields[], moreThan: number): string | null {
-  const [most] = parts
+  const [largest] = parts
     .map(([field, name]) => ({ name, size: servers.reduce((total, info) => total + sumOfReported(info, field), 0) }))
     .filter(({ size }) => size > moreThan)
     .toSorted((a, b) => b.size - a.size);
-  return most ? `${most.name} take${most.name.startsWith('The') ? 's' : ''} ${bytes(most.size)}.` : null;
+  return largest ? `${largest.name} take${largest.name.startsWith('The') ? 's' : ''} ${bytes(largest.size)}.` : null;
 }
 
 /** Says that the keys are less than half of what fills the memory, and what is more; null where they are it. */
@@ -34,14 +34,14 @@ export function memoryOutsideKeys(keyBytes: number, servers: readonly ServerMemo
   if (servers.some(({ info }) => dataSizeIn(info).isQuota || !info.has('used_memory_startup'))) return null;
   const used = sum('used_memory');
   const outside = used - sum('used_memory_startup') - keyBytes;
-  if (outside < leastBytes || outside <= used / 2) return null;
-  const most = largestOutsideKeys(
+  if (outside < minBytes || outside <= used / 2) return null;
+  const largest = largestOutsideKeys(
     servers.map(({ info }) => info),
     outside / 4,
   );
   const names = servers.length === 1 ? servers[0]?.name : `${servers.length} servers`;
   return (
     `The keys are ${bytes(keyBytes)} of the ${bytes(used)} that ${names} ${servers.length === 1 ? 'uses' : 'use'}.` +
-    (most ? ` ${most}` : '')
+    (largest ? ` ${largest}` : '')
   );
 }

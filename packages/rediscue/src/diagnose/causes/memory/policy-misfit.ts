@@ -178,9 +178,9 @@ export default defineCause({
   },
 });
 
-const lastingUse = /(^|_)(queues?|jobs?|brokers?|celery|sidekiq|bull|rq|sessions?|locks?|state)(_|$)/;
+const durableUse = /(^|_)(queues?|jobs?|brokers?|celery|sidekiq|bull|rq|sessions?|locks?|state)(_|$)/;
 
-interface Lasting {
+interface DurableData {
   connection: DeclaredConnection;
   what: string;
   isLock: boolean;
@@ -190,11 +190,11 @@ interface Lasting {
  * What must stay of all that a consumer keeps there: by the use that it declares, or by a queue's library where it has
  * only this Redis.
  */
-function keeps(project: ProjectView, connection: DeclaredConnection): Lasting[] {
+function keeps(project: ProjectView, connection: DeclaredConnection): DurableData[] {
   const { target, consumer, program } = connection;
   const use = target.declared?.use ?? null;
   if (use !== null)
-    return lastingUse.test(use)
+    return durableUse.test(use)
       ? [{ connection, what: `data that it declares as ${use}`, isLock: /lock/.test(use) }]
       : [];
   const own = project.targets.filter(({ consumers }) => consumers.some(({ name }) => name === consumer.name));

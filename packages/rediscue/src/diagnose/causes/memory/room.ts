@@ -24,7 +24,7 @@ export function room(at: EndpointView): number | null {
 }
 
 /** Connections and statistics alone can fill a smaller step. */
-const leastStep = 4 * mebibyte;
+const minStep = 4 * mebibyte;
 
 /**
  * The higher memory limit that reports, the dashboard and `raise-memory-limit` all propose, in whole MiB. Null: the
@@ -32,14 +32,14 @@ const leastStep = 4 * mebibyte;
  */
 export function raisedMebibytes(at: EndpointView, limit: number): number | null {
   const used = at.infoNumber('used_memory');
-  let wanted = Math.max(limit * 1.5, limit + leastStep);
+  let wanted = Math.max(limit * 1.5, limit + minStep);
   // A limit that was lowered may lie far below what is used.
   while (isAbove(used, wanted * (thresholds.memoryShare - 0.02))) wanted *= 1.5;
   const now = Math.max(limit, used ?? limit);
-  const most = now + (room(at) ?? Number.POSITIVE_INFINITY);
-  if (wanted <= most) return Math.ceil(wanted / mebibyte);
+  const upperLimit = now + (room(at) ?? Number.POSITIVE_INFINITY);
+  if (wanted <= upperLimit) return Math.ceil(wanted / mebibyte);
   const step = Math.max(mebibyte, limit / 20);
-  const possible = limit + Math.floor((most - limit) / step) * step;
+  const possible = limit + Math.floor((upperLimit - limit) / step) * step;
   return possible < now * 1.05 ? null : Math.floor(possible / mebibyte);
 }
 

@@ -15,7 +15,7 @@ export const hasWorkBelow = (at: EndpointView, prefix: string): boolean =>
   isQueueName(prefix) || workKeys(at).some((key) => key.startsWith(prefix));
 
 /** The server holds more than a cache, so Redis must not be allowed to evict any key. */
-export const holdsLasting = (at: EndpointView): boolean =>
+export const holdsDurableData = (at: EndpointView): boolean =>
   ['queue', 'session'].includes(at.target.declared?.use ?? '') ||
   (at.value('keys')?.lasting.length ?? 0) > 0 ||
   workKeys(at).length > 0;

@@ -2,7 +2,7 @@ import { bindsLoopbackOnly, isLoopback, isOwnMachine } from '../../../common/own
 import { workloadName } from '../../../facts/program-name.ts';
 import { about, inConnections } from '../declared/faults.ts';
 import { placeOf } from '../declared/places.ts';
-import { isSeenWell } from '../declared/purpose.ts';
+import { passedLiveCheck } from '../declared/purpose.ts';
 import { bindsLoopback, placeOfSetting } from '../declared/server.ts';
 import { type CauseFinding, defineCause, type EndpointView } from '../define.ts';
 import { container, containers, notSpoken, unconnected } from '../example-parts.ts';
@@ -184,7 +184,7 @@ export default defineCause({
     const isShared = project
       .objects('compose-shared-network')
       .some(({ name }) => name === server.name || name === program?.name);
-    if (isShared || isSeenWell(project, about(target).concerns)) return null;
+    if (isShared || passedLiveCheck(project, about(target).concerns)) return null;
     return {
       which: consumer.name,
       summary:

@@ -6,10 +6,14 @@ import { administer, changeSettings, fix } from '../fixes/index.ts';
 import { appsBy, appText, killedAs } from '../live/index.ts';
 import { connected, inFiveSeconds } from '../traffic-examples.ts';
 
-type Abandoned = NonNullable<ClientGroup['abandoned']>;
+type AbandonedConnections = NonNullable<ClientGroup['abandoned']>;
 
 /** Connections a second that are opened and left. Null if they look like a pool, or like clients that come and go. */
-function leakRate(at: EndpointView, { count, openings, ages }: Abandoned, isHalfFull: boolean): number | null {
+function leakRate(
+  at: EndpointView,
+  { count, openings, ages }: AbandonedConnections,
+  isHalfFull: boolean,
+): number | null {
   if (openings < (isHalfFull ? 3 : 20)) return null;
   // Where connections are also closed, most are young and few are old.
   if (ages.median < ages.oldest / 4) return null;
@@ -28,7 +32,7 @@ const rateText = (perSecond: number): string =>
     ? `${numberText(Math.round(perSecond))} a second`
     : `${numberText(Math.round(perSecond * 3600))} an hour`;
 
-const leaking = (count: number, openings: number, ages: Abandoned['ages'], limit = 1000) => ({
+const leaking = (count: number, openings: number, ages: AbandonedConnections['ages'], limit = 1000) => ({
   ...connected({
     count,
     abandoned: { count, openings, ages },

@@ -6,10 +6,10 @@ import { directive, hurt, portOf } from '../live/index.ts';
 /** Who holds the most connections, as far as any account could see it. */
 function holders(at: EndpointView): string {
   const clients = at.value('clients');
-  const most = clients?.byAddress.toSorted((a, b) => b.count - a.count).slice(0, 3) ?? [];
-  return most.length === 0
+  const topAddresses = clients?.byAddress.toSorted((a, b) => b.count - a.count).slice(0, 3) ?? [];
+  return topAddresses.length === 0
     ? ''
-    : ` Most are held by ${most.map(({ address, count }) => `${address} (${count})`).join(', ')}.`;
+    : ` Most are held by ${topAddresses.map(({ address, count }) => `${address} (${count})`).join(', ')}.`;
 }
 
 function declaredLimit(at: EndpointView): number | undefined {

@@ -1,6 +1,6 @@
 import { faultInFile } from '../declared/faults.ts';
 import { placeText } from '../declared/places.ts';
-import { isSeenWell } from '../declared/purpose.ts';
+import { passedLiveCheck } from '../declared/purpose.ts';
 import { listed } from '../declared/server.ts';
 import type { CauseFinding, ProjectView } from '../define.ts';
 
@@ -19,7 +19,7 @@ export function filteredByPolicies(project: ProjectView): CauseFinding[] {
     if (first === undefined) return [];
     const policy = `The network policy \`${first.name}\``;
     return {
-      severity: ignoring || isSeenWell(project, []) ? 'warning' : 'error',
+      severity: ignoring || passedLiveCheck(project, []) ? 'warning' : 'error',
       ...faultInFile({
         which: service,
         summary: ignoring

@@ -9,7 +9,7 @@ import {
   hostOf,
   hurt,
   isBetweenRuns,
-  isToldOfReplica,
+  isNamedOnlyByReplica,
   portOf,
   seenFrom,
 } from '../live/index.ts';
@@ -107,7 +107,7 @@ export default defineCause({
     const denied = deniedByPolicy(at);
     if (denied) return denied;
     const failure = connectFailure(at);
-    if ((failure !== 'timed-out' && failure !== 'not-permitted') || isToldOfReplica(at)) return null;
+    if ((failure !== 'timed-out' && failure !== 'not-permitted') || isNamedOnlyByReplica(at)) return null;
     if (failure === 'timed-out' && (isHeld(at.get('process')?.state) || isBetweenRuns(at))) return null;
     const port = portOf(at);
     if (port === null)

@@ -3,7 +3,7 @@ import { moved } from '../config/paths-of-host.ts';
 import { declaredServers } from '../declared/connections.ts';
 import { inConnections, programs } from '../declared/faults.ts';
 import { placeOf } from '../declared/places.ts';
-import { isSeenWell } from '../declared/purpose.ts';
+import { passedLiveCheck } from '../declared/purpose.ts';
 import { covers } from '../declared/server.ts';
 import type { ProgramView, ProjectView } from '../define.ts';
 import { change } from '../fixes/index.ts';
@@ -25,7 +25,7 @@ const isOfDebian = (server: ProgramView): boolean => /\/redis-server\.pid$/.test
 export const hiddenSocket = inConnections((connection, project) => {
   const { target, program } = connection;
   const path = target.declared?.path ?? null;
-  if (path === null || isSeenWell(project, [path])) return null;
+  if (path === null || passedLiveCheck(project, [path])) return null;
   const servers = declaredServers(project).filter((server) => server.setting('unixsocket') !== undefined);
   if (program !== null && program.runs !== 'host') {
     const server = servers.find(({ group, subject }) => group === program.group && subject !== program.subject);

@@ -6,7 +6,7 @@ import { changeSettings } from '../fixes/index.ts';
 import { hurt, isSentinel } from '../live/index.ts';
 
 /** Pools of common clients keep a connection unused for a minute and more. */
-const shortestIdleSeconds = 60;
+const minIdleSeconds = 60;
 
 export default defineCause({
   code: 'network/idle-disconnect',
@@ -14,7 +14,7 @@ export default defineCause({
   meaning:
     'The server closes a connection after a few seconds without a command. The next request on it fails with ' +
     '`ECONNRESET` or `Connection closed`: now and then at quiet times, never under load.',
-  detection: `The live setting \`timeout\` is above 0 and below ${shortestIdleSeconds} seconds. 0 means never.`,
+  detection: `The live setting \`timeout\` is above 0 and below ${minIdleSeconds} seconds. 0 means never.`,
   advice: 'Set `timeout 0` (or a few minutes), and let `tcp-keepalive` find dead connections.',
   source: 'redis.conf: timeout, tcp-keepalive',
   needs: ['config'],
@@ -29,7 +29,7 @@ export default defineCause({
         ? Number(directive?.values[0] ?? 0)
         : undefined;
     const seconds = at.configNumber('timeout') ?? fromFile;
-    if (seconds === undefined || !(seconds > 0 && seconds < shortestIdleSeconds) || isSentinel(at)) return null;
+    if (seconds === undefined || !(seconds > 0 && seconds < minIdleSeconds) || isSentinel(at)) return null;
     return {
       ...hurt(at, 'error'),
       summary:
@@ -46,7 +46,7 @@ export default defineCause({
   },
   inFiles: inServers((server) => {
     const seconds = Number(server.setting('timeout') ?? 0);
-    if (!(seconds > 0 && seconds < shortestIdleSeconds)) return null;
+    if (!(seconds > 0 && seconds < minIdleSeconds)) return null;
     return {
       summary:
         `${server.name} is set to close connections that are idle for ${seconds} s: applications with a ` +

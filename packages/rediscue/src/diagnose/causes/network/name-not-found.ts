@@ -5,7 +5,7 @@ import { placeOf, sourceText } from '../declared/places.ts';
 import { defineCause } from '../define.ts';
 import { notConnected } from '../example-parts.ts';
 import { correct, fix, kubectlStep, run, setVariables } from '../fixes/index.ts';
-import { engine, hostOf, hurt, isToldOfReplica, seenFrom } from '../live/index.ts';
+import { engine, hostOf, hurt, isNamedOnlyByReplica, seenFrom } from '../live/index.ts';
 import { foundInCluster, lostInCluster } from './cluster-name-examples.ts';
 import { shortNames } from './full-names.ts';
 import { hostsInScripts } from './in-scripts.ts';
@@ -35,7 +35,7 @@ export default defineCause({
   explains: ['replication/link-down', 'replication/stale-refused'],
   detect: (at) => {
     const resolve = at.get('resolve');
-    if (resolve?.state !== 'not-found' || isToldOfReplica(at)) return null;
+    if (resolve?.state !== 'not-found' || isNamedOnlyByReplica(at)) return null;
     const cluster = at.get('kubernetes');
     const by = resolve.nameServers.find((server) => server.state === 'answered');
     return {

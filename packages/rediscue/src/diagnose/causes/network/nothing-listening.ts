@@ -2,7 +2,7 @@ import { isOwnMachine } from '../../../common/own-machine.ts';
 import { cite, defineCause, type EndpointView } from '../define.ts';
 import { answered, unconnected } from '../example-parts.ts';
 import { type Action, brewServices, fix, run, start } from '../fixes/index.ts';
-import { connectFailure, hostOf, hurt, isBetweenRuns, isToldOfReplica, portOf, seenFrom } from '../live/index.ts';
+import { connectFailure, hostOf, hurt, isBetweenRuns, isNamedOnlyByReplica, portOf, seenFrom } from '../live/index.ts';
 import { learnedFrom, primaryAt, replicaAt } from '../topology-examples.ts';
 import { hiddenSocket } from './hidden-socket.ts';
 import { didYouMean } from './other-ports.ts';
@@ -66,7 +66,7 @@ export default defineCause({
   detect: (at) => {
     const failure = connectFailure(at);
     const isRefused = failure === 'refused' || failure === 'no-socket' || failure === 'reset';
-    if (!(isRefused || isBetweenRuns(at)) || isToldOfReplica(at)) return null;
+    if (!(isRefused || isBetweenRuns(at)) || isNamedOnlyByReplica(at)) return null;
     const port = portOf(at);
     const listeners = at.get('listeners');
     const local =

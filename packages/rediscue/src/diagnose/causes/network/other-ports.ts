@@ -1,6 +1,6 @@
 import { isOwnMachine } from '../../../common/own-machine.ts';
 import { declaredServers } from '../declared/connections.ts';
-import type { Cited, EndpointView, Question } from '../define.ts';
+import type { Citation, EndpointView, Question } from '../define.ts';
 import { correct } from '../fixes/index.ts';
 import { answeredBy, connectFailure, containersOf, hostOf, portOf, roleOf, standsAt, works } from '../live/index.ts';
 
@@ -8,7 +8,7 @@ interface Right {
   port: number;
   /** Why it is the intended server, as a clause. */
   because: string;
-  evidence: Cited;
+  evidence: Citation;
 }
 
 /**
@@ -101,10 +101,10 @@ function byDeclaredPrimary(at: EndpointView): Right | null {
  * first link; a Sentinel knows the run id or the replicas of a primary that it has reached.
  */
 function wasNeverUp(at: EndpointView, by: string): boolean {
-  const teller = at.target.endpoint(by);
-  const watched = teller?.value('sentinel')?.primaries.filter((primary) => standsAt(at, answeredBy(primary))) ?? [];
+  const announcer = at.target.endpoint(by);
+  const watched = announcer?.value('sentinel')?.primaries.filter((primary) => standsAt(at, answeredBy(primary))) ?? [];
   if (watched.some(({ runId, replicaList }) => runId || replicaList.length > 0)) return false;
-  return teller?.info('role') !== 'slave' || teller.infoNumber('master_link_down_since_seconds') === -1;
+  return announcer?.info('role') !== 'slave' || announcer.infoNumber('master_link_down_since_seconds') === -1;
 }
 
 /** Another Redis runs on this machine, and nothing proves that it is the application's: only a person knows. */

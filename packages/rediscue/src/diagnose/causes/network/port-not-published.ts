@@ -3,7 +3,7 @@ import { isOwnMachine } from '../../../common/own-machine.ts';
 import { composeService, declaredConnections, declaredServers } from '../declared/connections.ts';
 import { about, inConnections, programs } from '../declared/faults.ts';
 import { isSetting, placeOf, placeText } from '../declared/places.ts';
-import { isSeenWell } from '../declared/purpose.ts';
+import { passedLiveCheck } from '../declared/purpose.ts';
 import { hasOwnLines } from '../declared/server.ts';
 import { type CauseFinding, defineCause, type EndpointView, type ProgramView, type ProjectView } from '../define.ts';
 import { container, containers, unconnected } from '../example-parts.ts';
@@ -138,7 +138,7 @@ export default defineCause({
       return null;
     const { port } = address;
     const meant = target.declared?.kind === 'server' ? hiddenServer(project, port) : null;
-    if (meant === null || isSeenWell(project, about(target).concerns)) return null;
+    if (meant === null || passedLiveCheck(project, about(target).concerns)) return null;
     const place = placeOf(target, 'port');
     const isByHand = meant.format === 'docker-run';
     return {

@@ -1,7 +1,7 @@
 import { workloadName } from '../../../facts/program-name.ts';
 import { about, inConnections } from '../declared/faults.ts';
 import { placeOf } from '../declared/places.ts';
-import { isSeenWell } from '../declared/purpose.ts';
+import { passedLiveCheck } from '../declared/purpose.ts';
 import { bindsLoopback, imageFamily, isOpen, majorVersion, placeOfSetting } from '../declared/server.ts';
 import { defineCause, type EndpointView, type ProgramView } from '../define.ts';
 import { answered } from '../example-parts.ts';
@@ -78,7 +78,8 @@ export default defineCause({
     )
       return null;
     // Bound to loopback alone it is not even asked.
-    if (!rejectsOthers(server) || bindsLoopback(server) || isSeenWell(project, about(target).concerns)) return null;
+    if (!rejectsOthers(server) || bindsLoopback(server) || passedLiveCheck(project, about(target).concerns))
+      return null;
     return {
       which: consumer.name,
       summary:

@@ -1,7 +1,7 @@
 import { defineCause } from '../define.ts';
 import { notConnected } from '../example-parts.ts';
 import { fix, lookUpOnMac, run } from '../fixes/index.ts';
-import { hurt, isToldOfReplica, seenFrom } from '../live/index.ts';
+import { hurt, isNamedOnlyByReplica, seenFrom } from '../live/index.ts';
 import { namesDenied } from './pod-policies.ts';
 
 export default defineCause({
@@ -24,7 +24,8 @@ export default defineCause({
     const denied = namesDenied(at);
     if (denied.length > 0) return denied;
     const resolve = at.get('resolve');
-    if ((resolve?.state !== 'resolver-failed' && resolve?.state !== 'timed-out') || isToldOfReplica(at)) return null;
+    if ((resolve?.state !== 'resolver-failed' && resolve?.state !== 'timed-out') || isNamedOnlyByReplica(at))
+      return null;
     const said = resolve.nameServers
       .filter((server) => server.state !== 'answered')
       .map((server) => `${server.server} ${server.state === 'silent' ? 'is silent' : (server.code ?? server.state)}`);

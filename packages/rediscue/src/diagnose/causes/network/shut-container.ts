@@ -3,7 +3,7 @@ import type { EndpointView } from '../define.ts';
 import { containersOf, portOf } from '../live/index.ts';
 
 /** `--bind 127.0.0.1` (and no other address) in a start command. */
-function saysLoopback(command: readonly string[]): boolean {
+function bindsLoopback(command: readonly string[]): boolean {
   const at = command.indexOf('--bind');
   if (at === -1) return false;
   const rest = command.slice(at + 1);
@@ -17,7 +17,7 @@ export function shutContainer(at: EndpointView) {
     (each) =>
       each.part === 'server' &&
       each.state === 'running' &&
-      saysLoopback(each.command) &&
+      bindsLoopback(each.command) &&
       each.published.some((port) => port.hostPort === portOf(at)) &&
       !each.networks.some(({ name }) => name === 'host'),
   );

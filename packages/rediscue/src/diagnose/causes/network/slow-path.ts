@@ -25,7 +25,7 @@ function isBehindProxy(at: EndpointView): boolean {
  * The server's own numbers say that it is fast and not busy: its commands take next to nothing, and none blocked it of
  * late.
  */
-function saysItIsQuick(at: EndpointView): boolean {
+function serverIsFast(at: EndpointView): boolean {
   const ping = at.value('latency')?.percentiles.find(({ command }) => command === 'ping');
   const slow =
     at.value('slowlog')?.entries.some(({ ageSeconds, micros }) => ageSeconds < 60 && micros >= 10_000) ?? true;
@@ -56,7 +56,7 @@ export default defineCause({
     const median = rtts[Math.floor(rtts.length / 2)];
     if (!attempt || fastest === undefined || median === undefined || isSocket(at)) return null;
     if (fastest < slowMs || (isOwnMachine(attempt.address) && !isBehindProxy(at))) return null;
-    const isQuick = saysItIsQuick(at);
+    const isQuick = serverIsFast(at);
     if (attempt.ms < slowMs && !isQuick) return null;
     return {
       summary:

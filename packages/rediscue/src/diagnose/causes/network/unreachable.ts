@@ -1,7 +1,7 @@
 import { defineCause } from '../define.ts';
 import { unconnected } from '../example-parts.ts';
 import { fix, run } from '../fixes/index.ts';
-import { attemptsText, connectFailure, hurt, isBetweenRuns, isToldOfReplica, seenFrom } from '../live/index.ts';
+import { attemptsText, connectFailure, hurt, isBetweenRuns, isNamedOnlyByReplica, seenFrom } from '../live/index.ts';
 
 export default defineCause({
   code: 'network/unreachable',
@@ -16,7 +16,7 @@ export default defineCause({
   needs: ['connect'],
   explains: ['replication/link-down', 'replication/stale-refused'],
   detect: (at) => {
-    if (connectFailure(at) !== 'unreachable' || isToldOfReplica(at) || isBetweenRuns(at)) return null;
+    if (connectFailure(at) !== 'unreachable' || isNamedOnlyByReplica(at) || isBetweenRuns(at)) return null;
     const attempt = at.get('connect')?.attempts.find((each) => each.state === 'unreachable');
     return {
       ...hurt(at, 'critical'),

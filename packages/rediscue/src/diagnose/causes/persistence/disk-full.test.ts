@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { detectAll } from '../../findings.ts';
-import { remediesOf } from '../../remedies.ts';
+import { reportedFixes } from '../../reported-fixes.ts';
 import { projectView } from '../../view.ts';
 import { dataOf } from '../example-servers.ts';
 import { exampleFacts } from '../examples.ts';
@@ -9,7 +9,7 @@ import diskFull from './disk-full.ts';
 function needsWith(data: ReturnType<typeof dataOf>): readonly string[] | undefined {
   const facts = exampleFacts({ data });
   const [finding] = detectAll(facts, projectView(facts), [diskFull]).findings;
-  return remediesOf(finding?.found.remedies ?? []).find(({ runbook }) => runbook === 'free-disk-space')?.needs;
+  return reportedFixes(finding?.found.remedies ?? []).find(({ runbook }) => runbook === 'free-disk-space')?.needs;
 }
 
 test('free-disk-space needs root only where this user may not change the data folder', () => {

@@ -7,7 +7,7 @@ import { administer, fix, run } from '../fixes/index.ts';
 import { appendOnlyOn, isSocket, serverContainer } from '../live/index.ts';
 import { appendOnlyPath } from './append-only-path.ts';
 
-type Flushed = NonNullable<NonNullable<DataFact['appendOnly']>['flushed']>;
+type LoggedFlush = NonNullable<NonNullable<DataFact['appendOnly']>['flushed']>;
 
 /** A log without data begins with the choice of a database. */
 const emptyBytes = 64;
@@ -19,7 +19,7 @@ const recentMs = 24 * 60 * 60 * 1000;
 const refilled = 1 / 4;
 
 const folder = '/var/lib/redis/appendonlydir';
-const logWith = (over: Partial<Flushed>, modifiedAt = '2026-11-20T09:50:00.000Z'): DataFact =>
+const logWith = (over: Partial<LoggedFlush>, modifiedAt = '2026-11-20T09:50:00.000Z'): DataFact =>
   dataOf({
     appendOnly: {
       present: true,
@@ -33,7 +33,7 @@ const logWith = (over: Partial<Flushed>, modifiedAt = '2026-11-20T09:50:00.000Z'
  * The only database that was emptied, if others have keys. What was written before the log names databases may be the
  * data of those, so it doesn't count.
  */
-function emptiedOf(at: EndpointView, flushed: Flushed | undefined): Flushed['database'] {
+function emptiedOf(at: EndpointView, flushed: LoggedFlush | undefined): LoggedFlush['database'] {
   const own = flushed?.database;
   const isOther = (field: string) => /^db\d+$/.test(field) && field !== `db${own?.number}`;
   return own && Object.keys(at.value('info') ?? {}).some(isOther) ? own : undefined;

@@ -21,7 +21,7 @@ export interface QueueTrouble {
   fullInMs: number | null;
 }
 
-interface Said {
+interface QueueMessage {
   isError: boolean;
   isGrowing: boolean;
   headline: string;
@@ -66,7 +66,7 @@ const startWorker: Readonly<Partial<Record<QueueLibrary, (name: string) => strin
 const keepJobs = (queue: Queue): string =>
   queue.group === null ? "Don't delete the queue: its jobs have not run" : "Don't trim the stream: they are unread";
 
-function noWorker(queue: Queue, all: Queues): Said | null {
+function noWorker(queue: Queue, all: Queues): QueueMessage | null {
   const { workers, growthPerSecond: growth, outPerSecond: out, workersListenTo: others, group } = queue;
   // It takes two readings to see that nobody takes jobs.
   if (workers !== 0 || !hasWaiting(queue) || (growth ?? out) === null || (growth ?? 0) < 0 || out) return null;
@@ -90,7 +90,7 @@ function noWorker(queue: Queue, all: Queues): Said | null {
   };
 }
 
-function backlog(queue: Queue, all: Queues): Said | null {
+function backlog(queue: Queue, all: Queues): QueueMessage | null {
   const { waiting, oldestMs, workers, growthPerSecond: growth, inPerSecond: added, outPerSecond: out } = queue;
   if (!hasWaiting(queue) || noWorker(queue, all) !== null) return null;
   const length = waiting ?? 0;
@@ -122,7 +122,7 @@ function backlog(queue: Queue, all: Queues): Said | null {
   };
 }
 
-function unacknowledged(queue: Queue, all: Queues): Said | null {
+function unacknowledged(queue: Queue, all: Queues): QueueMessage | null {
   const { group, active, entries, unacknowledgedMs, activePerSecond: growth } = queue;
   if (group === null || active === null || active < 1000) return null;
   const gone = entries === null ? 0 : active - entries;
@@ -152,7 +152,7 @@ const keepFewer: Readonly<Partial<Record<QueueLibrary, { finished: string; faile
   asynq: { finished: 'a shorter Retention', failed: '' },
 };
 
-function pileUp(queue: Queue, all: Queues): Said | null {
+function pileUp(queue: Queue, all: Queues): QueueMessage | null {
   // The handled entries of a stream are often kept on purpose, as a log.
   if (queue.group !== null) return null;
   const kind = (queue.failed ?? 0) > (queue.finished ?? 0) ? 'failed' : 'finished';
@@ -182,7 +182,7 @@ function pileUp(queue: Queue, all: Queues): Said | null {
   };
 }
 
-const rules: Readonly<Record<QueueCode, (queue: Queue, all: Queues) => Said | null>> = {
+const rules: Readonly<Record<QueueCode, (queue: Queue, all: Queues) => QueueMessage | null>> = {
   'queue/no-worker': noWorker,
   'queue/unacknowledged': unacknowledged,
   'queue/backlog': backlog,

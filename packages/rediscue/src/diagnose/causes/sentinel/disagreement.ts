@@ -5,7 +5,7 @@ import { cite, defineCause, type TargetView } from '../define.ts';
 import { type Action, fix, losingData } from '../fixes/index.ts';
 import { answeredBy, endpointAt, isSameServer, keyCounts, watchersOf } from '../live/index.ts';
 import { learnedFrom, monitored, primaryAt, sentinelAt, sentinelGroup } from '../topology-examples.ts';
-import { monitorAgain } from './monitor-again.ts';
+import { monitorAgain } from './reset-monitoring.ts';
 
 /** Each of two Sentinels names a primary of its own. The second one has this many keys. */
 const twoPrimaries = (keys: number) => ({

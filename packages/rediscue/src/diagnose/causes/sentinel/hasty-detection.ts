@@ -7,7 +7,7 @@ import { failedOver } from './failover-examples.ts';
 import { bySentinel, windowMs } from './logged-failovers.ts';
 
 /** A fork or one slow command often takes longer. The quickest profile of a stack waits 1,250 ms. */
-const shortestMs = 1000;
+const minMs = 1000;
 const advisedMs = 5000;
 
 /** Its backlog still has the point at which it became the primary. Sentinels' own messages push that out in hours. */
@@ -41,7 +41,7 @@ export default defineCause({
   source: 'redis.io, "High availability with Redis Sentinel"; measured on 7.0.15: pauses of 1.2 s with 500 ms',
   needs: ['sentinel'],
   detect: (target) => {
-    const hasty = watchersOf(target).filter(({ primary }) => primary.downAfterMs < shortestMs);
+    const hasty = watchersOf(target).filter(({ primary }) => primary.downAfterMs < minMs);
     const [first] = hasty;
     const witness = first && witnessOf(target);
     if (!first || !witness) return null;

@@ -3,7 +3,7 @@ import { cite, defineCause, lostServer } from '../define.ts';
 import { administer, call, fix, startAgain } from '../fixes/index.ts';
 import { endpointAt, hasNoQuorum, isFlaggedDown, settlingSeconds, watchersOf } from '../live/index.ts';
 import { monitored, peerSeen, sentinelAt, sentinelGroup } from '../topology-examples.ts';
-import { forget } from './monitor-again.ts';
+import { forget } from './reset-monitoring.ts';
 
 const noQuorum =
   'NOQUORUM 1 usable Sentinels. Not enough available Sentinels to reach the specified quorum for this master. ' +

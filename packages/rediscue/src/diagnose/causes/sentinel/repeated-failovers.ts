@@ -10,9 +10,9 @@ import { failedOver } from './failover-examples.ts';
 import { bySentinel, type Failover, timeOf, windowMs } from './logged-failovers.ts';
 
 /** A save, a slow disk or a busy machine may keep a server from answering for so long. */
-const shortestPauseMs = 3000;
+const minPauseMs = 3000;
 const advisedMs = 5000;
-interface Seen {
+interface FailoverHistory {
   /** Whose log shows it. */
   at: EndpointView;
   failovers: Failover[];
@@ -32,10 +32,10 @@ function byServer(at: EndpointView): Failover[] {
 }
 
 /** Those of the last minutes, from the log that shows most of them. */
-function recentFailovers(target: TargetView): Seen | null {
+function recentFailovers(target: TargetView): FailoverHistory | null {
   const name = target.declared?.primaryName;
   const sentinels = target.endpoints.filter((at) => roleOf(at) === 'sentinel' && at.get('log') !== undefined);
-  const seen = (sentinels.length > 0 ? sentinels : target.endpoints).map((at): Seen => {
+  const seen = (sentinels.length > 0 ? sentinels : target.endpoints).map((at): FailoverHistory => {
     const all = sentinels.length > 0 ? bySentinel(at, name ?? '') : byServer(at);
     return { at, failovers: all.filter(({ atMs }) => atMs > at.nowMs - windowMs) };
   });
@@ -79,7 +79,7 @@ export default defineCause({
     const seen = recentFailovers(target);
     if (seen === null) return null;
     const watchers = watchersOf(target);
-    const hasty = watchers.filter(({ primary }) => primary.downAfterMs < shortestPauseMs);
+    const hasty = watchers.filter(({ primary }) => primary.downAfterMs < minPauseMs);
     const [first] = hasty;
     const pause = pauseOf(target);
     const reason = first

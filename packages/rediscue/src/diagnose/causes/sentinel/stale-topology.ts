@@ -12,7 +12,7 @@ import {
   sentinelAt,
   sentinelGroup,
 } from '../topology-examples.ts';
-import { forget } from './monitor-again.ts';
+import { forget } from './reset-monitoring.ts';
 
 export default defineCause({
   code: 'sentinel/stale-topology',

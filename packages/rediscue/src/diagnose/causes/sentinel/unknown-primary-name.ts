@@ -9,7 +9,7 @@ import { cite, defineCause, type ProgramView, type TargetView } from '../define.
 import { type Action, correct, fix } from '../fixes/index.ts';
 import { answeredBy, sentinelsOf } from '../live/index.ts';
 import { monitored, sentinelAt, sentinelGroup } from '../topology-examples.ts';
-import { monitorAgain } from './monitor-again.ts';
+import { monitorAgain } from './reset-monitoring.ts';
 
 export default defineCause({
   code: 'sentinel/unknown-primary-name',

@@ -16,7 +16,7 @@ import {
   watchersOf,
 } from '../live/index.ts';
 import { learnedFrom, monitored, primaryAt, replicaSeen, sentinelAt, sentinelGroup } from '../topology-examples.ts';
-import { monitorAgain } from './monitor-again.ts';
+import { monitorAgain } from './reset-monitoring.ts';
 
 /** Sentinel pings each second: a server that answered it this recently lives. */
 const freshMs = 2500;

@@ -125,6 +125,6 @@ export async function readStoppedTasks(inquiry: Inquiry, { name, cluster }: Runn
     const tasks = textsIn(await client.json('ecs', 'ListTasks', input), 'taskArns');
     if (tasks.length === 0) return;
     const says = await client.json('ecs', 'DescribeTasks', { cluster, tasks });
-    inquiry.tell(`ecs describe-tasks --cluster ${cluster} --tasks ${last(tasks[0] ?? '')}`, { tasks: says.tasks });
+    inquiry.report(`ecs describe-tasks --cluster ${cluster} --tasks ${last(tasks[0] ?? '')}`, { tasks: says.tasks });
   });
 }

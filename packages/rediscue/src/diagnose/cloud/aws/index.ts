@@ -1,4 +1,4 @@
-import type { Around, Cloud, Listener } from '../provider.ts';
+import type { Cloud, CloudContext, Listener } from '../provider.ts';
 import { Client } from './client.ts';
 import { Inquiry } from './inquiry.ts';
 import { type Login, logIn, NoLogin, regionsOf } from './login.ts';
@@ -8,20 +8,20 @@ import { ecs } from './services.ts';
 /** ElastiCache, MemoryDB, ECS, Lambda, and the networks and secrets between them. */
 export const aws: Cloud = { title: 'AWS', lookUp, services: ecs };
 
-async function lookUp(around: Around, listener: Listener): Promise<void> {
+async function lookUp(context: CloudContext, listener: Listener): Promise<void> {
   let login: Login;
   try {
-    login = await logIn(around);
+    login = await logIn(context);
   } catch (error) {
     if (error instanceof NoLogin) return listener.miss('AWS', error.message);
     throw error;
   }
-  const regions = regionsOf(around, login.profile);
+  const regions = regionsOf(context, login.profile);
   if (regions.length === 0)
     return listener.miss('AWS', 'no region is set: run `aws configure set region`, or set AWS_REGION');
   const told = new Set<string>();
   const once: Listener = {
-    tell: (answer) => listener.tell(answer),
+    report: (answer) => listener.report(answer),
     // A refused login fails all calls alike.
     miss: (what, why) => {
       if (!told.has(`${what} ${why}`)) listener.miss(what, why);
@@ -30,12 +30,12 @@ async function lookUp(around: Around, listener: Listener): Promise<void> {
   };
   const found = await Promise.all(
     regions.map((region) => {
-      const client = new Client(region, login, around.environment, around.signal);
-      return lookIntoRegion(new Inquiry(client, login, once, around.scope.profile), around);
+      const client = new Client(region, login, context.environment, context.signal);
+      return lookIntoRegion(new Inquiry(client, login, once, context.scope.profile), context);
     }),
   );
   const names = new Set(found.flat().flatMap(({ name, cluster }) => [name, `${cluster}/${name}`]));
-  const absent = around.scope.services?.filter((name) => !names.has(name)) ?? [];
+  const absent = context.scope.services?.filter((name) => !names.has(name)) ?? [];
   // What could not be asked explains it otherwise.
   if (absent.length > 0 && told.size === 0)
     listener.miss(

@@ -9,7 +9,7 @@ const maxPages = 50;
 /** Calls of one kind at the same time: services of AWS take some twenty in a second. */
 const sideBySide = 8;
 
-interface Listed<T> {
+interface Listing<T> {
   entries: T[];
   /** It was read to its end. */
   isWhole: boolean;
@@ -40,7 +40,7 @@ export class Inquiry {
   later(): { inquiry: Inquiry; report: () => void } {
     const calls: ((listener: Listener) => void)[] = [];
     const listener: Listener = {
-      tell: (answer) => void calls.push((own) => own.tell(answer)),
+      report: (answer) => void calls.push((own) => own.report(answer)),
       miss: (what, why) => void calls.push((own) => own.miss(what, why)),
     };
     const report = () => {
@@ -50,9 +50,9 @@ export class Inquiry {
   }
 
   /** `command`: how to ask the same with `aws`, such as `ecs list-clusters`. */
-  tell(command: string, says: unknown): void {
+  report(command: string, says: unknown): void {
     const profile = this.#profile === undefined ? '' : ` --profile ${this.#profile}`;
-    this.#listener.tell({ asked: `aws ${command} --region ${this.client.region}${profile}`, says });
+    this.#listener.report({ asked: `aws ${command} --region ${this.client.region}${profile}`, says });
   }
 
   miss(what: string, why: string): void {
@@ -76,7 +76,7 @@ export class Inquiry {
     what: string,
     page: (next: string | undefined) => Promise<{ entries: readonly T[]; next: string | null }>,
     judge?: (fault: Fault) => boolean,
-  ): Promise<Listed<T>> {
+  ): Promise<Listing<T>> {
     const listed = await this.try(
       what,
       async () => {

@@ -1,7 +1,7 @@
 import { type AwsKeys, type AwsProfile, BadAwsSettings, keysIn, readProfile } from '../../../common/aws/profile.ts';
 import { regionInHost } from '../../../common/aws/region.ts';
 import { rememberSecret } from '../../../common/secrets/known-secrets.ts';
-import type { Around } from '../provider.ts';
+import type { CloudContext } from '../provider.ts';
 
 export interface Login {
   credentials: AwsKeys;
@@ -20,7 +20,7 @@ export class NoLogin extends Error {
  * The credentials that `aws` uses: a profile that was chosen, then variables, then the profile with its sessions, roles
  * and programs, then those of the machine. Throws NoLogin.
  */
-export async function logIn({ environment, scope, signal }: Around): Promise<Login> {
+export async function logIn({ environment, scope, signal }: CloudContext): Promise<Login> {
   let profile: AwsProfile | undefined;
   try {
     profile = await readProfile(environment, scope.profile);
@@ -61,7 +61,7 @@ function howToLogIn(profile: AwsProfile | undefined): string {
 }
 
 /** Regions to look in: those of the app's Redis, and the one that is configured. */
-export function regionsOf({ environment, scope, hosts }: Around, { section }: AwsProfile): string[] {
+export function regionsOf({ environment, scope, hosts }: CloudContext, { section }: AwsProfile): string[] {
   const own = scope.region || environment.AWS_REGION || environment.AWS_DEFAULT_REGION || section.region;
   return [...new Set([...hosts.map(regionInHost), own])].filter((each) => typeof each === 'string');
 }

@@ -18,7 +18,7 @@ async function describe(
     return { entries: list(answer, key), next: text(answer, 'NextToken') };
   });
   const says = { [key]: entries };
-  if (entries.length > 0) inquiry.tell(`ec2 ${command}`, says);
+  if (entries.length > 0) inquiry.report(`ec2 ${command}`, says);
   return isWhole ? says : null;
 }
 
@@ -82,5 +82,5 @@ async function readLinks(inquiry: Inquiry): Promise<void> {
   ]);
   if (found.includes(null)) return;
   const listing = { provider: 'aws', kind: 'connector', region: inquiry.client.region };
-  inquiry.tell('ec2 describe-vpc-peering-connections', { schema: 1, listings: [listing] });
+  inquiry.report('ec2 describe-vpc-peering-connections', { schema: 1, listings: [listing] });
 }

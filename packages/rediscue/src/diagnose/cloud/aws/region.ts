@@ -1,5 +1,5 @@
 import { isOfCache } from '../../../common/aws/cache-name.ts';
-import type { Around } from '../provider.ts';
+import type { CloudContext } from '../provider.ts';
 import { type Cache, type Caches, readCaches } from './caches.ts';
 import { readEcs, readStoppedTasks } from './ecs.ts';
 import type { Inquiry } from './inquiry.ts';
@@ -13,7 +13,7 @@ import { type User, usersOf } from './users.ts';
  * Caches of a region, and what runs the app there, which is returned. Accounts hold much that belongs to others: that
  * is left out.
  */
-export async function lookIntoRegion(inquiry: Inquiry, { hosts, folder, scope }: Around): Promise<Runner[]> {
+export async function lookIntoRegion(inquiry: Inquiry, { hosts, folder, scope }: CloudContext): Promise<Runner[]> {
   const own = new Set(hosts.map((host) => host.toLowerCase()));
   const isWanted = (name: string) => scope.services?.includes(name) ?? true;
   const rank = likeness(folder, hosts);
@@ -21,7 +21,7 @@ export async function lookIntoRegion(inquiry: Inquiry, { hosts, folder, scope }:
   const [caches, ...lists] = await Promise.all([
     readCaches(inquiry, usesMemoryDb).then((found) => {
       // These don't wait for the services, of which there may be many.
-      tellCaches(inquiry, found, own);
+      reportCaches(inquiry, found, own);
       return found;
     }),
     readEcs(inquiry, isWanted, rank),
@@ -31,8 +31,9 @@ export async function lookIntoRegion(inquiry: Inquiry, { hosts, folder, scope }:
   const app = { hosts: hostsBehind(caches.all, own), isNamed: scope.services !== undefined, rank };
   const users = await usersOf(inquiry, runners, caches.all, app);
   const led = withNodes(caches.all, ({ instance }) => users.some((user) => leadsTo(user.hosts, instance)));
-  for (const { command, says } of own.size === 0 && users.length === 0 ? caches.all : led) inquiry.tell(command, says);
-  for (const user of users) tellUser(inquiry, user, runners);
+  for (const { command, says } of own.size === 0 && users.length === 0 ? caches.all : led)
+    inquiry.report(command, says);
+  for (const user of users) reportUser(inquiry, user, runners);
   await Promise.all([
     ...users.filter(({ runner }) => runner.isStuck).map(({ runner }) => readStoppedTasks(inquiry, runner)),
     readNetworks(
@@ -55,18 +56,18 @@ function withNodes(all: readonly Cache[], isChosen: (cache: Cache) => boolean): 
 }
 
 /** The caches that the app's own settings lead to, and that the list is whole. */
-function tellCaches(inquiry: Inquiry, { all, isWhole, denied }: Caches, own: ReadonlySet<string>): void {
+function reportCaches(inquiry: Inquiry, { all, isWhole, denied }: Caches, own: ReadonlySet<string>): void {
   const labels = [...own].flatMap((host) => (/\.amazonaws\.com/.test(host) ? host.split('.').slice(0, 2) : []));
   const ours = withNodes(
     all,
     // One that is being created has no address yet.
     ({ instance }) => leadsTo(own, instance) || labels.some((label) => isOfCache(instance.name, label)),
   );
-  for (const { command, says } of ours) inquiry.tell(command, says);
+  for (const { command, says } of ours) inquiry.report(command, says);
   // An account may lack the rights for a kind of cache that it doesn't have.
-  if (ours.length === 0) for (const { command, says } of denied) inquiry.tell(command, says);
+  if (ours.length === 0) for (const { command, says } of denied) inquiry.report(command, says);
   const listing = { provider: 'aws', kind: 'instance', region: inquiry.client.region };
-  if (isWhole) inquiry.tell('elasticache describe-replication-groups', { schema: 1, listings: [listing] });
+  if (isWhole) inquiry.report('elasticache describe-replication-groups', { schema: 1, listings: [listing] });
 }
 
 /** The app's hosts, with all others of the same caches. */
@@ -78,12 +79,12 @@ const hostsBehind = (caches: readonly Cache[], own: ReadonlySet<string>): Set<st
     ),
   ]);
 
-function tellUser(inquiry: Inquiry, { runner, secrets }: User, all: readonly Runner[]): void {
+function reportUser(inquiry: Inquiry, { runner, secrets }: User, all: readonly Runner[]): void {
   for (const { report } of secrets) report();
   const others = new Set(all.flatMap((other) => (other === runner ? [] : other.runs)));
   for (const { command, says, definition } of runner.answers) {
     // A newer one may be that of another environment.
     const isOfOther = definition != null && others.has(definition) && !runner.runs.includes(definition);
-    if (!isOfOther) inquiry.tell(command, says);
+    if (!isOfOther) inquiry.report(command, says);
   }
 }

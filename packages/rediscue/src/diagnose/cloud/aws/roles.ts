@@ -37,7 +37,7 @@ export async function checkRoles(
     });
     if (!decision?.endsWith('Deny') || isOpen) return;
     if (decision === 'implicitDeny' && isSecret && (await hasOwnPolicy(inquiry.whereIs(resource), resource))) return;
-    inquiry.tell(
+    inquiry.report(
       `iam simulate-principal-policy --policy-source-arn ${role} --action-names ${permission} --resource-arns ` +
         `${resource}`,
       {

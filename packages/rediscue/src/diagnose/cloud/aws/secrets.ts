@@ -50,7 +50,7 @@ const missing =
   (fault: Fault) => {
     if (fault.is !== 'not-found') return false;
     const refusal = { is: 'not-found', provider: 'aws', kind: 'secret', name, region: inquiry.client.region };
-    inquiry.tell(command, { schema: 1, refusals: [{ ...refusal, message: `${fault.code}: ${fault.message}` }] });
+    inquiry.report(command, { schema: 1, refusals: [{ ...refusal, message: `${fault.code}: ${fault.message}` }] });
     return true;
   };
 
@@ -63,11 +63,11 @@ async function readSecret(inquiry: Inquiry, reference: Reference): Promise<strin
   const describe = () => client.json('secrets_manager', 'DescribeSecret', { SecretId: id });
   const secret = await inquiry.try(`the secret ${reference.name}`, describe, judge);
   if (secret === null) return null;
-  inquiry.tell(command, secret);
+  inquiry.report(command, secret);
   if (secret.DeletedDate !== undefined || reference.isOld) return null;
   const read = () => client.json('secrets_manager', 'GetSecretValue', { SecretId: id });
   const value = await inquiry.try(`the value of the secret ${reference.name}`, read, judge);
-  if (value !== null) inquiry.tell(command, named(value, reference.name));
+  if (value !== null) inquiry.report(command, named(value, reference.name));
   return text(value, 'SecretString');
 }
 
@@ -79,6 +79,6 @@ async function readParameter(inquiry: Inquiry, reference: Reference): Promise<st
   const read = () => inquiry.client.json('ssm', 'GetParameter', { Name: reference.from, WithDecryption: true });
   const answer = await inquiry.try(`the parameter ${reference.name}`, read, missing(inquiry, reference, command));
   if (answer === null) return null;
-  inquiry.tell(command, answer);
+  inquiry.report(command, answer);
   return text(answer, 'Parameter', 'Value');
 }

@@ -1,5 +1,5 @@
 import type { World } from '../../../../../../testbed/index.ts';
-import { type Asked, startApi } from '../json-server.fixture.ts';
+import { type FakeRequest, startApi } from '../json-server.fixture.ts';
 import { accountId, keys, Refusal, signedFor } from './signature.fixture.ts';
 import { toXml } from './xml.fixture.ts';
 
@@ -66,7 +66,7 @@ const targets: Readonly<Record<string, string>> = {
 };
 const versions: Readonly<Record<string, string>> = { elasticache: '2015-02-02', ec2: '2016-11-15', iam: '2010-05-08' };
 
-function operationOf(request: Asked): Operation {
+function operationOf(request: FakeRequest): Operation {
   const { url, body } = request;
   const { region, service } = signedFor(request);
   if (service === 'lambda') {

@@ -1,7 +1,7 @@
 import { CallFailed } from '../call.ts';
 import { type Json, last, list, text } from '../facts/json.ts';
 import { rolloutOf } from '../facts/rollout.ts';
-import type { Around, HostedService, HostedServices, Listener } from '../provider.ts';
+import type { CloudContext, HostedService, HostedServices, Listener } from '../provider.ts';
 import { variablesFrom } from '../variables.ts';
 import { Client } from './client.ts';
 import { clustersOf } from './ecs.ts';
@@ -23,13 +23,13 @@ const filledIn = new Set([
 
 /** Services of ECS, as `api` or `cluster/api`. */
 export const ecs: HostedServices = {
-  read: (name, around) =>
-    using(around, async (inquiry) => {
+  read: (name, context) =>
+    using(context, async (inquiry) => {
       const found = await find(inquiry, name);
       return found && serviceOf(found.service, await definitionOf(inquiry.client, found.service));
     }),
-  setVariables: (name, changes, around) =>
-    using(around, async (inquiry) => {
+  setVariables: (name, changes, context) =>
+    using(context, async (inquiry) => {
       const { cluster, service } = await existing(inquiry, name);
       const { taskDefinition, tags } = await definitionOf(inquiry.client, service);
       const input = Object.fromEntries(Object.entries(taskDefinition as Json).filter(([key]) => !filledIn.has(key)));
@@ -46,8 +46,8 @@ export const ecs: HostedServices = {
       if (made === null) throw new CallFailed('ECS does not say which task definition it made');
       await update(inquiry.client, cluster, service, { taskDefinition: made });
     }),
-  restart: (name, around) =>
-    using(around, async (inquiry) => {
+  restart: (name, context) =>
+    using(context, async (inquiry) => {
       const { cluster, service } = await existing(inquiry, name);
       await update(inquiry.client, cluster, service, { forceNewDeployment: true });
     }),
@@ -57,22 +57,22 @@ const update = (client: Client, cluster: string, service: Json, change: Json): P
   client.json('ecs', 'UpdateService', { cluster, service: text(service, 'serviceName'), ...change }, { changes: true });
 
 /** With the login of this machine. Throws CallFailed, whose message says what to do. */
-async function using<T>(around: Around, work: (inquiry: Inquiry) => Promise<T>): Promise<T> {
-  const login = await logIn(around).catch((error: unknown) => {
+async function using<T>(context: CloudContext, work: (inquiry: Inquiry) => Promise<T>): Promise<T> {
+  const login = await logIn(context).catch((error: unknown) => {
     throw error instanceof NoLogin ? new CallFailed(error.message) : error;
   });
   // Addresses may be in other regions than the service.
-  const region = regionsOf({ ...around, hosts: [] }, login.profile)[0] ?? regionsOf(around, login.profile)[0];
+  const region = regionsOf({ ...context, hosts: [] }, login.profile)[0] ?? regionsOf(context, login.profile)[0];
   if (region === undefined) throw new CallFailed('no region is set: run `aws configure set region`, or set AWS_REGION');
   const listener: Listener = {
-    tell: () => undefined,
+    report: () => undefined,
     miss: (what, why) => {
       throw new CallFailed(`${what}: ${why}`);
     },
   };
-  const client = new Client(region, login, around.environment, around.signal);
+  const client = new Client(region, login, context.environment, context.signal);
   try {
-    return await work(new Inquiry(client, login, listener, around.scope.profile));
+    return await work(new Inquiry(client, login, listener, context.scope.profile));
   } catch (error) {
     const { is, code, message, why } = faultOf(error);
     const { status, answer, isUnclear } = error as CallFailed;
@@ -82,15 +82,15 @@ async function using<T>(around: Around, work: (inquiry: Inquiry) => Promise<T>):
   }
 }
 
-interface Found {
+interface EcsService {
   cluster: string;
   service: Json;
 }
 
-async function find(inquiry: Inquiry, name: string): Promise<Found | null> {
+async function find(inquiry: Inquiry, name: string): Promise<EcsService | null> {
   const [service = '', cluster] = name.split('/').toReversed();
   const clusters = cluster === undefined ? await clustersOf(inquiry) : [cluster];
-  const found: Found[] = [];
+  const found: EcsService[] = [];
   for (const each of clusters) {
     const answer = await inquiry.client
       .json('ecs', 'DescribeServices', { cluster: each, services: [service] })
@@ -109,7 +109,7 @@ async function find(inquiry: Inquiry, name: string): Promise<Found | null> {
   return found[0] ?? null;
 }
 
-async function existing(inquiry: Inquiry, name: string): Promise<Found> {
+async function existing(inquiry: Inquiry, name: string): Promise<EcsService> {
   const found = await find(inquiry, name);
   if (found === null) throw new CallFailed(`no service of ECS in ${inquiry.client.region} is called ${name}`);
   return found;

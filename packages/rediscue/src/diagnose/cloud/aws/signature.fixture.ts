@@ -1,5 +1,5 @@
 import { createHash, createHmac } from 'node:crypto';
-import type { Asked } from '../json-server.fixture.ts';
+import type { FakeRequest } from '../json-server.fixture.ts';
 
 export const keys = {
   AWS_ACCESS_KEY_ID: 'AKIAIOSFODNN7EXAMPLE',
@@ -22,7 +22,7 @@ const hash = (data: string): string => createHash('sha256').update(data).digest(
 const hmac = (key: string | Buffer, data: string): Buffer => createHmac('sha256', key).update(data).digest();
 
 /** The scope of a signature (Signature Version 4), which has to be right. */
-export function signedFor({ headers, method, url, body }: Asked): { region: string; service: string } {
+export function signedFor({ headers, method, url, body }: FakeRequest): { region: string; service: string } {
   const [, id, date = '', region = '', service = '', names = '', signature] =
     /^AWS4-HMAC-SHA256 Credential=(\w+)\/(\d+)\/([\w-]+)\/([\w-]+)\/aws4_request, SignedHeaders=([\w;-]+), Signature=(\w+)$/.exec(
       headers.authorization ?? '',

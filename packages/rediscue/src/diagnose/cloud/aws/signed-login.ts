@@ -1,7 +1,7 @@
 import { Sha256 } from '@smithy/core/checksum';
 import { SignatureV4 } from '@smithy/signature-v4';
 import { cacheNameIn } from '../../../common/aws/cache-name.ts';
-import type { Around } from '../provider.ts';
+import type { CloudContext } from '../provider.ts';
 import { logIn, regionsOf } from './login.ts';
 
 interface Login {
@@ -19,12 +19,15 @@ const lifetimeSeconds = 900;
  * The password of an IAM user of ElastiCache or MemoryDB: a signed URL without its scheme. Nothing is sent to AWS for
  * it. docs.aws.amazon.com, "Authenticating with IAM". Throws an Error whose message says what to do.
  */
-export async function signedLogin({ host, username, cacheName, serverless }: Login, around: Around): Promise<string> {
+export async function signedLogin(
+  { host, username, cacheName, serverless }: Login,
+  context: CloudContext,
+): Promise<string> {
   if (username === null) throw new Error('AWS IAM needs the ID of the user. Set `username` of the target');
   const cache = cacheName?.toLowerCase() ?? cacheNameIn(host);
   if (cache === null) throw new Error(`${host} doesn't show the name of the cache. Set \`cacheName\` of the target`);
-  const { credentials, profile } = await logIn(around);
-  const [region] = regionsOf(around, profile);
+  const { credentials, profile } = await logIn(context);
+  const [region] = regionsOf(context, profile);
   if (region === undefined) throw new Error('the region is not known. Set `cloud.aws.region`, or AWS_REGION');
   const isServerless = serverless || /\.serverless\./i.test(host);
   const service = /\.memorydb\./i.test(host) ? 'memorydb' : 'elasticache';

@@ -1,15 +1,15 @@
 import { CallFailed } from '../call.ts';
-import { clientSays } from '../client-program.ts';
+import { readClientJson } from '../client-program.ts';
 import { text } from '../facts/json.ts';
-import type { Around } from '../provider.ts';
+import type { CloudContext } from '../provider.ts';
 import { audienceOf, endpointsOfClient, type Source } from './endpoints.ts';
 
 /** The login of `az`, which also knows the cloud and the subscription that a person chose with it. */
-export async function accountOf(wanted: string | null, around: Around): Promise<Source> {
+export async function accountOf(wanted: string | null, context: CloudContext): Promise<Source> {
   const ask = async (...more: string[]) => {
     const named = wanted === null ? [] : ['--subscription', wanted];
     const args = ['account', 'get-access-token', ...named, ...more, '--output', 'json'];
-    const answer = await clientSays('az', args, around);
+    const answer = await readClientJson('az', args, context);
     if (answer === null)
       throw new CallFailed(
         'there is no login: install the Azure CLI and run `az login`, or set AZURE_TENANT_ID, AZURE_CLIENT_ID and ' +
@@ -19,7 +19,7 @@ export async function accountOf(wanted: string | null, around: Around): Promise<
     return answer.says;
   };
   // az takes a second to start. Without a login, that counts, and not what follows from it.
-  const [answered, known] = await Promise.allSettled([ask(), endpointsOfClient(around)]);
+  const [answered, known] = await Promise.allSettled([ask(), endpointsOfClient(context)]);
   if (answered.status === 'rejected') throw answered.reason;
   if (known.status === 'rejected') throw known.reason;
   const [first, endpoints] = [answered.value, known.value];

@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import { isObject } from '../../../common/is-object.ts';
 import { type Json, list, text } from '../facts/json.ts';
-import type { Around, Listener } from '../provider.ts';
+import type { CloudContext, Listener } from '../provider.ts';
 import { mentions, ofAzure } from './hosts.ts';
 import type { Place } from './place.ts';
 import { type Resources, whyOf } from './resources.ts';
@@ -38,7 +38,7 @@ export const redisVariablesOf = (app: Json, hosts: readonly string[]): Variable[
  */
 export async function appsOf(
   { resources, root }: Place,
-  { hosts: own, folder, scope: { group } }: Around,
+  { hosts: own, folder, scope: { group } }: CloudContext,
   /** Of all instances. */
   known: readonly string[],
   listener: Listener,
@@ -80,11 +80,11 @@ export async function wholeApp(app: Json, { resources }: Place, listener: Listen
       return undefined;
     }
   };
-  const [revisions, around] = await Promise.all([
+  const [revisions, appEnvironment] = await Promise.all([
     part('the revisions', () => resources.all(`${text(app, 'id')}/revisions`, 'Microsoft.App')),
     environment === null ? undefined : part('the network', () => environmentOf(environment, resources)),
   ]);
-  return { ...app, properties: { ...(app.properties as Json), revisions, environment: around } };
+  return { ...app, properties: { ...(app.properties as Json), revisions, environment: appEnvironment } };
 }
 
 /** With the subnets of its network. */

@@ -39,7 +39,7 @@ export function hostOf(cache: Json): string {
 }
 
 /** Tells of an instance that the project uses, with its firewall, or its database. */
-export async function tellCache(cache: Json, { resources, subscription }: Place, listener: Listener): Promise<void> {
+export async function reportCache(cache: Json, { resources, subscription }: Place, listener: Listener): Promise<void> {
   const [id, name] = [text(cache, 'id') ?? '', text(cache, 'name') ?? ''];
   const { version, command } = kinds[isManaged(cache) ? 1 : 0];
   const parts = [
@@ -59,5 +59,5 @@ export async function tellCache(cache: Json, { resources, subscription }: Place,
     }),
   );
   const properties = { ...(cache.properties as Json), ...Object.fromEntries(more.flat()) };
-  listener.tell({ asked: `${command} --subscription ${subscription}`, says: { ...cache, properties } });
+  listener.report({ asked: `${command} --subscription ${subscription}`, says: { ...cache, properties } });
 }

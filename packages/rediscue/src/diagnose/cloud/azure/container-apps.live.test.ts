@@ -13,7 +13,7 @@ beforeEach(() => {
 });
 afterEach(() => world[Symbol.asyncDispose]());
 
-async function around(resources: Json[]) {
+async function context(resources: Json[]) {
   const server = new AzureServer({ resources });
   azureClient(world.folder, await server.start(world), server);
   const environment = { PATH: `${world.folder}:/usr/bin:/bin`, HOME: world.folder };
@@ -29,7 +29,7 @@ const env = [
 const id = `${inGroup}/Microsoft.App/containerApps/shop-api`;
 
 test('reads a Container App, without the values of its secrets', async () => {
-  const { around: here } = await around(app(env));
+  const { around: here } = await context(app(env));
   expect(await containerApps.read('shop-api', here)).toEqual({
     name: 'shop-api',
     revision: 'shop-api--2',
@@ -44,7 +44,7 @@ test('reads a Container App, without the values of its secrets', async () => {
 });
 
 test('sets, adds and removes variables, and keeps everything else', async () => {
-  const { server, around: here } = await around(app(env));
+  const { server, around: here } = await context(app(env));
   const changes = new Map([
     ['REDIS_URL', 'redis://new:6379'],
     ['LOG', null],
@@ -83,7 +83,7 @@ const sending = (...traffic: Json[]) => ({
 
 test('sends the requests to the new revision, unless somebody has split them', async () => {
   const changes = new Map([['REDIS_DB', '1']]);
-  const one = await around(app(env, { properties: sending({ revisionName: 'shop-api--2', weight: 100 }) }));
+  const one = await context(app(env, { properties: sending({ revisionName: 'shop-api--2', weight: 100 }) }));
   await containerApps.setVariables('shop-api', changes, one.around);
   expect(at(one.server.changes[0]?.body, 'properties', 'configuration')).toEqual({
     ingress: { traffic: [{ latestRevision: true, weight: 100 }] },
@@ -92,7 +92,7 @@ test('sends the requests to the new revision, unless somebody has split them', a
     { revisionName: 'shop-api--1', weight: 50 },
     { revisionName: 'shop-api--2', weight: 50 },
   ];
-  const two = await around(app(env, { properties: sending(...split) }));
+  const two = await context(app(env, { properties: sending(...split) }));
   await expect(containerApps.setVariables('shop-api', changes, two.around)).rejects.toThrow(
     'az containerapp ingress traffic set',
   );
@@ -100,7 +100,7 @@ test('sends the requests to the new revision, unless somebody has split them', a
 });
 
 test('restarts with a new revision, which shows that it was done', async () => {
-  const { server, around: here } = await around(app(env));
+  const { server, around: here } = await context(app(env));
   await containerApps.restart('shop-api', here);
   expect(server.changes).toMatchObject([{ body: { properties: { template: { containers: [{ env }] } } } }]);
   expect((await containerApps.read('shop-api', here))?.revision).not.toBe('shop-api--2');
@@ -108,7 +108,7 @@ test('restarts with a new revision, which shows that it was done', async () => {
 });
 
 test('a new revision that does not start has failed', async () => {
-  const { around: here } = await around(app(env, { before: env }));
+  const { around: here } = await context(app(env, { before: env }));
   expect(await containerApps.read('shop-api', here)).toMatchObject({ revision: 'shop-api--2', state: 'failed' });
 });
 
@@ -129,7 +129,7 @@ test('a variable that containers set differently has no value to bring back', as
     { name: 'proxy', image: 'proxy', env: [{ name: 'LOG', value: 'error' }, env[0]] },
   ];
   const properties = { ...(first.properties as Json), template: { containers } };
-  const { around: here } = await around([{ ...first, properties }, ...others]);
+  const { around: here } = await context([{ ...first, properties }, ...others]);
   const variables = (await containerApps.read('shop-api', here))?.variables;
   expect([variables?.get('LOG'), variables?.get('REDIS_URL')]).toEqual([null, 'redis://old:6379']);
 });

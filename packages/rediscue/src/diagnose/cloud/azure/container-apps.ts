@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { CallFailed } from '../call.ts';
 import { hasFailed } from '../facts/azure/container-app.ts';
 import { at, type Json, list, text } from '../facts/json.ts';
-import type { Around, HostedService, HostedServices } from '../provider.ts';
+import type { CloudContext, HostedService, HostedServices } from '../provider.ts';
 import { variablesFrom } from '../variables.ts';
 import { variablesOf } from './apps.ts';
 import { type Place, placeOf } from './place.ts';
@@ -10,9 +10,9 @@ import { type Place, placeOf } from './place.ts';
 type Changes = ReadonlyMap<string, string | null>;
 
 export const containerApps: HostedServices = {
-  read: async (name, around) => {
-    const place = await placeOf(around);
-    const app = await appNamed(name, around, place);
+  read: async (name, context) => {
+    const place = await placeOf(context);
+    const app = await appNamed(name, context, place);
     if (app === null) return null;
     const revision = text(app, 'properties', 'latestRevisionName') ?? '';
     const { state, variables } = stateOf(app);
@@ -26,13 +26,13 @@ export const containerApps: HostedServices = {
 
   setVariables: deploy,
   // Restarting a revision keeps its name, and nothing would show afterwards that it was done.
-  restart: (name, around) => deploy(name, new Map(), around),
+  restart: (name, context) => deploy(name, new Map(), context),
 };
 
 /** Starts a new revision with these changes. */
-async function deploy(name: string, changes: Changes, around: Around): Promise<void> {
-  const place = await placeOf(around);
-  const app = await existing(name, around, place);
+async function deploy(name: string, changes: Changes, context: CloudContext): Promise<void> {
+  const place = await placeOf(context);
+  const app = await existing(name, context, place);
   const template = at(app, 'properties', 'template') as Json;
   const containers = changed(list(template, 'containers'), changes);
   const traffic = trafficTo(app);
@@ -44,7 +44,11 @@ async function deploy(name: string, changes: Changes, around: Around): Promise<v
   await place.resources.ask(text(app, 'id') ?? '', 'Microsoft.App', { method: 'PATCH', body: { properties } });
 }
 
-async function appNamed(name: string, { scope: { group } }: Around, { resources, root }: Place): Promise<Json | null> {
+async function appNamed(
+  name: string,
+  { scope: { group } }: CloudContext,
+  { resources, root }: Place,
+): Promise<Json | null> {
   const below = group === undefined ? root : `${root}/resourceGroups/${encodeURIComponent(group)}`;
   const all = await resources.all(`${below}/providers/Microsoft.App/containerApps`, 'Microsoft.App');
   const found = all.filter((app) => text(app, 'name')?.toLowerCase() === name.toLowerCase());
@@ -53,8 +57,8 @@ async function appNamed(name: string, { scope: { group } }: Around, { resources,
   return found[0] ?? null;
 }
 
-async function existing(name: string, around: Around, place: Place): Promise<Json> {
-  const app = await appNamed(name, around, place);
+async function existing(name: string, context: CloudContext, place: Place): Promise<Json> {
+  const app = await appNamed(name, context, place);
   if (app === null)
     throw new CallFailed(`there is no Container App ${name}: \`az containerapp list\` shows those that exist`);
   return app;

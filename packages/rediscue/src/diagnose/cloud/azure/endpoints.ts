@@ -1,7 +1,7 @@
 import { CallFailed } from '../call.ts';
-import { clientSays } from '../client-program.ts';
+import { readClientJson } from '../client-program.ts';
 import { text } from '../facts/json.ts';
-import type { Around } from '../provider.ts';
+import type { CloudContext } from '../provider.ts';
 
 /** The addresses of a cloud: Azure has several, and some companies run their own. */
 export interface Endpoints {
@@ -31,12 +31,12 @@ const clouds = new Map<string, Endpoints>([
   ['login.partner.microsoftonline.cn', china],
 ]);
 
-export const endpointsOf = async (authority: URL, around: Around): Promise<Endpoints> =>
-  clouds.get(authority.host) ?? endpointsOfClient(around);
+export const endpointsOf = async (authority: URL, context: CloudContext): Promise<Endpoints> =>
+  clouds.get(authority.host) ?? endpointsOfClient(context);
 
 /** The cloud that `az cloud set` chose. */
-export async function endpointsOfClient(around: Around): Promise<Endpoints> {
-  const answer = await clientSays('az', ['cloud', 'show', '--output', 'json'], around);
+export async function endpointsOfClient(context: CloudContext): Promise<Endpoints> {
+  const answer = await readClientJson('az', ['cloud', 'show', '--output', 'json'], context);
   const says = answer !== null && 'says' in answer ? answer.says : null;
   const resourceManager = text(says, 'endpoints', 'resourceManager') ?? '';
   if (!URL.canParse(resourceManager))

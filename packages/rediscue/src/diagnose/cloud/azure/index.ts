@@ -1,45 +1,45 @@
 import { type Json, list, text } from '../facts/json.ts';
 import type { GivenFacts } from '../facts/schema.ts';
-import type { Around, Cloud, Listener } from '../provider.ts';
+import type { Cloud, CloudContext, Listener } from '../provider.ts';
 import { appsOf, redisVariablesOf, variablesOf, wholeApp } from './apps.ts';
-import { type Caches, cachesOf, hostOf, tellCache } from './caches.ts';
+import { type Caches, cachesOf, hostOf, reportCache } from './caches.ts';
 import { containerApps } from './container-apps.ts';
 import { mentions, publicHosts, rememberValue } from './hosts.ts';
 import { type Place, placeOf } from './place.ts';
 import { whyOf } from './resources.ts';
-import { tellRights } from './rights.ts';
-import { sitesOf, tellSite } from './sites.ts';
-import { referenceIn, tellSecret } from './vaults.ts';
+import { reportRights } from './rights.ts';
+import { reportSite, sitesOf } from './sites.ts';
+import { referenceIn, reportSecret } from './vaults.ts';
 
 export const azure: Cloud = {
   title: 'Azure',
-  lookUp: async (around, listener) => {
+  lookUp: async (context, listener) => {
     let place: Place;
     try {
-      place = await placeOf(around);
+      place = await placeOf(context);
     } catch (error) {
       return listener.miss('Azure', whyOf(error));
     }
-    const own = publicHosts(around.hosts);
-    const here = { ...around, hosts: own };
+    const own = publicHosts(context.hosts);
+    const here = { ...context, hosts: own };
     const caches = await cachesOf(place, listener);
     const known = caches.all.map(hostOf);
     const [apps, sites] = await Promise.all([appsOf(place, here, known, listener), sitesOf(place, here, listener)]);
     const values = await Promise.all([
-      ...apps.map((app) => tellApp(app, known, place, here, listener)),
-      ...sites.map((site) => tellSite(site, known, place, here, listener)),
+      ...apps.map((app) => reportApp(app, known, place, here, listener)),
+      ...sites.map((site) => reportSite(site, known, place, here, listener)),
     ]);
-    await tellCaches(caches, [...own, ...values.flat()], place, listener);
+    await reportCaches(caches, [...own, ...values.flat()], place, listener);
   },
   services: containerApps,
 };
 
 /** Tells of an app and its secrets. Returns what its variables of Redis are set to, with values of secrets. */
-async function tellApp(
+async function reportApp(
   app: Json,
   known: readonly string[],
   place: Place,
-  around: Around,
+  context: CloudContext,
   listener: Listener,
 ): Promise<string[]> {
   const used = redisVariablesOf(app, known);
@@ -54,13 +54,13 @@ async function tellApp(
       const reference = referenceIn(text(secret, 'keyVaultUrl'), place.login);
       if (reference === null) return [];
       const [value] = await Promise.all([
-        tellSecret(reference, place.login, around, listener),
-        tellRights(app, text(secret, 'identity'), reference, place, listener),
+        reportSecret(reference, place.login, context, listener),
+        reportRights(app, text(secret, 'identity'), reference, place, listener),
       ]);
       return value;
     }),
   ]);
-  listener.tell({ asked: `az containerapp show --name ${name} --resource-group ${group}`, says: whole });
+  listener.report({ asked: `az containerapp show --name ${name} --resource-group ${group}`, says: whole });
   return [...variablesOf(app).flatMap(({ value }) => value ?? []), ...stored.flat()];
 }
 
@@ -91,7 +91,7 @@ async function ownSecrets(
         value: text(each, 'value'),
       })),
     };
-    listener.tell({ asked: `az containerapp secret list --name ${name} --resource-group ${group}`, says: facts });
+    listener.report({ asked: `az containerapp secret list --name ${name} --resource-group ${group}`, says: facts });
     return found.flatMap((each) => text(each, 'value') ?? []);
   } catch (error) {
     listener.miss(`the secrets of ${name}`, whyOf(error));
@@ -100,15 +100,15 @@ async function ownSecrets(
 }
 
 /** Tells of the instances that the project uses. Those of other teams have no part in what is wrong here. */
-async function tellCaches(
+async function reportCaches(
   { all, isWhole }: Caches,
   texts: readonly string[],
   place: Place,
   listener: Listener,
 ): Promise<void> {
   const own = all.filter((cache) => texts.some((each) => mentions(each, hostOf(cache))));
-  await Promise.all(own.map((cache) => tellCache(cache, place, listener)));
+  await Promise.all(own.map((cache) => reportCache(cache, place, listener)));
   if (!isWhole) return;
   const listings: GivenFacts['listings'] = [{ provider: 'azure', kind: 'instance', project: place.subscription }];
-  listener.tell({ asked: `az redis list --subscription ${place.subscription}`, says: { schema: 1, listings } });
+  listener.report({ asked: `az redis list --subscription ${place.subscription}`, says: { schema: 1, listings } });
 }

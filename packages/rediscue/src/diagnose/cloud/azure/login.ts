@@ -1,6 +1,6 @@
 import { rememberSecret } from '../../../common/secrets/known-secrets.ts';
 import { CallFailed } from '../call.ts';
-import type { Around } from '../provider.ts';
+import type { CloudContext } from '../provider.ts';
 import { accountOf } from './account.ts';
 import type { Audience, Endpoints } from './endpoints.ts';
 import { principalIn } from './principal.ts';
@@ -16,10 +16,10 @@ export interface Login extends Endpoints {
  * The service principal of the variables AZURE_…, as the SDKs of Azure read them, or else the login of `az`. Throws
  * CallFailed.
  */
-export async function logIn(around: Around): Promise<Login> {
-  const { scope, environment } = around;
+export async function logIn(context: CloudContext): Promise<Login> {
+  const { scope, environment } = context;
   const subscription = scope.subscription ?? (environment.AZURE_SUBSCRIPTION_ID || null);
-  const { ask, ...source } = await (principalIn(subscription, around) ?? accountOf(subscription, around));
+  const { ask, ...source } = await (principalIn(subscription, context) ?? accountOf(subscription, context));
   // Tokens are asked for only when they are needed, and once.
   const asked = new Map<Audience, Promise<string>>();
   const token = async (audience: Audience) => {

@@ -1,6 +1,6 @@
 import { CallFailed } from '../call.ts';
 import { text } from '../facts/json.ts';
-import type { Around } from '../provider.ts';
+import type { CloudContext } from '../provider.ts';
 import { type Login, logIn } from './login.ts';
 import { Resources } from './resources.ts';
 
@@ -16,9 +16,9 @@ export interface Place {
 const isId = (subscription: string): boolean => /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i.test(subscription);
 
 /** Throws CallFailed. */
-export async function placeOf(around: Around): Promise<Place> {
-  const login = await logIn(around);
-  const resources = new Resources(login, around);
+export async function placeOf(context: CloudContext): Promise<Place> {
+  const login = await logIn(context);
+  const resources = new Resources(login, context);
   const { subscription: wanted } = login;
   const subscription = wanted !== null && isId(wanted) ? wanted : await idOf(wanted, resources);
   return { login, resources, subscription, root: `/subscriptions/${subscription}` };

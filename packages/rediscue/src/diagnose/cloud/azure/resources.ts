@@ -1,7 +1,7 @@
 import { isObject } from '../../../common/is-object.ts';
 import { CallFailed, call } from '../call.ts';
 import { at, type Json, list, text } from '../facts/json.ts';
-import type { Around } from '../provider.ts';
+import type { CloudContext } from '../provider.ts';
 import { loginAgain } from './account.ts';
 import type { Login } from './login.ts';
 
@@ -34,7 +34,7 @@ export class Resources {
   readonly #login: Login;
   readonly #signal: AbortSignal;
 
-  constructor(login: Login, { signal }: Pick<Around, 'signal'>) {
+  constructor(login: Login, { signal }: Pick<CloudContext, 'signal'>) {
     this.#login = login;
     this.#signal = signal;
   }

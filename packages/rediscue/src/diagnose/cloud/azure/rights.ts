@@ -8,7 +8,7 @@ import type { Reference } from './vaults.ts';
 const readsSecrets = 'Microsoft.KeyVault/vaults/secrets/getSecret/action';
 
 /** Tells if the identity of an app may not read a secret that one of its variables needs. */
-export async function tellRights(
+export async function reportRights(
   app: Json,
   /** `system`, or the id of an identity that the app has beside its own. */
   identity: string | null,
@@ -48,7 +48,7 @@ export async function tellRights(
         },
       ],
     };
-    listener.tell({ asked: `az keyvault show --name ${vault}`, says: facts });
+    listener.report({ asked: `az keyvault show --name ${vault}`, says: facts });
   } catch (error) {
     listener.miss(what, whyOf(error));
   }

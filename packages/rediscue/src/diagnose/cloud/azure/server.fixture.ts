@@ -1,6 +1,6 @@
 import type { World } from '../../../../../../testbed/index.ts';
 import { at, type Json, list, text } from '../facts/json.ts';
-import { type Answered, type Asked, busy, startApi } from '../json-server.fixture.ts';
+import { busy, type FakeRequest, type FakeResponse, startApi } from '../json-server.fixture.ts';
 
 export const subscription = '7d2f1c0e-58b3-4c8e-9a51-2f6c3b9d0e11';
 export const inGroup = `/subscriptions/${subscription}/resourceGroups/shop/providers`;
@@ -45,7 +45,7 @@ const versions: readonly [RegExp, string][] = [
   [/^\/subscriptions(\/[^/]+\/resources)?$/i, '2021-04-01'],
 ];
 
-const fault = (status: number, code: string, message: string, inner?: string): Answered => ({
+const fault = (status: number, code: string, message: string, inner?: string): FakeResponse => ({
   status,
   says: { error: { code, message, ...(inner && { innererror: { code: inner } }) } },
 });
@@ -79,7 +79,7 @@ export class AzureServer {
     return address;
   }
 
-  #answer({ method, url, headers, body }: Asked): Answered {
+  #answer({ method, url, headers, body }: FakeRequest): FakeResponse {
     if (url.pathname.endsWith('/oauth2/v2.0/token')) return this.#token(new URLSearchParams(body));
     if (this.#busy > 0) {
       this.#busy -= 1;
@@ -108,7 +108,7 @@ export class AzureServer {
     return method === 'GET' ? this.#read(url) : this.#change(method, url, body);
   }
 
-  #token(form: URLSearchParams): Answered {
+  #token(form: URLSearchParams): FakeResponse {
     const isKnown =
       form.get('client_secret') === 'right-Zk4mW8xT2q' || form.get('client_assertion') === 'federated-Hq7';
     if (form.get('grant_type') !== 'client_credentials' || !isKnown)
@@ -120,7 +120,7 @@ export class AzureServer {
     return { status: 200, says: { token_type: 'Bearer', expires_in: 3599, ext_expires_in: 3599, access_token } };
   }
 
-  #read(url: URL): Answered {
+  #read(url: URL): FakeResponse {
     const path = url.pathname;
     const { resources } = this.account;
     const one = resources.find((each) => text(each, 'id')?.toLowerCase() === path.toLowerCase());
@@ -166,7 +166,7 @@ export class AzureServer {
     });
   }
 
-  #page(all: readonly Json[], url: URL): Answered {
+  #page(all: readonly Json[], url: URL): FakeResponse {
     const from = Number(url.searchParams.get('$skiptoken') ?? 0);
     const to = from + (this.account.pageSize ?? 100);
     const next = new URL(url);
@@ -174,7 +174,7 @@ export class AzureServer {
     return { status: 200, says: { value: all.slice(from, to), nextLink: to < all.length ? next.href : null } };
   }
 
-  #change(method: string, url: URL, sent: string): Answered {
+  #change(method: string, url: URL, sent: string): FakeResponse {
     const [, id = '', action] =
       /^(.*?)(?:\/(listSecrets|restart|config\/appsettings\/list))?$/.exec(url.pathname) ?? [];
     const one = this.account.resources.find((each) => text(each, 'id') === id);
@@ -194,7 +194,7 @@ export class AzureServer {
     return { status: 202, headers: { 'retry-after': '15' } };
   }
 
-  #secret(vault: string, url: URL): Answered {
+  #secret(vault: string, url: URL): FakeResponse {
     if (url.searchParams.get('api-version') !== '7.4')
       return fault(400, 'BadParameter', 'api-version must be specified');
     const [, kind, name = ''] = /^\/(secrets|deletedsecrets)\/([\w-]+)$/.exec(url.pathname) ?? [];

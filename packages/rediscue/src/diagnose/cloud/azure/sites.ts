@@ -2,12 +2,12 @@ import { basename } from 'node:path';
 import { isObject } from '../../../common/is-object.ts';
 import { at, type Json, text } from '../facts/json.ts';
 import type { GivenFacts } from '../facts/schema.ts';
-import type { Around, Listener } from '../provider.ts';
+import type { CloudContext, Listener } from '../provider.ts';
 import { isOfRedis } from './apps.ts';
 import type { Place } from './place.ts';
 import { whyOf } from './resources.ts';
-import { tellRights } from './rights.ts';
-import { type Reference, referenceIn, tellSecret } from './vaults.ts';
+import { reportRights } from './rights.ts';
+import { type Reference, referenceIn, reportSecret } from './vaults.ts';
 
 /**
  * The apps on App Service and Azure Functions that belong to this project. Their settings may hold any secret, and must
@@ -15,7 +15,7 @@ import { type Reference, referenceIn, tellSecret } from './vaults.ts';
  */
 export async function sitesOf(
   { resources, root }: Place,
-  { folder, scope }: Around,
+  { folder, scope }: CloudContext,
   listener: Listener,
 ): Promise<Json[]> {
   const below = scope.group === undefined ? root : `${root}/resourceGroups/${encodeURIComponent(scope.group)}`;
@@ -30,12 +30,12 @@ export async function sitesOf(
 }
 
 /** Tells of an app and the secrets of its Redis settings. Returns what these are set to. */
-export async function tellSite(
+export async function reportSite(
   site: Json,
   /** Of all instances. */
   known: readonly string[],
   place: Place,
-  around: Around,
+  context: CloudContext,
   listener: Listener,
 ): Promise<string[]> {
   const name = text(site, 'name') ?? '';
@@ -58,13 +58,13 @@ export async function tellSite(
   const values = used.map(async ({ value, reference }) => {
     if (reference === null) return [value];
     const [stored] = await Promise.all([
-      tellSecret(reference, place.login, around, listener),
-      tellRights(site, identity === 'SystemAssigned' ? null : identity, reference, place, listener),
+      reportSecret(reference, place.login, context, listener),
+      reportRights(site, identity === 'SystemAssigned' ? null : identity, reference, place, listener),
     ]);
     return stored;
   });
   const isFunction = /functionapp/i.test(text(site, 'kind') ?? '');
-  listener.tell({
+  listener.report({
     asked: `az ${isFunction ? 'functionapp' : 'webapp'} config appsettings list --name ${name}`,
     says: factsOf(site, isFunction, used),
   });

@@ -2,7 +2,7 @@ import { isObject } from '../../../common/is-object.ts';
 import { CallFailed, call } from '../call.ts';
 import { type Json, text } from '../facts/json.ts';
 import type { GivenFacts } from '../facts/schema.ts';
-import type { Around, Listener } from '../provider.ts';
+import type { CloudContext, Listener } from '../provider.ts';
 import { rememberValue } from './hosts.ts';
 import type { Login } from './login.ts';
 import { codeOf, whyOf } from './resources.ts';
@@ -24,19 +24,19 @@ export function referenceIn(address: string | null, { vaultSuffix, resourceManag
 }
 
 /** Tells of a secret that a variable of Redis refers to, and returns its value. */
-export async function tellSecret(
+export async function reportSecret(
   { url, vault, secret }: Reference,
   login: Login,
-  { signal }: Around,
+  { signal }: CloudContext,
   listener: Listener,
 ): Promise<string[]> {
   const asked = `az keyvault secret show --vault-name ${vault} --name ${secret}`;
   const what = `the value of the secret ${secret} in the Key Vault ${vault}`;
-  const tell = (state: 'missing' | 'disabled' | 'deleted') => {
+  const reportState = (state: 'missing' | 'disabled' | 'deleted') => {
     const secrets: GivenFacts['secrets'] = [
       { provider: 'azure', name: secret, state, store: { kind: 'vault', name: vault } },
     ];
-    listener.tell({ asked, says: { schema: 1, secrets } });
+    listener.report({ asked, says: { schema: 1, secrets } });
   };
   const read = async (path: string) => {
     const address = new URL(path, url);
@@ -47,7 +47,7 @@ export async function tellSecret(
     const answer = await read(url.pathname);
     if (!isObject(answer)) throw new CallFailed('it answers without a secret');
     rememberValue(text(answer, 'value'));
-    listener.tell({ asked, says: answer });
+    listener.report({ asked, says: answer });
     return [text(answer, 'value') ?? ''];
   } catch (error) {
     const inner = error instanceof CallFailed ? innerCode(error.answer) : null;
@@ -57,8 +57,8 @@ export async function tellSecret(
         () => true,
         () => false,
       );
-      tell(isDeleted ? 'deleted' : 'missing');
-    } else if (inner === 'SecretDisabled') tell('disabled');
+      reportState(isDeleted ? 'deleted' : 'missing');
+    } else if (inner === 'SecretDisabled') reportState('disabled');
     else listener.miss(what, inner === 'ForbiddenByFirewall' ? closed : whyNot(error));
     return [];
   }

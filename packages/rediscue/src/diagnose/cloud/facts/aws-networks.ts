@@ -4,7 +4,7 @@ import type { Part } from './schema.ts';
 
 /** Security groups, subnets, and what connects networks, as `aws ec2 describe-… --output json` prints them. */
 
-type Read = (document: Json, into: Keeper) => boolean;
+type DocumentReader = (document: Json, into: Keeper) => boolean;
 
 const texts = (rule: Json, key: string, inner: string): string[] =>
   list(rule, key).flatMap((each) => text(each, inner) ?? []);
@@ -27,7 +27,7 @@ function rulesIn(document: Json, key: string): Part<'firewalls'>['inbound'] {
 /** The region is only in the ARN, which older answers don't have. */
 const regionOf = (document: Json, key: string): string | null => text(document, key)?.split(':')[3] || null;
 
-export const networkReaders: Readonly<Record<string, Read>> = {
+export const networkReaders: Readonly<Record<string, DocumentReader>> = {
   SecurityGroups: (group, into) => {
     const id = text(group, 'GroupId');
     if (id === null || !('IpPermissions' in group)) return false;

@@ -35,15 +35,15 @@ const cacheOf = (document: Json, status: string | null) => ({
 });
 
 /** In XML, all values are texts. */
-const isSaid = (value: unknown, said: boolean): boolean => value === said || value === `${said}`;
+const isFlag = (value: unknown, said: boolean): boolean => value === said || value === `${said}`;
 
 function tlsOf(document: Json): Part<'instances'>['tls'] {
   // Serverless caches have no other way.
   if (text(document, 'ServerlessCacheName') !== null) return true;
   const isOn = document.TransitEncryptionEnabled ?? document.TLSEnabled;
-  if (isSaid(isOn, false)) return false;
+  if (isFlag(isOn, false)) return false;
   // `preferred`: it takes both.
-  return isSaid(isOn, true) && text(document, 'TransitEncryptionMode') !== 'preferred' ? true : null;
+  return isFlag(isOn, true) && text(document, 'TransitEncryptionMode') !== 'preferred' ? true : null;
 }
 
 function namesIn(document: unknown, ...path: string[]): string[] {
@@ -108,9 +108,9 @@ export function aws(document: Json, into: Keeper): boolean {
 /** `describe-…` of these without a name lists them all. */
 const listed = new Set(['ReplicationGroups', 'CacheClusters', 'ServerlessCaches']);
 
-type Read = (document: Json, into: Keeper) => boolean;
+type DocumentReader = (document: Json, into: Keeper) => boolean;
 
-const readers: Readonly<Record<string, Read>> = {
+const readers: Readonly<Record<string, DocumentReader>> = {
   ...networkReaders,
   ReplicationGroups: (group, into) => {
     const name = text(group, 'ReplicationGroupId');

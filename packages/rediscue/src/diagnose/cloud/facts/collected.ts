@@ -5,12 +5,12 @@ import { type Part, parts } from './schema.ts';
 export type Kind = keyof typeof parts;
 
 /** Everything that was understood, each with the document it is in. May hold secrets. */
-export type Collected = { [K in Kind]: (Part<K> & { place: FilePlace })[] } & {
+export type CollectedFacts = { [K in Kind]: (Part<K> & { place: FilePlace })[] } & {
   /** Passwords that came without their instance: `gcloud redis instances get-auth-string`. */
   passwords: string[];
 };
 
-export const nothingCollected = (): Collected => ({
+export const nothingCollected = (): CollectedFacts => ({
   instances: [],
   services: [],
   revisions: [],
@@ -25,10 +25,10 @@ export const nothingCollected = (): Collected => ({
 
 /** Keeps what one document says. Its functions return true: something was understood. */
 export class Keeper {
-  readonly all: Collected;
+  readonly all: CollectedFacts;
   readonly place: FilePlace;
 
-  constructor(all: Collected, place: Keeper['place']) {
+  constructor(all: CollectedFacts, place: Keeper['place']) {
     this.all = all;
     this.place = place;
   }

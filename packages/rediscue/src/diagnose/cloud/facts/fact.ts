@@ -1,7 +1,7 @@
 import { maskSecrets } from '../../../common/secrets/index.ts';
 import type { CloudFact } from '../../../facts/index.ts';
 import { shapeOfSecret } from '../../../facts/secret-shape.ts';
-import type { Collected } from './collected.ts';
+import type { CollectedFacts } from './collected.ts';
 import { connectionOf, serverOfDotNet } from './connection.ts';
 import { at } from './json.ts';
 import type { Part } from './schema.ts';
@@ -10,11 +10,11 @@ const maxEntries = 500;
 const maxVersions = 50;
 
 type Variable = CloudFact['services'][number]['variables'][number];
-type Pending = NonNullable<CloudFact['services'][number]['pending']>[number];
+type PendingChange = NonNullable<CloudFact['services'][number]['pending']>[number];
 type RawVariable = Part<'revisions'>['variables'][number];
 
 /** All of it joined, without the text of any secret: what facts may keep. */
-export function cloudFact(from: Collected): CloudFact {
+export function cloudFact(from: CollectedFacts): CloudFact {
   const instances = withoutNodes(from.instances);
   const hosts = new Set(from.instances.flatMap(({ endpoints }) => endpoints.map(({ host }) => plain(host))));
   const services = latestOf(from.services, ({ provider, name, project, region, group }) =>
@@ -55,7 +55,7 @@ export function cloudFact(from: Collected): CloudFact {
 }
 
 /** The nodes of a replication group are described apart, and with what its own description lacks. */
-function withoutNodes(all: Collected['instances']): Collected['instances'] {
+function withoutNodes(all: CollectedFacts['instances']): CollectedFacts['instances'] {
   const isNodeOf = (node: Part<'instances'>, whole: Part<'instances'>) =>
     node.nodeOf === whole.name && node.provider === whole.provider && node.region === whole.region;
   return all
@@ -71,11 +71,11 @@ function withoutNodes(all: Collected['instances']): Collected['instances'] {
 }
 
 /** A security group belongs to one network. */
-const networkBehind = (ids: readonly string[], { firewalls }: Collected): string | null =>
+const networkBehind = (ids: readonly string[], { firewalls }: CollectedFacts): string | null =>
   firewalls.find(({ id, network }) => ids.includes(id) && network !== null)?.network ?? null;
 
 /** Where a service runs, as its subnets and firewalls show it. */
-function networkOf({ network, subnets, firewalls }: Part<'services'>, from: Collected) {
+function networkOf({ network, subnets, firewalls }: Part<'services'>, from: CollectedFacts) {
   const own = from.subnets.filter(({ id }) => subnets.includes(id));
   const ranges = own.flatMap(({ range }) => range ?? []);
   return {
@@ -110,7 +110,7 @@ export function addressIn(value: string, name: string): { host: string; port: nu
     : null;
 }
 
-function shown({ name, value, secret, refersTo }: RawVariable, { secrets }: Collected): Variable {
+function shown({ name, value, secret, refersTo }: RawVariable, { secrets }: CollectedFacts): Variable {
   // A whole URL may be in the store; of it the address is no secret.
   const whole =
     secrets.findLast((each) => secret !== null && each.name === secret.name && each.value !== null)?.value ?? null;
@@ -158,7 +158,7 @@ const numberOf = (taskDefinition: string): { family: string; number: number } | 
 /** What the latest template tells of Redis, and what of it the serving revisions do not have. */
 function templatesOf(
   service: Omit<Part<'services'>, 'subnets'>,
-  { revisions, services }: Collected,
+  { revisions, services }: CollectedFacts,
   hosts: ReadonlySet<string>,
 ) {
   // Two environments may share a family of task definitions.
@@ -193,10 +193,10 @@ function templatesOf(
 }
 
 /** Compared by their texts, of which nothing is kept. */
-function differences(before: readonly RawVariable[], after: readonly RawVariable[]): Pending[] {
+function differences(before: readonly RawVariable[], after: readonly RawVariable[]): PendingChange[] {
   const of = (all: readonly RawVariable[], name: string) => all.find((each) => each.name === name);
   const names = new Set([...before, ...after].map(({ name }) => name));
-  return [...names].flatMap((variable): Pending[] => {
+  return [...names].flatMap((variable): PendingChange[] => {
     const [old, now] = [of(before, variable), of(after, variable)];
     if (!old || !now) return [{ variable, is: old ? 'removed' : 'added' }];
     const isSame =
@@ -206,7 +206,7 @@ function differences(before: readonly RawVariable[], after: readonly RawVariable
   });
 }
 
-function secretsOf(from: Collected): CloudFact['secrets'] {
+function secretsOf(from: CollectedFacts): CloudFact['secrets'] {
   const passwords = new Set([...from.passwords, ...from.instances.flatMap((each) => each.passwords)]);
   const merged = Map.groupBy(from.secrets, ({ provider, name }) => JSON.stringify([provider, name]));
   return [...merged.values()].slice(0, maxEntries).flatMap((all): CloudFact['secrets'][number] | [] => {
@@ -243,7 +243,7 @@ function secretsOf(from: Collected): CloudFact['secrets'] {
 }
 
 /** A variable for the password or URL of a Redis takes its value from this secret. */
-const isLogin = (secret: string, { revisions }: Collected): boolean =>
+const isLogin = (secret: string, { revisions }: CollectedFacts): boolean =>
   revisions.some(({ variables }) =>
     variables.some(
       (each) => each.secret?.name === secret && /(redis|valkey).*(pass|auth|token|url|uri)/i.test(each.name),

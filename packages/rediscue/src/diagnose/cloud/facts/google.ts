@@ -54,9 +54,9 @@ function stateOf(status: string | null): Part<'instances'>['state'] {
     : 'unknown';
 }
 
-type Own = { provider: 'google'; project: string; region: string; name: string };
+type GoogleScope = { provider: 'google'; project: string; region: string; name: string };
 
-function memorystore(document: Json, own: Own, kind: string, into: Keeper): boolean {
+function memorystore(document: Json, own: GoogleScope, kind: string, into: Keeper): boolean {
   // Filestore, Memcached and others have instances of the same path.
   const isRedis =
     'redisVersion' in document ||
@@ -224,7 +224,7 @@ function accessOf(
 }
 
 /** Cloud Run as its second API shows it. */
-function secondService(document: Json, own: Own, into: Keeper): boolean {
+function secondService(document: Json, own: GoogleScope, into: Keeper): boolean {
   const template = at(document, 'template');
   const ready = last(text(document, 'latestReadyRevision'));
   const latest = last(text(document, 'latestCreatedRevision')) ?? text(template, 'revision');
@@ -253,7 +253,7 @@ function secondService(document: Json, own: Own, into: Keeper): boolean {
   });
 }
 
-function cloudFunction(document: Json, own: Own, into: Keeper): boolean {
+function cloudFunction(document: Json, own: GoogleScope, into: Keeper): boolean {
   const config = isObject(document.serviceConfig) ? document.serviceConfig : document;
   if (!('runtime' in document || 'buildConfig' in document || 'serviceConfig' in document)) return false;
   const plain = at(config, 'environmentVariables');

@@ -4,7 +4,7 @@ import { isObject } from '../../../common/is-object.ts';
 import type { CloudFact } from '../../../facts/index.ts';
 import { aws } from './aws.ts';
 import { azure } from './azure.ts';
-import { type Collected, Keeper, nothingCollected } from './collected.ts';
+import { type CollectedFacts, Keeper, nothingCollected } from './collected.ts';
 import { NotUnderstood, piecesOf } from './documents.ts';
 import { cloudFact } from './fact.ts';
 import { google } from './google.ts';
@@ -24,7 +24,7 @@ interface Source {
   text: string;
 }
 
-interface Around {
+interface DocumentContext {
   into: Keeper;
   /** The command that printed it, or the key below which it is. */
   label: string;
@@ -59,7 +59,7 @@ export function readCloudFacts(
   return cloudFact(all);
 }
 
-function readFile(content: string, file: string, all: Collected): void {
+function readFile(content: string, file: string, all: CollectedFacts): void {
   const pieces = piecesOf(content);
   if (pieces.length === 0) throw new NotUnderstood(1, 'it is empty');
   let label = '';
@@ -74,10 +74,10 @@ function readFile(content: string, file: string, all: Collected): void {
     throw new NotUnderstood(1, 'it holds nothing that a provider says');
 }
 
-const sizeOf = (all: Collected): number => Object.values(all).reduce((sum, each) => sum + each.length, 0);
+const sizeOf = (all: CollectedFacts): number => Object.values(all).reduce((sum, each) => sum + each.length, 0);
 
 /** Lines of text: commands as they were typed, comments, and what a client says instead of a document. */
-function readText(said: string, { into, label }: Around): string {
+function readText(said: string, { into, label }: DocumentContext): string {
   const lines = said.split('\n');
   const isTyped = (line: string) => /^([$#>+]|\/\/|---)\s*|^(gcloud|aws|az) /.test(line);
   const typed = lines.findLast(isTyped) ?? label;
@@ -115,18 +115,18 @@ function whyNot(said: string): string | null {
 }
 
 /** Whether something in it was understood. */
-function visit(value: unknown, around: Around, depth: number): boolean {
-  if (typeof value === 'string') return refusedText(value, around.into);
+function visit(value: unknown, context: DocumentContext, depth: number): boolean {
+  if (typeof value === 'string') return refusedText(value, context.into);
   if (typeof value !== 'object' || value === null || depth > maxDepth) return false;
-  if (Array.isArray(value)) return visitList(value, around, depth);
+  if (Array.isArray(value)) return visitList(value, context, depth);
   const document = value as Json;
-  const { into } = around;
-  if (document.schema === 1) return ownDocument(document, around);
+  const { into } = context;
+  if (document.schema === 1) return ownDocument(document, context);
   if (google(document, into) || aws(document, into) || azure(document, into) || refusedDocument(document, into))
     return true;
   let isKnown = false;
   for (const [key, inner] of Object.entries(document))
-    isKnown = visit(inner, { ...around, label: key }, depth + 1) || isKnown;
+    isKnown = visit(inner, { ...context, label: key }, depth + 1) || isKnown;
   return isKnown;
 }
 
@@ -136,8 +136,8 @@ const lists = [
   ['connectors', 'connector', /connector/i],
 ] as const;
 
-function visitList(values: readonly unknown[], around: Around, depth: number): boolean {
-  const { into, label } = around;
+function visitList(values: readonly unknown[], context: DocumentContext, depth: number): boolean {
+  const { into, label } = context;
   if (values.length === 0) {
     const kind = lists.find(([, , named]) => named.test(label));
     if (kind && !/describe/.test(label)) {
@@ -151,10 +151,10 @@ function visitList(values: readonly unknown[], around: Around, depth: number): b
   }
   const { instances, connectors, secrets: stored } = into.all;
   const before = { instances: instances.length, connectors: connectors.length, secrets: stored.length };
-  const known = values.filter((each) => visit(each, around, depth + 1)).length;
+  const known = values.filter((each) => visit(each, context, depth + 1)).length;
   for (const [key, kind] of lists) {
     const found = into.all[key].slice(before[key]);
-    if (found.length === values.length) listing(found, kind, around);
+    if (found.length === values.length) listing(found, kind, context);
   }
   const secrets = stored.slice(before.secrets);
   const [first] = secrets;
@@ -162,14 +162,22 @@ function visitList(values: readonly unknown[], around: Around, depth: number): b
     const isVersions = secrets.every(({ name, versions }) => name === first.name && versions.length === 1);
     if (isVersions) for (const each of secrets) each.isWhole = true;
     else if (secrets.every(({ versions, value }) => versions.length === 0 && value === null) && secrets.length > 1)
-      listing(secrets, 'secret', around);
+      listing(secrets, 'secret', context);
   }
   return known > 0;
 }
 
-type Listed = { provider: CloudFact['instances'][number]['provider']; project: string | null; region?: string | null };
+type ListingScope = {
+  provider: CloudFact['instances'][number]['provider'];
+  project: string | null;
+  region?: string | null;
+};
 
-function listing(found: readonly Listed[], kind: 'instance' | 'connector' | 'secret', { into }: Around): void {
+function listing(
+  found: readonly ListingScope[],
+  kind: 'instance' | 'connector' | 'secret',
+  { into }: DocumentContext,
+): void {
   const [first] = found;
   const same = (key: 'project' | 'region') =>
     first && found.every((each) => each[key] === first[key]) ? (first[key] ?? null) : null;
@@ -178,7 +186,7 @@ function listing(found: readonly Listed[], kind: 'instance' | 'connector' | 'sec
 }
 
 /** A document of the own schema. */
-function ownDocument(document: Json, { into }: Around): boolean {
+function ownDocument(document: Json, { into }: DocumentContext): boolean {
   if (Array.isArray(document.facts) && text(document, 'tool') !== null)
     throw new NotUnderstood(into.place.line ?? 1, 'it is a bundle of facts, which `--facts` takes');
   const checked = CloudFacts.safeParse(document);

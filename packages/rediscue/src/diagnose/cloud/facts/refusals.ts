@@ -23,7 +23,7 @@ export function refusedText(said: string, into: Keeper): boolean {
   const is = kindOf(message);
   if (is === null) return false;
   const call = /\(gcloud\.([\w.-]+)\)|calling the (\w+) operation/.exec(message);
-  return told(message, is, { call: call?.[1] ?? call?.[2] ?? '', who: 'caller' }, into);
+  return recordRefusal(message, is, { call: call?.[1] ?? call?.[2] ?? '', who: 'caller' }, into);
 }
 
 /** A version that is switched off is refused as a failed precondition. */
@@ -42,7 +42,7 @@ function kindOf(message: string): 'not-found' | 'denied' | null {
 const apiIn = (message: string): string | null =>
   /\b([a-z]+\.googleapis\.com)\b/.exec(message.replace(/https?:\/\/[^/\s]+/g, ''))?.[1] ?? null;
 
-interface About {
+interface RefusedCall {
   service?: string | null;
   project?: string | null;
   region?: string | null;
@@ -50,11 +50,11 @@ interface About {
 }
 
 /** What a platform says of why a service does not start: its own identity was refused, or a secret is missing. */
-export function refusedIn(message: string, about: About, into: Keeper): void {
+export function refusedIn(message: string, about: RefusedCall, into: Keeper): void {
   const is = kindOf(message);
   const isSecret = /secret|ssm|parameter|key ?vault/i.test(message);
   if (is === 'denied' || (is === 'not-found' && isSecret))
-    told(message, is, { ...about, call: '', who: 'service' }, into);
+    recordRefusal(message, is, { ...about, call: '', who: 'service' }, into);
 }
 
 /**
@@ -98,10 +98,10 @@ const names: readonly RegExp[] = [
   /\bsecret '?([\w-]+)'? (?:was )?not found/i,
 ];
 
-function told(
+function recordRefusal(
   message: string,
   is: 'not-found' | 'denied',
-  about: About & { call: string; who: 'service' | 'caller' },
+  about: RefusedCall & { call: string; who: 'service' | 'caller' },
   into: Keeper,
 ): true {
   const path = /projects\/([^/\s'"]+)\/(?:locations\/([^/\s'"]+))?/.exec(message);

@@ -1,7 +1,7 @@
 import { isObject } from '../../../common/is-object.ts';
 import { CallFailed, call } from '../call.ts';
 import { at, type Json, list, text } from '../facts/json.ts';
-import type { Around } from '../provider.ts';
+import type { CloudContext } from '../provider.ts';
 import { type Login, logInAsGcloud } from './login.ts';
 
 /** Addresses of the APIs, by the names that gcloud has for them. */
@@ -20,13 +20,13 @@ export type ApiName = keyof typeof usual;
 /** More than any project has of what concerns Redis. */
 const maxPages = 20;
 
-export interface Listed {
+export interface Listing {
   items: Json[];
   /** No page and no region is missing. */
   isWhole: boolean;
 }
 
-interface Sent {
+interface RequestOptions {
   method?: 'POST' | 'PATCH';
   body?: unknown;
   /** A POST that only reads. */
@@ -46,7 +46,7 @@ export class Api {
   }
 
   /** `path` is below the project, such as `v1/projects/shop/…`. */
-  async ask(name: ApiName, path: string, sent: Sent = {}): Promise<Json> {
+  async ask(name: ApiName, path: string, sent: RequestOptions = {}): Promise<Json> {
     const { token, quotaProject, endpoints } = this.login;
     const base = (endpoints[name] ?? usual[name]).replace(/\/*$/, '/');
     const answer = await call(base + path, {
@@ -68,7 +68,7 @@ export class Api {
   }
 
   /** All pages of a list, whose elements are below `key`, or in what `key` takes from a page. */
-  async list(name: ApiName, path: string, key: string | ((page: Json) => Json[])): Promise<Listed> {
+  async list(name: ApiName, path: string, key: string | ((page: Json) => Json[])): Promise<Listing> {
     const items: Json[] = [];
     let isWhole = true;
     let next: string | null = '';
@@ -88,13 +88,13 @@ export class Api {
 }
 
 /** Google's APIs for the chosen project. Throws an Error whose message says what to do. */
-export async function apiFor(around: Around): Promise<Api> {
-  const login = await logInAsGcloud(around);
+export async function apiFor(context: CloudContext): Promise<Api> {
+  const login = await logInAsGcloud(context);
   if (login.project === null)
     throw new Error(
       'no project is chosen: run `gcloud config set project`, or set `cloud.google.project` in rediscue.yaml',
     );
-  return new Api(login, login.project, around.signal);
+  return new Api(login, login.project, context.signal);
 }
 
 /** Why Google refused a call. */

@@ -1,22 +1,22 @@
 import { isOwnMachine } from '../../../common/own-machine.ts';
-import { type Collected, Keeper, nothingCollected } from '../facts/collected.ts';
+import { type CollectedFacts, Keeper, nothingCollected } from '../facts/collected.ts';
 import { addressIn, concernsRedis } from '../facts/fact.ts';
 import { google } from '../facts/google.ts';
 import { type Json, text } from '../facts/json.ts';
-import type { Around } from '../provider.ts';
+import type { CloudContext } from '../provider.ts';
 import { refusalOf } from './api.ts';
 import type { Inquiry } from './inquiry.ts';
 
 /** A service that uses Redis. */
-export interface Service extends Omit<Collected['services'][number], 'place'> {
+export interface Service extends Omit<CollectedFacts['services'][number], 'place'> {
   region: string;
   /** Variables of its latest template that concern Redis. */
-  redis: Collected['revisions'][number]['variables'];
+  redis: CollectedFacts['revisions'][number]['variables'];
   document: Json;
 }
 
 /** What a document says, by the same rules as when it comes from a file. */
-export function understood(document: Json): Collected {
+export function understood(document: Json): CollectedFacts {
   const all = nothingCollected();
   google(document, new Keeper(all, { file: '' }));
   return all;
@@ -56,7 +56,7 @@ export const servicesWithRedis = (documents: readonly Json[], managed: ReadonlyS
  */
 export function servicesOfApp(
   services: Service[],
-  { hosts, scope: { services: names } }: Pick<Around, 'hosts' | 'scope'>,
+  { hosts, scope: { services: names } }: Pick<CloudContext, 'hosts' | 'scope'>,
 ): Service[] | null {
   if (names !== undefined) return services.filter(({ name }) => names.includes(name));
   const shared = new Set(hosts.filter((host) => !isOwnMachine(host)));
@@ -70,7 +70,11 @@ export function servicesOfApp(
 }
 
 /** Services of the app that lack every variable for Redis: those that are named, or the project's only one. */
-export function withoutRedis(documents: readonly Json[], withRedis: readonly Service[], { scope }: Around): Json[] {
+export function withoutRedis(
+  documents: readonly Json[],
+  withRedis: readonly Service[],
+  { scope }: CloudContext,
+): Json[] {
   const others = documents.filter((document) => !withRedis.some((each) => each.document === document));
   if (scope.services === undefined) return documents.length === 1 ? others : [];
   return others.filter((document) => scope.services?.includes(text(document, 'metadata', 'name') ?? ''));
@@ -90,7 +94,7 @@ export async function askForServing({ name, region, latest, serving }: Service, 
     older.map(async (revision) => {
       const path = `v2/projects/${api.project}/locations/${region}/services/${name}/revisions/${revision}`;
       try {
-        listener.tell({
+        listener.report({
           asked: `gcloud run revisions describe ${revision} --region ${region} --project ${api.project}`,
           says: await api.ask('run', path),
         });

@@ -1,10 +1,10 @@
 import { BlockList, isIPv4 } from 'node:net';
-import type { Collected } from '../facts/collected.ts';
+import type { CollectedFacts } from '../facts/collected.ts';
 import { at, type Json, list, number, text } from '../facts/json.ts';
 import { hostsOf, type Service } from './cloud-run.ts';
 import type { Inquiry } from './inquiry.ts';
 
-type Instance = Collected['instances'][number];
+type Instance = CollectedFacts['instances'][number];
 
 /** Tells which services the firewall of the network keeps from their instance. */
 export async function askForFirewalls(

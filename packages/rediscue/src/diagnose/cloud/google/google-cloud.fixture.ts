@@ -13,7 +13,7 @@ export const login = (given = token) => ({
   credential: { access_token: given, token_expiry: '2026-12-23T06:00:00Z' },
 });
 
-interface Given {
+interface FakeCloudOptions {
   behaviour?: Behaviour | undefined;
   /** What gcloud prints; null: it isn't installed. */
   gcloud?: object | null | undefined;
@@ -23,7 +23,11 @@ interface Given {
  * A server that stands for Google Cloud, and the environment of a person who is logged in there. Nothing else is found
  * in it: the real gcloud would ask the machine for a login.
  */
-export async function googleCloud(world: World, project: GoogleProject, { behaviour, gcloud = login() }: Given = {}) {
+export async function googleCloud(
+  world: World,
+  project: GoogleProject,
+  { behaviour, gcloud = login() }: FakeCloudOptions = {},
+) {
   const server = await new GoogleServer(project, behaviour).start(world);
   const bin = join(world.folder, 'bin');
   mkdirSync(bin);

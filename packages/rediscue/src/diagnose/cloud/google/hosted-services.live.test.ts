@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import { cloudRun } from '../../../../../../gauntlet/harness/cloud.ts';
 import { World } from '../../../../../../testbed/index.ts';
-import type { Around } from '../provider.ts';
+import type { CloudContext } from '../provider.ts';
 import { googleCloud } from './google-cloud.fixture.ts';
 import { google } from './index.ts';
 import type { GoogleProject } from './project.fixture.ts';
@@ -40,19 +40,19 @@ const service = (over: object = {}) => ({
 
 async function withServices(
   project: GoogleProject,
-  use: (services: NonNullable<typeof google.services>, around: Around, server: GoogleServer) => Promise<void>,
+  use: (services: NonNullable<typeof google.services>, context: CloudContext, server: GoogleServer) => Promise<void>,
 ): Promise<void> {
   await using world = new World();
   const { server, environment } = await googleCloud(world, { services: [cloudRun()], modern: [service()], ...project });
-  const around = { environment, scope: {}, folder: world.folder, hosts: [], signal: AbortSignal.timeout(10_000) };
+  const context = { environment, scope: {}, folder: world.folder, hosts: [], signal: AbortSignal.timeout(10_000) };
   if (google.services === undefined) throw new Error('Google Cloud has no services');
-  await use(google.services, around, server);
+  await use(google.services, context, server);
 }
 
 describe('services on Cloud Run', () => {
   it('are read, without the values of secrets', () =>
-    withServices({}, async (services, around) => {
-      expect(await services.read('api', around)).toEqual({
+    withServices({}, async (services, context) => {
+      expect(await services.read('api', context)).toEqual({
         name: 'api',
         revision: 'api-00012-kal',
         state: 'running',
@@ -62,17 +62,17 @@ describe('services on Cloud Run', () => {
           ['DEBUG', ''],
         ]),
       });
-      expect(await services.read('web', around)).toBeNull();
+      expect(await services.read('web', context)).toBeNull();
     }));
 
   it('get variables with a new revision, wherever these are set', () =>
-    withServices({}, async (services, around, server) => {
+    withServices({}, async (services, context, server) => {
       const changes = new Map([
         ['REDIS_HOST', '10.0.0.3'],
         ['REDIS_PORT', '6379'],
         ['DEBUG', null],
       ]);
-      await services.setVariables('api', changes, around);
+      await services.setVariables('api', changes, context);
       expect(server.changes).toMatchObject([
         {
           template: {
@@ -95,9 +95,9 @@ describe('services on Cloud Run', () => {
     }));
 
   it('restart by a new revision with the same settings', () =>
-    withServices({}, async (services, around, server) => {
-      await services.restart('api', around);
-      await services.restart('api', around);
+    withServices({}, async (services, context, server) => {
+      await services.restart('api', context);
+      await services.restart('api', context);
       const [first, second] = server.changes.map(({ template }) => template as { labels: object; containers: object });
       expect(first?.containers).toEqual(service().template.containers);
       expect(first?.labels).not.toEqual(second?.labels);
@@ -117,20 +117,20 @@ describe('services on Cloud Run', () => {
     ['the account may not change it', { denied: ['run.services.update'] }, 'roles/run.developer'],
     ['two regions have one', { services: [cloudRun(), cloudRun({ region: 'us-east1' })] }, 'set `cloud.google.region`'],
   ])('stay as they are if %s', (_, project, why) =>
-    withServices(project, async (services, around, server) => {
-      await expect(services.restart('api', around)).rejects.toThrow(why);
+    withServices(project, async (services, context, server) => {
+      await expect(services.restart('api', context)).rejects.toThrow(why);
       expect(server.changes).toEqual([]);
     }),
   );
 
   it('one that is deleted meanwhile is not reported as changed', () =>
-    withServices({}, async (services, around) => {
+    withServices({}, async (services, context) => {
       const { fetch } = globalThis;
       const error = { code: 404, status: 'NOT_FOUND', message: "Resource 'api' was not found" };
       vi.spyOn(globalThis, 'fetch').mockImplementation(async (url, options) =>
         options?.method === 'PATCH' ? Response.json({ error }, { status: 404 }) : fetch(url, options),
       );
-      await expect(services.restart('api', around)).rejects.toThrow('no service on Cloud Run is named api');
+      await expect(services.restart('api', context)).rejects.toThrow('no service on Cloud Run is named api');
       vi.restoreAllMocks();
     }));
 });

@@ -2,15 +2,15 @@ import { randomBytes } from 'node:crypto';
 import { isObject } from '../../../common/is-object.ts';
 import { CallFailed } from '../call.ts';
 import { at, type Json, last, list, text } from '../facts/json.ts';
-import type { Around, HostedService, HostedServices } from '../provider.ts';
+import type { CloudContext, HostedService, HostedServices } from '../provider.ts';
 import { variablesFrom } from '../variables.ts';
 import { type Api, apiFor, refusalOf } from './api.ts';
 
 /** Cloud Run gives each new revision a label with any text, so that a template without other changes is a new one. */
 const nonce = 'client.knative.dev/nonce';
 
-async function read(name: string, around: Around): Promise<HostedService | null> {
-  const found = await serviceOf(name, around);
+async function read(name: string, context: CloudContext): Promise<HostedService | null> {
+  const found = await serviceOf(name, context);
   if (found === null) return null;
   const { service } = found;
   const variables = containersOf(service).flatMap((container) =>
@@ -38,8 +38,12 @@ function stateOf(service: Json): HostedService['state'] {
 
 const containersOf = (service: Json): Json[] => list(service, 'template', 'containers');
 
-async function setVariables(name: string, changes: ReadonlyMap<string, string | null>, around: Around): Promise<void> {
-  await deploy(name, around, (template) => {
+async function setVariables(
+  name: string,
+  changes: ReadonlyMap<string, string | null>,
+  context: CloudContext,
+): Promise<void> {
+  await deploy(name, context, (template) => {
     const containers = list(template, 'containers');
     // Requests go to the container with a port. Others run beside it.
     const main = containers.find((each) => list(each, 'ports').length > 0) ?? containers[0];
@@ -59,11 +63,11 @@ function withVariables(container: Json, changes: ReadonlyMap<string, string | nu
   return { ...container, env: isMain ? [...env, ...added.map(([name, value]) => ({ name, value }))] : env };
 }
 
-const restart = (name: string, around: Around): Promise<void> => deploy(name, around, (template) => template);
+const restart = (name: string, context: CloudContext): Promise<void> => deploy(name, context, (template) => template);
 
 /** Deploys a changed template. The service as it was read says what else stays. */
-async function deploy(name: string, around: Around, change: (template: Json) => Json): Promise<void> {
-  const found = await serviceOf(name, around);
+async function deploy(name: string, context: CloudContext, change: (template: Json) => Json): Promise<void> {
+  const found = await serviceOf(name, context);
   const missing = new CallFailed(`no service on Cloud Run is named ${name}`, 404);
   if (found === null) throw missing;
   const { api, service, path, region } = found;
@@ -82,7 +86,7 @@ async function deploy(name: string, around: Around, change: (template: Json) => 
   if (changed === null) throw missing;
 }
 
-interface Found {
+interface CloudRunService {
   api: Api;
   service: Json;
   path: string;
@@ -90,11 +94,11 @@ interface Found {
 }
 
 /** Null: no service has this name. */
-async function serviceOf(name: string, around: Around): Promise<Found | null> {
-  const api = await apiFor(around).catch((error: Error) => {
+async function serviceOf(name: string, context: CloudContext): Promise<CloudRunService | null> {
+  const api = await apiFor(context).catch((error: Error) => {
     throw new CallFailed(error.message);
   });
-  const region = around.scope.region ?? (await regionOf(name, api));
+  const region = context.scope.region ?? (await regionOf(name, api));
   if (region === null) return null;
   const path = `v2/projects/${api.project}/locations/${region}/services/${encodeURIComponent(name)}`;
   const service = await explained(name, api, () => api.ask('run', path));

@@ -1,4 +1,4 @@
-import type { Around, Cloud, Listener } from '../provider.ts';
+import type { Cloud, CloudContext, Listener } from '../provider.ts';
 import { askWhoHas } from './addresses.ts';
 import { type Api, apiFor } from './api.ts';
 import { askForServing, hostsOf, listServices, servicesOfApp, servicesWithRedis, withoutRedis } from './cloud-run.ts';
@@ -12,22 +12,22 @@ import { askForSecrets } from './secrets.ts';
 
 const title = 'Google Cloud';
 
-async function lookUp(around: Around, listener: Listener): Promise<void> {
+async function lookUp(context: CloudContext, listener: Listener): Promise<void> {
   let api: Api;
   try {
-    api = await apiFor(around);
+    api = await apiFor(context);
   } catch (error) {
     return listener.miss(title, (error as Error).message);
   }
   const inquiry = new Inquiry(api, listener);
   const [instances, documents] = await Promise.all([
     askForInstances(inquiry),
-    listServices(inquiry, around.scope.region),
+    listServices(inquiry, context.scope.region),
   ]);
   const managed = new Set(instances.flatMap((each) => each.endpoints.map(({ host }) => host)));
   const all = servicesWithRedis(documents ?? [], managed);
-  const services = servicesOfApp(all, around) ?? [];
-  const absent = around.scope.services?.filter((name) => !all.some((each) => each.name === name)) ?? [];
+  const services = servicesOfApp(all, context) ?? [];
+  const absent = context.scope.services?.filter((name) => !all.some((each) => each.name === name)) ?? [];
   if (documents !== null && absent.length > 0)
     listener.miss(
       `the services ${absent.join(', ')}`,
@@ -38,17 +38,17 @@ async function lookUp(around: Around, listener: Listener): Promise<void> {
       `the services ${all.map(({ name }) => name).join(', ')}`,
       'nothing shows which of them run this app: name them below `cloud.google.services` in rediscue.yaml',
     );
-  const unknown = [...around.hosts, ...hostsOf(services)].filter((host) => !managed.has(host));
+  const unknown = [...context.hosts, ...hostsOf(services)].filter((host) => !managed.has(host));
   const withRedis = services.map(({ document }) => document);
   await Promise.all([
     askForConnectors(services, inquiry).then((networks) => askWhoHas(unknown, networks, inquiry)),
     askForSubnets(services, inquiry),
     askForFirewalls(services, instances, inquiry),
     askForSecrets(services, inquiry),
-    askForLogs([...withRedis, ...withoutRedis(documents ?? [], all, around)], withRedis, inquiry),
+    askForLogs([...withRedis, ...withoutRedis(documents ?? [], all, context)], withRedis, inquiry),
     ...services.map(async (service) => {
       const asked = `gcloud run services describe ${service.name} --region ${service.region} --project ${api.project}`;
-      listener.tell({ asked, says: await withNetwork(service, inquiry) });
+      listener.report({ asked, says: await withNetwork(service, inquiry) });
       await askForServing(service, inquiry);
     }),
   ]);

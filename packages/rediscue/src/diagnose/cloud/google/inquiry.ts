@@ -4,7 +4,7 @@ import type { CloudFacts } from '../facts/index.ts';
 import type { Listener } from '../provider.ts';
 import { type Api, refusalOf } from './api.ts';
 
-type Refused = Omit<NonNullable<z.input<typeof CloudFacts>['refusals']>[number], 'provider'>;
+type RefusedCall = Omit<NonNullable<z.input<typeof CloudFacts>['refusals']>[number], 'provider'>;
 
 /** One look-up: where it asks, and who hears of it. */
 export class Inquiry {
@@ -18,10 +18,10 @@ export class Inquiry {
   }
 
   /** Google refused something, which explains a fault. */
-  refused(asked: string, refusal: Refused): void {
+  refused(asked: string, refusal: RefusedCall): void {
     const { project, login } = this.api;
     const own = { provider: 'google' as const, project, identity: refusal.is === 'denied' ? login.account : null };
-    this.listener.tell({ asked, says: { schema: 1, refusals: [{ ...own, ...refusal }] } });
+    this.listener.report({ asked, says: { schema: 1, refusals: [{ ...own, ...refusal }] } });
   }
 
   /**

@@ -6,7 +6,7 @@ import { isObject } from '../../../common/is-object.ts';
 import { rememberSecret } from '../../../common/secrets/known-secrets.ts';
 import { CallFailed, call } from '../call.ts';
 import { type Json, text } from '../facts/json.ts';
-import type { Around } from '../provider.ts';
+import type { CloudContext } from '../provider.ts';
 
 /** An application default login: a key of a service account, or what `gcloud auth application-default login` wrote. */
 export interface KeyFile {
@@ -18,7 +18,7 @@ const usualTokenHost = 'https://oauth2.googleapis.com/token';
 const scope = 'https://www.googleapis.com/auth/cloud-platform';
 
 /** Null: there is none. Throws an Error if the named file can't be used. */
-export async function keyFileOf(environment: Around['environment']): Promise<KeyFile | null> {
+export async function keyFileOf(environment: CloudContext['environment']): Promise<KeyFile | null> {
   const named = environment.GOOGLE_APPLICATION_CREDENTIALS;
   const file = named || join(settingsFolder(environment), 'application_default_credentials.json');
   try {
@@ -31,13 +31,13 @@ export async function keyFileOf(environment: Around['environment']): Promise<Key
   return null;
 }
 
-function settingsFolder({ CLOUDSDK_CONFIG, APPDATA, HOME }: Around['environment']): string {
+function settingsFolder({ CLOUDSDK_CONFIG, APPDATA, HOME }: CloudContext['environment']): string {
   if (CLOUDSDK_CONFIG) return CLOUDSDK_CONFIG;
   return process.platform === 'win32' ? join(APPDATA ?? '', 'gcloud') : join(HOME ?? homedir(), '.config', 'gcloud');
 }
 
 /** Exchanges it for a token of about an hour. Throws an Error whose message says what to do. */
-export async function tokenFor({ file, content }: KeyFile, { environment, signal }: Around): Promise<string> {
+export async function tokenFor({ file, content }: KeyFile, { environment, signal }: CloudContext): Promise<string> {
   const host = environment.CLOUDSDK_AUTH_TOKEN_HOST || usualTokenHost;
   const form = formOf(content, host);
   if (form === null)

@@ -80,8 +80,8 @@ it('gcloud refuses: its reason is shown, without its advice', async () => {
   const { environment } = await googleCloud(world, {});
   const says = 'ERROR: (gcloud.config.config-helper) There was a problem refreshing your tokens.\nPlease run:\n\n  …\n';
   writeFileSync(join(world.folder, 'bin', 'gcloud'), `#!/bin/sh\n/bin/cat >&2 <<'EOF'\n${says}EOF\nexit 1\n`);
-  const around = { environment, scope: {}, folder: world.folder, hosts: [], signal: AbortSignal.timeout(10_000) };
-  await expect(apiFor(around)).rejects.toThrow(
+  const context = { environment, scope: {}, folder: world.folder, hosts: [], signal: AbortSignal.timeout(10_000) };
+  await expect(apiFor(context)).rejects.toThrow(
     'gcloud gives no login (There was a problem refreshing your tokens.): run `gcloud auth login`',
   );
 });

@@ -1,9 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import { isObject } from '../../../common/is-object.ts';
 import { rememberSecret } from '../../../common/secrets/known-secrets.ts';
-import { clientSays } from '../client-program.ts';
+import { readClientJson } from '../client-program.ts';
 import { at, text } from '../facts/json.ts';
-import type { Around } from '../provider.ts';
+import type { CloudContext } from '../provider.ts';
 import { keyFileOf, tokenFor } from './key-file.ts';
 
 /** A login of this machine for Google's APIs. */
@@ -24,14 +24,14 @@ const logIn = 'run `gcloud auth login`';
  * The login of gcloud: itself, then the files that it writes for programs. Throws an Error whose message says what to
  * do.
  */
-export async function logInAsGcloud(around: Around): Promise<Login> {
-  const { environment } = around;
-  const said = await clientSays('gcloud', ['config', 'config-helper', '--format', 'json'], around);
+export async function logInAsGcloud(context: CloudContext): Promise<Login> {
+  const { environment } = context;
+  const said = await readClientJson('gcloud', ['config', 'config-helper', '--format', 'json'], context);
   const known = said !== null && 'says' in said ? said.says : null;
   const token = text(known, 'credential', 'access_token') ?? (await tokenInFile(environment));
   const properties = at(known, 'configuration', 'properties');
   const project =
-    around.scope.project ??
+    context.scope.project ??
     text(properties, 'core', 'project') ??
     environment.CLOUDSDK_CORE_PROJECT ??
     environment.GOOGLE_CLOUD_PROJECT ??
@@ -48,7 +48,7 @@ export async function logInAsGcloud(around: Around): Promise<Login> {
     throw new Error(`gcloud gives no login${why}: ${logIn}`);
   }
   return {
-    token: await tokenFor(key, around),
+    token: await tokenFor(key, context),
     project: project ?? text(key.content, 'project_id') ?? text(key.content, 'quota_project_id'),
     account: text(key.content, 'client_email'),
     endpoints,
@@ -57,7 +57,9 @@ export async function logInAsGcloud(around: Around): Promise<Login> {
 }
 
 /** `gcloud --access-token-file`, as a variable. */
-async function tokenInFile({ CLOUDSDK_AUTH_ACCESS_TOKEN_FILE: file }: Around['environment']): Promise<string | null> {
+async function tokenInFile({
+  CLOUDSDK_AUTH_ACCESS_TOKEN_FILE: file,
+}: CloudContext['environment']): Promise<string | null> {
   if (!file) return null;
   const content = await readFile(file, 'utf8').catch(() => '');
   return content.trim() || null;
@@ -65,7 +67,7 @@ async function tokenInFile({ CLOUDSDK_AUTH_ACCESS_TOKEN_FILE: file }: Around['en
 
 const variable = 'CLOUDSDK_API_ENDPOINT_OVERRIDES_';
 
-function endpointsOf(configured: unknown, environment: Around['environment']): Login['endpoints'] {
+function endpointsOf(configured: unknown, environment: CloudContext['environment']): Login['endpoints'] {
   const all = isObject(configured) ? Object.keys(configured).map((name) => [name, text(configured, name)]) : [];
   const set = Object.entries(environment)
     .filter(([name]) => name.startsWith(variable))

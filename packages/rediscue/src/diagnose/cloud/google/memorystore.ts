@@ -1,4 +1,4 @@
-import type { Collected } from '../facts/collected.ts';
+import type { CollectedFacts } from '../facts/collected.ts';
 import { type ApiName, refusalOf } from './api.ts';
 import { understood } from './cloud-run.ts';
 import type { Inquiry } from './inquiry.ts';
@@ -41,7 +41,7 @@ const products: readonly Product[] = [
 /**
  * Tells of the instances of all regions, because one in the wrong region explains why it isn't found. Returns them.
  */
-export async function askForInstances(inquiry: Inquiry): Promise<Collected['instances']> {
+export async function askForInstances(inquiry: Inquiry): Promise<CollectedFacts['instances']> {
   const { api, listener } = inquiry;
   const { project } = api;
   const all = await Promise.all(
@@ -63,7 +63,7 @@ export async function askForInstances(inquiry: Inquiry): Promise<Collected['inst
   );
   const answers = all.flatMap((each) => each.answers);
   // One by one: a list would count as complete.
-  for (const answer of answers) listener.tell(answer);
+  for (const answer of answers) listener.report(answer);
   const denied = all.filter(({ refusal }) => refusal === 'denied');
   const isBlind = denied.length > 0 && all.every(({ refusal }) => refusal === 'denied' || refusal === 'api-disabled');
   const isWhole = all.every((each) => each.isWhole);
@@ -77,7 +77,7 @@ export async function askForInstances(inquiry: Inquiry): Promise<Collected['inst
   }
   const [first] = all;
   if (first && isWhole)
-    listener.tell({
+    listener.report({
       asked: first.asked,
       says: { schema: 1, listings: [{ provider: 'google', kind: 'instance', project, region: '-' }] },
     });

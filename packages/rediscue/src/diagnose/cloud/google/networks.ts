@@ -30,7 +30,7 @@ async function askForConnector(path: string, inquiry: Inquiry): Promise<string> 
     const owner = text(connector, 'subnet', 'projectId') ?? project;
     const known = text(connector, 'network');
     const network = known ?? (subnet === null ? null : await networkOf(`projects/${owner}`, region, subnet, inquiry));
-    listener.tell({ asked, says: { ...connector, network } });
+    listener.report({ asked, says: { ...connector, network } });
     return owner;
   } catch (error) {
     const refusal = refusalOf(error);
@@ -73,7 +73,7 @@ export async function askForSubnets(services: readonly Service[], { api, listene
         return id === null || network === null ? [] : { provider: 'google', id, network, region };
       });
       const asked = `gcloud compute networks subnets list --regions ${region} --project ${api.project}`;
-      listener.tell({ asked, says: { schema: 1, subnets } });
+      listener.report({ asked, says: { schema: 1, subnets } });
     }),
   );
 }

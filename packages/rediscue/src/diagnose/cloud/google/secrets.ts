@@ -42,7 +42,7 @@ async function askForVersions({ path, name, project }: UsedSecret, inquiry: Inqu
   try {
     const { items, isWhole } = await api.list('secretmanager', `v1/${path}/versions`, 'versions');
     const versions = items.flatMap((item) => understood(item).secrets.flatMap((each) => each.versions));
-    listener.tell({
+    listener.report({
       asked,
       says: { schema: 1, secrets: [{ provider: 'google', name, project, versions, isWhole }] },
     });
@@ -65,7 +65,10 @@ async function askForValue({ path, name, project }: UsedSecret, version: string,
       rememberSecret(value);
       rememberSecret(value?.trim());
     }
-    listener.tell({ asked: `gcloud secrets versions describe ${version} --secret ${name} --project ${project}`, says });
+    listener.report({
+      asked: `gcloud secrets versions describe ${version} --secret ${name} --project ${project}`,
+      says,
+    });
   } catch (error) {
     const refusal = refusalOf(error);
     const status = text((error as { answer?: unknown }).answer, 'error', 'status');

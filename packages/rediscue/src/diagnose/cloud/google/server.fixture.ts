@@ -1,6 +1,6 @@
 import { createVerify } from 'node:crypto';
 import type { World } from '../../../../../../testbed/index.ts';
-import { type Answered, type Asked, busy, startApi } from '../json-server.fixture.ts';
+import { busy, type FakeRequest, type FakeResponse, startApi } from '../json-server.fixture.ts';
 import { listEntries } from './logging.fixture.ts';
 import {
   type Behaviour,
@@ -61,7 +61,7 @@ export class GoogleServer {
     };
   }
 
-  #answer({ method, url, headers, body: sent }: Asked): Answered | 'never' {
+  #answer({ method, url, headers, body: sent }: FakeRequest): FakeResponse | 'never' {
     const { pathname, searchParams: query } = url;
     this.calls.push(`${method} ${pathname}`);
     if (this.#behaviour.isSilent) return 'never';
@@ -84,7 +84,7 @@ export class GoogleServer {
   }
 
   /** RFC 6749 and 7523. */
-  #tokenFor(form: URLSearchParams): Answered {
+  #tokenFor(form: URLSearchParams): FakeResponse {
     const { refreshToken, serviceKey, token: given } = this.#behaviour;
     const assertion = form.get('assertion') ?? '';
     const [head = '', claims = '', signature = ''] = assertion.split('.');

@@ -2,7 +2,7 @@ import type { z } from 'zod';
 import { list, number, text } from '../facts/json.ts';
 import type { CloudFacts } from '../facts/schema.ts';
 import { ask } from './api.ts';
-import { type Asking, product, scopeOf, whyOf } from './asking.ts';
+import { product, type RailwayContext, scopeOf, whyOf } from './context.ts';
 import { readEnvironment, type Service, type Values } from './environment.ts';
 import { stateOf } from './states.ts';
 
@@ -23,8 +23,8 @@ const proxiesQuery = `query TcpProxies($environment: String!, $service: String!)
 }`;
 
 /** A Redis with the addresses by which the internet reaches it. */
-export async function instanceOf(server: Service, asking: Asking): Promise<Instance> {
-  const { login, place, signal, listener } = asking;
+export async function instanceOf(server: Service, railway: RailwayContext): Promise<Instance> {
+  const { login, place, signal, listener } = railway;
   const where = { environment: place.environment.id, service: server.id };
   const answer = await ask(login, proxiesQuery, where, signal).catch((error: unknown) => {
     listener.miss(`the public address of ${server.name} on Railway`, whyOf(error));
@@ -56,17 +56,17 @@ export function withPrivateName(instance: Instance, values: Values | undefined):
 }
 
 /** An app may use the public address of another environment's Redis. */
-export async function tellOthers({ place, ...asking }: Asking): Promise<void> {
-  const { login, signal, listener } = asking;
+export async function reportOtherEnvironments({ place, ...railway }: RailwayContext): Promise<void> {
+  const { login, signal, listener } = railway;
   await Promise.all(
     place.others.slice(0, maxOtherEnvironments).map(async (other) => {
-      const there = { ...asking, place: { ...place, environment: other } };
+      const there = { ...railway, place: { ...place, environment: other } };
       try {
         const { services } = await readEnvironment(login, there.place, signal);
         const servers = services.filter(isRedis).slice(0, maxServers);
         const instances = await Promise.all(servers.map((server) => instanceOf(server, there)));
         const asked = `railway service list --environment ${other.name}`;
-        listener.tell({ asked, says: { schema: 1, instances } satisfies Facts });
+        listener.report({ asked, says: { schema: 1, instances } satisfies Facts });
       } catch (error) {
         listener.miss(`${other.name} on Railway`, whyOf(error));
       }
@@ -82,7 +82,7 @@ const nameQuery = `query PrivateName($environment: String!, $network: String!, $
 }`;
 
 /** Whether any service of the environment has these private names: a Redis may run from an image of one's own. */
-export async function tellUnusedNames(hosts: readonly string[], { login, place, signal, listener }: Asking) {
+export async function reportUnusedNames(hosts: readonly string[], { login, place, signal, listener }: RailwayContext) {
   if (hosts.length === 0) return;
   try {
     const environment = place.environment.id;
@@ -98,7 +98,7 @@ export async function tellUnusedNames(hosts: readonly string[], { login, place, 
       if (isFree !== true) continue;
       const refusal = { ...scopeOf(place), is: 'not-found', kind: 'other', name: host } as const;
       const asked = `railway service list --environment ${place.environment.name}`;
-      listener.tell({ asked, says: { schema: 1, refusals: [refusal] } satisfies Facts });
+      listener.report({ asked, says: { schema: 1, refusals: [refusal] } satisfies Facts });
     }
   } catch (error) {
     listener.miss('private names on Railway', whyOf(error));

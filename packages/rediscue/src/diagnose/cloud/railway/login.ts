@@ -3,12 +3,12 @@ import { homedir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { isObject } from '../../../common/is-object.ts';
 import { rememberSecret } from '../../../common/secrets/known-secrets.ts';
-import { clientSays } from '../client-program.ts';
+import { readClientJson } from '../client-program.ts';
 import { number, text } from '../facts/json.ts';
-import type { Around } from '../provider.ts';
+import type { CloudContext } from '../provider.ts';
 
 /** What `railway link` has chosen for a folder. All are ids. */
-interface Linked {
+interface LinkedProject {
   project: string;
   environment: string | null;
 }
@@ -20,7 +20,7 @@ export interface Login {
   renew: string;
   /** The token belongs to one environment, which Railway names. */
   isOfEnvironment: boolean;
-  linked: Linked | null;
+  linked: LinkedProject | null;
 }
 
 const usualApi = 'https://backboard.railway.com/graphql/v2';
@@ -31,19 +31,19 @@ const endsWithinMs = 60_000;
  * The login of the railway client, in the order in which it looks for one. Throws an Error whose message says what to
  * do. See https://docs.railway.com/cli#tokens.
  */
-export async function logIn(around: Around): Promise<Login> {
-  const { environment } = around;
+export async function logIn(context: CloudContext): Promise<Login> {
+  const { environment } = context;
   const api = environment.REDISCUE_RAILWAY_API || usualApi;
   const file = join(environment.HOME || homedir(), '.railway', 'config.json');
   const config = await configIn(file);
-  const linked = linkedTo(config, around.folder);
+  const linked = linkedTo(config, context.folder);
   const { RAILWAY_TOKEN: ofEnvironment, RAILWAY_API_TOKEN: ofAccount } = environment;
   if (ofEnvironment) {
     rememberSecret(ofEnvironment);
     const headers = { 'project-access-token': ofEnvironment };
     return { api, headers, renew: 'set RAILWAY_TOKEN to a valid project token', isOfEnvironment: true, linked };
   }
-  const token = ofAccount || (await tokenIn(config, file, around));
+  const token = ofAccount || (await tokenIn(config, file, context));
   rememberSecret(token);
   const renew = ofAccount ? 'set RAILWAY_API_TOKEN to a valid token' : 'run `railway login`';
   return { api, headers: { authorization: `Bearer ${token}` }, renew, isOfEnvironment: false, linked };
@@ -59,7 +59,7 @@ async function configIn(file: string): Promise<unknown> {
 }
 
 /** The link of the folder, or of the nearest one around it. */
-function linkedTo(config: unknown, folder: string): Linked | null {
+function linkedTo(config: unknown, folder: string): LinkedProject | null {
   const links = isObject(config) && isObject(config.projects) ? config.projects : {};
   for (let path = resolve(folder); ; path = dirname(path)) {
     const link = Object.hasOwn(links, path) ? links[path] : null;
@@ -69,12 +69,12 @@ function linkedTo(config: unknown, folder: string): Linked | null {
   }
 }
 
-async function tokenIn(config: unknown, file: string, around: Around): Promise<string> {
+async function tokenIn(config: unknown, file: string, context: CloudContext): Promise<string> {
   const token = tokenOf(config);
   if (token === null) throw new Error("you aren't logged in: run `railway login`");
   if (!isEnding(config)) return token;
   // Only the client may renew it: Railway ends the login of whoever uses an old refresh token.
-  await clientSays('railway', ['whoami', '--json'], around);
+  await readClientJson('railway', ['whoami', '--json'], context);
   const renewed = await configIn(file);
   const now = tokenOf(renewed);
   if (now === null || isEnding(renewed)) throw new Error('your login has expired: run `railway login`');

@@ -4,7 +4,7 @@ import { CallFailed } from '../call.ts';
 import { type Json, list, text } from '../facts/json.ts';
 import { type HostedLog, logStart, maxEntries, maxLogs } from '../hosted-log.ts';
 import { ask } from './api.ts';
-import { type Asking, whyOf } from './asking.ts';
+import { type RailwayContext, whyOf } from './context.ts';
 import type { Service, Values } from './environment.ts';
 
 const query = `query DeploymentLogs($deployment: String!, $limit: Int, $since: DateTime) {
@@ -18,11 +18,11 @@ export async function askForLogs(
   withRedis: readonly Service[],
   others: readonly Service[],
   values: ReadonlyMap<string, Values>,
-  asking: Asking,
+  railway: RailwayContext,
 ): Promise<void> {
-  const { listener } = asking;
+  const { listener } = railway;
   if (listener.log === undefined) return;
-  const all = [...withRedis, ...others].flatMap((each) => appsOf(each, withRedis.includes(each), asking));
+  const all = [...withRedis, ...others].flatMap((each) => appsOf(each, withRedis.includes(each), railway));
   for (const app of all.slice(maxLogs)) listener.miss(titleOf(app), `only ${maxLogs} logs are read`);
   const secrets = [...values.values()].flatMap((each) =>
     [...each].flatMap(([name, value]) => (isSecretName(name) ? value : [])),
@@ -30,7 +30,7 @@ export async function askForLogs(
   await Promise.all(
     all.slice(0, maxLogs).map(async (app) => {
       try {
-        listener.log?.({ app, secrets, lines: await linesOf(app, asking) });
+        listener.log?.({ app, secrets, lines: await linesOf(app, railway) });
       } catch (error) {
         listener.miss(titleOf(app), whyOf(error));
       }
@@ -40,7 +40,7 @@ export async function askForLogs(
 
 const titleOf = ({ service }: HostedApp): string => `the log of ${service} on Railway`;
 
-function appsOf({ name, active, latest }: Service, hasSetting: boolean, { place }: Asking): HostedApp[] {
+function appsOf({ name, active, latest }: Service, hasSetting: boolean, { place }: RailwayContext): HostedApp[] {
   const running = active.filter(({ status }) => status === 'SUCCESS' || status === 'SLEEPING');
   // For a moment, the deployment that is being replaced runs too.
   const current = running.toSorted((a, b) => a.createdAt.localeCompare(b.createdAt)).at(-1);
@@ -62,7 +62,7 @@ function appsOf({ name, active, latest }: Service, hasSetting: boolean, { place 
   }));
 }
 
-async function linesOf({ revision, state }: HostedApp, { login, signal }: Asking): Promise<HostedLog['lines']> {
+async function linesOf({ revision, state }: HostedApp, { login, signal }: RailwayContext): Promise<HostedLog['lines']> {
   const answer = await ask(login, query, { deployment: revision, limit: maxEntries, since: logStart(state) }, signal);
   if (!Array.isArray(answer.deploymentLogs)) throw new CallFailed('it sent no log');
   return list(answer, 'deploymentLogs').map((entry) => ({ at: text(entry, 'timestamp'), text: lineOf(entry) }));

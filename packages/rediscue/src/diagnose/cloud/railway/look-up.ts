@@ -1,33 +1,44 @@
-import type { Around, Listener } from '../provider.ts';
-import { type Asking, scopeOf, whyOf } from './asking.ts';
+import type { CloudContext, Listener } from '../provider.ts';
+import { type RailwayContext, scopeOf, whyOf } from './context.ts';
 import { type Environment, readEnvironment, readValues, type Values } from './environment.ts';
-import { type Facts, instanceOf, isRedis, tellOthers, tellUnusedNames, withPrivateName } from './instances.ts';
+import {
+  type Facts,
+  instanceOf,
+  isRedis,
+  reportOtherEnvironments,
+  reportUnusedNames,
+  withPrivateName,
+} from './instances.ts';
 import { logIn } from './login.ts';
 import { askForLogs } from './logs.ts';
 import { placeOf } from './place.ts';
 import { mayLead, serviceFacts } from './service-facts.ts';
-import { type Staged, stagedIn } from './staged.ts';
+import { type StagedVariables, stagedIn } from './staged.ts';
 
 /** An account has few requests: 100 an hour, if it is free. */
 const maxServices = 12;
 
-export async function lookUp(around: Around, listener: Listener): Promise<void> {
-  const { signal } = around;
+export async function lookUp(context: CloudContext, listener: Listener): Promise<void> {
+  const { signal } = context;
   try {
-    const login = await logIn(around);
-    const place = await placeOf(login, around);
-    const asking = { login, place, signal, listener };
-    const [environment, staged] = await Promise.all([readEnvironment(login, place, signal), stagedIn(asking)]);
+    const login = await logIn(context);
+    const place = await placeOf(login, context);
+    const railway = { login, place, signal, listener };
+    const [environment, staged] = await Promise.all([readEnvironment(login, place, signal), stagedIn(railway)]);
     if (!environment.isWhole) listener.miss(`a part of ${place.environment.name} on Railway`, 'it is too large');
-    await tellAll(environment, staged, asking);
+    await reportEnvironment(environment, staged, railway);
   } catch (error) {
     listener.miss('Railway', whyOf(error));
   }
 }
 
 /** Every Redis of the environment, and the apps whose variables may lead to one. */
-async function tellAll(environment: Environment, staged: Staged, asking: Asking): Promise<void> {
-  const { listener, place } = asking;
+async function reportEnvironment(
+  environment: Environment,
+  staged: StagedVariables,
+  railway: RailwayContext,
+): Promise<void> {
+  const { listener, place } = railway;
   const { services, variables } = environment;
   const allServers = services.filter(isRedis);
   const allUsers = services.filter(
@@ -39,12 +50,12 @@ async function tellAll(environment: Environment, staged: Staged, asking: Asking)
     listener.miss(`${name} on Railway`, `only ${maxServices} services are asked`);
   const servers = allServers.filter((each) => asked.includes(each));
   const [found, { rendered, written }] = await Promise.all([
-    Promise.all(servers.map((server) => instanceOf(server, asking))),
-    valuesOf(asked, asking),
+    Promise.all(servers.map((server) => instanceOf(server, railway))),
+    valuesOf(asked, railway),
   ]);
   const instances = found.map((instance) => withPrivateName(instance, rendered.get(instance.id ?? '')));
   const isWhole = environment.isWhole && servers.length === allServers.length;
-  listener.tell({
+  listener.report({
     asked: `railway service list --environment ${place.environment.name}`,
     says: {
       schema: 1,
@@ -58,7 +69,7 @@ async function tellAll(environment: Environment, staged: Staged, asking: Asking)
     if (values === undefined) continue;
     for (const [name, value] of values)
       if (mayLead.test(name)) for (const [host] of value.matchAll(own)) hosts.add(host);
-    listener.tell({
+    listener.report({
       asked: `railway variable list --service ${service.name} --environment ${place.environment.name}`,
       says: serviceFacts({ service, values: written, environment }, values, staged, place),
     });
@@ -69,16 +80,16 @@ async function tellAll(environment: Environment, staged: Staged, asking: Asking)
   // An app that lacks its variable goes to localhost. Images are mostly databases and tools.
   const otherApps = services.filter((each) => each.image === null && ![...allServers, ...allUsers].includes(each));
   await Promise.all([
-    askForLogs(allUsers, otherApps, rendered, asking),
-    tellUnusedNames(unknown.filter(isPrivate), asking),
-    unknown.every(isPrivate) ? null : tellOthers(asking),
+    askForLogs(allUsers, otherApps, rendered, railway),
+    reportUnusedNames(unknown.filter(isPrivate), railway),
+    unknown.every(isPrivate) ? null : reportOtherEnvironments(railway),
   ]);
 }
 
 /** Private names, and the proxies by which the internet reaches a service. */
 const own = /[\w-]+\.(?:railway\.internal|proxy\.rlwy\.net)\b/g;
 
-async function valuesOf(services: Environment['services'], { login, place, signal, listener }: Asking) {
+async function valuesOf(services: Environment['services'], { login, place, signal, listener }: RailwayContext) {
   const rendered = new Map<string, Values>();
   const written = new Map<string, Values>();
   await Promise.all(

@@ -1,20 +1,20 @@
 import { type Json, text } from '../facts/json.ts';
-import type { Around } from '../provider.ts';
+import type { CloudContext } from '../provider.ts';
 import { ask, nextOf, nodesOf } from './api.ts';
 import type { Login } from './login.ts';
 
-interface Named {
+interface NamedResource {
   id: string;
   name: string;
 }
 
-interface Environment extends Named {
+interface Environment extends NamedResource {
   createdAt: string | null;
 }
 
 /** The environment of a project that is asked about. */
 export interface Place {
-  project: Named;
+  project: NamedResource;
   environment: Environment;
   /** Others of the project. */
   others: readonly Environment[];
@@ -39,7 +39,7 @@ const tokenQuery = 'query ProjectToken { projectToken { projectId environmentId 
  * The project and environment that rediscue.yaml, the token, the client's variables or `railway link` name, in the
  * client's order. Throws an Error whose message says what to do.
  */
-export async function placeOf(login: Login, { scope, environment, signal }: Around): Promise<Place> {
+export async function placeOf(login: Login, { scope, environment, signal }: CloudContext): Promise<Place> {
   const { linked } = login;
   const token = login.isOfEnvironment ? (await ask(login, tokenQuery, {}, signal)).projectToken : null;
   const named = text(token, 'projectId') ?? scope.project ?? environment.RAILWAY_PROJECT_ID ?? linked?.project;
@@ -70,7 +70,7 @@ export async function placeOf(login: Login, { scope, environment, signal }: Arou
 
 const isId = (text: string): boolean => /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i.test(text);
 
-const toNamed = (node: Json): Named => ({ id: text(node, 'id') ?? '', name: text(node, 'name') ?? '' });
+const toNamed = (node: Json): NamedResource => ({ id: text(node, 'id') ?? '', name: text(node, 'name') ?? '' });
 
 const toEnvironment = (node: Json): Environment => ({ ...toNamed(node), createdAt: text(node, 'createdAt') });
 

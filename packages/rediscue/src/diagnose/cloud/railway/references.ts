@@ -15,7 +15,7 @@ interface Reference {
 const referencesIn = (written: string): Reference[] =>
   [...written.matchAll(reference)].map(([text, service = null, variable = '']) => ({ text, service, variable }));
 
-export interface Written {
+export interface ServiceVariables {
   service: Service;
   /** As they were written, by the id of a service. Those of other services may not be known. */
   values: ReadonlyMap<string, Values>;
@@ -28,10 +28,14 @@ const serviceNamed = ({ services }: Environment, name: string): Service | undefi
 const variableOf = ({ variables }: Environment, service: string | null, name: string): VariableName | undefined =>
   variables.find((each) => each.service === service && each.name === name);
 
-type Found = { service: string; variable: string; is: 'there' | 'no-service' | 'no-variable' };
+type ResolvedReference = { service: string; variable: string; is: 'there' | 'no-service' | 'no-variable' };
 
 /** Where a value comes from: the first reference that leads nowhere, or else the first one to another service. */
-export function refersTo(written: string, rendered: string | undefined, environment: Environment): Found | undefined {
+export function refersTo(
+  written: string,
+  rendered: string | undefined,
+  environment: Environment,
+): ResolvedReference | undefined {
   const all = referencesIn(written).map(({ text, service, variable }) => ({
     text,
     found: {
@@ -39,7 +43,7 @@ export function refersTo(written: string, rendered: string | undefined, environm
       variable,
       is: service === null ? 'there' : stateOf(service, variable, environment),
     },
-  })) satisfies { text: string; found: Found }[];
+  })) satisfies { text: string; found: ResolvedReference }[];
   const others = all.flatMap(({ found }) => (found.service === '' ? [] : [found]));
   const lost = others.find(({ is }) => is !== 'there');
   const [first] = others;
@@ -64,7 +68,7 @@ function isEmptyAt(lost: readonly string[], written: string, rendered: string): 
   });
 }
 
-function stateOf(service: string, variable: string, environment: Environment): Found['is'] {
+function stateOf(service: string, variable: string, environment: Environment): ResolvedReference['is'] {
   const found = service === 'shared' ? null : serviceNamed(environment, service)?.id;
   if (found === undefined) return 'no-service';
   const isSystem = found !== null && variable.startsWith('RAILWAY_');
@@ -72,7 +76,7 @@ function stateOf(service: string, variable: string, environment: Environment): F
 }
 
 /** When a value last changed: the variable itself, or one that it refers to. As an ISO time; null: nobody says it. */
-export function changedAt(name: string, at: Written, depth = 0): string | null {
+export function changedAt(name: string, at: ServiceVariables, depth = 0): string | null {
   const { service, values, environment } = at;
   const own = variableOf(environment, service.id, name)?.updatedAt ?? null;
   if (depth === deepest) return own;

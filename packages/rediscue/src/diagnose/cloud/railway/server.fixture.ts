@@ -1,6 +1,6 @@
 import { buildSchema, execute, parse, validate } from 'graphql';
 import type { World } from '../../../../../../testbed/index.ts';
-import { type Answered, type Asked, busy, startApi } from '../json-server.fixture.ts';
+import { busy, type FakeRequest, type FakeResponse, startApi } from '../json-server.fixture.ts';
 import { RailwayLogs } from './logs.fixture.ts';
 import { schema as text } from './schema.fixture.ts';
 
@@ -54,7 +54,7 @@ interface ServiceSettings {
   proxy?: HostedService['proxy'];
 }
 
-interface Given {
+interface DeploymentOptions {
   environment?: string;
   createdAt?: string;
 }
@@ -103,7 +103,7 @@ export class RailwayServer {
   url = '';
 
   /** Listens until the test ends. */
-  static async open(world: World, given: Given = {}): Promise<RailwayServer> {
+  static async open(world: World, given: DeploymentOptions = {}): Promise<RailwayServer> {
     const railway = new RailwayServer();
     railway.addEnvironment(given.environment ?? 'production', given.createdAt);
     const address = await startApi(world, '127.0.0.1', (asked) => railway.#answer(asked));
@@ -195,7 +195,7 @@ export class RailwayServer {
     return Object.fromEntries(names.map((name) => [name, textOf(service, name)]));
   }
 
-  async #answer({ method, url, headers, body }: Asked): Promise<Answered | 'never'> {
+  async #answer({ method, url, headers, body }: FakeRequest): Promise<FakeResponse | 'never'> {
     if (method !== 'POST' || url.pathname !== '/graphql/v2') return { status: 404, says: { message: 'Not Found' } };
     const { query, variables } = JSON.parse(body) as { query: string; variables: Record<string, unknown> };
     this.asked.push(/^\s*(\w+ \w+)/.exec(query)?.[1] ?? query);

@@ -1,10 +1,10 @@
 import { rememberSecret } from '../../../common/secrets/known-secrets.ts';
-import { product, scopeOf } from './asking.ts';
+import { product, scopeOf } from './context.ts';
 import type { Values } from './environment.ts';
 import type { Facts } from './instances.ts';
 import type { Place } from './place.ts';
-import { changedAt, refersTo, type Written } from './references.ts';
-import type { Staged } from './staged.ts';
+import { changedAt, refersTo, type ServiceVariables } from './references.ts';
+import type { StagedVariables } from './staged.ts';
 import { rolloutOf } from './states.ts';
 
 /** Names of variables that may hold the address of a Redis. */
@@ -14,7 +14,12 @@ export const mayLead = /redis|valkey|cache|broker|queue|celery|session/i;
 const slackMs = 10_000;
 
 /** An app, and its variables that may concern Redis. */
-export function serviceFacts(written: Written, rendered: Values, staged: Staged, place: Place): Facts {
+export function serviceFacts(
+  written: ServiceVariables,
+  rendered: Values,
+  staged: StagedVariables,
+  place: Place,
+): Facts {
   const { service, environment } = written;
   const running = service.active.find(({ status }) => status === 'SUCCESS' || status === 'SLEEPING');
   const own = environment.variables.filter((each) => each.service === service.id && mayLead.test(each.name));

@@ -1,12 +1,12 @@
 import { CallFailed } from '../call.ts';
-import type { Around, HostedService, HostedServices } from '../provider.ts';
+import type { CloudContext, HostedService, HostedServices } from '../provider.ts';
 import { change } from './api.ts';
 import { readEnvironment, readValues, type Service, type Values } from './environment.ts';
 import { type Login, logIn } from './login.ts';
 import { type Place, placeOf } from './place.ts';
 import { rolloutOf } from './states.ts';
 
-interface Found {
+interface RailwayService {
   login: Login;
   place: Place;
   service: Service;
@@ -14,22 +14,22 @@ interface Found {
 }
 
 /** Whoever waits for a deployment asks often, and an account has few requests. */
-const places = new WeakMap<Around['environment'], Map<string, Place>>();
+const places = new WeakMap<CloudContext['environment'], Map<string, Place>>();
 
-async function placeIn(login: Login, around: Around): Promise<Place> {
-  const known = places.get(around.environment) ?? new Map<string, Place>();
-  places.set(around.environment, known);
-  const key = JSON.stringify([around.scope, around.folder]);
-  const place = known.get(key) ?? (await placeOf(login, around));
+async function placeIn(login: Login, context: CloudContext): Promise<Place> {
+  const known = places.get(context.environment) ?? new Map<string, Place>();
+  places.set(context.environment, known);
+  const key = JSON.stringify([context.scope, context.folder]);
+  const place = known.get(key) ?? (await placeOf(login, context));
   known.set(key, place);
   return place;
 }
 
-async function find(name: string, around: Around): Promise<Found | null> {
+async function find(name: string, context: CloudContext): Promise<RailwayService | null> {
   try {
-    const login = await logIn(around);
-    const place = await placeIn(login, around);
-    const { services, variables, isWhole } = await readEnvironment(login, place, around.signal);
+    const login = await logIn(context);
+    const place = await placeIn(login, context);
+    const { services, variables, isWhole } = await readEnvironment(login, place, context.signal);
     const service = services.find((each) => each.name === name);
     if (!isWhole) throw new CallFailed(`${place.environment.name} has too many services or variables to read them all`);
     if (service === undefined) return null;
@@ -40,8 +40,8 @@ async function find(name: string, around: Around): Promise<Found | null> {
   }
 }
 
-async function existing(name: string, around: Around): Promise<Found> {
-  const found = await find(name, around);
+async function existing(name: string, context: CloudContext): Promise<RailwayService> {
+  const found = await find(name, context);
   if (found === null) throw new CallFailed(`there is no service ${name}: see \`railway service list\``);
   return found;
 }
@@ -53,11 +53,11 @@ const remove = `mutation DeleteVariable($input: VariableDeleteInput!) { variable
 const redeploy = `mutation Redeploy($id: String!) { deploymentRedeploy(id: $id) { id } }`;
 
 export const services: HostedServices = {
-  read: async (name, around): Promise<HostedService | null> => {
-    const found = await find(name, around);
+  read: async (name, context): Promise<HostedService | null> => {
+    const found = await find(name, context);
     if (found === null) return null;
     const { login, place, service, sealed } = found;
-    const { written } = await readValues(login, place, service.id, around.signal);
+    const { written } = await readValues(login, place, service.id, context.signal);
     return {
       name,
       revision: service.latest?.id ?? '',
@@ -66,26 +66,26 @@ export const services: HostedServices = {
       ...(service.volumes.length === 0 && service.image !== null && { keepsData: false }),
     };
   },
-  setVariables: async (name, changes, around) => {
-    const { login, place, service } = await existing(name, around);
+  setVariables: async (name, changes, context) => {
+    const { login, place, service } = await existing(name, context);
     const where = { projectId: place.project.id, environmentId: place.environment.id, serviceId: service.id };
     const removed = [...changes].flatMap(([key, value]) => (value === null ? [key] : []));
-    for (const key of removed) await change(login, remove, { input: { ...where, name: key } }, around.signal);
+    for (const key of removed) await change(login, remove, { input: { ...where, name: key } }, context.signal);
     const variables = Object.fromEntries([...changes].filter(([, value]) => value !== null));
     // It also starts a deployment.
     if (removed.length < changes.size)
-      return void (await change(login, upsert, { input: { ...where, variables } }, around.signal));
-    const now = await existing(name, around);
-    if (now.service.latest?.id === service.latest?.id) await deployAgain(now, around);
+      return void (await change(login, upsert, { input: { ...where, variables } }, context.signal));
+    const now = await existing(name, context);
+    if (now.service.latest?.id === service.latest?.id) await deployAgain(now, context);
   },
   // The client's own `restart` keeps the deployment, and nothing would show afterwards that it was done.
-  restart: async (name, around) => deployAgain(await existing(name, around), around),
+  restart: async (name, context) => deployAgain(await existing(name, context), context),
 };
 
 const withSealed = (written: Values, sealed: readonly string[]): Map<string, string | null> =>
   new Map<string, string | null>([...written, ...sealed.map((name) => [name, null] as const)]);
 
-async function deployAgain({ login, service }: Found, { signal }: Around): Promise<void> {
+async function deployAgain({ login, service }: RailwayService, { signal }: CloudContext): Promise<void> {
   const deployment = service.active.find(({ status }) => status === 'SUCCESS') ?? service.latest;
   if (!deployment?.canRedeploy)
     throw new CallFailed(

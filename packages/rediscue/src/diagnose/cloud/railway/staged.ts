@@ -1,16 +1,16 @@
 import { isObject } from '../../../common/is-object.ts';
 import { at, text } from '../facts/json.ts';
 import { ask } from './api.ts';
-import { type Asking, whyOf } from './asking.ts';
+import { type RailwayContext, whyOf } from './context.ts';
 
 /** Variables that somebody has changed on the project's page without deploying them, by the id of their service. */
-export type Staged = ReadonlyMap<string, readonly string[]>;
+export type StagedVariables = ReadonlyMap<string, readonly string[]>;
 
 const query = `query Staged($environment: String!) {
   environmentStagedChanges(environmentId: $environment) { status patch(decryptVariables: false) }
 }`;
 
-export async function stagedIn({ login, place, signal, listener }: Asking): Promise<Staged> {
+export async function stagedIn({ login, place, signal, listener }: RailwayContext): Promise<StagedVariables> {
   try {
     const answer = await ask(login, query, { environment: place.environment.id }, signal);
     const changes = answer.environmentStagedChanges;

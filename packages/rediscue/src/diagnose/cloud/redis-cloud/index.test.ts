@@ -10,7 +10,7 @@ test('an address without the API is no account without databases', async () => {
   const [told, missed]: [unknown[], string[]] = [[], []];
   await redisCloud.lookUp(
     { environment, scope: {}, folder: world.folder, hosts: [], signal: AbortSignal.timeout(5000) },
-    { tell: (answer) => told.push(answer), miss: (what) => missed.push(what) },
+    { report: (answer) => told.push(answer), miss: (what) => missed.push(what) },
   );
   expect(told).toEqual([]);
   expect(missed).toHaveLength(2);

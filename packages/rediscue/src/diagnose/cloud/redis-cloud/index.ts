@@ -1,9 +1,9 @@
 import { isObject } from '../../../common/is-object.ts';
 import { CallFailed, call } from '../call.ts';
+import { describeFailure } from '../describe-failure.ts';
 import { type Json, list, number } from '../facts/json.ts';
 import type { GivenFacts } from '../facts/schema.ts';
-import type { Around, Cloud, Listener } from '../provider.ts';
-import { whyNot } from '../why-not.ts';
+import type { Cloud, CloudContext, Listener } from '../provider.ts';
 import { instancesOf } from './database.ts';
 import { apiOf, loginOf } from './login.ts';
 
@@ -22,11 +22,11 @@ interface Subscription {
   document: Json;
 }
 
-async function lookUp(around: Around, listener: Listener): Promise<void> {
-  const headers = loginOf(around);
+async function lookUp(context: CloudContext, listener: Listener): Promise<void> {
+  const headers = loginOf(context);
   if (typeof headers === 'string') return listener.miss('Redis Cloud', headers);
-  const api = apiOf(around);
-  const ask = (path: string) => call(`${api}/${path}`, { headers, signal: around.signal });
+  const api = apiOf(context);
+  const ask = (path: string) => call(`${api}/${path}`, { headers, signal: context.signal });
   let isWhole = true;
   /** Asks for a part. If that fails, `miss` gets the reason. */
   const part = async <T>(what: string, asked: Promise<T>): Promise<T | null> => {
@@ -34,7 +34,10 @@ async function lookUp(around: Around, listener: Listener): Promise<void> {
       return await asked;
     } catch (error) {
       isWhole = false;
-      listener.miss(what, whyNot(error, 'set REDISCLOUD_ACCESS_KEY and REDISCLOUD_SECRET_KEY to keys that are valid'));
+      listener.miss(
+        what,
+        describeFailure(error, 'set REDISCLOUD_ACCESS_KEY and REDISCLOUD_SECRET_KEY to keys that are valid'),
+      );
       return null;
     }
   };
@@ -52,12 +55,12 @@ async function lookUp(around: Around, listener: Listener): Promise<void> {
       if (databases === null) continue;
       const instances = databases.flatMap((database) => instancesOf(database, path, document));
       const facts: GivenFacts = { schema: 1, instances };
-      listener.tell({ asked: `GET /${path}/databases of Redis Cloud`, says: facts });
+      listener.report({ asked: `GET /${path}/databases of Redis Cloud`, says: facts });
     }
   };
   await Promise.all(Array.from({ length: atOnce }, work));
   const facts: GivenFacts = { schema: 1, listings: [{ provider: 'redis-cloud', kind: 'instance' }] };
-  if (isWhole) listener.tell({ asked: 'GET /subscriptions of Redis Cloud', says: facts });
+  if (isWhole) listener.report({ asked: 'GET /subscriptions of Redis Cloud', says: facts });
 }
 
 type Ask = (path: string) => Promise<unknown>;

@@ -1,11 +1,11 @@
 import { rememberSecret } from '../../../common/secrets/known-secrets.ts';
-import type { Around } from '../provider.ts';
+import type { CloudContext } from '../provider.ts';
 
 /** As the provider of Terraform has it. Both keys are needed. */
 const names = { access: 'REDISCLOUD_ACCESS_KEY', secret: 'REDISCLOUD_SECRET_KEY' } as const;
 
 /** The headers of a login; otherwise a clause that says what to do. */
-export function loginOf({ environment }: Pick<Around, 'environment'>): Record<string, string> | string {
+export function loginOf({ environment }: Pick<CloudContext, 'environment'>): Record<string, string> | string {
   const [access, secret] = [environment[names.access], environment[names.secret]];
   if (!access || !secret) {
     const missing = Object.values(names).filter((name) => !environment[name]);
@@ -17,7 +17,7 @@ export function loginOf({ environment }: Pick<Around, 'environment'>): Record<st
 }
 
 /** Heroku gives apps a variable of the same name, with the address of a Redis. */
-export const apiOf = ({ environment }: Pick<Around, 'environment'>): string =>
+export const apiOf = ({ environment }: Pick<CloudContext, 'environment'>): string =>
   /^https?:\/\//i.test(environment.REDISCLOUD_URL ?? '')
     ? (environment.REDISCLOUD_URL ?? '').replace(/\/+$/, '')
     : 'https://api.redislabs.com/v1';

@@ -1,5 +1,5 @@
 import type { World } from '../../../../../../testbed/index.ts';
-import { type Answered, type Asked, busy, startApi } from '../json-server.fixture.ts';
+import { busy, type FakeRequest, type FakeResponse, startApi } from '../json-server.fixture.ts';
 
 interface Subscription {
   id: number;
@@ -42,9 +42,9 @@ export const startRedisCloud = async (
   return `${api}/v1`;
 };
 
-const notFound: Answered = { status: 404, says: { status: 404, error: 'Not Found' } };
+const notFound: FakeResponse = { status: 404, says: { status: 404, error: 'Not Found' } };
 
-function answerOf(account: RedisCloudAccount, { method, url, body }: Asked): Answered {
+function answerOf(account: RedisCloudAccount, { method, url, body }: FakeRequest): FakeResponse {
   const { pathname: path, searchParams: parameters } = url;
   const [, fixed, id, list, database] =
     /^\/v1\/(fixed\/)?subscriptions(?:\/(\d+)(\/databases)?(?:\/(\d+))?)?$/.exec(path) ?? [];
@@ -90,7 +90,7 @@ function withoutPassword(database: Record<string, unknown>): Record<string, unkn
   return { ...database, security };
 }
 
-function changeOf(database: Record<string, unknown>, method: string, body: string): Answered {
+function changeOf(database: Record<string, unknown>, method: string, body: string): FakeResponse {
   if (method === 'GET') return { status: 200, says: database };
   if (method !== 'PUT') return { status: 405, says: { error: 'Method Not Allowed' } };
   const { sourceIp, sourceIps = sourceIp, ...rest } = JSON.parse(body) as Record<string, unknown>;

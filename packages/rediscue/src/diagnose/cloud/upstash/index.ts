@@ -1,21 +1,21 @@
 import { isObject } from '../../../common/is-object.ts';
 import { call } from '../call.ts';
+import { describeFailure } from '../describe-failure.ts';
 import type { Json } from '../facts/json.ts';
 import type { GivenFacts } from '../facts/schema.ts';
-import type { Around, Cloud, Listener } from '../provider.ts';
-import { whyNot } from '../why-not.ts';
+import type { Cloud, CloudContext, Listener } from '../provider.ts';
 import { instanceOf, limitsOf } from './database.ts';
 import { type Login, loginOf } from './login.ts';
 
 /** The client has no variable for another address. */
-const apiOf = ({ environment }: Around): string => environment.REDISCUE_UPSTASH_API || 'https://api.upstash.com';
+const apiOf = ({ environment }: CloudContext): string => environment.REDISCUE_UPSTASH_API || 'https://api.upstash.com';
 
 export const upstash: Cloud = { title: 'Upstash', lookUp };
 
-async function lookUp(around: Around, listener: Listener): Promise<void> {
-  const login = await loginOf(around);
+async function lookUp(context: CloudContext, listener: Listener): Promise<void> {
+  const login = await loginOf(context);
   if (typeof login === 'string') return listener.miss('Upstash', login);
-  const ask = askWith(login, around);
+  const ask = askWith(login, context);
   let databases: Json[];
   try {
     const answer = await ask('/v2/redis/databases');
@@ -24,7 +24,7 @@ async function lookUp(around: Around, listener: Listener): Promise<void> {
   } catch (error) {
     return listener.miss(
       'Upstash',
-      whyNot(error, 'run `upstash login` with a key of https://console.upstash.com/account/api'),
+      describeFailure(error, 'run `upstash login` with a key of https://console.upstash.com/account/api'),
     );
   }
   const listed = databases.flatMap((database) => {
@@ -36,8 +36,8 @@ async function lookUp(around: Around, listener: Listener): Promise<void> {
     instances: listed.map(({ instance }) => instance),
     listings: [{ provider: 'upstash', kind: 'instance' }],
   };
-  listener.tell({ asked: 'upstash redis list', says: facts });
-  const hosts = new Set(around.hosts.map((host) => host.toLowerCase()));
+  listener.report({ asked: 'upstash redis list', says: facts });
+  const hosts = new Set(context.hosts.map((host) => host.toLowerCase()));
   const used = listed.filter(({ instance }) => instance.endpoints?.some(({ host }) => hosts.has(host.toLowerCase())));
   await Promise.all(used.map(({ database }) => lookCloser(database, ask, listener)));
 }
@@ -45,11 +45,11 @@ async function lookUp(around: Around, listener: Listener): Promise<void> {
 type Ask = (path: string) => Promise<unknown>;
 
 const askWith =
-  ({ email, key }: Login, around: Around): Ask =>
+  ({ email, key }: Login, context: CloudContext): Ask =>
   (path) =>
-    call(apiOf(around) + path, {
+    call(apiOf(context) + path, {
       headers: { authorization: `Basic ${Buffer.from(`${email}:${key}`).toString('base64')}` },
-      signal: around.signal,
+      signal: context.signal,
     });
 
 /** The list leaves out who may connect, and how much of the plan is used. */
@@ -64,8 +64,11 @@ async function lookCloser(listed: Json, ask: Ask, listener: Listener): Promise<v
     const instance = instanceOf({ ...listed, ...database });
     if (instance === null) return;
     const facts: GivenFacts = { schema: 1, instances: [{ ...instance, limits: limitsOf(database, stats) }] };
-    listener.tell({ asked: `upstash redis stats --db-id ${id}`, says: facts });
+    listener.report({ asked: `upstash redis stats --db-id ${id}`, says: facts });
   } catch (error) {
-    listener.miss(`the limits of ${String(listed.database_name)} at Upstash`, whyNot(error, 'run `upstash login`'));
+    listener.miss(
+      `the limits of ${String(listed.database_name)} at Upstash`,
+      describeFailure(error, 'run `upstash login`'),
+    );
   }
 }

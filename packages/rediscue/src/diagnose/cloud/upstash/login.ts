@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { parseEnv } from 'node:util';
 import { rememberSecret } from '../../../common/secrets/known-secrets.ts';
 import { text } from '../facts/json.ts';
-import type { Around } from '../provider.ts';
+import type { CloudContext } from '../provider.ts';
 
 export interface Login {
   email: string;
@@ -18,7 +18,7 @@ export interface Login {
 export async function loginOf({
   environment,
   folder,
-}: Pick<Around, 'environment' | 'folder'>): Promise<Login | string> {
+}: Pick<CloudContext, 'environment' | 'folder'>): Promise<Login | string> {
   const written = await contentOf(join(folder, '.env'), parseEnv);
   const variable = (name: string) => environment[name] || text(written, name);
   const [email, key] = [variable('UPSTASH_EMAIL'), variable('UPSTASH_API_KEY')];
@@ -33,7 +33,7 @@ export async function loginOf({
   return 'you are not logged in: run `upstash login`, or set UPSTASH_EMAIL and UPSTASH_API_KEY';
 }
 
-function savedIn(environment: Around['environment']): string[] {
+function savedIn(environment: CloudContext['environment']): string[] {
   const home = environment.HOME || homedir();
   const settings = environment.XDG_CONFIG_HOME || join(home, '.config');
   return [

@@ -1,5 +1,5 @@
 import type { World } from '../../../../../../testbed/index.ts';
-import { type Answered, type Asked, busy, startApi } from '../json-server.fixture.ts';
+import { busy, type FakeRequest, type FakeResponse, startApi } from '../json-server.fixture.ts';
 
 export interface UpstashAccount {
   /** As `GET /redis/database/ID` describes them. */
@@ -31,7 +31,7 @@ export const startUpstash = (world: World, host: string, accounts: ReadonlyMap<s
     return answerOf(account, asked);
   });
 
-function answerOf({ databases, stats = {} }: UpstashAccount, { method, url, body }: Asked): Answered {
+function answerOf({ databases, stats = {} }: UpstashAccount, { method, url, body }: FakeRequest): FakeResponse {
   const [, call = '', id] = /^\/v2\/redis\/([a-z-]+)(?:\/([\w-]+))?$/.exec(url.pathname) ?? [];
   const database = databases.find((each) => each.database_id === id);
   const known = call === 'database' ? ['credentials'] : [];

@@ -3,7 +3,7 @@ import { isEveryAddress, isOwnMachine } from '../../../common/own-machine.ts';
 import type { Program } from '../reading.ts';
 import type { Neighbour, SettingsLayer } from './settings.ts';
 
-interface Published {
+interface PublishedAddress {
   host: string;
   port: number;
 }
@@ -12,7 +12,12 @@ interface Published {
  * Where this machine reaches what a container calls `host:port`; `same` for what everybody calls so, null for what is
  * not published.
  */
-function publishedAt(host: string, port: number, of: Program, all: readonly Program[]): Published | 'same' | null {
+function publishedAt(
+  host: string,
+  port: number,
+  of: Program,
+  all: readonly Program[],
+): PublishedAddress | 'same' | null {
   if (of.hostNetwork || of.runs === 'host') return 'same';
   const name = host.toLowerCase();
   const server = isOwnMachine(name)

@@ -1,6 +1,6 @@
 import { readYaml, type YamlNode } from '../github-actions/yaml.ts';
 import { type JobService, plainName, programsOf, variableLineOf } from '../pipelines/container-job.ts';
-import type { Files, Placed, Program, Reader, ReadingProblem, Variable, VariableLayer } from '../reading.ts';
+import type { Files, PlacedValue, Program, Reader, ReadingProblem, Variable, VariableLayer } from '../reading.ts';
 
 const format = 'circleci';
 
@@ -24,7 +24,7 @@ export const circleciReader: Reader = {
   },
 };
 
-interface At {
+interface JobContext {
   file: string;
   root: YamlNode;
   name: string;
@@ -32,7 +32,7 @@ interface At {
 }
 
 /** The first container runs the steps, and the others are its services: all have one network address. */
-function jobPrograms({ file, root, name, place }: At, job: YamlNode, files: Files): Program[] {
+function jobPrograms({ file, root, name, place }: JobContext, job: YamlNode, files: Files): Program[] {
   const executor = executorOf(job, root);
   const [own, ...others] = (job.get('docker') ?? executor?.get('docker'))?.items() ?? [];
   if (own === undefined) return [];
@@ -75,7 +75,7 @@ function layersOf(node: YamlNode | null, of: string): VariableLayer[] {
   return variables.length === 0 ? [] : [{ origin: { kind: 'entry', name: 'environment', of }, variables }];
 }
 
-function imageOf(node: YamlNode): Placed<string> | null {
+function imageOf(node: YamlNode): PlacedValue<string> | null {
   const image = node.get('image')?.scalar();
   return image ? { value: image.text, place: image.place } : null;
 }

@@ -4,7 +4,7 @@ import { withAddress } from './client-uses.ts';
 import { type Call, type Node, placeOf, type Source } from './syntax/tree.ts';
 
 /** What a client is given that may be one of several ways to connect. */
-interface Way {
+interface ConnectionForm {
   library: ClientLibrary;
   parts: ClientPart[];
   isOpen?: boolean;
@@ -14,7 +14,7 @@ interface Way {
  * Several clients that one name, field or function may be: a condition picks one. What is fixed is then only what the
  * others fall back to; of several fixed ones none is known to count.
  */
-export function joinAlternatives(source: Source, clients: Map<Node, Way>): void {
+export function joinAlternatives(source: Source, clients: Map<Node, ConnectionForm>): void {
   for (const group of alternativesIn(source)) {
     const ways = [...new Set(group)].flatMap((node) => {
       const client = clients.get(node);

@@ -12,12 +12,12 @@ import {
 import { fixedText } from '../settings/value.ts';
 import type { Evaluator } from './evaluate.ts';
 import { clientParts, serverParts as nodeParts, partFor, partOfUrl, verification, verificationIn } from './options.ts';
-import { calledPath, type Given, isQuoted, lastName, type Node, placeOf } from './syntax/tree.ts';
+import { type Argument, calledPath, isQuoted, lastName, type Node, placeOf } from './syntax/tree.ts';
 
 type Kind = 'text' | 'number' | 'switch' | 'nothing' | 'other';
 
 /** Reads what arguments say of a connection, as the table of libraries describes them. */
-export function partsOf(takes: Takes, given: readonly Given[], own: Evaluator): ClientPart[] {
+export function partsOf(takes: Takes, given: readonly Argument[], own: Evaluator): ClientPart[] {
   const words = takes.split(' ');
   const nodes = given.map(({ value }) => value);
   return words.flatMap((word, index): ClientPart[] => {

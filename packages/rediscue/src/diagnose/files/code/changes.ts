@@ -1,14 +1,14 @@
+import { bindingsOf, fieldsOf } from './call-context.ts';
 import type { Ask } from './language.ts';
 import { isOwn } from './names-of.ts';
 import { laidOver, type Table } from './shape.ts';
-import { bindingsOf, fieldsOf } from './surroundings.ts';
-import type { Binding, Given, Node, Scope, Source } from './syntax/tree.ts';
+import type { Argument, Binding, Node, Scope, Source } from './syntax/tree.ts';
 
 /** What code does to the table that a name stands for, after it was made. */
 interface Change {
   /** What leads to the part that is changed: `socket` of `options.socket.host = …`. */
   keys: readonly string[];
-  given: readonly Given[];
+  given: readonly Argument[];
   scope: Scope;
   from: number;
   /** It counts only for what the table does not have. */
@@ -46,7 +46,7 @@ export function changed(table: Table, [first]: readonly Binding[], ask: Ask): Ta
 
 function changesIn(source: Source): ReadonlyMap<Binding, readonly Change[]> {
   const found = new Map<Binding, Change[]>();
-  const add = (target: Node, given: readonly Given[], { scope, from }: { scope: Scope; from: number }, by = '') => {
+  const add = (target: Node, given: readonly Argument[], { scope, from }: { scope: Scope; from: number }, by = '') => {
     const keys: string[] = [];
     const binding = given.length === 0 ? undefined : changedBy(target, keys);
     if (!binding) return;
@@ -86,10 +86,11 @@ function changedBy(target: Node, keys: string[]): Binding | undefined {
   return undefined;
 }
 
-const spread = (given: readonly Given[]): Given[] => given.map((each) => ({ ...each, isSpread: each.key === null }));
+const spread = (given: readonly Argument[]): Argument[] =>
+  given.map((each) => ({ ...each, isSpread: each.key === null }));
 
 /** `options[name] = value`: a key that is not fixed may be any of them. */
-const entry = (key: Node, value: Node): Given => ({
+const entry = (key: Node, value: Node): Argument => ({
   ...(key.kind === 'text' ? { key: key.text, value, isSpread: false } : { key: null, value: key, isSpread: true }),
   from: key.from,
   to: value.to,

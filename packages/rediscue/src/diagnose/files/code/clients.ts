@@ -3,12 +3,6 @@ import type { ReadingProblem, Use } from '../reading.ts';
 import type { ClientPart } from '../settings/index.ts';
 import { joinAlternatives } from './alternatives.ts';
 import { partsOf } from './arguments.ts';
-import { setParts, socket, usesOfFound, withAddress } from './client-uses.ts';
-import type { Evaluator } from './evaluate.ts';
-import { ignoredIn } from './ignored.ts';
-import { fieldOf, Libraries, type MajorOf, type Named, own } from './libraries.ts';
-import { optionParts, withNested } from './options.ts';
-import type { Shape } from './shape.ts';
 import {
   bindingsOf,
   blocksOf,
@@ -18,10 +12,16 @@ import {
   isMarked,
   isWithin,
   ownedPath,
-} from './surroundings.ts';
+} from './call-context.ts';
+import { setParts, socket, usesOfFound, withAddress } from './client-uses.ts';
+import type { Evaluator } from './evaluate.ts';
+import { ignoredIn } from './ignored.ts';
+import { fieldOf, Libraries, type LibrarySymbol, type MajorOf, own } from './libraries.ts';
+import { optionParts, withNested } from './options.ts';
+import type { Shape } from './shape.ts';
 import {
+  type Argument,
   type Call,
-  type Given,
   lastName,
   type Node,
   pathOf,
@@ -150,9 +150,9 @@ export class ClientReader {
 
   /** What arguments say; with settings by name, in tables or beside the others. */
   #givenTo(
-    given: readonly Given[],
+    given: readonly Argument[],
     takes: Takes,
-    of: Named,
+    of: LibrarySymbol,
     at: Node,
   ): Pick<FoundClient, 'parts' | 'isOpen' | 'isElsewhere' | 'ignored'> {
     const { options, marked } = of.library;
@@ -188,7 +188,7 @@ export class ClientReader {
     return { parts, isOpen, isElsewhere, ...(ignored ? { ignored } : {}) };
   }
 
-  #nameIn = (node: Node): Named | null => (node.kind === 'call' ? this.#names.named(node.callee) : null);
+  #nameIn = (node: Node): LibrarySymbol | null => (node.kind === 'call' ? this.#names.named(node.callee) : null);
 
   /** `Resque.redis = …`, `cache_store :redis_cache_store, { … }`. */
   #assigned(source: Source): void {
@@ -210,7 +210,7 @@ export class ClientReader {
   }
 
   /** Elixir's `{Redix, host: "cache"}` and `{Redix, {"redis://cache", name: :cache}}`, which a supervisor starts. */
-  #child(table: Table, of: Named): void {
+  #child(table: Table, of: LibrarySymbol): void {
     const [name, first] = table.entries;
     const inner =
       table.entries.length === 2 && first?.key === null && first.value.kind === 'table' ? first.value : null;
@@ -218,21 +218,21 @@ export class ClientReader {
     if (name) this.#driver(table, 'child', [name, ...given], of);
   }
 
-  #driver(node: Node, setting: string, [driver, ...rest]: readonly Given[], of: Named): void {
+  #driver(node: Node, setting: string, [driver, ...rest]: readonly Argument[], of: LibrarySymbol): void {
     const name = driver?.value.kind === 'text' ? driver.value.text : driver && pathOf(driver.value);
     const takes = name ? own(of.library.drivers ?? {}, `${setting} ${name}`) : undefined;
     if (takes !== undefined) this.#put(node, rest, takes, of);
   }
 
   /** Clients that are made within what is given are of that library. */
-  #put(node: Node, given: readonly Given[], takes: Takes, of: Named): void {
+  #put(node: Node, given: readonly Argument[], takes: Takes, of: LibrarySymbol): void {
     const { library } = of;
     const inner = [...this.#clients].filter(([{ from, to }]) => from >= node.from && to <= node.to);
     for (const [, client] of inner) client.library = library;
     if (inner.length === 0) this.#clients.set(node, { library, fields: {}, ...this.#givenTo(given, takes, of, node) });
   }
 
-  #ofFields(table: Table, fields: FoundClient['fields'], of: Named): ClientPart[] {
+  #ofFields(table: Table, fields: FoundClient['fields'], of: LibrarySymbol): ClientPart[] {
     const given = new Map(table.entries.flatMap(({ key, value }) => (key === null ? [] : [[key, value] as const])));
     const isUnix = textIn(given.get('Network')) === 'unix';
     const parts = [...given].flatMap(([key, value]): ClientPart[] => {
@@ -255,7 +255,7 @@ export class ClientReader {
     });
   }
 
-  #ofArguments(given: readonly Given[], takes: Takes, of: Named): ClientPart[] {
+  #ofArguments(given: readonly Argument[], takes: Takes, of: LibrarySymbol): ClientPart[] {
     const isUnix = given.some(({ value }) => textIn(value) === 'unix');
     const parts = partsOf(takes, given, this.#own).map((part) =>
       isUnix && part.setting === 'URL' ? { ...part, value: socket(part.value) } : part,
@@ -345,4 +345,4 @@ export class ClientReader {
   }
 }
 
-const argument = (value: Node): Given => ({ key: null, value, isSpread: false, from: value.from, to: value.to });
+const argument = (value: Node): Argument => ({ key: null, value, isSpread: false, from: value.from, to: value.to });

@@ -11,9 +11,9 @@ import type { Project } from './project.ts';
 import { asValue, bounded, laidOver, oneOf, type Shape, type Table as ShapeTable } from './shape.ts';
 import { inRow } from './sums.ts';
 import {
+  type Argument,
   type Binding,
   type Call,
-  type Given,
   lastName,
   type Node,
   placeOf,
@@ -173,7 +173,7 @@ export class Evaluator {
   }
 
   /** `Node(host, 7000) for host in hosts` is one for each. */
-  #items(entry: Given): Shape[] {
+  #items(entry: Argument): Shape[] {
     const { value } = entry;
     return value.to < entry.to ? this.turns(value, entry, () => this.shape(value)) : [this.shape(value)];
   }

@@ -1,14 +1,14 @@
 import type { ClientLibrary, Takes } from '../../clients/types.ts';
-import type { Ignored } from '../reading.ts';
+import type { IgnoredSetting } from '../reading.ts';
 import { variablesIn } from '../settings/index.ts';
+import { bindingsOf } from './call-context.ts';
 import type { Evaluator } from './evaluate.ts';
 import { own as ownOf } from './libraries.ts';
 import { isUnread } from './options.ts';
-import { bindingsOf } from './surroundings.ts';
-import type { Given } from './syntax/tree.ts';
+import type { Argument } from './syntax/tree.ts';
 
-interface Found {
-  given: Given;
+interface IgnoredOption {
+  given: Argument;
   variables: string[];
   /** What the library reads, as code writes it. */
   instead: string;
@@ -20,7 +20,11 @@ type Settings = Readonly<Record<string, Takes>>;
 const maxDepth = 8;
 
 /** The first setting that a library doesn't read, in tables of settings as well, with the variables of all of them. */
-export function ignoredIn(given: readonly Given[], library: ClientLibrary, own: Evaluator): Ignored | undefined {
+export function ignoredIn(
+  given: readonly Argument[],
+  library: ClientLibrary,
+  own: Evaluator,
+): IgnoredSetting | undefined {
   const all = allIn(given, library.options ?? {}, library.nested ?? {}, own);
   const [first] = all;
   if (!first) return undefined;
@@ -39,9 +43,15 @@ export function ignoredIn(given: readonly Given[], library: ClientLibrary, own: 
   };
 }
 
-function allIn(given: readonly Given[], options: Settings, nested: Settings, own: Evaluator, depth = 0): Found[] {
+function allIn(
+  given: readonly Argument[],
+  options: Settings,
+  nested: Settings,
+  own: Evaluator,
+  depth = 0,
+): IgnoredOption[] {
   // `options = { ...options, host }` contains itself.
-  return (depth > maxDepth ? [] : given).flatMap((each): Found[] => {
+  return (depth > maxDepth ? [] : given).flatMap((each): IgnoredOption[] => {
     const { key, value } = each;
     const takes = ownOf(options, key?.toLowerCase() ?? '');
     if (takes && isUnread(takes, own.shape(value)))
@@ -59,7 +69,7 @@ function allIn(given: readonly Given[], options: Settings, nested: Settings, own
  * Writes another name, such as `connection`, or puts neighbouring settings into a table: `socket: { host, port }`. Without
  * edits, a person has to change the code.
  */
-function editsFor(instead: string, all: readonly Given[]): NonNullable<Ignored['edits']> {
+function editsFor(instead: string, all: readonly Argument[]): NonNullable<IgnoredSetting['edits']> {
   const [first] = all;
   const last = all.at(-1);
   if (!first || !last) return [];

@@ -1,7 +1,7 @@
 import type { Takes } from '../../clients/types.ts';
 import type { ClientPart, Value } from '../settings/index.ts';
 import type { Origins } from './origins.ts';
-import type { Imported, Project } from './project.ts';
+import type { ImportResolver, Project } from './project.ts';
 import type { Shape } from './shape.ts';
 import type { Grammar } from './syntax/grammar.ts';
 import type { Binding, Call, Node, Table } from './syntax/tree.ts';
@@ -33,7 +33,7 @@ export interface Language {
   formats?: RegExp;
   /** Files import names from each other, and functions are known by their full names, whatever a file calls them. */
   importsNames?: true;
-  imported: Imported;
+  imported: ImportResolver;
   /** What an annotation, or the tag of a field, fills in; null for others. */
   annotated?(annotation: Node, ask: Ask): Shape | null;
   /** What a declaration means beyond its value: a field of a class of settings. */

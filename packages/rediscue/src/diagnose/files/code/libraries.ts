@@ -4,7 +4,7 @@ import type { Evaluator } from './evaluate.ts';
 import { lastName, type Node, pathOf } from './syntax/tree.ts';
 
 /** A class, function or type of a library. */
-export interface Named {
+export interface LibrarySymbol {
   library: ClientLibrary;
   name: string;
   /** What a call of it is given. */
@@ -38,7 +38,7 @@ export class Libraries {
   }
 
   /** The library that a name is of, and its name there. */
-  named(node: Node): Named | null {
+  named(node: Node): LibrarySymbol | null {
     const { from, name } = this.#nameOf(node);
     const method = `.${lastName(node)}`;
     if (from === null && !this.#names.has(method)) return null;

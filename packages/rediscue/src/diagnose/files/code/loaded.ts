@@ -1,10 +1,10 @@
 import { none } from '../settings/index.ts';
 import { fixedText } from '../settings/value.ts';
 import { interpolated } from '../tables/entries.ts';
+import { bindingsOf } from './call-context.ts';
 import type { Ask } from './language.ts';
 import { argumentFor, isOwn } from './names-of.ts';
 import type { Shape } from './shape.ts';
-import { bindingsOf } from './surroundings.ts';
 import { lastName, type Node, pathOf, type Scope } from './syntax/tree.ts';
 
 /** What code calls the whole of its settings, and calls that read them from a file. */
@@ -21,8 +21,8 @@ export function loaded(node: Node, ask: Ask): Shape | null {
   const isName = node.kind === 'name' && /(?:redis|valkey)./i.test(node.name);
   if (!isName && node.kind !== 'member' && node.kind !== 'item' && node.kind !== 'call') return null;
   for (const keys of isName ? [[node.name]] : keysAt(node, ask, 0)) {
-    const isTold = keys.length > 1 || !common.test(keys[0] ?? 'host');
-    const entry = isTold ? ask.project.setting(keys) : null;
+    const isSpecific = keys.length > 1 || !common.test(keys[0] ?? 'host');
+    const entry = isSpecific ? ask.project.setting(keys) : null;
     if (entry) return interpolated(entry.text, entry.place);
   }
   return null;

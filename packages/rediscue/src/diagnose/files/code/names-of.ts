@@ -1,5 +1,5 @@
 import type { Project } from './project.ts';
-import { type Binding, type Call, type Given, lastName, type Node, type Scope } from './syntax/tree.ts';
+import { type Argument, type Binding, type Call, lastName, type Node, type Scope } from './syntax/tree.ts';
 
 /** What stands for the object, or the class, that code is in. */
 export const isOwn = /^(?:\$?this|self|cls|static)$/;
@@ -26,7 +26,7 @@ export function typeOf(name: string, scope: Scope): string | null {
 }
 
 /** What a call gives a parameter: by its name (PHP's has a `$` before it), or by its place among those without one. */
-export function argumentFor(name: string, { parameters }: Scope, { given }: Call): Given | undefined {
+export function argumentFor(name: string, { parameters }: Scope, { given }: Call): Argument | undefined {
   const named = given.find(({ key }) => key !== null && (key === name || `$${key}` === name));
   const placed = given[parameters.indexOf(name)];
   return named ?? (placed?.key === null ? placed : undefined);

@@ -1,4 +1,4 @@
-import type { Imported, Project } from './project.ts';
+import type { ImportResolver, Project } from './project.ts';
 import { type Binding, type Call, calledPath, lastName, type Node, pathOf, type Scope } from './syntax/tree.ts';
 
 /**
@@ -8,9 +8,9 @@ import { type Binding, type Call, calledPath, lastName, type Node, pathOf, type 
 export type Origin = { scope: Scope; path?: undefined } | { from: string; path: string; scope?: undefined };
 
 /** How a language imports names. */
-interface Importing {
+interface ImportRules {
   importsNames?: true;
-  imported: Imported;
+  imported: ImportResolver;
 }
 
 const maxDepth = 24;
@@ -19,10 +19,10 @@ const isOwn = /^(?:\$?this|self|cls)$/;
 /** Follows names through imports, variables and types: `env.int` is `environ.Env().int`. */
 export class Origins {
   readonly #project: Project;
-  readonly #language: Importing;
+  readonly #language: ImportRules;
   readonly #known = new Map<Binding, Origin | null>();
 
-  constructor(project: Project, language: Importing) {
+  constructor(project: Project, language: ImportRules) {
     this.#project = project;
     this.#language = language;
   }

@@ -26,11 +26,11 @@ export interface Project {
 const maxFields = 9;
 
 /** The package that the first part of a path is of, by the file's imports, and its own name there. */
-export type Imported = (part: string, source: Source) => { from: string; name: string };
+export type ImportResolver = (part: string, source: Source) => { from: string; name: string };
 
 /** How files import names from each other. */
 export interface Modules {
-  imported: Imported;
+  imported: ImportResolver;
   /** The project's own file that a module is; null: it is somebody else's. */
   fileOf(module: string, from: string): string | null;
   /** Modules all of whose names a file has: `from .base import *`. */

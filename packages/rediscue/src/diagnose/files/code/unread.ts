@@ -1,9 +1,9 @@
 import type { ClientLibrary } from '../../clients/types.ts';
 import type { ReadingProblem, Use } from '../reading.ts';
 import type { ClientPart } from '../settings/index.ts';
+import { bindingsOf } from './call-context.ts';
 import type { Project } from './project.ts';
-import { bindingsOf } from './surroundings.ts';
-import type { Given, Node, Scope } from './syntax/tree.ts';
+import type { Argument, Node, Scope } from './syntax/tree.ts';
 
 const address = /_(?:URL|HOST|SENTINELS|CLUSTER_NODES)$/;
 
@@ -40,7 +40,7 @@ const receiverOf = ({ kind, names, from, parameters }: Scope): string[] =>
     ? [...names].flatMap(([name, [first]]) => (first?.from === from && !parameters.includes(name) ? [name] : []))
     : [];
 
-const givenIn = (node: Node): readonly Given[] => {
+const givenIn = (node: Node): readonly Argument[] => {
   if (node.kind === 'call') return node.given;
   return node.kind === 'table' ? node.entries : [];
 };
@@ -63,7 +63,7 @@ function givenTo(node: Node, depth = 0): Scope[] {
 const maxDepth = 8;
 
 /** Something among these values comes from a call that is given no parameter. */
-function isFound(given: readonly Pick<Given, 'value'>[], depth = 0): boolean {
+function isFound(given: readonly Pick<Argument, 'value'>[], depth = 0): boolean {
   return given.some(({ value }) => {
     if (depth > maxDepth) return false;
     if (value.kind === 'call') return givenTo(value).length === 0;

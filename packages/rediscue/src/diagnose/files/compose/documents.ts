@@ -3,7 +3,7 @@ import { childOf, emptyMap, entryOf, isNull, type MapNode, mapOf, type Source } 
 import { treesOf } from './yaml-file.ts';
 
 /** Files that a project was read from, in the order in which they were opened. */
-export interface Loading {
+export interface LoadState {
   session: Session;
   files: string[];
   /** Files that others take services from one by one. */

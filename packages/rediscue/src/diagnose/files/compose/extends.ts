@@ -1,5 +1,5 @@
 import { dirname } from 'node:path/posix';
-import { documentsOf, type Loading } from './documents.ts';
+import { documentsOf, type LoadState } from './documents.ts';
 import { mergeFiles, mergeService } from './merge.ts';
 import { isRemote, resolvePath } from './paths.ts';
 import { quietText } from './session.ts';
@@ -8,8 +8,8 @@ import { childOf, type Entry, emptyMap, entryOf, type MapNode, mapOf, type Node 
 const maxDepth = 16;
 const maxFiles = 64;
 
-interface Extending {
-  loading: Loading;
+interface ExtendsState {
+  loading: LoadState;
   /** Services of files, unchanged. */
   files: Map<string, MapNode | null>;
   /** Services with what they extend, by the map they come from. */
@@ -22,14 +22,14 @@ interface Extending {
  * The file with every service merged over the one that it `extends`. `weaker`: the files before it, which a lenient
  * reader also searches.
  */
-export function extendServices(loading: Loading, root: MapNode, weaker: MapNode | null): MapNode {
+export function extendServices(loading: LoadState, root: MapNode, weaker: MapNode | null): MapNode {
   const services = entryOf(root, 'services');
   if (
     services?.value.kind !== 'map' ||
     ![...services.value.entries.values()].some(({ value }) => entryOf(value, 'extends'))
   )
     return root;
-  const extending: Extending = { loading, files: new Map(), done: new Map(), busy: new Set() };
+  const extending: ExtendsState = { loading, files: new Map(), done: new Map(), busy: new Set() };
   const own = services.value;
   const entries = new Map<string, Entry>();
   for (const [name, entry] of own.entries) {
@@ -43,7 +43,7 @@ export function extendServices(loading: Loading, root: MapNode, weaker: MapNode 
 }
 
 function extended(
-  extending: Extending,
+  extending: ExtendsState,
   services: MapNode,
   name: string,
   own: MapNode,
@@ -74,7 +74,7 @@ function extended(
 
 /** The service that `extends` names; null, with a problem, when it doesn't exist. */
 function baseOf(
-  extending: Extending,
+  extending: ExtendsState,
   services: MapNode,
   by: string,
   reference: Node,
@@ -107,7 +107,7 @@ function baseOf(
 }
 
 /** Services of another file, whose relative paths begin in its own folder. */
-function servicesOf(extending: Extending, reference: Node, file: string): MapNode | null {
+function servicesOf(extending: ExtendsState, reference: Node, file: string): MapNode | null {
   const known = extending.files.get(file);
   if (known !== undefined) return known;
   const { session, extended: taken, files } = extending.loading;

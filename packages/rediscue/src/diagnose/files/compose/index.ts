@@ -1,6 +1,6 @@
 import type { Reader } from '../reading.ts';
 import { composeName } from './names.ts';
-import { loadProject, tellProject } from './project.ts';
+import { declareProject, loadProject } from './project.ts';
 import { sessionOf } from './session.ts';
 import { stacksOf } from './stacks.ts';
 
@@ -22,10 +22,10 @@ export const composeReader: Reader = {
         ([other, included]) => other !== path && included.has(path) && !includes.get(path)?.has(other),
       );
     const parts = new Set([...includes.keys()].filter(isPart));
-    for (const project of loaded) if (!parts.has(project.stack.paths[0] ?? '')) tellProject(session, project);
+    for (const project of loaded) if (!parts.has(project.stack.paths[0] ?? '')) declareProject(session, project);
     const drawnIn = new Set(loaded.flatMap(({ loading }) => [...loading.included, ...loading.extended]));
     for (const stack of byVariant)
-      if (!drawnIn.has(stack.paths.at(-1) ?? '')) tellProject(session, loadProject(session, stack));
+      if (!drawnIn.has(stack.paths.at(-1) ?? '')) declareProject(session, loadProject(session, stack));
     return session.reading();
   },
 };

@@ -2,7 +2,7 @@ import { closingBrace } from '../closing-brace.ts';
 import type { Variable } from '../reading.ts';
 import type { Scope, ScopedValue } from './scope.ts';
 
-export interface Interpolated {
+export interface InterpolatedValue {
   value: string;
   /** Names without a value and a default: compose puts nothing in their place. */
   unset: string[];
@@ -20,7 +20,7 @@ const maxLength = 64 * 1024;
 const maxDepth = 16;
 const name = /[A-Za-z_][A-Za-z0-9_]*/y;
 
-const plain = (value: string): Interpolated => ({
+const plain = (value: string): InterpolatedValue => ({
   value,
   unset: [],
   parts: [],
@@ -29,14 +29,14 @@ const plain = (value: string): Interpolated => ({
   from: null,
 });
 
-const partOf = (name: string, found: ScopedValue | undefined): Interpolated['parts'] =>
+const partOf = (name: string, found: ScopedValue | undefined): InterpolatedValue['parts'] =>
   found?.from.place ? [{ name, value: found.value, place: found.from.place }] : [];
 
 /**
  * Expands `$NAME`, `${NAME}`, `${NAME:-default}`, `${NAME:?error}`, `${NAME:+other}`, their forms without a colon, and
  * `$$`, as compose does.
  */
-export function interpolate(text: string, scope: Scope, depth = 0): Interpolated {
+export function interpolate(text: string, scope: Scope, depth = 0): InterpolatedValue {
   if (!text.includes('$')) return plain(text);
   const result = plain('');
   const parts: string[] = [];
@@ -103,7 +103,7 @@ function nameAt(text: string, at: number): string | null {
 }
 
 /** The text between the braces; null if compose calls it invalid. */
-function reference(inner: string, scope: Scope, depth: number): Interpolated | null {
+function reference(inner: string, scope: Scope, depth: number): InterpolatedValue | null {
   const variable = nameAt(inner, 0);
   if (variable === null) return null;
   const rest = inner.slice(variable.length);
@@ -111,7 +111,7 @@ function reference(inner: string, scope: Scope, depth: number): Interpolated | n
   if (form === undefined && rest !== '') return null;
   const found = scope(variable);
   const known = found !== undefined && (found.value !== '' || !form?.startsWith(':'));
-  const own: Interpolated = {
+  const own: InterpolatedValue = {
     ...plain(found?.value ?? ''),
     parts: partOf(variable, found),
     from: found?.from ?? null,

@@ -1,5 +1,5 @@
 import { dirname } from 'node:path/posix';
-import { documentsOf, type Loading } from './documents.ts';
+import { documentsOf, type LoadState } from './documents.ts';
 import { envValues } from './env-file.ts';
 import { extendServices } from './extends.ts';
 import { mergeFiles } from './merge.ts';
@@ -13,7 +13,7 @@ const maxFiles = 64;
 
 /** Lays the files over each other, the later ones on top, each with what it includes and extends. */
 export function loadFiles(
-  loading: Loading,
+  loading: LoadState,
   paths: readonly string[],
   base: string,
   scope: Scope,
@@ -33,7 +33,7 @@ export function loadFiles(
 }
 
 /** What the file includes lies under what it says itself. */
-function included(loading: Loading, own: MapNode, trail: readonly string[]): MapNode {
+function included(loading: LoadState, own: MapNode, trail: readonly string[]): MapNode {
   const list = itemsOrOne(childOf(own, 'include'));
   let result = own;
   for (const item of list) {
@@ -45,7 +45,7 @@ function included(loading: Loading, own: MapNode, trail: readonly string[]): Map
 
 const itemsOrOne = (node: Node | undefined): readonly Node[] => (node?.kind === 'map' ? [node] : itemsOf(node));
 
-function includeOne(loading: Loading, item: Node, trail: readonly string[]): MapNode | null {
+function includeOne(loading: LoadState, item: Node, trail: readonly string[]): MapNode | null {
   const { session } = loading;
   const { source } = item;
   const paths: string[] = [];

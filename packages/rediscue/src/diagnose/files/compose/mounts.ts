@@ -7,7 +7,7 @@ import { isTrue, quietText, type Session, textOf } from './session.ts';
 import { childOf, entryOf, itemsOf, type MapNode, type Node, placeOf } from './tree.ts';
 
 /** What a project declares beside its services. */
-export interface Declared {
+export interface DeclaredResources {
   volumes: MapNode;
   secrets: MapNode;
   configs: MapNode;
@@ -19,7 +19,7 @@ const fileNames =
 /** Folders whose names look like an extension, and files that programs create. */
 const noFile = /^\.(?:d|\d+|sock|pid|data|db|storage|cache|local)$/i;
 
-export function mountsOf(session: Session, service: MapNode, name: string, declared: Declared): Mount[] {
+export function mountsOf(session: Session, service: MapNode, name: string, declared: DeclaredResources): Mount[] {
   const mounts: Mount[] = [];
   const add = (mount: Mount | null, at: Node) => {
     if (mount && session.spend(1, at)) mounts.push(mount);
@@ -40,7 +40,7 @@ export function mountsOf(session: Session, service: MapNode, name: string, decla
   return mounts;
 }
 
-function shortVolume(session: Session, item: Node, by: string, declared: Declared): Mount | null {
+function shortVolume(session: Session, item: Node, by: string, declared: DeclaredResources): Mount | null {
   const read = textOf(session, item);
   if (read === null) return null;
   const spec = splitMount(read.value);
@@ -63,7 +63,7 @@ function shortVolume(session: Session, item: Node, by: string, declared: Declare
   return { ...mount, kind: 'volume', source };
 }
 
-function longVolume(session: Session, item: MapNode, by: string, declared: Declared): Mount | null {
+function longVolume(session: Session, item: MapNode, by: string, declared: DeclaredResources): Mount | null {
   const type = quietText(childOf(item, 'type')) ?? 'volume';
   const target = textOf(session, childOf(item, 'target'))?.value ?? '';
   const read = textOf(session, childOf(item, 'source'));
@@ -135,7 +135,7 @@ function content(session: Session, item: Node, kind: 'secret' | 'config', by: st
 }
 
 /** Files of secrets and configs that are not there. */
-export function checkContents(session: Session, declared: Declared): void {
+export function checkContents(session: Session, declared: DeclaredResources): void {
   for (const [kind, section] of [
     ['secret', declared.secrets],
     ['config', declared.configs],

@@ -1,10 +1,10 @@
 import { basename } from 'node:path/posix';
-import { isCompose, type Loading, sectionOf } from './documents.ts';
+import { isCompose, type LoadState, sectionOf } from './documents.ts';
 import { type EnvValue, envValues } from './env-file.ts';
 import { loadFiles } from './load.ts';
 import { composeName } from './names.ts';
 import { environmentScope, firstOf, mapScope, type Scope } from './scope.ts';
-import { tellServices } from './service.ts';
+import { declareServices } from './service.ts';
 import { isTrue, quietText, type Session } from './session.ts';
 import { childOf, type MapNode, placeOf } from './tree.ts';
 
@@ -44,11 +44,11 @@ export interface LoadedProject {
   root: MapNode | null;
   project: string;
   scope: Scope;
-  loading: Loading;
+  loading: LoadState;
 }
 
 export function loadProject(session: Session, stack: Stack): LoadedProject {
-  const loading: Loading = { session, files: [], extended: new Set(), included: new Set() };
+  const loading: LoadState = { session, files: [], extended: new Set(), included: new Set() };
   const { scope: known } = projectScope(session, stack.envFiles);
   const loaded: LoadedProject = { stack, root: null, project: '', scope: known, loading };
   loaded.scope = (name) =>
@@ -65,7 +65,7 @@ export function loadProject(session: Session, stack: Stack): LoadedProject {
 }
 
 /** Tells all that a project declares. */
-export function tellProject(session: Session, { stack, root, project, scope, loading }: LoadedProject): void {
+export function declareProject(session: Session, { stack, root, project, scope, loading }: LoadedProject): void {
   if (root === null) return;
   session.beginProject();
   const group = `${project}@${stack.folder}${stack.isApart ? `#${apartAs(stack)}` : ''}`;
@@ -79,7 +79,7 @@ export function tellProject(session: Session, { stack, root, project, scope, loa
     ...(scope('COMPOSE_PROFILES')?.value ?? '').split(',').map((profile) => profile.trim()),
     ...(stack.profiles ?? []),
   ]);
-  tellServices(session, {
+  declareServices(session, {
     group,
     variant: stack.variant,
     scope,
@@ -90,10 +90,10 @@ export function tellProject(session: Session, { stack, root, project, scope, loa
   });
   const data = { group, files: [...new Set(loading.files)] };
   session.objects.push({ kind: 'compose-project', name: project, place: { file: stack.paths[0] ?? '' }, data });
-  tellNetworks(session, group, networks);
-  tellNames(session, 'compose-volume', declared.volumes);
-  tellNames(session, 'compose-secret', declared.secrets);
-  tellNames(session, 'compose-config', declared.configs);
+  declareNetworks(session, group, networks);
+  declareNames(session, 'compose-volume', declared.volumes);
+  declareNames(session, 'compose-secret', declared.secrets);
+  declareNames(session, 'compose-config', declared.configs);
 }
 
 /** Several files may be for one variant, as one and its override. */
@@ -113,7 +113,7 @@ const normalName = (name: string): string =>
     .replace(/[^a-z0-9_-]/g, '')
     .replace(/^[_-]+/, '');
 
-function tellNetworks(session: Session, group: string, networks: MapNode): void {
+function declareNetworks(session: Session, group: string, networks: MapNode): void {
   for (const [name, { key, value }] of networks.entries) {
     if (!session.spend(1, key)) return;
     // `external: true`, or the older map with a `name` of its own.
@@ -124,7 +124,7 @@ function tellNetworks(session: Session, group: string, networks: MapNode): void 
   }
 }
 
-function tellNames(
+function declareNames(
   session: Session,
   kind: 'compose-volume' | 'compose-secret' | 'compose-config',
   section: MapNode,

@@ -7,7 +7,7 @@ import { hasTabs, yamlRefusal } from '../refusal/yaml.ts';
 import type { EnvFile } from './env-file.ts';
 import { interpolate } from './interpolate.ts';
 import { composeName } from './names.ts';
-import type { At } from './tree.ts';
+import type { SourcePosition } from './tree.ts';
 import type { YamlFile } from './yaml-file.ts';
 
 const topNames = 'version name include services models networks volumes secrets configs'.split(' ');
@@ -33,7 +33,7 @@ const userOf = (file: string): FileUser => ({
 
 /** A value that Docker Compose does not take. */
 export const refusedAt = (
-  { source, line, column }: At,
+  { source, line, column }: SourcePosition,
   text: string,
   fault: SyntaxFault,
   meant?: string | null,

@@ -1,4 +1,4 @@
-import type { Placed, Program } from '../reading.ts';
+import type { PlacedValue, Program } from '../reading.ts';
 import { mappingOf } from './merge.ts';
 import { needsQuotes } from './needs-quotes.ts';
 import { isTrue, placedText, quietText, type Session, textOf } from './session.ts';
@@ -7,7 +7,7 @@ import { childOf, entryOf, isNull, itemsOf, type MapNode, type Node, placeOf } f
 import { bytesOf } from './units.ts';
 
 /** Entry point and command as one list of words; null where the image's own count. */
-export function commandOf(session: Session, service: MapNode): Placed<string[]> | null {
+export function commandOf(session: Session, service: MapNode): PlacedValue<string[]> | null {
   const entrypoint = wordsOf(session, childOf(service, 'entrypoint'));
   const command = wordsOf(session, childOf(service, 'command'));
   const value = [...(entrypoint?.value ?? []), ...(command?.value ?? [])];
@@ -15,7 +15,7 @@ export function commandOf(session: Session, service: MapNode): Placed<string[]> 
   return value.length === 0 || place === undefined ? null : { value, place };
 }
 
-function wordsOf(session: Session, node: Node | undefined): Placed<string[]> | null {
+function wordsOf(session: Session, node: Node | undefined): PlacedValue<string[]> | null {
   if (node === undefined || isNull(node)) return null;
   if (node.kind === 'list')
     return {
@@ -38,7 +38,7 @@ function wordsOf(session: Session, node: Node | undefined): Placed<string[]> | n
 const isKnown = (read: { unset: string[] } | null | undefined): boolean => read?.unset.length === 0;
 
 /** Null where the image's own counts; a null value where it is switched off. */
-export function healthCheckOf(session: Session, service: MapNode): Placed<string[] | null> | null {
+export function healthCheckOf(session: Session, service: MapNode): PlacedValue<string[] | null> | null {
   const check = childOf(service, 'healthcheck');
   const disable = childOf(check, 'disable');
   if (disable && isTrue(disable)) return { value: null, place: placeOf(disable) };
@@ -61,7 +61,7 @@ export function healthCheckOf(session: Session, service: MapNode): Placed<string
 }
 
 /** `deploy.restart_policy` wins over `restart`; given in the words of `restart`. */
-export function restartOf(session: Session, service: MapNode): Placed<string> | null {
+export function restartOf(session: Session, service: MapNode): PlacedValue<string> | null {
   const policy = entryOf(childOf(service, 'deploy'), 'restart_policy');
   if (policy?.value.kind !== 'map') return placedText(session, childOf(service, 'restart'));
   const condition = placedText(session, childOf(policy.value, 'condition'));
@@ -73,7 +73,7 @@ export function restartOf(session: Session, service: MapNode): Placed<string> | 
 }
 
 /** In bytes; null where there is none. */
-export function memoryLimitOf(session: Session, service: MapNode): Placed<number> | null {
+export function memoryLimitOf(session: Session, service: MapNode): PlacedValue<number> | null {
   const node =
     childOf(childOf(childOf(childOf(service, 'deploy'), 'resources'), 'limits'), 'memory') ??
     childOf(service, 'mem_limit');

@@ -1,11 +1,11 @@
 import { dirname } from 'node:path/posix';
 import { isVariableName } from '../../../common/secrets/placeholder.ts';
-import type { Placed, Program } from '../reading.ts';
+import type { PlacedValue, Program } from '../reading.ts';
 import { devcontainerLayers } from './devcontainer.ts';
 import { layersOf, variableLineOf } from './environment.ts';
 import { interpolate, withoutValue } from './interpolate.ts';
 import { buildOf } from './merge.ts';
-import { checkContents, type Declared, mountsOf } from './mounts.ts';
+import { checkContents, type DeclaredResources, mountsOf } from './mounts.ts';
 import { needsQuotes } from './needs-quotes.ts';
 import { attachmentOf, extraHosts, type Link, linksOf, reachedAs } from './networks.ts';
 import { isElsewhere, isRemote, resolvePath } from './paths.ts';
@@ -13,7 +13,7 @@ import { portsOf } from './ports.ts';
 import { commandOf, dependsOn, healthCheckOf, memoryLimitOf, replicasOf, restartOf } from './run.ts';
 import type { Scope } from './scope.ts';
 import { placedText, quietText, type Session, textOf } from './session.ts';
-import { type At, childOf, entriesOf, itemsOf, type MapNode, mapOf, type Node, placeOf } from './tree.ts';
+import { childOf, entriesOf, itemsOf, type MapNode, mapOf, type Node, placeOf, type SourcePosition } from './tree.ts';
 
 export interface Project {
   group: string;
@@ -21,13 +21,13 @@ export interface Project {
   scope: Scope;
   services: MapNode;
   networks: MapNode;
-  declared: Declared;
+  declared: DeclaredResources;
   /** Profiles that are on without being asked for. */
   profiles: ReadonlySet<string>;
 }
 
 /** All services of a project as programs. */
-export function tellServices(session: Session, project: Project): void {
+export function declareServices(session: Session, project: Project): void {
   const links = new Map<string, string[]>();
   const own = [...entriesOf(project.services)].flatMap(([name, { key, value }]) => {
     const service = mapOf(value);
@@ -40,16 +40,16 @@ export function tellServices(session: Session, project: Project): void {
   for (const { name, key, service, links: each } of own) {
     // A program is far more than one entry.
     if (!session.spend(5, key)) return;
-    tellService(session, project, name, key, service, each, links.get(name) ?? []);
+    declareService(session, project, name, key, service, each, links.get(name) ?? []);
   }
   checkContents(session, project.declared);
 }
 
-function tellService(
+function declareService(
   session: Session,
   project: Project,
   name: string,
-  key: At,
+  key: SourcePosition,
   service: MapNode,
   links: readonly Link[],
   aliases: readonly string[],
@@ -119,7 +119,7 @@ function variantsOf(project: Project, service: MapNode): (string | null)[] {
   return isOn ? [project.variant] : profiles.slice(0, 16);
 }
 
-function imageOf(session: Session, service: MapNode): Placed<string> | null {
+function imageOf(session: Session, service: MapNode): PlacedValue<string> | null {
   const read = textOf(session, childOf(service, 'image'));
   if (read === null || read.value === '') return null;
   if (read.unset.length > 0 && !/^[\w.-]+(?:[:/][\w.-]+)*(?:@sha256:\w+)?$/.test(read.value)) {

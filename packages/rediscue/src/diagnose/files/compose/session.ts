@@ -1,17 +1,17 @@
 import type {
-  Dangling,
+  DanglingReference,
   Declarations,
   DeclaredObject,
   Files,
-  Placed,
+  PlacedValue,
   Program,
   ReadingProblem,
   SyntaxFault,
 } from '../reading.ts';
 import { type EnvFile, parseEnvFile } from './env-file.ts';
-import { type Interpolated, interpolate } from './interpolate.ts';
+import { type InterpolatedValue, interpolate } from './interpolate.ts';
 import { refusedAt, refusedEnvFile, refusedFile } from './refused.ts';
-import { type At, type Node, placeOf, type Scalar } from './tree.ts';
+import { type Node, placeOf, type Scalar, type SourcePosition } from './tree.ts';
 import { parseYaml, type YamlFile } from './yaml-file.ts';
 
 /** The most entries of one project: with aliases, a few bytes can mean millions. */
@@ -30,12 +30,12 @@ export interface Session {
   /** `by`: the compose file that names it first. */
   env(file: string, raw: boolean, by?: string): EnvFile | null;
   /** `fault`: compose itself refuses the file for it. `meant`: the name that the fault is about. */
-  problem(at: At, why: string, fault?: SyntaxFault, meant?: string | null): void;
+  problem(at: SourcePosition, why: string, fault?: SyntaxFault, meant?: string | null): void;
   /** Something that can't be read, though it may matter. */
-  leftOut(at: At, why: string): void;
-  dangling(kind: Dangling['kind'], name: string, by: string, at: At): void;
+  leftOut(at: SourcePosition, why: string): void;
+  dangling(kind: DanglingReference['kind'], name: string, by: string, at: SourcePosition): void;
   /** Whether there is room for so many more entries in the project that is being read. */
-  spend(count: number, at: At): boolean;
+  spend(count: number, at: SourcePosition): boolean;
   beginProject(): void;
   reading(): Declarations;
 }
@@ -44,7 +44,7 @@ export function sessionOf(files: Files): Session {
   const yamls = new Map<string, YamlFile | null>();
   const envs = new Map<string, EnvFile | null>();
   const problems = new Map<string, ReadingProblem>();
-  const dangling = new Map<string, Dangling>();
+  const dangling = new Map<string, DanglingReference>();
   const refused: ReadingProblem[] = [];
   let left = maxEntries;
   let leftOfAll = maxAll;
@@ -115,7 +115,7 @@ export function sessionOf(files: Files): Session {
 }
 
 /** A scalar's text after interpolation; null where there is none. What compose refuses becomes a problem. */
-export function textOf(session: Session, node: Node | undefined): (Interpolated & { node: Scalar }) | null {
+export function textOf(session: Session, node: Node | undefined): (InterpolatedValue & { node: Scalar }) | null {
   if (node === undefined) return null;
   if (node.kind !== 'scalar') {
     session.problem(node, `a text is expected here, not a ${node.kind}`);
@@ -128,7 +128,7 @@ export function textOf(session: Session, node: Node | undefined): (Interpolated 
 }
 
 /** The same where nothing but the text counts; an empty one is none. */
-export function placedText(session: Session, node: Node | undefined): Placed<string> | null {
+export function placedText(session: Session, node: Node | undefined): PlacedValue<string> | null {
   const read = textOf(session, node);
   return read === null || read.value === '' ? null : { value: read.value, place: placeOf(read.node) };
 }

@@ -11,18 +11,18 @@ export interface Source {
   scope: Scope;
 }
 
-export interface At {
+export interface SourcePosition {
   source: Source;
   line: number;
   column: number;
 }
 
-interface Tagged extends At {
+interface TaggedNode extends SourcePosition {
   /** `!reset` takes away what a weaker file says, `!override` puts this in its place. */
   tag: 'reset' | 'override' | null;
 }
 
-export interface Scalar extends Tagged {
+export interface Scalar extends TaggedNode {
   kind: 'scalar';
   /** Before interpolation; null for YAML's null. */
   text: string | null;
@@ -30,25 +30,25 @@ export interface Scalar extends Tagged {
   inner: number | null;
 }
 
-export interface MapNode extends Tagged {
+export interface MapNode extends TaggedNode {
   kind: 'map';
   entries: ReadonlyMap<string, Entry>;
 }
 
-interface ListNode extends Tagged {
+interface ListNode extends TaggedNode {
   kind: 'list';
   items: readonly Node[];
 }
 
 export interface Entry {
-  key: At;
+  key: SourcePosition;
   value: Node;
 }
 
 export type Node = Scalar | MapNode | ListNode;
 
 /** Nodes are never changed once made: aliases share them. */
-export const emptyMap = (at: At): MapNode => ({
+export const emptyMap = (at: SourcePosition): MapNode => ({
   kind: 'map',
   entries: new Map(),
   tag: null,
@@ -57,7 +57,7 @@ export const emptyMap = (at: At): MapNode => ({
   column: at.column,
 });
 
-export const placeOf = (at: At): FilePlace => ({ file: at.source.file, line: at.line, column: at.column });
+export const placeOf = (at: SourcePosition): FilePlace => ({ file: at.source.file, line: at.line, column: at.column });
 
 /** Place of a value, or of its key if the value is empty. */
 export const placeIn = (entry: Entry): FilePlace =>

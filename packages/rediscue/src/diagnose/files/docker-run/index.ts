@@ -8,7 +8,7 @@ import { makeProgram } from '../program.ts';
 import type { Files, Mount, Port, Program, Reader, Variable, VariableLayer } from '../reading.ts';
 import { type Build, buildsOf } from './builds.ts';
 import { type Call, callsIn, mayCall, type Word } from './calls.ts';
-import { type Parsed, parsed } from './options.ts';
+import { type ParsedOptions, parsed } from './options.ts';
 
 /** All containers of one engine see each other, whatever starts them. */
 const group = 'docker run';
@@ -35,7 +35,7 @@ interface Link {
 }
 
 /** `--link shop-redis:redis` */
-const linksOf = ({ options }: Parsed): Link[] =>
+const linksOf = ({ options }: ParsedOptions): Link[] =>
   (options.get('link') ?? []).map(({ text, raw, place }) => {
     const [to = '', alias = to] = (text ?? raw).split(':');
     return { to, alias, place };
@@ -46,7 +46,7 @@ const isOfRedis = ({ image, folder, layers }: Program): boolean =>
   (image !== null && isServerImage(image.value)) ||
   layers.some(({ variables, isUnread }) => isUnread || variables.some(({ name }) => /redis|valkey|broker/i.test(name)));
 
-function programOf(call: Call, run: Parsed, buildOf: (image: string) => Build[], files: Files): Program | null {
+function programOf(call: Call, run: ParsedOptions, buildOf: (image: string) => Build[], files: Files): Program | null {
   const { first, rest, options } = run;
   const image = first?.text ?? first?.raw.replace(/[:@]?[$\uE000].*$/s, '') ?? '';
   const command = [...(options.get('entrypoint') ?? []), ...rest].map(({ text, raw }) => text ?? raw);
@@ -98,7 +98,7 @@ const isHere = (command: readonly string[], files: Files): boolean => {
  * In the default network, containers don't know each other's names: each is as if in a network of its own, and a link
  * leads into that of another one. What can't be known here is in none, which may be any.
  */
-function networksOf(run: Parsed, name: string | null, { place }: Call): Program['networks'] {
+function networksOf(run: ParsedOptions, name: string | null, { place }: Call): Program['networks'] {
   const { options, isOpen } = run;
   const given = [...(options.get('network') ?? []), ...(options.get('net') ?? [])];
   if (isOpen || options.has('add-host') || options.has('dns')) return [];
@@ -133,7 +133,7 @@ function named(programs: readonly Program[]): Program[] {
   });
 }
 
-function layersOf({ options, isOpen }: Parsed, of: string, { folders }: Call, files: Files): VariableLayer[] {
+function layersOf({ options, isOpen }: ParsedOptions, of: string, { folders }: Call, files: Files): VariableLayer[] {
   const variables = (options.get('env') ?? []).flatMap(({ text, raw, place }): Variable[] => {
     const name = /^[\w.]+/.exec(raw)?.[0];
     const value = text?.includes('=') ? text.slice(text.indexOf('=') + 1) : null;

@@ -20,7 +20,7 @@ const short: Readonly<Record<Call['does'], ReadonlyMap<string, string>>> = {
   build: new Map(Object.entries({ q: 'quiet', t: 'tag', f: 'file' })),
 };
 
-export interface Parsed {
+export interface ParsedOptions {
   /** By their long names. */
   options: ReadonlyMap<string, readonly Word[]>;
   /** The image of `run`, the folder of `build`. */
@@ -30,7 +30,7 @@ export interface Parsed {
   isOpen: boolean;
 }
 
-export function parsed({ does, words }: Pick<Call, 'does' | 'words'>): Parsed {
+export function parsed({ does, words }: Pick<Call, 'does' | 'words'>): ParsedOptions {
   const options = new Map<string, Word[]>();
   const given = (name: string, word: Word) => options.set(name, [...(options.get(name) ?? []), word]);
   let isOpen = false;

@@ -4,7 +4,7 @@ import { positionIn } from '../lines.ts';
 import type { ReadingProblem, Variable } from '../reading.ts';
 import { type Instruction, linesOf } from './lines.ts';
 import { type Command, childStage, type Stage } from './stage.ts';
-import { type Expanded, execForm, expandWord, type Lookup, type Word, wordsOf } from './words.ts';
+import { type ExpandedValue, execForm, expandWord, type Lookup, type Word, wordsOf } from './words.ts';
 
 export interface Dockerfile {
   /** In the order of the file; the last one is run. */
@@ -66,7 +66,7 @@ function add({ problems }: OpenDockerfile, problem: ReadingProblem): void {
   if (problems.length < maxProblems) problems.push(problem);
 }
 
-function tell(reading: OpenDockerfile, instruction: Instruction, why: string): void {
+function addProblem(reading: OpenDockerfile, instruction: Instruction, why: string): void {
   add(reading, { place: { file: reading.file, line: instruction.line, column: 1 }, why });
 }
 
@@ -91,7 +91,7 @@ function lookupOf(reading: OpenDockerfile, stage: Stage | undefined): Lookup {
   };
 }
 
-function expanded(reading: OpenDockerfile, stage: Stage | undefined, text: string): Expanded {
+function expanded(reading: OpenDockerfile, stage: Stage | undefined, text: string): ExpandedValue {
   return expandWord(text, reading.escapeSign, lookupOf(reading, stage));
 }
 
@@ -99,7 +99,7 @@ function from(reading: OpenDockerfile, instruction: Instruction): boolean {
   const words = wordsOf(instruction.text, reading.escapeSign).filter(({ text }) => !text.startsWith('--'));
   const [image, as, name] = words;
   if (!image) {
-    tell(reading, instruction, '`FROM` names no image');
+    addProblem(reading, instruction, '`FROM` names no image');
     return true;
   }
   const place = placeAt(reading, instruction, image.start);
@@ -112,7 +112,7 @@ function from(reading: OpenDockerfile, instruction: Instruction): boolean {
     1,
   );
   if (taken > maxEntries || reading.stages.length >= 200) {
-    tell(reading, instruction, 'it holds too many stages; this one and the rest are not read');
+    addProblem(reading, instruction, 'it holds too many stages; this one and the rest are not read');
     return false;
   }
   const own = as?.text.toUpperCase() === 'AS' ? (name?.text.toLowerCase() ?? null) : null;
@@ -165,7 +165,7 @@ const settings: Readonly<Record<string, (reading: OpenDockerfile, instruction: I
     if (kind.toUpperCase() === 'NONE') stage.healthCheck = { value: null, place };
     else if (kind.toUpperCase() === 'CMD' && rest.trim() !== '')
       stage.healthCheck = { value: execForm(rest) ?? [rest.trim()], place };
-    else tell(reading, instruction, '`HEALTHCHECK` is followed by `CMD` or `NONE`');
+    else addProblem(reading, instruction, '`HEALTHCHECK` is followed by `CMD` or `NONE`');
   },
   EXPOSE: expose,
   VOLUME: (reading, instruction, stage) => {
@@ -207,14 +207,14 @@ function pairsOf(reading: OpenDockerfile, instruction: Instruction): { name: str
       return [
         { name: first.text, value: { text: instruction.text.slice(second.start).trimEnd(), start: second.start } },
       ];
-    tell(reading, instruction, '`ENV` takes `NAME=value`');
+    addProblem(reading, instruction, '`ENV` takes `NAME=value`');
     return [];
   }
   return words.flatMap(({ text, start }) => {
     const [, name] = /^([A-Za-z_][\w.-]*)=/.exec(text) ?? [];
     if (name !== undefined)
       return [{ name, value: { text: text.slice(name.length + 1), start: start + name.length + 1 } }];
-    tell(reading, instruction, '`ENV` takes `NAME=value`, with quotes around a value that holds blanks');
+    addProblem(reading, instruction, '`ENV` takes `NAME=value`, with quotes around a value that holds blanks');
     return [];
   });
 }
@@ -250,7 +250,7 @@ function expose(reading: OpenDockerfile, instruction: Instruction, stage: Stage)
     const place = placeAt(reading, instruction, start);
     if (!match) {
       const isElsewhere = read.elsewhere.length > 0 || /\/(?:udp|sctp)$/i.test(read.value);
-      if (!isElsewhere) tell(reading, instruction, '`EXPOSE` takes ports');
+      if (!isElsewhere) addProblem(reading, instruction, '`EXPOSE` takes ports');
     } else
       for (let port = from; port <= Math.min(to, from + 256, 65_535); port += 1)
         stage.exposed.push({ value: port, place });

@@ -1,8 +1,8 @@
 import type { FilePlace } from '../../../facts/index.ts';
-import type { Placed, Variable } from '../reading.ts';
+import type { PlacedValue, Variable } from '../reading.ts';
 
 /** A command in a form that a child stage can take over. */
-export interface Command extends Placed<string[]> {
+export interface Command extends PlacedValue<string[]> {
   /** A shell runs it, which takes no arguments from `CMD`. */
   isShell: boolean;
 }
@@ -25,7 +25,7 @@ export interface Copy {
 export interface Stage {
   name: string | null;
   /** Image outside of the file that it comes from in the end; null where it depends on a build argument. */
-  image: Placed<string> | null;
+  image: PlacedValue<string> | null;
   env: Map<string, Variable>;
   args: Map<string, Argument>;
   shell: string[] | null;
@@ -33,10 +33,10 @@ export interface Stage {
   command: Command | null;
   /** A `CMD` of this stage itself outlives an `ENTRYPOINT` behind it; a taken over one does not. */
   hasOwnCommand: boolean;
-  user: Placed<string> | null;
-  healthCheck: Placed<string[] | null> | null;
-  exposed: Placed<number>[];
-  volumes: Placed<string>[];
+  user: PlacedValue<string> | null;
+  healthCheck: PlacedValue<string[] | null> | null;
+  exposed: PlacedValue<number>[];
+  volumes: PlacedValue<string>[];
   copies: Copy[];
   place: FilePlace;
 }
@@ -44,7 +44,7 @@ export interface Stage {
 export function childStage(
   parent: Stage | null,
   name: string | null,
-  image: Placed<string> | null,
+  image: PlacedValue<string> | null,
   place: FilePlace,
 ): Stage {
   return {
@@ -66,7 +66,7 @@ export function childStage(
 }
 
 /** What a container of the stage runs; null where the image's own command counts. */
-export function startedBy(stage: Stage): Placed<string[]> | null {
+export function startedBy(stage: Stage): PlacedValue<string[]> | null {
   const { entrypoint, command } = stage;
   if (entrypoint === null) return command === null ? null : { value: command.value, place: command.place };
   // `CMD` behind a shell's line is dropped.

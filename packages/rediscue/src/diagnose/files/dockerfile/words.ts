@@ -3,7 +3,7 @@ import { closingBrace } from '../closing-brace.ts';
 /** A value as a stage knows it; null if it is set elsewhere: a build argument, the base image. */
 export type Lookup = (name: string) => { value: string | null } | undefined;
 
-export interface Expanded {
+export interface ExpandedValue {
   value: string;
   /** Names that are set nowhere. */
   unset: string[];
@@ -17,8 +17,8 @@ const maxDepth = 16;
 /**
  * What the builder makes of a word: quotes and escapes are taken away, references outside of single quotes expanded.
  */
-export function expandWord(word: string, escapeSign: string, lookup: Lookup, depth = 0): Expanded {
-  const result: Expanded = { value: '', unset: [], elsewhere: [] };
+export function expandWord(word: string, escapeSign: string, lookup: Lookup, depth = 0): ExpandedValue {
+  const result: ExpandedValue = { value: '', unset: [], elsewhere: [] };
   const parts: string[] = [];
   let quote: string | null = null;
   let length = 0;
@@ -60,7 +60,7 @@ function reference(
   escapeSign: string,
   lookup: Lookup,
   depth: number,
-): Expanded & { end: number } {
+): ExpandedValue & { end: number } {
   const isBraced = word[at + 1] === '{';
   nameAt.lastIndex = at + (isBraced ? 2 : 1);
   const name = nameAt.exec(word)?.[0];
@@ -78,9 +78,9 @@ function reference(
   return { ...resolved(name, lookup), end: end + 1 };
 }
 
-const literal = (value: string): Expanded => ({ value, unset: [], elsewhere: [] });
+const literal = (value: string): ExpandedValue => ({ value, unset: [], elsewhere: [] });
 
-function resolved(name: string, lookup: Lookup): Expanded {
+function resolved(name: string, lookup: Lookup): ExpandedValue {
   const known = lookup(name);
   if (known === undefined) return { value: '', unset: [name], elsewhere: [] };
   return known.value === null ? { value: '', unset: [], elsewhere: [name] } : literal(known.value);

@@ -1,4 +1,4 @@
-import type { Altered, EnvProgram } from '../reading.ts';
+import type { AlteredValue, EnvProgram } from '../reading.ts';
 import { parseDotenv } from './parse.ts';
 import { resolverOf } from './resolve.ts';
 import { type EnvSyntax, syntaxes } from './syntax.ts';
@@ -10,7 +10,7 @@ const tornUrl = /^[a-z][a-z0-9+.-]*:\/\/[^@]*#.*@/i;
 export const gotValue = (value: string, meant: string): string => (tornUrl.test(meant) ? meant : value);
 
 /** Why `value` is read, though `meant` is written; null where they are the same, or only a reference is left. */
-export function alteredValue(value: string, meant: string, { name, syntax }: EnvProgram): Altered | null {
+export function alteredValue(value: string, meant: string, { name, syntax }: EnvProgram): AlteredValue | null {
   // White space at an end is reported with the password, and a reference that nothing replaces as what it is.
   if (value.trim() === meant.trim() || /\$\{?[A-Za-z_]/.test(value)) return null;
   // Clients pass over what follows `#` in a URL.

@@ -3,7 +3,7 @@ import type { EnvSyntax } from './syntax.ts';
 /** The meaning of a name; undefined when it is set nowhere. */
 export type Lookup = (name: string) => string | undefined;
 
-export interface Expanded {
+export interface ExpandedValue {
   value: string;
   /** Names without a value and a default. Their references stay in the value, so that it can be told what was meant. */
   unset: string[];
@@ -21,7 +21,7 @@ const reference = /\\\$|\$\{([A-Za-z_][A-Za-z0-9_]*)|\$([A-Za-z_][A-Za-z0-9_]*)/
  * `bare` says what happens to `$NAME`. Usually it is expanded only where NAME has a value, since half of the readers
  * leave it as it is and passwords hold dollar signs. `\$` is a dollar sign.
  */
-export function expand(text: string, lookup: Lookup, bare: EnvSyntax['bare'] = 'if-set', nesting = 0): Expanded {
+export function expand(text: string, lookup: Lookup, bare: EnvSyntax['bare'] = 'if-set', nesting = 0): ExpandedValue {
   const unset: string[] = [];
   const ends = closings(text);
   let value = '';
@@ -70,7 +70,7 @@ function next(text: string, from: number): RegExpExecArray | null {
   return reference.exec(text);
 }
 
-function take(inner: Expanded | null, unset: string[]): string {
+function take(inner: ExpandedValue | null, unset: string[]): string {
   unset.push(...(inner?.unset ?? []));
   return inner?.value ?? '';
 }

@@ -62,10 +62,10 @@ function endOf(text: string): number {
   return at === -1 ? text.length : at;
 }
 
-type Read = Pick<Assignment, 'value' | 'expands' | 'quoted'>;
+type ParsedValue = Pick<Assignment, 'value' | 'expands' | 'quoted'>;
 
 /** A quoted value with nothing but a comment behind it; null when it is none, so that its signs belong to the value. */
-function readQuoted(text: string, syntax: EnvSyntax): { read: Read; length: number } | null {
+function readQuoted(text: string, syntax: EnvSyntax): { read: ParsedValue; length: number } | null {
   const sign = text[0];
   if (sign === undefined || !syntax.quotes.includes(sign)) return null;
   const isEnd = (at: number) =>
@@ -78,7 +78,7 @@ function readQuoted(text: string, syntax: EnvSyntax): { read: Read; length: numb
   return { read: withoutQuotes(inner, sign, syntax), length: at + 1 };
 }
 
-function withoutQuotes(inner: string, sign: string, syntax: EnvSyntax): Read {
+function withoutQuotes(inner: string, sign: string, syntax: EnvSyntax): ParsedValue {
   const { escapes, otherEscapes, escapesInSingle, braces, literal } = syntax;
   const meant = (whole: string, escaped: string): string => {
     if (sign === "'") return escapesInSingle.includes(escaped) ? escaped : whole;
@@ -101,7 +101,7 @@ function closing(text: string, sign: string, hasEscapes: boolean): number {
 }
 
 /** Quotes around a value that holds the same sign, as in `"x"y"`, do not belong to it. */
-function readBare(text: string, syntax: EnvSyntax): Read {
+function readBare(text: string, syntax: EnvSyntax): ParsedValue {
   const cut = text.replace(syntax.comment, '');
   const value = syntax.blank === 'any' ? cut.trim() : cut.replace(/^[ \t]+|[ \t\r]+$/g, '');
   const sign = value[0] ?? ' ';

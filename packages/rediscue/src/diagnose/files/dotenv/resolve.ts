@@ -1,5 +1,5 @@
 import type { Environment } from '../../../redis/target/index.ts';
-import { type Expanded, expand } from './expand.ts';
+import { type ExpandedValue, expand } from './expand.ts';
 import type { Assignment } from './parse.ts';
 import { type EnvSyntax, usual } from './syntax.ts';
 
@@ -9,7 +9,7 @@ const budget = 16 * 1024 * 1024;
 
 export interface Resolver {
   /** What an assignment of one of the files means. */
-  meant(own: Assignment): Expanded;
+  meant(own: Assignment): ExpandedValue;
   /** Values grew beyond what is kept: those that came later stay as they are written. */
   isExhausted(): boolean;
 }
@@ -20,10 +20,10 @@ export function resolverOf(
   environment: Environment,
   { bare }: EnvSyntax = usual,
 ): Resolver {
-  const known = new Map<Assignment, Expanded>();
+  const known = new Map<Assignment, ExpandedValue>();
   const busy = new Set<Assignment>();
   let spent = 0;
-  const meant = (own: Assignment): Expanded | undefined => {
+  const meant = (own: Assignment): ExpandedValue | undefined => {
     if (!own.expands) return { value: own.value, unset: [] };
     // A variable that refers to itself, in a ring or endlessly, has no value.
     if (busy.has(own) || busy.size >= maxDepth) return undefined;

@@ -1,6 +1,6 @@
 import { basename } from 'node:path/posix';
 import { isForeign } from '../path-kinds.ts';
-import type { Files, Filled } from '../reading.ts';
+import type { Files, FilledTemplates } from '../reading.ts';
 import { madeFromTemplate, withoutMark } from './file-name.ts';
 
 /** How reports call what would run with a template. */
@@ -20,7 +20,7 @@ function settingsMadeFrom(path: string, { paths, text }: Files): string | null {
  * `.env.example` as the `.env` that a person makes of it, where there is none yet. The same for settings: there people
  * change what does not fit, so only an address of the project's own server counts.
  */
-export const copiedTemplates = (files: Files): Filled[] => [
+export const copiedTemplates = (files: Files): FilledTemplates[] => [
   ...copied(files, madeFromTemplate, { variant: templateVariant }),
   ...copied(files, (path) => settingsMadeFrom(path, files), { variant: templateVariant, isGuess: true }),
 ];
@@ -28,8 +28,8 @@ export const copiedTemplates = (files: Files): Filled[] => [
 function copied(
   files: Files,
   madeFrom: (path: string) => string | null,
-  more: Pick<Filled, 'variant' | 'isGuess'>,
-): Filled[] {
+  more: Pick<FilledTemplates, 'variant' | 'isGuess'>,
+): FilledTemplates[] {
   const sources = new Map<string, string>();
   for (const path of files.paths) {
     const made = isForeign(path) ? null : madeFrom(path);

@@ -15,7 +15,7 @@ const wholeType = /\bIConfiguration(?:Root|Manager|Builder)?\b|\bConfigurationMa
 const wrapper = /^(?:IOptions(?:Snapshot|Monitor)?|Task|Lazy)<(.+)>\??$/;
 
 /** A key that code asks for. `isNeeded`: it has no default there. */
-export interface Asked {
+export interface RequestedKey {
   key: string;
   place: FilePlace;
   isNeeded: boolean;
@@ -25,10 +25,10 @@ export interface Asked {
 export class Configuration {
   readonly #settings: Settings;
   /** Keys that code asks for, in lower case. */
-  readonly asked: Map<string, Asked>;
+  readonly asked: Map<string, RequestedKey>;
   #sections: { of: Project; byType: Map<string, string> } | null = null;
 
-  constructor(settings: Settings, asked: Map<string, Asked>) {
+  constructor(settings: Settings, asked: Map<string, RequestedKey>) {
     this.#settings = settings;
     this.asked = asked;
   }

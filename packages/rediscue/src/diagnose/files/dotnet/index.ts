@@ -7,7 +7,7 @@ import { isWithin } from '../project/app-root.ts';
 import type { Files, Reader, ReadingProblem, Use } from '../reading.ts';
 import { type ClientPart, textValue, usesOfClient, variableValue } from '../settings/index.ts';
 import { type Application, applicationsIn, type Settings, settingsFor } from './appsettings.ts';
-import { type Asked, Configuration } from './configuration.ts';
+import { Configuration, type RequestedKey } from './configuration.ts';
 import { meaningOfKey, variableOfKey } from './keys.ts';
 import { languageFor } from './language.ts';
 import { misnamedKeys } from './misnamed.ts';
@@ -67,7 +67,7 @@ class Code {
   readonly #files: Files;
   readonly #problems: ReadingProblem[];
   readonly #parsed = new Map<string, Source>();
-  readonly asked = new Map<string, Asked>();
+  readonly asked = new Map<string, RequestedKey>();
 
   constructor(files: Files, problems: ReadingProblem[]) {
     this.#files = files;

@@ -3,7 +3,7 @@ import { isWithin } from '../project/app-root.ts';
 import type { Files } from '../reading.ts';
 import { meansOf } from '../settings/index.ts';
 import type { Application } from './appsettings.ts';
-import type { Asked } from './configuration.ts';
+import type { RequestedKey } from './configuration.ts';
 import { meaningOfKey, variableOfKey } from './keys.ts';
 
 /** What only reads settings, or isn't run. */
@@ -11,7 +11,7 @@ const others = /\.(?:cs|md|csproj)$/;
 
 /** Keys that code needs and no file sets, where the settings have the same under another key that nobody asks for. */
 export function misnamedKeys(
-  asked: ReadonlyMap<string, Asked>,
+  asked: ReadonlyMap<string, RequestedKey>,
   applications: readonly Application[],
   files: Files,
 ): DeclaredObject[] {

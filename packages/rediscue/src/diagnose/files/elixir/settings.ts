@@ -2,7 +2,7 @@ import type { Evaluator } from '../code/evaluate.ts';
 import type { Ask } from '../code/language.ts';
 import type { Project } from '../code/project.ts';
 import type { Shape } from '../code/shape.ts';
-import { type Call, type Given, lastName, type Node, pathOf, type Source } from '../code/syntax/tree.ts';
+import { type Argument, type Call, lastName, type Node, pathOf, type Source } from '../code/syntax/tree.ts';
 import type { Use } from '../reading.ts';
 import {
   type ClientPart,
@@ -79,7 +79,7 @@ export const usesOfAttributes = (source: Source, own: Evaluator): Use[] =>
     return meaning && value?.kind === 'variable' ? usesOfSetting(meaning, value, null) : [];
   });
 
-function usesIn(given: readonly Given[], names: readonly string[], own: Evaluator): Use[] {
+function usesIn(given: readonly Argument[], names: readonly string[], own: Evaluator): Use[] {
   const found = given.flatMap(({ key, value }) => {
     const meaning = key === null ? null : meaningOf([...names, key].join('_'));
     return meaning ? [{ meaning, value: systemVariable(value) ?? own.value(value) }] : [];

@@ -1,6 +1,6 @@
 import type { FilePlace, VariableOrigin } from '../../../facts/index.ts';
 import type { Environment, Source } from '../../../redis/target/index.ts';
-import type { Altered, Use, Variable } from '../reading.ts';
+import type { AlteredValue, Use, Variable } from '../reading.ts';
 
 /** One place that sets variables. */
 export interface Layer {
@@ -21,7 +21,7 @@ export interface Layer {
   /** What other lines give to the value of a variable. */
   parts?(name: string): NonNullable<Variable['parts']>;
   /** What the program reads differently than it is written, by the place of the variable. */
-  altered?: ReadonlyMap<FilePlace, Altered>;
+  altered?: ReadonlyMap<FilePlace, AlteredValue>;
   /**
    * Variables that values of this layer refer to and that are set nowhere: the values keep those references as text.
    */

@@ -15,7 +15,7 @@ export interface Group {
 const readers = new Set(['read', 'readonly', 'read_only', 'replica', 'reader']);
 
 /** What one variable says, and of which Redis. */
-interface Said {
+interface VariableMeaning {
   flavour: string;
   use: string | null;
   setting: Setting;
@@ -54,7 +54,7 @@ const foreignValue = /^ioredis:\/\/|^[\w.-]+:\d+:|^[\w.-]+:[\w.-]+:\d+/;
 /** Heroku has a server's address in the variable in which Terraform looks for the API of Redis Cloud. */
 const isApi = (name: string, value: string): boolean => name === 'REDISCLOUD_URL' && /^https?:\/\//i.test(value);
 
-function saidBy(name: string, value: string): Said | null {
+function variableMeaning(name: string, value: string): VariableMeaning | null {
   if (isApi(name, value)) return null;
   const parts = partsOfName(name);
   if (parts !== null) {
@@ -85,7 +85,7 @@ function settingWith({ setting, isAddress }: NameParts, value: string): Setting 
 export function groupsOf(environment: Environment): Group[] {
   const groups = new Map<string, Group>();
   for (const [name, value] of Object.entries(environment)) {
-    const said = value === undefined || value === '' ? null : saidBy(name, value);
+    const said = value === undefined || value === '' ? null : variableMeaning(name, value);
     if (said === null || (said.setting === 'URL' && foreignValue.test(value ?? ''))) continue;
     const { flavour, use, setting } = said;
     const key = `${flavour} ${use}`;

@@ -6,7 +6,7 @@ import { type Layer, setterOf } from './layers.ts';
 import { isSameServer } from './same-server.ts';
 
 /** Each of them is checked, so their number is limited. */
-const mostRivals = 3;
+const maxRivals = 3;
 
 /** What the loser says otherwise; null when both agree, when it is silent there, or when it names no server. */
 function difference(winner: Target, loser: Target): Rival['differs'] | null {
@@ -40,7 +40,7 @@ export function rivalsOf(
   const found: Rival[] = [];
   const add = (loser: Target, rule: string, by: VariableOrigin | null) => {
     const differs = difference(winner.target, loser);
-    if (differs === null || found.length >= mostRivals || found.some(({ target }) => isTwin(target, loser))) return;
+    if (differs === null || found.length >= maxRivals || found.some(({ target }) => isTwin(target, loser))) return;
     found.push({ target: loser, differs, rule, by, place: loser.fact.sources[0]?.place ?? null });
   };
   for (const loser of beside) add(loser.target, `${winner.target.fact.sources[0]?.name} beats ${named(loser)}`, null);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ObjectOf } from '../../../facts/index.ts';
 import { githubActionsReader } from './index.ts';
-import { file, job, read, service, told } from './read.fixture.ts';
+import { file, job, read, service, summarize } from './read.fixture.ts';
 
 describe('a job on the runner', () => {
   const text = `name: CI
@@ -182,7 +182,7 @@ describe('a job in a container', () => {
   });
 
   test('has the variables of its container', () => {
-    expect(told(job('container:', '  image: node', '  env:', '    REDIS_HOST: x').programs)).toEqual([
+    expect(summarize(job('container:', '  image: node', '  env:', '    REDIS_HOST: x').programs)).toEqual([
       ['test', 'REDIS_HOST=x'],
     ]);
   });

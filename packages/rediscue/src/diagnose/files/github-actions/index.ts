@@ -1,5 +1,5 @@
 import { packagesOf } from '../package-scripts/index.ts';
-import type { Dangling, DeclaredObject, Program, Reader, ReadingProblem } from '../reading.ts';
+import type { DanglingReference, DeclaredObject, Program, Reader, ReadingProblem } from '../reading.ts';
 import { hasTabs, yamlRefusal } from '../refusal/yaml.ts';
 import { isRelevant } from '../shell/index.ts';
 import { isInherited, type JobReading, readJob } from './job.ts';
@@ -30,7 +30,7 @@ export const githubActionsReader: Reader = {
   detect: (path) => /^\.github\/workflows\/[^/]+\.ya?ml$/.test(path),
   read(paths, files) {
     const programs: Program[] = [];
-    const dangling: Dangling[] = [];
+    const dangling: DanglingReference[] = [];
     const objects: DeclaredObject[] = [];
     const problems: ReadingProblem[] = [];
     const packages = packagesOf(files);

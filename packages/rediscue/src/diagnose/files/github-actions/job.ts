@@ -1,7 +1,7 @@
 import { isAboutTests } from '../../../common/pipelines.ts';
 import type { Packages } from '../package-scripts/index.ts';
 import { makeProgram } from '../program.ts';
-import type { Dangling, DeclaredObject, Files, Program, Variable, VariableLayer } from '../reading.ts';
+import type { DanglingReference, DeclaredObject, Files, Program, Variable, VariableLayer } from '../reading.ts';
 import { isRelevant } from '../shell/index.ts';
 import { type Context, evaluate } from './expression.ts';
 import { type JobHead, readHead } from './job-head.ts';
@@ -18,7 +18,7 @@ export const isInherited = ({ origin }: VariableLayer, file: string): boolean =>
 
 export interface JobReading {
   programs: Program[];
-  dangling: Dangling[];
+  dangling: DanglingReference[];
   objects: DeclaredObject[];
   /** It has a Redis of its own, or starts what may hold one. */
   hasServer: boolean;

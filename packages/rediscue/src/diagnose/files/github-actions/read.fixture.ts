@@ -23,7 +23,7 @@ export const job = (...lines: string[]) =>
 export const service = (...lines: string[]) =>
   job('services:', '  redis:', ...lines.map((line) => `    ${line}`)).programs.find(({ name }) => name === 'redis');
 export const steps = (...lines: string[]) => job('steps:', ...lines.map((line) => `  ${line}`));
-export const told = (programs: ReturnType<typeof read>['programs']) =>
+export const summarize = (programs: ReturnType<typeof read>['programs']) =>
   programs.map(({ name, layers }) => [
     name,
     ...layers.flatMap(({ variables }) => variables.map((variable) => `${variable.name}=${variable.value}`)),

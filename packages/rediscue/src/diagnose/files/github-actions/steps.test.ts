@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { dataOf, file, read, steps, told } from './read.fixture.ts';
+import { dataOf, file, read, steps, summarize } from './read.fixture.ts';
 
 describe('steps', () => {
   test('that use different servers are programs of their own', () => {
@@ -13,7 +13,7 @@ describe('steps', () => {
       '- run: b',
       '  env: { X: 1 }',
     );
-    expect(told(programs)).toEqual([
+    expect(summarize(programs)).toEqual([
       ['test/six', 'REDIS_URL=redis://localhost:1'],
       ['test/seven', 'REDIS_URL=redis://localhost:2'],
     ]);

@@ -3,7 +3,7 @@ import { mayBeSecretName } from '../../../common/secrets/index.ts';
 import type { ObjectOf } from '../../../facts/index.ts';
 import { missingScripts, type Packages } from '../package-scripts/index.ts';
 import { makeProgram } from '../program.ts';
-import type { Dangling, DeclaredObject, Files, Program, Variable, VariableLayer } from '../reading.ts';
+import type { DanglingReference, DeclaredObject, Files, Program, Variable, VariableLayer } from '../reading.ts';
 import { commandsOf } from './commands.ts';
 import { type Context, withoutExpressions } from './expression.ts';
 import type { JobHead } from './job-head.ts';
@@ -22,7 +22,7 @@ export interface Step {
   layers: VariableLayer[];
   later: Variable[];
   servers: Program[];
-  dangling: Dangling[];
+  dangling: DanglingReference[];
 }
 
 export function readStep(
@@ -55,7 +55,7 @@ export function readStep(
     run === null || !isShell || packages === null || directory === null || directory.startsWith('/')
       ? []
       : missingScripts(withoutExpressions(run.text), join('.', directory), packages, files).map(
-          ({ name: script, at }): Dangling => ({
+          ({ name: script, at }): DanglingReference => ({
             kind: 'script',
             name: script,
             by: `${label} of ${head.job}`,

@@ -1,7 +1,7 @@
 import { repositoryOf } from '../../../common/image-name.ts';
 import { readYaml, type YamlNode } from '../github-actions/yaml.ts';
 import { type JobService, plainName, programsOf, variableLineOf } from '../pipelines/container-job.ts';
-import type { Files, Placed, Program, Reader, ReadingProblem, Variable } from '../reading.ts';
+import type { Files, PlacedValue, Program, Reader, ReadingProblem, Variable } from '../reading.ts';
 import { expand, valued, variablesIn } from './variables.ts';
 
 const format = 'gitlab-ci';
@@ -26,14 +26,14 @@ export const gitlabCiReader: Reader = {
   },
 };
 
-interface At {
+interface JobContext {
   file: string;
   root: YamlNode;
   name: string;
   files: Files;
 }
 
-function jobPrograms({ file, root, name, files }: At, node: YamlNode): Program[] {
+function jobPrograms({ file, root, name, files }: JobContext, node: YamlNode): Program[] {
   if (global.has(name) || name.startsWith('.') || node.entries().size === 0) return [];
   const chain = withTemplates(node, root);
   const defaults = [root.get('default'), root];
@@ -87,7 +87,7 @@ function withTemplates(node: YamlNode, root: YamlNode, depth = 0): YamlNode[] {
   return [node, ...templates.flatMap((each) => withTemplates(each, root, depth + 1))];
 }
 
-function imageOf(node: YamlNode | null, known: ReadonlyMap<string, Variable>): Placed<string> | null {
+function imageOf(node: YamlNode | null, known: ReadonlyMap<string, Variable>): PlacedValue<string> | null {
   const image = node?.scalar() ?? node?.get('name')?.scalar() ?? null;
   return image && { value: expand(image.text, known).value ?? image.text, place: image.place };
 }

@@ -1,9 +1,9 @@
 import type { YamlNode } from '../github-actions/yaml.ts';
 import type { Variable } from '../reading.ts';
 
-type Known = ReadonlyMap<string, Variable>;
+type VariablesByName = ReadonlyMap<string, Variable>;
 
-interface Expanded {
+interface ExpandedValue {
   /** Null where a variable of it is set elsewhere, such as in the settings of the project at GitLab. */
   value: string | null;
   parts: NonNullable<Variable['parts']>;
@@ -17,8 +17,8 @@ export const variablesIn = (node: YamlNode | null): Variable[] =>
   });
 
 /** Puts the values of other variables into a text, as GitLab does before a job starts. */
-export function expand(text: string, known: Known, depth = 0): Expanded {
-  const parts: Expanded['parts'] = [];
+export function expand(text: string, known: VariablesByName, depth = 0): ExpandedValue {
+  const parts: ExpandedValue['parts'] = [];
   let isWhole = depth < 10;
   const value = text.replace(/\$\$|\$\{(\w+)\}|\$(\w+)/g, (whole, braced?: string, bare?: string) => {
     if (whole === '$$') return '$';
@@ -32,7 +32,7 @@ export function expand(text: string, known: Known, depth = 0): Expanded {
 }
 
 /** A variable as the job sees it. */
-export function valued(variable: Variable, known: Known): Variable {
+export function valued(variable: Variable, known: VariablesByName): Variable {
   const { value, parts } = expand(variable.value ?? '', known);
   if (value === null) return { ...variable, value, from: { what: 'a variable of the pipeline', place: null } };
   return { ...variable, value, ...(parts.length > 0 && { parts }) };

@@ -32,7 +32,7 @@ export const golangReader: Reader = {
         return [];
       },
       more: (source, own) => [
-        ...tagsOf(source, prefixesIn(own.project)).flatMap(({ meaning, value }) => said(meaning, value)),
+        ...tagsOf(source, prefixesIn(own.project)).flatMap(({ meaning, value }) => usesFor(meaning, value)),
         ...settingsIn(source, own),
       ],
     });
@@ -40,7 +40,7 @@ export const golangReader: Reader = {
   },
 };
 
-const said = (meaning: ReturnType<typeof meaningOf>, value: Value): Use[] =>
+const usesFor = (meaning: ReturnType<typeof meaningOf>, value: Value): Use[] =>
   meaning ? usesOfSetting(meaningBeside(meaning, value), value, null) : [];
 
 /** Flags and keys of settings that are called after Redis. */
@@ -48,16 +48,16 @@ function settingsIn(source: Source, own: Evaluator): Use[] {
   const calls = source.calls.flatMap((call) => {
     const path = calledPath(call);
     const flag = flagOf(call, path, own);
-    if (flag) return said(meaningOf(flag.name), flag.value);
+    if (flag) return usesFor(meaningOf(flag.name), flag.value);
     const [key] = call.given;
     if (!/\.(?:SetDefault|BindEnv)$/.test(path) || key?.value.kind !== 'text') return [];
     const { text } = key.value;
-    return said(meaningOf(text), viperOf(own.project).valueOf({ kind: 'text', text, place: source.at(key) }, own));
+    return usesFor(meaningOf(text), viperOf(own.project).valueOf({ kind: 'text', text, place: source.at(key) }, own));
   });
   const tables = source.tables.flatMap((table) => {
     const type = table.type ? (pathOf(table.type) ?? '') : '';
     const flag = /\.(?:String|Int|Bool|StringSlice)Flag$/.test(type) ? cliFlag(table, own) : null;
-    return flag ? said(meaningOf(flag.name), flag.value) : [];
+    return flag ? usesFor(meaningOf(flag.name), flag.value) : [];
   });
   return [...calls, ...tables];
 }

@@ -3,7 +3,7 @@ import type { Source } from '../code/syntax/tree.ts';
 import { type Meaning, meaningOf, textValue, type Value, variableValue } from '../settings/index.ts';
 
 /** What the tag of a struct's field says: a variable of the environment with its default. */
-export interface Tagged {
+export interface TaggedField {
   field: string;
   owner: string;
   value: Value;
@@ -11,11 +11,11 @@ export interface Tagged {
 }
 
 /** Reads `env:"REDIS_ADDR" envDefault:"localhost:6379"` and the spellings of other libraries. */
-export function tagsOf(source: Source, prefixes: ReadonlyMap<string, string>): Tagged[] {
+export function tagsOf(source: Source, prefixes: ReadonlyMap<string, string>): TaggedField[] {
   return source.scopes.flatMap((scope) => {
     if (scope.kind !== 'type') return [];
     const prefix = prefixes.get(scope.name) ?? '';
-    return [...scope.names].flatMap(([field, [binding]]): Tagged[] => {
+    return [...scope.names].flatMap(([field, [binding]]): TaggedField[] => {
       const [tag] = binding?.annotations ?? [];
       const pairs = tag?.kind === 'text' ? pairsIn(tag.text) : new Map<string, string>();
       const variable = variableIn(pairs);

@@ -1,11 +1,11 @@
 import { type Node, textAt } from '../kubernetes/tree.ts';
 import { parseChunk } from '../kubernetes/yaml.ts';
 import { isForeign } from '../path-kinds.ts';
-import type { Files, Filled } from '../reading.ts';
+import type { Files, FilledTemplates } from '../reading.ts';
 import { installOf } from './installs.ts';
 import { proxyOf } from './proxy.ts';
 import { merged } from './template/functions.ts';
-import { type Rendered, Renderer } from './template/render.ts';
+import { type RenderedFile, Renderer } from './template/render.ts';
 
 /** Without a cluster to ask, a current one. */
 const version = 'v1.33.0';
@@ -15,11 +15,11 @@ const capabilities = { KubeVersion: { Version: version, GitVersion: version }, A
 const maxLength = 100_000;
 
 /** `file`: where it comes from, if that isn't a template. */
-type Made = Rendered & { file?: string };
+type RenderedValue = RenderedFile & { file?: string };
 
 /** The templates of the project's own charts, as `helm template` would print them. */
-export function renderedCharts(files: Files): Filled | null {
-  const rendered = new Map<string, Made>();
+export function renderedCharts(files: Files): FilledTemplates | null {
+  const rendered = new Map<string, RenderedValue>();
   for (const chart of files.paths)
     if (/(^|\/)Chart\.yaml$/.test(chart) && !isForeign(chart))
       for (const [path, text] of render(chart, files)) rendered.set(path, text);
@@ -37,7 +37,7 @@ export function renderedCharts(files: Files): Filled | null {
   };
 }
 
-function render(chart: string, files: Files): [string, Made][] {
+function render(chart: string, files: Files): [string, RenderedValue][] {
   const folder = chart.slice(0, -'Chart.yaml'.length);
   const paths = files.paths.filter((path) => path.startsWith(`${folder}templates/`) && /\.(ya?ml|tpl)$/.test(path));
   const texts = new Map(
@@ -65,7 +65,7 @@ function render(chart: string, files: Files): [string, Made][] {
     Capabilities: capabilities,
   });
   const proxy = proxyOf(about, values, release);
-  const own = paths.flatMap((path): [string, Made][] => {
+  const own = paths.flatMap((path): [string, RenderedValue][] => {
     const found = path.endsWith('.tpl') ? null : renderer.render(path.slice(folder.length));
     return found ? [[path, found]] : [];
   });

@@ -6,7 +6,7 @@ import { installOf } from './installs.ts';
 import { fullName, servicesOf } from './known-charts.ts';
 import { Values } from './values.ts';
 
-interface Written {
+interface PlacedText {
   text: string;
   place: FilePlace;
 }
@@ -37,7 +37,7 @@ export function fixedHosts(folder: string, redis: readonly Dependency[], files: 
 }
 
 /** The values that count, but for those of a Redis outside the chart. */
-function inValues(file: string, given: readonly Values[], files: Files): Written[] {
+function inValues(file: string, given: readonly Values[], files: Files): PlacedText[] {
   const root = parseChunk(file, { text: files.text(file) ?? '', line: 1 }, []);
   const leaves = [...(root ? [new Values(root)] : []), ...given].flatMap((values) => values.leaves());
   const strongest = new Map(leaves.map((leaf) => [leaf.path, leaf]));
@@ -47,7 +47,7 @@ function inValues(file: string, given: readonly Values[], files: Files): Written
 const namesAddress = /(host(name)?|url|uri|addr(ess)?|server|endpoint|dsn|broker)s?$/i;
 
 /** Lines that give a name its value. One with `default` is only used where a value is missing. */
-const inTemplates = (folder: string, files: Files): Written[] =>
+const inTemplates = (folder: string, files: Files): PlacedText[] =>
   files.paths
     .filter((file) => file.startsWith(`${folder}templates/`) && /\.ya?ml$/.test(file))
     .flatMap((file) =>

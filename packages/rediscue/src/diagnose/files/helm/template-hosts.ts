@@ -5,7 +5,7 @@ import type { Dependency } from './dependencies.ts';
 import { servicesOf } from './known-charts.ts';
 
 /** A Redis that the chart brings along, and the ends of its Services. */
-interface Own {
+interface BundledRedis {
   /** `redis` of `RELEASE-redis-master`; null where the release alone is the name. */
   name: string | null;
   services: string[];
@@ -13,7 +13,7 @@ interface Own {
 
 /** Where the templates of a chart name a Service of the Redis that the chart brings along. */
 export function templateHosts(folder: string, redis: readonly Dependency[], files: Files): ObjectOf<'chart-host'>[] {
-  const known = redis.flatMap(({ alias, known: chart, values }): Own[] =>
+  const known = redis.flatMap(({ alias, known: chart, values }): BundledRedis[] =>
     chart === null || values.text('fullnameOverride', ...(chart.isNamedAfterRelease?.unless ?? [])) !== null
       ? []
       : [

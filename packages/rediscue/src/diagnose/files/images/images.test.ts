@@ -18,17 +18,17 @@ async function targetsOf(image: string, variables: string, more = '') {
   }));
 }
 
-const isWell = (targets: Awaited<ReturnType<typeof targetsOf>>): boolean =>
+const isValid = (targets: Awaited<ReturnType<typeof targetsOf>>): boolean =>
   targets.length > 0 &&
   targets.every(({ isServed, problems, instead }) => isServed && problems.length === 0 && instead.length === 0);
 
 describe.each(knownImages.map((row) => [row.images[0] ?? '', row] as const))('%s', (image, { reads, good, bad }) => {
   test.runIf(reads !== '')(`reaches its Redis with ${good || 'no variable'}`, async () => {
-    expect(isWell(await targetsOf(`${image}:1`, good))).toBe(true);
+    expect(isValid(await targetsOf(`${image}:1`, good))).toBe(true);
   });
 
   test(`doesn't with ${bad || 'no variable'}`, async () => {
-    expect(isWell(await targetsOf(`${image}:1`, bad))).toBe(false);
+    expect(isValid(await targetsOf(`${image}:1`, bad))).toBe(false);
   });
 });
 
@@ -46,18 +46,18 @@ describe('the list of Redis Commander', () => {
   test.each(['redis', 'local:redis', 'local:redis:6379:2', 'queue:redis:6379,test:redis:6379:1'])(
     '%s works',
     async (list) => {
-      expect(isWell(await targetsOf(image, `REDIS_HOSTS=${list}`))).toBe(true);
+      expect(isValid(await targetsOf(image, `REDIS_HOSTS=${list}`))).toBe(true);
     },
   );
 
   test.each(['redis:6379', 'local:redis:6379:0:moonlight', 'a:redis:6379,b:cache:6379'])("%s doesn't", async (list) => {
     const targets = await targetsOf(image, `REDIS_HOSTS=${list}`);
-    expect([targets.length > 0, isWell(targets)]).toEqual([true, false]);
+    expect([targets.length > 0, isValid(targets)]).toEqual([true, false]);
     expect(JSON.stringify(targets)).not.toContain('moonlight');
   });
 
   test('takes no password from the variable of the single connection', async () => {
-    expect(isWell(await targetsOf(image, 'REDIS_HOSTS=local:redis REDIS_PASSWORD=moonlight'))).toBe(true);
+    expect(isValid(await targetsOf(image, 'REDIS_HOSTS=local:redis REDIS_PASSWORD=moonlight'))).toBe(true);
   });
 
   test('is not how other images read the name', async () => {

@@ -1,7 +1,7 @@
 import type { AddressForm } from '../../../common/address.ts';
 import { repositoryOf, tagOf } from '../../../common/image-name.ts';
 import type { FilePlace } from '../../../facts/index.ts';
-import type { Placed, Use, Variable } from '../reading.ts';
+import type { PlacedValue, Use, Variable } from '../reading.ts';
 import { meansOf } from '../settings/meaning.ts';
 import { partsOfName, type Setting } from '../settings/name-parts.ts';
 import { always } from './always.ts';
@@ -19,13 +19,17 @@ export interface ImageReading {
   lacks: Use | null;
 }
 
-type Given = readonly Pick<Variable, 'name' | 'value'>[];
+type ContainerVariables = readonly Pick<Variable, 'name' | 'value'>[];
 
 /**
  * What is known of an image; null for any other. `given`: its variables and options, the stronger first. `isWhole`:
  * there are no others, so what it does without them counts.
  */
-export function readingOfImage(image: Placed<string>, given: Given, isWhole: boolean): ImageReading | null {
+export function readingOfImage(
+  image: PlacedValue<string>,
+  given: ContainerVariables,
+  isWhole: boolean,
+): ImageReading | null {
   const row = rowOf(image.value);
   if (row === undefined) return null;
   if (row.reads === '' || isOff(row, image.value, given)) return { uses: [], isOff: true, lacks: null };
@@ -68,7 +72,7 @@ export const usesOfPackage = (name: string, place: FilePlace): Use[] =>
 const useIn = (text: string): string | null => text.split('@')[1] ?? null;
 
 /** What a variable says by default; of a URL beside a host, the host. */
-function fallbackOf({ setting, form }: Read, address: string, hasHost: boolean): string | null {
+function fallbackOf({ setting, form }: ImageVariable, address: string, hasHost: boolean): string | null {
   const [host = '', port = ''] = address.split(':');
   if (hasHost) return { HOST: host, PORT: port }[setting as string] ?? null;
   if (setting !== 'URL') return null;
@@ -96,9 +100,10 @@ const rowOf = (image: string): KnownImage | undefined => {
 
 const isAddress = (setting: Setting): boolean => ['URL', 'HOST', 'SENTINELS', 'CLUSTER_NODES'].includes(setting);
 
-const textOf = (name: string, given: Given): string => given.find((each) => each.name === name)?.value ?? '';
+const textOf = (name: string, given: ContainerVariables): string =>
+  given.find((each) => each.name === name)?.value ?? '';
 
-function isOff({ only, onlySince, off, until }: KnownImage, image: string, given: Given): boolean {
+function isOff({ only, onlySince, off, until }: KnownImage, image: string, given: ContainerVariables): boolean {
   const has = (values: Readonly<Record<string, RegExp>>) =>
     Object.entries(values).some(([name, value]) => value.test(textOf(name, given)));
   return (
@@ -120,7 +125,7 @@ function isOlder(image: string, version: string): boolean {
   return false;
 }
 
-interface Read {
+interface ImageVariable {
   variable: string;
   setting: Setting;
   use: string | null;
@@ -129,11 +134,11 @@ interface Read {
 }
 
 /** `A_{HOST,PORT=PORT}@CACHE B=URL`: as `KnownImage` describes it. */
-function variablesOf(reads: string): Read[] {
+function variablesOf(reads: string): ImageVariable[] {
   return reads.split(' ').flatMap((word) => {
     const [text = ''] = word.split('@');
     const [, prefix = text, endings = ''] = /^(.*)\{(.*)\}$/.exec(text) ?? [];
-    return endings.split(',').map((ending): Read => {
+    return endings.split(',').map((ending): ImageVariable => {
       const [variable = '', means] = `${prefix}${ending}`.split('=');
       return { variable, use: useIn(word), ...(means === undefined ? meantBy(variable) : named(means)) };
     });
@@ -141,10 +146,10 @@ function variablesOf(reads: string): Read[] {
 }
 
 /** `REDIS_URL` may hold an address without a scheme, too. */
-const named = (means: string): Pick<Read, 'setting' | 'form'> =>
+const named = (means: string): Pick<ImageVariable, 'setting' | 'form'> =>
   means === 'ADDRESS' ? { setting: 'URL', form: 'address' } : { setting: means as Setting, form: formOf(means) };
 
-function meantBy(variable: string): Pick<Read, 'setting' | 'form'> {
+function meantBy(variable: string): Pick<ImageVariable, 'setting' | 'form'> {
   const { setting = 'URL', isAddress = false } = partsOfName(variable) ?? {};
   return { setting, form: isAddress ? 'address' : formOf(setting) };
 }

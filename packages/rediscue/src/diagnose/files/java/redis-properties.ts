@@ -1,5 +1,5 @@
+import { bindingsOf } from '../code/call-context.ts';
 import type { Shape } from '../code/shape.ts';
-import { bindingsOf } from '../code/surroundings.ts';
 import type { Call } from '../code/syntax/tree.ts';
 import { none, orElse, textValue } from '../settings/index.ts';
 import type { Property } from '../spring/application.ts';

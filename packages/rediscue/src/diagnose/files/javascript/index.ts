@@ -3,13 +3,13 @@ import { javascriptLibraries } from '../../clients/javascript.ts';
 import { readCode } from '../code/reader.ts';
 import type { DeclaredObject, Reader, ReadingProblem } from '../reading.ts';
 import { clusterLogins } from './cluster-logins.ts';
-import { isWorthParsing } from './glance.ts';
 import { javascript } from './language.ts';
 import { resolverOf, rootOf } from './modules.ts';
 import { neverConnected } from './never-connected.ts';
 import { librariesIn, majorsIn } from './package-json.ts';
 import { isPackagePath, isSourcePath } from './paths.ts';
 import { customVariables, describedSettings } from './settings.ts';
+import { isWorthParsing } from './worth-parsing.ts';
 
 /** Reads JavaScript and TypeScript: where code connects to Redis, what it reads for that, and what it falls back to. */
 export const javascriptReader: Reader = {

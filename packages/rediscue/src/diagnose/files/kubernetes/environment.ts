@@ -15,7 +15,7 @@ export interface ContainerEnvironment {
   isOpen: boolean;
 }
 
-interface Gathering {
+interface EnvironmentState {
   look: Lookup;
   /** Who it is for, as a report names it. */
   by: string;
@@ -33,7 +33,7 @@ const variableName = /^[-._a-zA-Z][-._a-zA-Z0-9]*$/;
  * `ServiceLinks`.
  */
 export function environmentOf(container: Node, by: string, look: Lookup): ContainerEnvironment {
-  const gathering: Gathering = { look, by, known: new Map(), isOpen: false };
+  const gathering: EnvironmentState = { look, by, known: new Map(), isOpen: false };
   const sources = itemsAt(container, 'envFrom').flatMap((item) => fromSource(item, gathering) ?? []);
   const own = new Map<string, Variable>();
   for (const item of itemsAt(container, 'env')) {
@@ -52,7 +52,7 @@ export function environmentOf(container: Node, by: string, look: Lookup): Contai
   };
 }
 
-function lookup({ known, isOpen, look }: Gathering, name: string): string | null | undefined {
+function lookup({ known, isOpen, look }: EnvironmentState, name: string): string | null | undefined {
   const found = known.get(name);
   if (found !== undefined) return found;
   const linked = linkedValue(name, look.services());
@@ -60,7 +60,7 @@ function lookup({ known, isOpen, look }: Gathering, name: string): string | null
 }
 
 /** One entry of `envFrom`. */
-function fromSource(item: Node, gathering: Gathering): VariableLayer | null {
+function fromSource(item: Node, gathering: EnvironmentState): VariableLayer | null {
   const kind = at(item, 'configMapRef') ? 'ConfigMap' : 'Secret';
   const reference = at(item, kind === 'ConfigMap' ? 'configMapRef' : 'secretRef');
   const name = scalarAt(reference, 'name');
@@ -103,7 +103,7 @@ const fromStore = (entry: StoreEntry, place: FilePlace | null): NonNullable<Vari
 });
 
 /** One entry of `env`; null when it sets nothing. */
-function variableOf(item: Node, gathering: Gathering): Variable | null {
+function variableOf(item: Node, gathering: EnvironmentState): Variable | null {
   const { look, by } = gathering;
   const name = scalarAt(item, 'name');
   if (!name || name.text === '' || isFilledIn(name.text)) return null;
@@ -148,7 +148,7 @@ const filledIn = (name: string, place: FilePlace): Variable => ({
   from: { what: 'a template that is filled in before it is applied', place: null },
 });
 
-function fromElsewhere(name: string, fallback: FilePlace, from: Node, gathering: Gathering): Variable | null {
+function fromElsewhere(name: string, fallback: FilePlace, from: Node, gathering: EnvironmentState): Variable | null {
   const { look, by } = gathering;
   for (const [field, kind] of [
     ['secretKeyRef', 'Secret'],

@@ -1,11 +1,11 @@
-import type { Dangling } from '../reading.ts';
+import type { DanglingReference } from '../reading.ts';
 import type { HandMade } from './hand-made.ts';
-import type { Missing } from './lookup.ts';
+import type { MissingReference } from './lookup.ts';
 import type { ManifestSet } from './manifest-set.ts';
-import type { Running } from './reach.ts';
+import type { WorkloadPrograms } from './reach.ts';
 import type { Service } from './services.ts';
 
-const kinds: Readonly<Record<Missing['kind'], Dangling['kind']>> = {
+const kinds: Readonly<Record<MissingReference['kind'], DanglingReference['kind']>> = {
   Secret: 'secret',
   ConfigMap: 'config-map',
   PersistentVolumeClaim: 'volume',
@@ -18,7 +18,7 @@ const madeByCluster =
   /^kube-root-ca\.crt$|^openshift-service-ca\.crt$|[-.](tls|cert|certs|certificate|ca)$|^(default-token|builder-|deployer-)/;
 
 /** What is known of the whole project when a set is judged. */
-export interface Surroundings {
+export interface ProjectLookup {
   /** Whether any manifest, of any set or an example, declares or makes it. */
   isDeclared(kind: string, name: string): boolean;
   /** Whether pods of another set fit the selector of a Service. */
@@ -29,7 +29,7 @@ export interface Surroundings {
 }
 
 /** Whether a job or an init container may make Secrets and ConfigMaps, by its name or its command. */
-export const makesStores = (running: readonly Running[]): boolean =>
+export const makesStores = (running: readonly WorkloadPrograms[]): boolean =>
   running.some(({ workload: { kind }, containers }) =>
     containers.some(
       ({ program, isInit }) =>
@@ -44,21 +44,21 @@ export const makesStores = (running: readonly Running[]): boolean =>
  * otherwise.
  */
 export function danglingOf(
-  missing: readonly Missing[],
+  missing: readonly MissingReference[],
   set: ManifestSet,
-  { isDeclared, handMade }: Surroundings,
+  { isDeclared, handMade }: ProjectLookup,
   hasMaker: boolean,
-): Dangling[] {
+): DanglingReference[] {
   const kindsHere = new Set([
     ...[...set.stores.values()].flat().map(({ kind }) => kind),
     ...set.manifests.map(({ kind }) => kind),
   ]);
   const seen = new Set<string>();
-  return missing.flatMap(({ kind, name, by, place, isCertain }): Dangling[] => {
+  return missing.flatMap(({ kind, name, by, place, isCertain }): DanglingReference[] => {
     const key = `${kind} ${name} ${by}`;
     if (seen.has(key)) return [];
     seen.add(key);
-    const found: Dangling = { kind: kinds[kind], name, by, place };
+    const found: DanglingReference = { kind: kinds[kind], name, by, place };
     if (set.live) return set.live(kind, name) ? [found] : [];
     if (isCertain) return [found];
     if (hasMaker && (kind === 'Secret' || kind === 'ConfigMap')) return [];

@@ -1,7 +1,7 @@
 import type { Files } from '../reading.ts';
 
 /** Files in which people write down the commands around their manifests. */
-const told =
+const commandFiles =
   /(^|\/)([Mm]akefile|[Jj]ustfile|Taskfile\.ya?ml|Tiltfile|skaffold\.ya?ml|Jenkinsfile|\.gitlab-ci\.yml|azure-pipelines\.yml|cloudbuild\.ya?ml|README[^/]*)$|\.(md|sh|mk|bash|ps1)$|(^|\/)\.github\/workflows\/[^/]+\.ya?ml$/;
 const maxFiles = 300;
 
@@ -18,7 +18,7 @@ export class HandMade {
 
   #all(): string[] {
     this.#texts ??= this.#files.paths
-      .filter((path) => told.test(path))
+      .filter((path) => commandFiles.test(path))
       .slice(0, maxFiles)
       .flatMap((path) => this.#files.text(path) ?? [])
       .filter((text) => /kubectl|envsubst|kubeseal|kustomize/.test(text));

@@ -1,8 +1,8 @@
 import { distinctProblems } from '../distinct-problems.ts';
 import type { Declarations, Files, Reader, ReadingProblem } from '../reading.ts';
-import type { Surroundings } from './gaps.ts';
+import type { ProjectLookup } from './gaps.ts';
 import { HandMade } from './hand-made.ts';
-import { type Building, build, deployed, rootsOf } from './kustomize/build.ts';
+import { type BuildContext, build, deployed, rootsOf } from './kustomize/build.ts';
 import { type Kustomization, readKustomization } from './kustomize/kustomization.ts';
 import { type Manifest, type ManifestFile, readManifests } from './manifest.ts';
 import { type ManifestSet, manifestSet } from './manifest-set.ts';
@@ -34,7 +34,7 @@ function read(paths: readonly string[], files: Files): Declarations {
       return found ? [[file, found]] : [];
     }),
   );
-  const building: Building = {
+  const building: BuildContext = {
     files,
     problems,
     kustomizations,
@@ -68,7 +68,7 @@ function read(paths: readonly string[], files: Files): Declarations {
     ),
   );
   const handMade = new HandMade(files);
-  const surroundings = surroundingsOf(
+  const inProject = projectLookup(
     sets,
     [...all],
     () => examples.flatMap((path) => readManifests(path, files, []).manifests),
@@ -79,7 +79,7 @@ function read(paths: readonly string[], files: Files): Declarations {
     [...all].some(({ apiVersion }) => apiVersion.startsWith('kustomize.toolkit.fluxcd.io/'));
   const isSubstituted = (text: string) =>
     /\$\{\w+[^}]*\}|\$[A-Z][A-Z0-9_]+/.test(text) && (isFluxed || handMade.fillsIn);
-  const readings = sets.map((set) => readSet(set, surroundings, isSubstituted));
+  const readings = sets.map((set) => readSet(set, inProject, isSubstituted));
   return {
     programs: readings.flatMap(({ programs }) => programs),
     dangling: readings.flatMap(({ dangling }) => dangling),
@@ -90,12 +90,12 @@ function read(paths: readonly string[], files: Files): Declarations {
   };
 }
 
-function surroundingsOf(
+function projectLookup(
   sets: readonly ManifestSet[],
   all: readonly Manifest[],
   examples: () => Manifest[],
   handMade: HandMade,
-): Surroundings {
+): ProjectLookup {
   let declared: ReadonlySet<string> | null = null;
   let pods: Map<string, ReadonlyMap<string, string>[]> | null = null;
   let services: Service[] | null = null;

@@ -2,7 +2,7 @@ import { isObject } from '../../../common/is-object.ts';
 import type { FilePlace, VariableOrigin } from '../../../facts/index.ts';
 import { groupName, workloadName } from '../../../facts/program-name.ts';
 import type {
-  Dangling,
+  DanglingReference,
   Declarations,
   Files,
   Program,
@@ -11,7 +11,7 @@ import type {
   Variable,
   VariableLayer,
 } from '../reading.ts';
-import type { Surroundings } from './gaps.ts';
+import type { ProjectLookup } from './gaps.ts';
 import { HandMade } from './hand-made.ts';
 import { kubernetesReader } from './index.ts';
 import { type Manifest, manifestOf } from './manifest.ts';
@@ -99,7 +99,7 @@ function joined(
   files: Files,
 ): { reading: Declarations; programs: LiveProgram[] } {
   const own = live.objects.flatMap((object) => manifestOfObject(object, live) ?? []);
-  const surroundings: Surroundings = {
+  const inProject: ProjectLookup = {
     isDeclared: () => false,
     isSelected: () => true,
     isServed: () => true,
@@ -109,7 +109,7 @@ function joined(
   const read = (manifests: readonly Manifest[]) =>
     readSet(
       manifestSet({ label, kustomize: false, open: false, manifests, live: (kind, name) => live.isSeen(kind, name) }),
-      surroundings,
+      inProject,
       () => false,
     );
   const reading = read(own);
@@ -152,7 +152,7 @@ function joined(
   const liveNames = new Set(running.map(({ name }) => name));
   const workloads = new Set((written.programs ?? []).map(({ name }) => workloadName(name)));
   // What a Service selects is known from the cluster's own.
-  const isOfService = ({ kind, by }: Dangling) => kind === 'service' && !workloads.has(by);
+  const isOfService = ({ kind, by }: DanglingReference) => kind === 'service' && !workloads.has(by);
   return {
     reading: {
       ...written,
@@ -161,7 +161,7 @@ function joined(
       configMaps: renewed(reading.configMaps, written.configMaps, ({ name }) => name),
       serviceLinks: renewed(reading.serviceLinks, written.serviceLinks, ({ service }) => service),
       dangling: [
-        ...reading.dangling.map((each): Dangling => ({ ...each, place: taken.get(each.by) ?? each.place })),
+        ...reading.dangling.map((each): DanglingReference => ({ ...each, place: taken.get(each.by) ?? each.place })),
         ...(written.dangling ?? []).filter((each) => !liveNames.has(each.by) && !isOfService(each)),
       ],
       problems: [...(written.problems ?? []), ...reading.problems],

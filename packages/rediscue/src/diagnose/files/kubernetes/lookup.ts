@@ -3,7 +3,7 @@ import type { Service } from './services.ts';
 import type { Store } from './stores.ts';
 
 /** A reference to something that no manifest of the set declares. */
-export interface Missing {
+export interface MissingReference {
   kind: 'Secret' | 'ConfigMap' | 'PersistentVolumeClaim' | 'Service' | 'volume';
   name: string;
   by: string;
@@ -19,7 +19,7 @@ export interface Lookup {
   services(): readonly Service[];
   /** The value of a field of the pod where the manifest says it. */
   field(path: string): string | null;
-  missing(missing: Missing): void;
+  missing(missing: MissingReference): void;
   problem(place: FilePlace, why: string): void;
   /** Whether some tool fills in `${NAME}` before the manifest is applied. */
   isSubstituted(text: string): boolean;

@@ -1,7 +1,7 @@
 import type { ObjectOf } from '../../../facts/index.ts';
 import { partsOfName } from '../settings/name-parts.ts';
 import type { Manifest } from './manifest.ts';
-import { leadsTo, type Running } from './reach.ts';
+import { leadsTo, type WorkloadPrograms } from './reach.ts';
 import { dnsNamesOf, hasLabels, type Service } from './services.ts';
 import { at, entriesAt, itemsAt, labelsAt, type Node, textAt, textsAt } from './tree.ts';
 
@@ -11,7 +11,7 @@ export const isNetworkPolicy = ({ kind, apiVersion }: Manifest): boolean =>
 /** Addresses of a Redis that pods are given, while the policies around it let nobody in, or only others. */
 export function filteredClients(
   manifests: readonly Manifest[],
-  running: readonly Running[],
+  running: readonly WorkloadPrograms[],
   services: readonly Service[],
 ): ObjectOf<'kubernetes-filtered'>[] {
   const policies = manifests.filter(isNetworkPolicy);
@@ -58,7 +58,7 @@ function selects(selector: Node | undefined, labels: ReadonlyMap<string, string>
 }
 
 /** Only what policies allow reaches these pods. If just one names its namespace, it may be another. */
-function isolates({ root, namespace }: Manifest, { workload }: Running): boolean {
+function isolates({ root, namespace }: Manifest, { workload }: WorkloadPrograms): boolean {
   const types = textsAt(root, 'spec', 'policyTypes');
   return (
     (types.length === 0 || types.includes('Ingress')) &&
@@ -68,7 +68,7 @@ function isolates({ root, namespace }: Manifest, { workload }: Running): boolean
 }
 
 /** What can't be compared here may let it in. */
-const mayLetIn = ({ root }: Manifest, client: Running, service: Service): boolean =>
+const mayLetIn = ({ root }: Manifest, client: WorkloadPrograms, service: Service): boolean =>
   itemsAt(root, 'spec', 'ingress').some((rule) => {
     const [from, ports] = [itemsAt(rule, 'from'), itemsAt(rule, 'ports')];
     const isFrom = from.some(

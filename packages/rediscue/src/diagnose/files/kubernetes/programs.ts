@@ -1,5 +1,5 @@
 import { makeProgram } from '../program.ts';
-import type { Placed, Port, Program } from '../reading.ts';
+import type { PlacedValue, Port, Program } from '../reading.ts';
 import { environmentOf } from './environment.ts';
 import type { Lookup } from './lookup.ts';
 import { mountsOf } from './mounts.ts';
@@ -65,7 +65,7 @@ function commandOf(
   by: string,
   lookup: (name: string) => string | null | undefined,
   look: Lookup,
-): Placed<string[]> | null {
+): PlacedValue<string[]> | null {
   const items = [...itemsAt(node, 'command'), ...itemsAt(node, 'args')];
   const [first] = items;
   if (!first) return null;
@@ -96,7 +96,7 @@ function portsOf(node: Node, hostNetwork: boolean): Port[] {
 }
 
 /** `Always` where the manifest says nothing, as Kubernetes has it. */
-function restartOf(workload: Workload, node: Node, isInit: boolean): Placed<string> | null {
+function restartOf(workload: Workload, node: Node, isInit: boolean): PlacedValue<string> | null {
   const own = scalarAt(node, 'restartPolicy');
   const policy = (isInit ? own : undefined) ?? scalarAt(workload.spec, 'restartPolicy');
   if (policy) return { value: policy.text, place: policy.place };
@@ -105,7 +105,7 @@ function restartOf(workload: Workload, node: Node, isInit: boolean): Placed<stri
     : { value: 'Always', place: workload.manifest.place };
 }
 
-function memoryLimitOf(node: Node, by: string, look: Lookup): Placed<number> | null {
+function memoryLimitOf(node: Node, by: string, look: Lookup): PlacedValue<number> | null {
   const limit = scalarAt(node, 'resources', 'limits', 'memory');
   if (!limit || isFilledIn(limit.text) || limit.text.includes('$')) return null;
   const bytes = bytesOf(limit.text);
@@ -118,7 +118,7 @@ function memoryLimitOf(node: Node, by: string, look: Lookup): Placed<number> | n
 }
 
 /** The container's own security context before its pod's. `non-root` where only that is said: then root is refused. */
-function userOf(node: Node, spec: Node): Placed<string> | null {
+function userOf(node: Node, spec: Node): PlacedValue<string> | null {
   for (const holder of [node, spec]) {
     const user = scalarAt(holder, 'securityContext', 'runAsUser');
     if (user) return { value: user.text, place: user.place };

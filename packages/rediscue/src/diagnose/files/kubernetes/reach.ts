@@ -9,13 +9,13 @@ import type { Workload } from './workloads.ts';
 const maxPods = 50;
 
 /** A workload with its programs, once both are read. */
-export interface Running {
+export interface WorkloadPrograms {
   workload: Workload;
   namespace: string | null;
   containers: ContainerProgram[];
 }
 
-export const seesService = (service: Service, running: Running): boolean =>
+export const seesService = (service: Service, running: WorkloadPrograms): boolean =>
   sameNamespace(service.namespace, running.namespace) &&
   (service.variant === null ||
     running.workload.manifest.variant === null ||
@@ -27,21 +27,23 @@ const runtimeLabels =
 const podName = 'statefulset.kubernetes.io/pod-name';
 
 /** The labels of a Service's selector that a manifest of its pods has. */
-const lastingLabels = ({ selector }: Service): [string, string][] =>
+const stableLabels = ({ selector }: Service): [string, string][] =>
   [...(selector ?? [])].filter(([key]) => key !== podName && !runtimeLabels.test(key));
 
 /** Whether a Service forwards to the pods of a workload, or to one of them by its name. */
-export function leadsTo(service: Service, running: Running): boolean {
+export function leadsTo(service: Service, running: WorkloadPrograms): boolean {
   if (service.selector === null || !seesService(service, running)) return false;
   const { name, kind, labels } = running.workload;
   const own = service.selector.get(podName);
   if (own !== undefined && (kind !== 'StatefulSet' || own.replace(/-\d+$/, '') !== name)) return false;
-  return hasLabels(labels, lastingLabels(service));
+  return hasLabels(labels, stableLabels(service));
 }
 
 /** Finds the few workloads that a Service may select quickly: those with the first label of its selector. */
-export function candidatesAmong(running: readonly Running[]): (service: Service) => readonly Running[] {
-  const byLabel = new Map<string, Running[]>();
+export function candidatesAmong(
+  running: readonly WorkloadPrograms[],
+): (service: Service) => readonly WorkloadPrograms[] {
+  const byLabel = new Map<string, WorkloadPrograms[]>();
   for (const each of running) {
     for (const [key, value] of each.workload.labels) {
       const known = byLabel.get(`${key}=${value}`);
@@ -50,13 +52,13 @@ export function candidatesAmong(running: readonly Running[]): (service: Service)
     }
   }
   return (service) => {
-    const [first] = lastingLabels(service);
+    const [first] = stableLabels(service);
     return first ? (byLabel.get(`${first[0]}=${first[1]}`) ?? []) : running;
   };
 }
 
 /** Whether a Service may select a pod later: operators and side cars label the primary. */
-export const mayLeadTo = (service: Service, running: Running): boolean =>
+export const mayLeadTo = (service: Service, running: WorkloadPrograms): boolean =>
   seesService(service, running) && mayHaveLabels(service, running.workload.labels);
 
 /** Whether pods with these labels have all that a Service selects, or may get the rest while they run. */
@@ -71,7 +73,7 @@ export function mayHaveLabels({ selector }: Service, labels: ReadonlyMap<string,
 }
 
 /** Ties a Service to the programs that it selects: their names, and the ports on which it shows them outside. */
-export function tie(service: Service, running: Running): void {
+export function tie(service: Service, running: WorkloadPrograms): void {
   if (!leadsTo(service, running)) return;
   const main = running.containers.filter(({ isInit }) => !isInit);
   const claimed = new Set(
@@ -121,7 +123,7 @@ function publish(container: ContainerProgram, port: Service['ports'][number], se
 }
 
 /** `redis-0.redis` and its longer forms, for the pods of a StatefulSet behind the headless Service that it names. */
-function podNames(service: Service, { workload, namespace }: Running): string[] {
+function podNames(service: Service, { workload, namespace }: WorkloadPrograms): string[] {
   const { root } = workload.manifest;
   if (workload.kind !== 'StatefulSet' || textAt(root, 'spec', 'serviceName') !== service.name || !service.headless)
     return [];

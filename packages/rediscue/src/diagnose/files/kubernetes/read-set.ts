@@ -1,15 +1,15 @@
 import { isServerImage } from '../../../common/image-name.ts';
 import type { ObjectOf } from '../../../facts/index.ts';
 import type { Declarations, ServiceLinks } from '../reading.ts';
-import { danglingOf, makesStores, type Surroundings } from './gaps.ts';
-import type { Lookup, Missing } from './lookup.ts';
+import { danglingOf, makesStores, type ProjectLookup } from './gaps.ts';
+import type { Lookup, MissingReference } from './lookup.ts';
 import type { Manifest } from './manifest.ts';
 import { type ManifestSet, nearest, sameNamespace } from './manifest-set.ts';
 import { checkVolumes } from './mounts.ts';
 import { filteredClients, isNetworkPolicy } from './policies.ts';
 import { probeObject } from './probes.ts';
 import { programOf } from './programs.ts';
-import { candidatesAmong, leadsTo, mayLeadTo, type Running, seesService, tie } from './reach.ts';
+import { candidatesAmong, leadsTo, mayLeadTo, seesService, tie, type WorkloadPrograms } from './reach.ts';
 import { linkVariables } from './service-links.ts';
 import { type Service, serviceObject, serviceOf } from './services.ts';
 import { configMapOf, secretObject } from './store-objects.ts';
@@ -20,9 +20,9 @@ type SetReading = Required<Omit<Declarations, 'variables' | 'uses' | 'profiles' 
 
 interface Context {
   set: ManifestSet;
-  surroundings: Surroundings;
+  inProject: ProjectLookup;
   services: Service[];
-  missing: Missing[];
+  missing: MissingReference[];
   problems: Declarations['problems'];
   isSubstituted(text: string): boolean;
 }
@@ -30,11 +30,11 @@ interface Context {
 /** What the manifests of one set declare together. */
 export function readSet(
   set: ManifestSet,
-  surroundings: Surroundings,
+  inProject: ProjectLookup,
   isSubstituted: (text: string) => boolean,
 ): SetReading {
   const services = set.manifests.flatMap((manifest) => serviceOf(manifest) ?? []);
-  const context: Context = { set, surroundings, services, missing: [], problems: [], isSubstituted };
+  const context: Context = { set, inProject, services, missing: [], problems: [], isSubstituted };
   const scaled = new Set(
     set.manifests
       .filter(({ kind }) => kind === 'HorizontalPodAutoscaler')
@@ -56,7 +56,7 @@ export function readSet(
   const started = running.flatMap(({ containers }) => containers);
   return {
     programs: started.map(({ program }) => program),
-    dangling: danglingOf(context.missing, set, surroundings, makesStores(running)),
+    dangling: danglingOf(context.missing, set, inProject, makesStores(running)),
     objects: [
       ...started.flatMap(({ program, probes }) => probes.map((probe) => probeObject(probe, program.name))),
       ...services.map(serviceObject),
@@ -75,7 +75,7 @@ export function readSet(
 const groupOf = (namespace: string | null, set: ManifestSet): string =>
   `${namespace ?? set.namespace ?? 'default'}@${set.label}`;
 
-function run(workload: Workload, context: Context): Running {
+function run(workload: Workload, context: Context): WorkloadPrograms {
   const { set } = context;
   const namespace = workload.manifest.namespace ?? set.namespace;
   const look = lookupFor(workload, namespace, context);
@@ -121,7 +121,7 @@ function lookupFor(workload: Workload, namespace: string | null, context: Contex
 /** Namespaces of the cluster itself: Services there select what no project declares. */
 const systemNamespace = /^(kube-|openshift-|default-)/;
 
-function checkServices({ set, services, missing, surroundings }: Context, running: readonly Running[]): void {
+function checkServices({ set, services, missing, inProject }: Context, running: readonly WorkloadPrograms[]): void {
   if (running.length === 0) return;
   for (const service of services) {
     if (service.selector === null || service.programs.length > 0 || systemNamespace.test(service.namespace ?? ''))
@@ -129,7 +129,7 @@ function checkServices({ set, services, missing, surroundings }: Context, runnin
     if (
       !running.some((each) => seesService(service, each)) ||
       running.some((each) => leadsTo(service, each) || mayLeadTo(service, each)) ||
-      surroundings.isSelected(service)
+      inProject.isSelected(service)
     )
       continue;
     const labels = [...service.selector].map(([key, value]) => `${key}=${value}`);
@@ -150,12 +150,12 @@ function checkServices({ set, services, missing, surroundings }: Context, runnin
 
 /** Servers to which no Service leads, where all of the set is seen. Tools and charts may make one otherwise. */
 function serversAlone(
-  { set, surroundings }: Context,
-  running: readonly Running[],
+  { set, inProject }: Context,
+  running: readonly WorkloadPrograms[],
 ): ObjectOf<'kubernetes-server-alone'>[] {
   if (set.open || set.live) return [];
   return running.flatMap(({ workload: { kind, name, manifest, labels }, containers }) =>
-    /^(Job|CronJob|Service)$/.test(kind) || surroundings.isServed(labels)
+    /^(Job|CronJob|Service)$/.test(kind) || inProject.isServed(labels)
       ? []
       : containers
           .filter(({ program, isInit }) => !isInit && isServerImage(program.image?.value ?? ''))
@@ -173,7 +173,7 @@ function serversAlone(
   );
 }
 
-function linksOf(services: readonly Service[], running: readonly Running[], set: ManifestSet): ServiceLinks[] {
+function linksOf(services: readonly Service[], running: readonly WorkloadPrograms[], set: ManifestSet): ServiceLinks[] {
   const refusing = running.filter(({ workload }) => textAt(workload.spec, 'enableServiceLinks') === 'false');
   return services.flatMap((service) => {
     const variables = linkVariables(service);

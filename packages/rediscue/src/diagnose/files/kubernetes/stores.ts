@@ -105,7 +105,7 @@ const named = (manifest: Manifest, name: string | null): Store[] =>
 
 const absent = (key: string, place: FilePlace): Entry => ({ key, value: null, invalid: false, place, style: null });
 
-interface Read {
+interface StoreContents {
   entries: Entry[];
   problems: ReadingProblem[];
 }
@@ -114,7 +114,7 @@ function storeOf(
   manifest: Manifest,
   kind: Store['kind'],
   name: string,
-  { entries, problems }: Read,
+  { entries, problems }: StoreContents,
   complete: boolean,
 ): Store {
   const { namespace, variant, file, place } = manifest;
@@ -179,7 +179,7 @@ function decoded(key: string, node: Node, problems: ReadingProblem[]): Entry {
 }
 
 /** Keys with texts as they are: `data` of a ConfigMap, `stringData` of a Secret. */
-function textEntries(root: Node, field: 'data' | 'stringData'): Read {
+function textEntries(root: Node, field: 'data' | 'stringData'): StoreContents {
   const problems: ReadingProblem[] = [];
   const entries = entriesAt(root, field).map(([key, node]): Entry => {
     const entry = absent(key, node.place);

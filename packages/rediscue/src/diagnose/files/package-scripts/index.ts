@@ -1,5 +1,5 @@
 import { usesOfPackage } from '../images/index.ts';
-import type { Dangling, Program, Reader, ReadingProblem, Use } from '../reading.ts';
+import type { DanglingReference, Program, Reader, ReadingProblem, Use } from '../reading.ts';
 import { isPackageFile, packagesOf, readPackage } from './package-file.ts';
 import { programsOf } from './programs.ts';
 import { missingScripts } from './references.ts';
@@ -14,7 +14,7 @@ export const packageScriptsReader: Reader = {
   read(paths, files) {
     const problems: ReadingProblem[] = [];
     const programs: Program[] = [];
-    const dangling: Dangling[] = [];
+    const dangling: DanglingReference[] = [];
     const uses: Use[] = [];
     const packages = packagesOf(files);
     for (const path of paths) {

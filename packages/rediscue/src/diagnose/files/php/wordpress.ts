@@ -2,13 +2,13 @@ import { wordpress } from '../../clients/php.ts';
 import { usesOfFound } from '../code/client-uses.ts';
 import type { Evaluator } from '../code/evaluate.ts';
 import { optionParts } from '../code/options.ts';
-import { calledPath, type Given, type Source } from '../code/syntax/tree.ts';
+import { type Argument, calledPath, type Source } from '../code/syntax/tree.ts';
 import type { Files, Use } from '../reading.ts';
 import { forms } from './forms.ts';
 
 /** WordPress' object cache is set by constants: `define('WP_REDIS_HOST', 'redis')`. */
 export function definedSettings(source: Source, own: Evaluator): Use[] {
-  const entries = source.calls.flatMap((call): Given[] => {
+  const entries = source.calls.flatMap((call): Argument[] => {
     const [name, value] = call.given;
     const key = calledPath(call) === 'define' && name?.value.kind === 'text' ? name.value.text : '';
     return key.startsWith('WP_REDIS_') && value ? [{ ...value, key: key.slice('WP_REDIS_'.length) }] : [];

@@ -4,7 +4,7 @@ import type { FilePlace } from '../../../facts/index.ts';
 import { readRun } from '../github-actions/run.ts';
 import type { YamlNode, YamlText } from '../github-actions/yaml.ts';
 import { makeProgram } from '../program.ts';
-import type { Files, Placed, Program, VariableLayer, VariableLine } from '../reading.ts';
+import type { Files, PlacedValue, Program, VariableLayer, VariableLine } from '../reading.ts';
 
 /** A job of a pipeline that runs in a container, with its services beside it. */
 export interface ContainerJob {
@@ -12,7 +12,7 @@ export interface ContainerJob {
   file: string;
   name: string;
   place: FilePlace;
-  image: Placed<string> | null;
+  image: PlacedValue<string> | null;
   /** What it is given, the stronger first. */
   layers: VariableLayer[];
   /** The first variable of its own that has a line to itself. */
@@ -30,8 +30,8 @@ export interface JobService {
   name: string;
   /** Hosts by which the job finds it, the best first. */
   names: string[];
-  image: Placed<string>;
-  command: Placed<string[]> | null;
+  image: PlacedValue<string>;
+  command: PlacedValue<string[]> | null;
   layers: VariableLayer[];
 }
 
@@ -41,7 +41,7 @@ const writes = /(?:^|[^0-9&])>>?\s*(?!\/dev\/)[\w."'$]|\b(?:cp|mv|sed|tee|envsub
 /** Files that prepare tests, with a variable or an address of Redis: they say where it is, whatever the code says. */
 const preparesTests =
   /(?:^|\/)(?:tests?|specs?|__tests__|e2e)\/|(?:^|\/)(?:conftest\.py|phpunit\.xml[^/]*|pytest\.ini|tox\.ini|setup\.cfg|(?:jest|vitest)\.[^/]+|\.env\.(?:ci|test)[^/]*)$/;
-const saysAddress = /(?:REDIS|VALKEY)\w*_(?:URL|URI|HOST|ADDR)|(?:redis|valkey)s?:\/\//;
+const addressPattern = /(?:REDIS|VALKEY)\w*_(?:URL|URI|HOST|ADDR)|(?:redis|valkey)s?:\/\//;
 
 /** The programs of a job that has a Redis. Another one may run where a server is that no file of the project shows. */
 export function programsOf(job: ContainerJob, files: Files): Program[] {
@@ -61,7 +61,7 @@ export function programsOf(job: ContainerJob, files: Files): Program[] {
     [name, ...texts].some(isAboutTests) &&
     !job.mayHaveMore &&
     !texts.some((text) => writes.test(text)) &&
-    !files.paths.some((path) => preparesTests.test(path) && saysAddress.test(files.text(path) ?? ''));
+    !files.paths.some((path) => preparesTests.test(path) && addressPattern.test(files.text(path) ?? ''));
   const network = (aliases: string[], at: FilePlace) => [{ name, aliases, place: at }];
   const loopback = sharesLocalhost ? ['localhost', '127.0.0.1'] : [];
   return [

@@ -2,7 +2,7 @@ import type { Target } from '../../../redis/target/index.ts';
 import type { Layer } from '../environment/index.ts';
 
 /** Says which other lines give a URL its host and port: those are the ones to change. */
-export function tellAddressParts({ fact }: Target, stack: readonly Layer[]): void {
+export function markAddressParts({ fact }: Target, stack: readonly Layer[]): void {
   const [address] = fact.addresses;
   if (address === undefined) return;
   for (const source of fact.sources) {

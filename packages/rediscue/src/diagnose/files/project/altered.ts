@@ -1,13 +1,13 @@
 import type { FilePlace } from '../../../facts/index.ts';
 import { problem, type Target } from '../../../redis/target/index.ts';
 import type { Layer } from '../environment/layers.ts';
-import type { Altered } from '../reading.ts';
+import type { AlteredValue } from '../reading.ts';
 
 /** What an application reads differently than its files seem to say, by the place of the variable. */
-export const alteredIn = (stack: readonly Layer[]): ReadonlyMap<FilePlace, Altered> =>
+export const alteredIn = (stack: readonly Layer[]): ReadonlyMap<FilePlace, AlteredValue> =>
   new Map(stack.flatMap(({ altered }) => [...(altered ?? [])]));
 
-export function tellAltered({ fact }: Target, all: ReadonlyMap<FilePlace, Altered>): void {
+export function markAltered({ fact }: Target, all: ReadonlyMap<FilePlace, AlteredValue>): void {
   for (const { name, place, part } of fact.sources) {
     const altered = place === null ? undefined : all.get(place);
     if (altered === undefined) continue;

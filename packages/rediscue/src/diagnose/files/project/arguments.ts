@@ -1,11 +1,11 @@
 import { basename } from 'node:path/posix';
 import { groupsOf, switchValue } from '../environment/names.ts';
-import type { Placed } from '../reading.ts';
+import type { PlacedValue } from '../reading.ts';
 import { partsOfName } from '../settings/name-parts.ts';
 import { meaningOf, parseShell } from '../shell/index.ts';
 import type { RawLayer } from './effective.ts';
 
-type Named = RawLayer['variables'][number];
+type RawVariable = RawLayer['variables'][number];
 
 /** Programs that a start script calls before the application, or to look at a server. */
 const tools =
@@ -19,12 +19,12 @@ const maxDepth = 4;
  * The application's layers with what the options of its command say of a Redis on top: `--broker=redis://…`,
  * `--redis-addr host:6379`, also in a line of a shell. An option replaces what variables say of the same server.
  */
-export function withArguments(layers: readonly RawLayer[], command: Placed<string[]> | null): readonly RawLayer[] {
+export function withArguments(layers: readonly RawLayer[], command: PlacedValue<string[]> | null): readonly RawLayer[] {
   if (command === null) return layers;
   const variables = layers.flatMap((layer) => layer.variables);
   // What is left empty here, such as `${REDIS_CACHE:-}`, is given from outside or by another file.
   const lookup = (name: string) => variables.find((variable) => variable.name === name)?.value || undefined;
-  const given = optionsIn(command.value, lookup, 0).map((each): Named => ({ ...each, place: command.place }));
+  const given = optionsIn(command.value, lookup, 0).map((each): RawVariable => ({ ...each, place: command.place }));
   if (given.length === 0) return layers;
   const replaced = new Set(given.filter(isAddress).flatMap(usesOf));
   const rest = layers.map(({ origin, variables: own }) => ({
@@ -35,7 +35,7 @@ export function withArguments(layers: readonly RawLayer[], command: Placed<strin
 }
 
 /** Variables, and options such as `--session-store-type=redis`. */
-export const settingsOf = (layers: readonly RawLayer[], command: Placed<string[]> | null) => [
+export const settingsOf = (layers: readonly RawLayer[], command: PlacedValue<string[]> | null) => [
   ...(command?.value ?? []).flatMap((word) => {
     const [, name, value = ''] = /^(--[\w.-]+)=(.*)$/s.exec(word) ?? [];
     return name === undefined ? [] : [{ name, value }];
@@ -43,18 +43,18 @@ export const settingsOf = (layers: readonly RawLayer[], command: Placed<string[]
   ...layers.flatMap(({ variables }) => variables),
 ];
 
-const groupOf = ({ name, value }: Pick<Named, 'name' | 'value'>) => groupsOf({ [name]: value ?? 'x' })[0];
+const groupOf = ({ name, value }: Pick<RawVariable, 'name' | 'value'>) => groupsOf({ [name]: value ?? 'x' })[0];
 
-const isAddress = (variable: Pick<Named, 'name' | 'value'>): boolean =>
+const isAddress = (variable: Pick<RawVariable, 'name' | 'value'>): boolean =>
   (['URL', 'HOST', 'SENTINELS', 'CLUSTER_NODES'] as const).some((setting) => groupOf(variable)?.names.has(setting));
 
 /** The broker of a queue has many names. */
-const usesOf = (variable: Named): string[] => {
+const usesOf = (variable: RawVariable): string[] => {
   const use = groupOf(variable)?.use ?? '';
   return /broker/i.test(variable.name) ? [use, 'queue'] : [use];
 };
 
-type Option = Pick<Named, 'name' | 'value'> & { shown: string };
+type Option = Pick<RawVariable, 'name' | 'value'> & { shown: string };
 
 function optionsIn(words: readonly string[], lookup: (name: string) => string | undefined, depth: number): Option[] {
   const [first = ''] = words;

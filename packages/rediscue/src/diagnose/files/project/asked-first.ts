@@ -1,4 +1,4 @@
-import type { Asked, Use, Variable, Yields } from '../reading.ts';
+import type { PreferredVariable, Use, Variable, Yields } from '../reading.ts';
 
 /** What one layer sets. */
 interface Setting {
@@ -24,9 +24,9 @@ export const isSet = (name: string | null, layers: readonly Setting[]): boolean 
   name !== null && stateOf(name, layers) !== 'unset';
 
 /** When the same code asks for another variable in the place of a use's own; null: it asks for no other. */
-export type Next = (use: Use) => Yields | null;
+export type FallbackRule = (use: Use) => Yields | null;
 
-export function nextIn(uses: readonly Use[]): Next {
+export function nextIn(uses: readonly Use[]): FallbackRule {
   const keyOf = (means: string, variable: string) => `${means} ${variable}`;
   const found = new Map<string, Yields>();
   for (const { means, after = [] } of uses)
@@ -38,8 +38,8 @@ export function nextIn(uses: readonly Use[]): Next {
  * The uses whose variable code takes or would take: not one behind another that is set in the same expression, nor one
  * whose empty value is passed over.
  */
-export function askedFor(uses: readonly Use[], layers: readonly Setting[], nextOf: Next): Use[] {
-  const isTaken = ({ variable, yields }: Asked): boolean => {
+export function askedFor(uses: readonly Use[], layers: readonly Setting[], nextOf: FallbackRule): Use[] {
+  const isTaken = ({ variable, yields }: PreferredVariable): boolean => {
     const state = stateOf(variable, layers);
     return state === 'text' || state === 'elsewhere' || (state === 'empty' && yields === 'unset');
   };

@@ -10,13 +10,13 @@ import { type Consumer, lacksEnvFile } from './consumers.ts';
 import { searchedOnce } from './searched-once.ts';
 
 /** What the files show of a target, its declared server and who uses it. */
-interface Known {
+interface DeclaredConnection {
   target: Target;
   server: unknown;
   consumers: readonly { name: string }[];
 }
 
-type Apart = ObjectOf<'client-apart'>;
+type SeparateClient = ObjectOf<'client-apart'>;
 
 const source = /\.(?:[cm]?[jt]sx?|py|rb|ru|go|java|kt|php|rs|cs|exs?|scala)$/;
 
@@ -26,10 +26,10 @@ const source = /\.(?:[cm]?[jt]sx?|py|rb|ru|go|java|kt|php|rs|cs|exs?|scala)$/;
  */
 export function clientsApart(
   consumers: readonly Consumer[],
-  targets: readonly Known[],
+  targets: readonly DeclaredConnection[],
   files: Files,
   reported: readonly DeclaredObject[],
-): Apart[] {
+): SeparateClient[] {
   const platforms = platformsIn(files);
   const isDeployed = ({ file }: FilePlace) => platforms.some(({ path }) => isWithin(file, dirname(path)));
   const found = consumers.flatMap((consumer) => {
@@ -45,7 +45,7 @@ export function clientsApart(
     const inChart = told.flatMap(({ variable }) => (variable === null ? [] : (setInChart(variable, files) ?? [])))[0];
     const [first] = told.toSorted((a, b) => Number(b.address !== null) - Number(a.address !== null));
     if (!first) return [];
-    return lost.flatMap(({ place, library, variable, readAt, address, isWritten, group }): Apart[] => {
+    return lost.flatMap(({ place, library, variable, readAt, address, isWritten, group }): SeparateClient[] => {
       const others = [...new Set(told.flatMap((each) => each.variable ?? []))];
       // The name of a service of Compose, which no cluster knows.
       if (!isOwnMachine(address))
@@ -117,7 +117,12 @@ function lostIn({ addresses, place }: Client, { given, uses }: Consumer, files: 
 }
 
 /** Where a client gets its address: from a variable, or from a text that leads elsewhere. */
-function addressOf({ addresses, place }: Client, consumer: Consumer, targets: readonly Known[], files: Files) {
+function addressOf(
+  { addresses, place }: Client,
+  consumer: Consumer,
+  targets: readonly DeclaredConnection[],
+  files: Files,
+) {
   const own = addresses.find(
     ({ variable, place: { file } }) =>
       variable === null || isSetIn(variable, consumer.given) || isMentioned(variable, files, file),

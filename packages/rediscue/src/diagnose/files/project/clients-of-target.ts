@@ -1,10 +1,10 @@
 import type { ConsumerFact } from '../../../facts/index.ts';
 import { problem, type Source, type Target } from '../../../redis/target/index.ts';
 import type { Layer } from '../environment/layers.ts';
-import type { Ignored, Misfit, Use } from '../reading.ts';
+import type { IgnoredSetting, Misfit, Use } from '../reading.ts';
 import { misfitOf } from '../settings/form.ts';
 import { aboutOf } from './beside-variables.ts';
-import { tellPassedOver } from './passed-over-options.ts';
+import { markIgnoredOptions } from './ignored-options.ts';
 
 /** The uses that read what a target was declared by, or fix it. */
 export const readersOf = ({ fact }: Target, uses: readonly Use[]): Use[] =>
@@ -36,7 +36,7 @@ export function clientOf(target: Target, uses: readonly Use[]): NonNullable<Cons
   };
 }
 
-const ignoredFact = ({ name, place, instead, by, variables, edits = [] }: Ignored, library: string) => ({
+const ignoredFact = ({ name, place, instead, by, variables, edits = [] }: IgnoredSetting, library: string) => ({
   name,
   place,
   instead: instead ?? null,
@@ -46,14 +46,14 @@ const ignoredFact = ({ name, place, instead, by, variables, edits = [] }: Ignore
 });
 
 /** Adds what only the code shows: whether it checks the certificate, and takes the address in the form that it has. */
-export function tellWhatClientsDo(target: Target, uses: readonly Use[], stack: readonly Layer[]): void {
+export function markClientBehaviour(target: Target, uses: readonly Use[], stack: readonly Layer[]): void {
   const readers = readersOf(target, uses).filter((use) => aboutOf(use).isAddress);
   const clients = readers.filter(({ library }) => library !== null);
   const asked = clients.length > 0 ? clients : readers;
   if (target.tls && asked.length > 0 && uses.some(isInsecure) && asked.every((use) => isUnchecked(use, uses)))
     target.tls.insecure = true;
-  if (clients.length > 0) tellForm(target, readers, stack);
-  tellPassedOver(target, clients);
+  if (clients.length > 0) markAddressForm(target, readers, stack);
+  markIgnoredOptions(target, clients);
 }
 
 const isInsecure = ({ means, variable, fallback }: Use): boolean =>
@@ -87,7 +87,7 @@ const plainAddress = (text: string | null): string | null =>
 const asWritten = (text: string | null): string | null => text?.replace(/^rediss?:\/\//, '') ?? null;
 
 /** What is wrong with the address for the very clients that are given it. */
-function tellForm({ fact }: Target, readers: readonly Use[], stack: readonly Layer[]): void {
+function markAddressForm({ fact }: Target, readers: readonly Use[], stack: readonly Layer[]): void {
   const [source] = fact.sources;
   if (source === undefined) return;
   const text = textOf(source, stack);

@@ -18,7 +18,7 @@ interface Client {
 const logsIn = /["'`.]auth["'`(]/i;
 
 /** What the files show of a target, its declared server and who uses it. */
-interface Known {
+interface DeclaredConnection {
   target: Target;
   server: unknown;
   consumers: readonly { name: string }[];
@@ -30,7 +30,7 @@ interface Known {
  */
 export function clientsWithoutPassword(
   consumers: readonly Consumer[],
-  targets: readonly Known[],
+  targets: readonly DeclaredConnection[],
   files: Files,
 ): DeclaredObject[] {
   const found = consumers.flatMap((consumer): DeclaredObject[] => {

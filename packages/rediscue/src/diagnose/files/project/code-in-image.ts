@@ -4,7 +4,7 @@ import type { Files, Program } from '../reading.ts';
 import { isWithin } from './app-root.ts';
 import { isNeighbour, kindOfProgram } from './kind-of-program.ts';
 
-interface Around {
+interface ProjectContext {
   /** Dockerfiles. */
   images: readonly Program[];
   applications: readonly Program[];
@@ -15,9 +15,9 @@ interface Around {
  * Whether an image that is built here gets a file of its folder, or only other parts of the repository. What isn't
  * certain counts as yes: the builder may take a program that was compiled before.
  */
-export function mayContain(program: Program, file: string, around: Around): boolean {
+export function mayContain(program: Program, file: string, context: ProjectContext): boolean {
   const { dockerfile, folder, mounts } = program;
-  const { applications, files, images } = around;
+  const { applications, files, images } = context;
   if (dockerfile === null || folder === null) return true;
   const image = images.find(({ place }) => place.file === dockerfile);
   if (image === undefined)

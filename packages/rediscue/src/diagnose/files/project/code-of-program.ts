@@ -20,7 +20,7 @@ export interface Code {
   envFiles: readonly RawLayer[];
 }
 
-interface Around {
+interface ProjectContext {
   uses: readonly Use[];
   variables: readonly FolderVariables[];
   /** Dockerfiles. */
@@ -35,15 +35,15 @@ interface Around {
  * Finds the code of a program: beside its Dockerfile, in the folder that its image is built from, or in one that is
  * mounted into it.
  */
-export function codeOf(program: Program, around: Around): Code {
+export function codeOf(program: Program, projectContext: ProjectContext): Code {
   const { dockerfile, folder: context, runs } = program;
-  const { rootOf } = around;
+  const { rootOf } = projectContext;
   const bases = program.bases ?? [];
-  const uses = around.uses.filter(
+  const uses = projectContext.uses.filter(
     (use) =>
-      !isOfNeighbour(program, use, around.applications) &&
+      !isOfNeighbour(program, use, projectContext.applications) &&
       [program, ...bases.map((base) => ({ ...program, ...base }))].some((each) =>
-        mayContain(each, use.place.file, around),
+        mayContain(each, use.place.file, projectContext),
       ),
   );
   const built = [dockerfile && dirname(dockerfile), context, ...bases.map((base) => base.folder)].flatMap(
@@ -56,7 +56,7 @@ export function codeOf(program: Program, around: Around): Code {
   ];
   for (const { folder, within } of places) {
     const own = uses.filter(({ place: { file } }) => rootOf(file) === folder && isWithin(file, within));
-    if (own.length > 0) return { folder, uses: own, envFiles: envFilesIn(program, folder, around) };
+    if (own.length > 0) return { folder, uses: own, envFiles: envFilesIn(program, folder, projectContext) };
   }
   // The image of a whole repository, where the program is given what the code in one of its parts reads.
   const given = new Set(program.layers.flatMap(({ variables }) => variables.map(({ name }) => name)));
@@ -67,12 +67,12 @@ export function codeOf(program: Program, around: Around): Code {
     others.length === 0 &&
     parts.some(({ variable }) => variable !== null && given.has(variable))
   )
-    return { folder: part, uses: parts, envFiles: envFilesIn(program, part, around) };
-  const folder = (context === null && runs !== 'host' && sourceOfImage(program, around)) || context;
+    return { folder: part, uses: parts, envFiles: envFilesIn(program, part, projectContext) };
+  const folder = (context === null && runs !== 'host' && sourceOfImage(program, projectContext)) || context;
   return {
     folder,
     uses: context === null ? uses.filter(({ place }) => rootOf(place.file) === folder) : [],
-    envFiles: envFilesIn(program, null, around),
+    envFiles: envFilesIn(program, null, projectContext),
   };
 }
 
@@ -91,7 +91,7 @@ const isOfNeighbour = ({ dockerfile }: Program, { place }: Use, applications: re
  * The folder that a published image was made from: the program is given a variable whose name only the code there has,
  * the image is known to be made from it, or is called after it.
  */
-function sourceOfImage(program: Program, { uses, files, rootOf }: Around): string | null {
+function sourceOfImage(program: Program, { uses, files, rootOf }: ProjectContext): string | null {
   const given = new Set(program.layers.flatMap(({ variables }) => variables.map(({ name }) => name)));
   const known = program.image && sourceFileOf(program.image.value);
   const own = uses.find(
@@ -135,7 +135,7 @@ const mountedPaths = ({ mounts }: Program): string[] =>
  * A file that is mounted by itself, or those that lie in a mounted folder or in the image, if the application's
  * libraries read env files.
  */
-function envFilesIn(program: Program, folder: string | null, { variables, images, files }: Around): RawLayer[] {
+function envFilesIn(program: Program, folder: string | null, { variables, images, files }: ProjectContext): RawLayer[] {
   if (program.runs === 'host') return [];
   const mounted = mountedPaths(program);
   const single = variables.filter(({ file }) => mounted.includes(file));

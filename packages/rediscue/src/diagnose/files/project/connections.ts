@@ -13,7 +13,7 @@ interface Connection {
 }
 
 /** What one connection of the application sees. */
-interface Seen {
+interface ConnectionInputs {
   uses: readonly Use[];
   layers: readonly RawLayer[];
 }
@@ -27,7 +27,7 @@ export function connectionsOf(
   all: readonly Use[],
   raw: readonly RawLayer[],
   isUnset: (variable: string) => boolean = () => false,
-): Seen[] {
+): ConnectionInputs[] {
   const { uses, layers } = withoutOtherLogins(all, raw);
   const byAddress = clientsByAddress(uses, layers);
   addDefaults(byAddress, uses, isUnset);
@@ -106,7 +106,7 @@ function addDefaults(
 const forms = ['URL', 'SENTINELS', 'CLUSTER_NODES', 'HOST'];
 
 /** Leaves out what only clients are given that are not made, because the address of another one is set. */
-function withoutOtherLogins(uses: readonly Use[], layers: readonly RawLayer[]): Seen {
+function withoutOtherLogins(uses: readonly Use[], layers: readonly RawLayer[]): ConnectionInputs {
   const clients = Map.groupBy(uses, ({ client }) => client);
   const known = [...clients].flatMap(([client, own]) => {
     // A client with a fixed address is made whatever is set.

@@ -51,7 +51,7 @@ export interface Consumer {
 }
 
 /** A container that runs for a service of compose, with the variables that its process has. */
-export interface Running {
+export interface RunningContainer {
   container: string;
   service: string;
   origin: ContainerOrigin;
@@ -59,7 +59,11 @@ export interface Running {
 }
 
 /** Every application of the project that may connect to a Redis. */
-export function consumersOf(reading: ProjectReading, files: Files, running: readonly Running[] = []): Consumer[] {
+export function consumersOf(
+  reading: ProjectReading,
+  files: Files,
+  running: readonly RunningContainer[] = [],
+): Consumer[] {
   const rootOf = appRoots(files);
   const applications = reading.programs.filter((program) => program.format !== 'dockerfile' && mayUseRedis(program));
   const readerOf = (use: Use) => applications.find((program) => isMountedInto(program, use));
@@ -87,7 +91,7 @@ function ofProgram(
   code: Code,
   reading: ProjectReading,
   files: Files,
-  running: readonly Running[],
+  running: readonly RunningContainer[],
 ): Consumer {
   const { programs, variables, profiles } = reading;
   const linked = linkedVariables(program, reading);
@@ -180,7 +184,7 @@ const withoutDefault = (use: Use): Use => (use.variable === null ? use : { ...us
 function runningLayer(
   program: Program,
   written: readonly RawLayer[],
-  running: readonly Running[],
+  running: readonly RunningContainer[],
   files: Files,
 ): RawLayer[] {
   if (program.format !== 'compose' || program.variant !== null) return [];

@@ -1,6 +1,6 @@
 import type { ConsumerFact, ProgramFact } from '../../../facts/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
-import type { Dangling, DeclaredObject, Program, ReadingProblem } from '../reading.ts';
+import type { DanglingReference, DeclaredObject, Program, ReadingProblem } from '../reading.ts';
 
 /** A target with all applications that use it, and the declared server behind it. */
 export interface DeclaredTarget {
@@ -26,7 +26,7 @@ export interface DeclaredTarget {
 export interface ProjectModel {
   targets: DeclaredTarget[];
   programs: { subject: string; fact: ProgramFact; program: Program }[];
-  dangling: (Dangling & { madeFrom: string | null; isOfFreshClone: boolean })[];
+  dangling: (DanglingReference & { madeFrom: string | null; isOfFreshClone: boolean })[];
   objects: DeclaredObject[];
   problems: ReadingProblem[];
 }

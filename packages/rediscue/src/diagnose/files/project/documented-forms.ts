@@ -8,7 +8,7 @@ import { isSetIn } from './clients-apart.ts';
 import { platformsIn } from './clients-of-code.ts';
 import type { Consumer } from './consumers.ts';
 
-type Refused = ObjectOf<'refused-form'>;
+type RefusedForm = ObjectOf<'refused-form'>;
 
 /** What these platforms set is a URL with a login. */
 const givesUrl = /Heroku|Scalingo/;
@@ -17,10 +17,10 @@ const givesUrl = /Heroku|Scalingo/;
  * Variables whose value only a template or the platform shows, in a form that the client doesn't take: whoever follows
  * it can't connect.
  */
-export function documentedForms(consumers: readonly Consumer[], files: Files): Refused[] {
+export function documentedForms(consumers: readonly Consumer[], files: Files): RefusedForm[] {
   const platforms = platformsIn(files).filter(({ name }) => givesUrl.test(name));
   const found = consumers.flatMap(({ given, uses }) =>
-    uses.flatMap(({ variable, form, library, place }): Refused[] => {
+    uses.flatMap(({ variable, form, library, place }): RefusedForm[] => {
       if (variable === null || form === undefined || library === null || isSetIn(variable, given)) return [];
       const template = inTemplate(variable, place.file, files);
       const platform = platforms.find(({ path }) => variable === 'REDIS_URL' && isWithin(place.file, dirname(path)));

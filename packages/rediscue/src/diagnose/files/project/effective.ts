@@ -3,9 +3,9 @@ import type { Layer } from '../environment/layers.ts';
 import { groupsOf, type Setting } from '../environment/names.ts';
 import type { Use, Variable } from '../reading.ts';
 import { meaningOf } from '../settings/meaning.ts';
-import { askedFor, isSet, type Next, nextIn } from './asked-first.ts';
+import { askedFor, type FallbackRule, isSet, nextIn } from './asked-first.ts';
 import { besideVariables } from './beside-variables.ts';
-import { type Instead, insteadOf } from './instead-of.ts';
+import { type ExpectedVariable, expectedVariable } from './expected-variable.ts';
 
 /** One place that gives an application variables, the raw form of a `Layer`. */
 export interface RawLayer {
@@ -17,7 +17,7 @@ export interface RawLayer {
 export interface Unread {
   name: string;
   place: FilePlace | null;
-  instead: Instead | null;
+  instead: ExpectedVariable | null;
 }
 
 export interface Effective {
@@ -55,7 +55,7 @@ export function effectiveLayers(
       if (isUnused(variable.name)) return false;
       // One that is shown under another name is an option of the command.
       if (isUnknown || variable.shown !== undefined || isRead(variable.name)) return true;
-      const instead = insteadOf(variable, raw, variables);
+      const instead = expectedVariable(variable, raw, variables);
       if (isOfRedis(variable.name) || instead !== null)
         unread.push({ name: variable.name, place: variable.place, instead });
       return false;
@@ -105,7 +105,7 @@ function seenLayers(
   given: readonly RawLayer[],
   asked: readonly Use[],
   all: readonly Use[],
-  nextOf: Next,
+  nextOf: FallbackRule,
 ): { layers: Layer[]; unknown: Set<string> } {
   const passed = new Set(
     all
@@ -135,7 +135,7 @@ function seenLayers(
 const fixedLayer = ([file, uses]: readonly [string, readonly Use[]]): Layer =>
   layerOf({ kind: isSettings(file) ? 'settings' : 'code', file }, uses.map(literal));
 
-const literal = ({ variable, means, fallback, place, altered, implicit }: Use): Named => ({
+const literal = ({ variable, means, fallback, place, altered, implicit }: Use): LayerVariable => ({
   name: means,
   shown: means,
   value: fallback,
@@ -175,16 +175,16 @@ const isOfRedis = (name: string): boolean => groupsOf({ [name]: 'x' }).length > 
 /** A name that may configure a Redis: only for such names the sources are searched. */
 export const matters = (name: string): boolean => isOfRedis(name) || meaningOf(name) !== null;
 
-type Named = Omit<Variable, 'place'> & { place: FilePlace | null; shown?: string; implicit?: Use['implicit'] };
+type LayerVariable = Omit<Variable, 'place'> & { place: FilePlace | null; shown?: string; implicit?: Use['implicit'] };
 
 /**
  * What the code reads under a name of its own, under the name that says the same. The first of several that the code
  * asks for wins.
  */
-function renamed(read: RawLayer['variables'], uses: readonly Use[], nextOf: Next): Named[] {
+function renamed(read: RawLayer['variables'], uses: readonly Use[], nextOf: FallbackRule): LayerVariable[] {
   const own = new Set(uses.filter((use) => use.variable === use.means).map((use) => use.means));
   const done = new Set<string>();
-  return uses.flatMap((use): Named[] => {
+  return uses.flatMap((use): LayerVariable[] => {
     if (
       use.variable === use.means ||
       done.has(use.means) ||
@@ -199,7 +199,7 @@ function renamed(read: RawLayer['variables'], uses: readonly Use[], nextOf: Next
 }
 
 /** Names whose strongest value is kept in a secret store, another repository or a pipeline's variables. */
-function unknownNames(layers: readonly { variables: readonly Named[] }[]): Set<string> {
+function unknownNames(layers: readonly { variables: readonly LayerVariable[] }[]): Set<string> {
   const known = new Set<string>();
   const unknown = new Set<string>();
   for (const { variables } of layers)
@@ -255,12 +255,12 @@ function byFile(uses: readonly Use[]): Map<string, Use[]> {
 }
 
 /** A value that is only handed on is changed where it is set: `${REDIS_URL}` of compose in `.env`. */
-const whereSet = (variable: Named): Named =>
+const whereSet = (variable: LayerVariable): LayerVariable =>
   variable.from?.name && variable.from.place
     ? { ...variable, place: variable.from.place, shown: variable.from.name }
     : variable;
 
-function layerOf(origin: VariableOrigin, variables: readonly Named[]): Layer {
+function layerOf(origin: VariableOrigin, variables: readonly LayerVariable[]): Layer {
   const known = new Map(
     variables.filter(({ value }) => value !== null).map((variable) => [variable.name, whereSet(variable)]),
   );

@@ -7,7 +7,7 @@ import { subjectOf } from './program-fact.ts';
 import { compareLogin, type ServerSettings } from './server-settings.ts';
 
 /** What the files show of a target, its declared server and who uses it. */
-interface Known {
+interface DeclaredConnection {
   target: Target;
   server: Program | null;
   consumers: readonly { name: string }[];
@@ -30,7 +30,7 @@ function emptiedAt(name: string, given: Consumer['given']): FilePlace | null {
 /** Clients that log in with an empty password, to servers of the project that have none. */
 export function emptyLogins(
   consumers: readonly Consumer[],
-  targets: readonly Known[],
+  targets: readonly DeclaredConnection[],
   servers: ReadonlyMap<Program, ServerSettings>,
   all: readonly Use[],
   files: Files,

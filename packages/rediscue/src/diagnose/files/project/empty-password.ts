@@ -5,7 +5,7 @@ import type { Layer } from '../environment/index.ts';
 const subjectOf = (name: string | null | undefined): string | undefined => name?.replace(/_[^_]+$/, '');
 
 /** Where no password is set, the line with its empty variable is the one to fill in. */
-export function tellEmptyPassword({ fact, credentials }: Target, stack: readonly Layer[]): void {
+export function markEmptyPassword({ fact, credentials }: Target, stack: readonly Layer[]): void {
   if (credentials.password !== null) return;
   const subject = subjectOf(fact.sources[0]?.name);
   for (const { values, place, shown } of stack)

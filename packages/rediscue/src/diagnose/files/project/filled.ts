@@ -1,11 +1,11 @@
 import type { FilePlace, SecretShape } from '../../../facts/index.ts';
-import type { Filled } from '../reading.ts';
+import type { FilledTemplates } from '../reading.ts';
 import type { DeclaredTarget, ProjectModel } from './declared-target.ts';
 
 /** Adds what templates declare once they are filled in, with its places in the templates. */
 export function withFilled(
   model: ProjectModel,
-  { placeOf, variant, isGuess }: Filled,
+  { placeOf, variant, isGuess }: FilledTemplates,
   made: ProjectModel,
 ): ProjectModel {
   const targets = made.targets.filter(({ server }) => !isGuess || server !== null);
@@ -28,7 +28,7 @@ export function withFilled(
   };
 }
 
-function ofTemplate({ server, ...target }: DeclaredTarget, placeOf: Filled['placeOf'], variant?: string) {
+function ofTemplate({ server, ...target }: DeclaredTarget, placeOf: FilledTemplates['placeOf'], variant?: string) {
   const own: DeclaredTarget = { ...asWritten(target, placeOf), server, ...(variant !== undefined && { variant }) };
   // What has to be filled in is no fault of a template, and no address either.
   const { fact } = own.target;
@@ -44,7 +44,7 @@ const isPlace = (value: object): value is FilePlace =>
 const isSecret = (value: object): value is SecretShape => 'placeholder' in value && 'weak' in value;
 
 /** The same at its places in the templates. A password there is one that a person replaces, so it is not judged. */
-function asWritten<T>(value: T, placeOf: Filled['placeOf']): T {
+function asWritten<T>(value: T, placeOf: FilledTemplates['placeOf']): T {
   const written = (one: unknown): unknown => {
     if (Array.isArray(one)) return one.map(written);
     if (one === null || typeof one !== 'object' || Object.getPrototypeOf(one) !== Object.prototype) return one;

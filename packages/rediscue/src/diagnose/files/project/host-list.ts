@@ -1,8 +1,8 @@
 import { imageName } from '../../../common/image-name.ts';
-import type { Placed } from '../reading.ts';
+import type { PlacedValue } from '../reading.ts';
 import type { RawLayer } from './effective.ts';
 
-type Named = RawLayer['variables'][number];
+type RawVariable = RawLayer['variables'][number];
 
 const list = 'REDIS_HOSTS';
 const maxEntries = 32;
@@ -14,7 +14,7 @@ const single = /^REDIS_(HOST|PORT|DB|PASSWORD)$/;
  * Redis Commander takes its servers as `REDIS_HOSTS=label:host:port:db:password,…`. Each entry becomes the variables
  * that say the same, under the name and at the place of the list.
  */
-export function withHostList(layers: readonly RawLayer[], image: Placed<string> | null): readonly RawLayer[] {
+export function withHostList(layers: readonly RawLayer[], image: PlacedValue<string> | null): readonly RawLayer[] {
   if (image === null || imageName(image.value) !== 'redis-commander') return layers;
   const all = layers.flatMap(({ variables }) => variables);
   const given = all.find(({ name }) => name === list);
@@ -30,7 +30,7 @@ export function withHostList(layers: readonly RawLayer[], image: Placed<string> 
 }
 
 /** Entries are numbered from `first`: a label such as `queue` or `test` says nothing of how a server is used. */
-function entriesOf({ value, place, unset = [] }: Named, first: number): Named[] {
+function entriesOf({ value, place, unset = [] }: RawVariable, first: number): RawVariable[] {
   // What is left out of an entry moves its other parts.
   if (value === null || unset.length > 0) return [];
   const entries = value.split(/[\s,]+/).filter((entry) => entry !== '');

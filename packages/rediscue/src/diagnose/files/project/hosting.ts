@@ -35,13 +35,13 @@ export function hostedClients({ uses, variables }: ProjectReading, files: Files)
   ];
 }
 
-type Hosted = Extract<DeclaredObject, { kind: 'hosted-client' }>;
+type HostedClient = Extract<DeclaredObject, { kind: 'hosted-client' }>;
 
 const hosted = (
   name: string,
   place: FilePlace,
-  data: Omit<Hosted['data'], 'switch'> & Partial<Hosted['data']>,
-): Hosted => ({
+  data: Omit<HostedClient['data'], 'switch'> & Partial<HostedClient['data']>,
+): HostedClient => ({
   kind: 'hosted-client',
   name,
   place,
@@ -49,7 +49,7 @@ const hosted = (
 });
 
 /** Nothing that a platform sets changes an address that is fixed in the code. */
-function onOwnMachine(clients: readonly Client[], files: Files): Hosted[] {
+function onOwnMachine(clients: readonly Client[], files: Files): HostedClient[] {
   const found = platformsIn(files);
   if (found.length === 0) return [];
   // Beside a client whose address can be set, the other one is for development.
@@ -72,7 +72,7 @@ function onOwnMachine(clients: readonly Client[], files: Files): Hosted[] {
 /** `key: REDIS_URL` of Render, with where its value comes from below. */
 const givenBy = /\bkey:\s*["']?(\w+)["']?\s+fromService:(?:\s+(?!key:)\w+:.*){0,3}?\s+type:\s*(?:redis|keyvalue)\b/;
 
-function withOwnCertificate(clients: readonly Client[], files: Files): Hosted[] {
+function withOwnCertificate(clients: readonly Client[], files: Files): HostedClient[] {
   if (!files.paths.some((path) => setsUpHeroku.test(path) && herokuRedis.test(files.text(path) ?? ''))) return [];
   if (files.paths.some((path) => files.text(path)?.includes(nodeChecksNothing))) return [];
   return clients.flatMap(({ place, addresses, library, mayCheckNothing }) => {
@@ -83,9 +83,9 @@ function withOwnCertificate(clients: readonly Client[], files: Files): Hosted[] 
   });
 }
 
-function withoutIpv4(clients: readonly Client[], all: ProjectReading['variables'], files: Files): Hosted[] {
+function withoutIpv4(clients: readonly Client[], all: ProjectReading['variables'], files: Files): HostedClient[] {
   const given = all.flatMap(({ variables }) => variables).filter(({ value }) => ipv6Only.test(value ?? ''));
-  return given.flatMap(({ name, value, place }): Hosted[] => {
+  return given.flatMap(({ name, value, place }): HostedClient[] => {
     const platform = /railway/.test(value ?? '') ? 'Railway' : 'Fly.io';
     const known = switches.find(({ of }) => of === name);
     if (known !== undefined) {
@@ -97,15 +97,15 @@ function withoutIpv4(clients: readonly Client[], all: ProjectReading['variables'
     const client = clients.find(
       ({ addresses, library }) => ipv4Only.test(library) && addresses.some(({ variable }) => variable === name),
     );
-    const isTold = /family/.test(`${value} ${client ? files.text(client.place.file) : ''}`);
-    return client && !isTold && asksForIpv4(files)
+    const setsFamily = /family/.test(`${value} ${client ? files.text(client.place.file) : ''}`);
+    return client && !setsFamily && asksForIpv4(files)
       ? [hosted(platform, client.place, { fault: 'ipv4-only', library: client.library, variable: name })]
       : [];
   });
 }
 
 /** Where their address is set only on the platform, its API says what kind of name that is. */
-const askingIpv4 = (clients: readonly Client[], files: Files): Hosted[] =>
+const askingIpv4 = (clients: readonly Client[], files: Files): HostedClient[] =>
   clients.flatMap(({ place, addresses, library }) => {
     const variable = addresses.find((use) => use.variable !== null)?.variable;
     return variable && ipv4Only.test(library) && !/family/.test(files.text(place.file) ?? '') && asksForIpv4(files)

@@ -23,7 +23,7 @@ export const leftOutIn = (stack: readonly Layer[]): LeftOut[] =>
   );
 
 /** Compose leaves a reference empty that nobody sets: the text does not show any more what is missing. */
-export function tellLeftOut({ fact, credentials }: Target, all: readonly LeftOut[]): void {
+export function markLeftOut({ fact, credentials }: Target, all: readonly LeftOut[]): void {
   if (all.length === 0) return;
   for (const { name, place } of [...fact.sources]) {
     if (name === null || place === null) continue;

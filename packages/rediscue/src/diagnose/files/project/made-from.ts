@@ -1,7 +1,7 @@
 import { basename, dirname, join, relative } from 'node:path/posix';
 import { madeFromTemplate } from '../dotenv/file-name.ts';
 import { templateWords } from '../path-kinds.ts';
-import type { Dangling, DeclaredObject, Files } from '../reading.ts';
+import type { DanglingReference, DeclaredObject, Files } from '../reading.ts';
 import { isIgnoredBy } from './ignore-file.ts';
 
 /** Templates, and what a file with defaults is called. */
@@ -13,7 +13,7 @@ const plain = (name: string): string => name.replace(words, '').replace(/[-_.]/g
  * Evidence that a missing file is created where the project runs: a template beside it, or a `.gitignore` that keeps it
  * out of the repository. Null: there is none, or it is no file.
  */
-export function madeFrom({ kind, name, place }: Dangling, files: Files): string | null {
+export function madeFrom({ kind, name, place }: DanglingReference, files: Files): string | null {
   if (ofCompose.has(kind)) return declaringTemplate(name, place.file, files);
   if (kind !== 'env-file' && kind !== 'mount-source') return null;
   const folder = dirname(name);
@@ -40,7 +40,7 @@ export function withTemplate(object: DeclaredObject, files: Files): DeclaredObje
 }
 
 /** What compose files declare by name. */
-const ofCompose: ReadonlySet<Dangling['kind']> = new Set(['network', 'volume', 'secret', 'config', 'service']);
+const ofCompose: ReadonlySet<DanglingReference['kind']> = new Set(['network', 'volume', 'secret', 'config', 'service']);
 
 /** A template of a compose file beside this one that declares the name: `compose.override.yaml.example`. */
 function declaringTemplate(name: string, from: string, files: Files): string | null {

@@ -8,7 +8,7 @@ import { mayBeNothing } from './optional-variable.ts';
 import { subjectOf } from './program-fact.ts';
 import type { ProjectReading } from './read-project.ts';
 
-type Missing = Extract<ObjectFact, { kind: 'missing-variable' }>;
+type MissingVariable = Extract<ObjectFact, { kind: 'missing-variable' }>;
 
 /** Variables that say where a Redis is. */
 const address = /_(URL|HOST|SENTINELS|CLUSTER_NODES)$/;
@@ -20,7 +20,7 @@ export function missingVariables(
   consumers: readonly Consumer[],
   { programs, uses }: ProjectReading,
   files: Files,
-): Missing[] {
+): MissingVariable[] {
   return consumers.flatMap((consumer) => {
     const { program } = consumer;
     if (program === null || program.runs === 'host' || runsOnce(program, programs)) return [];
@@ -39,7 +39,7 @@ export function missingVariables(
         !mayBeNothing(use.variable, files),
     );
     return wanted
-      .flatMap((use): Missing[] => {
+      .flatMap((use): MissingVariable[] => {
         if (isGiven(consumer, use)) return [];
         const [sibling] = siblings.flatMap((other) => placeIn(other, use.variable ?? '') ?? []);
         if (sibling === undefined) return [];
@@ -86,7 +86,7 @@ const isGiven = ({ stacks, unknown, program }: Consumer, { means, variable }: Us
   stacks.some((layers) => layers.some(({ values }) => values[means] !== undefined)) ||
   program?.layers.some(({ variables }) => variables.some(({ name }) => name === variable)) === true;
 
-function placeIn({ program }: Consumer, variable: string): Missing['data']['givenTo'] | null {
+function placeIn({ program }: Consumer, variable: string): MissingVariable['data']['givenTo'] | null {
   const found = program?.layers.flatMap(({ variables }) => variables).find(({ name }) => name === variable);
   return found && program ? { name: program.name, place: found.place } : null;
 }

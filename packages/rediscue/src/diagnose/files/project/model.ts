@@ -3,29 +3,29 @@ import type { Target } from '../../../redis/target/index.ts';
 import { offSwitchIn, targetsFromLayers } from '../environment/index.ts';
 import type { DeclaredObject, Files, Program, Reader } from '../reading.ts';
 import { addonVariables } from './addon-variables.ts';
-import { tellAddressParts } from './address-parts.ts';
-import { alteredIn, tellAltered } from './altered.ts';
+import { markAddressParts } from './address-parts.ts';
+import { alteredIn, markAltered } from './altered.ts';
 import { azurePorts } from './azure-ports.ts';
 import { boundServices } from './bound-services.ts';
 import { withBuiltServers } from './built-servers.ts';
 import { celeryResults } from './celery-results.ts';
 import { clientsApart } from './clients-apart.ts';
-import { clientOf, tellWhatClientsDo } from './clients-of-target.ts';
+import { clientOf, markClientBehaviour } from './clients-of-target.ts';
 import { clientsWithoutPassword } from './clients-without-password.ts';
 import { clustersWithoutPolicies } from './clusters-without-policies.ts';
-import { type Consumer, consumersOf, lacksEnvFile, type Running } from './consumers.ts';
+import { type Consumer, consumersOf, lacksEnvFile, type RunningContainer } from './consumers.ts';
 import { credentialsProviderOf } from './credentials-provider.ts';
 import type { DeclaredTarget, ProjectModel } from './declared-target.ts';
 import { documentedForms } from './documented-forms.ts';
 import { doubtAbout, ownAuthority } from './doubts.ts';
 import { emptyLogins } from './empty-logins.ts';
-import { tellEmptyPassword } from './empty-password.ts';
+import { markEmptyPassword } from './empty-password.ts';
 import { withFilled } from './filled.ts';
 import { givenServers } from './given-servers.ts';
 import { hostedClients } from './hosting.ts';
 import { keysTogether } from './keys-together.ts';
 import { kindOfProgram } from './kind-of-program.ts';
-import { leftOutIn, tellLeftOut } from './left-out.ts';
+import { leftOutIn, markLeftOut } from './left-out.ts';
 import { literalSecrets } from './literal-secrets.ts';
 import { luaClients } from './lua-clients.ts';
 import { madeFrom, withTemplate } from './made-from.ts';
@@ -34,7 +34,7 @@ import { oldContainerNames } from './old-container-names.ts';
 import { programFact, subjectOf } from './program-fact.ts';
 import { readProject } from './read-project.ts';
 import { refusedFiles } from './refused-files.ts';
-import { tellRestAddress } from './rest-address.ts';
+import { markRestAddress } from './rest-address.ts';
 import { scriptAddresses } from './script-addresses.ts';
 import { compareLogins, serverBehind } from './server-behind.ts';
 import { type ServerSettings, serverSettings } from './server-settings.ts';
@@ -57,14 +57,18 @@ export type { DeclaredTarget, ProjectModel };
  * `running`: the services of compose that run here, whose real variables beat the files. Where no file names a Redis,
  * templates may: they say what the application uses once they are filled in.
  */
-export function projectModel(files: Files, readers: readonly Reader[], running: readonly Running[] = []): ProjectModel {
+export function projectModel(
+  files: Files,
+  readers: readonly Reader[],
+  running: readonly RunningContainer[] = [],
+): ProjectModel {
   const model = modelOf(files, readers, running);
   if (model.targets.length > 0) return model;
   const filled = readers.flatMap((reader) => reader.fill?.(files) ?? []);
   return filled.reduce((all, each) => withFilled(all, each, modelOf(each.files, readers, running)), model);
 }
 
-function modelOf(files: Files, readers: readonly Reader[], running: readonly Running[]): ProjectModel {
+function modelOf(files: Files, readers: readonly Reader[], running: readonly RunningContainer[]): ProjectModel {
   const read = readProject(files, readers);
   const reading = { ...read, programs: withBuiltServers(read.programs) };
   const servers = new Map<Program, ServerSettings>();
@@ -89,12 +93,12 @@ function modelOf(files: Files, readers: readonly Reader[], running: readonly Run
       for (const target of targetsFromLayers(stack)) {
         if (isPortAlone(target, consumer)) continue;
         if (isHostUnknown(target, consumer)) continue;
-        tellLeftOut(target, leftOut);
-        tellAltered(target, altered);
-        tellWhatClientsDo(target, consumer.uses, stack);
-        tellEmptyPassword(target, stack);
-        tellRestAddress(target, consumer);
-        tellAddressParts(target, stack);
+        markLeftOut(target, leftOut);
+        markAltered(target, altered);
+        markClientBehaviour(target, consumer.uses, stack);
+        markEmptyPassword(target, stack);
+        markRestAddress(target, consumer);
+        markAddressParts(target, stack);
         hideStraySecrets(target, secretsOf);
         add(targets, declared(target, consumer, servers, files));
       }

@@ -5,7 +5,7 @@ import type { Consumer } from './consumers.ts';
 const isRest = /_REST(?:_API)?_UR[IL]$/;
 
 /** Clients over HTTP refuse the address that other clients of the same server take. */
-export function tellRestAddress({ fact }: Target, { uses }: Consumer): void {
+export function markRestAddress({ fact }: Target, { uses }: Consumer): void {
   const [source] = fact.sources;
   const [address] = fact.addresses;
   if (!source?.name || !address || !isRest.test(source.name)) return;

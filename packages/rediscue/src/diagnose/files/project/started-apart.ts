@@ -2,7 +2,7 @@ import { isServerImage } from '../../../common/image-name.ts';
 import type { DeclaredObject as ObjectFact } from '../../../facts/index.ts';
 import type { Files, Program } from '../reading.ts';
 
-type Apart = Extract<ObjectFact, { kind: 'started-apart' }>;
+type StartedApart = Extract<ObjectFact, { kind: 'started-apart' }>;
 
 /** Files that say how a project is started for development. Folders of documents are not walked, so two are named. */
 const guides =
@@ -16,11 +16,11 @@ const onHost =
   /^[\s$>]*(?:python3? \S*manage\.py|flask run|uvicorn|gunicorn|celery|(?:npm|yarn|pnpm|bun) (?:run |start|dev|test)|(?:bundle exec |bin\/)?rails|go run|cargo run|mix phx|php artisan|dotnet run|\.\/(?:gradlew|mvnw))/m;
 
 /** Servers that people start by themselves, because the application runs on the host. */
-export function startedApart(programs: readonly Program[], files: Files): Apart[] {
+export function startedApart(programs: readonly Program[], files: Files): StartedApart[] {
   const services = programs.filter(({ format, variant }) => format === 'compose' && variant === null);
   const servers = services.filter(({ image }) => image !== null && isServerImage(image.value));
   if (servers.length === 0) return [];
-  return [...files.paths.filter((path) => guides.test(path)), ...documents].flatMap((file): Apart[] => {
+  return [...files.paths.filter((path) => guides.test(path)), ...documents].flatMap((file): StartedApart[] => {
     const text = files.text(file);
     if (text === null || !onHost.test(text)) return [];
     const starts = text.split('\n').flatMap((line, index) => {

@@ -7,7 +7,7 @@ import { hasOther, isOfImage } from './missing-variables.ts';
 import { isAskedFor, mayBeNothing, source } from './optional-variable.ts';
 import { subjectOf } from './program-fact.ts';
 
-type Unset = Extract<ObjectFact, { kind: 'unset-address' }>;
+type UnsetAddress = Extract<ObjectFact, { kind: 'unset-address' }>;
 
 const address = /_(URL|HOST)$/;
 
@@ -15,7 +15,7 @@ const address = /_(URL|HOST)$/;
  * A service of compose whose code needs the address of its Redis, while all that sets the variable leaves it empty, or
  * nothing mentions it beside the code.
  */
-export function unsetAddresses(consumers: readonly Consumer[], files: Files): Unset[] {
+export function unsetAddresses(consumers: readonly Consumer[], files: Files): UnsetAddress[] {
   const started = consumers.flatMap(({ program }) => program ?? []);
   return consumers.flatMap((consumer) => {
     const { program, uses } = consumer;
@@ -40,7 +40,7 @@ export function unsetAddresses(consumers: readonly Consumer[], files: Files): Un
 }
 
 /** Where the variable is left empty, or the service that nothing gives it; null where it may have a value. */
-function placeOfNothing({ program, given }: Consumer, variable: string, files: Files): Unset['place'] | null {
+function placeOfNothing({ program, given }: Consumer, variable: string, files: Files): UnsetAddress['place'] | null {
   const set = given.flatMap(({ variables }) => variables).find(({ name }) => isSameName(name, variable));
   if (set) return set.value === '' ? (set.from?.place ?? set.place) : null;
   const isMentioned = files.paths.some((path) => !source.test(path) && files.text(path)?.includes(variable));

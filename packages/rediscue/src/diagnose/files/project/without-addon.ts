@@ -7,7 +7,7 @@ import { clientsOf, tools } from './clients-of-code.ts';
 import { hostIn } from './given-servers.ts';
 import { searchedOnce } from './searched-once.ts';
 
-type Without = Extract<DeclaredObject, { kind: 'platform-without-redis' }>;
+type PlatformWithoutRedis = Extract<DeclaredObject, { kind: 'platform-without-redis' }>;
 
 /** Files that list all databases that a platform creates for an application, and what is a Redis there. */
 const platforms: readonly { name: string; file: RegExp; list: RegExp; add: string }[] = [
@@ -26,8 +26,8 @@ const madeByHand = /\b(?:addons:create|addons-add|services:create|redis:create|r
 const unused = /(?:^|\/)config\/cable\.yml$|(?:^|\/)(?:tests?|spec|features)\//;
 
 /** A platform that creates databases for an application, but not the Redis that its code needs. */
-export function withoutAddon(uses: readonly Use[], files: Files): Without[] {
-  return files.paths.flatMap((path): Without[] => {
+export function withoutAddon(uses: readonly Use[], files: Files): PlatformWithoutRedis[] {
+  return files.paths.flatMap((path): PlatformWithoutRedis[] => {
     const platform = platforms.find(({ file }) => file.test(path));
     const text = platform ? (files.text(path) ?? '') : '';
     const line = platform ? text.split('\n').findIndex((each) => platform.list.test(each)) : -1;

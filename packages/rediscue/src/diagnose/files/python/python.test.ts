@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { pythonReader } from './index.ts';
-import { read, said, uses } from './uses.fixture.ts';
+import { read, summarize, uses } from './uses.fixture.ts';
 
 describe('what code reads of the environment', () => {
   test.each([
@@ -169,7 +169,7 @@ describe('clients', () => {
     ['import redis, urllib\ndef f(url):\n    return redis.Redis(host=urlparse(url).hostname or "localhost")', []],
     ['import os, psycopg, redis\npsycopg.connect(os.environ["DATABASE_URL"])', []],
   ])('%j', (text, expected) => {
-    expect(said(text)).toEqual(expected);
+    expect(summarize(text)).toEqual(expected);
   });
 
   test('a URL that is put together is reported by its parts', () => {
@@ -193,7 +193,7 @@ describe('clients', () => {
     '"redis://" + H + ":" + str(P)',
     '"redis://{h}:{p}".format(h=H, p=P)',
   ])('%s', (row) => {
-    expect(said(`import os, redis\nH = os.environ["RH"]\nP = os.environ["RP"]\nredis.from_url(${row})`)).toEqual([
+    expect(summarize(`import os, redis\nH = os.environ["RH"]\nP = os.environ["RP"]\nredis.from_url(${row})`)).toEqual([
       'REDIS_HOST <- RH',
       'REDIS_PORT <- RP',
     ]);
@@ -246,7 +246,7 @@ describe('decoys', () => {
     expect(uses(text)).toEqual([]);
   });
   test('a constant that is a fallback is no declaration of its own', () => {
-    expect(said('import os\nREDIS_HOST = "h"\nCACHE = os.getenv("REDIS_HOST", REDIS_HOST)\n')).toEqual([
+    expect(summarize('import os\nREDIS_HOST = "h"\nCACHE = os.getenv("REDIS_HOST", REDIS_HOST)\n')).toEqual([
       "REDIS_HOST <- REDIS_HOST ?? 'h'",
     ]);
   });

@@ -1,7 +1,7 @@
 import type { Ask } from '../code/language.ts';
 import type { Project } from '../code/project.ts';
 import type { Shape } from '../code/shape.ts';
-import { type Binding, type Given, lastName, type Node, type Scope } from '../code/syntax/tree.ts';
+import { type Argument, type Binding, lastName, type Node, type Scope } from '../code/syntax/tree.ts';
 import { none, type Value, variableValue } from '../settings/index.ts';
 import { fixedText } from '../settings/value.ts';
 
@@ -20,7 +20,7 @@ export const isSettingsClass = (scope: Scope, ask: Pick<Ask, 'origins'>): boolea
     ask.origins.basesOf(each).some(({ path }) => /(?:^|\.)BaseSettings$/.test(path ?? '')),
   );
 
-const givenTo = (given: readonly Given[], name: string): Node | undefined =>
+const givenTo = (given: readonly Argument[], name: string): Node | undefined =>
   given.find(({ key }) => key === name)?.value;
 
 /** `model_config = SettingsConfigDict(…)` or a table, `class Config:`, and arguments of the class. */

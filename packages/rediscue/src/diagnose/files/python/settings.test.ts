@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { read, said } from './uses.fixture.ts';
+import { read, summarize } from './uses.fixture.ts';
 
 test('Celery has the primary and the login of the Sentinels beside its URL', () => {
   expect(
-    said({
+    summarize({
       'celeryconfig.py':
         'broker_url = "sentinel://:a@watch:26379/0"\nbroker_transport_options = {"master_name": "main", ' +
         '"sentinel_kwargs": {"password": "b"}}\n',
@@ -132,14 +132,14 @@ describe('settings classes', () => {
       ['REDIS_URL <- REDIS_URL'],
     ],
   ])('%s', (_, text, expected) => {
-    expect(said(text)).toEqual(expected);
+    expect(summarize(text)).toEqual(expected);
   });
 });
 
 describe('frameworks', () => {
   test('Django', () => {
     expect(
-      said({
+      summarize({
         'shop/settings/base.py': [
           'import environ',
           'env = environ.Env()',
@@ -218,10 +218,12 @@ describe('frameworks', () => {
     ['import redis\nSESSION_REDIS = redis.from_url("redis://s")', ["REDIS_SESSION_URL <- null ?? 'redis://s'"]],
     ['RATELIMIT_STORAGE_URI = "redis+cluster://a:1"', ["REDIS_RATELIMIT_URL <- null ?? 'cluster://a:1'"]],
   ])('%j', (text, expected) => {
-    expect(said(text).toSorted()).toEqual(expected.toSorted());
+    expect(summarize(text).toSorted()).toEqual(expected.toSorted());
   });
   test('celeryconfig.py', () => {
-    expect(said({ 'worker/celeryconfig.py': 'broker_url = "redis://h/0"\nresult_backend = "redis://h/1"\n' })).toEqual([
+    expect(
+      summarize({ 'worker/celeryconfig.py': 'broker_url = "redis://h/0"\nresult_backend = "redis://h/1"\n' }),
+    ).toEqual([
       "REDIS_QUEUE_URL <- CELERY_BROKER_URL ?? 'redis://h/0'",
       "REDIS_RESULT_URL <- CELERY_RESULT_BACKEND ?? 'redis://h/1'",
     ]);
@@ -255,7 +257,7 @@ describe('a certificate that is not checked', () => {
     ['import redis, ssl\nredis.Redis(host="h", ssl=True, ssl_cert_reqs=ssl.CERT_REQUIRED)', []],
     ['import ssl\nCELERY_BROKER_URL = "rediss://h"\nCELERY_BROKER_USE_SSL = {"ssl_cert_reqs": ssl.CERT_REQUIRED}', []],
   ])('%j', (text, expected) => {
-    const unchecked = said(text).filter((line) => line.includes('_TLS_INSECURE'));
+    const unchecked = summarize(text).filter((line) => line.includes('_TLS_INSECURE'));
     expect(unchecked).toEqual(expected.map((name) => `${name}_TLS_INSECURE <- null ?? 'true'`));
   });
 });

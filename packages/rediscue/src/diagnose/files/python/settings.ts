@@ -1,7 +1,7 @@
 import type { Evaluator } from '../code/evaluate.ts';
 import { optionParts } from '../code/options.ts';
 import { asValue, type Shape, type Table } from '../code/shape.ts';
-import { type Given, lastName, type Scope, type Source } from '../code/syntax/tree.ts';
+import { type Argument, lastName, type Scope, type Source } from '../code/syntax/tree.ts';
 import type { Use } from '../reading.ts';
 import {
   type ClientPart,
@@ -19,7 +19,7 @@ import { isSettingsFile } from './paths.ts';
 import { isSettingsClass, lineageOf } from './settings-class.ts';
 
 /** A setting that code declares under a name. */
-interface Named {
+interface SettingDeclaration {
   setting: NamedSetting;
   shape: Shape;
 }
@@ -44,7 +44,7 @@ const celeryVariables = new Map([
 ]);
 
 /** What belongs to one connection is judged together. */
-function usesOf(named: readonly Named[]): Use[] {
+function usesOf(named: readonly SettingDeclaration[]): Use[] {
   const groups = Map.groupBy(named, ({ setting }) => `${setting.use} ${setting.library}`);
   const primary = named.flatMap(({ setting, shape }) =>
     setting.setting === 'SENTINEL_PASSWORD' && shape.kind === 'table' ? (shape.entries.get('master_name') ?? []) : [],
@@ -81,12 +81,12 @@ function sentinelLogin({ entries }: Table): ClientPart[] {
   return password ? [{ setting: 'SENTINEL_PASSWORD', value: asValue(password) }] : [];
 }
 
-function declaredIn(scope: Scope, own: Evaluator): Named[] {
+function declaredIn(scope: Scope, own: Evaluator): SettingDeclaration[] {
   const isType = scope.kind === 'type';
   const isFields = isType && isSettingsClass(scope, own);
   const context = isType && (isFields || isRecord(scope, own)) ? contextOf(scope.name) : null;
   const isCelery = isType || /celery/i.test(scope.source.file);
-  return [...scope.names].flatMap(([name, bindings]): Named[] => {
+  return [...scope.names].flatMap(([name, bindings]): SettingDeclaration[] => {
     const last = bindings.at(-1);
     const isValue = last && last.value?.kind !== 'function' && last.value?.kind !== 'type';
     if (!isValue || (!isCelery && /^(?:broker_url|result_backend)$/.test(name))) return [];
@@ -138,22 +138,22 @@ function isSetting({ setting }: NamedSetting, shape: Shape, isConstant: boolean)
 const holders = /^(?:config|conf|settings|environ)$/;
 
 /** `app.config["CACHE_REDIS_URL"] = …`, `app.conf.broker_url = …`, `self.redis_host = os.getenv(…)`. */
-function storedIn(source: Source, own: Evaluator): Named[] {
-  return source.stores.flatMap(({ target, value }): Named[] => {
+function storedIn(source: Source, own: Evaluator): SettingDeclaration[] {
+  return source.stores.flatMap(({ target, value }): SettingDeclaration[] => {
     if (target.kind !== 'member' && target.kind !== 'item') return [];
     const name = target.kind === 'member' ? target.name : (fixedText(own.value(target.key)) ?? '');
     return entry(name, own.shape(value), holders.test(lastName(target.of)));
   });
 }
 
-function entry(name: string, shape: Shape, isHolder: boolean): Named[] {
+function entry(name: string, shape: Shape, isHolder: boolean): SettingDeclaration[] {
   const setting = namedSetting(name);
   return setting && (isHolder || !setting.isOpen) && isSetting(setting, shape, isHolder) ? [{ setting, shape }] : [];
 }
 
 /** `app.conf.update(broker_url=…)`, `Celery(broker=…)`, `CELERY = {"broker_url": …}`, `f(redis_url=…)`. */
-function givenIn(source: Source, own: Evaluator): Named[] {
-  const named = (entries: readonly Given[], isHolder: boolean, before = '') =>
+function givenIn(source: Source, own: Evaluator): SettingDeclaration[] {
+  const named = (entries: readonly Argument[], isHolder: boolean, before = '') =>
     entries.flatMap(({ key, value }) =>
       key !== null && namedSetting(before + key) ? entry(before + key, own.shape(value), isHolder) : [],
     );

@@ -12,5 +12,5 @@ export const uses = (texts: string | Record<string, string>): string[] =>
   );
 
 /** The same without places. */
-export const said = (texts: string | Record<string, string>): string[] =>
+export const summarize = (texts: string | Record<string, string>): string[] =>
   uses(texts).map((line) => line.replace(/ @.*/, ''));

@@ -17,7 +17,7 @@ export interface WholeConf {
   outside: { path: string; place: FilePlace }[];
 }
 
-interface Following {
+interface IncludeState {
   whole: WholeConf;
   files: Files;
   /** Each file is parsed once for all configurations of a project. */
@@ -35,7 +35,7 @@ export function readWholeConf(file: string, files: Files, parsed: Map<string, Re
   return whole;
 }
 
-function parseOnce(file: string, files: Files, parsed: Following['parsed']): RedisConf | null {
+function parseOnce(file: string, files: Files, parsed: IncludeState['parsed']): RedisConf | null {
   const known = parsed.get(file);
   if (known !== undefined) return known;
   const bytes = files.bytes(file);
@@ -45,7 +45,7 @@ function parseOnce(file: string, files: Files, parsed: Following['parsed']): Red
 }
 
 /** Lays a file's lines into the whole, those of an include at its place: the last one wins across files too. */
-function add(one: RedisConf, chain: readonly string[], following: Following): void {
+function add(one: RedisConf, chain: readonly string[], following: IncludeState): void {
   const { conf } = following.whole;
   for (const problem of one.problems) conf.problems.push(problem);
   for (const variable of one.variables) conf.variables.push(variable);
@@ -66,7 +66,7 @@ function add(one: RedisConf, chain: readonly string[], following: Following): vo
   }
 }
 
-function include(path: string, place: FilePlace, chain: readonly string[], following: Following): void {
+function include(path: string, place: FilePlace, chain: readonly string[], following: IncludeState): void {
   const { whole, files, parsed } = following;
   const refuse = (reason: string) => whole.conf.problems.push({ place, kind: 'include', reason });
   const found = /[*?[]/.test(path)

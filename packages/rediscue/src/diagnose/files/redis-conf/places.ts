@@ -31,7 +31,7 @@ export const isAclName = (path: string): boolean =>
  * The name alone is shared with other tools (nginx's `conf.d/redis.conf`, a supervisor's programs): the file is a
  * server's when most of what it says are a server's directives.
  */
-export function saysServer({ directives, problems, file }: RedisConf): boolean {
+export function isServerConfig({ directives, problems, file }: RedisConf): boolean {
   if (directives.length === 0) return problems.length === 0 && /^(redis|valkey|sentinel)\.conf$/i.test(basename(file));
   let known = 0;
   for (const { name, values } of directives) {

@@ -7,7 +7,7 @@ import type { Declarations, Files, Port, Program, Reader, ReadingProblem } from 
 import { parseAclFile } from './acl-file.ts';
 import { type Directive, isRefused, type RedisConf } from './conf.ts';
 import { readWholeConf } from './follow-includes.ts';
-import { isAclName, isMeant, saysServer, variantOf } from './places.ts';
+import { isAclName, isMeant, isServerConfig, variantOf } from './places.ts';
 import { isRedisConf } from './read.ts';
 import { isFilledIn } from './unexpanded.ts';
 
@@ -25,7 +25,7 @@ export const redisConfReader: Reader = {
     const wholes = paths.flatMap((path) =>
       isRedisConf(path) && !isProgrammed(files.text(path)) ? (readWholeConf(path, files, parsed) ?? []) : [],
     );
-    const servers = wholes.filter(({ conf }) => saysServer(conf));
+    const servers = wholes.filter(({ conf }) => isServerConfig(conf));
     // What another file of the same kind includes is a part of that one, and no server of its own.
     const includers = new Map<string, RedisConf[]>();
     for (const { conf } of servers)

@@ -4,12 +4,12 @@ import type { Program } from '../reading.ts';
 import { serverCommand } from './index.ts';
 
 const place = { file: 'docker-compose.yml', line: 7, column: 14 };
-type Started = Pick<Program, 'command' | 'image' | 'layers' | 'place'>;
+type StartedProgram = Pick<Program, 'command' | 'image' | 'layers' | 'place'>;
 const program = (
   image: string | null,
   words: string[] | null,
   variables: Record<string, string | null> = {},
-): Started => ({
+): StartedProgram => ({
   place,
   image: image === null ? null : { value: image, place },
   command: words === null ? null : { value: words, place },
@@ -24,7 +24,7 @@ const program = (
     },
   ],
 });
-const settings = (started: Started) =>
+const settings = (started: StartedProgram) =>
   serverCommand(started).directives.map(({ name, values }) => [name, ...values].join(' '));
 
 const started = (words: string[]) => serverCommand(program(null, words));

@@ -13,7 +13,7 @@ interface Tag {
 }
 
 /** A text in which ERB's tags are covered by as many other signs, so that offsets stay what they are. */
-export interface Covered {
+export interface TextWithoutTags {
   text: string;
   tags: readonly Tag[];
 }
@@ -23,7 +23,7 @@ const first = '\uE000';
 const more = '\uE001';
 const maxTags = 2_000;
 
-export function coverErb(text: string): Covered {
+export function coverErb(text: string): TextWithoutTags {
   const tags: Tag[] = [];
   let covered = '';
   let at = 0;
@@ -46,7 +46,7 @@ export function coverErb(text: string): Covered {
 /** What a scalar means, its tags evaluated. `from` and `to` are its offsets, quotes included. */
 export function erbValue(
   source: Source,
-  { tags, text }: Covered,
+  { tags, text }: TextWithoutTags,
   scalar: { value: string; from: number; to: number },
   lines: Lines,
 ): Value {

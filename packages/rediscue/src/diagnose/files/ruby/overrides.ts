@@ -3,13 +3,13 @@ import type { Files } from '../reading.ts';
 import { variableValue } from '../settings/index.ts';
 
 /** How the variable is called that beats a setting, by the keys that lead to it. */
-type Named = (keys: readonly string[]) => string;
+type OverrideName = (keys: readonly string[]) => string;
 
 /**
  * Variables beat the settings in YAML: those of the gem `config`, if its initializer says so, and of `anyway_config`,
  * which AnyCable uses.
  */
-export function overridesOf(name: string, application: string, files: Files): Named | null {
+export function overridesOf(name: string, application: string, files: Files): OverrideName | null {
   const text = (path: string) => files.text(application === '.' ? path : `${application}/${path}`) ?? '';
   if (/^settings(?:\.local)?$/.test(name)) {
     const setup = text('config/initializers/config.rb').replace(/^\s*#.*$/gm, '');
@@ -24,7 +24,7 @@ export function overridesOf(name: string, application: string, files: Files): Na
 }
 
 /** The settings with their variables before them. */
-export function withOverrides(shape: Shape, named: Named, keys: readonly string[] = []): Shape {
+export function withOverrides(shape: Shape, named: OverrideName, keys: readonly string[] = []): Shape {
   switch (shape.kind) {
     case 'table': {
       if (keys.length > 8) return shape;

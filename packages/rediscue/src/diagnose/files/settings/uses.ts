@@ -1,6 +1,6 @@
 import { hasOptions, isTorn } from '../../../redis/target/index.ts';
 import type { Setting } from '../environment/names.ts';
-import type { Asked, Use } from '../reading.ts';
+import type { PreferredVariable, Use } from '../reading.ts';
 import { misfitOf } from './form.ts';
 import { type Meaning, meaningOf, meansOf } from './meaning.ts';
 import { splitRow } from './split-row.ts';
@@ -75,7 +75,7 @@ interface Context {
   /** The port is set apart: a host is no whole address, whatever its name says. */
   hasPort?: boolean;
   /** What the same expression asks before. */
-  after?: readonly Asked[];
+  after?: readonly PreferredVariable[];
 }
 
 function usesOf(meaning: Meaning, value: Value, context: Context): Use[] {

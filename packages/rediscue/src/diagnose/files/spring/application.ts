@@ -1,5 +1,5 @@
 import type { FilePlace } from '../../../facts/index.ts';
-import type { Altered, Files, ReadingProblem } from '../reading.ts';
+import type { AlteredValue, Files, ReadingProblem } from '../reading.ts';
 import { yamlRefusal } from '../refusal/yaml.ts';
 import { linesOf, type Value, variableValue } from '../settings/index.ts';
 import { canonical } from './keys.ts';
@@ -14,7 +14,7 @@ export interface Property {
   key: string;
   value: string;
   place: FilePlace;
-  altered?: Altered | undefined;
+  altered?: AlteredValue | undefined;
 }
 
 /** The settings of one document of a file: those for all profiles, or for one. */

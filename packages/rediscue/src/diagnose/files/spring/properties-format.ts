@@ -1,4 +1,4 @@
-import type { Altered } from '../reading.ts';
+import type { AlteredValue } from '../reading.ts';
 
 /** One entry of a `.properties` file. Offsets count from 0. */
 export interface Entry {
@@ -7,7 +7,7 @@ export interface Entry {
   /** Where the value begins; where it is empty, where the key does. */
   at: number;
   /** The program reads another value than is written. */
-  altered?: Altered;
+  altered?: AlteredValue;
 }
 
 /** Entries of the documents of a `.properties` file: Spring splits them at `#---` and `!---`. */

@@ -1,4 +1,4 @@
-import type { Altered, Files } from '../reading.ts';
+import type { AlteredValue, Files } from '../reading.ts';
 import { type Entry, parseProperties } from './properties-format.ts';
 
 /** Quarkus reads UTF-8, and so do other programs of MicroProfile. */
@@ -12,7 +12,7 @@ export function textOf(path: string, files: Files): string | null {
   return files.bytes(path)?.toString('latin1') ?? text;
 }
 
-const encoding: Altered = {
+const encoding: AlteredValue = {
   why: 'Java reads this file as ISO-8859-1, and it is saved as UTF-8',
   instead: 'with escapes such as `\\u00e4` for `ä`',
 };

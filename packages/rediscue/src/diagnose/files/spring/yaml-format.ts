@@ -1,4 +1,4 @@
-import type { Altered } from '../reading.ts';
+import type { AlteredValue } from '../reading.ts';
 import { buildYaml, isNullText, type YamlScalar } from '../yaml/build.ts';
 import { parseYaml as parse } from '../yaml/parse.ts';
 import type { Entry } from './properties-format.ts';
@@ -9,7 +9,7 @@ export interface YamlRead {
   problems: { at: number; why: string; isLeftOut?: true }[];
 }
 
-const unquoted: Altered = {
+const unquoted: AlteredValue = {
   why: 'without quotes, YAML reads it as a number or a switch, which is written differently',
   instead: 'in quotes',
 };

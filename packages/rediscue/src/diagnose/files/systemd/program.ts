@@ -1,6 +1,6 @@
 import { dirname, isAbsolute } from 'node:path/posix';
 import { makeProgram } from '../program.ts';
-import type { Files, Mount, Placed, Program, ReadingProblem, Variable, VariableLayer } from '../reading.ts';
+import type { Files, Mount, PlacedValue, Program, ReadingProblem, Variable, VariableLayer } from '../reading.ts';
 import { readEnvironmentFile } from './environment-file.ts';
 import { type Settings, settingsOf } from './settings.ts';
 import type { Entry } from './unit-file.ts';
@@ -118,7 +118,7 @@ function commandOf(
   settings: Settings,
   layers: readonly VariableLayer[],
   problems: ReadingProblem[],
-): Placed<string[]> | null {
+): PlacedValue<string[]> | null {
   const entry = settings.list('Service', 'ExecStart').at(-1);
   if (entry === undefined) return null;
   const prefix = /^[-@:+!|]*/.exec(entry.value)?.[0] ?? '';

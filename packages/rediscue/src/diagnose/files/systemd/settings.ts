@@ -1,5 +1,5 @@
 import type { FilePlace } from '../../../facts/index.ts';
-import type { Placed } from '../reading.ts';
+import type { PlacedValue } from '../reading.ts';
 import type { Entry } from './unit-file.ts';
 
 /**
@@ -7,7 +7,7 @@ import type { Entry } from './unit-file.ts';
  * clears.
  */
 export interface Settings {
-  last(section: string, key: string): Placed<string> | null;
+  last(section: string, key: string): PlacedValue<string> | null;
   list(section: string, key: string): Entry[];
 }
 

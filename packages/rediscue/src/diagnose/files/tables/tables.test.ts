@@ -11,7 +11,7 @@ function read(reader: Reader, texts: Record<string, string>) {
   const files = filesOf(texts);
   return reader.read(files.paths.filter(reader.detect), files);
 }
-const said = (reader: Reader, path: string, text: string) =>
+const summarize = (reader: Reader, path: string, text: string) =>
   (read(reader, { [path]: text }).uses ?? []).map(
     ({ means, variable, fallback, place }) => `${means} <- ${variable} ?? ${fallback} @${place.line}:${place.column}`,
   );
@@ -35,7 +35,7 @@ describe('TOML', () => {
     ['[redis]\nport = 6379\n', []],
     ['[dependencies]\nredis = "0.25"\n', []],
   ])('%j', (text, expected) => {
-    expect(said(tomlReader, 'config/app.toml', text)).toEqual(expected);
+    expect(summarize(tomlReader, 'config/app.toml', text)).toEqual(expected);
   });
   test('pyproject.toml is only checked', () => {
     const text = '[tool.redis]\nurl = "redis://h"\n';
@@ -94,7 +94,7 @@ describe('INI', () => {
     ['[redis]\nhost = h\nevents_url = nats://n:4222\n', ['REDIS_HOST <- null ?? h @2:8']],
     ['[redis]\nurl = tcp://h:6379\n', ['REDIS_URL <- null ?? tcp://h:6379 @2:7']],
   ])('%j', (text, expected) => {
-    expect(said(iniReader, 'app/config.ini', text)).toEqual(expected);
+    expect(summarize(iniReader, 'app/config.ini', text)).toEqual(expected);
   });
   test.each([
     [
@@ -106,7 +106,7 @@ describe('INI', () => {
     ['[[inputs.redis]]\nservers = ["tcp://h:6379"]\n', []],
     ['port 6379\nmasterauth = x\nredis_host = h\n', []],
   ])('a .conf is read where each line is a pair or a section: %j', (text, expected) => {
-    expect(said(iniReader, 'etc/board.conf', text)).toEqual(expected);
+    expect(summarize(iniReader, 'etc/board.conf', text)).toEqual(expected);
   });
 });
 
@@ -132,10 +132,10 @@ describe('JSON', () => {
     ['{"dependencies": {"redis": {"url": "redis://h"}}}', []],
     ['{"$schema": "http://json-schema.org/x", "properties": {"redis": {"host": "h"}}}', []],
   ])('%j', (text, expected) => {
-    expect(said(jsonReader, 'config/default.json', text)).toEqual(expected);
+    expect(summarize(jsonReader, 'config/default.json', text)).toEqual(expected);
   });
   test('variables of node-config', () => {
-    expect(said(jsonReader, 'config/custom-environment-variables.json', '{"redis": {"host": "RH"}}')).toEqual([
+    expect(summarize(jsonReader, 'config/custom-environment-variables.json', '{"redis": {"host": "RH"}}')).toEqual([
       'REDIS_HOST <- RH ?? null @1:20',
     ]);
   });

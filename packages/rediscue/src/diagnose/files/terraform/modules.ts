@@ -3,7 +3,7 @@ import type { FilePlace } from '../../../facts/index.ts';
 import { type Lines, linesOf } from '../lines.ts';
 import type { Files, ReadingProblem } from '../reading.ts';
 import { faultAt, refusal } from '../refusal/refusal.ts';
-import { type Block, type Expression, type Parsed, parseHcl, parseTerraformJson } from './hcl/index.ts';
+import { type Block, type Expression, type ParsedFile, parseHcl, parseTerraformJson } from './hcl/index.ts';
 
 /** A file and how its offsets become places. */
 export interface Source {
@@ -56,7 +56,7 @@ export interface ValuesFile {
 
 const maxProblems = 20;
 
-function parseFile(path: string, text: string, problems: ReadingProblem[]): { parsed: Parsed; source: Source } {
+function parseFile(path: string, text: string, problems: ReadingProblem[]): { parsed: ParsedFile; source: Source } {
   const parsed = path.endsWith('.json') ? parseTerraformJson(text) : parseHcl(text);
   const source: Source = { file: path, lines: linesOf(path, text) };
   const first = parsed.problems.find(({ kind }) => kind === undefined) ?? parsed.problems[0];

@@ -35,23 +35,26 @@ export function plainAddresses(redis: readonly ManagedRedis[], plan: Plan): Obje
 
 type Text = Extract<TerraformValue, { is: 'text' }>;
 /** A text with the name that it is given to. */
-interface Given {
+interface AssignedText {
   text: Text;
   variable: string | null;
 }
 
-const textsIn = ({ attributes, blocks }: Pick<TerraformBlock, 'attributes' | 'blocks'>, depth: number): Given[] =>
+const textsIn = (
+  { attributes, blocks }: Pick<TerraformBlock, 'attributes' | 'blocks'>,
+  depth: number,
+): AssignedText[] =>
   depth > maxDepth
     ? []
     : [...textsOfEntries(attributes, depth), ...blocks.flatMap((block) => textsIn(block, depth + 1))];
 
 /** `REDIS_URL = …`, or `name = "REDIS_URL"` beside `value = …`. */
-function textsOfEntries(entries: ReadonlyMap<string, TerraformValue>, depth: number): Given[] {
+function textsOfEntries(entries: ReadonlyMap<string, TerraformValue>, depth: number): AssignedText[] {
   const name = plainText(entries.get('name') ?? null);
   return [...entries].flatMap(([key, value]) => textsOf(value, depth, key === 'value' ? name : key));
 }
 
-function textsOf(value: TerraformValue, depth: number, variable: string | null): Given[] {
+function textsOf(value: TerraformValue, depth: number, variable: string | null): AssignedText[] {
   if (depth > maxDepth) return [];
   switch (value.is) {
     case 'text':

@@ -4,7 +4,7 @@ import { ownEntry } from '../own-entry.ts';
 import { type Plan, type PlannedResource, resourceBehind } from './plan.ts';
 import { given, ignoresChanges } from './resources.ts';
 import { kubernetesValue } from './services/kubernetes.ts';
-import type { Given, SecretValue } from './services/service.ts';
+import type { ContainerVariable, SecretValue } from './services/service.ts';
 import { addressOf, knownBoolean, plainText, type TerraformValue } from './values.ts';
 
 /** Resources that are a secret, with the attributes that name them in their store. */
@@ -139,7 +139,7 @@ const lastPart = (name: string): string => /\/secrets\/([^/]+)/.exec(name)?.[1] 
 
 /** What a variable of a service reads from a store. */
 export function secretUse(
-  { name: variable, place }: Given,
+  { name: variable, place }: ContainerVariable,
   id: TerraformValue,
   secrets: readonly StoredSecret[],
   plan: Plan,

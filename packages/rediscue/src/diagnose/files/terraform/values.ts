@@ -8,7 +8,7 @@ export interface Origin {
   isFile?: true;
 }
 
-interface Known {
+interface KnownValue {
   is: 'known';
   value: string | number | boolean | null;
 }
@@ -34,7 +34,7 @@ interface Structure {
   entries: ReadonlyMap<string, TerraformValue>;
 }
 /** `jsonencode(…)`, before it becomes text. */
-interface Encoded {
+interface EncodedValue {
   is: 'encoded';
   of: TerraformValue;
 }
@@ -43,7 +43,7 @@ interface Unknown {
 }
 
 /** What an expression comes to, as far as files show. Values may be secrets: they stay in memory. */
-export type TerraformValue = (Known | Reference | Text | List | Structure | Encoded | Unknown) & {
+export type TerraformValue = (KnownValue | Reference | Text | List | Structure | EncodedValue | Unknown) & {
   place: FilePlace;
   /** Addresses of resources and of variables without a value that it was made from, directly or not. */
   through: readonly string[];
@@ -61,7 +61,11 @@ export function joined(...lists: readonly (readonly string[])[]): readonly strin
 type Rest = { place: FilePlace; through?: readonly string[]; origin?: Origin | null };
 const rest = ({ place, through = [], origin = null }: Rest) => ({ place, through, origin });
 
-export const known = (value: Known['value'], about: Rest): TerraformValue => ({ is: 'known', value, ...rest(about) });
+export const known = (value: KnownValue['value'], about: Rest): TerraformValue => ({
+  is: 'known',
+  value,
+  ...rest(about),
+});
 export const unknown = (about: Rest): TerraformValue => ({ is: 'unknown', ...rest(about) });
 export const reference = (to: string, about: Rest): TerraformValue => ({
   is: 'reference',

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { filesOf } from '../files.fixture.ts';
 import { yamlReader } from './index.ts';
 
-const said = (texts: Record<string, string>) => {
+const summarize = (texts: Record<string, string>) => {
   const files = filesOf(texts);
   return yamlReader
     .read(
@@ -14,12 +14,12 @@ const said = (texts: Record<string, string>) => {
 
 test('settings of an application are read with their lines', () => {
   expect(
-    said({ 'config/staging.yaml': 'server:\n  port: 1\nredis:\n  host: your-redis-instance-ip\n  port: 6379\n' }),
+    summarize({ 'config/staging.yaml': 'server:\n  port: 1\nredis:\n  host: your-redis-instance-ip\n  port: 6379\n' }),
   ).toEqual([
     [null, 'REDIS_HOST', 'your-redis-instance-ip', 'config/staging.yaml:4'],
     [null, 'REDIS_PORT', '6379', 'config/staging.yaml:5'],
   ]);
-  expect(said({ 'config.yml': 'redis:\r\n  url: ${REDIS_URL:-redis://cache:6379}\r\n' })).toEqual([
+  expect(summarize({ 'config.yml': 'redis:\r\n  url: ${REDIS_URL:-redis://cache:6379}\r\n' })).toEqual([
     ['REDIS_URL', 'REDIS_URL', 'redis://cache:6379', 'config.yml:2'],
   ]);
 });
@@ -35,8 +35,8 @@ test('what is for a tool or read by a framework is none', () => {
     'test/config.yaml',
     'config.example.yaml',
   ])
-    expect(said({ [path]: text }), path).toEqual([]);
-  expect(said({ 'config/app.yaml': `apiVersion: v1\nkind: ConfigMap\n${text}` })).toEqual([]);
-  expect(said({ 'config/agent.yaml': `receivers:\n  redis:\n    endpoint: redis:6379\n` })).toEqual([]);
-  expect(said({ Gemfile: '', 'config/redis.yml': `production:\n  url: redis://x\n` })).toEqual([]);
+    expect(summarize({ [path]: text }), path).toEqual([]);
+  expect(summarize({ 'config/app.yaml': `apiVersion: v1\nkind: ConfigMap\n${text}` })).toEqual([]);
+  expect(summarize({ 'config/agent.yaml': `receivers:\n  redis:\n    endpoint: redis:6379\n` })).toEqual([]);
+  expect(summarize({ Gemfile: '', 'config/redis.yml': `production:\n  url: redis://x\n` })).toEqual([]);
 });

@@ -19,7 +19,7 @@ export async function checkContainerLogs(
   const logs = await serviceLogs(services, context);
   const [most] = logs
     .map((log) => readContainerLog(log, secrets, redisAddresses))
-    .toSorted((a, b) => tellsOf(b) - tellsOf(a));
+    .toSorted((a, b) => relevanceOf(b) - relevanceOf(a));
   if (most !== undefined) context.record('appLog', 'this machine', null, most, tick);
 }
 
@@ -41,7 +41,7 @@ export function readContainerLog(
 }
 
 /** Unresolved failures of Redis come first, and stopped containers count more than running ones. */
-const tellsOf = ({ events, container }: AppLogFact): number =>
+const relevanceOf = ({ events, container }: AppLogFact): number =>
   (events.some(({ isRedis, isOver }) => isRedis && !isOver) ? 4 : 0) +
   (container?.state === 'running' ? 0 : 2) +
   (events.length > 0 ? 1 : 0);

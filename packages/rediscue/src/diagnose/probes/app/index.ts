@@ -51,7 +51,7 @@ async function checkUrls(urls: readonly AppUrl[], mask: Mask, context: ProbeCont
         .map(([path, role]) => ({ url: below(one.url, path), role }))
         .filter(({ url }) => !known.has(shownUrl(url)));
       const further = await Promise.all(guesses.map(({ url, role }) => checkUrl(one, url, role, true, mask, context)));
-      return [first, ...further.filter(saysSomething)];
+      return [first, ...further.filter(isInformative)];
     }),
   );
   context.record('app', 'this machine', null, { looks: answers.flat() }, tick);
@@ -72,7 +72,7 @@ function below(base: string, path: string): URL {
 }
 
 /** A path that is missing, or that returns the application's page for every path, says nothing. */
-function saysSomething({ state, status, health, body }: AppLook): boolean {
+function isInformative({ state, status, health, body }: AppLook): boolean {
   if (state !== 'answered') return state === 'timed-out';
   return status !== null && (status >= 500 || (status < 300 && (health !== null || body !== null)));
 }

@@ -3,7 +3,7 @@ import type { AppLogFact, LoggedAddress } from '../../../facts/app.ts';
 import { hostAndPort, usedAddress } from '../../../redis/errors/used-address.ts';
 import type { ProbeContext } from '../context.ts';
 import { ping, tryTls } from '../wire/counter-check.ts';
-import { exchange, type Heard } from '../wire/exchange.ts';
+import { exchange, type SocketResponse } from '../wire/exchange.ts';
 import { open, type Peer } from '../wire/open.ts';
 import { resolveHost } from '../wire/resolve.ts';
 
@@ -85,7 +85,7 @@ function failureOf(code: string | null): Ping {
   return code === 'ENETUNREACH' || code === 'EHOSTUNREACH' ? 'unreachable' : null;
 }
 
-function answerOf({ end, bytes }: Heard): Ping {
+function answerOf({ end, bytes }: SocketResponse): Ping {
   if (end === 'closed' || end === 'reset') return 'closed';
   if (end === 'silent') return 'silent';
   const reply = bytes.toString('latin1');

@@ -3,13 +3,17 @@ import { deadline } from '../../../common/deadline.ts';
 import type { NeighboursFact } from '../../../facts/app.ts';
 import type { Neighbour } from '../../files/app/index.ts';
 
-type Seen = Pick<NeighboursFact['neighbours'][number], 'state' | 'reply'>;
+type PostgresState = Pick<NeighboursFact['neighbours'][number], 'state' | 'reply'>;
 
 const sslRequest = Buffer.from([0, 0, 0, 8, 0x04, 0xd2, 0x16, 0x2f]);
 const maxBytes = 4096;
 
 /** Asks a PostgreSQL server whether it accepts logins, and disconnects before logging in. Never throws. */
-export async function askPostgresql(neighbour: Neighbour, timeoutMs: number, signal: AbortSignal): Promise<Seen> {
+export async function askPostgresql(
+  neighbour: Neighbour,
+  timeoutMs: number,
+  signal: AbortSignal,
+): Promise<PostgresState> {
   const until = performance.now() + timeoutMs;
   const left = () => Math.max(1, until - performance.now());
   const tls = await talk(neighbour, sslRequest, 1, left(), signal);
@@ -32,7 +36,7 @@ function startUp(user: string): Buffer {
   return Buffer.concat([head, body]);
 }
 
-function judged(bytes: Buffer): Seen {
+function judged(bytes: Buffer): PostgresState {
   const messages = messagesIn(bytes);
   const refusal = messages.find(({ kind }) => kind === 'E');
   if (refusal === undefined) {
@@ -74,16 +78,16 @@ function messagesIn(bytes: Buffer): Message[] {
  * A server that needs no login says so first, and then reports whether it has a free connection. So the last message
  * counts: an error, or that it is ready for a query.
  */
-function isSaid(bytes: Buffer): boolean {
+function isComplete(bytes: Buffer): boolean {
   const messages = messagesIn(bytes);
   const [first] = messages;
   const needsNoLogin = first?.kind === 'R' && first.body.length >= 4 && first.body.readInt32BE(0) === 0;
   return needsNoLogin ? messages.some(({ kind }) => kind === 'E' || kind === 'Z') : messages.length > 0;
 }
 
-interface Heard {
+interface ReceivedBytes {
   bytes: Buffer;
-  failure: Seen['state'] | null;
+  failure: PostgresState['state'] | null;
 }
 
 function talk(
@@ -92,10 +96,10 @@ function talk(
   least: number,
   timeoutMs: number,
   signal: AbortSignal,
-): Promise<Heard> {
+): Promise<ReceivedBytes> {
   return new Promise((resolve) => {
     let bytes: Buffer = Buffer.alloc(0);
-    const finish = (failure: Seen['state'] | null) => {
+    const finish = (failure: PostgresState['state'] | null) => {
       timer.clear();
       signal.removeEventListener('abort', onTime);
       socket.destroy();
@@ -107,7 +111,7 @@ function talk(
     socket.on('connect', () => socket.write(send));
     socket.on('data', (chunk: Buffer) => {
       bytes = Buffer.concat([bytes, chunk]);
-      if (least === 1 || isSaid(bytes) || bytes.length >= maxBytes) finish(null);
+      if (least === 1 || isComplete(bytes) || bytes.length >= maxBytes) finish(null);
     });
     socket.on('end', () => finish(null));
     socket.on('error', ({ code }: NodeJS.ErrnoException) => finish(failures[code ?? ''] ?? 'failed'));
@@ -116,7 +120,7 @@ function talk(
   });
 }
 
-const failures: Readonly<Record<string, Seen['state']>> = {
+const failures: Readonly<Record<string, PostgresState['state']>> = {
   ECONNREFUSED: 'refused',
   ETIMEDOUT: 'timed-out',
   ENOTFOUND: 'name-not-found',

@@ -3,7 +3,7 @@ import { freePort, projectFolder, type Server, Stranger, startServer, World } fr
 import { type FactData, factSchemas } from '../../../facts/index.ts';
 import { endpointAt, parseTarget } from '../../../redis/target/index.ts';
 import { ProbeContext } from '../context.ts';
-import type { Reached } from '../interface.ts';
+import type { ReachedServer } from '../interface.ts';
 import { probeElsewhere } from './index.ts';
 
 let world: World;
@@ -18,7 +18,7 @@ beforeAll(async () => {
 });
 afterAll(() => world.end());
 
-const unreached: Reached = {
+const unreached: ReachedServer = {
   connection: null,
   adminConnection: null,
   speaks: 'nothing',

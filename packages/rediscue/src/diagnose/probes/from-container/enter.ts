@@ -3,7 +3,7 @@ import { constants } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { linkOf, procPath, readProc, statOf } from '../../../common/os/proc.ts';
-import type { Question, Seen } from './question.ts';
+import type { ContainerAnswer, Question } from './question.ts';
 
 /** In a checkout it is the TypeScript file; in the published package it is a separate bundle. */
 const program = fileURLToPath(
@@ -56,7 +56,7 @@ function entering(pid: number): string[] | null {
  * gets the question on its standard input, and an empty environment. Null when that is not permitted, or takes too
  * long.
  */
-export function askInside(pid: number, question: Question, signal: AbortSignal): Promise<Seen | null> {
+export function askInside(pid: number, question: Question, signal: AbortSignal): Promise<ContainerAnswer | null> {
   const before = entering(pid);
   if (before === null || signal.aborted) return Promise.resolve(null);
   const [command = process.execPath, ...args] = [...before, process.execPath, '--no-warnings', program];
@@ -86,9 +86,9 @@ export function askInside(pid: number, question: Question, signal: AbortSignal):
 
 const kill = (child: ChildProcess): boolean => child.kill('SIGKILL');
 
-function read(text: string): Seen | null {
+function read(text: string): ContainerAnswer | null {
   try {
-    return JSON.parse(text) as Seen;
+    return JSON.parse(text) as ContainerAnswer;
   } catch {
     return null;
   }

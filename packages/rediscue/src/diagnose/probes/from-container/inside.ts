@@ -10,9 +10,9 @@ import { connect } from '../wire/connect.ts';
 import { ping } from '../wire/counter-check.ts';
 import { exchange } from '../wire/exchange.ts';
 import { askNameServers } from '../wire/name-servers.ts';
-import { spokenOf } from '../wire/speak.ts';
+import { spokenOf } from '../wire/ping.ts';
 import { candidates } from './names.ts';
-import type { Question, Seen } from './question.ts';
+import type { ContainerAnswer, Question } from './question.ts';
 
 const serverMs = 900;
 const answerMs = 900;
@@ -67,10 +67,10 @@ function secured(socket: Socket, host: string): Promise<TLSSocket | null> {
   });
 }
 
-async function answer(question: Question): Promise<Seen> {
+async function answer(question: Question): Promise<ContainerAnswer> {
   const hasInterface = Object.values(networkInterfaces()).some((each) => each?.some(({ internal }) => !internal));
   const resolved = await resolve(question);
-  const seen: Seen = {
+  const seen: ContainerAnswer = {
     hasInterface,
     byHostsFile: question.fromHostsFile.length > 0,
     resolve: resolved,

@@ -5,7 +5,7 @@ import type { Endpoint, Target } from '../../../redis/target/types.ts';
 import type { ProbeContext } from '../context.ts';
 import { isOfService } from '../runtime/app-containers.ts';
 import { enginesFor } from '../runtime/engines.ts';
-import type { Inspected } from '../runtime/inspect.ts';
+import type { InspectedContainer } from '../runtime/inspect.ts';
 import { mayBelongTo } from '../runtime/own.ts';
 import { consumes } from '../runtime/tie.ts';
 import { askInside, fileOf, isContainers } from './enter.ts';
@@ -57,7 +57,7 @@ async function consumersHere(
   consumers: Consumers,
   context: ProbeContext,
   signal: AbortSignal,
-): Promise<Inspected[]> {
+): Promise<InspectedContainer[]> {
   const over = new Promise<null>((resolve) => signal.addEventListener('abort', () => resolve(null), { once: true }));
   const found = await Promise.race([enginesFor(context).catch(() => null), over]);
   const local = (found?.engines ?? []).filter(({ address }) => address.socketPath !== undefined);
@@ -70,7 +70,7 @@ async function consumersHere(
     ),
   );
   const own = boxes.filter(
-    (box): box is Inspected =>
+    (box): box is InspectedContainer =>
       box !== null &&
       box.entry.state === 'running' &&
       box.entry.pid !== null &&
@@ -83,13 +83,18 @@ async function consumersHere(
   });
 }
 
-function isConsumer(box: Inspected, endpoint: Endpoint, consumers: Consumers, { options }: ProbeContext): boolean {
+function isConsumer(
+  box: InspectedContainer,
+  endpoint: Endpoint,
+  consumers: Consumers,
+  { options }: ProbeContext,
+): boolean {
   if (consumers === null) return consumes(box.environment, endpoint) && mayBelongTo(box, options.project);
   return consumers.some((each) => ('id' in each ? each.id === box.entry.id : isOfService(box, each)));
 }
 
 async function checkFrom(
-  { entry }: Inspected,
+  { entry }: InspectedContainer,
   { host, port }: Endpoint,
   tls: boolean,
   ms: number,

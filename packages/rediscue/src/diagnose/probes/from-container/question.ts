@@ -21,4 +21,4 @@ export interface ResolverFile {
 }
 
 /** Its answer, on its standard output. */
-export type Seen = Pick<PlaceLook, 'hasInterface' | 'byHostsFile' | 'resolve' | 'connect' | 'speak'>;
+export type ContainerAnswer = Pick<PlaceLook, 'hasInterface' | 'byHostsFile' | 'resolve' | 'connect' | 'speak'>;

@@ -5,13 +5,13 @@ import type { FactData } from '../../../facts/index.ts';
 import { type Endpoint, reachedPort } from '../../../redis/target/types.ts';
 import type { CandidateConf } from './find-conf.ts';
 
-type Expected = FactData<'expected'>['by'][number];
+type ExpectedServer = FactData<'expected'>['by'][number];
 
 const serverCommand = /\b(redis|valkey|keydb)-(server|sentinel)\b/;
 const maxFileBytes = 64 * 1024;
 
 /** The line of a configuration that sets its port. */
-function byConf({ conf }: CandidateConf): Expected {
+function byConf({ conf }: CandidateConf): ExpectedServer {
   const at = conf.directives.findLast(({ name }) => name === 'port' || name === 'tls-port' || name === 'unixsocket');
   const usual = conf.sentinel ? 'sentinel (port 26379)' : 'port 6379 by default';
   return {
@@ -80,8 +80,8 @@ export interface ExpectedSources {
 export async function expectedBy(
   endpoint: Endpoint,
   { confs, procfiles, units, ofMachine }: ExpectedSources,
-): Promise<Expected[]> {
-  const by: Expected[] = [];
+): Promise<ExpectedServer[]> {
+  const by: ExpectedServer[] = [];
   const onMachine = ofMachine ? enabledUnits() : [];
   for (const found of confs) {
     // The file of a package means nothing when nothing starts a server with it.

@@ -12,7 +12,7 @@ export interface CandidateConf {
 const maxConfBytes = 1024 * 1024;
 const serverFileName = /^(redis|valkey|keydb|sentinel)/i;
 /** Directives that no other program's configuration has at the start of a line. */
-const tellTale = new Set([
+const redisOnlyDirectives = new Set([
   'appendonly',
   'dbfilename',
   'requirepass',
@@ -32,7 +32,7 @@ const tellTale = new Set([
 /** Whether a file configures a server, by its name or content. */
 function looksLikeServerConf(conf: RedisConf): boolean {
   if (conf.unreadable !== null || conf.directives.length === 0) return false;
-  const known = conf.directives.filter(({ name }) => tellTale.has(name)).length;
+  const known = conf.directives.filter(({ name }) => redisOnlyDirectives.has(name)).length;
   const strange = conf.problems.filter(({ kind }) => kind === 'unknown' || kind === 'quotes').length;
   if (serverFileName.test(basename(conf.file))) return strange <= conf.directives.length / 2;
   return known > 0 && strange <= 2 && strange < conf.directives.length / 2;

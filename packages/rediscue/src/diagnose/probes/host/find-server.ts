@@ -4,7 +4,7 @@ import { type Endpoint, reachedPort } from '../../../redis/target/types.ts';
 import type { Machine, ServerProcess } from './processes.ts';
 import { addressesOf, unixInodes } from './sockets.ts';
 
-export interface Tied {
+export interface MatchedProcess {
   pid: number;
   tiedBy: ProcessFact['tiedBy'];
 }
@@ -15,7 +15,7 @@ export function byListener(
   endpoint: Endpoint,
   addresses: readonly string[],
   isLocal: boolean,
-): Tied | null {
+): MatchedProcess | null {
   const isReached = ({ port, address }: Machine['listeners'][number]) =>
     port === reachedPort(endpoint) && covers(address, addresses);
   if (endpoint.path === null && !isLocal) {
@@ -39,7 +39,7 @@ export function byPort(
   endpoint: Endpoint,
   addresses: readonly string[],
   isLocal: boolean,
-): Tied | null {
+): MatchedProcess | null {
   if (endpoint.path !== null) return null;
   const found = machine.servers.find(
     (server) =>
@@ -69,7 +69,7 @@ export function byInfo(
   servers: readonly ServerProcess[],
   info: Readonly<Record<string, string>>,
   nowMs: number,
-): Tied | null {
+): MatchedProcess | null {
   const pid = Number(info.process_id);
   const uptime = Number(info.uptime_in_seconds);
   if (!Number.isSafeInteger(pid) || pid <= 0 || !Number.isFinite(uptime)) return null;

@@ -1,10 +1,10 @@
 import { open } from 'node:fs/promises';
 import { mebibyte } from '../../../common/bytes.ts';
-import { clearings } from '../../../common/clearings.ts';
+import { restoreCommandNames } from '../../../common/restore-commands.ts';
 import type { DataFact } from '../../../facts/index.ts';
 import type { FileCheck } from '../../../redis/rdb/index.ts';
 
-type Flushed = NonNullable<NonNullable<DataFact['appendOnly']>['flushed']>;
+type LoggedFlush = NonNullable<NonNullable<DataFact['appendOnly']>['flushed']>;
 
 /** So much of the end of a log is searched. If more was written since, the server has data again. */
 const searchedBytes = 16 * mebibyte;
@@ -17,7 +17,7 @@ const select = /\*2\r\n\$6\r\nSELECT\r\n\$\d+\r\n(\d+)\r\n/gi;
  * The last command in a log that deleted everything, and how much stands before and behind it. Null without one, or if
  * a restore of ours was the last to do so. `parts`: what the server's next start reads, in its order.
  */
-export async function flushIn(parts: readonly FileCheck[]): Promise<Flushed | null> {
+export async function flushIn(parts: readonly FileCheck[]): Promise<LoggedFlush | null> {
   const last = parts.at(-1);
   if (last === undefined || last.bytes === 0 || !['ok', 'truncated', 'not-checked'].includes(last.state)) return null;
   await using file = await open(last.file);
@@ -27,7 +27,7 @@ export async function flushIn(parts: readonly FileCheck[]): Promise<Flushed | nu
   const text = buffer.toString('latin1', 0, bytesRead);
   const found = [...text.matchAll(flush)];
   const [before, flushed] = [found.at(-2), found.at(-1)];
-  if (flushed?.[1] === undefined || clearings.has(flushed[1])) return null;
+  if (flushed?.[1] === undefined || restoreCommandNames.has(flushed[1])) return null;
   const older = parts.slice(0, -1).reduce((sum, { keys, bytes }) => sum + (keys === 0 ? 0 : bytes), 0);
   const command = flushed[1].toUpperCase() === 'FLUSHALL' ? 'FLUSHALL' : 'FLUSHDB';
   const since = before === undefined ? 0 : before.index + before[0].length;
@@ -42,7 +42,7 @@ export async function flushIn(parts: readonly FileCheck[]): Promise<Flushed | nu
 }
 
 /** The database in use at the end of a log, and how much was written to it behind `since`. Null: it isn't named. */
-function selectedIn(log: string, since: number): Flushed['database'] | null {
+function selectedIn(log: string, since: number): LoggedFlush['database'] | null {
   const choices = [...log.matchAll(select)];
   const last = choices.at(-1)?.[1];
   if (last === undefined) return null;

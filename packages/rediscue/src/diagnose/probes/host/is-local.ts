@@ -2,7 +2,7 @@ import { networkInterfaces } from 'node:os';
 import { isOwnMachine, plainAddress } from '../../../common/own-machine.ts';
 import type { Endpoint } from '../../../redis/target/types.ts';
 import type { ProbeContext } from '../context.ts';
-import type { Reached } from '../interface.ts';
+import type { ReachedServer } from '../interface.ts';
 
 const plain = (address: string) => plainAddress(address).replace(/%.*$/, '');
 
@@ -17,7 +17,12 @@ function ownAddresses(): Set<string> {
 }
 
 /** The endpoint's addresses, as far as this run knows them. */
-export function addressesFor(endpoint: Endpoint, target: string, reached: Reached, context: ProbeContext): string[] {
+export function addressesFor(
+  endpoint: Endpoint,
+  target: string,
+  reached: ReachedServer,
+  context: ProbeContext,
+): string[] {
   const resolved = context.get('resolve', endpoint.subject, target)?.addresses.map(({ address }) => address) ?? [];
   return [
     ...new Set([reached.remoteAddress, ...resolved, endpoint.host].filter((address) => address !== null).map(plain)),
@@ -25,7 +30,7 @@ export function addressesFor(endpoint: Endpoint, target: string, reached: Reache
 }
 
 /** Whether the endpoint has an address of this machine. */
-export function isLocal(endpoint: Endpoint, addresses: readonly string[], reached: Reached): boolean {
+export function isLocal(endpoint: Endpoint, addresses: readonly string[], reached: ReachedServer): boolean {
   if (endpoint.path !== null) return true;
   if (reached.remoteAddress !== null)
     return (

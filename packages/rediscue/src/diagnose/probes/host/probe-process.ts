@@ -4,7 +4,7 @@ import type { Endpoint, Target } from '../../../redis/target/types.ts';
 import type { ProbeContext } from '../context.ts';
 import { cgroupOf } from './cgroup.ts';
 import { cpuTime, share } from './cpu.ts';
-import type { Tied } from './find-server.ts';
+import type { MatchedProcess } from './find-server.ts';
 import { describeProcess } from './process-fact.ts';
 
 export interface ProcessProbe {
@@ -15,7 +15,7 @@ export interface ProcessProbe {
 
 /** Records the process at once, and its CPU and control group after the measurement. */
 export async function probeProcess(
-  { pid, tiedBy }: Tied,
+  { pid, tiedBy }: MatchedProcess,
   endpoint: Endpoint,
   target: Target,
   context: ProbeContext,

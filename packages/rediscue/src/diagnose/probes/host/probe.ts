@@ -1,8 +1,8 @@
 import { hasProc, statOf } from '../../../common/os/proc.ts';
 import { type Endpoint, reachedPort, type Target } from '../../../redis/target/types.ts';
 import type { ProbeContext } from '../context.ts';
-import type { HostProbe, Reached } from '../interface.ts';
-import { byInfo, byListener, byPort, covers, type Tied } from './find-server.ts';
+import type { HostProbe, ReachedServer } from '../interface.ts';
+import { byInfo, byListener, byPort, covers, type MatchedProcess } from './find-server.ts';
 import { addressesFor, isLocal } from './is-local.ts';
 import { recordKernel } from './kernel.ts';
 import { probeFiles } from './probe-files.ts';
@@ -52,10 +52,10 @@ export const probeHost: HostProbe = async (endpoint, target, reached, context) =
 };
 
 async function probeProcessOf(
-  tied: Tied,
+  tied: MatchedProcess,
   endpoint: Endpoint,
   target: Target,
-  reached: Reached,
+  reached: ReachedServer,
   context: ProbeContext,
 ): Promise<void> {
   const process = await probeProcess(tied, endpoint, target, context);

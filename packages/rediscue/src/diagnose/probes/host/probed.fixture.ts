@@ -7,7 +7,7 @@ import { probeServer } from '../server/index.ts';
 import { probeWire } from '../wire/index.ts';
 import { probeHost } from './index.ts';
 
-interface Seen {
+interface ProbeResult {
   context: ProbeContext;
   get<K extends ProbeName>(probe: K): FactData<K> | undefined;
   ms: number;
@@ -29,7 +29,7 @@ export async function probe(
     project?: string;
     password?: string | null;
   },
-): Promise<Seen> {
+): Promise<ProbeResult> {
   const subject = path ?? `${host}:${port}`;
   const endpoint: Endpoint = { subject, host, port, path };
   const none = { set: password !== null, placeholder: null, variable: null, weak: null, padded: false };
@@ -82,7 +82,7 @@ export async function probe(
   };
 }
 
-export const kinds = (seen: Seen) =>
+export const kinds = (seen: ProbeResult) =>
   seen
     .get('log')
     ?.events.filter(({ afterLastStart }) => afterLastStart)

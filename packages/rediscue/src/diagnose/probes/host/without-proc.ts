@@ -2,7 +2,7 @@ import { sharesOurFiles } from '../../../common/os/local-server.ts';
 import type { Endpoint, Target } from '../../../redis/target/types.ts';
 import { readRedisConf } from '../../files/redis-conf/index.ts';
 import type { ProbeContext } from '../context.ts';
-import type { Reached } from '../interface.ts';
+import type { ReachedServer } from '../interface.ts';
 import { configFact } from './config-fact.ts';
 import { probeFiles } from './probe-files.ts';
 
@@ -13,7 +13,7 @@ import { probeFiles } from './probe-files.ts';
 export async function probeWithoutProc(
   endpoint: Endpoint,
   target: Target,
-  reached: Reached,
+  reached: ReachedServer,
   context: ProbeContext,
   answersMs: number,
 ): Promise<void> {

@@ -19,7 +19,7 @@ import type { Stores } from './pod-container.ts';
 import { checkForwarding, Forward } from './port-forward.ts';
 import { type ReadCluster, readCluster, settingsOf } from './read.ts';
 import { ServerContainers } from './record-containers.ts';
-import { type ClusterAccess, type ClusterRoute, type Forwarded, findRoute, infoOf, rulesFor } from './route.ts';
+import { type ClusterAccess, type ClusterRoute, type ForwardedRoute, findRoute, infoOf, rulesFor } from './route.ts';
 import { serverTargets } from './servers.ts';
 
 export interface ClusterRequest {
@@ -182,7 +182,7 @@ export class Cluster {
    * For commands that work with a server: a port of this machine that leads to it. Null: it is not in the cluster.
    * Throws `server/unusable`.
    */
-  async forwardTo(endpoint: Endpoint): Promise<Forwarded | null> {
+  async forwardTo(endpoint: Endpoint): Promise<ForwardedRoute | null> {
     const unusable = (why: string) =>
       probeErrors.unusable({
         server: endpoint.subject,
@@ -211,7 +211,7 @@ export class Cluster {
     }
   }
 
-  async #forward(space: Namespace, pod: Json, port: number): Promise<Forwarded> {
+  async #forward(space: Namespace, pod: Json, port: number): Promise<ForwardedRoute> {
     const key = keyOf(space, pod, port);
     const forward = this.#forwards.get(key) ?? Forward.open(this.#access.api, space.name, nameOf(pod), port);
     this.#forwards.set(key, forward);

@@ -9,7 +9,7 @@ import { isReady, nameOf, podSpecOf, statusOf } from './namespace.ts';
 type Entry = FactData<'containers'>['containers'][number];
 
 /** Where the container is, for the commands of fixes. */
-interface Around {
+interface WorkloadContext {
   context: string;
   namespace: string;
   workload: { kind: string; name: string } | null;
@@ -46,7 +46,11 @@ export function serverContainer(pod: Json, port: number | string | null): Json |
 }
 
 /** A container of a pod in the same form as those of container engines, so that the same causes apply. */
-export function containerEntry(pod: Json, container: Json, { context, namespace, workload, events }: Around): Entry {
+export function containerEntry(
+  pod: Json,
+  container: Json,
+  { context, namespace, workload, events }: WorkloadContext,
+): Entry {
   const name = text(container.name) ?? '';
   const own = statusOf(pod, name);
   const states = asObject(own.state);
@@ -103,7 +107,7 @@ export function containerEntry(pod: Json, container: Json, { context, namespace,
 }
 
 /** Why it is not running, in the API's words. Null when only its exit says so. */
-function startFault(pod: Json, waiting: Json, events: Around['events']): string | null {
+function startFault(pod: Json, waiting: Json, events: WorkloadContext['events']): string | null {
   const reason = text(waiting.reason);
   if (reason !== null && !['CrashLoopBackOff', 'ContainerCreating', 'PodInitializing'].includes(reason))
     return maskText(`${reason}: ${text(waiting.message) ?? ''}`.trim()).slice(0, 400);

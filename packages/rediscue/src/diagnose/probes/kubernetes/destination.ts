@@ -66,9 +66,9 @@ export async function destinationOf(
   return refused !== null && from.length > 0 ? { unread: await namespaces.get(refused) } : null;
 }
 
-type Named = Pick<Destination, 'name' | 'space'> & { service: Json };
+type NamedService = Pick<Destination, 'name' | 'space'> & { service: Json };
 
-function behindService(named: Named, port: number): Destination | null {
+function behindService(named: NamedService, port: number): Destination | null {
   const spec = asObject(named.service.spec);
   // The name of an external host, which every client resolves in the same way.
   if (spec.type === 'ExternalName') return null;
@@ -94,7 +94,7 @@ const targetPortOf = (port: Json | undefined): number | string | null =>
   port === undefined ? null : (number(port.targetPort) ?? text(port.targetPort) ?? number(port.port));
 
 /** Without a selector, its endpoints are managed by someone else. */
-function behindSlices(named: Named, port: number, headless: boolean, own: Json | undefined): Destination {
+function behindSlices(named: NamedService, port: number, headless: boolean, own: Json | undefined): Destination {
   const { pods: all, slices: every } = named.space;
   const slices = (every ?? []).filter(
     (slice) => asObject(asObject(slice.metadata).labels)['kubernetes.io/service-name'] === nameOf(named.service),

@@ -47,7 +47,7 @@ export const whyUnread = (error: ClusterFault, ...rule: Parameters<typeof ruleFo
  * Reads all kinds of objects of a namespace at once. Refusals are recorded with the rule that would help. Throws
  * ClusterFault when every request would fail.
  */
-export async function readNamespace(api: Api, name: string, tell: (note: NotChecked) => void): Promise<Namespace> {
+export async function readNamespace(api: Api, name: string, report: (note: NotChecked) => void): Promise<Namespace> {
   const unread = new Set<string>();
   const path = (root: string, resource: string) => `/${root}/namespaces/${encodeURIComponent(name)}/${resource}`;
   const listed = async (root: string, resource: string): Promise<Json[] | null> => {
@@ -55,7 +55,7 @@ export async function readNamespace(api: Api, name: string, tell: (note: NotChec
       const { items, isCut } = await api.list(path(root, resource));
       if (isCut) {
         unread.add(resource);
-        tell({
+        report({
           what: `${resource} of the namespace ${name}`,
           why: `there are more than the ${items.length} that were read`,
         });
@@ -66,7 +66,7 @@ export async function readNamespace(api: Api, name: string, tell: (note: NotChec
       unread.add(resource);
       // This cluster does not have that API, so there are no such objects.
       if (error.kind === 'not-found') return [];
-      tell({
+      report({
         what: `${resource} of the namespace ${name}`,
         why: whyUnread(error, 'list', resource, name),
       });

@@ -34,18 +34,22 @@ export interface ReadCluster {
  * Reads the workloads of a namespace, and the objects that they refer to. Throws ClusterFault when every request would
  * fail.
  */
-export async function readCluster(api: Api, namespace: string, tell: (note: NotChecked) => void): Promise<ReadCluster> {
-  const own = await readNamespace(api, namespace, tell);
+export async function readCluster(
+  api: Api,
+  namespace: string,
+  report: (note: NotChecked) => void,
+): Promise<ReadCluster> {
+  const own = await readNamespace(api, namespace, report);
   const pods = own.pods ?? [];
   const workloads = [...own.workloads, ...loosePods(own.workloads, pods)];
   const wanted = referencedStores([...workloads, ...pods]);
   if (wanted.length > maxStores)
-    tell({
+    report({
       what: `Secrets and ConfigMaps of the namespace ${namespace}`,
       why: `its workloads name ${wanted.length}, of which ${maxStores} are read`,
     });
   const seen = new Set<string>();
-  const stores = await readStores(api, namespace, wanted.slice(0, maxStores), seen, tell);
+  const stores = await readStores(api, namespace, wanted.slice(0, maxStores), seen, report);
   const current = new Map<string, LiveObject>();
   for (const workload of workloads) {
     const [first] = podsOf(workload, pods)
@@ -58,7 +62,7 @@ export async function readCluster(api: Api, namespace: string, tell: (note: NotC
   const mounted = [...workloads, ...current.values()]
     .flatMap((workload) => mountedForRedis(workload, lookUp))
     .filter((store, index, all) => [...wanted, ...all.slice(0, index)].every((other) => !isSame(store, other)));
-  stores.push(...(await readStores(api, namespace, mounted.slice(0, maxStores), seen, tell)));
+  stores.push(...(await readStores(api, namespace, mounted.slice(0, maxStores), seen, report)));
   return {
     own,
     stores: lookUp,
@@ -107,7 +111,7 @@ async function readStores(
   namespace: string,
   wanted: readonly StoreName[],
   seen: Set<string>,
-  tell: (note: NotChecked) => void,
+  report: (note: NotChecked) => void,
 ): Promise<Json[]> {
   const refused = new Map<string, { names: string[]; why: string }>();
   const found = await Promise.all(
@@ -135,7 +139,7 @@ async function readStores(
     }),
   );
   for (const [resource, { names, why }] of refused)
-    tell({
+    report({
       what:
         `the ${resource} ${names.slice(0, 5).join(', ')}${names.length > 5 ? ` and ${names.length - 5} more` : ''} ` +
         `of the namespace ${namespace}`,

@@ -24,7 +24,7 @@ const maxFailing = 3;
 /** A container that was restarted so recently may be about to exit again. */
 const recentMs = 120_000;
 
-interface Described {
+interface DescribedContainer {
   entry: Entry;
   settings: PodContainer;
   log: { name: string; text: string } | null;
@@ -34,7 +34,7 @@ interface Described {
 export class ServerContainers {
   readonly #api: Api;
   readonly #storesOf: (space: Namespace) => Stores;
-  readonly #known = new Map<Json, Promise<Described>>();
+  readonly #known = new Map<Json, Promise<DescribedContainer>>();
 
   constructor(api: Api, storesOf: (space: Namespace) => Stores) {
     this.#api = api;
@@ -89,7 +89,7 @@ export class ServerContainers {
     space: Namespace,
     mayAsk: boolean,
     context: ProbeContext,
-  ): Promise<Described> {
+  ): Promise<DescribedContainer> {
     const api = this.#api;
     const workload = workloadOf(pod, space);
     const own = new PodContainer(pod, container, this.#storesOf(space));

@@ -30,20 +30,20 @@ import { maxPods, type ServerContainers } from './record-containers.ts';
 import { sentinelsIn } from './servers.ts';
 
 type KubernetesFact = FactData<'kubernetes'>;
-export type Forwarded = NonNullable<Endpoint['via']>;
+export type ForwardedRoute = NonNullable<Endpoint['via']>;
 
 /**
  * How an endpoint in the cluster can be checked: through a forwarded port, as one that refuses or does not exist, or
  * not at all. Null: it is not in the cluster.
  */
-export type ClusterRoute = Forwarded | 'refused' | 'absent' | 'not' | null;
+export type ClusterRoute = ForwardedRoute | 'refused' | 'absent' | 'not' | null;
 
 export interface ClusterAccess {
   api: Api;
   spaces: Namespaces;
   containers: ServerContainers;
   /** A port of this machine that leads to a pod's. */
-  forward(space: Namespace, pod: Json, port: number): Promise<Forwarded>;
+  forward(space: Namespace, pod: Json, port: number): Promise<ForwardedRoute>;
 }
 
 export interface RouteRequest {

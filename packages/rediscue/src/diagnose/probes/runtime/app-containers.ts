@@ -3,12 +3,12 @@ import { isFrom } from '../../../redis/target/compose-origin.ts';
 import type { AppService } from '../../files/app/index.ts';
 import type { Engine } from './engine.ts';
 import { callEngine, EngineUnavailable } from './engine-api.ts';
-import type { Inspected } from './inspect.ts';
+import type { InspectedContainer } from './inspect.ts';
 
 /** A container, and the engine that has it. */
 export interface FoundContainer {
   engine: Engine;
-  box: Inspected;
+  box: InspectedContainer;
 }
 
 const maxInspected = 40;
@@ -36,10 +36,10 @@ export async function containersOfServices(
   return found.filter(({ box }) => !box.isOneOff).toSorted((a, b) => isUp(a) - isUp(b));
 }
 
-export const isOfService = ({ entry, origin }: Inspected, { service, project }: AppService): boolean =>
+export const isOfService = ({ entry, origin }: InspectedContainer, { service, project }: AppService): boolean =>
   entry.service === service && isFrom(origin, project);
 
-export function describeContainer({ entry }: Inspected, declared: AppService | undefined): AppContainer {
+export function describeContainer({ entry }: InspectedContainer, declared: AppService | undefined): AppContainer {
   const { name, service, state, image, exitCode, oomKilled, error, restartCount, startedAt, finishedAt } = entry;
   const place = declared?.place ?? null;
   return {

@@ -16,7 +16,7 @@ const tooLong = 'the answer is too long';
 /** So many of the longest lines still fit. */
 const fewLines = 60;
 
-interface Got {
+interface EngineResponse {
   body: Buffer;
   /** `Docker/27.1 (linux)`, `Libpod/4.3.1 (linux)`. */
   server: string;
@@ -34,8 +34,8 @@ export function callEngine(
   address: EngineAddress,
   { path, method = 'GET', body }: EngineCall,
   signal: AbortSignal,
-): Promise<Got & { status: number }> {
-  const { promise, resolve, reject } = Promise.withResolvers<Got & { status: number }>();
+): Promise<EngineResponse & { status: number }> {
+  const { promise, resolve, reject } = Promise.withResolvers<EngineResponse & { status: number }>();
   const fail = (error: NodeJS.ErrnoException) => reject(new EngineUnavailable(error.message, error.code ?? null));
   const type = body && { 'content-type': Buffer.isBuffer(body) ? 'application/x-tar' : 'application/json' };
   const sent = requestTo(
@@ -64,7 +64,7 @@ export function callEngine(
   return promise;
 }
 
-async function get(address: EngineAddress, path: string, signal: AbortSignal): Promise<Got> {
+async function get(address: EngineAddress, path: string, signal: AbortSignal): Promise<EngineResponse> {
   const got = await callEngine(address, { path }, signal);
   if (got.status !== 200) throw new EngineUnavailable(refusal(got.status, got.body.toString('utf8')));
   return got;

@@ -1,4 +1,4 @@
-import type { Inspected } from './inspect.ts';
+import type { InspectedContainer } from './inspect.ts';
 import type { EngineAddress } from './sockets.ts';
 
 /** An engine that answered, and its containers. */
@@ -6,11 +6,11 @@ export interface Engine {
   address: EngineAddress;
   /** `docker` or `podman`. */
   runtime: string;
-  listed: readonly Listed[];
-  inspect(id: string, signal: AbortSignal): Promise<Inspected | null>;
+  listed: readonly ListedContainer[];
+  inspect(id: string, signal: AbortSignal): Promise<InspectedContainer | null>;
 }
 
-export interface Listed {
+export interface ListedContainer {
   id: string;
   names: string[];
   image: string;

@@ -1,9 +1,9 @@
 import { signalWithin } from '../../../common/deadline.ts';
 import { asObject } from '../../../common/is-object.ts';
 import type { ProbeContext } from '../context.ts';
-import type { Engine, Engines, Listed } from './engine.ts';
+import type { Engine, Engines, ListedContainer } from './engine.ts';
 import { EngineUnavailable, getJson } from './engine-api.ts';
-import { composeLabel, type Inspected, readInspect } from './inspect.ts';
+import { composeLabel, type InspectedContainer, readInspect } from './inspect.ts';
 import { list, text, texts } from './json.ts';
 import { type EngineAddress, engineAddresses } from './sockets.ts';
 
@@ -56,7 +56,7 @@ async function openAll(environment: ProbeContext['options']['environment'], sign
 async function open(address: EngineAddress, signal: AbortSignal): Promise<Engine> {
   // Podman needs a quarter of a second to report its version. The header of any response has it too.
   const { value, server } = await getJson(address, '/containers/json?all=true', signal);
-  const inspected = new Map<string, Promise<Inspected | null>>();
+  const inspected = new Map<string, Promise<InspectedContainer | null>>();
   return {
     address,
     runtime: /libpod|podman/i.test(server) ? 'podman' : 'docker',
@@ -78,7 +78,7 @@ async function open(address: EngineAddress, signal: AbortSignal): Promise<Engine
   };
 }
 
-function readListed(value: unknown): Listed | null {
+function readListed(value: unknown): ListedContainer | null {
   const one = asObject(value);
   const id = text(one.Id);
   if (id === null) return null;

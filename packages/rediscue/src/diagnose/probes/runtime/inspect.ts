@@ -8,7 +8,7 @@ import { type Fields, instant, list, number, text, texts } from './json.ts';
 type Entry = FactData<'containers'>['containers'][number];
 
 /** An inspected container, before it is matched with an endpoint. Only `entry` leaves memory. */
-export interface Inspected {
+export interface InspectedContainer {
   entry: Omit<Entry, 'tiedBy' | 'part' | 'kernelOomKill'>;
   environment: string[];
   /** Its names in each of its networks, in lower case. */
@@ -27,11 +27,11 @@ export interface Inspected {
 export const composeLabel = (labels: Fields, name: string): string | null =>
   text(labels[`com.docker.compose.${name}`]) || text(labels[`io.podman.compose.${name}`]) || null;
 
-export const variablesOf = ({ environment }: Pick<Inspected, 'environment'>): Map<string, string> =>
+export const variablesOf = ({ environment }: Pick<InspectedContainer, 'environment'>): Map<string, string> =>
   new Map(environment.map((line) => [line.slice(0, line.indexOf('=')), line.slice(line.indexOf('=') + 1)]));
 
 /** Reads `GET /containers/{id}/json` of Docker and Podman. Null when it is no container. */
-export function readInspect(value: unknown): Inspected | null {
+export function readInspect(value: unknown): InspectedContainer | null {
   const whole = asObject(value);
   const id = text(whole.Id);
   if (id === null) return null;

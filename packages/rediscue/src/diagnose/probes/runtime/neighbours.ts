@@ -1,6 +1,6 @@
 import type { FactData } from '../../../facts/index.ts';
 import { knownLoginOf, loginOf } from '../../files/known-logins.ts';
-import type { Inspected } from './inspect.ts';
+import type { InspectedContainer } from './inspect.ts';
 
 type Neighbour = FactData<'containers'>['neighbours'][number];
 
@@ -8,7 +8,7 @@ type Neighbour = FactData<'containers'>['neighbours'][number];
  * Services that share a network or project with the endpoint's containers, and have a well-known login. Their values
  * are compared and dropped.
  */
-export function neighboursOf(servers: readonly Inspected[], all: readonly Inspected[]): Neighbour[] {
+export function neighboursOf(servers: readonly InspectedContainer[], all: readonly InspectedContainer[]): Neighbour[] {
   const networks = new Set(servers.flatMap(({ entry }) => entry.networks.map(({ name }) => name)));
   const projects = new Set(servers.flatMap(({ entry }) => entry.project ?? []));
   return all.flatMap((box) => {

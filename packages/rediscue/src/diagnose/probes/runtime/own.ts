@@ -1,10 +1,10 @@
 import { relative } from 'node:path';
 import { isFrom, realFolder } from '../../../redis/target/compose-origin.ts';
 import type { DeclaredServer } from '../../../redis/target/index.ts';
-import type { Inspected } from './inspect.ts';
+import type { InspectedContainer } from './inspect.ts';
 
 /** The names of a container that all other containers in one of its networks can use, in lower case. */
-export const namesOf = ({ entry, knownAs }: Inspected): string[] => [
+export const namesOf = ({ entry, knownAs }: InspectedContainer): string[] => [
   ...new Set([
     entry.name.toLowerCase(),
     ...(entry.service === null ? [] : [entry.service.toLowerCase()]),
@@ -17,7 +17,7 @@ export const namesOf = ({ entry, knownAs }: Inspected): string[] => [
  * declare the server, their compose project must have started it. Otherwise it must have that name in a network of the
  * application.
  */
-export function isMeant(box: Inspected, host: string, declared: DeclaredServer): boolean {
+export function isMeant(box: InspectedContainer, host: string, declared: DeclaredServer): boolean {
   if (declared.project !== null) return isFrom(box.origin, declared.project);
   return box.knownAs.some(
     ({ network, names }) => declared.networks.includes(network) && names.includes(host.toLowerCase()),
@@ -25,7 +25,7 @@ export function isMeant(box: Inspected, host: string, declared: DeclaredServer):
 }
 
 /** The same when no file declares the server. A container of a compose project elsewhere is somebody else's. */
-export function mayBelongTo({ origin }: Inspected, project: string): boolean {
+export function mayBelongTo({ origin }: InspectedContainer, project: string): boolean {
   if (origin.folder === null) return origin.project === null;
   const own = realFolder(project);
   return [origin.folder, ...origin.fileFolders].some((folder) => isInside(folder, own) || isInside(own, folder));
@@ -34,8 +34,8 @@ export function mayBelongTo({ origin }: Inspected, project: string): boolean {
 const isInside = (path: string, folder: string): boolean => !/^\.\.(\/|$)/.test(relative(folder, path));
 
 /** Containers of other services that run, and have this name of the server too. The engine's DNS answers with all. */
-export function namesakesOf(server: Inspected, all: readonly Inspected[], host: string) {
-  const networksOf = ({ knownAs }: Inspected) =>
+export function namesakesOf(server: InspectedContainer, all: readonly InspectedContainer[], host: string) {
+  const networksOf = ({ knownAs }: InspectedContainer) =>
     knownAs.flatMap(({ network, names }) => (names.includes(host.toLowerCase()) ? network : []));
   // The containers of one compose project may share a name on purpose.
   const others = all.filter(({ entry }) => entry.state === 'running' && entry.project !== server.entry.project);

@@ -8,12 +8,12 @@ import { kernelRing } from '../host/kernel-kills.ts';
 import { endedOf } from '../host/log/ended.ts';
 import { type LogEvent, recognise, withoutLastStart } from '../host/log/recognise.ts';
 import { selectEvents } from '../host/log/select.ts';
-import type { HostProbe, Reached } from '../interface.ts';
+import type { HostProbe, ReachedServer } from '../interface.ts';
 import { haveImage } from './app-containers.ts';
-import type { Engine, Listed } from './engine.ts';
+import type { Engine, ListedContainer } from './engine.ts';
 import { EngineUnavailable, getLogs } from './engine-api.ts';
 import { engineLimit, enginesFor } from './engines.ts';
-import type { Inspected } from './inspect.ts';
+import type { InspectedContainer } from './inspect.ts';
 import { withSources } from './mount-source.ts';
 import { neighboursOf } from './neighbours.ts';
 import { isMeant, mayBelongTo, namesakesOf } from './own.ts';
@@ -81,7 +81,7 @@ const ended = (signal: AbortSignal): Promise<null> =>
   );
 
 /** On this machine, or in a network that it shares only with containers: the bridge of an engine. */
-function isNear({ remoteAddress, localAddress }: Reached, endpoint: Endpoint): boolean {
+function isNear({ remoteAddress, localAddress }: ReachedServer, endpoint: Endpoint): boolean {
   if (remoteAddress === null) return true;
   if (remoteAddress === localAddress || isOwnMachine(remoteAddress) || isOwnMachine(endpoint.host)) return true;
   return (
@@ -94,7 +94,7 @@ function isNear({ remoteAddress, localAddress }: Reached, endpoint: Endpoint): b
   );
 }
 
-function viewOf(endpoint: Endpoint, target: Target, reached: Reached, context: ProbeContext): EndpointView {
+function viewOf(endpoint: Endpoint, target: Target, reached: ReachedServer, context: ProbeContext): EndpointView {
   const name = target.fact.name;
   const tried = context.get('connect', endpoint.subject, name)?.attempts.map(({ address }) => address) ?? [];
   const resolved = context.get('resolve', endpoint.subject, name)?.addresses.map(({ address }) => address) ?? [];
@@ -128,7 +128,7 @@ async function findContainers(
 ): Promise<FoundContainers> {
   const chosen = choose(engine.listed, view, failed);
   const inspected = (await Promise.all(chosen.map(({ id }) => engine.inspect(id, signal)))).filter(
-    (one): one is Inspected => one !== null,
+    (one): one is InspectedContainer => one !== null,
   );
   const seen = inspected.map((box) => {
     const ties = tiesOf(box, view);
@@ -165,14 +165,19 @@ async function findContainers(
   };
 }
 
-const isOfOthers = (box: Inspected, view: EndpointView): boolean => box.origin.project !== null && !view.isOwn(box);
+const isOfOthers = (box: InspectedContainer, view: EndpointView): boolean =>
+  box.origin.project !== null && !view.isOwn(box);
 
 /**
  * Containers that may matter are chosen from the list, because inspecting each takes longer. The list has no ports of
  * stopped ones.
  */
-function choose(listed: readonly Listed[], { endpoint, addresses }: EndpointView, failed: boolean): Listed[] {
-  const weight = (one: Listed): number => {
+function choose(
+  listed: readonly ListedContainer[],
+  { endpoint, addresses }: EndpointView,
+  failed: boolean,
+): ListedContainer[] {
+  const weight = (one: ListedContainer): number => {
     if (
       one.hostPorts.includes(reachedPort(endpoint)) ||
       one.addresses.some((address) => addresses.includes(address)) ||
@@ -211,7 +216,7 @@ async function readLog(
   byEngine: readonly FoundContainers[],
   endpoint: Endpoint,
   target: Target,
-  reached: Reached,
+  reached: ReachedServer,
   context: ProbeContext,
 ): Promise<void> {
   const proven = byEngine.flatMap(({ engine, containers }) =>

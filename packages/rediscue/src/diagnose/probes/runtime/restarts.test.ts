@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
 import { parseTarget } from '../../../redis/target/index.ts';
 import { ProbeContext } from '../context.ts';
-import type { Reached } from '../interface.ts';
+import type { ReachedServer } from '../interface.ts';
 import { probeRuntime } from './index.ts';
 import { readInspect } from './inspect.ts';
 
@@ -50,8 +50,8 @@ async function probe(output: string | null, startedAgoMs: number, { isWorking = 
   );
   const target = parseTarget('redis://127.0.0.1:6379', { kind: 'argument', name: null, place: null }, {});
   const endpoint = { subject: '127.0.0.1:6379', host: '127.0.0.1', port: 6379, path: null };
-  const reached: Reached = {
-    connection: isWorking ? ({} as NonNullable<Reached['connection']>) : null,
+  const reached: ReachedServer = {
+    connection: isWorking ? ({} as NonNullable<ReachedServer['connection']>) : null,
     adminConnection: null,
     speaks: isWorking ? 'data' : 'nothing',
     remoteAddress: null,

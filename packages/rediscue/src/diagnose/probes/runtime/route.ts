@@ -9,11 +9,11 @@ import { isFrom } from '../../../redis/target/compose-origin.ts';
 import type { DeclaredServer, Endpoint } from '../../../redis/target/index.ts';
 import type { ProbeContext } from '../context.ts';
 import { engineLimit, enginesFor } from './engines.ts';
-import type { Inspected } from './inspect.ts';
+import type { InspectedContainer } from './inspect.ts';
 import { isMeant, namesOf } from './own.ts';
 
 /** Port of this machine where the files publish a server. */
-export interface Published {
+export interface PublishedAddress {
   address: string | null;
   port: number;
 }
@@ -37,7 +37,7 @@ const lookupMs = 300;
 export async function findRoute(
   endpoint: Endpoint,
   declared: DeclaredServer,
-  published: Published | null,
+  published: PublishedAddress | null,
   context: ProbeContext,
 ): Promise<ServerRoute> {
   const signal = signalWithin(engineLimit(context, engineMs), context.signal);
@@ -55,7 +55,7 @@ export async function findRoute(
             /redis|valkey|keydb/i.test(one.image + one.command),
         );
         return (await Promise.all(listed.slice(0, 24).map(({ id }) => engine.inspect(id, signal)))).filter(
-          (box): box is Inspected => box !== null,
+          (box): box is InspectedContainer => box !== null,
         );
       }),
     )

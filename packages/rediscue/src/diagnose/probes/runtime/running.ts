@@ -3,14 +3,14 @@ import { keepsRestarting } from '../../../facts/app-container-state.ts';
 import type { ProbeContext } from '../context.ts';
 import type { Engines } from './engine.ts';
 import { enginesFor } from './engines.ts';
-import { type Inspected, variablesOf } from './inspect.ts';
+import { type InspectedContainer, variablesOf } from './inspect.ts';
 import { isServerByImage } from './tie.ts';
 
 /** A running or restarting container of a compose service, with its real variables. They stay in memory. */
 interface RunningService {
   container: string;
   service: string;
-  origin: Inspected['origin'];
+  origin: InspectedContainer['origin'];
   variables: ReadonlyMap<string, string>;
 }
 
@@ -55,12 +55,12 @@ async function findServices(opened: Promise<Engines>, signal: AbortSignal): Prom
         .map(({ id }) => engine.inspect(id, signal)),
     ),
   );
-  const isUp = ({ entry }: Inspected) => entry.state === 'running' || keepsRestarting(entry, Date.now());
+  const isUp = ({ entry }: InspectedContainer) => entry.state === 'running' || keepsRestarting(entry, Date.now());
   return boxes.flatMap((box) => (box !== null && !box.isOneOff && isUp(box) ? asRunning(box) : []));
 }
 
 /** Empty for a container that compose didn't create. */
-export function asRunning(box: Inspected): RunningService[] {
+export function asRunning(box: InspectedContainer): RunningService[] {
   const { name, service } = box.entry;
   return service === null ? [] : [{ container: name, service, origin: box.origin, variables: variablesOf(box) }];
 }

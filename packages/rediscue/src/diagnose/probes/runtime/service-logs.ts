@@ -12,7 +12,7 @@ import {
 } from './app-containers.ts';
 import { EngineUnavailable, getLogs } from './engine-api.ts';
 import { engineLimit, enginesFor } from './engines.ts';
-import type { Inspected } from './inspect.ts';
+import type { InspectedContainer } from './inspect.ts';
 
 /** The last output of a service's container; of a running one, since its start. */
 export interface ServiceLog {
@@ -103,7 +103,7 @@ export const secretsOf = (environment: readonly string[]): string[] =>
   );
 
 /** Output of earlier runs is outdated, unless the container keeps restarting. NaN: all of it counts. */
-function endOfEarlierRuns(entry: Inspected['entry'], nowMs: number): number {
+function endOfEarlierRuns(entry: InspectedContainer['entry'], nowMs: number): number {
   const started = Date.parse(entry.startedAt ?? '');
   if (entry.state === 'restarting' || (entry.restartCount > 0 && nowMs - started < settledMs)) return Number.NaN;
   // Of a container that has stopped, the engine no longer knows when the run before the last one ended.

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Target } from '../../../redis/target/types.ts';
-import { type Inspected, readInspect } from './inspect.ts';
+import { type InspectedContainer, readInspect } from './inspect.ts';
 import { neighboursOf } from './neighbours.ts';
 import { type EndpointView, looksLikeRedis, partOf, tiesOf } from './tie.ts';
 
@@ -15,7 +15,7 @@ function inspected(
     labels?: Record<string, string>;
     status?: string;
   } = {},
-): Inspected {
+): InspectedContainer {
   const box = readInspect({
     Id: 'a'.repeat(64),
     Name: `/${over.name ?? 'shop-redis-1'}`,

@@ -2,7 +2,7 @@ import { isRedisTool, repositoryOf } from '../../../common/image-name.ts';
 import { isEveryAddress, isLoopback, isOwnMachine } from '../../../common/own-machine.ts';
 import type { FactData } from '../../../facts/index.ts';
 import { type Endpoint, reachedPort, type Target } from '../../../redis/target/types.ts';
-import type { Inspected } from './inspect.ts';
+import type { InspectedContainer } from './inspect.ts';
 import { namesOf } from './own.ts';
 
 type Entry = FactData<'containers'>['containers'][number];
@@ -20,7 +20,7 @@ export interface EndpointView {
   /** ID of the container whose process has the port, if known. */
   processContainer: string | null;
   /** Whether a container belongs to the application's project, or to none. */
-  isOwn(box: Inspected): boolean;
+  isOwn(box: InspectedContainer): boolean;
 }
 
 /** The name may be anywhere in the text: for running containers this is less strict than for declared ones. */
@@ -29,7 +29,7 @@ const redisWords = /(^|[/_.-])(redis|valkey|keydb|dragonfly)/;
 export const isServerByImage = (image: string): boolean => redisWords.test(repositoryOf(image)) && !isRedisTool(image);
 
 /** A Redis server or a Sentinel, by its command or its image. */
-export function looksLikeRedis({ entry }: Pick<Inspected, 'entry'>): boolean {
+export function looksLikeRedis({ entry }: Pick<InspectedContainer, 'entry'>): boolean {
   if (
     entry.command.some(
       (word) =>
@@ -41,7 +41,7 @@ export function looksLikeRedis({ entry }: Pick<Inspected, 'entry'>): boolean {
 }
 
 /** How a container is related to the endpoint. The first four prove it. */
-export function tiesOf(box: Inspected, view: EndpointView): Entry['tiedBy'] {
+export function tiesOf(box: InspectedContainer, view: EndpointView): Entry['tiedBy'] {
   const { entry } = box;
   const { endpoint, addresses } = view;
   const host = endpoint.host.toLowerCase();
@@ -79,7 +79,7 @@ function portInCommand(command: readonly string[]): number | null {
 }
 
 /** Whether the container should serve the endpoint, uses it, or is unrelated. */
-export function partOf(box: Inspected, ties: Entry['tiedBy'], view: EndpointView): Entry['part'] {
+export function partOf(box: InspectedContainer, ties: Entry['tiedBy'], view: EndpointView): Entry['part'] {
   const isProven = ties.some((tie) => tie !== 'port' && tie !== 'image');
   const servesRedisPort = box.entry.published.some(
     ({ hostPort, containerPort }) =>

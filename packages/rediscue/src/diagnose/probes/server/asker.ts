@@ -3,7 +3,7 @@ import { isErrorOf } from '../../../redis/errors/reply.ts';
 import type { Command, Connection } from '../../../redis/index.ts';
 import { nameCommand } from '../../../redis/replies/command-name.ts';
 import type { ProbeContext } from '../context.ts';
-import type { Reached } from '../interface.ts';
+import type { ReachedServer } from '../interface.ts';
 import { NotAsked, type Outcome } from './question.ts';
 
 /** Longest wait for one batch of commands. A slower server has a finding of its own by then. */
@@ -12,7 +12,7 @@ const roundMs = 4000;
 /** Gets the time that a batch took, and whether its connection was lost. */
 type OnWait = (wait: Wait, isLost: boolean) => void;
 
-export interface Spent {
+export interface ProbeCost {
   commands: number;
   errors: number;
   sentBytes: number;
@@ -31,7 +31,7 @@ export class Asker {
   /** How often each command was sent: `CONFIG GET`. */
   readonly calls = new Map<string, number>();
 
-  constructor(reached: Reached, context: ProbeContext, onWait: OnWait = () => undefined) {
+  constructor(reached: ReachedServer, context: ProbeContext, onWait: OnWait = () => undefined) {
     this.#onWait = onWait;
     this.#application = reached.connection;
     this.#connections = [reached.adminConnection, reached.connection].filter((connection) => connection !== null);
@@ -77,7 +77,7 @@ export class Asker {
   }
 
   /** The number and size of our own commands, to subtract them from the server's counters. */
-  spent(): Spent {
+  spent(): ProbeCost {
     const sum = { commands: 0, errors: 0, sentBytes: 0, receivedBytes: 0 };
     for (const connection of this.#connections) {
       sum.commands += connection.commands;

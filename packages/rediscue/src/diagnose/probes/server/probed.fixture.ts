@@ -8,7 +8,7 @@ import { Connection } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/types.ts';
 import { announcements } from '../announce.ts';
 import { ProbeContext } from '../context.ts';
-import type { Announced, Reached } from '../interface.ts';
+import type { AnnouncedEndpoint, ReachedServer } from '../interface.ts';
 import { probeServer } from './index.ts';
 /** Redis 6.2 has no functions and no EVAL_RO, and lacks what the other tests need. */
 export const isBefore7 = /v=[0-6]\./.test(execFileSync(serverBinary, ['--version'], { encoding: 'utf8' }));
@@ -18,12 +18,12 @@ export interface Login {
   password?: string;
 }
 
-interface Probed {
+interface ProbeResult {
   get<K extends ProbeName>(probe: K): FactData<K>;
   states: Record<string, string>;
   commands: number;
   text: string;
-  announced: Announced[];
+  announced: AnnouncedEndpoint[];
 }
 
 export async function open(port: number, { username, password }: Login): Promise<Connection> {
@@ -47,11 +47,11 @@ export async function probe(
   }: {
     login?: Login;
     admin?: Login;
-    speaks?: Reached['speaks'];
+    speaks?: ReachedServer['speaks'];
     primaryName?: string | null;
     during?: () => unknown;
   } = {},
-): Promise<Probed> {
+): Promise<ProbeResult> {
   const connection = await open(port, login);
   const adminConnection = admin ? await open(port, admin) : null;
   const before = connection.commands + (adminConnection?.commands ?? 0);

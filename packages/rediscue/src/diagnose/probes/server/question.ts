@@ -1,4 +1,4 @@
-import type { Asked, FactData, ProbeName } from '../../../facts/index.ts';
+import type { CommandResult, FactData, ProbeName } from '../../../facts/index.ts';
 import { isUnknownCommand, withoutArguments } from '../../../redis/errors/reply.ts';
 import { type Command, ConnectionLost, RedisError, type Reply } from '../../../redis/index.ts';
 import type { ServerView } from './server-view.ts';
@@ -49,7 +49,7 @@ export function reasonNotToAsk(probe: Pick<Question, 'since' | 'unless'>, server
 }
 
 /** Turns the result of a command into an answer. Only this function distinguishes refused, unknown and lost. */
-export function answer<T>(outcome: Outcome | undefined, parse: (reply: Reply) => T | undefined): Asked<T> {
+export function answer<T>(outcome: Outcome | undefined, parse: (reply: Reply) => T | undefined): CommandResult<T> {
   if (outcome === undefined) return { state: 'not-asked', why: 'the question before it had no answer' };
   if (outcome instanceof NotAsked) return { state: 'not-asked', why: outcome.why };
   if (outcome instanceof ConnectionLost) {
@@ -66,6 +66,6 @@ export function answer<T>(outcome: Outcome | undefined, parse: (reply: Reply) =>
 }
 
 /** Copies the state of an unanswered question, for one that depends on it. */
-export function otherState<T>(asked: Asked<unknown>): Asked<T> {
+export function otherState<T>(asked: CommandResult<unknown>): CommandResult<T> {
   return asked.state === 'ok' ? { state: 'failed', why: 'the reply was not understood' } : asked;
 }

@@ -1,6 +1,6 @@
 import type { FactData } from '../../../facts/index.ts';
 import { numberOf, parseInfo } from '../../../redis/index.ts';
-import type { Spent } from './asker.ts';
+import type { ProbeCost } from './asker.ts';
 import { answer, type Outcome } from './question.ts';
 import type { ServerView } from './server-view.ts';
 
@@ -42,7 +42,12 @@ export const secondInfo = (server: ServerView): string[] =>
  * What our own commands added to the counters between the two INFO replies. An INFO does not count itself or the bytes
  * of its reply, but it does count its own request.
  */
-export function ownCost(atStart: Spent, afterFirst: Spent, beforeSecond: Spent, afterSecond: Spent): Spent {
+export function ownCost(
+  atStart: ProbeCost,
+  afterFirst: ProbeCost,
+  beforeSecond: ProbeCost,
+  afterSecond: ProbeCost,
+): ProbeCost {
   return {
     commands: beforeSecond.commands - afterFirst.commands + 1,
     errors: beforeSecond.errors - afterFirst.errors,
@@ -58,7 +63,7 @@ export function ownCost(atStart: Spent, afterFirst: Spent, beforeSecond: Spent, 
 export function readRates(
   outcome: Outcome | undefined,
   server: Pick<ServerView, 'info'>,
-  own: Spent,
+  own: ProbeCost,
   measuredMs: number,
 ): FactData<'rates'> {
   return answer(outcome, (reply) => {

@@ -46,7 +46,7 @@ export async function askSentinel(asker: Asker, server: ServerView): Promise<Fac
     return value === undefined ? null : value === 'yes';
   };
   const detailed = chosen.map((primary, index) => describe(primary, outcomes.slice(index * 4, index * 4 + 4)));
-  const described: Described[] = [];
+  const described: DescribedPrimary[] = [];
   for (const primary of detailed) {
     if (primary.state !== 'ok') return primary;
     described.push(primary.value);
@@ -76,19 +76,19 @@ function choose(primaries: readonly SentinelPrimaryLine[], server: ServerView): 
   return ordered.slice(0, maxPrimaries);
 }
 
-type Described = Extract<FactData<'sentinel'>, { state: 'ok' }>['value']['primaries'][number];
+type DescribedPrimary = Extract<FactData<'sentinel'>, { state: 'ok' }>['value']['primaries'][number];
 
 function describe(
   primary: SentinelPrimaryLine,
   [replicas, peers, quorum, address]: readonly Outcome[],
-): ReturnType<typeof answer<Described>> {
+): ReturnType<typeof answer<DescribedPrimary>> {
   const replicaList = answer(replicas, parseSentinelReplicas);
   const sentinelList = answer(peers, parseSentinelPeers);
   if (replicaList.state !== 'ok') return replicaList;
   if (sentinelList.state !== 'ok') return sentinelList;
   const answered = answer(address, parseSentinelAddress);
   const { lastReplyMs, ...reported } = primary;
-  const value: Described = {
+  const value: DescribedPrimary = {
     ...reported,
     quorumCheck: isReply(quorum) ? parseQuorumCheck(quorum) : null,
     replicaList: replicaList.value,

@@ -1,4 +1,4 @@
-import type { Answer, Asked, AskedProbe } from '../../../facts/index.ts';
+import type { Answer, AskedProbe, CommandResult } from '../../../facts/index.ts';
 import { type ClientLine, isAtLeast, numberOf, parseVersion } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/types.ts';
 import type { ProbeContext } from '../context.ts';
@@ -10,7 +10,7 @@ export class ServerView {
   /** The fields of INFO; null when the server did not return them. */
   readonly info: ReadonlyMap<string, string> | null;
   /** ACL WHOAMI of the application's user. */
-  readonly whoami: Asked<string>;
+  readonly whoami: CommandResult<string>;
   /** The application's user, as the server names it, or else as declared. */
   readonly user: string;
   readonly version: string | null;
@@ -29,7 +29,7 @@ export class ServerView {
     target: Target,
     context: ProbeContext,
     info: ReadonlyMap<string, string> | null,
-    whoami: Asked<string>,
+    whoami: CommandResult<string>,
     ownAddresses: ReadonlySet<string>,
   ) {
     this.#subject = subject;
@@ -47,7 +47,7 @@ export class ServerView {
 
   /** A recorded fact of this server, if the server answered. */
   known<K extends AskedProbe>(probe: K): Answer<K> | undefined {
-    const fact = this.context.get(probe, this.#subject, this.target.fact.name) as Asked<Answer<K>> | undefined;
+    const fact = this.context.get(probe, this.#subject, this.target.fact.name) as CommandResult<Answer<K>> | undefined;
     return fact?.state === 'ok' ? fact.value : undefined;
   }
 

@@ -4,7 +4,7 @@ import type { TlsFiles } from '../../../redis/target/index.ts';
 
 type Certificate = NonNullable<TlsFact['certificate']>;
 
-export type Judged = Pick<
+export type CertificateCheck = Pick<
   TlsFact,
   'certificate' | 'verifyError' | 'nameMismatch' | 'issuerTrusted' | 'verificationOff'
 > & {
@@ -20,7 +20,7 @@ export function judgeCertificate(
   serverName: string,
   files: TlsFiles,
   isAuthority: (fingerprint: string) => boolean,
-): Judged {
+): CertificateCheck {
   const peer = socket.getPeerCertificate(true);
   if (Object.keys(peer).length === 0)
     return {

@@ -31,7 +31,7 @@ const states: Readonly<Record<string, Attempt['state']>> = {
   ENOTDIR: 'no-socket',
 };
 
-export interface Connected {
+export interface ConnectResult {
   fact: ConnectFact;
   socket: Socket | null;
   /** How long the successful attempt took in ms: one round trip. */
@@ -43,7 +43,7 @@ export async function connect(
   endpoint: Endpoint,
   addresses: ResolveFact['addresses'],
   { limit, signal, clock }: { limit(ms: number): number; signal: AbortSignal; clock: Pick<Clock, 'tick'> },
-): Promise<Connected> {
+): Promise<ConnectResult> {
   const tried =
     endpoint.path === null ? addresses.slice(0, maxAddresses).map(({ address }) => address) : [endpoint.path];
   const outcomes = await Promise.all(

@@ -1,7 +1,7 @@
 import type { TlsFact } from '../../../facts/index.ts';
 import { encodeCommand } from '../../../redis/index.ts';
 import { certificateOfPeer } from './certificate.ts';
-import { exchange, type Heard } from './exchange.ts';
+import { exchange, type SocketResponse } from './exchange.ts';
 import { alertOf, handshake, reasonOf } from './handshake.ts';
 import { open, type Peer } from './open.ts';
 import { protocolOf } from './protocols.ts';
@@ -35,7 +35,7 @@ async function ask(
   write: Buffer | null,
   timeoutMs: number,
   signal: AbortSignal,
-): Promise<Heard | undefined> {
+): Promise<SocketResponse | undefined> {
   const started = performance.now();
   const { socket } = await open(peer, timeoutMs, signal);
   if (!socket) return undefined;
@@ -45,11 +45,11 @@ async function ask(
 }
 
 /** What the port answers to PING without TLS, on a separate connection. */
-export const askPlain = (peer: Peer, timeoutMs: number, signal: AbortSignal): Promise<Heard | undefined> =>
+export const askPlain = (peer: Peer, timeoutMs: number, signal: AbortSignal): Promise<SocketResponse | undefined> =>
   ask(peer, ping, timeoutMs, signal);
 
 /** What the port sends by itself: a refusal or a greeting that a reset would have hidden. */
-export const askGreeting = (peer: Peer, timeoutMs: number, signal: AbortSignal): Promise<Heard | undefined> =>
+export const askGreeting = (peer: Peer, timeoutMs: number, signal: AbortSignal): Promise<SocketResponse | undefined> =>
   ask(peer, null, timeoutMs, signal);
 
 /** Also false when there is no connection. */
@@ -65,7 +65,7 @@ export async function isPostgres(peer: Peer, timeoutMs: number, signal: AbortSig
 export interface TlsTried {
   fact: TlsFact;
   /** The answer to PING inside TLS, if the handshake succeeded. */
-  inside: Heard | undefined;
+  inside: SocketResponse | undefined;
 }
 
 /** Whether the port uses TLS: the most permissive handshake of OpenSSL, then PING inside. */

@@ -60,7 +60,7 @@ test('nothing else logs in: except for our own stack, and a run that checks the 
     'stack/acceptance/trial.ts',
     'stack/files/line.ts',
     'stack/supervisor/rescue.ts',
-    'stack/supervisor/talk.ts',
+    'stack/supervisor/member-connection.ts',
     // A wrong password, to the server that the right one is for.
     'verify/checks/foundation/authentication.ts',
   ]);

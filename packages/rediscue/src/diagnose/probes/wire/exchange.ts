@@ -5,7 +5,7 @@ import { ProtocolError, Push, type Reply, RespDecoder } from '../../../redis/ind
 /**
  * What a socket returned: a complete RESP reply, or the data until the server closed the connection or time was over.
  */
-export interface Heard {
+export interface SocketResponse {
   end: 'reply' | 'not-resp' | 'silent' | 'dribble' | 'closed' | 'reset';
   reply: Reply | undefined;
   /** The first bytes, at most `headBytes`. */
@@ -22,12 +22,17 @@ const bounds = { replyBytes: 16 * 1024, depth: 4, replyValues: 64 };
  * Writes (null: only listens) and waits for one RESP reply. Unless the server closed it, the socket stays open and
  * paused for its next user. Memory and time are limited, whatever the server sends.
  */
-export function exchange(socket: Socket, write: Buffer | null, timeoutMs: number, signal: AbortSignal): Promise<Heard> {
+export function exchange(
+  socket: Socket,
+  write: Buffer | null,
+  timeoutMs: number,
+  signal: AbortSignal,
+): Promise<SocketResponse> {
   return new Promise((resolve) => {
     const decoder = new RespDecoder(bounds);
     let bytes: Buffer = Buffer.alloc(0);
     let received = 0;
-    const finish = (end: Heard['end'], reply?: Reply, error: Error | null = null) => {
+    const finish = (end: SocketResponse['end'], reply?: Reply, error: Error | null = null) => {
       timer.clear();
       signal.removeEventListener('abort', onTime);
       socket.off('data', onData).off('error', onError).off('end', onEnd).off('close', onEnd);

@@ -3,7 +3,7 @@ import { isIP } from 'node:net';
 import { type ConnectionOptions, connect as connectTls, type TLSSocket } from 'node:tls';
 import { deadline } from '../../../common/deadline.ts';
 
-export interface Shaken {
+export interface HandshakeResult {
   end: 'ok' | 'failed' | 'silent' | 'closed';
   socket: TLSSocket | null;
   error: NodeJS.ErrnoException | null;
@@ -16,9 +16,9 @@ export function handshake(
   options: ConnectionOptions,
   timeoutMs: number,
   signal: AbortSignal,
-): Promise<Shaken> {
+): Promise<HandshakeResult> {
   return new Promise((resolve) => {
-    const finish = (shaken: Shaken) => {
+    const finish = (shaken: HandshakeResult) => {
       timer.clear();
       signal.removeEventListener('abort', onTime);
       tls.removeAllListeners('secureConnect').off('error', onError).off('close', onClose);

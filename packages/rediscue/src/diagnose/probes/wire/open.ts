@@ -15,7 +15,7 @@ export const peerOf = (endpoint: Endpoint, address: string): Peer => ({
   path: endpoint.path,
 });
 
-export interface Opened {
+export interface OpenResult {
   socket: Socket | null;
   /** The system's error code when it did not open; `ETIMEDOUT` when time was over. */
   code: string | null;
@@ -25,10 +25,10 @@ export interface Opened {
 const lazy = { readableHighWaterMark: 1 };
 
 /** Opens a socket within a time limit. Never rejects. A socket that did not open is destroyed. */
-export function open(peer: Peer, timeoutMs: number, signal: AbortSignal): Promise<Opened> {
+export function open(peer: Peer, timeoutMs: number, signal: AbortSignal): Promise<OpenResult> {
   return new Promise((resolve) => {
     let socket: Socket;
-    const finish = (opened: Opened) => {
+    const finish = (opened: OpenResult) => {
       timer.clear();
       signal.removeEventListener('abort', onAbort);
       socket.removeAllListeners();

@@ -4,7 +4,7 @@ import { ConnectionLost } from '../../../redis/index.ts';
 import { type Endpoint, reachedPort, type Target } from '../../../redis/target/index.ts';
 import { withFreshToken } from '../../tokens/renew.ts';
 import type { ProbeContext } from '../context.ts';
-import type { Reached, WireProbe } from '../interface.ts';
+import type { ReachedServer, WireProbe } from '../interface.ts';
 import { withheldLogin } from './auth.ts';
 import { connect, localAddressTowards } from './connect.ts';
 import { entitled, withheldBecause } from './entitled.ts';
@@ -12,13 +12,13 @@ import { alertOf, reasonOf } from './handshake.ts';
 import { connectionOn } from './login.ts';
 import { peerOf } from './open.ts';
 import type { OwnTls } from './own-files.ts';
+import { sendPing } from './ping.ts';
 import { resolveHost, standIn } from './resolve.ts';
 import { isOpen, startSession } from './session.ts';
-import { speak } from './speak.ts';
 import { type Stage, stageOf } from './stage.ts';
 import { secure } from './tls.ts';
 
-const nothing: Reached = {
+const nothing: ReachedServer = {
   connection: null,
   adminConnection: null,
   speaks: 'nothing',
@@ -62,14 +62,14 @@ export const probeWire: WireProbe = async (endpoint, declared, context) => {
   }
 };
 
-interface Connected {
+interface OpenSocket {
   socket: Socket | null;
   rttMs: number;
   remoteAddress: string | null;
   localAddress: string | null;
 }
 
-async function reach(endpoint: Endpoint, target: Target, context: ProbeContext): Promise<Connected> {
+async function reach(endpoint: Endpoint, target: Target, context: ProbeContext): Promise<OpenSocket> {
   const { clock, signal } = context;
   const record = stageOf(endpoint, target, context, peerOf(endpoint, ''), 0).record;
   const limit = (ms: number) => context.exactly(ms);
@@ -107,7 +107,7 @@ async function encrypt(
 
 async function speakOn(socket: Socket, isTls: boolean, stage: Stage): Promise<SpeakFact | null> {
   const tick = stage.context.clock.tick();
-  const spoken = await speak(socket, isTls, stage);
+  const spoken = await sendPing(socket, isTls, stage);
   if (spoken.fact.state === 'resp') stage.rttMs = Math.max(stage.rttMs, stage.context.clock.tick() - tick);
   const alert = alertOf(spoken.error);
   if (isTls && alert !== null) {

@@ -3,13 +3,17 @@ import { factSchemas } from '../../../facts/index.ts';
 import { type Endpoint, endpointAt, endpointOfSocket, parseTarget } from '../../../redis/target/index.ts';
 import { applyEnvironment } from '../../files/environment/index.ts';
 import { ProbeContext } from '../context.ts';
-import type { Reached } from '../interface.ts';
+import type { ReachedServer } from '../interface.ts';
 import { probeWire } from './index.ts';
 
-export interface Probed {
+export interface ProbeResult {
   get<K extends ProbeName>(probe: K): FactData<K> | undefined;
   stages: ProbeName[];
-  reached: Omit<Reached, 'connection' | 'adminConnection'> & { connected: boolean; admin: boolean; commands: number };
+  reached: Omit<ReachedServer, 'connection' | 'adminConnection'> & {
+    connected: boolean;
+    admin: boolean;
+    commands: number;
+  };
   context: ProbeContext;
   ms: number;
 }
@@ -26,7 +30,7 @@ interface Options {
 export async function probe(
   text: string,
   { environment = {}, write = true, budgetMs = 10_000, signal = new AbortController().signal, endpoint }: Options = {},
-): Promise<Probed> {
+): Promise<ProbeResult> {
   const target = applyEnvironment(
     parseTarget(text, { kind: 'argument', name: null, place: null }, environment),
     environment,

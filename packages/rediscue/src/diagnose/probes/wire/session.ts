@@ -3,7 +3,7 @@ import type { AuthFact, SpeakFact } from '../../../facts/index.ts';
 import { isTooManyClients } from '../../../redis/errors/reply.ts';
 import { type Connection, ConnectionLost, RedisError, text } from '../../../redis/index.ts';
 import type { Credentials } from '../../../redis/target/index.ts';
-import type { Reached } from '../interface.ts';
+import type { ReachedServer } from '../interface.ts';
 import { noteStall } from '../stall.ts';
 import { authenticate, hasNone, type LoggedIn, userFrom, withheldLogin, withoutLogin } from './auth.ts';
 import { openAgain } from './login.ts';
@@ -13,7 +13,7 @@ import { type Role, roleFrom } from './role.ts';
 import { pause, type Stage } from './stage.ts';
 import { unwritten, write } from './write.ts';
 
-type Session = Pick<Reached, 'speaks' | 'connection' | 'adminConnection'>;
+type Session = Pick<ReachedServer, 'speaks' | 'connection' | 'adminConnection'>;
 
 /** The server accepts commands without a login: its answer to PING was no demand for one. */
 export const isOpen = ({ error, reply }: SpeakFact): boolean =>

@@ -6,7 +6,7 @@ import { deadline } from '../../../common/deadline.ts';
 import { open, type Peer } from './open.ts';
 
 /** Records a socket's incoming bytes, because OpenSSL does not report a CertificateRequest. */
-class Tapped extends Duplex {
+class RecordingSocket extends Duplex {
   seen: Buffer = Buffer.alloc(0);
   readonly #socket: Socket;
   constructor(socket: Socket) {
@@ -48,7 +48,7 @@ export async function sniffHandshake(
 ): Promise<boolean | null> {
   const { socket } = await open(peer, timeoutMs, signal);
   if (!socket) return null;
-  const tapped = new Tapped(socket);
+  const tapped = new RecordingSocket(socket);
   await new Promise<void>((resolve) => {
     const timer = deadline(timeoutMs, resolve);
     const done = () => {

@@ -7,7 +7,7 @@ import type { ResolveFact } from '../../../facts/index.ts';
 
 export type Addresses = ResolveFact['addresses'];
 
-export interface LookedUp {
+export interface LookupResult {
   addresses: Addresses;
   code: string | null;
 }
@@ -16,7 +16,7 @@ export interface LookedUp {
  * getaddrinfo, which nearly every client uses. It cannot be cancelled, and the process cannot exit before it returns.
  * So only call it when it will return soon.
  */
-export function systemLookup(host: string): Promise<LookedUp> {
+export function systemLookup(host: string): Promise<LookupResult> {
   return new Promise((resolve) => {
     lookup(host, { all: true, verbatim: true }, (error, found) =>
       resolve({ addresses: error ? [] : distinct(found.map(({ address }) => address)), code: error?.code ?? null }),

@@ -4,15 +4,15 @@ import type { SpeakFact, TlsFact } from '../../../facts/index.ts';
 import { noTlsFiles } from '../../../redis/target/index.ts';
 import { judgeCertificate } from './certificate.ts';
 import { askGreeting, askPlain, isPostgres, unasked } from './counter-check.ts';
-import type { Heard } from './exchange.ts';
+import type { SocketResponse } from './exchange.ts';
 import { alertOf, handshake, reasonOf } from './handshake.ts';
 import { type OwnTls, readOwnTls } from './own-files.ts';
+import { isRedisReply, spokenOf } from './ping.ts';
 import { protocolOf } from './protocols.ts';
 import { sniffHandshake } from './sniff.ts';
-import { isRedisReply, spokenOf } from './speak.ts';
 import { pause, type Stage } from './stage.ts';
 
-export interface Secured {
+export interface TlsResult {
   fact: TlsFact;
   /** The encrypted socket, if the handshake succeeded. */
   socket: TLSSocket | null;
@@ -24,7 +24,7 @@ export interface Secured {
 }
 
 /** The handshake that the target requires, with the application's own files. If it fails, finds out why. */
-export async function secure(socket: Socket, stage: Stage): Promise<Secured> {
+export async function secure(socket: Socket, stage: Stage): Promise<TlsResult> {
   const { context, target, endpoint } = stage;
   const files = target.tls ?? noTlsFiles;
   const serverName = files.serverName ?? endpoint.host;
@@ -86,7 +86,7 @@ export async function secure(socket: Socket, stage: Stage): Promise<Secured> {
 /** What plain text reveals about a port where TLS failed. */
 async function explained(
   failed: TlsFact,
-  heard: Heard | undefined,
+  heard: SocketResponse | undefined,
   stage: Stage,
 ): Promise<{ fact: TlsFact; speak: SpeakFact | null }> {
   const plainAnswer = plainAnswerOf(heard);
@@ -114,7 +114,7 @@ async function explained(
   return { fact, speak: heard ? spokenOf(heard).fact : null };
 }
 
-function plainAnswerOf(heard: Heard | undefined): TlsFact['plainAnswer'] {
+function plainAnswerOf(heard: SocketResponse | undefined): TlsFact['plainAnswer'] {
   if (!heard) return 'closed';
   if (heard.end === 'reply') return isRedisReply(heard.reply) ? 'resp' : 'other';
   if (heard.end === 'silent') return 'silent';

@@ -97,9 +97,9 @@ async function readOnly(
   };
 }
 
-type Written = Pick<WriteFact, 'state' | 'step' | 'reply' | 'error' | 'why'>;
+type WriteResult = Pick<WriteFact, 'state' | 'step' | 'reply' | 'error' | 'why'>;
 
-async function writeOwn(connection: Connection, call: Call, key: string): Promise<Written> {
+async function writeOwn(connection: Connection, call: Call, key: string): Promise<WriteResult> {
   const value = unique();
   noteTestKey();
   const [set, get, ttl, deleted] = await connection.pipeline(
@@ -111,14 +111,14 @@ async function writeOwn(connection: Connection, call: Call, key: string): Promis
     ],
     call,
   );
-  const refused = (step: NonNullable<WriteFact['step']>, reply: Reply | undefined): Written => ({
+  const refused = (step: NonNullable<WriteFact['step']>, reply: Reply | undefined): WriteResult => ({
     state: 'refused',
     step,
     reply: replyText(reply, []),
     error: errorCode(reply),
     why: whyOf(reply),
   });
-  const lost = (step: NonNullable<WriteFact['step']>, why: string): Written => ({
+  const lost = (step: NonNullable<WriteFact['step']>, why: string): WriteResult => ({
     state: 'lost',
     step,
     reply: null,

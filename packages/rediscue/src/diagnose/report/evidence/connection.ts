@@ -1,7 +1,7 @@
 import { clean, milliseconds, place } from '../../../common/text/layout.ts';
 import { writtenName } from '../../../facts/source-name.ts';
-import { median } from '../figures.ts';
-import { list, quoted, type Say } from './words.ts';
+import { median } from '../endpoint-facts.ts';
+import { type Describers, list, quoted } from './words.ts';
 
 const fromText = ({ from }: { from?: string | undefined }): string => (from === undefined ? '' : `from ${from}: `);
 
@@ -80,4 +80,4 @@ export const connection = {
       data.lost > 0 && `${data.lost} lost`,
     ]),
   stall: ({ waitedMs }) => `no answer for ${milliseconds(waitedMs)}`,
-} satisfies Partial<Say>;
+} satisfies Partial<Describers>;

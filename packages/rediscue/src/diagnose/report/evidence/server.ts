@@ -2,7 +2,7 @@ import { addressText } from '../../../common/address.ts';
 import { bytes } from '../../../common/bytes.ts';
 import { milliseconds, plural } from '../../../common/text/layout.ts';
 import { queueLabel } from '../../../facts/queues.ts';
-import { answered, fields, list, type Say } from './words.ts';
+import { answered, type Describers, fields, list } from './words.ts';
 
 /** The fields that a family of causes uses. */
 const infoFields: Record<string, readonly string[]> = {
@@ -174,4 +174,4 @@ export const server = {
           ),
         ) || 'watches no primary',
     ),
-} satisfies Partial<Say>;
+} satisfies Partial<Describers>;

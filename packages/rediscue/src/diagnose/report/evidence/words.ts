@@ -2,7 +2,7 @@ import { clean, milliseconds } from '../../../common/text/layout.ts';
 import type { AskedProbe, FactData, ProbeName } from '../../../facts/index.ts';
 
 /** Says in a few words, with the numbers, what a probe saw. `family` is that of the cause that cites it. */
-export type Say = { [K in ProbeName]: (data: FactData<K>, family: string) => string | null };
+export type Describers = { [K in ProbeName]: (data: FactData<K>, family: string) => string | null };
 type Ok<K extends AskedProbe> = Extract<FactData<K>, { state: 'ok' }>['value'];
 
 /** An answer, or how it was withheld. */

@@ -1,6 +1,6 @@
 import type { Queue, QueueLibrary } from '../../../facts/queues.ts';
 import { type ClientLine, numberOf, text } from '../../../redis/index.ts';
-import { figure } from '../../probes/server/keys/rows.ts';
+import { numberIn } from '../../probes/server/keys/rows.ts';
 import type { Lookup } from './lookup.ts';
 
 /** Where a queue is. `prefix` is what the app has put before the library's own names of keys. */
@@ -90,10 +90,10 @@ export async function readList(
   const reply = await lookup.get('ENDS', key, side, timeField, before?.oldest ?? '', before?.newest ?? '');
   if (!Array.isArray(reply)) return { waiting: await lookup.count('LLEN', key), oldestMs: null };
   const [waiting = null, oldest, newest, added = -1] = [
-    figure(reply[0]),
+    numberIn(reply[0]),
     text(reply[1]),
     text(reply[2]),
-    figure(reply[4]),
+    numberIn(reply[4]),
   ];
   const oldestMs = ageOf(numberOf(text(reply[3])), nowMs);
   if (oldest === undefined || newest === undefined) return { waiting, oldestMs };

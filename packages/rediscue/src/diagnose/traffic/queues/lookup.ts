@@ -7,7 +7,7 @@ import {
   slotOf,
   text,
 } from '../../../redis/index.ts';
-import { figure } from '../../probes/server/keys/rows.ts';
+import { numberIn } from '../../probes/server/keys/rows.ts';
 import { answer, isReply, type Outcome } from '../../probes/server/question.ts';
 import { batchScript, isOnlyInScript } from './script.ts';
 
@@ -21,7 +21,7 @@ export interface QueueServer {
 /** Limits the time for which one call of the script holds the server. */
 const batchSize = 200;
 
-interface Waiting {
+interface PendingCommand {
   words: string[];
   resolve(reply: Reply | undefined): void;
 }
@@ -35,7 +35,7 @@ export class Lookup {
   singlesLeft = Number.POSITIVE_INFINITY;
   readonly #server: QueueServer;
   #scriptCommand: string | null;
-  #waiting: Waiting[] = [];
+  #waiting: PendingCommand[] = [];
 
   constructor(server: QueueServer, scriptCommand: 'EVAL' | 'EVAL_RO') {
     this.#server = server;
@@ -57,7 +57,7 @@ export class Lookup {
   }
 
   async count(command: string, key: string, ...rest: string[]): Promise<number | null> {
-    return figure(await this.get(command, key, ...rest)) ?? null;
+    return numberIn(await this.get(command, key, ...rest)) ?? null;
   }
 
   async exists(key: string): Promise<boolean | null> {

@@ -4,7 +4,7 @@ import { parseClientList, parseInfo } from '../../../redis/index.ts';
 import { type Login, open } from '../../probes/server/probed.fixture.ts';
 import { QueueReader } from './reader.ts';
 
-export interface Watched {
+export interface WatchedQueues {
   /** Searches all keys, and takes one more reading. */
   read(): Promise<Queues>;
   queue(name: string): Promise<Queue | undefined>;
@@ -12,7 +12,7 @@ export interface Watched {
   received(): string;
 }
 
-export async function watchQueues(world: World, { port }: Server, login: Login = {}): Promise<Watched> {
+export async function watchQueues(world: World, { port }: Server, login: Login = {}): Promise<WatchedQueues> {
   const connection = await open(port, login);
   world.defer(() => connection.close());
   const limit = { timeoutMs: 60_000 };

@@ -1,6 +1,6 @@
 import { minuteMs } from '../../../common/duration.ts';
 import { namedFields, type Reply, text } from '../../../redis/index.ts';
-import { figure } from '../../probes/server/keys/rows.ts';
+import { numberIn } from '../../probes/server/keys/rows.ts';
 import { ageOf, type Library, type Source, type State } from './library.ts';
 
 const maxGroups = 20;
@@ -28,7 +28,7 @@ async function readGroup(
   fields: ReadonlyMap<string, Reply>,
   { lookup, nowMs }: Source,
 ): Promise<State> {
-  const count = (field: string) => figure(fields.get(field)) ?? null;
+  const count = (field: string) => numberIn(fields.get(field)) ?? null;
   const [group = '', position = '0-0'] = [text(fields.get('name')), text(fields.get('last-delivered-id'))];
   const [active, consumers, lag] = [count('pending'), count('consumers'), count('lag')];
   const [next, pending, listed] = await Promise.all([
@@ -40,9 +40,9 @@ async function readGroup(
   const unread = lag === null ? null : Math.min(lag, entries ?? lag);
   const waiting = next === '' ? 0 : unread;
   const delivered = Array.isArray(pending)
-    ? pending.flatMap((each) => (Array.isArray(each) && figure(each[2])) || 0)
+    ? pending.flatMap((each) => (Array.isArray(each) && numberIn(each[2])) || 0)
     : [];
-  const idle = Array.isArray(listed) ? listed.map((each) => figure(namedFields(each)?.get('idle')) ?? 0) : null;
+  const idle = Array.isArray(listed) ? listed.map((each) => numberIn(namedFields(each)?.get('idle')) ?? 0) : null;
   return {
     ...{ library: 'stream', name: key, key, group, waiting, active, entries, position },
     finished: entries === null || waiting === null || active === null ? null : Math.max(0, entries - waiting - active),

@@ -65,5 +65,5 @@ export function addFrame(entry: Entry, line: string): void {
 }
 
 /** All that an entry says, without its frames. */
-export const saidIn = ({ message, causes, details }: Entry): string =>
+export const fullMessage = ({ message, causes, details }: Entry): string =>
   causes.length + details.length === 0 ? message : [message, ...causes, ...details].join('\n');

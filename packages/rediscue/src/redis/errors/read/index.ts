@@ -6,7 +6,7 @@ import { matchText, type RowMatch } from '../match.ts';
 import type { ErrorRow } from '../row.ts';
 import { addressIn, type ErrorAddress, errorAddressText } from './address.ts';
 import { EntrySplitter } from './entries.ts';
-import { type Entry, saidIn } from './entry.ts';
+import { type Entry, fullMessage } from './entry.ts';
 import { overlap } from './lines.ts';
 import { LogOrder } from './order.ts';
 import { type Recovery, recoveryIn } from './recovery.ts';
@@ -144,7 +144,7 @@ export class ErrorReader {
     this.#jsonSurplus += entry.format === 'json' ? 1 : -1;
     this.#time = this.#options.times?.[entry.index] ?? entry.time ?? this.#time;
     this.#order.take(entry.time);
-    const said = saidIn(entry);
+    const said = fullMessage(entry);
     const { rows, logKind } = matchText(said, entry.format === 'server');
     const [best, ...others] = rows;
     // The pieces of a long line overlap.
@@ -239,7 +239,7 @@ export class ErrorReader {
   #finish(group: Group, mask: ReturnType<typeof masker>): ErrorMatch {
     const { entry, last, rows, service, dependency, source, count, recovery } = group;
     const [{ row }, ...others] = rows;
-    const said = `${rows[0].line}\n${saidIn(entry).slice(0, searchedLength)}`;
+    const said = `${rows[0].line}\n${fullMessage(entry).slice(0, searchedLength)}`;
     const name = group.address === null ? '' : errorAddressText(group.address);
     // A password that wasn't encoded in its URL can end up as the host.
     const address = this.#options.secrets?.some((secret) => secret.length >= 6 && name.includes(secret))
@@ -269,7 +269,7 @@ export class ErrorReader {
       writer: entry.writer?.trim() ?? null,
       module: module === null ? null : mask(module, 80),
       source: source && { ...source, file: mask(source.file, 160) },
-      elapsedMs: last.elapsedMs ?? elapsedIn(saidIn(last).slice(0, searchedLength)),
+      elapsedMs: last.elapsedMs ?? elapsedIn(fullMessage(last).slice(0, searchedLength)),
     };
   }
 }

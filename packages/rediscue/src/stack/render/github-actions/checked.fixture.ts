@@ -51,10 +51,10 @@ export function workflowProblems(text: string): string[] {
   ]);
 }
 
-type Known = { commit: string; inputs: string[]; outputs: string[] } | undefined;
-const known = (uses = ''): Known => {
+type KnownAction = { commit: string; inputs: string[]; outputs: string[] } | undefined;
+const known = (uses = ''): KnownAction => {
   const [action = '', ref] = uses.split('@');
-  const found = (actions as Record<string, Known>)[action];
+  const found = (actions as Record<string, KnownAction>)[action];
   return found?.commit === ref ? found : undefined;
 };
 

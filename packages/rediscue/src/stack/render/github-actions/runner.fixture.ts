@@ -6,7 +6,7 @@ import type { RenderedFile } from '../format.ts';
 import { type Job, type Step, workflowOf } from './checked.fixture.ts';
 
 type Result = 'success' | 'failure' | 'skipped';
-interface Ended {
+interface JobResult {
   result: Result;
   outputs: Record<string, string>;
   /** What its steps printed. */
@@ -38,7 +38,7 @@ export class Runner {
   readonly folder = mkdtempSync(join(tmpdir(), 'rediscue-runner-'));
   readonly #jobs: Record<string, Job>;
   readonly #environment: Record<string, string>;
-  readonly #ended: Record<string, Ended> = {};
+  readonly #ended: Record<string, JobResult> = {};
 
   constructor(files: readonly RenderedFile[], more: Readonly<Record<string, string>> = {}) {
     for (const { path, text, executable } of files) this.write(`.github/${path}`, text, executable);
@@ -72,10 +72,10 @@ export class Runner {
   }
 
   /** `fail`: calls that match it fail. */
-  run(name: string, fail?: RegExp): Ended {
+  run(name: string, fail?: RegExp): JobResult {
     const job = this.#jobs[name] as Job;
     const steps: Record<string, { outcome: Result; outputs: Record<string, string> }> = {};
-    const ended: Ended = { result: 'success', outputs: {}, log: '' };
+    const ended: JobResult = { result: 'success', outputs: {}, log: '' };
     const shared: Record<string, string> = {};
     const contexts = () => ({
       ...outside,

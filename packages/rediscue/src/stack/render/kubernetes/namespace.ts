@@ -1,4 +1,4 @@
-import type { Rendered, SecretReader } from '../format.ts';
+import type { RenderResult, SecretReader } from '../format.ts';
 import type { ClusterDeployment } from './names.ts';
 
 /**
@@ -26,7 +26,7 @@ const release = (namespace: string): string[] => [
 ];
 
 /** What the user has to know and do about the namespace, by what the output folder holds before rendering. */
-export function namespaceSteps({ namespace }: ClusterDeployment, existing: SecretReader): Omit<Rendered, 'files'> {
+export function namespaceSteps({ namespace }: ClusterDeployment, existing: SecretReader): Omit<RenderResult, 'files'> {
   if (existing(namespaceFile) !== null)
     return {
       byHand: [

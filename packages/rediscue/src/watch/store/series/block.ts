@@ -1,5 +1,5 @@
 import { constants, deflateRawSync, inflateRawSync } from 'node:zlib';
-import { letGo } from '../../../common/let-go.ts';
+import { releaseBuffer } from '../../../common/release-buffer.ts';
 
 /**
  * What a series did in each of some equal spans of time, as columns. A slot without samples has the count 0, and its
@@ -22,7 +22,7 @@ export class Block {
 
   /** It can't be used afterwards. */
   letGo(): void {
-    for (const column of [this.count, this.min, this.max, this.sum, this.last]) letGo(column);
+    for (const column of [this.count, this.min, this.max, this.sum, this.last]) releaseBuffer(column);
   }
 
   add(slot: number, value: number): void {

@@ -1,5 +1,5 @@
 import { dayMs } from '../../../common/duration.ts';
-import { letGo } from '../../../common/let-go.ts';
+import { releaseBuffer } from '../../../common/release-buffer.ts';
 import type { Database } from '../sqlite/index.ts';
 import { Block } from './block.ts';
 import { completeSince } from './complete.ts';
@@ -23,7 +23,7 @@ export function fold(database: Database, subject: KnownSubject, first: number): 
         blocks.of(rowOf(tier, at, series[index] as number)).add(slot, values[index] as number);
     }
     for (const each of series) present.add(each);
-    letGo(samples);
+    releaseBuffer(samples);
     last = { id, at };
   }
   if (last === null) return;

@@ -1,5 +1,5 @@
 import { secondMs } from '../../../common/duration.ts';
-import { letGo } from '../../../common/let-go.ts';
+import { releaseBuffer } from '../../../common/release-buffer.ts';
 import type { Subject } from '../../subject.ts';
 import type { Database } from '../sqlite/index.ts';
 import { Block } from './block.ts';
@@ -78,7 +78,7 @@ function readSubject(
     const { series, values } = unpackSamples(samples);
     for (const [index, id] of series.entries())
       charts.get(id)?.add(Math.floor(at / stepMs) - first, values[index] as number);
-    letGo(samples);
+    releaseBuffer(samples);
   }
 
   const { kind, group, host, instance } = subject;

@@ -1,5 +1,5 @@
 import { hourMs } from '../../../common/duration.ts';
-import { letGo } from '../../../common/let-go.ts';
+import { releaseBuffer } from '../../../common/release-buffer.ts';
 import type { Sample } from '../../metrics/sample.ts';
 import type { Subject } from '../../subject.ts';
 import { type Database, transaction } from '../sqlite/index.ts';
@@ -113,7 +113,7 @@ export class Recorder {
   written(): void {
     this.names.written();
     for (const [index, { subject, at, samples }] of this.#waiting.entries()) {
-      letGo(samples);
+      releaseBuffer(samples);
       if (!this.#unfolded.has(subject)) this.#unfolded.set(subject, this.#nextRow + index);
       this.#due += (this.#unfolded.size * Math.min(Math.max(at - (this.#newest ?? at), 0), hourMs)) / hourMs;
       this.#newest = at;

@@ -6,6 +6,7 @@ import { printable } from '../../../../common/printable.ts';
 import { zonedTime } from '../../../../common/zoned-time.ts';
 import type { PointInTime } from '../../../../data/archive/restore.ts';
 import { backupErrors } from '../../../../data/backup/errors.ts';
+import { explainInterruption } from '../../../../data/backup/explain-interruption.ts';
 import { backupOfFiles } from '../../../../data/backup/from-files/backup-of-files.ts';
 import { type DataFiles, dataFilesAt } from '../../../../data/backup/from-files/data-files.ts';
 import { otherSnapshot, savedAt } from '../../../../data/backup/from-files/file-times.ts';
@@ -13,7 +14,6 @@ import { refusePacked } from '../../../../data/backup/from-files/packed-file.ts'
 import { timeOf } from '../../../../data/backup/identity.ts';
 import { storeAddress } from '../../../../data/backup/project-store.ts';
 import { openStore } from '../../../../data/backup/stores/index.ts';
-import { undisturbed } from '../../../../data/backup/undisturbed.ts';
 import type { World } from '../../../command.ts';
 import { assertPresent, isPath } from '../refuse-file.ts';
 import { scratchOf } from '../scratch.ts';
@@ -77,7 +77,7 @@ export async function sourceFromFiles(
     step = next;
   };
   const at = await savedAt(files);
-  const made = await undisturbed(signal, 'nothing was changed', () =>
+  const made = await explainInterruption(signal, 'nothing was changed', () =>
     backupOfFiles({ ...scratch, files, beforeCommand, onStep, signal }),
   );
   const other = beforeCommand === null ? await otherSnapshot(files, total(made.manifest).keys, signal) : null;

@@ -8,17 +8,17 @@ import {
   occurrenceNotes,
   type PointInTime,
   planReplay,
-  type Rebuilt,
+  type RebuiltBackup,
   type ReplayPlan,
   rebuild,
   usualNames,
 } from '../../../../data/archive/restore.ts';
 import { listBackups } from '../../../../data/backup/catalogue.ts';
 import { contentsOf } from '../../../../data/backup/contents.ts';
-import { fullerBefore } from '../../../../data/backup/emptied.ts';
+import { findFullerBackup } from '../../../../data/backup/emptied.ts';
+import { explainInterruption } from '../../../../data/backup/explain-interruption.ts';
 import type { Manifest } from '../../../../data/backup/manifest.ts';
 import type { ReadableStore } from '../../../../data/backup/shard-content.ts';
-import { undisturbed } from '../../../../data/backup/undisturbed.ts';
 import type { Target } from '../../../../redis/target/index.ts';
 import type { World } from '../../../command.ts';
 import { timeOf } from '../../../time-since.ts';
@@ -144,13 +144,13 @@ export async function rebuiltAt(
   { arguments: [id = 'latest'], options }: RestoreCall,
   target: Target | null,
   world: World,
-): Promise<Rebuilt & { words: string } & Pick<RestoreSource, 'notes' | 'about'>> {
+): Promise<RebuiltBackup & { words: string } & Pick<RestoreSource, 'notes' | 'about'>> {
   const { signal } = world;
   const { program, scratch } = await scratchOf(options, world);
   const usualName = usualNames(await namedConfiguration(options, world), target, signal);
   let step = 'finding the point in time';
   using _ = world.progress(() => `Restoring the point in time: ${step}`);
-  return undisturbed(signal, 'nothing was changed', async () => {
+  return explainInterruption(signal, 'nothing was changed', async () => {
     const { backups } = await listBackups(readable.store, signal);
     const candidates = backups.filter(({ manifest }) =>
       id === 'latest' ? manifest.target === named.target && !manifest.incident : manifest.id === named.id,
@@ -164,7 +164,7 @@ export async function rebuiltAt(
     };
     const known = about(point, found, candidates.at(-1)?.manifest.id !== found.manifest.id);
     const rebuilt = await rebuild({ readable, ...found, program, scratch, usualName, onStep, signal });
-    const fuller = isLatest ? await fullerBefore(readable.store, rebuilt.manifest, signal).catch(() => null) : null;
+    const fuller = isLatest ? await findFullerBackup(readable.store, rebuilt.manifest, signal).catch(() => null) : null;
     return {
       ...rebuilt,
       ...known,

@@ -2,7 +2,7 @@ import { errors, isRediscueError } from '../../../../common/errors.ts';
 import { zonedTime } from '../../../../common/zoned-time.ts';
 import { archivedUntil } from '../../../../data/archive/restore.ts';
 import { assertCertain, findBackup } from '../../../../data/backup/catalogue.ts';
-import { fullerBefore } from '../../../../data/backup/emptied.ts';
+import { findFullerBackup } from '../../../../data/backup/emptied.ts';
 import { originOf } from '../../../../data/backup/identity.ts';
 import type { KeptBackup, Manifest } from '../../../../data/backup/manifest.ts';
 import { storeAddress } from '../../../../data/backup/project-store.ts';
@@ -57,7 +57,7 @@ export async function runRestore(call: RestoreCall, world: World): Promise<Outco
   await assertOpens(readable, manifest, world.signal);
   await using rebuilt =
     pointInTime === null ? null : await rebuiltAt(pointInTime, readable, manifest, call, target, world);
-  const fuller = rebuilt === null ? await fullerBefore(store, manifest, world.signal) : null;
+  const fuller = rebuilt === null ? await findFullerBackup(store, manifest, world.signal) : null;
   const source: RestoreSource = {
     ...(rebuilt ?? { readable, manifest }),
     title: titleOf(rebuilt?.manifest ?? manifest, rebuilt?.words),

@@ -2,8 +2,8 @@ import { errors } from '../../../../common/errors.ts';
 import { jsonText } from '../../../../common/json-text.ts';
 import { plural } from '../../../../common/text/layout.ts';
 import { backupErrors } from '../../../../data/backup/errors.ts';
+import { readCurrentData } from '../../../../data/backup/restore/current-data.ts';
 import { keysLost, type Loss, lossLines } from '../../../../data/backup/restore/losses.ts';
-import { presentIn } from '../../../../data/backup/restore/present.ts';
 import { previewTransfer } from '../../../../data/backup/restore/preview.ts';
 import { shortageBeside } from '../../../../data/backup/restore/shortage.ts';
 import { countKeys, isSelected, type Selection } from '../../../../data/backup/restore/some-keys.ts';
@@ -76,7 +76,7 @@ export async function runRestoreKeys(
   const selection = { ...given, into };
   await assertWritable(target, signal);
   const { overwrite } = options;
-  const isKept = overwrite && !options['no-backup'] && (await presentIn(target, signal)).keys !== 0;
+  const isKept = overwrite && !options['no-backup'] && (await readCurrentData(target, signal)).keys !== 0;
   const { count, databases, bytes, samples } = await countKeys(readable, manifest, selection, signal);
   if (count === 0) throw backupErrors.noSuchKeys({ what: title });
   await assertWritable(target, signal, databases);

@@ -1,10 +1,10 @@
 import { errors } from '../../../../common/errors.ts';
 import { jsonText } from '../../../../common/json-text.ts';
 import { plural } from '../../../../common/text/layout.ts';
+import { readCurrentData } from '../../../../data/backup/restore/current-data.ts';
 import { expiredIn } from '../../../../data/backup/restore/expired-keys.ts';
 import { lossLines } from '../../../../data/backup/restore/losses.ts';
 import { isWrittenTo } from '../../../../data/backup/restore/other-writers.ts';
-import { presentIn } from '../../../../data/backup/restore/present.ts';
 import { previewLines, previewRestore } from '../../../../data/backup/restore/preview.ts';
 import { type RefusedWrites, refusedWrites } from '../../../../data/backup/restore/refused-writes.ts';
 import { shortageOf } from '../../../../data/backup/restore/shortage.ts';
@@ -46,7 +46,7 @@ export async function runRestoreToServer(
     });
   const databases = manifest.shards.flatMap((shard) => shard.databases.map((each) => each.database));
   await assertWritable(target, signal, databases);
-  const { keys: present, libraries } = await presentIn(target, signal);
+  const { keys: present, libraries } = await readCurrentData(target, signal);
   const shortage = await shortageOf(target, readable, manifest, signal);
   const isInUse = await isWrittenTo(target, signal);
   // With --yes nobody reads the plan, and the restore reports both.

@@ -1,18 +1,18 @@
 import { ignoredContents, readDump } from '../../../../redis/rdb/index.ts';
 
 /** What a value has that not every server can store. */
-export interface Needs {
+export interface ValueRequirements {
   /** Fields of a hash that expire after `now`. */
   fieldTtls: number;
   /** Pending entries of a stream that have no consumer. */
   released: number;
   producers: number;
   /** The length of a string, or of the longest element. */
-  longestBytes: number;
+  maxElementBytes: number;
 }
 
-export function needsOf(dump: Buffer, now: number): Needs {
-  const needs: Needs = { fieldTtls: 0, released: 0, producers: 0, longestBytes: 0 };
+export function needsOf(dump: Buffer, now: number): ValueRequirements {
+  const needs: ValueRequirements = { fieldTtls: 0, released: 0, producers: 0, maxElementBytes: 0 };
   let isHash = false;
   let bytes = 0;
   const reading = readDump(dump, {
@@ -23,7 +23,7 @@ export function needsOf(dump: Buffer, now: number): Needs {
     },
     text: (_, start, end, isLast) => {
       bytes += end - start;
-      needs.longestBytes = Math.max(needs.longestBytes, bytes);
+      needs.maxElementBytes = Math.max(needs.maxElementBytes, bytes);
       if (isLast) bytes = 0;
     },
     element: (number) => {

@@ -6,10 +6,10 @@ import { claimsFolder, md5 } from './conditions.ts';
 import type { ObjectAddress } from './object-id.ts';
 
 /** Claims of writers that were killed end after this time. Only small objects are written under a claim. */
-const lastingMs = hourMs;
-const mostTries = 12;
+const claimTtlMs = hourMs;
+const maxTries = 12;
 const firstPauseMs = 100;
-const longestPauseMs = 3000;
+const maxPauseMs = 3000;
 
 /**
  * Runs `work` while no other writer claims the same object, for services without conditional writes. Everybody first
@@ -25,7 +25,7 @@ export async function underClaim<T>(
 ): Promise<T | null> {
   const folder = `${prefix}${claimsFolder}${Key.slice(prefix.length)}/`;
   const Body = Buffer.from('Rediscue is writing a file of this name.\n');
-  for (let tries = 0; tries < mostTries; tries += 1) {
+  for (let tries = 0; tries < maxTries; tries += 1) {
     const own = `${folder}${randomUUID()}`;
     try {
       await client.send(new PutObjectCommand({ Bucket, Key: own, Body, ContentMD5: md5(Body) }), { abortSignal });
@@ -36,12 +36,12 @@ export async function underClaim<T>(
       const now = timeOf(own);
       // Without our own claim in it, the list is an old one and says nothing.
       const isAlone =
-        now !== undefined && Contents.every(({ Key = '' }) => Key === own || now - (timeOf(Key) ?? now) > lastingMs);
+        now !== undefined && Contents.every(({ Key = '' }) => Key === own || now - (timeOf(Key) ?? now) > claimTtlMs);
       if (isAlone) return await work();
     } finally {
       await client.send(new DeleteObjectCommand({ Bucket, Key: own })).catch(() => undefined);
     }
-    const longest = Math.min(longestPauseMs, firstPauseMs * 2 ** tries);
+    const longest = Math.min(maxPauseMs, firstPauseMs * 2 ** tries);
     await sleep(Math.random() * longest, undefined, { signal: abortSignal });
   }
   return null;

@@ -6,7 +6,7 @@ import type { ObjectAddress } from './object-id.ts';
 /**
  * How often a transfer may be cut before its next byte; requests that are refused are tried again by the client itself.
  */
-const mostCuts = 5;
+const maxInterruptions = 5;
 const firstPauseMs = 200;
 
 /**
@@ -45,7 +45,7 @@ export async function* download(
     } catch (error) {
       abortSignal.throwIfAborted();
       cuts += 1;
-      if (cuts > mostCuts) throw error;
+      if (cuts > maxInterruptions) throw error;
       await sleep(firstPauseMs * 2 ** (cuts - 1), undefined, { signal: abortSignal });
     }
   }

@@ -9,12 +9,12 @@ import { parseBucketAddress } from './address.ts';
 import { removeClaims } from './claim.ts';
 import { createClient } from './client.ts';
 import { type Conditions, tryConditions } from './conditions.ts';
+import { describeS3Error } from './describe-error.ts';
 import { download } from './download.ts';
 import { readSettings } from './settings.ts';
 import { removeUploads } from './unfinished.ts';
 import { upload } from './upload.ts';
 import { uploadNew } from './upload-new.ts';
-import { whyOf } from './why.ts';
 
 /** What an account needs for it, as policies name it. */
 const rights = {
@@ -54,7 +54,7 @@ export async function bucketStore(text: string, environment: Environment): Promi
         throw storeErrors.missing({ address: `s3://${bucket.bucket}` }, { cause: error });
       throw isRediscueError(error)
         ? error
-        : storeErrors.failed({ address, doing, why: whyOf(error, rights[doing]) }, { cause: error });
+        : storeErrors.failed({ address, doing, why: describeS3Error(error, rights[doing]) }, { cause: error });
     }
   }
 

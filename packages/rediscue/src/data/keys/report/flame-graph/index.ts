@@ -10,7 +10,7 @@ import { escaped } from './escaped.ts';
 import { script } from './script.ts';
 import { style } from './style.ts';
 
-const mostRows = 12;
+const maxRows = 12;
 
 /**
  * One page without anything from elsewhere: memory by prefix, each box as wide as its share. People send it to others,
@@ -60,7 +60,7 @@ const dateOf = (iso: string): string =>
 
 function table(report: KeysReport): string {
   const hasDatabases = report.databases.length > 1;
-  const rows = tableRows(report, mostRows).map((row) => {
+  const rows = tableRows(report, maxRows).map((row) => {
     const share = report.bytes === 0 ? 0 : row.bytes / report.bytes;
     const database = hasDatabases && row.database !== null ? ` <small>database ${row.database}</small>` : '';
     return `<tr><th scope="row">${escaped(row.name)}${database}</th><td>${bytes(row.bytes)}</td>

@@ -51,7 +51,7 @@ export function noAddress(attempt: Attempt): AppFinding | null {
 }
 
 /** The server that the app should probably use. */
-interface Meant {
+interface IntendedServer {
   address: string;
   /** A sentence that says where it is set, and whether it works. */
   sentence: string;
@@ -61,7 +61,7 @@ interface Meant {
 
 const isHealthy = (target: TargetView): boolean => stateOf(target) === 'healthy';
 
-function asMeant(declared: TargetView): Meant {
+function asMeant(declared: TargetView): IntendedServer {
   const address = addressOf(declared);
   const setting = (settingOf(declared) ?? 'Your stack').replace(/^the address in /, '');
   const sentence = `${setting} has ${address}${isHealthy(declared) ? ', where Redis works' : ''}.`;
@@ -72,7 +72,7 @@ function asMeant(declared: TargetView): Meant {
  * A client at its default has lost whatever was meant for it. Any other address may be that of a second Redis, so it
  * is wrong only if a setting that works is left unused.
  */
-function meantServer(attempt: Attempt): Meant | null {
+function meantServer(attempt: Attempt): IntendedServer | null {
   const { project, connection, declaredAlike, trace, search, lines } = attempt;
   if (trace?.isDeclared && attempt.target && !(isAtDefault(connection) && isInCode(attempt.target))) return null;
   if (declaredAlike.some((each) => !isInCode(each))) return null;
@@ -134,7 +134,7 @@ export function otherAddress(attempt: Attempt): AppFinding | null {
   };
 }
 
-function useMeant(attempt: Attempt, meant: Meant): Action {
+function useMeant(attempt: Attempt, meant: IntendedServer): Action {
   const { address, lines, connection } = attempt;
   const [line] = lines;
   if (line === undefined) return change(`Make sure that ${meant.address} reaches the client`, clientPlaces(attempt)[0]);

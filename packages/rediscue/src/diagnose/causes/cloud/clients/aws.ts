@@ -1,17 +1,17 @@
 import { run, type Step, through, words } from '../../fixes/index.ts';
 import {
-  type Described,
+  type CloudLocation,
+  type InstanceReference,
   type ProviderClient,
   type Refusal,
   type SecretAt,
   type Service,
   unable,
   type Variable,
-  type Where,
 } from './client.ts';
 
 /** The account is that of the login. */
-const where = ({ region }: Where): string[] => (region == null ? [] : ['--region', region]);
+const where = ({ region }: CloudLocation): string[] => (region == null ? [] : ['--region', region]);
 
 // A person types the value into the terminal.
 const typed = 'file:///dev/stdin';
@@ -80,7 +80,7 @@ function useTls(service: Service, { name, secret }: Variable): Step[] {
   ];
 }
 
-function show({ name, product = '', ...at }: Described): Step {
+function show({ name, product = '', ...at }: InstanceReference): Step {
   const named = (option: string) => [...(name === null ? [] : [option, name]), ...where(at)];
   if (/Serverless/.test(product))
     return run('aws', 'elasticache', 'describe-serverless-caches', ...named('--serverless-cache-name'));
@@ -89,7 +89,7 @@ function show({ name, product = '', ...at }: Described): Step {
 }
 
 /** Settings belong to a parameter group, whose name the instance knows. The first step shows who shares it. */
-function set({ name, product, ...at }: Described, setting: string, value: string): Step[] {
+function set({ name, product, ...at }: InstanceReference, setting: string, value: string): Step[] {
   if (name === null) return [];
   const parameters = ['--parameter-name-values', `ParameterName=${setting},ParameterValue=${value}`];
   if (product === 'ElastiCache') {

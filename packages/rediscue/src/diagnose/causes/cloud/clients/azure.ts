@@ -1,26 +1,26 @@
 import type { CloudFact } from '../../../../facts/index.ts';
 import { run, type Step, through, words } from '../../fixes/index.ts';
 import {
-  type Described,
+  type CloudLocation,
   type Instance,
+  type InstanceReference,
   type ProviderClient,
   type Refusal,
   type SecretAt,
   type Service,
   unable,
   type WantedInstance,
-  type Where,
 } from './client.ts';
 
-const where = ({ group, project }: Where): string[] => [
+const where = ({ group, project }: CloudLocation): string[] => [
   ...(group == null ? [] : ['--resource-group', group]),
   ...(project == null ? [] : ['--subscription', project]),
 ];
 
-const isManaged = ({ product }: Pick<Described, 'product'>): boolean => product === 'Azure Managed Redis';
+const isManaged = ({ product }: Pick<InstanceReference, 'product'>): boolean => product === 'Azure Managed Redis';
 
 /** `az` finds nothing without the resource group. */
-const show = ({ name, product, ...at }: Described): Step => {
+const show = ({ name, product, ...at }: InstanceReference): Step => {
   const client = isManaged({ product }) ? 'redisenterprise' : 'redis';
   if (name === null) return run('az', client, 'list', ...where({ project: at.project ?? null }));
   return at.group == null

@@ -10,7 +10,7 @@ export type Limit = Instance['limits'][number];
 type Firewall = CloudFact['firewalls'][number];
 
 /** Where a provider has something, as far as it is known. */
-export interface Where {
+export interface CloudLocation {
   region?: string | null | undefined;
   /** A project, account or subscription. */
   project?: string | null | undefined;
@@ -19,30 +19,30 @@ export interface Where {
 }
 
 /** An instance, or all of them without a name. */
-export interface Described extends Where {
+export interface InstanceReference extends CloudLocation {
   name: string | null;
   product?: string | undefined;
   /** By which the provider's commands know it, where that isn't its name. */
   id?: string | null;
 }
 
-export interface WantedInstance extends Described {
+export interface WantedInstance extends InstanceReference {
   name: string;
   network?: string | null;
 }
 
-export interface SecretAt extends Where {
+export interface SecretAt extends CloudLocation {
   name: string;
   isParameter?: boolean | undefined;
   store?: CloudFact['secrets'][number]['store'];
 }
 
 /** Connections that a firewall should let through. */
-interface Opening {
+interface FirewallOpening {
   port: number;
   isOut: boolean;
   /** The firewall to change, or the network whose firewall it is. */
-  firewall: Where & Partial<Pick<Firewall, 'id' | 'network'>>;
+  firewall: CloudLocation & Partial<Pick<Firewall, 'id' | 'network'>>;
   /** The firewall or the address at the other end. */
   other: string;
   /** The instance that they are for. */
@@ -68,11 +68,11 @@ export interface ProviderClient {
   namesPorts: boolean;
 
   /** Never with a password. */
-  show(instance: Described): Step | null;
+  show(instance: InstanceReference): Step | null;
   showPassword(instance: Instance): Step | null;
   create(instance: WantedInstance, cloud: CloudFact): Some<Step>;
   /** Changes what Redis calls so. */
-  set(instance: Described, setting: string, value: string): Some<Step>;
+  set(instance: InstanceReference, setting: string, value: string): Some<Step>;
   /** Makes an instance usable again that is stopped or failed. */
   revive(instance: Instance): Some<Action>;
   /** Lets an instance do more than its plan allows. */
@@ -120,15 +120,15 @@ export interface ProviderClient {
   joinNetwork(service: Service, network: string | null, cloud: CloudFact): Step | null;
   /** Sends all that a service sends through its network. */
   routeAll(service: Service): Step | null;
-  showConnector(name: string, at: Where): Step | null;
+  showConnector(name: string, at: CloudLocation): Step | null;
   /** Connects two networks. */
-  connectNetworks(one: string, other: string, at: Where): Step | null;
-  showSubnets(network: string, at: Where): Step | null;
+  connectNetworks(one: string, other: string, at: CloudLocation): Step | null;
+  showSubnets(network: string, at: CloudLocation): Step | null;
 
   /** Adds addresses to those that may connect to an instance; without any, the address of this machine. */
   letIn(instance: Instance, who: string, addresses: readonly string[]): Some<Step>;
-  openFirewall(opening: Opening): Step | null;
-  showFirewall(id: string, at: Where): Step | null;
+  openFirewall(opening: FirewallOpening): Step | null;
+  showFirewall(id: string, at: CloudLocation): Step | null;
   /** Gives an instance an address in the network of a service. */
   makeEntrance(instance: Instance, service: Service): Some<Step>;
   approveEntrance(id: string): Step | null;

@@ -1,14 +1,21 @@
 import type { CloudFact } from '../../../../facts/index.ts';
 import { fix, run, type Step, words } from '../../fixes/index.ts';
-import { type ProviderClient, type Refusal, type SecretAt, type Service, unable, type Where } from './client.ts';
+import {
+  type CloudLocation,
+  type ProviderClient,
+  type Refusal,
+  type SecretAt,
+  type Service,
+  unable,
+} from './client.ts';
 
-const where = ({ region, project }: Where): string[] => [
+const where = ({ region, project }: CloudLocation): string[] => [
   ...(region == null ? [] : ['--region', region]),
   ...(project == null ? [] : ['--project', project]),
 ];
 
 /** Secrets are in no region. */
-const ofProject = ({ project }: Where): string[] => where({ project: project ?? null });
+const ofProject = ({ project }: CloudLocation): string[] => where({ project: project ?? null });
 
 const update = (service: Service, ...options: string[]): Step =>
   run(...words`gcloud run services update ${service.name} ${where(service)}`, ...options);

@@ -7,7 +7,7 @@ import { railway } from './railway.ts';
 import { redisCloud } from './redis-cloud.ts';
 import { upstash } from './upstash.ts';
 
-export type { Described, Limit, SecretAt } from './client.ts';
+export type { InstanceReference, Limit, SecretAt } from './client.ts';
 
 type Provider = CloudFact['instances'][number]['provider'];
 

@@ -1,8 +1,8 @@
 import { fix, run, words } from '../../fixes/index.ts';
-import { type ProviderClient, type Service, unable, type Where } from './client.ts';
+import { type CloudLocation, type ProviderClient, type Service, unable } from './client.ts';
 
 /** Its region is an environment. */
-const where = ({ region, project }: Where): string[] => [
+const where = ({ region, project }: CloudLocation): string[] => [
   ...(region == null ? [] : ['--environment', region]),
   ...(project == null ? [] : ['--project', project]),
 ];

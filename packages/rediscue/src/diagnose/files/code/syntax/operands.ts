@@ -1,7 +1,7 @@
+import { callOf, parseArguments, tableOf } from './arguments.ts';
 import { choice } from './choice.ts';
 import { type Cursor, inside, isOver, isSign, isWord, peek, skipGroup, spanTo, unknownTo } from './cursor.ts';
 import { arrow } from './functions.ts';
-import { callOf, givenIn, tableOf } from './given.ts';
 import type { Token } from './lexer.ts';
 import type { Node } from './tree.ts';
 import { skipAngles, skipType, typeAt } from './types.ts';
@@ -130,10 +130,10 @@ function created(c: Cursor, from: number): Node {
     skipGroup(c);
     return isSign(peek(c), '{') ? tableOf(c, from, null) : unknownTo(c, from);
   }
-  const given = isSign(peek(c), '(') ? inside(c, () => givenIn(c)) : [];
+  const given = isSign(peek(c), '(') ? inside(c, () => parseArguments(c)) : [];
   if (isSign(peek(c), '{') && !isOver(c) && !c.isHead) {
     // Entries of the new object, or the body of a class without a name.
-    if (c.grammar.initializers) given.push(...inside(c, () => givenIn(c)));
+    if (c.grammar.initializers) given.push(...inside(c, () => parseArguments(c)));
     else inside(c, () => c.statements(), false);
   }
   return callOf(c, type, given, from, true);
@@ -203,7 +203,7 @@ function grouped(c: Cursor, from: number): Node {
     c.at = close + 1;
     return c.operand();
   }
-  const entries = inside(c, () => givenIn(c));
+  const entries = inside(c, () => parseArguments(c));
   const [only, second] = entries;
   if (only && !second) return only.value;
   return { kind: 'table', type: null, entries, scope: c.scope, holder: c.holder, ...spanTo(c, from) };

@@ -1,3 +1,4 @@
+import { callOf, parseArguments } from './arguments.ts';
 import {
   bind,
   bindGrown,
@@ -12,7 +13,6 @@ import {
   spanTo,
   unknownTo,
 } from './cursor.ts';
-import { callOf, givenIn } from './given.ts';
 import { exportedName } from './modules.ts';
 import { lastName, type Node, type Scope } from './tree.ts';
 import { skipType } from './types.ts';
@@ -159,7 +159,7 @@ export function listFrom(c: Cursor, first: Node): Node {
   if (c.grammar.blocks === 'braces' || c.isGrouped || !isSign(peek(c), ',')) return first;
   c.at += 1;
   const { from } = first;
-  const entries = [{ key: null, value: first, isSpread: false, from, to: first.to }, ...givenIn(c, true)];
+  const entries = [{ key: null, value: first, isSpread: false, from, to: first.to }, ...parseArguments(c, true)];
   return { kind: 'table', type: null, entries, scope: c.scope, holder: c.holder, ...spanTo(c, from) };
 }
 

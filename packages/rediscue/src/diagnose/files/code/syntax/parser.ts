@@ -76,16 +76,16 @@ export function sourceOf(file: string, text: string): Source {
   return source;
 }
 
-type Around = Pick<Cursor, 'source' | 'grammar' | 'scope' | 'depth' | 'isGrouped'>;
+type ParserState = Pick<Cursor, 'source' | 'grammar' | 'scope' | 'depth' | 'isGrouped'>;
 
-function cursorOver(given: readonly Token[], around: Around): Cursor {
-  const tokens = withBraces(given, around.source.text, around.grammar);
+function cursorOver(given: readonly Token[], state: ParserState): Cursor {
+  const tokens = withBraces(given, state.source.text, state.grammar);
   const c: Cursor = {
-    source: around.source,
-    grammar: around.grammar,
-    scope: around.scope,
-    depth: around.depth,
-    isGrouped: around.isGrouped,
+    source: state.source,
+    grammar: state.grammar,
+    scope: state.scope,
+    depth: state.depth,
+    isGrouped: state.isGrouped,
     tokens,
     partner: partnersOf(tokens),
     at: 0,

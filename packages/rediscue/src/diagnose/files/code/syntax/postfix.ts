@@ -1,3 +1,4 @@
+import { callOf, parseArguments, tableOf } from './arguments.ts';
 import {
   bindGrown,
   type Cursor,
@@ -11,7 +12,6 @@ import {
   spanTo,
   unknownTo,
 } from './cursor.ts';
-import { callOf, givenIn, tableOf } from './given.ts';
 import type { Token } from './lexer.ts';
 import { primary } from './operands.ts';
 import { lastName, type Node } from './tree.ts';
@@ -67,7 +67,7 @@ function behind(c: Cursor, node: Node, token: Token): Node | null {
         callOf(
           c,
           node,
-          inside(c, () => givenIn(c)),
+          inside(c, () => parseArguments(c)),
           node.from,
           false,
         ),
@@ -161,5 +161,5 @@ function isBareArgument(c: Cursor, node: Node, token: Token): boolean {
 }
 
 function bareCall(c: Cursor, callee: Node): Node {
-  return withBlock(c, callOf(c, callee, givenIn(c, true), callee.from, false));
+  return withBlock(c, callOf(c, callee, parseArguments(c, true), callee.from, false));
 }

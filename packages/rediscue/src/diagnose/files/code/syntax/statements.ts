@@ -1,3 +1,4 @@
+import { parseArguments } from './arguments.ts';
 import {
   bind,
   type Cursor,
@@ -13,7 +14,6 @@ import {
 } from './cursor.ts';
 import { taggedFields } from './fields.ts';
 import { annotationsAt, declared, parametersAt, within } from './functions.ts';
-import { givenIn } from './given.ts';
 import type { Token } from './lexer.ts';
 import { blockEnd, loopAt } from './loops.ts';
 import { moduleStatement } from './modules.ts';
@@ -195,7 +195,7 @@ function typed(c: Cursor): null {
   return within(c, scope, () => {
     skipAngles(c);
     if (isSign(peek(c), '(')) {
-      if (c.grammar.blocks === 'indentation') scope.given = inside(c, () => givenIn(c));
+      if (c.grammar.blocks === 'indentation') scope.given = inside(c, () => parseArguments(c));
       else parametersAt(c);
     }
     while (peek(c) && !isOver(c) && !isSign(peek(c), '{')) {

@@ -6,43 +6,43 @@ export interface Span {
 }
 
 /** An expression by its offsets in a file. */
-interface Placed extends Span {
+interface SourceSpan extends Span {
   source: Source;
 }
 
 /** An expression of any language. */
 export type Node =
   /** A text, a number, a symbol, `true`. */
-  | ({ kind: 'text'; text: string } & Placed)
+  | ({ kind: 'text'; text: string } & SourceSpan)
   /** Texts and values in a row: `"redis://#{host}"`, or `a + b`, a sum that may grow. */
-  | ({ kind: 'row'; parts: Node[]; isSum?: true } & Placed)
-  | ({ kind: 'name'; name: string; scope: Scope } & Placed)
+  | ({ kind: 'row'; parts: Node[]; isSum?: true } & SourceSpan)
+  | ({ kind: 'name'; name: string; scope: Scope } & SourceSpan)
   /** `of.name`, `of::name`, `of->name`. */
-  | ({ kind: 'member'; of: Node; name: string } & Placed)
+  | ({ kind: 'member'; of: Node; name: string } & SourceSpan)
   /** `of[key]`. */
-  | ({ kind: 'item'; of: Node; key: Node } & Placed)
+  | ({ kind: 'item'; of: Node; key: Node } & SourceSpan)
   | Call
   | Table
   /** `a || b`, `a ?? b`: the stronger first. */
-  | ({ kind: 'first'; values: Node[]; yields: 'unset' | 'empty' } & Placed)
+  | ({ kind: 'first'; values: Node[]; yields: 'unset' | 'empty' } & SourceSpan)
   /** `test ? met : unmet`. */
-  | ({ kind: 'either'; test: Node | null; met: Node; unmet: Node } & Placed)
+  | ({ kind: 'either'; test: Node | null; met: Node; unmet: Node } & SourceSpan)
   /** One after the other of what a loop goes through, or a part of it; `body`: what is done for each. */
-  | ({ kind: 'each'; of: Node; index: number | null; body: Span } & Placed)
-  | ({ kind: 'compared'; sign: string; left: Node; right: Node } & Placed)
+  | ({ kind: 'each'; of: Node; index: number | null; body: Span } & SourceSpan)
+  | ({ kind: 'compared'; sign: string; left: Node; right: Node } & SourceSpan)
   /** A part of another module: a name, `default`, or `*` for all of it. */
-  | ({ kind: 'import'; module: string; name: string } & Placed)
+  | ({ kind: 'import'; module: string; name: string } & SourceSpan)
   | Fn
   /** A class, a struct, a module of the file. */
-  | ({ kind: 'type'; scope: Scope } & Placed)
+  | ({ kind: 'type'; scope: Scope } & SourceSpan)
   /** `null`, `nil`, `None`. */
-  | ({ kind: 'nothing' } & Placed)
-  | ({ kind: 'unknown' } & Placed);
+  | ({ kind: 'nothing' } & SourceSpan)
+  | ({ kind: 'unknown' } & SourceSpan);
 
-export interface Call extends Placed {
+export interface Call extends SourceSpan {
   kind: 'call';
   callee: Node;
-  given: Given[];
+  given: Argument[];
   isNew: boolean;
   /** `f { … }`, `f do … end`. */
   block: Fn | null;
@@ -52,21 +52,21 @@ export interface Call extends Placed {
 }
 
 /** Entries by name, or items; `{ a: 1 }`, `['a' => 1]`, `Options{A: 1}`, `[1, 2]`. */
-export interface Table extends Placed {
+export interface Table extends SourceSpan {
   kind: 'table';
   type: Node | null;
-  entries: Given[];
+  entries: Argument[];
   scope: Scope;
   holder: string | null;
 }
 
-interface Fn extends Placed {
+interface Fn extends SourceSpan {
   kind: 'function';
   scope: Scope;
 }
 
 /** An argument of a call, or an entry of a table. */
-export interface Given extends Span {
+export interface Argument extends Span {
   /** Its name, where that is fixed; null for an item. */
   key: string | null;
   value: Node;
@@ -100,7 +100,7 @@ export interface Scope extends Span {
   returns: Node[];
   annotations: readonly Node[];
   /** The bases of a Python class, and its other arguments: `class Settings(BaseSettings, env_prefix="APP_")`. */
-  given: Given[];
+  given: Argument[];
 }
 
 /** A value that is given to a member or an item: `options.Password = …`, `config["url"] = …`. */

@@ -22,7 +22,7 @@ interface Scope {
 }
 
 /** A rendered file: for each of its lines, the one of the template that made it. */
-export interface Rendered {
+export interface RenderedFile {
   text: string;
   lines: readonly number[];
 }
@@ -43,7 +43,7 @@ export class Renderer {
   }
 
   /** Null where it uses what is not known here. */
-  render(name: string): Rendered | null {
+  render(name: string): RenderedFile | null {
     const parts = this.#defines.get(name);
     this.#steps = 0;
     return parts === undefined
@@ -171,7 +171,7 @@ class Output {
     this.#text += text;
   }
 
-  whole(): Rendered {
+  whole(): RenderedFile {
     let last = 1;
     const lines = this.#lines.map((line) => {
       last = line ?? last;

@@ -10,14 +10,14 @@ import { transform } from './transform.ts';
 import { type FieldVariable, substituteVariables, variablesOf } from './variables.ts';
 
 /** What a kustomization makes. */
-export interface Built {
+export interface BuildResult {
   manifests: Manifest[];
   /** It has parts that cannot be seen here. */
   open: boolean;
   variables: FieldVariable[];
 }
 
-export interface Building {
+export interface BuildContext {
   files: Files;
   problems: ReadingProblem[];
   /** By their files. */
@@ -26,7 +26,7 @@ export interface Building {
   /** Files that are parts of kustomizations. */
   used: Set<string>;
   /** Bases that are built already: what is built is never changed, so overlays share them. */
-  built: Map<string, Built>;
+  built: Map<string, BuildResult>;
   /** Objects that may still be built in all. */
   left: number;
 }
@@ -34,19 +34,28 @@ export interface Building {
 const maxDepth = 20;
 
 /** Builds a kustomization with all that it refers to. */
-export function build(kustomization: Kustomization, building: Building, above: readonly string[] = []): Built {
+export function build(
+  kustomization: Kustomization,
+  building: BuildContext,
+  above: readonly string[] = [],
+): BuildResult {
   const done = building.built.get(kustomization.file);
   if (done) return done;
-  const start: Built = { manifests: [], open: false, variables: [] };
+  const start: BuildResult = { manifests: [], open: false, variables: [] };
   const own = apply(kustomization, start, building, [...above, kustomization.file]);
   building.built.set(kustomization.file, own);
   return own;
 }
 
 /** What a kustomization, or a component with the objects so far, comes to. */
-function apply(kustomization: Kustomization, before: Built, building: Building, above: readonly string[]): Built {
+function apply(
+  kustomization: Kustomization,
+  before: BuildResult,
+  building: BuildContext,
+  above: readonly string[],
+): BuildResult {
   building.used.add(kustomization.file);
-  const made: Built = {
+  const made: BuildResult = {
     manifests: [...before.manifests],
     open: before.open || isOpen(kustomization),
     variables: [...before.variables, ...variablesOf(kustomization)],
@@ -80,10 +89,10 @@ function resource(
   text: string,
   place: ReadingProblem['place'],
   kustomization: Kustomization,
-  building: Building,
+  building: BuildContext,
   above: readonly string[],
-): Built {
-  const nothing: Built = { manifests: [], open: true, variables: [] };
+): BuildResult {
+  const nothing: BuildResult = { manifests: [], open: true, variables: [] };
   if (isRemote(text)) return nothing;
   const path = pathFrom(kustomization.folder, text);
   if (building.files.kind(path) === 'file') {
@@ -105,7 +114,7 @@ function followed(
   text: string,
   place: ReadingProblem['place'],
   { folder }: Kustomization,
-  building: Building,
+  building: BuildContext,
   above: readonly string[],
 ): Kustomization | null {
   if (isRemote(text)) return null;
@@ -138,7 +147,7 @@ export function rootsOf(kustomizations: ReadonlyMap<string, Kustomization>, file
 }
 
 /** The objects of a deployed kustomization with its variant and its variables filled in. */
-export function deployed(kustomization: Kustomization, building: Building): Built {
+export function deployed(kustomization: Kustomization, building: BuildContext): BuildResult {
   const whole = build(kustomization, building);
   const variant = variantOfOverlay(kustomization.folder);
   return {

@@ -6,13 +6,13 @@ import { openAnnotation } from '../stores.ts';
 import { entriesAt, itemsAt, mapping, type Node, scalar, textAt } from '../tree.ts';
 import { type Kustomization, pathFrom } from './kustomization.ts';
 
-interface Generating {
+interface GeneratorContext {
   files: Files;
   problems: ReadingProblem[];
   variant: string | null;
 }
 
-interface Generated {
+interface GeneratedData {
   entries: Map<string, Node>;
   /** A file of it is not here: secrets are often left out of the repository. */
   isOpen: boolean;
@@ -25,7 +25,7 @@ interface Generated {
 export function generate(
   kustomization: Kustomization,
   manifests: readonly Manifest[],
-  generating: Generating,
+  generating: GeneratorContext,
 ): Manifest[] {
   let all = [...manifests];
   for (const [field, kind] of [
@@ -58,7 +58,7 @@ function objectOf(
   kind: string,
   name: string,
   namespace: string | null,
-  { entries, isOpen }: Generated,
+  { entries, isOpen }: GeneratedData,
   place: FilePlace,
 ): Node {
   const annotations: [string, Node][] = isOpen
@@ -84,7 +84,7 @@ function newObject(
   kind: string,
   name: string,
   namespace: string | null,
-  made: Generated,
+  made: GeneratedData,
   { file }: Kustomization,
   place: FilePlace,
   variant: string | null,
@@ -102,7 +102,7 @@ function newObject(
   };
 }
 
-function merged(base: Manifest, made: Generated, keeps: boolean, place: FilePlace): Manifest {
+function merged(base: Manifest, made: GeneratedData, keeps: boolean, place: FilePlace): Manifest {
   const field = fieldOf(base.kind);
   const before = keeps ? entriesAt(base.root, field) : [];
   const encoded = keeps ? entriesAt(base.root, 'data').filter(([key]) => !made.entries.has(key)) : [];
@@ -118,8 +118,13 @@ function merged(base: Manifest, made: Generated, keeps: boolean, place: FilePlac
   return { ...base, root: { ...root, entries: new Map(root.entries).set('data', mapping(encoded, place)) } };
 }
 
-function entriesOf(item: Node, kind: string, { folder }: Kustomization, { files, problems }: Generating): Generated {
-  const made: Generated = { entries: new Map(), isOpen: false };
+function entriesOf(
+  item: Node,
+  kind: string,
+  { folder }: Kustomization,
+  { files, problems }: GeneratorContext,
+): GeneratedData {
+  const made: GeneratedData = { entries: new Map(), isOpen: false };
   const textOf = (path: string, node: Node): string | null => {
     const text = files.text(pathFrom(folder, path));
     if (text === null) made.isOpen = true;

@@ -7,7 +7,7 @@ import { applyJsonPatch } from './json-patch.ts';
 import { type Kustomization, pathFrom } from './kustomization.ts';
 import { merge } from './merge.ts';
 
-export interface Patching {
+export interface PatchContext {
   /** Text of a file and notes that it is a part of a kustomization. */
   use(path: string): string | null;
   problems: ReadingProblem[];
@@ -17,7 +17,7 @@ export interface Patching {
 export function applyPatches(
   kustomization: Kustomization,
   manifests: readonly Manifest[],
-  patching: Patching,
+  patching: PatchContext,
 ): Manifest[] {
   const { root } = kustomization;
   let changed = [...manifests];
@@ -39,7 +39,7 @@ export function applyPatches(
   return changed;
 }
 
-function fileNodes(node: Node, { folder }: Kustomization, { use, problems }: Patching): Node[] {
+function fileNodes(node: Node, { folder }: Kustomization, { use, problems }: PatchContext): Node[] {
   const name = textAt(node);
   if (name === null) return [];
   const path = pathFrom(folder, name);
@@ -52,7 +52,7 @@ function fileNodes(node: Node, { folder }: Kustomization, { use, problems }: Pat
 }
 
 /** A patch written as a block of text in the kustomization: its lines are lines of that file. */
-function inlineNodes(node: Node, { file }: Kustomization, { problems }: Patching): Node[] {
+function inlineNodes(node: Node, { file }: Kustomization, { problems }: PatchContext): Node[] {
   if (node.is !== 'scalar') return [node];
   const line = (node.place.line ?? 1) + (node.style === 'literal' ? 1 : 0);
   return chunksOf(node.text).flatMap(
@@ -81,7 +81,7 @@ const applyJson = (
   manifests: readonly Manifest[],
   patch: Node,
   target: Node | null,
-  { problems }: Patching,
+  { problems }: PatchContext,
 ): Manifest[] =>
   manifests.map((manifest) =>
     target !== null && isTarget(manifest, target)

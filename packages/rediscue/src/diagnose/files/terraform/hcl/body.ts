@@ -1,6 +1,6 @@
 import { Cursor, SyntaxFault } from './cursor.ts';
 import { readExpression, readParts } from './expression.ts';
-import type { Block, Body, Expression, Parsed, SyntaxProblem } from './syntax.ts';
+import type { Block, Body, Expression, ParsedFile, SyntaxProblem } from './syntax.ts';
 import { type Token, tokensOf } from './tokens.ts';
 
 const maxProblems = 50;
@@ -9,7 +9,7 @@ const maxProblems = 50;
 const anchors = new Set(['resource', 'data', 'variable', 'output', 'module', 'provider', 'locals', 'terraform']);
 
 /** Parses an HCL file. What cannot be read is reported with its place, and the rest counts. Linear in its length. */
-export function parseHcl(text: string): Parsed {
+export function parseHcl(text: string): ParsedFile {
   const { tokens, problems } = tokensOf(text);
   const reader = new BodyReader(text, tokens, problems);
   const body = reader.file();
@@ -49,14 +49,14 @@ class BodyReader {
       this.#unwinding = false;
       this.#items(body, true);
       if (this.#cursor.is('}')) {
-        this.#tell(this.#cursor.peek().from, 'a `}` closes nothing');
+        this.#addProblem(this.#cursor.peek().from, 'a `}` closes nothing');
         this.#cursor.next();
       }
     }
     return body;
   }
 
-  #tell(at: number, why: string, kind?: SyntaxProblem['kind']): void {
+  #addProblem(at: number, why: string, kind?: SyntaxProblem['kind']): void {
     if (this.#problems.length < maxProblems) this.#problems.push({ at, why, ...(kind && { kind }) });
   }
 
@@ -89,7 +89,7 @@ class BodyReader {
         if (this.#unwinding) return;
       } catch (error) {
         if (!(error instanceof SyntaxFault)) throw error;
-        this.#tell(error.at, error.message, error.isLimit ? 'limit' : undefined);
+        this.#addProblem(error.at, error.message, error.isLimit ? 'limit' : undefined);
         this.#recover(start);
         if (!top && this.#unwinding) return;
       }
@@ -125,7 +125,7 @@ class BodyReader {
     cursor.within(true, () => this.#items(block.body, false));
     block.to = cursor.peek().to;
     if (this.#unwinding || cursor.peek().kind === 'end')
-      this.#tell(name.from, `the block ${written} is not closed`, 'open');
+      this.#addProblem(name.from, `the block ${written} is not closed`, 'open');
     else cursor.expect('}');
   }
 

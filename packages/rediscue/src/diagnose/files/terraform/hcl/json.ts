@@ -1,7 +1,7 @@
 import { type Node, type ParseError, parseTree, printParseErrorCode } from 'jsonc-parser';
 import { tooDeepJsonAt } from '../../settings/index.ts';
 import { parseTemplate } from './body.ts';
-import type { Body, Expression, Parsed } from './syntax.ts';
+import type { Body, Expression, ParsedFile } from './syntax.ts';
 
 /** How many labels the blocks of the top level have. */
 const labelled: Readonly<Record<string, number>> = {
@@ -19,7 +19,7 @@ const labelled: Readonly<Record<string, number>> = {
  * Parses a `*.tf.json` into the same shape. Blocks appear as attributes there: only a provider's schema tells them
  * apart.
  */
-export function parseTerraformJson(text: string): Parsed {
+export function parseTerraformJson(text: string): ParsedFile {
   const body: Body = { attributes: [], blocks: [] };
   // The parser itself is recursive.
   if (tooDeepJsonAt(text) !== null)

@@ -58,7 +58,7 @@ export interface SyntaxProblem {
   kind?: 'limit' | 'open';
 }
 
-export interface Parsed {
+export interface ParsedFile {
   body: Body;
   problems: SyntaxProblem[];
 }

@@ -54,7 +54,7 @@ export function tokensOf(text: string, inTemplate = false): { tokens: Token[]; p
     pattern.lastIndex = at;
     return pattern.exec(text);
   };
-  const tell = (why: string) => {
+  const addProblem = (why: string) => {
     if (problems.length < 50) problems.push({ at, why });
   };
 
@@ -69,8 +69,9 @@ export function tokensOf(text: string, inTemplate = false): { tokens: Token[]; p
     }
   }
   for (const mode of modes.toReversed()) {
-    if (mode.kind === 'quoted') tell('a quoted text is not closed');
-    if (mode.kind === 'heredoc' && mode.marker !== '') tell(`the here-document is not closed by a line ${mode.marker}`);
+    if (mode.kind === 'quoted') addProblem('a quoted text is not closed');
+    if (mode.kind === 'heredoc' && mode.marker !== '')
+      addProblem(`the here-document is not closed by a line ${mode.marker}`);
   }
   push('end', text.length, '');
   return { tokens, problems };
@@ -91,7 +92,7 @@ export function tokensOf(text: string, inTemplate = false): { tokens: Token[]; p
     }
     if (text.startsWith('/*', at)) {
       const end = text.indexOf('*/', at + 2);
-      if (end === -1) tell('a comment is not closed');
+      if (end === -1) addProblem('a comment is not closed');
       at = end === -1 ? text.length : end + 2;
       return;
     }
@@ -134,7 +135,7 @@ export function tokensOf(text: string, inTemplate = false): { tokens: Token[]; p
       push('operator', at + op[0].length);
       return;
     }
-    tell('a character that has no meaning here');
+    addProblem('a character that has no meaning here');
     at += 1;
   }
 
@@ -145,7 +146,7 @@ export function tokensOf(text: string, inTemplate = false): { tokens: Token[]; p
       const sign = text[to];
       if (sign === undefined || sign === '\n') {
         if (to > at) push('text', to, value);
-        if (sign === '\n') tell('a quoted text is not closed on its line');
+        if (sign === '\n') addProblem('a quoted text is not closed on its line');
         if (sign === '\n') modes.pop();
         tokens.push({ kind: 'quote-close', from: at, to: at, text: '' });
         return;

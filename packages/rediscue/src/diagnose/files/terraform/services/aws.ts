@@ -3,7 +3,7 @@ import type { Plan, PlannedResource } from '../plan.ts';
 import { blocksAt, blocksNamed, given, isOpen } from '../resources.ts';
 import type { NetworkAccess } from '../types.ts';
 import { plainText, type TerraformValue } from '../values.ts';
-import { type Container, type Given, noAccess, pairsOf, type Service, stored, wordsOf } from './service.ts';
+import { type Container, type ContainerVariable, noAccess, pairsOf, type Service, stored, wordsOf } from './service.ts';
 
 /** ECS tasks, Lambda functions, App Runner. */
 export function awsServices(plan: Plan): Service[] {
@@ -45,14 +45,14 @@ function tasks(resource: PlannedResource): Container[] {
 
 const itemsOf = (value: TerraformValue | null): readonly TerraformValue[] => (value?.is === 'list' ? value.items : []);
 
-function environment(entry: TerraformValue): Given[] {
+function environment(entry: TerraformValue): ContainerVariable[] {
   if (entry.is !== 'object') return [];
   const name = plainText(entry.entries.get('name'));
   const value = entry.entries.get('value') ?? null;
   return name === null ? [] : [{ name, value, secret: null, place: value?.place ?? entry.place }];
 }
 
-function secret(entry: TerraformValue): Given[] {
+function secret(entry: TerraformValue): ContainerVariable[] {
   if (entry.is !== 'object') return [];
   const name = plainText(entry.entries.get('name'));
   const id = entry.entries.get('valueFrom');

@@ -1,7 +1,7 @@
 import type { Plan, PlannedResource } from '../plan.ts';
 import { blocksAt, blocksNamed, given } from '../resources.ts';
 import { plainText } from '../values.ts';
-import { type Container, type Given, pairsOf, type Service, stored, valued } from './service.ts';
+import { type Container, type ContainerVariable, pairsOf, type Service, stored, valued } from './service.ts';
 
 const webApps = [
   'azurerm_linux_web_app',
@@ -50,7 +50,7 @@ function containerApp(
   );
   return {
     name: several ? plainText(given(block, 'name')) : null,
-    variables: blocksNamed(block, 'env').flatMap((env): Given[] => {
+    variables: blocksNamed(block, 'env').flatMap((env): ContainerVariable[] => {
       const name = plainText(given(env, 'name'));
       if (name === null || env.maybe) return [];
       const reference = given(env, 'secret_name');

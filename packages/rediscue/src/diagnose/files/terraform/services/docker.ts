@@ -2,7 +2,7 @@ import type { Mount } from '../../reading.ts';
 import { type Plan, type PlannedResource, resourceBehind } from '../plan.ts';
 import { blocksNamed, given } from '../resources.ts';
 import { known, knownBoolean, knownNumber, plainText, type TerraformValue } from '../values.ts';
-import { type Given, type Service, wordsOf } from './service.ts';
+import { type ContainerVariable, type Service, wordsOf } from './service.ts';
 
 /** Containers of the Docker provider. */
 export function dockerServices(plan: Plan): Service[] {
@@ -73,7 +73,7 @@ function checkOf(words: string[]): string[] | null {
 const itemsOf = (value: TerraformValue | null): readonly TerraformValue[] => (value?.is === 'list' ? value.items : []);
 
 /** `REDIS_HOST=cache`: the value behind the sign, with references kept. */
-function variableOf(entry: TerraformValue): Given[] {
+function variableOf(entry: TerraformValue): ContainerVariable[] {
   const { place, through, origin } = entry;
   const text = plainText(entry) ?? (entry.is === 'text' && typeof entry.parts[0] === 'string' ? entry.parts[0] : '');
   const [, name = '', value = ''] = /^([^=]+)=(.*)$/s.exec(text) ?? [];

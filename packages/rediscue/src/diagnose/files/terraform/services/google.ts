@@ -2,7 +2,7 @@ import type { PlannedResource } from '../plan.ts';
 import { blocksAt, blocksNamed, given, isOpen } from '../resources.ts';
 import type { NetworkAccess, TerraformBlock } from '../types.ts';
 import { plainText, type TerraformValue } from '../values.ts';
-import { type Container, type Given, noAccess, pairsOf, type Service, stored, valued } from './service.ts';
+import { type Container, type ContainerVariable, noAccess, pairsOf, type Service, stored, valued } from './service.ts';
 
 const second = ['google_cloud_run_v2_service', 'google_cloud_run_v2_job', 'google_cloud_run_v2_worker_pool'];
 const types = [
@@ -50,7 +50,7 @@ function containersOf(resource: PlannedResource): Container[] {
   }));
 }
 
-function variableOf(env: TerraformBlock): Given[] {
+function variableOf(env: TerraformBlock): ContainerVariable[] {
   const name = plainText(given(env, 'name'));
   if (name === null || env.maybe) return [];
   const value = given(env, 'value');
@@ -64,9 +64,9 @@ function variableOf(env: TerraformBlock): Given[] {
 function functionOf(resource: PlannedResource): Container {
   const holders =
     resource.type === 'google_cloudfunctions2_function' ? blocksNamed(resource, 'service_config') : [resource];
-  const variables = holders.flatMap((holder): Given[] => [
+  const variables = holders.flatMap((holder): ContainerVariable[] => [
     ...pairsOf(given(holder, 'environment_variables')),
-    ...blocksNamed(holder, 'secret_environment_variables').flatMap((block): Given[] => {
+    ...blocksNamed(holder, 'secret_environment_variables').flatMap((block): ContainerVariable[] => {
       const [name, id] = [plainText(given(block, 'key')), given(block, 'secret')];
       return name === null || !id ? [] : [stored(name, id, given(block, 'version'))];
     }),

@@ -2,7 +2,7 @@ import type { Plan, PlannedResource } from '../plan.ts';
 import { blocksNamed, given } from '../resources.ts';
 import type { TerraformBlock } from '../types.ts';
 import { plainText, type TerraformValue } from '../values.ts';
-import { type Given, type Service, valued } from './service.ts';
+import { type ContainerVariable, type Service, valued } from './service.ts';
 
 /** What charts call the Redis that they are pointed at. */
 const external =
@@ -25,12 +25,12 @@ export function helmServices(plan: Plan): Service[] {
   }));
 }
 
-function variablesOf(release: PlannedResource): Given[] {
+function variablesOf(release: PlannedResource): ContainerVariable[] {
   const settings = ['set', 'set_sensitive']
     .flatMap((type) => blocksNamed(release, type))
     .flatMap((block) => setting(block));
   const byPath = new Map(settings.map((each) => [each.path, each]));
-  return settings.flatMap(({ path, value }): Given[] => {
+  return settings.flatMap(({ path, value }): ContainerVariable[] => {
     const outside = external.exec(path);
     if (outside) return valued(`REDIS_${means[outside[1] ?? '']}`, value);
     // `extraEnv[0].name=REDIS_URL` beside `extraEnv[0].value=…`.

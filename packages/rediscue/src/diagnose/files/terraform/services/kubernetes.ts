@@ -3,7 +3,7 @@ import { resourceBehind } from '../plan.ts';
 import { blocksAt, blocksNamed, given } from '../resources.ts';
 import type { TerraformBlock } from '../types.ts';
 import { plainText, type TerraformValue } from '../values.ts';
-import { type Container, type Given, type SecretValue, type Service, stored, valued } from './service.ts';
+import { type Container, type ContainerVariable, type SecretValue, type Service, stored, valued } from './service.ts';
 
 const workload =
   /^kubernetes_(deployment|stateful_set|daemonset|daemon_set|job|cron_job|pod|replication_controller)(_v1|_v1beta1)?$/;
@@ -48,7 +48,7 @@ function containersOf(resource: PlannedResource, plan: Plan): Container[] {
   });
 }
 
-function variableOf(env: TerraformBlock): Given[] {
+function variableOf(env: TerraformBlock): ContainerVariable[] {
   const name = plainText(given(env, 'name'));
   if (name === null || env.maybe) return [];
   const value = given(env, 'value');
@@ -65,9 +65,9 @@ function variableOf(env: TerraformBlock): Given[] {
 }
 
 /** `env_from`: all entries of a Secret or ConfigMap of the plan. */
-function whole(from: TerraformBlock, plan: Plan): Given[] {
+function whole(from: TerraformBlock, plan: Plan): ContainerVariable[] {
   return (['secret_ref', 'config_map_ref'] as const).flatMap((block) =>
-    blocksNamed(from, block).flatMap((ref): Given[] => {
+    blocksNamed(from, block).flatMap((ref): ContainerVariable[] => {
       const id = given(ref, 'name');
       const source = id ? entriesOf(id, block === 'secret_ref' ? 'secret' : 'config_map', plan) : null;
       const prefix = plainText(given(from, 'prefix')) ?? '';

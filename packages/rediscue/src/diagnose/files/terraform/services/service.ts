@@ -1,13 +1,13 @@
 import type { FilePlace } from '../../../../facts/index.ts';
 import { makeProgram } from '../../program.ts';
-import type { Mount, Placed, Port, Program, Variable } from '../../reading.ts';
+import type { Mount, PlacedValue, Port, Program, Variable } from '../../reading.ts';
 import { managedRedisTypes } from '../managed-redis.ts';
 import type { Plan, PlannedResource } from '../plan.ts';
 import type { NetworkAccess } from '../types.ts';
 import { addressOf, knownNumber, plainText, type TerraformValue } from '../values.ts';
 
 /** A variable that a container is given. */
-export interface Given {
+export interface ContainerVariable {
   name: string;
   value: TerraformValue | null;
   /** The secret of a store, or the entry of a Secret or ConfigMap, that it is read from. */
@@ -19,7 +19,7 @@ export interface Given {
 export interface Container {
   /** Behind the resource's name where it runs several. */
   name: string | null;
-  variables: Given[];
+  variables: ContainerVariable[];
   image?: TerraformValue | null;
   command?: TerraformValue | null;
   ports?: Port[];
@@ -46,7 +46,7 @@ export interface Service {
 }
 
 /** A variable with its value; none where nothing is set. */
-export const valued = (name: string, value: TerraformValue | null): Given[] =>
+export const valued = (name: string, value: TerraformValue | null): ContainerVariable[] =>
   value ? [{ name, value, secret: null, place: value.place }] : [];
 
 /** A variable that is read from a store. */
@@ -55,10 +55,10 @@ export const stored = (
   id: TerraformValue,
   version: TerraformValue | null = null,
   kind = 'secret',
-): Given => ({ name, value: null, secret: { id, version, kind }, place: id.place });
+): ContainerVariable => ({ name, value: null, secret: { id, version, kind }, place: id.place });
 
 /** Variables of a map. */
-export const pairsOf = (value: TerraformValue | null): Given[] =>
+export const pairsOf = (value: TerraformValue | null): ContainerVariable[] =>
   value?.is === 'object' ? [...value.entries].flatMap(([name, content]) => valued(name, content)) : [];
 
 export const noAccess = (place: FilePlace): NetworkAccess => ({
@@ -71,13 +71,13 @@ export const noAccess = (place: FilePlace): NetworkAccess => ({
 });
 
 /** Secrets by where a variable says it is read: their value where the plan knows it. */
-export type SecretValue = (secret: NonNullable<Given['secret']>) => {
+export type SecretValue = (secret: NonNullable<ContainerVariable['secret']>) => {
   value: TerraformValue | null;
   place: FilePlace | null;
 };
 
 /** The variable says something of a Redis: by its name, its scheme, or the managed one that it leads to. */
-export function concernsRedis({ name, value }: Pick<Given, 'name' | 'value'>): boolean {
+export function concernsRedis({ name, value }: Pick<ContainerVariable, 'name' | 'value'>): boolean {
   if (/redis|valkey/i.test(name)) return true;
   const text = plainText(value) ?? (value?.is === 'text' && typeof value.parts[0] === 'string' ? value.parts[0] : '');
   return (
@@ -121,7 +121,7 @@ export function programOf(service: Service, container: Container, plan: Plan, se
   });
 }
 
-const placed = <T>(value: T | null, from: TerraformValue | null | undefined): Placed<T> | null =>
+const placed = <T>(value: T | null, from: TerraformValue | null | undefined): PlacedValue<T> | null =>
   value === null || !from ? null : { value, place: from.place };
 
 export function wordsOf(value: TerraformValue | null | undefined): string[] | null {
@@ -132,7 +132,7 @@ export function wordsOf(value: TerraformValue | null | undefined): string[] | nu
   return words.every((word) => word !== null) ? words : null;
 }
 
-function variableOf(given: Given, plan: Plan, secretValue: SecretValue): Variable[] {
+function variableOf(given: ContainerVariable, plan: Plan, secretValue: SecretValue): Variable[] {
   const { name, place, secret } = given;
   if (secret) {
     const { value, place: stands } = secretValue(secret);

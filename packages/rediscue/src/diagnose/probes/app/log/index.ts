@@ -23,7 +23,7 @@ export function readAppLog(
   // A platform starts instances all the time, so a start says nothing there either.
   const startEnds = !isGiven && from !== 'platform';
   const events = matches.flatMap((match) => eventOf(match, isGiven, isOver(match, matches, startEnds)) ?? []);
-  const strange = unknown.filter((line) => namesRedis(line) && saysError.test(line));
+  const strange = unknown.filter((line) => namesRedis(line) && errorWords.test(line));
   return {
     file,
     ...(from && { from }),
@@ -38,7 +38,7 @@ export function readAppLog(
 }
 
 /** `failover` and `errors=0` are no errors. */
-const saysError = /(?:error|exception)\b|\b(?:fatal|panic|failed|ERR|cannot|can't|unable)\b/i;
+const errorWords = /(?:error|exception)\b|\b(?:fatal|panic|failed|ERR|cannot|can't|unable)\b/i;
 
 /** No entry is longer than this many lines. */
 const lastLines = 300;

@@ -254,11 +254,11 @@ test.each([
 
 test('a failure is over when a later line says so, and is not when it comes again', () => {
   const failed = '2026-11-21T08:00:00Z ERROR cache: redis connect ECONNREFUSED 127.0.0.1:6379';
-  const well = '2026-11-21T08:00:05Z INFO cache: Redis connected';
-  expect(read(`${failed}\n${failed}\n${well}\n`).events).toMatchObject([
+  const healthy = '2026-11-21T08:00:05Z INFO cache: Redis connected';
+  expect(read(`${failed}\n${failed}\n${healthy}\n`).events).toMatchObject([
     { count: 2, line: 1, lastLine: 2, isOver: true },
   ]);
-  expect(read(`${failed}\n${well}\n${failed}\n`).events).toMatchObject([{ count: 2, lastLine: 3, isOver: false }]);
+  expect(read(`${failed}\n${healthy}\n${failed}\n`).events).toMatchObject([{ count: 2, lastLine: 3, isOver: false }]);
 });
 
 test('lines are counted from the beginning of the file', () => {

@@ -26,7 +26,7 @@ export function portsIn(text: string): Set<number> {
   return ports;
 }
 
-interface Read {
+interface ParsedLog {
   source: LogSource;
   events: LogEvent[];
   ports: Set<number>;
@@ -49,7 +49,7 @@ const lastTime = (events: readonly LogEvent[]) => events.findLast(({ at }) => at
 export function combineLogs(sources: readonly LogSource[], ports: readonly number[]): LogFact | null {
   const read = sources
     .map(
-      (source): Read => ({
+      (source): ParsedLog => ({
         source,
         events: recognise(source.tail.text, source.tail.firstLine),
         ports: portsIn(source.tail.text),
@@ -81,7 +81,7 @@ export function combineLogs(sources: readonly LogSource[], ports: readonly numbe
 const isOurs = (found: ReadonlySet<number>, ports: readonly number[]) =>
   found.size === 0 || ports.length === 0 || ports.some((port) => found.has(port));
 
-function rank({ source, events, ports: found }: Read, ports: readonly number[]): number {
+function rank({ source, events, ports: found }: ParsedLog, ports: readonly number[]): number {
   const hasEvents = events.length > 0;
   const named = source.isNamed ? 1 + (hasEvents ? 7 : 0) : 0;
   const byName = ports.some((port) => new RegExp(`(^|\\D)${port}(\\D|$)`).test(source.path.split('/').pop() ?? ''))

@@ -14,7 +14,7 @@ const maxLines = 20_000;
 const maxLineLength = 2_000;
 const maxWordings = 2_000;
 /** Directives that a server refuses at once. */
-const mostUnresolved = 20;
+const maxUnresolved = 20;
 
 /** Many lines differ only in their numbers, so rules are tried once for each wording. */
 function candidatesFor(text: string, known: Map<string, readonly Rule[]>): readonly Rule[] {
@@ -119,7 +119,7 @@ export function recognise(text: string, firstLine: number | null = 1): LogEvent[
       continue;
     }
     if (found.kind === 'config-fatal') {
-      const before = lines.slice(Math.max(0, index - mostUnresolved), index).map((other) => readLine(other).text);
+      const before = lines.slice(Math.max(0, index - maxUnresolved), index).map((other) => readLine(other).text);
       Object.assign(found.detail, unresolvedDirective(before));
     }
     // The start banner has two lines. The second one has the version.

@@ -4,10 +4,10 @@ import type { Asker } from '../asker.ts';
 import { answer, type Outcome } from '../question.ts';
 import type { ServerView } from '../server-view.ts';
 import { attackKeysOf, attackNames, suspectNames } from './attack-names.ts';
-import { lastingCandidates, lastingOf } from './lasting.ts';
+import { durableCandidates, durableKeysOf } from './durable.ts';
 import { expireTogether, hashTagOf, patternsOf } from './patterns.ts';
 import { cacheKeys, prefixesOf } from './prefixes.ts';
-import { figure, type KeyRow, readRows, readScan, readSigns, shownKey } from './rows.ts';
+import { type KeyRow, numberIn, readRows, readScan, readSigns, shownKey } from './rows.ts';
 import { measureScript, signScript } from './scripts.ts';
 import { searchableKeys, searchBigKey } from './search.ts';
 import { dataBytes, hasExpiryBursts, isShortOfMemory, largeReplyBytes, missingBytes } from './suspicion.ts';
@@ -58,7 +58,7 @@ export async function readKeys(
   const isSuspect =
     few.isExpiryDoubtful ||
     isOutsizedSuspected(server, total, few.rows) ||
-    isShortOfMemory(server, lastingCandidates(names).length > 0) ||
+    isShortOfMemory(server, durableCandidates(names).length > 0) ||
     hasExpiryBursts(server, expiry?.expires);
   const rows = isSuspect && keys.length > 0 ? await measureAll(keys, asker, server) : [];
   const sizes = [...few.rows, ...rows];
@@ -92,7 +92,7 @@ export async function readKeys(
           : byKeyspace(names, expiry),
       ),
       attackKeys: attackKeysOf(few.signs),
-      lasting: lastingOf(names, new Map(sizes.map(({ key, type }) => [key, type]))),
+      lasting: durableKeysOf(names, new Map(sizes.map(({ key, type }) => [key, type]))),
     },
   };
 }
@@ -115,7 +115,7 @@ async function measureFewKeys(
 ): Promise<FewKeys> {
   const keyOf = (name: string): Buffer | string => keys[names.indexOf(name)] ?? name;
   const chosen = [
-    ...new Set([...lastingCandidates(names), ...names.filter((_, index) => index % 37 === 11), ...names]),
+    ...new Set([...durableCandidates(names), ...names.filter((_, index) => index % 37 === 11), ...names]),
   ].slice(0, measuredKeys);
   const measured = [...chosen, ...slowKeys(server).filter((key) => !chosen.includes(key))];
   const isMixed = expiry !== undefined && expiry.expires > 0 && expiry.expires < expiry.keys;
@@ -131,7 +131,7 @@ async function measureFewKeys(
   ]);
   const rows = measured.flatMap((key, index) => {
     const type = answer(outcomes[2 * index], (reply) => (typeof reply === 'string' ? reply : undefined));
-    const bytes = answer(outcomes[2 * index + 1], figure);
+    const bytes = answer(outcomes[2 * index + 1], numberIn);
     return type.state === 'ok' && type.value !== 'none'
       ? [{ key, type: type.value, bytes: bytes.state === 'ok' ? bytes.value : null, expires: null }]
       : [];
@@ -180,7 +180,7 @@ async function signsOf(
   const byName = names.map((key) => ({ key, sign: '' }));
   const signs = answer(outcome, readSigns);
   if (signs.state === 'ok') return [...byName, ...signs.value];
-  const present = answer(outcome, figure);
+  const present = answer(outcome, numberIn);
   if (present.state !== 'ok' || present.value === 0) return byName;
   // The large database has some of these names. Find out which ones, and what the short values contain.
   const [which] = await asker.askKeys([[scriptCommand(server), measureScript, '0', ...knownNames]]);
@@ -227,7 +227,7 @@ async function measureCollection(
     [count, key],
     ['PTTL', key],
   ]);
-  const [elements, ttl] = outcomes.map((outcome) => answer(outcome, figure));
+  const [elements, ttl] = outcomes.map((outcome) => answer(outcome, numberIn));
   if (elements?.state !== 'ok' || ttl?.state !== 'ok' || ttl.value === -2) return undefined;
   return { key, elements: elements.value, ttlMs: ttl.value < 0 ? null : ttl.value };
 }
@@ -262,6 +262,6 @@ function matchOf(server: ServerView): string {
 }
 
 async function countKeys(asker: Asker): Promise<number | undefined> {
-  const counted = answer((await asker.askKeys([['DBSIZE']]))[0], figure);
+  const counted = answer((await asker.askKeys([['DBSIZE']]))[0], numberIn);
   return counted.state === 'ok' ? counted.value : undefined;
 }

@@ -24,7 +24,9 @@ export const shownKey = (key: Buffer): string =>
 export function readRows(reply: Reply | undefined): KeyRow[] | undefined {
   if (!Array.isArray(reply)) return undefined;
   return reply.slice(0, 1000).flatMap((row) => {
-    const [name, type, bytes, ttl] = Array.isArray(row) ? [row[0], text(row[1]), figure(row[2]), figure(row[3])] : [];
+    const [name, type, bytes, ttl] = Array.isArray(row)
+      ? [row[0], text(row[1]), numberIn(row[2]), numberIn(row[3])]
+      : [];
     if (!Buffer.isBuffer(name) || type === undefined) return [];
     return {
       key: shownKey(name),
@@ -45,16 +47,16 @@ export function readSigns(reply: Reply): { key: string; sign: string }[] | undef
   });
 }
 
-export interface Searched {
+export interface SearchResult {
   cursor: string;
   checked: number;
   top: KeyRow[];
 }
 
 /** Reply of the search script. */
-export function readSearched(reply: Reply): Searched | undefined {
+export function readSearched(reply: Reply): SearchResult | undefined {
   if (!Array.isArray(reply)) return undefined;
-  const [cursor, checked, top] = [text(reply[0]), figure(reply[1]), readRows(reply[2])];
+  const [cursor, checked, top] = [text(reply[0]), numberIn(reply[1]), readRows(reply[2])];
   return cursor === undefined || checked === undefined || top === undefined ? undefined : { cursor, checked, top };
 }
 
@@ -65,5 +67,5 @@ export function readScan(reply: Reply): { cursor: string; keys: Buffer[] } | und
   return { cursor, keys: keys.slice(0, 200).filter((key) => Buffer.isBuffer(key)) };
 }
 
-export const figure = (reply: Reply | undefined): number | undefined =>
+export const numberIn = (reply: Reply | undefined): number | undefined =>
   typeof reply === 'number' ? reply : numberOf(text(reply));

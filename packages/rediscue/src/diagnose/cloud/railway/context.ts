@@ -3,7 +3,7 @@ import type { Login } from './login.ts';
 import type { Place } from './place.ts';
 
 /** What every question of a look-up needs. */
-export interface Asking {
+export interface RailwayContext {
   login: Login;
   place: Place;
   signal: AbortSignal;

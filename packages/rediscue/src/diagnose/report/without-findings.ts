@@ -2,10 +2,10 @@ import type { Finding, Report, RootCause } from './contract.ts';
 import { statusWith } from './status.ts';
 
 /** The report without some of its findings. The status is what the others amount to. */
-export function without(report: Report, isLeftOut: (finding: Finding) => boolean): Report {
+export function withoutFindings(report: Report, isLeftOut: (finding: Finding) => boolean): Report {
   const findings = report.findings.filter((finding) => !isLeftOut(finding));
   const rootCauses = report.rootCauses.flatMap((root): RootCause[] => {
-    const finding = findings.find(({ key }) => key === root.key) ?? findings.find((other) => isSaidBy(root, other));
+    const finding = findings.find(({ key }) => key === root.key) ?? findings.find((other) => isCoveredBy(root, other));
     return finding ? [{ ...root, key: finding.key, target: finding.target }] : [];
   });
   return {
@@ -17,7 +17,7 @@ export function without(report: Report, isLeftOut: (finding: Finding) => boolean
 }
 
 /** Targets that use the same line of a file share one root cause. */
-const isSaidBy = ({ code, summary, where: [place] }: RootCause, { where: [other], ...finding }: Finding): boolean =>
+const isCoveredBy = ({ code, summary, where: [place] }: RootCause, { where: [other], ...finding }: Finding): boolean =>
   finding.code === code &&
   finding.summary === summary &&
   place !== undefined &&

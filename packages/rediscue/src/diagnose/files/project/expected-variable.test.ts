@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Use } from '../reading.ts';
-import { insteadOf } from './instead-of.ts';
+import { expectedVariable } from './expected-variable.ts';
 
 const use = (variable: string, means: string, fallback: string | null = null): Use => ({
   variable,
@@ -16,7 +16,7 @@ const host = use('REDIS_HOST', 'REDIS_HOST', 'localhost');
 function insteadIn(uses: readonly Use[], values: Record<string, string>) {
   const variables = Object.entries(values).map(([name, value]) => ({ name, value }));
   const [first = { name: '', value: '' }] = variables;
-  const found = insteadOf(first, [{ variables }], uses);
+  const found = expectedVariable(first, [{ variables }], uses);
   return found && [found.name, found.change?.replace];
 }
 

@@ -5,7 +5,7 @@ import { riskOf } from './fixes/risk.ts';
 import { shellLine, shellLines } from './fixes/shell.ts';
 import type { RootCause } from './report/contract.ts';
 
-type Shown = RootCause['remedies'][number];
+type ReportedFix = RootCause['remedies'][number];
 
 /** A file of the project as it is saved; null for none. */
 export type ReadFile = (file: string) => Buffer | null;
@@ -14,7 +14,7 @@ export type ReadFile = (file: string) => Buffer | null;
  * Fixes in the words of the contract. What changes something comes first: what only shows more is no fix. With `read`,
  * only changes are exact whose text is in the files.
  */
-export const remediesOf = (fixes: readonly Action[], read?: ReadFile): Shown[] =>
+export const reportedFixes = (fixes: readonly Action[], read?: ReadFile): ReportedFix[] =>
   fixes
     .map((action) => shown(read ? withPossibleEdits(action, read) : action))
     .toSorted((one, other) => Number(other.changes) - Number(one.changes));
@@ -34,7 +34,7 @@ function withPossibleEdits(action: Action, read: ReadFile): Action {
   return isPossible ? action : byHand;
 }
 
-function shown(action: Action): Shown {
+function shown(action: Action): ReportedFix {
   const { verify = '', title, runbook, given, edits, save = [], steps } = action;
   const effect = riskOf(action);
   return {

@@ -6,7 +6,7 @@ import { type Meaning, meaningOf, meansOf } from '../settings/meaning.ts';
 import { wordsOf } from '../settings/name-parts.ts';
 
 /** What a program reads, and nothing sets, in the place of a variable that is set and that it doesn't read. */
-export interface Instead {
+export interface ExpectedVariable {
   name: string;
   means: string;
   place: FilePlace;
@@ -14,19 +14,23 @@ export interface Instead {
   change?: { find: string; replace: string };
 }
 
-type Given = Pick<Variable, 'name' | 'value'>;
+type SetVariable = Pick<Variable, 'name' | 'value'>;
 
 interface Layer {
-  variables: readonly Given[];
+  variables: readonly SetVariable[];
 }
 
 /** Null where it would make no difference. */
-export function insteadOf(given: Given, raw: readonly Layer[], uses: readonly Use[]): Instead | null {
+export function expectedVariable(
+  given: SetVariable,
+  raw: readonly Layer[],
+  uses: readonly Use[],
+): ExpectedVariable | null {
   const meaning = meaningOf(given.name);
   if (meaning === null || (meaning.setting === 'PORT' && given.value === '6379')) return null;
   const isSet = (use: Use) =>
     raw.some(({ variables }) => variables.some(({ name, value }) => name === use.variable && value !== ''));
-  const alike = uses.filter((use) => saysSame(use, meaning));
+  const alike = uses.filter((use) => meansSame(use, meaning));
   if (alike.length === 0) return inOtherForm(given, meaning, raw, uses, isSet);
   if (given.value !== null && alike.some(({ fallback }) => fallback === given.value)) return null;
   const [first] = alike.some(isSet) ? [] : alike;
@@ -34,7 +38,7 @@ export function insteadOf(given: Given, raw: readonly Layer[], uses: readonly Us
 }
 
 /** `PAPERLESS_REDIS_HOST` is for the Redis of `PAPERLESS_REDIS`: that word is no use of its own. */
-function saysSame({ means, variable }: Use, { setting, use }: Meaning): boolean {
+function meansSame({ means, variable }: Use, { setting, use }: Meaning): boolean {
   if (means === meansOf({ setting, use })) return true;
   const words = wordsOf(variable ?? '');
   return (
@@ -46,14 +50,14 @@ const forms = ['URL', 'HOST'] as const;
 
 /** A host where the program reads a URL, or a URL where it reads a host. */
 function inOtherForm(
-  { value }: Given,
+  { value }: SetVariable,
   { setting, use }: Meaning,
   raw: readonly Layer[],
   uses: readonly Use[],
   isSet: (use: Use) => boolean,
-): Instead | null {
+): ExpectedVariable | null {
   if (setting !== 'URL' && setting !== 'HOST') return null;
-  const own = uses.filter((each) => forms.some((form) => saysSame(each, { setting: form, use })));
+  const own = uses.filter((each) => forms.some((form) => meansSame(each, { setting: form, use })));
   const [first] = own.some(isSet) ? [] : own;
   if (first?.variable == null) return null;
   const values = raw.flatMap(({ variables }) => variables).filter(({ name }) => meaningOf(name)?.use === use);

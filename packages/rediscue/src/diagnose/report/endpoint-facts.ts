@@ -2,7 +2,7 @@ import type { Answer, AskedProbe, FactData, ProbeName } from '../../facts/index.
 import type { Evidence, Report } from './contract.ts';
 
 /** Facts of one endpoint as the report's evidence holds them. Everything may be missing: unknown is undefined. */
-export interface Gathered {
+export interface EndpointFacts {
   subject: string;
   target: string | null;
   get<K extends ProbeName>(probe: K): FactData<K> | undefined;
@@ -17,16 +17,16 @@ export interface Gathered {
 }
 
 /** The endpoints of a target; those that the application is configured with come first. */
-export function endpointsOf(report: Report, target: string): Gathered[] {
+export function endpointsOf(report: Report, target: string): EndpointFacts[] {
   const own = report.evidence.filter((entry) => entry.target === target && entry.probe !== 'target');
   const subjects = [...new Set(own.map((entry) => entry.subject))];
   const gathered = subjects.map((subject) => gatheredOf(own, subject, target));
   return [...gathered.filter(isEntry), ...gathered.filter((each) => !isEntry(each))];
 }
 
-export const isEntry = (each: Gathered): boolean => each.get('learned')?.as === 'entry';
+export const isEntry = (each: EndpointFacts): boolean => each.get('learned')?.as === 'entry';
 
-function gatheredOf(evidence: readonly Evidence[], subject: string, target: string | null): Gathered {
+function gatheredOf(evidence: readonly Evidence[], subject: string, target: string | null): EndpointFacts {
   // Of a question that was asked again the last answer counts.
   const last = (probe: string) =>
     evidence.findLast((entry) => entry.probe === probe && entry.subject === subject && entry.target === target);

@@ -1,7 +1,7 @@
 import { backupErrors } from './errors.ts';
 
 /** Runs work that takes back what it began when it is interrupted, and then says how it left things. */
-export async function undisturbed<T>(signal: AbortSignal, left: string, work: () => Promise<T>): Promise<T> {
+export async function explainInterruption<T>(signal: AbortSignal, left: string, work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (error) {

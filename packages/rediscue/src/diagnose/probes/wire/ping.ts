@@ -2,12 +2,12 @@ import type { Socket } from 'node:net';
 import type { SpeakFact, TlsFact } from '../../../facts/index.ts';
 import { RedisError, type Reply, text } from '../../../redis/index.ts';
 import { askGreeting, isPostgres, ping, speaksTls, type TlsTried, tryTls, unasked } from './counter-check.ts';
-import { exchange, type Heard } from './exchange.ts';
+import { exchange, type SocketResponse } from './exchange.ts';
 import { printable, protocolOf } from './protocols.ts';
 import { replyText } from './reply-text.ts';
 import { pause, type Stage } from './stage.ts';
 
-export interface Spoken {
+export interface PingResult {
   fact: SpeakFact;
   reply: Reply | undefined;
   /** The result of trying TLS, when plain text was not understood. */
@@ -17,7 +17,7 @@ export interface Spoken {
 }
 
 /** Sends PING over an open socket. Without a reply, tries other protocols until it is clear what is listening. */
-export async function speak(socket: Socket, isTls: boolean, stage: Stage): Promise<Spoken> {
+export async function sendPing(socket: Socket, isTls: boolean, stage: Stage): Promise<PingResult> {
   const { context } = stage;
   const stop = new AbortController();
   const signal = AbortSignal.any([context.signal, stop.signal]);
@@ -40,13 +40,13 @@ export async function speak(socket: Socket, isTls: boolean, stage: Stage): Promi
 }
 
 interface OtherProtocol {
-  explain: ((first: Heard) => Spoken) | null;
+  explain: ((first: SocketResponse) => PingResult) | null;
   tls: TlsFact;
 }
 
 /** While PING is unanswered, TLS and PostgreSQL are tried in parallel. Null: PING was answered first. */
 async function hedge(
-  heard: Promise<Heard>,
+  heard: Promise<SocketResponse>,
   timeoutMs: number,
   stage: Stage,
   signal: AbortSignal,
@@ -72,7 +72,7 @@ const never = new Promise<never>(() => undefined);
  * The server closed the connection without an answer. A reset may have hidden its refusal; and TLS and PostgreSQL close
  * it after a PING.
  */
-async function afterClose(first: Heard, stage: Stage): Promise<Spoken> {
+async function afterClose(first: SocketResponse, stage: Stage): Promise<PingResult> {
   const ms = stage.deadline(3);
   const stop = new AbortController();
   const signal = AbortSignal.any([stage.context.signal, stop.signal]);
@@ -92,14 +92,14 @@ async function afterClose(first: Heard, stage: Stage): Promise<Spoken> {
 }
 
 /** The port uses TLS, but the protocol inside may still be another one. */
-function withTls(first: Heard, { fact, inside }: TlsTried): Spoken {
+function withTls(first: SocketResponse, { fact, inside }: TlsTried): PingResult {
   const within = inside && inside.end !== 'reply' ? protocolOf(inside.bytes) : null;
   const spoken = spokenOf(first);
   if (within !== null) return { ...otherwise(inside ?? first, within), tls: fact };
   return { ...spoken, fact: { ...spoken.fact, protocol: 'tls' }, tls: fact };
 }
 
-const otherwise = (heard: Heard, protocol: string): Spoken => ({
+const otherwise = (heard: SocketResponse, protocol: string): PingResult => ({
   fact: { state: 'other', reply: null, error: null, protocol, firstBytes: printable(heard.bytes) },
   reply: undefined,
   tls: null,
@@ -112,11 +112,11 @@ export function isRedisReply(reply: Reply | undefined): boolean {
 }
 
 /** The answer as the fact of this stage. */
-export function spokenOf(heard: Heard): Spoken {
+export function spokenOf(heard: SocketResponse): PingResult {
   const { reply, bytes, error } = heard;
   const none: SpeakFact = { state: 'silent', reply: null, error: null, protocol: null, firstBytes: printable(bytes) };
   const known = protocolOf(bytes);
-  const as = (fact: Partial<SpeakFact>): Spoken => ({ fact: { ...none, ...fact }, reply, tls: null, error });
+  const as = (fact: Partial<SpeakFact>): PingResult => ({ fact: { ...none, ...fact }, reply, tls: null, error });
   if (heard.end === 'reply' && isRedisReply(reply)) {
     const isError = reply instanceof RedisError;
     return as({

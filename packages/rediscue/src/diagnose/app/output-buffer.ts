@@ -8,7 +8,7 @@ const maxEarlier = 64 * 1024;
 const mayMatter = /redis|valkey|err|exception|fail|refused|fatal|panic|time.?out|connect/i;
 
 /** Keeps a bounded part of the app's output in memory, and finds the errors in it. */
-export class Said {
+export class OutputBuffer {
   readonly #options: { secrets: readonly string[]; redisAddresses: readonly string[] };
   /** Lines that have left the tail, and may matter. */
   #earlier = '';

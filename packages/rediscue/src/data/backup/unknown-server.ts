@@ -11,7 +11,7 @@ const lookupMs = 2000;
  * it. A target that existed before, or that a file names, counts as lost. Without an answer of the name servers nothing
  * is known.
  */
-export async function isKnownNowhere(target: Target, store: BackupStore, signal: AbortSignal): Promise<boolean> {
+export async function isUnknownServer(target: Target, store: BackupStore, signal: AbortSignal): Promise<boolean> {
   const { sources, addresses } = target.fact;
   if (sources[0]?.kind !== 'argument' || addresses.length === 0) return false;
   const answers = await Promise.all(

@@ -26,4 +26,4 @@ const better: Readonly<Record<string, string>> = {
 export const nameOf = (command: string): string => command.toLowerCase().split(/[|\s]/)[0] ?? '';
 
 /** Null: nothing better is known. */
-export const insteadOf = (command: string): string | null => better[nameOf(command)] ?? null;
+export const fasterAlternative = (command: string): string | null => better[nameOf(command)] ?? null;

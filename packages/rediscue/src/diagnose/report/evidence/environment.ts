@@ -1,7 +1,7 @@
 import { addressText } from '../../../common/address.ts';
 import { bytes } from '../../../common/bytes.ts';
 import { milliseconds, place, plural } from '../../../common/text/layout.ts';
-import { list, quoted, type Say } from './words.ts';
+import { type Describers, list, quoted } from './words.ts';
 
 const portText = ({ inside, outside }: { inside: number; outside: number | null }): string =>
   outside === null ? String(inside) : `${outside}:${inside}`;
@@ -14,7 +14,7 @@ function loginText(login: string): string {
 }
 
 /** The machine, the project, and everything else around a server. */
-export const surroundings = {
+export const environment = {
   process: (data) => `process ${data.pid} (${data.name}) in state ${data.state}`,
   listeners: (data) =>
     list(
@@ -191,4 +191,4 @@ export const surroundings = {
         ({ name, state, exitCode }) => `container ${name} ${state}${exitCode ? ` (exit ${exitCode})` : ''}`,
       ),
     ),
-} satisfies Partial<Say>;
+} satisfies Partial<Describers>;

@@ -1,14 +1,14 @@
 import { bindGrown, type Cursor, inside, isOver, isSign, isWord, peek, spanTo } from './cursor.ts';
 import { declared } from './functions.ts';
 import { loopAt } from './loops.ts';
-import type { Call, Given, Node, Table } from './tree.ts';
+import type { Argument, Call, Node, Table } from './tree.ts';
 
 /** Longer lists are data. */
 const maxGiven = 2_000;
 
 /** Arguments or entries up to the end of their brackets. `isLine`: up to the end of the statement, without brackets. */
-export function givenIn(c: Cursor, isLine = false): Given[] {
-  const found: Given[] = [];
+export function parseArguments(c: Cursor, isLine = false): Argument[] {
+  const found: Argument[] = [];
   const isDone = () => (isLine ? isOver(c) : c.at >= c.end);
   while (!isDone()) {
     const start = c.at;
@@ -35,7 +35,7 @@ export function givenIn(c: Cursor, isLine = false): Given[] {
   return found;
 }
 
-function givenAt(c: Cursor): Given {
+function givenAt(c: Cursor): Argument {
   const first = peek(c);
   const from = first?.from ?? c.source.text.length;
   const isSpread = first?.kind === 'sign' && /^(?:\*|\*\*|\.\.\.|\.\.|&)$/.test(first.text);
@@ -52,7 +52,7 @@ function givenAt(c: Cursor): Given {
 }
 
 /** `{ host() { … }, async url() { … }, get port() { … } }`. */
-function methodAt(c: Cursor, from: number): Given | null {
+function methodAt(c: Cursor, from: number): Argument | null {
   if (!c.grammar.isScript) return null;
   let at = 0;
   while (/^(?:async|get|set|static|\*)$/.test(peek(c, at)?.text ?? '') && !/^[(:,]$/.test(peek(c, at + 1)?.text ?? ','))
@@ -89,7 +89,7 @@ function labelAt(c: Cursor): string | null {
   return text;
 }
 
-function valueBehind(c: Cursor, key: string | null, from: number): Given {
+function valueBehind(c: Cursor, key: string | null, from: number): Argument {
   const outer = c.holder;
   c.holder = key ?? outer;
   const next = peek(c);
@@ -102,7 +102,7 @@ function valueBehind(c: Cursor, key: string | null, from: number): Given {
   return { key, value, isSpread: false, ...spanTo(c, from) };
 }
 
-export function callOf(c: Cursor, callee: Node, given: Given[], from: number, isNew: boolean): Call {
+export function callOf(c: Cursor, callee: Node, given: Argument[], from: number, isNew: boolean): Call {
   const call: Call = {
     kind: 'call',
     callee,
@@ -122,7 +122,7 @@ export function callOf(c: Cursor, callee: Node, given: Given[], from: number, is
 export function tableOf(c: Cursor, from: number, type: Node | null): Table {
   const { holder, scope } = c;
   const isNamed = c.grammar.isScript && isSign(peek(c), '{');
-  const given = inside(c, () => givenIn(c));
+  const given = inside(c, () => parseArguments(c));
   // `{ client }` is short for `{ client: client }`.
   const entries = isNamed
     ? given.map((each) =>

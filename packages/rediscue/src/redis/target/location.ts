@@ -6,14 +6,14 @@ import { defaultPort, type Scheme } from './schemes.ts';
 import type { Split } from './split.ts';
 
 /** What a target points to: its servers or its socket, and what the path behind them names. */
-export interface Where {
+export interface TargetLocation {
   addresses: Address[];
   path: string | null;
   primaryName: string | null;
   database: number | null;
 }
 
-export function readSocket(cut: Split, problems: Problem[]): Where {
+export function readSocket(cut: Split, problems: Problem[]): TargetLocation {
   const path = percentDecoded(cut.hosts.text + cut.path.text).text;
   const missing = path === '' || path === '/';
   const lacksSlash = cut.hosts.text !== '' && !cut.hosts.text.startsWith('.');
@@ -34,7 +34,7 @@ export function readSocket(cut: Split, problems: Problem[]): Where {
   };
 }
 
-export function readHosts(cut: Split, scheme: Scheme, environment: Environment, problems: Problem[]): Where {
+export function readHosts(cut: Split, scheme: Scheme, environment: Environment, problems: Problem[]): TargetLocation {
   const addresses: Address[] = [];
   let at = cut.hosts.at;
   const texts = cut.hosts.text.split(',');

@@ -57,7 +57,7 @@ const shapes: readonly Shape[] = [
 const shapeOf = (key: string): Shape | undefined => shapes.find(({ name }) => name.test(key));
 
 /** Candidates by name, the first of each kind. Their type decides. */
-export function lastingCandidates(keys: readonly string[]): string[] {
+export function durableCandidates(keys: readonly string[]): string[] {
   const first = new Map<Kind, string>();
   for (const key of keys) {
     const kind = shapeOf(key)?.kind;
@@ -70,7 +70,7 @@ export function lastingCandidates(keys: readonly string[]): string[] {
  * Sampled keys that are no cache, by kind. A kind counts when one of its keys has a matching type. Keys with another
  * type are left out, and those with an unknown type count by their names.
  */
-export function lastingOf(
+export function durableKeysOf(
   keys: readonly string[],
   types: ReadonlyMap<string, string>,
 ): { kind: Kind; example: string; keys: number }[] {

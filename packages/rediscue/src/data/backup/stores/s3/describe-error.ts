@@ -2,7 +2,7 @@
  * What went wrong, in words; an answer that is not known here by its name and status, never with its text, which
  * repeats requests. `right` is what the account needs.
  */
-export function whyOf(error: unknown, right: string): string {
+export function describeS3Error(error: unknown, right: string): string {
   if (!(error instanceof Error)) return 'an unknown error';
   const { code, $metadata } = error as Error & { code?: unknown; $metadata?: { httpStatusCode?: number } };
   for (const name of [error.name, code])

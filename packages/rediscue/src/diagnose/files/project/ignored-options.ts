@@ -6,7 +6,7 @@ import type { Use } from '../reading.ts';
  * Some clients pass over the options behind an address that they don't know, and connect. A password under another name
  * is never sent.
  */
-export function tellPassedOver({ fact }: Target, clients: readonly Use[]): void {
+export function markIgnoredOptions({ fact }: Target, clients: readonly Use[]): void {
   if (clients.length === 0 || !clients.every(({ library }) => passesOverOptions(library ?? ''))) return;
   fact.problems = fact.problems.flatMap((each) => {
     if (each.kind !== 'invalid-url' || each.part !== 'option') return [each];

@@ -4,7 +4,7 @@ import type { Target } from '../../../redis/target/index.ts';
 import { askPrimaries } from '../sources/ask-primaries.ts';
 
 /** What a restore replaces. */
-export interface Present {
+export interface CurrentData {
   /** Null if the server doesn't say. 0 only if it has confirmed that it is empty. */
   keys: number | null;
   /** Libraries of functions; versions before 7.0 have none. */
@@ -12,8 +12,8 @@ export interface Present {
 }
 
 /** What the servers of a target hold now. */
-export async function presentIn(target: Target, signal: AbortSignal): Promise<Present> {
-  const present: Present = { keys: 0, libraries: 0 };
+export async function readCurrentData(target: Target, signal: AbortSignal): Promise<CurrentData> {
+  const present: CurrentData = { keys: 0, libraries: 0 };
   for await (const { replies, ask, usedDatabases } of askPrimaries(target, [['INFO']], signal)) {
     const info = parseInfo(replies[0] ?? null);
     if (info === undefined) return { keys: null, libraries: 0 };

@@ -8,13 +8,13 @@ const patienceMs = hourMs;
 const commandMs = 1000;
 
 /** A member refused a command, or disconnected during it. */
-class Refused extends Error {}
+class CommandRefused extends Error {}
 
 /**
  * The supervisor's connection to one member, over its unix socket: no network, no certificate, no client limit in
  * between.
  */
-export class Talk {
+export class MemberConnection {
   readonly #path: string;
   readonly #password: string;
   #connection: Connection | null = null;
@@ -71,9 +71,9 @@ export class Talk {
     return commands.map((command, index) => {
       const answer = answers[index];
       const what = command.slice(0, 2).join(' ');
-      if (answer === undefined) throw new Refused(`${what}: it doesn't answer`);
-      if (answer instanceof Error) throw new Refused(`${what}: ${answer.message}`);
-      if (answer instanceof RedisError) throw new Refused(`${what}: ${answer.text}`);
+      if (answer === undefined) throw new CommandRefused(`${what}: it doesn't answer`);
+      if (answer instanceof Error) throw new CommandRefused(`${what}: ${answer.message}`);
+      if (answer instanceof RedisError) throw new CommandRefused(`${what}: ${answer.text}`);
       return answer;
     });
   }

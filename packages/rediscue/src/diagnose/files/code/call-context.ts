@@ -1,11 +1,11 @@
-import { type Binding, type Call, type Given, type Node, pathOf, type Scope, type Table } from './syntax/tree.ts';
+import { type Argument, type Binding, type Call, type Node, pathOf, type Scope, type Table } from './syntax/tree.ts';
 
 /** The block of a call, and functions among its arguments. */
 export const blocksOf = ({ block, given }: Call): Scope[] =>
   [block, ...given.map(({ value }) => value)].flatMap((each) => (each?.kind === 'function' ? [each.scope] : []));
 
 /** Whether an option names Redis: `store: redisStore`, `transport: Transport.REDIS`; so does `Cache(Cache.REDIS)`. */
-export const isMarked = (given: readonly Given[], option: string): boolean =>
+export const isMarked = (given: readonly Argument[], option: string): boolean =>
   given.some(
     ({ key, value }) =>
       ((key === option || key === null) && value.kind === 'member' && /^(?:redis|valkey)$/i.test(value.name)) ||
