@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from 'vitest';
-import { retry, until } from './wait.ts';
+import { poll, retry, until } from './wait.ts';
 
 const forever = Number.POSITIVE_INFINITY;
 
@@ -32,12 +32,26 @@ describe('until', () => {
   });
 });
 
+test('poll returns the last result when the time is over', async () => {
+  let reads = 0;
+  expect(
+    await poll(
+      () => ++reads,
+      () => false,
+      20,
+      { everyMs: 1 },
+    ),
+  ).toBe(reads);
+});
+
 describe('retry', () => {
   const options = { everyMs: 1, mayRetry: (error: unknown) => String(error).includes('busy') };
 
   test('returns the first result, even a falsy one', async () => {
     const work = vi.fn().mockRejectedValueOnce(new Error('busy')).mockResolvedValue(0);
-    expect(await retry(work, forever, options)).toBe(0);
+    const onError = vi.fn();
+    expect(await retry(work, forever, { ...options, onError })).toBe(0);
+    expect(onError).toHaveBeenCalledExactlyOnceWith(new Error('busy'));
     expect(work).toHaveBeenCalledTimes(2);
   });
 

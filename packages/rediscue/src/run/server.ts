@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isRediscueError } from '../common/errors.ts';
+import { retry } from '../common/wait.ts';
 import { openServer } from '../diagnose/probes/open-server.ts';
 import {
   type Command,
@@ -146,21 +147,12 @@ export class RunServers implements AsyncDisposable {
   async get(name: string, withinMs = 0): Promise<RunServer> {
     const known = this.#held?.get(name) ?? this.#open.get(name);
     if (known !== undefined && known.connection.lost === null) return known;
-    const until = performance.now() + withinMs;
-    for (;;) {
-      try {
-        const { connection } = await this.#loggedIn(async (target) =>
-          openServer(await this.#endpoint(name, target), target, this.#signal),
-        );
-        const server = new RunServer(name, connection, this.#signal, this.#target.fact.database ?? 0);
-        this.#open.set(name, server);
-        return server;
-      } catch (error) {
-        this.#signal.throwIfAborted();
-        if (!isRediscueError(error) || performance.now() > until) throw error;
-        await sleep(everyMs, undefined, { signal: this.#signal });
-      }
-    }
+    const signal = this.#signal;
+    const open = () => this.#loggedIn(async (target) => openServer(await this.#endpoint(name, target), target, signal));
+    const { connection } = await retry(open, withinMs, { signal, everyMs, mayRetry: isRediscueError });
+    const server = new RunServer(name, connection, signal, this.#target.fact.database ?? 0);
+    this.#open.set(name, server);
+    return server;
   }
 
   /** Gets into a server that may have no free connection, and stays. Throws the server's last refusal. */

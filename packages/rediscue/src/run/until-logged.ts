@@ -1,5 +1,5 @@
 import { minuteMs } from '../common/duration.ts';
-import { becomes } from './becomes.ts';
+import { until } from '../common/wait.ts';
 import type { RunServer } from './server.ts';
 import type { Tools } from './tools.ts';
 
@@ -13,7 +13,7 @@ export async function untilLogged(at: RunServer, tools: Pick<Tools, 'signal' | '
     const info = await at.info();
     return info.get('aof_rewrite_in_progress') === '0' && info.get('aof_rewrite_scheduled') === '0';
   };
-  if (!(await becomes(isDone, loggingMs, tools))) return `${at.name} takes too long to write its append-only file`;
+  if (!(await until(isDone, loggingMs, tools))) return `${at.name} takes too long to write its append-only file`;
   const status = (await at.info()).get('aof_last_bgrewrite_status');
   return status === 'ok' ? null : `${at.name} could not write its append-only file`;
 }

@@ -1,4 +1,4 @@
-import { setTimeout as sleep } from 'node:timers/promises';
+import { until } from '../common/wait.ts';
 import { followEvents, journalEnd } from './events.ts';
 import { ensureSupervisor } from './supervisor/ensure.ts';
 import { answeredFailover, readWanted, restartOf, writeWanted } from './wanted.ts';
@@ -18,18 +18,15 @@ export async function askFailover(
   const wanted = { state: 'up', ...restartOf(readWanted(folder) ?? {}) } as const;
   writeWanted(folder, { ...wanted, failover: { to, request } });
   await ensureSupervisor(folder, signal);
-  const end = performance.now() + answerMs;
-  while (answeredFailover(folder) !== request) {
-    if (performance.now() > end) {
-      // Cancel the request: a late failover would surprise people.
-      writeWanted(folder, wanted);
-      return {
-        isDone: false,
-        text: `the supervisor didn't answer within ${answerMs / 1000} s, so the failover was cancelled`,
-      };
-    }
-    await sleep(everyMs, undefined, { signal });
+  if (!(await until(() => answeredFailover(folder) === request, answerMs, { signal, everyMs }))) {
+    // Cancel the request: a late failover would surprise people.
+    writeWanted(folder, wanted);
+    return {
+      isDone: false,
+      text: `the supervisor didn't answer within ${answerMs / 1000} s, so the failover was cancelled`,
+    };
   }
+
   // Meanwhile, another primary of a cluster may have been replaced.
   for await (const { event, member, text } of followEvents(folder, since, signal))
     if ((event === 'primary-changed' && (to === null || member === to)) || event === 'failover-undone')

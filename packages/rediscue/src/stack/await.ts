@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { poll } from '../common/wait.ts';
 import type { MissingData, StackStatus } from './contract.ts';
 import { lastEvents } from './events.ts';
 import { HeldData } from './held/held-data.ts';
@@ -60,14 +61,10 @@ export async function untilCompared(
   { nodes }: StackStatus,
   signal: AbortSignal,
 ): Promise<MissingData[]> {
-  const end = performance.now() + comparedMs;
   const primaries = nodes.filter(({ role }) => role === 'primary');
-  for (;;) {
-    const held = new HeldData(layout(folder));
-    if (primaries.every(({ name, pid }) => held.knows(name, pid)) || performance.now() > end)
-      return missingData(folder, held);
-    await sleep(everyMs, undefined, { signal });
-  }
+  const isCompared = (held: HeldData) => primaries.every(({ name, pid }) => held.knows(name, pid));
+  const held = await poll(() => new HeldData(layout(folder)), isCompared, comparedMs, { signal, everyMs });
+  return missingData(folder, held);
 }
 
 interface StopOptions {

@@ -1,4 +1,5 @@
 import { open, stat } from 'node:fs/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { StackEvent } from './contract.ts';
 import { layout } from './layout.ts';
 
@@ -17,7 +18,7 @@ export async function* followEvents(folder: string, from: number, signal: AbortS
     const { events, end } = await readFrom(folder, at);
     at = end;
     yield* events;
-    if (events.length === 0) await new Promise((resolve) => setTimeout(resolve, everyMs));
+    if (events.length === 0) await sleep(everyMs);
   }
 }
 

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { stackProblems } from '../diagnose/causes/stack-problems.ts';
 import type { NodeFact } from '../facts/stack.ts';
 import type { MemberState, MissingData, NodeStatus, ProxyStatus, SentinelStatus, StackStatus } from './contract.ts';
@@ -29,7 +30,7 @@ export async function readStatus(folder: string, stack: Stack, signal: AbortSign
     signal.throwIfAborted();
     for (const watch of members.all) watch.check();
     members.proxy?.check();
-    await new Promise((resolve) => setTimeout(resolve, everyMs));
+    await sleep(everyMs);
   } while (members.all.some(isWaited));
   const wanted = readWanted(folder);
   const faults = await fileFaults(members, wanted);

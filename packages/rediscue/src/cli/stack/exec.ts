@@ -1,5 +1,5 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { parseEnv } from 'node:util';
+import { until } from '../../common/wait.ts';
 import { groupsOf, isReadOnlyUse } from '../../diagnose/files/environment/names.ts';
 import { stackCommandErrors } from '../../stack/commands/errors.ts';
 import { accessTo, environmentText } from '../../stack/connect/index.ts';
@@ -23,8 +23,8 @@ export async function runExec({ arguments: words, options }: Call<typeof execOpt
   if (stack.topology !== 'cluster') {
     if (stack.proxy === undefined) throw stackCommandErrors.noProxy({ folder: shown });
     // It may have been killed a moment ago.
-    for (const end = performance.now() + patienceMs; !isProxyListening(files, stack); await sleep(everyMs))
-      if (performance.now() > end) throw stackCommandErrors.proxyDown({ folder: shown, port: stack.proxy.port });
+    if (!(await until(() => isProxyListening(files, stack), patienceMs, { everyMs })))
+      throw stackCommandErrors.proxyDown({ folder: shown, port: stack.proxy.port });
   }
   const environment = await environmentIn(opened, world.environment);
   return { status: await runProgram(words, { folder: world.folder, environment }), stdout: '' };

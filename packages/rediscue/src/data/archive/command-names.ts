@@ -1,5 +1,5 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { usualCommands } from '../../common/usual-commands.ts';
+import { retry } from '../../common/wait.ts';
 import { openServer } from '../../diagnose/probes/open-server.ts';
 import { RedisError } from '../../redis/index.ts';
 import type { Endpoint, Target } from '../../redis/target/index.ts';
@@ -58,19 +58,16 @@ export class CommandNames {
   /** Asks until there is an answer: the server may be away for a moment. */
   async #learn(name: string): Promise<void> {
     const { store, onRenamed, onUnknown, signal } = this.#options;
-    while (!signal.aborted) {
-      try {
-        const usual = await this.#ask(name);
-        if (usual instanceof RedisError) onUnknown(name, usual.text);
-        if (typeof usual !== 'string' || usual === name.toUpperCase()) return;
-        this.#renamed.set(name.toUpperCase(), usual);
-        await store(this.#renamed);
-        return onRenamed(usual);
-      } catch {
-        // The follower reports a server that is gone, and a store that takes nothing.
-        await sleep(retryMs, undefined, { signal }).catch(() => undefined);
-      }
-    }
+    const learn = async () => {
+      const usual = await this.#ask(name);
+      if (usual instanceof RedisError) onUnknown(name, usual.text);
+      if (typeof usual !== 'string' || usual === name.toUpperCase()) return;
+      this.#renamed.set(name.toUpperCase(), usual);
+      await store(this.#renamed);
+      onRenamed(usual);
+    };
+    // The follower reports a server that is gone, and a store that takes nothing. Only an abort ends the tries.
+    await retry(learn, Number.POSITIVE_INFINITY, { signal, everyMs: retryMs }).catch(() => undefined);
   }
 
   async #ask(name: string): Promise<string | RedisError | null> {

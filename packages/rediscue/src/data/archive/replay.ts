@@ -1,7 +1,7 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { isRediscueError } from '../../common/errors.ts';
 import { plural } from '../../common/plural.ts';
 import { printable } from '../../common/printable.ts';
+import { until } from '../../common/wait.ts';
 import { CommandReader } from '../../redis/rdb/index.ts';
 import type { Manifest } from '../backup/manifest.ts';
 import { extractShard, type ReadableStore } from '../backup/shard-content.ts';
@@ -103,10 +103,12 @@ async function replay(
       : failed(error instanceof Error ? error.message : String(error), error);
   });
   // What comes behind the last whole command or transaction has no effect, and is not counted.
-  while ((await server.count('slave_repl_offset')) < offset + reader.boundary) {
+  const isApplied = async () => {
+    if ((await server.count('slave_repl_offset')) >= offset + reader.boundary) return true;
     if (!primary.isFollowed) throw failed('it ended the connection');
-    await sleep(pollMs, undefined, { signal });
-  }
+    return false;
+  };
+  await until(isApplied, Number.POSITIVE_INFINITY, { signal, everyMs: pollMs });
   const refused = (await server.count('total_error_replies')) - refusedBefore;
   // Servers before 7.0 replicate scripts as they are, with their failures.
   if (refused > 0 && route.shard.rdbVersion >= firstWithEffects)

@@ -1,4 +1,4 @@
-import { setTimeout as sleep } from 'node:timers/promises';
+import { retry } from '../../common/wait.ts';
 import type { StreamChunk } from '../../redis/replication/index.ts';
 import type { ContentTransform } from '../backup/encryption/index.ts';
 import type { BackupStore } from '../backup/stores/index.ts';
@@ -12,7 +12,7 @@ const markEveryMs = 20;
 const pingBytes = 14;
 /** Segments that are being compressed or stored while the next one grows. */
 const maxInFlight = 2;
-const retry = { firstMs: 250, mostMs: 15_000 };
+const backoff = { everyMs: 250, maxEveryMs: 15_000 };
 
 export interface WriterOptions {
   store: BackupStore;
@@ -172,16 +172,9 @@ export class SegmentWriter {
 
   async #store({ name, object, from, to }: Awaited<ReturnType<typeof encodeSegment>>): Promise<void> {
     const { store, signal, onStored, onTrouble } = this.#options;
-    for (let waitMs = retry.firstMs; ; waitMs = Math.min(2 * waitMs, retry.mostMs)) {
-      try {
-        await store.put(name, once(object), { signal, expectedBytes: object.length });
-        if (to > from) this.#waitingSince.shift();
-        return onStored(to);
-      } catch (error) {
-        signal.throwIfAborted();
-        onTrouble(error);
-        await sleep(waitMs, undefined, { signal });
-      }
-    }
+    const put = () => store.put(name, once(object), { signal, expectedBytes: object.length });
+    await retry(put, Number.POSITIVE_INFINITY, { ...backoff, signal, onError: onTrouble });
+    if (to > from) this.#waitingSince.shift();
+    onStored(to);
   }
 }

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { hourMs } from '../../common/duration.ts';
 import { isRediscueError } from '../../common/errors.ts';
+import { until } from '../../common/wait.ts';
 import { parseInfo } from '../../redis/index.ts';
 import type { Target } from '../../redis/target/index.ts';
 import { listBackups } from '../backup/catalogue.ts';
@@ -44,8 +45,10 @@ const replaceEveryMs = 6 * hourMs;
 /** Restores the archive into a scratch server from time to time, and reports how far back one can go. */
 export async function testRegularly(options: SelfTestOptions): Promise<void> {
   const { target, store, bases, test, onCovered, onFailed, signal } = options;
-  const wait = (ms: number) => sleep(ms, undefined, { signal }).catch(() => undefined);
-  while (bases.current === null && !signal.aborted) await wait(pollMs);
+
+  await until(() => bases.current !== null, Number.POSITIVE_INFINITY, { signal, everyMs: pollMs }).catch(
+    () => undefined,
+  );
   let replacedAt = 0;
   const report = async (tried: Pick<RestorableRange, 'tested' | 'notTested'>) => {
     const covered = await coverageOf(store, originOf(target), signal);
@@ -57,7 +60,7 @@ export async function testRegularly(options: SelfTestOptions): Promise<void> {
     const started = performance.now();
     // A store that can't be read is reported by those who write to it.
     await report(tried).catch(() => undefined);
-    await wait(waitMs);
+    await sleep(waitMs, undefined, { signal }).catch(() => undefined);
     if (signal.aborted) return;
     try {
       tried = test === null ? tried : await tryOnce(options, test.server);

@@ -6,6 +6,7 @@ import { errors } from '../../common/errors.ts';
 import { findProgram } from '../../common/find-program.ts';
 import { refuseOnWindows } from '../../common/os/windows.ts';
 import { maskArguments } from '../../common/secrets/index.ts';
+import { until } from '../../common/wait.ts';
 import type { ObservedFact } from '../../facts/observed.ts';
 import { AppOutput } from './app-output.ts';
 import { type AppProcess, startApp } from './app-process.ts';
@@ -96,6 +97,7 @@ interface WatchedApp {
 }
 
 const tickMs = 25;
+const polling = { everyMs: 5, maxEveryMs: 4 * tickMs };
 /** How often new process groups are searched for. Without /proc, that starts `ps`. */
 const searchMs = 1000;
 /** The wait for what should be there at once: the exit after SIGKILL, and the last output. */
@@ -151,7 +153,7 @@ export async function observe(request: WatchRequest, start: Start): Promise<Obse
       isWatching = false;
       wasKilled = await stop(watched, request);
     }
-    await waitFor(() => output.isComplete && app.exit !== null, lastWaitMs);
+    await until(() => output.isComplete && app.exit !== null, lastWaitMs, polling);
     await finish();
     await drain();
 
@@ -261,10 +263,8 @@ async function ask(
 ): Promise<boolean> {
   const over = new AbortController();
   const hasExited = exitCheck(watched);
-  const interruption = async (): Promise<false> => {
-    while (!over.signal.aborted && !signal?.aborted && !(await hasExited())) await sleep(4 * tickMs);
-    return false;
-  };
+  const isOver = () => over.signal.aborted || signal?.aborted || hasExited();
+  const interruption = () => until(isOver, Number.POSITIVE_INFINITY, { everyMs: 4 * tickMs }).then(() => false);
   watched.output.hold(true);
   watched.app.passInput(false);
   try {
@@ -291,25 +291,16 @@ async function stop({ groups, output, times }: WatchedApp, { onStep, killSignal 
   groups.signal('SIGTERM');
   // A process that is stopped doesn't handle signals.
   groups.signal('SIGCONT');
-  if (!(await waitFor(isOver, Math.min(lastWaitMs, times.graceMs))) && times.graceMs > lastWaitMs) {
+  if (!(await until(isOver, Math.min(lastWaitMs, times.graceMs), polling)) && times.graceMs > lastWaitMs) {
     say('waiting');
-    await waitFor(isOver, times.graceMs - lastWaitMs);
+    await until(isOver, times.graceMs - lastWaitMs, polling);
   }
   if (await isGone()) return false;
   say('killing');
-  await waitFor(() => {
+  const kill = () => {
     groups.signal('SIGKILL');
     return isGone();
-  }, lastWaitMs);
-  return true;
-}
-
-/** False if the time is over first. */
-async function waitFor(condition: () => boolean | Promise<boolean>, ms: number): Promise<boolean> {
-  const end = performance.now() + ms;
-  for (let pauseMs = 5; !(await condition()); pauseMs = Math.min(2 * pauseMs, 4 * tickMs)) {
-    if (performance.now() >= end) return false;
-    await sleep(pauseMs);
-  }
+  };
+  await until(kill, lastWaitMs, polling);
   return true;
 }

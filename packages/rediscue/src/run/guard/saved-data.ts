@@ -1,6 +1,6 @@
+import { until } from '../../common/wait.ts';
 import { listed } from '../../diagnose/causes/declared/server.ts';
 import { namedFields, RedisError, text } from '../../redis/index.ts';
-import { becomes } from '../becomes.ts';
 import { redisCli } from '../by-hand.ts';
 import type { Info, Readers, Reading } from './reading.ts';
 
@@ -63,7 +63,7 @@ const hasFailed = (info: Info): boolean => info.get('rdb_last_bgsave_status') ==
 async function saveSnapshot({ endpoint }: Reading, readers: Readers, signal: AbortSignal): Promise<Saving> {
   const infoNow = async () => (await readers.read(endpoint))?.info;
   const untilIdle = () =>
-    becomes(async () => (await infoNow())?.get('rdb_bgsave_in_progress') !== '1', snapshotMs, { signal }).catch(
+    until(async () => (await infoNow())?.get('rdb_bgsave_in_progress') !== '1', snapshotMs, { signal }).catch(
       (error: unknown) => {
         if (signal.aborted) return false;
         throw error;

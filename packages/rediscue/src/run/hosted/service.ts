@@ -1,6 +1,6 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { minuteMs } from '../../common/duration.ts';
+import { until } from '../../common/wait.ts';
 import type { CallFailed } from '../../diagnose/cloud/call.ts';
 import {
   type CloudContext,
@@ -25,7 +25,7 @@ export type ServiceId = z.infer<typeof ServiceId>;
 /** Building an image takes some minutes. */
 const patienceMs = 15 * minuteMs;
 /** Providers limit how often they are asked. */
-const waits = { firstMs: 250, lastMs: 20_000 };
+const polling = { everyMs: 250, maxEveryMs: 20_000 };
 /** How long a change may still be made after a provider gave no clear answer to it. */
 const lateMs = 30_000;
 
@@ -66,24 +66,20 @@ export class ServiceHost {
   async runsAfter(revision: string): Promise<void> {
     const { service } = this.#id;
     const { signal, progress } = this.#tools;
-    const since = performance.now();
-    for (let ms = waits.firstMs; ; ms = Math.min(ms * 2, waits.lastMs)) {
+    const program = `the new deployment of ${service}`;
+    const isRunning = async () => {
       // Deployments take long enough for a provider to be away for a moment.
       const now = await this.read().catch((error: unknown) => {
         if (!isPassing(error)) throw error;
       });
       const state = now === undefined || now.revision === revision ? 'deploying' : now.state;
-      if (state === 'running') return;
       if (state === 'failed' || state === 'stopped')
-        throw runErrors.failed({
-          program: `the new deployment of ${service}`,
-          why: state === 'failed' ? 'its log says why' : 'it was stopped',
-        });
-      if (performance.now() - since > patienceMs)
-        throw runErrors.failed({ program: `the new deployment of ${service}`, why: 'it takes more than 15 minutes' });
-      progress(`${service} is being deployed`);
-      await sleep(ms, undefined, { signal });
-    }
+        throw runErrors.failed({ program, why: state === 'failed' ? 'its log says why' : 'it was stopped' });
+      if (state !== 'running') progress(`${service} is being deployed`);
+      return state === 'running';
+    };
+    if (!(await until(isRunning, patienceMs, { ...polling, signal })))
+      throw runErrors.failed({ program, why: 'it takes more than 15 minutes' });
   }
 
   /** Without a clear answer, the service shows whether it was done. */
@@ -95,11 +91,8 @@ export class ServiceHost {
       await this.#ask(call);
     } catch (error) {
       if (!failureOf(error)?.isUnclear) throw error;
-      const since = performance.now();
-      for (let ms = waits.firstMs; !isDone(await this.read()); ms *= 2) {
-        if (performance.now() - since > lateMs) throw error;
-        await sleep(ms, undefined, { signal: this.#tools.signal });
-      }
+      const { signal } = this.#tools;
+      if (!(await until(async () => isDone(await this.read()), lateMs, { ...polling, signal }))) throw error;
     }
   }
 

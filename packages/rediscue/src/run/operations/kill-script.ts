@@ -1,5 +1,5 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
+import { until } from '../../common/wait.ts';
 import { RedisError } from '../../redis/index.ts';
 import { redisCli } from '../by-hand.ts';
 import { runErrors } from '../errors.ts';
@@ -8,7 +8,6 @@ import type { RunServer } from '../server.ts';
 
 const Input = z.object({ server: z.string() });
 
-const everyMs = 50;
 const answerMs = 30_000;
 
 /** While a script runs, a server refuses all but a few commands. Null: none runs. */
@@ -43,7 +42,7 @@ export const killScriptStep = defineOperation('kill-script', Input, {
     // It may have ended by itself.
     if (reply instanceof RedisError && reply.code !== 'NOTBUSY')
       throw runErrors.refused({ server, command: `${kind} KILL`, reply: reply.text });
-    while ((await busyReply(at, tools.signal)) !== null) await sleep(everyMs, undefined, tools);
+    await until(async () => (await busyReply(at, tools.signal)) === null, Number.POSITIVE_INFINITY, tools);
     return `${server} answers again`;
   },
   undo: async () => 'The script had changed no data',

@@ -1,8 +1,8 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { isRediscueError } from '../../common/errors.ts';
 import { plural } from '../../common/plural.ts';
 import { quoted } from '../../common/quoted.ts';
+import { until } from '../../common/wait.ts';
 import { totalKeys } from '../../redis/index.ts';
 import { runErrors } from '../errors.ts';
 import { defineOperation } from '../operation.ts';
@@ -44,15 +44,12 @@ export const loadData = defineOperation('load-data', Input, {
         why: (stderr.trim() || stdout.trim()).split('\n').at(-1)?.slice(0, 200) ?? '',
       });
     const limitMs = Math.max(leastMs, seconds * slowest * 1000);
-    const until = performance.now() + limitMs;
-    for (const running = await tools.server(server, limitMs); ; await sleep(everyMs, undefined, tools)) {
-      const info = await running.info();
-      if (info.get('loading') !== '1') {
-        const keys = totalKeys(await running.usedDatabases());
-        return keys === null ? `${server} answers` : `${server} answers, with ${plural(keys, 'key')}`;
-      }
-      if (performance.now() > until) throw runErrors.failed({ program, why: `${server} is still loading its data` });
-    }
+    const running = await tools.server(server, limitMs);
+    const isLoaded = async () => (await running.info()).get('loading') !== '1';
+    if (!(await until(isLoaded, limitMs, { signal: tools.signal, everyMs })))
+      throw runErrors.failed({ program, why: `${server} is still loading its data` });
+    const keys = totalKeys(await running.usedDatabases());
+    return keys === null ? `${server} answers` : `${server} answers, with ${plural(keys, 'key')}`;
   },
   undo: async ({ server, stop }, tools) => {
     if (stop !== null) await tools.program(stop);
@@ -61,9 +58,8 @@ export const loadData = defineOperation('load-data', Input, {
       // The server closes the connection instead of answering.
       await connection.ask([['SHUTDOWN']], { timeoutMs: leastMs, signal: tools.signal });
     }
-    for (const until = performance.now() + leastMs; await isRunning(server, tools); )
-      if (performance.now() > until) throw runErrors.failed({ program: 'SHUTDOWN', why: `${server} still runs` });
-      else await sleep(everyMs, undefined, tools);
+    if (!(await until(async () => !(await isRunning(server, tools)), leastMs, { signal: tools.signal, everyMs })))
+      throw runErrors.failed({ program: 'SHUTDOWN', why: `${server} still runs` });
     return `${server} is stopped`;
   },
 });

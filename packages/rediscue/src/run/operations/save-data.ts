@@ -1,5 +1,5 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
+import { poll } from '../../common/wait.ts';
 import { redisCli } from '../by-hand.ts';
 import { runErrors } from '../errors.ts';
 import { defineOperation } from '../operation.ts';
@@ -38,13 +38,13 @@ export const saveData = defineOperation('save-data', Input, {
   do: async ({ server, what, runId }, tools) => {
     const { command, name, busy, status } = kinds[what];
     const running = await tools.server(server);
-    const whenOver = async (fields: readonly string[]) => {
-      for (;;) {
-        const info = await running.info();
-        if (fields.every((field) => info.get(field) !== '1')) return info;
-        await sleep(everyMs, undefined, tools);
-      }
-    };
+    const whenOver = (fields: readonly string[]) =>
+      poll(
+        () => running.info(),
+        (info) => fields.every((field) => info.get(field) !== '1'),
+        Number.POSITIVE_INFINITY,
+        { signal: tools.signal, everyMs },
+      );
     // A server refuses to write two files at a time. A save that is under way may have begun before the damage.
     await whenOver([kinds.snapshot.busy, kinds.log.busy, scheduled]);
     if (runId !== null && (await running.info()).get('run_id') !== runId)

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { rememberSecret } from '../../common/secrets/known-secrets.ts';
+import { poll } from '../../common/wait.ts';
 import { redisCli, redisCliWithPassword } from '../by-hand.ts';
 import { runErrors } from '../errors.ts';
 import { saveSettings, unsavedAhead } from '../guard/saving.ts';
@@ -76,12 +76,10 @@ const savedAs = ({ server }: Input): string => `masterauth-${encodeURIComponent(
 
 /** Waits until the link is up. A large copy may take longer than that. */
 async function linkOf({ server }: Input, tools: Tools): Promise<'up' | 'copying' | 'down'> {
-  const until = performance.now() + loginMs;
   tools.progress(`Waiting for ${server} to copy the data`);
-  for (;;) {
-    const info = await (await tools.server(server)).info();
-    if (info.get('master_link_status') === 'up') return 'up';
-    if (performance.now() > until) return info.get('master_sync_in_progress') === '1' ? 'copying' : 'down';
-    await sleep(everyMs, undefined, { signal: tools.signal });
-  }
+  const read = async () => (await tools.server(server)).info();
+  const isUp = (info: ReadonlyMap<string, string>) => info.get('master_link_status') === 'up';
+  const info = await poll(read, isUp, loginMs, { signal: tools.signal, everyMs });
+  if (isUp(info)) return 'up';
+  return info.get('master_sync_in_progress') === '1' ? 'copying' : 'down';
 }

@@ -1,6 +1,6 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { plural } from '../../common/plural.ts';
+import { until } from '../../common/wait.ts';
 import { refusedSince } from '../acl/index.ts';
 import { redisCli } from '../by-hand.ts';
 import { defineOperation } from '../operation.ts';
@@ -27,16 +27,15 @@ export const watchRefusals = defineOperation('watch-refusals', Input, {
     seconds,
   }),
   do: async ({ user, seconds, servers }, tools) => {
-    const end = performance.now() + seconds * 1000;
-    do {
+    const findRefusal = async () => {
       for (const { server, from } of servers) {
         const since = progressOn(tools, server)?.changedAt ?? Date.now();
         const refused = await refusedSince(await tools.server(server), user, from, since);
         if (refused !== null) return { text: '', failure: `${server} ${refused}` };
       }
-      await sleep(everyMs, undefined, { signal: tools.signal });
-    } while (performance.now() < end);
-    return 'nothing was refused';
+      return null;
+    };
+    return (await until(findRefusal, seconds * 1000, { signal: tools.signal, everyMs })) ?? 'nothing was refused';
   },
   check: async () => null,
 });

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { clientHost } from '../../common/address.ts';
+import { until } from '../../common/wait.ts';
 import type { RunServer } from '../server.ts';
 import { connectionsOf, type UserConnection } from './connections.ts';
 
@@ -78,7 +79,7 @@ async function returned(
   signal: AbortSignal,
 ): Promise<void> {
   const expected = countByHost(wave);
-  const until = performance.now() + withinMs;
+  const end = performance.now() + withinMs;
   let last = '';
   let changedAt = performance.now();
   for (;;) {
@@ -94,7 +95,7 @@ async function returned(
     last = text;
     const isComplete = [...expected].every(([host, count]) => (now.get(host) ?? 0) >= count);
     const isQuiet = [...expected.keys()].every((host) => back.has(host)) && performance.now() - changedAt > quietMs;
-    if (isComplete || isQuiet || performance.now() > until) return;
+    if (isComplete || isQuiet || performance.now() > end) return;
     // A list of thousands of clients takes the server a while.
     await sleep(Math.max(everyMs, 10 * (performance.now() - began)), undefined, { signal });
   }
@@ -109,6 +110,5 @@ async function closeReplica(at: RunServer, id: number, signal: AbortSignal): Pro
   const before = await online();
   if (before - 1 < Number((await at.setting('min-replicas-to-write')) ?? 0)) return;
   await at.call('CLIENT', 'KILL', 'ID', String(id));
-  const until = performance.now() + linkMs;
-  while ((await online()) < before && performance.now() < until) await sleep(everyMs, undefined, { signal });
+  await until(async () => (await online()) >= before, linkMs, { signal, everyMs });
 }

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { clientHost } from '../../common/address.ts';
+import { until } from '../../common/wait.ts';
 import type { RunServer, RunServers } from '../server.ts';
 import { closeGently } from './close-gently.ts';
 import { connectionsOf, type UserConnection } from './connections.ts';
@@ -122,9 +123,10 @@ async function closeOlder(
     });
   }
   await sleep(Math.max(0, leastMs - (performance.now() - began)), undefined, { signal });
-  const until = performance.now() + awayMs;
-  while ([...found.away].some((host) => !found.back.has(host)) && performance.now() < until) {
-    await sleep(everyMs, undefined, { signal });
+  const areBack = () => [...found.away].every((host) => found.back.has(host));
+  const listAgain = async () => {
     for (const list of lists) await list();
-  }
+    return areBack();
+  };
+  if (!areBack()) await until(listAgain, awayMs, { signal, everyMs });
 }

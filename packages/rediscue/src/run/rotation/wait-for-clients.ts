@@ -1,5 +1,5 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { clientHost } from '../../common/address.ts';
+import { poll } from '../../common/wait.ts';
 import type { RunServers } from '../server.ts';
 import type { Tools } from '../tools.ts';
 import { connectionsOf, type Mark } from './connections.ts';
@@ -30,13 +30,13 @@ export async function waitForClients(
   group: RunServers,
   users: readonly string[],
   { marks, late, gone, needsClient }: Awaited,
-  until: number,
+  end: number,
   strangers: Set<string>,
   { signal, progress }: Pick<Tools, 'signal' | 'progress'>,
 ): Promise<Waited> {
   const names = [...marks.keys()];
   const logs = await Promise.all(names.map(async (name) => RefusedLogins.of(await group.get(name), users)));
-  for (;;) {
+  const read = async (): Promise<Waited> => {
     const older = new Set<string>();
     const connected = new Set<string>();
     let isLonely = needsClient;
@@ -53,12 +53,10 @@ export async function waitForClients(
     for (const client of (await Promise.all(logs.map((log) => log.next()))).flat())
       if (!connected.has(clientHost(client))) strangers.add(clientHost(client));
     for (const host of gone) if (!connected.has(host) && !strangers.has(host)) older.add(host);
-    if ((older.size === 0 && !isLonely) || performance.now() > until) return { older: [...older], isLonely };
-    progress(
-      older.size === 0
-        ? 'Waiting until a client connects with the new password'
-        : `Waiting until these clients connect again: ${[...older].join(', ')}`,
-    );
-    await sleep(everyMs, undefined, { signal });
-  }
+    if (older.size > 0) progress(`Waiting until these clients connect again: ${[...older].join(', ')}`);
+    else if (isLonely) progress('Waiting until a client connects with the new password');
+    return { older: [...older], isLonely };
+  };
+  const isDone = ({ older, isLonely }: Waited) => older.length === 0 && !isLonely;
+  return poll(read, isDone, end - performance.now(), { signal, everyMs });
 }

@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { readLine } from '../../diagnose/probes/host/log/line.ts';
 import type { LogEntry, StackEvent } from '../contract.ts';
 import type { Layout } from '../layout.ts';
@@ -50,7 +51,7 @@ export async function* followLogs(
 ): AsyncGenerator<LogEntry> {
   while (!signal.aborted && existsSync(files.stack)) {
     yield* readLogs(logs);
-    await new Promise((resolve) => setTimeout(resolve, everyMs));
+    await sleep(everyMs);
   }
 }
 

@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { hasProc } from '../../common/os/proc.ts';
 import { withSystemTools } from '../../common/os/shell.ts';
+import { until } from '../../common/wait.ts';
 import { layout } from '../layout.ts';
 import { environmentOfPrograms } from '../processes/environment.ts';
 import { findSupervisors } from '../processes/find.ts';
@@ -72,7 +73,7 @@ export async function ensureSupervisor(folder: string, signal: AbortSignal): Pro
   for (let tries = 0; supervisorOf(folder) === null; tries += 1) {
     signal.throwIfAborted();
     if (tries % 100 === 0) startSupervisor(folder);
-    await new Promise((resolve) => setTimeout(resolve, 20));
+    await sleep(20);
   }
 }
 
@@ -93,6 +94,6 @@ export async function renewSupervisor(folder: string, signal: AbortSignal): Prom
   const pid = supervisorOf(folder);
   // The shell that started it starts the next one.
   if (pid !== null) process.kill(pid, 'SIGKILL');
-  while (pid !== null && supervisorOf(folder) === pid) await new Promise((resolve) => setTimeout(resolve, 20));
+  await until(() => pid === null || supervisorOf(folder) !== pid, Number.POSITIVE_INFINITY, { signal, everyMs: 20 });
   await ensureSupervisor(folder, signal);
 }

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { persistenceOf } from '../held/on-disk.ts';
 import { write } from './journal.ts';
 import type { Members } from './members.ts';
@@ -44,7 +45,7 @@ async function stop(watch: ProcessWatch, insist?: () => void): Promise<void> {
       hasInsisted = true;
       insist?.();
     }
-    await new Promise((resolve) => setTimeout(resolve, everyMs));
+    await sleep(everyMs);
     watch.check();
   }
 }

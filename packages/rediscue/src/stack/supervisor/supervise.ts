@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { decideReplicated } from '../decide/replicated.ts';
 import { prepare } from '../files/index.ts';
@@ -72,10 +73,7 @@ export async function supervise(folder: string, secret: string): Promise<void> {
     await attempts.one(async () => members.proxy?.keep());
     await attempts.one(async () => members.wakeSilent());
     const isBusy = await step(wanted, members, leadership, cluster, attempts);
-    await Promise.race([
-      news,
-      new Promise((resolve) => setTimeout(resolve, isBusy ? soonMs : profiles[stack.profile].checkEveryMs)),
-    ]);
+    await Promise.race([news, sleep(isBusy ? soonMs : profiles[stack.profile].checkEveryMs)]);
   }
 }
 

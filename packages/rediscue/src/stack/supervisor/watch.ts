@@ -1,4 +1,5 @@
 import type { ChildProcess } from 'node:child_process';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Command, Reply } from '../../redis/index.ts';
 import type { Layout } from '../layout.ts';
 import type { Member } from '../stack.ts';
@@ -103,10 +104,7 @@ export class Watch<Answer> extends ProcessWatch {
   async askNow(withinMs: number): Promise<void> {
     this.forget();
     const changes = this.#changes;
-    const replies = await Promise.race([
-      this.talk.ask(this.#questions),
-      new Promise<null>((resolve) => setTimeout(resolve, withinMs, null)),
-    ]);
+    const replies = await Promise.race([this.talk.ask(this.#questions), sleep(withinMs, null)]);
     if (replies !== null && changes === this.#changes) this.answer = this.#read(replies);
     this.last = this.answer ?? this.last;
   }

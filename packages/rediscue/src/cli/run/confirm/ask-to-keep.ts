@@ -1,4 +1,4 @@
-import { setTimeout as sleep } from 'node:timers/promises';
+import { until } from '../../../common/wait.ts';
 import { awaited } from '../../../run/confirmation.ts';
 import { isHolder, runDocument } from '../../../run/document.ts';
 import { Journal } from '../../../run/journal.ts';
@@ -35,10 +35,9 @@ export async function askToKeep(id: string, ended: Outcome, options: Options, wo
   world.print(`${ended.stdout}\n`);
   const settled = new AbortController();
   const stop = new AbortController();
-  const watching = (async () => {
-    while (!stop.signal.aborted && stateOf().is === 'confirmation') await sleep(everyMs);
-    settled.abort();
-  })();
+  const watching = until(() => stop.signal.aborted || stateOf().is !== 'confirmation', Number.POSITIVE_INFINITY, {
+    everyMs,
+  }).then(() => settled.abort());
   const changed = `${id} is undone at ${clockTime(state.until)}, unless you confirm it.`;
   const answer = await world.ask('Keep this change?', { changed, withdrawn: settled.signal }).finally(async () => {
     stop.abort();

@@ -1,5 +1,5 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { isRediscueError } from '../../../common/errors.ts';
+import { until } from '../../../common/wait.ts';
 import { awaited, hasGuard } from '../../../run/confirmation.ts';
 import { isHolder, runDocument } from '../../../run/document.ts';
 import { holderOf } from '../../../run/lock.ts';
@@ -15,12 +15,15 @@ const patienceMs = 30_000;
 /** Sees a run undone that is due: by its guard, or by this process if that is gone. */
 export async function settle(id: string, target: string | undefined, world: World): Promise<RunRecord> {
   const runs = runsOf(world.folder);
-  const until = performance.now() + patienceMs;
-  while (hasGuard(runs, id) && performance.now() < until) {
+  let settled: RunRecord | undefined;
+  const isOver = () => {
+    if (!hasGuard(runs, id)) return true;
     const record = readRun(runs, id);
-    if (awaited(record, isHolder(record, holderOf(runs))).is === 'nothing') return record;
-    await sleep(everyMs, undefined, { signal: world.signal });
-  }
+    if (awaited(record, isHolder(record, holderOf(runs))).is === 'nothing') settled = record;
+    return settled !== undefined;
+  };
+  await until(isOver, patienceMs, { signal: world.signal, everyMs });
+  if (settled !== undefined) return settled;
   return hasGuard(runs, id) ? readRun(runs, id) : (await takeBack(id, target, world)).record;
 }
 

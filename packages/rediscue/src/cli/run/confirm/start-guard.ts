@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
+import { until } from '../../../common/wait.ts';
 import { hasGuard } from '../../../run/confirmation.ts';
 import { runErrors } from '../../../run/errors.ts';
 import { runsOf } from '../../../run/records.ts';
@@ -31,10 +31,7 @@ export async function startGuard(id: string, target: string | undefined, world: 
   child.stdin.on('error', () => undefined);
   child.stdin.end(JSON.stringify({ target }));
   child.unref();
-  const until = performance.now() + startingMs;
-  while (!hasGuard(runsOf(world.folder), id)) {
-    if (why === null && performance.now() > until) why = 'it took too long';
-    if (why !== null) throw runErrors.noGuard({ why });
-    await sleep(everyMs, undefined, { signal: world.signal });
-  }
+  const isGuarded = () => hasGuard(runsOf(world.folder), id);
+  await until(() => why !== null || isGuarded(), startingMs, { signal: world.signal, everyMs });
+  if (!isGuarded()) throw runErrors.noGuard({ why: why ?? 'it took too long' });
 }

@@ -1,5 +1,5 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { restoreCommand } from '../../../common/restore-commands.ts';
+import { until } from '../../../common/wait.ts';
 import { isErrorOf, isUnknownCommand } from '../../../redis/errors/reply.ts';
 import {
   type Command,
@@ -59,12 +59,9 @@ async function removeKeys(must: (command: Command) => Promise<Reply>, name: stri
 
 /** Waits until a server has freed what was removed, as what comes needs the room. */
 export async function hasRoom(connection: Connection, signal: AbortSignal): Promise<void> {
-  for (
-    const until = performance.now() + answerMs;
-    performance.now() < until;
-    await sleep(pollMs, undefined, { signal })
-  ) {
+  const isFreed = async () => {
     const memory = parseInfo(await connection.call(['INFO', 'memory'], { timeoutMs: answerMs, signal }));
-    if ((memory?.get('lazyfree_pending_objects') ?? '0') === '0') return;
-  }
+    return (memory?.get('lazyfree_pending_objects') ?? '0') === '0';
+  };
+  await until(isFreed, answerMs, { signal, everyMs: pollMs });
 }

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { isRediscueError } from '../../../common/errors.ts';
 import { type FolderUsers, programsIn } from '../../../common/os/working-folders.ts';
+import { retry } from '../../../common/wait.ts';
 import { layout } from '../../../stack/layout.ts';
 import { findServers } from '../../../stack/processes/find.ts';
 import type { Stack } from '../../../stack/stack.ts';
@@ -39,11 +39,6 @@ const everyMs = 100;
 
 /** Waits for a server that is exiting. Throws `backup/folder-in-use` if one goes on using the folder. */
 export async function whenUnused(folder: string, signal: AbortSignal): Promise<void> {
-  for (const until = performance.now() + exitingMs; ; await sleep(everyMs, undefined, { signal }))
-    try {
-      return await assertUnused(folder);
-    } catch (error) {
-      const isInUse = isRediscueError(error) && error.code === 'backup/folder-in-use';
-      if (!isInUse || performance.now() > until) throw error;
-    }
+  const mayRetry = (error: unknown) => isRediscueError(error) && error.code === 'backup/folder-in-use';
+  await retry(() => assertUnused(folder), exitingMs, { signal, everyMs, mayRetry });
 }

@@ -1,4 +1,4 @@
-import { setTimeout as sleep } from 'node:timers/promises';
+import { until } from '../../../common/wait.ts';
 import { openServer } from '../../../diagnose/probes/open-server.ts';
 import { infoNumber, isAbove } from '../../../facts/info.ts';
 import { type Connection, parseInfo } from '../../../redis/index.ts';
@@ -97,16 +97,16 @@ export async function assertFollows(
   written: number | null,
   signal: AbortSignal,
 ): Promise<void> {
-  for (const until = performance.now() + replicaMs; ; await sleep(pollMs, undefined, { signal })) {
-    // On a busy machine, an answer may be old when it is read.
-    const isLast = performance.now() > until;
+  const hasCaughtUp = async () => {
     const info = await replicationInfo(connection, signal);
     const isSame = replicationId === null || info?.get('master_replid') === replicationId;
     if (info?.get('role') !== 'slave' || info.get('master_link_status') !== 'up' || !isSame)
       throw new Error('it does not follow the primary');
-    if (written === null || isAbove(infoNumber(info, 'slave_repl_offset'), written - 1)) return;
-    if (isLast) throw new Error('it is behind the primary');
-  }
+    return written === null || isAbove(infoNumber(info, 'slave_repl_offset'), written - 1);
+  };
+  if (await until(hasCaughtUp, replicaMs, { signal, everyMs: pollMs })) return;
+  // On a busy machine, the last answer may have been old when it was read.
+  if (!(await hasCaughtUp())) throw new Error('it is behind the primary');
 }
 
 const replicationInfo = async (connection: Connection, signal: AbortSignal) =>

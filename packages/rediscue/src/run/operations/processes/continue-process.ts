@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { statOf } from '../../../common/os/proc.ts';
-import { becomes } from '../../becomes.ts';
+import { until } from '../../../common/wait.ts';
 import { defineOperation } from '../../operation.ts';
 
 const Input = z.object({ server: z.string(), pid: z.number(), startedAt: z.string() });
@@ -32,7 +32,7 @@ export const continueProcess = defineOperation('continue-process', Input, {
   undo: async ({ pid }, tools) => {
     process.kill(pid, 'SIGSTOP');
     // On a busy machine it still runs for a moment, and would be taken for one that continues.
-    await becomes(async () => statOf(pid)?.state === 'T', stopMs, tools);
+    await until(async () => statOf(pid)?.state === 'T', stopMs, tools);
     return `Process ${pid} is stopped again`;
   },
 });

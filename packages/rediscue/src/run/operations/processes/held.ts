@@ -1,6 +1,6 @@
 import { plural } from '../../../common/plural.ts';
+import { until } from '../../../common/wait.ts';
 import { totalKeys } from '../../../redis/index.ts';
-import { becomes } from '../../becomes.ts';
 import { runErrors } from '../../errors.ts';
 import type { RunServer } from '../../server.ts';
 import { steadily } from '../../steadily.ts';
@@ -62,16 +62,16 @@ export async function keepData(
   if ((await server.setting('save')) === '') await server.call('CONFIG', 'SET', 'save', '3600 1');
   tools.progress(`${server.name} saves ${heldText(now)}`);
   const isOver = async () => (await server.info()).get('rdb_bgsave_in_progress') === '0';
-  await becomes(isOver, saveMs, tools);
+  await until(isOver, saveMs, tools);
   await server.call('BGSAVE');
-  if (!(await becomes(isOver, saveMs, tools))) throw refuse('it takes too long');
+  if (!(await until(isOver, saveMs, tools))) throw refuse('it takes too long');
   if ((await server.info()).get('rdb_last_bgsave_status') !== 'ok') throw refuse('its log says why');
   return now;
 }
 
 /** Waits until a server has loaded its data. False if that takes too long. */
 export const loaded = (name: string, tools: Tools): Promise<boolean> =>
-  becomes(() => steadily(name, tools, async (server) => (await server.info()).get('loading') !== '1'), saveMs, tools);
+  until(() => steadily(name, tools, async (server) => (await server.info()).get('loading') !== '1'), saveMs, tools);
 
 /** Waits until a server has loaded its data. Returns what is wrong with it; null if nothing is. */
 export async function lostData(name: string, before: Held | null, tools: Tools): Promise<string | null> {

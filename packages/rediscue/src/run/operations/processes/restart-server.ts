@@ -2,9 +2,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { statOf } from '../../../common/os/proc.ts';
 import { quoted } from '../../../common/quoted.ts';
+import { until } from '../../../common/wait.ts';
 import { bytesIn } from '../../../diagnose/causes/config/own-file.ts';
 import { readWanted, writeWanted } from '../../../stack/wanted.ts';
-import { becomes } from '../../becomes.ts';
 import { EngineClient } from '../../engine-client.ts';
 import { runErrors } from '../../errors.ts';
 import { evictionText, type NewValues } from '../../guard/eviction.ts';
@@ -135,13 +135,13 @@ async function restart(server: string, by: By, start: Start | null, tools: Tools
       // The supervisor does it, after a failover if it is the primary.
       const wanted = readWanted(by.folder) ?? { state: 'up' };
       writeWanted(by.folder, { ...wanted, freshSince: new Date().toISOString(), outdated: [by.node] });
-      if (!(await becomes(async () => !isAlive(by), stopMs, tools)))
+      if (!(await until(async () => !isAlive(by), stopMs, tools)))
         throw runErrors.notPossible({ why: `the supervisor didn't restart ${by.node}`, instead: 'rediscue status' });
       return;
     }
     case 'nobody': {
       if (isAlive(by)) process.kill(by.pid, 'SIGTERM');
-      if (!(await becomes(async () => !isAlive(by), stopMs, tools)))
+      if (!(await until(async () => !isAlive(by), stopMs, tools)))
         throw runErrors.notPossible({ why: `${server} doesn't stop. Its log says why`, instead: null });
       if (start === null) return;
       if (start.hasParent) await sleep(supervisedMs, undefined, { signal: tools.signal });

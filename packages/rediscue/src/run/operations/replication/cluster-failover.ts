@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { isRediscueError } from '../../../common/errors.ts';
-import { becomes } from '../../becomes.ts';
+import { until } from '../../../common/wait.ts';
 import { redisCli } from '../../by-hand.ts';
 import { runErrors } from '../../errors.ts';
 import { defineOperation } from '../../operation.ts';
@@ -45,7 +45,7 @@ export const clusterFailover = defineOperation('cluster-failover', Input, {
   undo: async ({ from, to }, tools) => {
     const isReplica = async (name: string) => (await primaryOf(await tools.server(name))) !== null;
     // Until an old primary has heard of the new one, both say that they are the primary.
-    if (!(await becomes(async () => (await isReplica(from)) || (await isReplica(to)), linkMs, tools)))
+    if (!(await until(async () => (await isReplica(from)) || (await isReplica(to)), linkMs, tools)))
       throw runErrors.notPossible({ why: `${from} and ${to} both say that they are the primary`, instead: null });
     await takeOver(from, 'planned', tools);
     await becomesReplica(to, tools);
@@ -56,7 +56,7 @@ export const clusterFailover = defineOperation('cluster-failover', Input, {
 /** The old primary hears of the new one a moment later. Until then, it takes no writes. */
 const becomesReplica = async (name: string, tools: Tools): Promise<boolean> => {
   const server = await tools.server(name);
-  return becomes(async () => (await primaryOf(server)) !== null, attemptMs, tools);
+  return until(async () => (await primaryOf(server)) !== null, attemptMs, tools);
 };
 
 /** Makes a replica the primary of its slots. */
@@ -64,16 +64,16 @@ export async function takeOver(name: string, how: How, tools: Tools): Promise<vo
   const server = await tools.server(name);
   const isPrimary = async () => (await primaryOf(server)) === null;
   const isLinked = async () => (await server.info()).get('master_link_status') === 'up';
-  if (how === 'planned' && !(await isPrimary())) await becomes(isLinked, linkMs, tools);
+  if (how === 'planned' && !(await isPrimary())) await until(isLinked, linkMs, tools);
   // A replica asks for votes once in four node timeouts, and at most every 4 s. Source: clusterHandleSlaveFailover.
   const votesAgainMs = 4 * Math.max(1000, Number((await server.setting('cluster-node-timeout')) ?? 15_000)) + 1000;
-  let until = 0;
+  let votesAgainAt = 0;
   for (let isLast = false; !(await isPrimary()); isLast = true) {
     // After a failover, the other primaries refuse their votes for a while. Each attempt pauses writes: two are enough.
-    if (isLast) await becomes(isPrimary, until - performance.now(), tools);
+    if (isLast) await until(isPrimary, votesAgainAt - performance.now(), tools);
     await ask(server, how, tools);
-    until = performance.now() + votesAgainMs;
-    if ((await becomes(isPrimary, attemptMs, tools)) || !isLast) continue;
+    votesAgainAt = performance.now() + votesAgainMs;
+    if ((await until(isPrimary, attemptMs, tools)) || !isLast) continue;
     throw runErrors.notPossible({
       why:
         how === 'voted'
@@ -98,5 +98,5 @@ async function ask(server: RunServer, how: How, tools: Tools): Promise<void> {
       return false;
     }
   };
-  if (!(await becomes(isAccepted, attemptMs, tools))) throw refusal;
+  if (!(await until(isAccepted, attemptMs, tools))) throw refusal;
 }

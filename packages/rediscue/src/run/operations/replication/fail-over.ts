@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { becomes } from '../../becomes.ts';
+import { until } from '../../../common/wait.ts';
 import { redisCli } from '../../by-hand.ts';
 import { runErrors } from '../../errors.ts';
 import { clientsLeftOn } from '../../guard/readonly.ts';
@@ -58,7 +58,7 @@ async function exchange(from: string, to: string, tools: Tools): Promise<string>
   try {
     if ((await primaryOf(next)) !== null) {
       const isLinked = async () => (await next.info()).get('master_link_status') === 'up';
-      await becomes(isLinked, pauseMs, tools);
+      await until(isLinked, pauseMs, tools);
       // The pause of FAILOVER ends before we can disconnect the clients, and their writes would get READONLY. Since 7.0
       // this one outlasts it.
       await old.all([['CLIENT', 'PAUSE', String(pauseMs), 'WRITE']]);
@@ -84,5 +84,5 @@ async function exchange(from: string, to: string, tools: Tools): Promise<string>
 async function settled(primary: string, tools: Tools): Promise<void> {
   const isOver = () =>
     steadily(primary, tools, async (server) => (await server.info()).get('master_failover_state') === 'no-failover');
-  await becomes(isOver, pauseMs * 2, tools);
+  await until(isOver, pauseMs * 2, tools);
 }

@@ -1,6 +1,6 @@
 import { join, relative } from 'node:path';
 import { z } from 'zod';
-import { becomes } from '../../becomes.ts';
+import { until } from '../../../common/wait.ts';
 import { redisCli } from '../../by-hand.ts';
 import { defineOperation } from '../../operation.ts';
 import { saveSnapshot } from '../../snapshot.ts';
@@ -46,7 +46,7 @@ export const replicate = defineOperation('replicate', Input, {
     const isKept = await change(server, to, tools);
     const at = await tools.server(server);
     const isLinked = async () => (await at.info()).get('master_link_status') === 'up';
-    const isReady = to === null || (await becomes(isLinked, linkMs, tools));
+    const isReady = to === null || (await until(isLinked, linkMs, tools));
     return `${server} is ${roleText(to)} now${isReady ? '' : ', and has not copied its data yet'}${isKept}`;
   },
   check: async ({ server, to }, tools) => {

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { addressText } from '../../../common/address.ts';
 import { isRediscueError } from '../../../common/errors.ts';
+import { until } from '../../../common/wait.ts';
 import { infoNumber } from '../../../facts/info.ts';
 import {
   parseInfoReplicas,
@@ -10,7 +11,6 @@ import {
   parseSentinelPrimaries,
   type Reply,
 } from '../../../redis/index.ts';
-import { becomes } from '../../becomes.ts';
 import { redisCli } from '../../by-hand.ts';
 import { runErrors } from '../../errors.ts';
 import { clientsLeftOn } from '../../guard/readonly.ts';
@@ -124,7 +124,7 @@ async function relieve(
   };
   let isOnlyPrimary = true;
   try {
-    if (!(await becomes(() => hasCopies(old), catchUpMs, tools)))
+    if (!(await until(() => hasCopies(old), catchUpMs, tools)))
       throw runErrors.notPossible({
         why: `no replica received all writes within ${catchUpMs / 1000} s, so ${from} is still the primary`,
         instead: null,
@@ -139,7 +139,7 @@ async function relieve(
       throw error;
     });
     // A client that asks another Sentinel must not be sent back to the old primary.
-    await becomes(() => allKnow(peers, name, from), agreeMs, tools);
+    await until(() => allKnow(peers, name, from), agreeMs, tools);
     // Sentinel would do it too, but only after writes continue. It leaves a server alone that is a replica already.
     const connected = await steadily(from, tools, async (server) =>
       (await primaryOf(server)) === to ? '' : demote(server, to),
@@ -189,7 +189,7 @@ const isTilted = async (sentinel: RunServer): Promise<boolean> => (await sentine
 async function untilActive(sentinel: RunServer, tools: Tools): Promise<void> {
   if (!(await isTilted(sentinel))) return;
   tools.progress(`waiting up to 30 s for Sentinel ${sentinel.name}, which has paused failovers (TILT)`);
-  if (!(await becomes(async () => !(await isTilted(sentinel)), tiltMs, tools))) throw tilted(sentinel);
+  if (!(await until(async () => !(await isTilted(sentinel)), tiltMs, tools))) throw tilted(sentinel);
 }
 
 /** Whether it has started a failover, or finished one. One reply says both, so none can finish in between. */
@@ -206,11 +206,11 @@ async function failOver(
   tools: Tools,
   meanwhile = async () => {},
 ): Promise<string> {
-  let until = performance.now() + catchUpMs;
+  let end = performance.now() + catchUpMs;
   const granted = new Set<number>();
   // Each reason for more time counts once.
   const grant = (ms: number) => {
-    if (!granted.has(ms)) until = Math.max(until, performance.now() + ms);
+    if (!granted.has(ms)) end = Math.max(end, performance.now() + ms);
     granted.add(ms);
   };
   for (;;) {
@@ -219,7 +219,7 @@ async function failOver(
     await meanwhile();
     const isInTilt = await isTilted(sentinel);
     if (isInTilt) grant(tiltMs);
-    if (performance.now() > until) throw isInTilt ? tilted(sentinel) : noReplica(from);
+    if (performance.now() > end) throw isInTilt ? tilted(sentinel) : noReplica(from);
     const isStarted = hasStarted(await sentinel.call('SENTINEL', 'MASTERS'), name, from);
     if (isStarted || (!isInTilt && (await isAccepted(sentinel, name)))) grant(failoverMs);
     await sleep(everyMs, undefined, { signal: tools.signal });

@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import {
   AbortMultipartUploadCommand,
   type CompletedPart,
@@ -8,6 +7,7 @@ import {
   type S3Client,
   UploadPartCommand,
 } from '@aws-sdk/client-s3';
+import { retry } from '../../../../common/wait.ts';
 import { type Conditions, md5 } from './conditions.ts';
 import { idAt, idName, type ObjectAddress } from './object-id.ts';
 import { inParts, type Part, partSizes } from './parts.ts';
@@ -99,18 +99,8 @@ async function guarded(ifAbsent: boolean, send: (IfNoneMatch?: '*') => Promise<u
 }
 
 /** Tries longer than the SDK does: by now much of the data may be in the store. */
-async function patiently<T>(work: () => Promise<T>, signal: AbortSignal): Promise<T> {
-  const until = performance.now() + patienceMs;
-  while (true) {
-    try {
-      return await work();
-    } catch (error) {
-      signal.throwIfAborted();
-      if (!isTransient(error) || performance.now() > until) throw error;
-      await sleep(pauseMs, undefined, { signal });
-    }
-  }
-}
+const patiently = <T>(work: () => Promise<T>, signal: AbortSignal): Promise<T> =>
+  retry(work, patienceMs, { signal, everyMs: pauseMs, mayRetry: isTransient });
 
 async function uploadParts(
   client: S3Client,
