@@ -20,6 +20,7 @@ const diagnose: Rules = {
   'diagnose/fixes': ['facts'],
   'diagnose/error-text': ['facts', 'redis'],
   'diagnose/causes': ['facts', 'redis/errors', 'redis/rdb', 'diagnose/clients', 'diagnose/fixes'],
+  'diagnose/accepted': ['facts', 'diagnose/report'],
   'diagnose/report': ['facts', 'diagnose/fixes'],
 };
 

@@ -1,5 +1,5 @@
+import { durationOf } from '../common/duration-option.ts';
 import type { Call, OptionSpec, World } from './command.ts';
-import { durationOf } from './duration.ts';
 
 /** For commands that check Redis before they change it. `diagnose` has one of its own. */
 export const budget = {

@@ -6,6 +6,10 @@ import { asFailure } from './failure.ts';
 
 /** The function behind each call of the agent. Only the one that is called is loaded. */
 export const handlers: Handlers = {
+  diagnose: {
+    run: async (request, context) =>
+      (await import('../run/diagnose/diagnose-project.ts')).diagnoseProject(request, context),
+  },
   runbooks: { run: async (_, context) => (await import('../run/commands/list.ts')).allRunbooks(context) },
 };
 

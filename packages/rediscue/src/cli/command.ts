@@ -1,6 +1,5 @@
 import type { QuestionOptions } from '../common/consent.ts';
 import type { Context } from '../common/context.ts';
-import type { LostReplica } from '../diagnose/probes/lost-replica.ts';
 import type { HeldServers } from '../run/server.ts';
 import type { Answer } from '../watch/agent/session-messages.ts';
 
@@ -88,8 +87,6 @@ export interface World extends Context {
   passOn?(stream: 'stdout' | 'stderr', text: string): void;
   /** Connections that a plan keeps open for its run. */
   held?: HeldServers;
-  /** What the agent remembers and `diagnose` can't see: replicas that their primary no longer names. */
-  lostReplicas?: readonly LostReplica[];
   /** Runs another command for a program. Absent in a process that has one purpose. */
   answer?(
     argv: readonly string[],

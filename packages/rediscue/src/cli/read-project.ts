@@ -6,7 +6,7 @@ import type { Failure, Result, Surroundings } from '../watch/agent/session-messa
 export async function readProject(question: Surroundings & { targets?: readonly string[] }): Promise<Result> {
   const { folder, environment, targets } = question;
   if (targets === undefined) return { settings: (await loadConfig(folder))?.settings ?? {} };
-  const { findTargets } = await import('./find-targets.ts');
+  const { findTargets } = await import('../run/diagnose/find-targets.ts');
   return { targets: await findTargets({ folder, environment, targets }, { mayLackToken: true }) };
 }
 

@@ -1,12 +1,13 @@
 // Runs commands one after another, as its parent process asks: each after the first takes a tenth of the time.
 // The parent sends a `Request`, and gets a `Reply` with its number.
+import { unattendedContext } from '../common/context.ts';
 import { knownPasswords } from '../common/secrets/known-passwords.ts';
 import { countingCommands } from '../redis/sent-commands.ts';
+import { answerCall } from './calls.ts';
 import '../common/older-node.ts';
 import { forgetSecrets } from '../common/secrets/known-secrets.ts';
 import { shareProcess } from '../common/shared-process.ts';
 import type { Question, Request, Result, Surroundings } from '../watch/agent/session-messages.ts';
-import { answerUnattended } from './answer-unattended.ts';
 import { failed, readProject } from './read-project.ts';
 
 shareProcess();
@@ -15,14 +16,15 @@ async function reply(question: Question): Promise<Result> {
   forgetSecrets();
   enter(question);
   try {
-    if ('argv' in question) {
-      const { argv, lostReplicas = [], folder, environment } = question;
-      const { signal } = new AbortController();
-      const [answer, sent] = await countingCommands(() =>
-        answerUnattended(argv, { folder, environment, signal, lostReplicas }),
-      );
-      return { answer, sent };
+    const { folder, environment } = question;
+    const own = { folder, environment, signal: new AbortController().signal };
+    if ('diagnose' in question) {
+      const context = unattendedContext(own);
+      const [diagnosis, sent] = await countingCommands(() => answerCall('diagnose', question.diagnose, context));
+      return { diagnosis, sent };
     }
+    if ('argv' in question)
+      return { answer: await (await import('./answer-unattended.ts')).answerUnattended(question.argv, own) };
     return await readProject(question);
   } finally {
     // The folder can be removed.

@@ -1,14 +1,15 @@
 import { resolve } from 'node:path';
 import { errors } from '../common/errors.ts';
+import { outputPath, writePrivately } from '../common/output-file.ts';
 import { clean } from '../common/text/layout.ts';
 import { startCommandIn } from '../diagnose/files/start-command.ts';
 import type { Report, RootCause } from '../diagnose/report/contract.ts';
 import { type Format, formats, type RenderOptions, renderers } from '../diagnose/report/index.ts';
 import { isAppUnknown } from '../diagnose/report/verdict-line.ts';
+import { offered } from '../run/fix/offered.ts';
 import type { Outcome, World } from './command.ts';
 import type { FixOptions } from './fix/options.ts';
 import { pathInRepository } from './in-repository.ts';
-import { outputPath, writePrivately } from './output-file.ts';
 
 /** Options of every command that ends in a report. */
 export interface ReportOptions {
@@ -66,15 +67,6 @@ export async function fixAndShow(
   return { ...outcome, stderr: `${outcome.stderr ?? ''}${text}` };
 }
 
-/** The report with only the changes that `--fix` would make. Saved facts may be about files that aren't here. */
-async function offered(report: Report, { folder, facts }: ReportOptions, { environment }: World): Promise<Report> {
-  const hasEdits = report.rootCauses.some(({ remedies, question }) =>
-    [...remedies, question].some((each) => (each?.edits?.length ?? 0) > 0),
-  );
-  if (!hasEdits || facts !== undefined) return report;
-  return (await import('./fix/index.ts')).withoutRefused(report, folder, environment);
-}
-
 /** The report on the screen or in a file, with its exit status. `notes` go to stderr. */
 export async function showReport(
   whole: Report,
@@ -84,7 +76,8 @@ export async function showReport(
   notes: string[],
 ): Promise<Outcome> {
   const format = formatOf(options);
-  const report = await offered(whole, options, world);
+  // Saved facts may be about files that aren't here.
+  const report = options.facts === undefined ? await offered(whole, options.folder, world.environment) : whole;
   const screen: RenderOptions = {
     ...world.stdout,
     verbose: options.verbose,

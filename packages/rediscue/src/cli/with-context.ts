@@ -1,10 +1,10 @@
 import { errors } from '../common/errors.ts';
 import { quoted } from '../common/quoted.ts';
 import { joinCluster } from '../diagnose/cluster.ts';
+import { kubernetesOf } from '../diagnose/cluster-request.ts';
 import type { ClusterRequest } from '../diagnose/probes/kubernetes/cluster.ts';
 import { inTunnel } from '../diagnose/probes/tunnel.ts';
 import type { Call, Command, Outcome, World } from './command.ts';
-import { kubernetesOf } from './commands/diagnose/kubernetes.ts';
 import { withFlags } from './next-steps.ts';
 
 /** A diagnosis spends at most 8 s of it on reading the cluster. */

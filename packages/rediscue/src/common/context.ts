@@ -13,6 +13,13 @@ export interface Context {
   budgetMs?: number;
 }
 
+/** The context of a command that no person started, in a process that handles no interruptions for it. */
+export const unattendedContext = (own: Pick<Context, 'folder' | 'environment' | 'signal'>): Context => ({
+  ...own,
+  isUnattended: true,
+  onInterrupt: () => ({ [Symbol.dispose]: () => undefined }),
+});
+
 /** Callbacks of a request that report how the work goes. A caller that shows nothing leaves them out. */
 export interface Progress {
   /** Shows that something is going on, until it is disposed of. */

@@ -2,6 +2,7 @@ import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { openServer } from '../../diagnose/probes/open-server.ts';
 import type { Credentials, Target } from '../../redis/target/index.ts';
+import { targetOf } from '../../run/commands/target-of-run.ts';
 import { isHarm } from '../../run/document.ts';
 import { findMember } from '../../run/members.ts';
 import { passwordFileOf } from '../../run/passwords.ts';
@@ -16,7 +17,6 @@ import { groupOfTarget } from '../../verify/drills/target-group.ts';
 import type { World } from '../command.ts';
 import { beginRun, type PlannedRun } from '../run/begin.ts';
 import { runUndo } from '../run/continue.ts';
-import { targetOf } from '../run/target-of-run.ts';
 
 export interface Rotation {
   target: Target;

@@ -2,13 +2,13 @@ import { errors } from '../../common/errors.ts';
 import { printable } from '../../common/printable.ts';
 import { loadConfig } from '../../config/load.ts';
 import type { Endpoint } from '../../redis/target/index.ts';
+import { meantBy, survey, targetFor } from '../../run/commands/survey.ts';
 import { mayChange } from '../../run/consent.ts';
 import { promoteReplica } from '../../run/library/promote-replica/index.ts';
 import { allMembers } from '../../run/members.ts';
 import { drillErrors } from '../../verify/drills/errors.ts';
 import { groupOfTarget } from '../../verify/drills/target-group.ts';
 import type { World } from '../command.ts';
-import { meantBy, survey, targetFor } from '../run/surroundings.ts';
 import type { Zone, ZoneCall } from './cut-zone.ts';
 import { nameOf, refuseUnfit, untilWhole } from './planned-failover.ts';
 

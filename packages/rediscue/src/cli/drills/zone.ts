@@ -1,10 +1,10 @@
+import { durationOf } from '../../common/duration-option.ts';
 import { errors } from '../../common/errors.ts';
 import { printable } from '../../common/printable.ts';
 import { drillErrors } from '../../verify/drills/errors.ts';
 import { type Disturbance, measure } from '../../verify/drills/measure.ts';
 import { CutNetwork, healLeftover } from '../../verify/drills/network/cut-network.ts';
 import type { Outcome, World } from '../command.ts';
-import { durationOf } from '../duration.ts';
 import type { ZoneCall } from './cut-zone.ts';
 import { disturbanceResult, type Limits } from './disturbance.ts';
 import { answer, explained } from './planned-failover.ts';

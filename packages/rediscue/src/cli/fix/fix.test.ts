@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Edit } from '../../diagnose/fixes/action.ts';
 import type { RootCause } from '../../diagnose/report/contract.ts';
+import { compose, hostEdit, report, root, twoServices, url } from '../../run/fix/reports.fixture.ts';
 import type { World } from '../command.ts';
 import { showReport } from '../show-report.ts';
 import { fix } from './index.ts';
-import { compose, hostEdit, report, root, twoServices, url } from './reports.fixture.ts';
 
 let folder = '';
 beforeEach(() => {

@@ -1,19 +1,18 @@
 import { hasConsent } from '../../common/consent.ts';
 import { errors } from '../../common/errors.ts';
+import { unifiedDiff } from '../../common/text/diff.ts';
 import { clean } from '../../common/text/layout.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import { observedIn } from '../../diagnose/report/text-watched.ts';
+import { correction } from '../../run/fix/correction.ts';
+import { planIn } from '../../run/fix/plan.ts';
+import { filesOf } from '../../run/fix/question.ts';
+import { notChecked, tryOut, undoText } from '../../run/fix/try-out.ts';
 import type { World } from '../command.ts';
 import { sentences } from '../sentences.ts';
-import { correction } from './correction.ts';
-import { unifiedDiff } from './diff.ts';
 import type { FixOptions } from './options.ts';
-import { planIn } from './plan.ts';
-import { filesOf } from './question.ts';
-import { notChecked, tryOut, undoText } from './try-out.ts';
 
-export { askForPort } from './other-port.ts';
-export { withoutRefused } from './plan.ts';
+export { askForPort } from './ask-for-port.ts';
 
 export interface Fixed {
   /** The report after the fix. */

@@ -1,12 +1,12 @@
 import { isRediscueError } from '../../common/errors.ts';
 import { describe } from '../../run/bind.ts';
+import { findRunbook } from '../../run/commands/find-runbook.ts';
+import { causesFor, type Surroundings, survey } from '../../run/commands/survey.ts';
 import { runErrors } from '../../run/errors.ts';
 import type { Runbook } from '../../run/runbook.ts';
 import type { Outcome, World } from '../command.ts';
 import { type AnyRun, beginRun, planAnyRun } from './begin.ts';
-import { findRunbook } from './find-runbook.ts';
 import { planOnly } from './plan-text.ts';
-import { causesFor, type Surroundings, survey } from './surroundings.ts';
 
 /**
  * For the agent: runs the first allowed runbook that fits a present problem and can help, without asking. It never

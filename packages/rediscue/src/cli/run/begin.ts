@@ -1,6 +1,7 @@
 import { errors } from '../../common/errors.ts';
 import { managedBy } from '../../diagnose/causes/cloud/managed.ts';
 import type { Target } from '../../redis/target/index.ts';
+import { causesFor, type Surroundings, targetFor } from '../../run/commands/survey.ts';
 import { runErrors } from '../../run/errors.ts';
 import { checkAhead } from '../../run/guard/before.ts';
 import { Journal } from '../../run/journal.ts';
@@ -15,7 +16,6 @@ import type { World } from '../command.ts';
 import { askToKeep } from './confirm/ask-to-keep.ts';
 import { startGuard } from './confirm/start-guard.ts';
 import { performRun, type RunWords } from './perform.ts';
-import { causesFor, type Surroundings, targetFor } from './surroundings.ts';
 
 /** A runbook with its plan for one target. */
 export interface PlannedRun<Made extends Plan = Plan, About extends Target | null = Target> {

@@ -5,6 +5,7 @@ import { plural } from '../../common/plural.ts';
 import { printable } from '../../common/printable.ts';
 import { age, clean, wrap } from '../../common/text/layout.ts';
 import { describe } from '../../run/bind.ts';
+import { targetOf } from '../../run/commands/target-of-run.ts';
 import { isHolder, outcomeOf, presentRun, runDocument } from '../../run/document.ts';
 import { runErrors } from '../../run/errors.ts';
 import { checkUndo } from '../../run/guard/before.ts';
@@ -17,7 +18,6 @@ import type { continueOptions, historyOptions } from '../commands/run/options.ts
 import { settleAll } from './confirm/settle.ts';
 import { printed } from './document.ts';
 import { performRun, type RunWords, undoRun } from './perform.ts';
-import { targetOf } from './target-of-run.ts';
 
 type ContinueCall = Call<Omit<typeof continueOptions, 'context' | 'namespace'>>;
 

@@ -3,12 +3,12 @@ import { clean, wrap } from '../../common/text/layout.ts';
 import { isSentinel } from '../../diagnose/causes/live/reach.ts';
 import type { TargetView } from '../../diagnose/causes/view.ts';
 import { runbooksDocument } from '../../run/commands/list.ts';
+import { causesFor, type Surroundings, survey } from '../../run/commands/survey.ts';
 import type { RunbooksDocument } from '../../run/contract.ts';
 import { type Listed, withFileFix } from '../../run/file-fix.ts';
 import type { Runbook } from '../../run/runbook.ts';
 import type { Outcome, World } from '../command.ts';
 import { printed } from './document.ts';
-import { causesFor, type Surroundings, survey } from './surroundings.ts';
 
 /** All runbooks, those for the present problems first. */
 export async function listRunbooks(

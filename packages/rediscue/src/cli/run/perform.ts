@@ -3,6 +3,7 @@ import { errors, isRediscueError } from '../../common/errors.ts';
 import { clean, wrap } from '../../common/text/layout.ts';
 import type { Target } from '../../redis/target/index.ts';
 import { describe } from '../../run/bind.ts';
+import { meantAgain, type Surroundings, survey } from '../../run/commands/survey.ts';
 import type { RunDocument } from '../../run/contract.ts';
 import { isHarm, runDocument } from '../../run/document.ts';
 import { type Ending, type OnStep, perform, type Undone, undo } from '../../run/engine.ts';
@@ -13,7 +14,6 @@ import type { Outcome, Terminal, World } from '../command.ts';
 import { sentence } from '../stack/sentence.ts';
 import { printed } from './document.ts';
 import { endText, notesText } from './end-text.ts';
-import { meantAgain, type Surroundings, survey } from './surroundings.ts';
 
 /** What a command of its own says about its run, in place of a line for each step. */
 export interface RunWords {

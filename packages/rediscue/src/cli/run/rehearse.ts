@@ -2,6 +2,7 @@ import { isRediscueError } from '../../common/errors.ts';
 import { findBackup } from '../../data/backup/catalogue.ts';
 import { backupErrors } from '../../data/backup/errors.ts';
 import { explainInterruption } from '../../data/backup/explain-interruption.ts';
+import { findRunbook, valuesFor } from '../../run/commands/find-runbook.ts';
 import type { RehearsalDocument } from '../../run/contract.ts';
 import { runErrors } from '../../run/errors.ts';
 import { runbooks } from '../../run/library/index.ts';
@@ -13,7 +14,6 @@ import { readableStore } from '../commands/backup/readable-store.ts';
 import { scratchOf } from '../commands/backup/scratch.ts';
 import type { rehearseOptions } from '../commands/run/options.ts';
 import { printed } from './document.ts';
-import { findRunbook, valuesFor } from './find-runbook.ts';
 import { rehearsalText } from './rehearsal-text.ts';
 import { timedRun } from './timed-run.ts';
 

@@ -1,8 +1,10 @@
 import { join } from 'node:path';
 import { dayMs } from '../../common/duration.ts';
+import { durationOf } from '../../common/duration-option.ts';
 import { errors, isRediscueError } from '../../common/errors.ts';
 import { printable } from '../../common/printable.ts';
 import { quoted } from '../../common/quoted.ts';
+import { targetOf } from '../../run/commands/target-of-run.ts';
 import { runErrors } from '../../run/errors.ts';
 import { removeOldPasswords } from '../../run/library/remove-old-passwords.ts';
 import { rotatePasswords } from '../../run/library/rotate-passwords.ts';
@@ -12,12 +14,10 @@ import { setPatience } from '../../run/rotation/patience.ts';
 import { confirmSaved } from '../../run/rotation/saved-by-hand.ts';
 import type { Call, Outcome, World } from '../command.ts';
 import type { rotateOptions } from '../commands/acl/rotate-options.ts';
-import { durationOf } from '../duration.ts';
 import { runResume } from './continue.ts';
 import { planOnly } from './plan-text.ts';
 import { rotationWords } from './rotation-text.ts';
 import { runRun } from './run.ts';
-import { targetOf } from './target-of-run.ts';
 
 type RotateCall = Call<typeof rotateOptions>;
 

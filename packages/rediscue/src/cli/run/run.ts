@@ -1,6 +1,9 @@
 import { errors } from '../../common/errors.ts';
 import { loadConfig } from '../../config/load.ts';
 import { runbooksOf } from '../../run/all.ts';
+import { findRunbook, valuesFor } from '../../run/commands/find-runbook.ts';
+import { commandsFor } from '../../run/commands/own-commands.ts';
+import { meantBy, surveyFor } from '../../run/commands/survey.ts';
 import { awaited } from '../../run/confirmation.ts';
 import { mayChange } from '../../run/consent.ts';
 import { runErrors } from '../../run/errors.ts';
@@ -17,14 +20,11 @@ import { beginRun, planAnyRun } from './begin.ts';
 import { confirmationTime } from './confirm/confirmation-time.ts';
 import { settleAll } from './confirm/settle.ts';
 import { planDocument, printed } from './document.ts';
-import { findRunbook, valuesFor } from './find-runbook.ts';
 import { runFix } from './fix.ts';
 import { listRunbooks } from './list.ts';
-import { commandsFor } from './own-commands.ts';
 import type { RunWords } from './perform.ts';
 import { planOnly, planText } from './plan-text.ts';
 import { keepPlan, runSavedPlan } from './saved-plan.ts';
-import { meantBy, surveyFor } from './surroundings.ts';
 import { withTypedValue } from './typed-value.ts';
 
 type RunCall = Call<typeof runOptions>;

@@ -1,5 +1,7 @@
 import { isRediscueError } from '../../common/errors.ts';
 import { bind, describe } from '../../run/bind.ts';
+import { findRunbook } from '../../run/commands/find-runbook.ts';
+import { meantAgain, surveyFor } from '../../run/commands/survey.ts';
 import { mayChange } from '../../run/consent.ts';
 import { runErrors } from '../../run/errors.ts';
 import { fileFix } from '../../run/file-fix.ts';
@@ -12,10 +14,8 @@ import { openTools } from '../../run/tools.ts';
 import type { Outcome, World } from '../command.ts';
 import { type AnyRun, beginRun, planAnyRun } from './begin.ts';
 import { planDocument, printed } from './document.ts';
-import { findRunbook } from './find-runbook.ts';
 import { runSavedFix } from './fix.ts';
 import { planOnly, planText } from './plan-text.ts';
-import { meantAgain, surveyFor } from './surroundings.ts';
 
 interface Options {
   target?: string | undefined;

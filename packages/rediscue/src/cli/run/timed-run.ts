@@ -1,5 +1,6 @@
 import { isRediscueError } from '../../common/errors.ts';
 import { describe } from '../../run/bind.ts';
+import { survey } from '../../run/commands/survey.ts';
 import type { RehearsalDocument } from '../../run/contract.ts';
 import { perform, undo } from '../../run/engine.ts';
 import { runErrors } from '../../run/errors.ts';
@@ -10,7 +11,6 @@ import { openTools, type Tools } from '../../run/tools.ts';
 import type { World } from '../command.ts';
 import { planRun } from './begin.ts';
 import { remainingCauses } from './perform.ts';
-import { survey } from './surroundings.ts';
 
 type Found = Omit<RehearsalDocument, 'schema' | 'runbook' | 'backup' | 'keys'>;
 

@@ -1,5 +1,6 @@
 import { addressText } from '../../common/address.ts';
 import { hasConsent } from '../../common/consent.ts';
+import { durationOf } from '../../common/duration-option.ts';
 import { jsonText } from '../../common/json-text.ts';
 import { printable } from '../../common/printable.ts';
 import { milliseconds } from '../../common/text/layout.ts';
@@ -14,7 +15,6 @@ import { drillFailover } from '../../verify/drills/stack-failover.ts';
 import type { Call, Outcome, World } from '../command.ts';
 import { failuresOf, foundOf } from '../drills/disturbance.ts';
 import { limitsOf, recordedWithGuard, stackName } from '../drills/record.ts';
-import { durationOf } from '../duration.ts';
 import { sentences } from '../sentences.ts';
 import type { failoverDrillOptions } from './options.ts';
 import { waitLines } from './wait-text.ts';

@@ -1,10 +1,10 @@
 import { quoted } from '../../common/quoted.ts';
 import { age, plural } from '../../common/text/layout.ts';
+import { type NewestBackup, newestBackup } from '../../data/backup/newest-of-stack.ts';
 import { again } from '../../stack/again.ts';
 import type { MissingData, StackStatus } from '../../stack/contract.ts';
 import type { OpenedStack } from '../../stack/open-stack.ts';
 import type { World } from '../command.ts';
-import { type NewestBackup, newestBackup } from './newest-backup.ts';
 import { withProblems } from './with-problems.ts';
 
 /** A stack that has lost data is not healthy: that comes first, with the command that restores it. */

@@ -1,5 +1,6 @@
 import { hasConsent } from '../../common/consent.ts';
 import { hourMs } from '../../common/duration.ts';
+import { durationOf } from '../../common/duration-option.ts';
 import { errors } from '../../common/errors.ts';
 import { printable } from '../../common/printable.ts';
 import { milliseconds } from '../../common/text/layout.ts';
@@ -16,7 +17,6 @@ import { planUp } from '../../stack/plan-up.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { acceptLoss } from '../../stack/wanted.ts';
 import type { Call, Outcome, World } from '../command.ts';
-import { durationOf } from '../duration.ts';
 import { sentences } from '../sentences.ts';
 import { follow } from './follow.ts';
 import { withMissingData } from './missing-data.ts';

@@ -1,5 +1,6 @@
 import { hostname } from 'node:os';
 import type { Traffic } from '../../facts/traffic.ts';
+import type { ProjectTarget } from '../../run/diagnose/find-targets.ts';
 import { ApplicationErrors, type ApplicationState } from '../applications/errors.ts';
 import { watchApplications } from '../applications/index.ts';
 import { connectedTo } from '../clients/connected.ts';
@@ -26,7 +27,6 @@ import { Pace } from './pace.ts';
 import type { Planned } from './plan.ts';
 import { Recorder } from './recorder.ts';
 import { Roles } from './roles.ts';
-import type { ProjectTarget } from './session-messages.ts';
 import type { Shard } from './shard.ts';
 import { Strain } from './strain.ts';
 import { withoutUnconfirmed } from './unconfirmed.ts';

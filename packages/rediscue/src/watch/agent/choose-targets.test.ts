@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseTarget } from '../../redis/target/index.ts';
+import type { ProjectTarget } from '../../run/diagnose/find-targets.ts';
 import { chooseTargets, mostAtOnce } from './choose-targets.ts';
-import type { ProjectTarget } from './session-messages.ts';
 
 const found = Array.from({ length: 120 }, (_, index): ProjectTarget => {
   const name = `cache-${index}`;

@@ -1,6 +1,6 @@
+import type { ProjectTarget } from '../../run/diagnose/find-targets.ts';
 import type { TimelineEvent } from '../store/tables/events.ts';
 import type { Planned } from './plan.ts';
-import type { ProjectTarget } from './session-messages.ts';
 
 interface Declared {
   target: string;

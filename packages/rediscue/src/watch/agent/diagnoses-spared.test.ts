@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import type { ProjectTarget } from '../../run/diagnose/find-targets.ts';
 import { agentClock } from './clock.ts';
 import { Diagnoses } from './diagnoses.ts';
-import type { ProjectTarget } from './session-messages.ts';
 
 const found = ['own', 'billed'].map(
   (name) => ({ argument: name, target: { fact: { name }, credentials: {} } }) as ProjectTarget,
@@ -14,9 +14,9 @@ async function diagnosed(spared: string[], isUrgent = false): Promise<string[] |
   const diagnoses = new Diagnoses({
     session: {
       ask: async (question) => {
-        if (!('argv' in question)) return { id: 0, targets: found };
-        named = question.argv.slice(1, question.argv.indexOf('--json'));
-        return { id: 0, answer: { stdout: '{}', stderr: '', status: 0 } };
+        if (!('diagnose' in question)) return { id: 0, targets: found };
+        named = [...(question.diagnose.targets ?? [])];
+        return { id: 0, error: 'no report' };
       },
     },
     ...{ folder: '', environment: {}, targets: [], expected: 2, clock: agentClock, everyMs: () => 60_000 },

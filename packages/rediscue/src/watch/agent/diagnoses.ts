@@ -1,13 +1,15 @@
-import { type FailureStatus, RediscueError } from '../../common/errors.ts';
+import { RediscueError } from '../../common/errors.ts';
 import type { LostReplica } from '../../diagnose/probes/lost-replica.ts';
-import type { ErrorDocument, Report } from '../../diagnose/report/contract.ts';
+import type { Report } from '../../diagnose/report/contract.ts';
 import type { SentCommands } from '../../redis/sent-commands.ts';
+import type { ProjectTarget } from '../../run/diagnose/find-targets.ts';
+import { errorOf } from '../calls/call.ts';
 import { watchErrors } from '../errors.ts';
 import type { Diagnosis } from '../incidents/root-cause.ts';
 import { type Choose, mostAtOnce } from './choose-targets.ts';
 import type { AgentClock } from './clock.ts';
 import type { Session } from './session.ts';
-import { lacksToken, type ProjectTarget } from './session-messages.ts';
+import { lacksToken } from './session-messages.ts';
 
 interface Options {
   session: Pick<Session, 'ask'>;
@@ -154,12 +156,11 @@ export class Diagnoses {
 
   async #ask(targets: readonly string[]): Promise<{ report: Report; sent: SentCommands } | RediscueError> {
     const { session, folder, environment, lostReplicas } = this.#options;
-    const argv = ['diagnose', ...targets, '--json', '--budget', budget];
-    const reply = await session.ask({ folder, environment, argv, lostReplicas: lostReplicas() }, limitMs);
-    if (reply === null || !('answer' in reply)) return noDiagnosis(reply);
-    const { report, error } = read(reply.answer.stdout);
-    if (report === undefined) return error ?? noDiagnosis({ error: reply.answer.stderr.trim() });
-    return { report, sent: reply.sent ?? {} };
+    const diagnose = { targets, budget, lostReplicas: lostReplicas() };
+    const reply = await session.ask({ folder, environment, diagnose }, limitMs);
+    if (reply === null || !('diagnosis' in reply)) return noDiagnosis(reply);
+    const { diagnosis, sent } = reply;
+    return diagnosis.kind === 'done' ? { report: diagnosis.document, sent } : errorOf(diagnosis.error);
   }
 
   async #find(): Promise<Found | RediscueError> {
@@ -186,17 +187,4 @@ function dueOf(found: readonly ProjectTarget[], spared: ReadonlySet<string>): Pr
 function noDiagnosis(reply: object | null): RediscueError {
   if (reply === null) return watchErrors.tooSlow({});
   return watchErrors.noDiagnosis({ why: 'error' in reply ? String(reply.error) : 'no answer' });
-}
-
-/** With exit status 3, the report is part of the error document. */
-function read(text: string): { report?: Report; error?: RediscueError } {
-  try {
-    const document = JSON.parse(text) as Report | ErrorDocument;
-    if (!('error' in document)) return { report: document };
-    const { code, message, hint, exit } = document.error;
-    const error = new RediscueError(code, exit as FailureStatus, message, hint);
-    return document.report === undefined ? { error } : { error, report: document.report };
-  } catch {
-    return {};
-  }
 }

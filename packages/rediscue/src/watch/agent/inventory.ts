@@ -1,4 +1,5 @@
 import { hostname } from 'node:os';
+import type { ProjectTarget } from '../../run/diagnose/find-targets.ts';
 import type { Diagnosis } from '../incidents/index.ts';
 import type { Subject } from '../subject.ts';
 import { type Chosen, chooseTargets } from './choose-targets.ts';
@@ -9,7 +10,7 @@ import type { Member, Members } from './members.ts';
 import { namedBy } from './named.ts';
 import type { AgentOptions } from './options.ts';
 import { type Planned, plan } from './plan.ts';
-import { lacksToken, type ProjectTarget } from './session-messages.ts';
+import { lacksToken } from './session-messages.ts';
 import { ownership } from './shard.ts';
 import { startAgain } from './start-again.ts';
 

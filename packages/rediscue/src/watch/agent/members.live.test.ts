@@ -9,8 +9,8 @@ import {
   startServer,
   World,
 } from '../../../../../testbed/index.ts';
-import { findTargets } from '../../cli/find-targets.ts';
 import { endpointAt, parseTarget } from '../../redis/target/index.ts';
+import { findTargets } from '../../run/diagnose/find-targets.ts';
 import { agentClock } from './clock.ts';
 import { Members } from './members.ts';
 import { type Planned, plan } from './plan.ts';

@@ -2,9 +2,9 @@ import { networkInterfaces } from 'node:os';
 import { isOwnMachine } from '../../common/own-machine.ts';
 import { isPlaceholder } from '../../facts/info.ts';
 import { type Endpoint, endpointAt, reachedPort, type Target } from '../../redis/target/index.ts';
+import type { ProjectTarget } from '../../run/diagnose/find-targets.ts';
 import type { Subject } from '../subject.ts';
 import { type Known, nothingKnown } from './known.ts';
-import type { ProjectTarget } from './session-messages.ts';
 
 /** A server that is watched. It holds secrets. */
 export interface Planned {

@@ -1,8 +1,8 @@
 import type { RediscueError } from '../../common/errors.ts';
 import type { Settings } from '../../config/schema/index.ts';
-import type { LostReplica } from '../../diagnose/probes/lost-replica.ts';
 import type { SentCommands } from '../../redis/sent-commands.ts';
-import type { ReachedTarget } from '../../redis/target/index.ts';
+import type { ProjectTarget } from '../../run/diagnose/find-targets.ts';
+import type { Answer as CallAnswer, RequestOf } from '../calls/contract.ts';
 
 // What the agent and the process that runs commands for it (`cli/session.ts`) say to each other.
 
@@ -19,26 +19,21 @@ export interface Answer {
   status: number;
 }
 
-/** A target, and how its servers are reached from here. It holds secrets. */
-export interface ProjectTarget extends ReachedTarget {
-  /** What a person types to mean this one alone; null where it has no name. */
-  argument: string | null;
-}
-
 /** It logs in with a token, and none could be fetched. A diagnosis that includes it fails as a whole. */
 export const lacksToken = ({ target: { credentials } }: ProjectTarget): boolean =>
   credentials.source !== undefined && credentials.password === null;
 
-interface CommandQuestion extends Surroundings {
-  argv: readonly string[];
-  /** For `diagnose`. */
-  lostReplicas?: readonly LostReplica[];
-}
-
-/** A command, the question which servers `diagnose` would check, or what rediscue.yaml says. */
-export type Question =
-  | CommandQuestion
-  | (Surroundings & ({ targets: readonly string[] } | { wants: 'settings' }));
+/**
+ * A diagnosis, the question which servers it would check, or what rediscue.yaml says. Tests also run whole command
+ * lines this way, which saves them the start of a process.
+ */
+export type Question = Surroundings &
+  (
+    | { diagnose: RequestOf<'diagnose'> }
+    | { targets: readonly string[] }
+    | { wants: 'settings' }
+    | { argv: readonly string[] }
+  );
 export type Request = Question & { id: number };
 
 export interface Failure {
@@ -49,7 +44,8 @@ export interface Failure {
 
 /** `targets` and `settings` hold secrets: they are for the parent alone. */
 export type Result =
-  | { answer: Answer; sent?: SentCommands }
+  | { diagnosis: CallAnswer<'diagnose'>; sent: SentCommands }
+  | { answer: Answer }
   | { targets: ProjectTarget[] }
   | { settings: Settings }
   | Failure;

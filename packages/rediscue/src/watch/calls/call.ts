@@ -3,7 +3,7 @@ import { constants, setPriority } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { RediscueError } from '../../common/errors.ts';
 import { watchErrors } from '../errors.ts';
-import type { Answer, CallMessage, CallName, DocumentOf, Reply, RequestOf } from './contract.ts';
+import type { Answer, CallMessage, CallName, DocumentOf, Reply, RequestOf, SentError } from './contract.ts';
 
 const ownProgram = fileURLToPath(
   new URL(import.meta.url.endsWith('.ts') ? '../../cli/called.ts' : './called.mjs', import.meta.url),
@@ -83,9 +83,11 @@ export function callDetached<Name extends CallName>(
 export function documentOrThrow<Name extends CallName>(reply: Reply<Name>): DocumentOf<Name> {
   if (reply.kind === 'done') return reply.document;
   if (reply.kind === 'lost') throw watchErrors.noAnswer({});
-  const { code, exit, message, hint } = reply.error;
-  throw new RediscueError(code, exit, message, hint);
+  throw errorOf(reply.error);
 }
+
+export const errorOf = ({ code, exit, message, hint }: SentError): RediscueError =>
+  new RediscueError(code, exit, message, hint);
 
 /** Sends the request, and resolves when the process has exited. */
 function exchange<Name extends CallName>(child: ChildProcess, message: CallMessage<Name>): Promise<Reply<Name>> {

@@ -1,12 +1,15 @@
 import type { Context } from '../../common/context.ts';
 import type { RediscueError } from '../../common/errors.ts';
+import type { Report } from '../../diagnose/report/contract.ts';
 import type { RunbooksDocument } from '../../run/contract.ts';
+import type { DiagnoseOptions } from '../../run/diagnose/request.ts';
 
 /**
  * The commands that the agent calls in another process. Requests and documents are plain JSON. `cli/calls.ts` has the
  * function for each row, so the compiler checks both sides.
  */
 interface Calls {
+  diagnose: { request: Omit<DiagnoseOptions, 'pasted'>; document: Report };
   runbooks: { request: Record<string, never>; document: RunbooksDocument };
 }
 

@@ -15,8 +15,8 @@ export const guardedIn: Readonly<Record<string, { file: string; by: string }>> =
   // Only root can cut the network.
   'drill zone': { file: 'cli/drills/zone.ts', by: 'recordedWithGuard(' },
   // `--fix` changes files only, so there is no server to watch.
-  diagnose: { file: 'cli/fix/try-out.ts', by: 'await perform(' },
-  audit: { file: 'cli/fix/try-out.ts', by: 'await perform(' },
+  diagnose: { file: 'run/fix/try-out.ts', by: 'await perform(' },
+  audit: { file: 'run/fix/try-out.ts', by: 'await perform(' },
   verify: { file: 'verify/recreate/perform.ts', by: 'verdict.harms' },
 };
 

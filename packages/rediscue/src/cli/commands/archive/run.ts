@@ -1,5 +1,6 @@
 import { signalWithin } from '../../../common/deadline.ts';
 import { hourMs } from '../../../common/duration.ts';
+import { durationOf } from '../../../common/duration-option.ts';
 import { errors } from '../../../common/errors.ts';
 import { milliseconds } from '../../../common/text/layout.ts';
 import { zonedTime } from '../../../common/zoned-time.ts';
@@ -11,7 +12,6 @@ import type { BackupStore } from '../../../data/backup/stores/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { oneTarget } from '../../../stack/one-target.ts';
 import type { Call, Outcome, World } from '../../command.ts';
-import { durationOf } from '../../duration.ts';
 import { clockTime } from '../../local-time.ts';
 import { chosenStore } from '../backup/chosen-store.ts';
 import { hideNewStore } from '../backup/hide-new-store.ts';

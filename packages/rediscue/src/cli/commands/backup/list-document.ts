@@ -3,7 +3,7 @@ import type { BackupListing } from '../../../data/backup/catalogue.ts';
 import { pickFullerBackup } from '../../../data/backup/emptied.ts';
 import type { KeptBackup } from '../../../data/backup/manifest.ts';
 import type { BackupStore } from '../../../data/backup/stores/index.ts';
-import { total } from './total.ts';
+import { total } from '../../../data/backup/total.ts';
 
 /** What `backup list --json` prints. More may be added. */
 export async function listDocument(store: BackupStore, { backups, damaged }: BackupListing, signal: AbortSignal) {

@@ -6,9 +6,9 @@ import { ascii, plural, wrap } from '../../../common/text/layout.ts';
 import type { BackupListing } from '../../../data/backup/catalogue.ts';
 import { shortIds, timeOf } from '../../../data/backup/identity.ts';
 import type { KeptBackup } from '../../../data/backup/manifest.ts';
+import { total } from '../../../data/backup/total.ts';
 import type { Terminal } from '../../command.ts';
 import { ageText } from './age-text.ts';
-import { total } from './total.ts';
 
 /** Names are cut to what is left of the line, but not shorter than this. */
 const leastName = 12;

@@ -14,6 +14,7 @@ import type { Manifest } from '../../../data/backup/manifest.ts';
 import { findSources } from '../../../data/backup/sources/find.ts';
 import { assertNoneLost } from '../../../data/backup/sources/own-snapshot.ts';
 import { isUnknownServer } from '../../../data/backup/unknown-server.ts';
+import { total } from '../../../data/backup/total.ts';
 import { oneTarget } from '../../../stack/one-target.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import { sentences } from '../../sentences.ts';
@@ -23,7 +24,6 @@ import { hideNewStore } from './hide-new-store.ts';
 import { newerLines } from './newer-data.ts';
 import type { createOptions } from './options.ts';
 import { letServerGoFirst } from './server-first.ts';
-import { total } from './total.ts';
 
 /** A server gives up a replica that takes nothing for a minute, and what we take comes in pieces of two mebibytes. */
 const leastRate = 64_000;

@@ -6,6 +6,7 @@ import { findBackup, listBackups } from '../../../data/backup/catalogue.ts';
 import { extraKinds } from '../../../data/backup/extras/index.ts';
 import type { KeptBackup } from '../../../data/backup/manifest.ts';
 import { skippedDocument, skippedLines } from '../../../data/backup/skipped-lines.ts';
+import { total } from '../../../data/backup/total.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import { existingStore } from './chosen-store.ts';
 import { listDocument } from './list-document.ts';
@@ -13,7 +14,6 @@ import { listText } from './list-text.ts';
 import { newerLines } from './newer-data.ts';
 import type { listOptions } from './options.ts';
 import { refuseFile } from './refuse-file.ts';
-import { total } from './total.ts';
 
 type ListCall = Call<typeof listOptions>;
 

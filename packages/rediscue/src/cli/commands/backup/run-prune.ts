@@ -13,12 +13,12 @@ import { isFullFolder } from '../../../data/backup/no-room.ts';
 import { sweep } from '../../../data/backup/objects.ts';
 import { type Decision, planRetention, type RetentionRules } from '../../../data/backup/retention/plan.ts';
 import { removeBackup } from '../../../data/backup/retention/removal.ts';
+import { total } from '../../../data/backup/total.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import { columns } from '../../stack/columns.ts';
 import { ageText } from './age-text.ts';
 import { existingStore } from './chosen-store.ts';
 import type { pruneOptions } from './options.ts';
-import { total } from './total.ts';
 
 export async function runPrune({ options }: Call<typeof pruneOptions>, world: World): Promise<Outcome> {
   const rules = rulesOf(options);

@@ -1,12 +1,14 @@
 import { errors } from '../../../common/errors.ts';
 import { milliseconds, plural } from '../../../common/text/layout.ts';
-import { startCommandIn } from '../../../diagnose/files/start-command.ts';
-import { diagnose, NoTarget } from '../../../diagnose/index.ts';
+import { saveFacts } from '../../../diagnose/facts-file.ts';
+import { diagnose } from '../../../diagnose/index.ts';
 import type { Report } from '../../../diagnose/report/contract.ts';
 import { containersIn } from '../../../diagnose/report/text-container.ts';
 import { isAppUnknown } from '../../../diagnose/report/verdict-line.ts';
 import type { DiagnoseRequest } from '../../../diagnose/request.ts';
 import type { Facts } from '../../../facts/index.ts';
+import { diagnoseTargets } from '../../../run/diagnose/diagnose-project.ts';
+import { type DiagnoseOptions, requestOf } from '../../../run/diagnose/request.ts';
 import type { Outcome, World } from '../../command.ts';
 import { failureJson, failureText } from '../../failure.ts';
 import { repeatedCall } from '../../repeated-call.ts';
@@ -15,14 +17,9 @@ import { appCommand } from './app-command.ts';
 import { containerCall } from './container-choice.ts';
 import { checkContainer } from './container-copy.ts';
 import { withErrorText } from './error-text.ts';
-import { saveFacts } from './facts-file.ts';
 import { containerApp, namingApp, withContainerProject } from './in-container.ts';
 import type { DiagnoseCall } from './options.ts';
-import { requestOf } from './request.ts';
 import { watchApp } from './watch-app.ts';
-
-// The agent asks for both, and they need the same code.
-export { findTargets } from '../../find-targets.ts';
 
 export async function runDiagnose(given: DiagnoseCall, world: World): Promise<Outcome> {
   const container = containerCall(given);
@@ -30,7 +27,7 @@ export async function runDiagnose(given: DiagnoseCall, world: World): Promise<Ou
   const command = container ? null : await appCommand(typed, world);
   const { call, pasted } = command ? { call: { ...typed, arguments: [] }, pasted: null } : await withErrorText(typed);
   const isForProgram = formatOf(call.options) !== 'text';
-  const request = await requestOf(call, world, pasted);
+  const request = await requestOf({ ...optionsOf(call), pasted }, world);
   const app = container && (await containerApp(container, given, request, world));
   const repeated = repeatedCall('diagnose', app ? namingApp(given, call, app) : call, command ?? []);
   const options = { ...call.options, again: repeated, folder: request.project, ...(app && { canFix: false }) };
@@ -55,6 +52,13 @@ export async function runDiagnose(given: DiagnoseCall, world: World): Promise<Ou
   return fixAndShow(report, request.project, options, world, manual, again);
 }
 
+const optionsOf = ({ arguments: targets, options }: DiagnoseCall): DiagnoseOptions => ({
+  ...options,
+  targets,
+  cloudFacts: options['cloud-facts'],
+  noWrite: options['no-write'],
+});
+
 async function check(call: DiagnoseCall, request: DiagnoseRequest, world: World): ReturnType<typeof diagnose> {
   const started = performance.now();
   using _ = call.options.quiet
@@ -65,11 +69,7 @@ async function check(call: DiagnoseCall, request: DiagnoseRequest, world: World)
           `${call.arguments.length === 0 ? "this project's Redis" : plural(call.arguments.length, 'target')}: ` +
           `${milliseconds(performance.now() - started)} of at most ${milliseconds(request.budgetMs)}`,
       );
-  return await diagnose(request, world.signal).catch((thrown: unknown) => {
-    if (!(thrown instanceof NoTarget)) throw thrown;
-    for (const { what, why } of thrown.notChecked.slice(0, 3)) world.note(`Not checked: ${what}: ${why}\n`);
-    throw errors.noTarget({ startCommand: startCommandIn(request.project) }, { cause: thrown });
-  });
+  return await diagnoseTargets(request, world);
 }
 
 /** No target could be checked. The error document holds the report, which shows what the files say. */

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import { dayMs } from '../../../common/duration.ts';
+import { durationOf } from '../../../common/duration-option.ts';
 import { errors } from '../../../common/errors.ts';
 import { jsonText } from '../../../common/json-text.ts';
 import { printable } from '../../../common/printable.ts';
@@ -14,7 +15,6 @@ import type { Exported } from '../../../watch/reports/record.ts';
 import { fit } from '../../../watch/reports/reported.ts';
 import { readStore } from '../../../watch/store/index.ts';
 import type { Call, Outcome, World } from '../../command.ts';
-import { durationOf } from '../../duration.ts';
 import { ownName } from '../../own-name.ts';
 import { sentences } from '../../sentences.ts';
 import { timeSince } from '../../time-since.ts';

@@ -3,13 +3,13 @@ import { basename, join, resolve } from 'node:path';
 import { changeFile } from '../../../common/change-file.ts';
 import { errors } from '../../../common/errors.ts';
 import { jsonText } from '../../../common/json-text.ts';
+import { writePrivately } from '../../../common/output-file.ts';
 import { plural } from '../../../common/text/layout.ts';
 import { version } from '../../../common/version.ts';
 import { configName, configNames } from '../../../config/load.ts';
 import { writtenConfig } from '../../../config/write.ts';
 import { isLive } from '../../../diagnose/is-live.ts';
 import type { Call, Outcome, World } from '../../command.ts';
-import { writePrivately } from '../../output-file.ts';
 import { findTargets } from './find-targets.ts';
 import type { options as known } from './options.ts';
 

@@ -1,5 +1,6 @@
 import { hasConsent } from '../../../common/consent.ts';
 import { dayMs } from '../../../common/duration.ts';
+import { durationOf } from '../../../common/duration-option.ts';
 import { errors } from '../../../common/errors.ts';
 import { jsonText } from '../../../common/json-text.ts';
 import { plural } from '../../../common/plural.ts';
@@ -7,7 +8,6 @@ import type { ExpireResult } from '../../../data/keys/index.ts';
 import { shortenExpiryStep } from '../../../run/operations/shorten-expiry.ts';
 import { performStep } from '../../../run/single-step.ts';
 import type { Call, Outcome, World } from '../../command.ts';
-import { durationOf } from '../../duration.ts';
 import { withVerdict } from '../../run/guarded.ts';
 import type { expireOptions } from './change-options.ts';
 import { matchedBy } from './matched.ts';

@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { errors } from '../../../common/errors.ts';
 import { jsonText } from '../../../common/json-text.ts';
+import { writePrivately } from '../../../common/output-file.ts';
 import { printable } from '../../../common/printable.ts';
 import {
   differenceOf,
@@ -15,7 +16,6 @@ import {
   toText,
 } from '../../../data/keys/index.ts';
 import type { Call, Outcome, World } from '../../command.ts';
-import { writePrivately } from '../../output-file.ts';
 import type { options as known } from './options.ts';
 import { percent } from './percent.ts';
 import { reportOn, type Wish } from './source.ts';

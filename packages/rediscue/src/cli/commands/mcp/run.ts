@@ -23,7 +23,7 @@ export async function runMcp({ options }: Call<typeof known>, world: World): Pro
       return (await answer(argv, own)).stdout;
     },
     targets: async () => {
-      const { findTargets } = await import('../diagnose/run.ts');
+      const { findTargets } = await import('../../../run/diagnose/find-targets.ts');
       const found = await findTargets({
         folder: project,
         environment: { ...environment } as Record<string, string>,

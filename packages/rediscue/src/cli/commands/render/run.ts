@@ -3,6 +3,7 @@ import { join, relative, resolve } from 'node:path';
 import { hasConsent } from '../../../common/consent.ts';
 import { errors } from '../../../common/errors.ts';
 import { nearestWord } from '../../../common/nearest-word.ts';
+import { unifiedDiff } from '../../../common/text/diff.ts';
 import { plural } from '../../../common/text/layout.ts';
 import { loadConfig } from '../../../config/load.ts';
 import {
@@ -18,7 +19,6 @@ import {
   writeFiles,
 } from '../../../stack/render/index.ts';
 import type { Call, Outcome, World } from '../../command.ts';
-import { unifiedDiff } from '../../fix/diff.ts';
 import { overlaid, readValues, takenOver } from './from.ts';
 import type { options as known } from './options.ts';
 import { asJson, type Planned, printed, summary } from './show.ts';

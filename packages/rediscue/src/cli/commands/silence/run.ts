@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import { dayMs, minuteMs } from '../../../common/duration.ts';
+import { durationOf } from '../../../common/duration-option.ts';
 import { RediscueError } from '../../../common/errors.ts';
 import { jsonText } from '../../../common/json-text.ts';
 import { printable } from '../../../common/printable.ts';
@@ -11,7 +12,6 @@ import { checkedMatching, type History } from '../../../watch/silences/names.ts'
 import { storeErrors } from '../../../watch/store/errors.ts';
 import { readStore } from '../../../watch/store/index.ts';
 import type { Call, Outcome, World } from '../../command.ts';
-import { durationOf } from '../../duration.ts';
 import { dayAndTime } from '../../local-time.ts';
 import { ownName } from '../../own-name.ts';
 import { sentences } from '../../sentences.ts';

@@ -1,9 +1,9 @@
+import { durationOf } from '../../../common/duration-option.ts';
 import { jsonText } from '../../../common/json-text.ts';
+import { kubernetesOf } from '../../../diagnose/cluster-request.ts';
 import { top } from '../../../diagnose/top.ts';
 import { oneTarget } from '../../../stack/one-target.ts';
 import type { Call, Outcome, World } from '../../command.ts';
-import { durationOf } from '../../duration.ts';
-import { kubernetesOf } from '../diagnose/kubernetes.ts';
 import { showLive } from './live.ts';
 import type { Order, options as topOptions } from './options.ts';
 import { sortedLines, topText } from './text.ts';

@@ -26,8 +26,8 @@ async function verifyAll(call: VerifyCall, world: World): Promise<Outcome> {
     call,
     {
       cloud: call.options.cloud,
-      'cloud-facts': call.options['cloud-facts'],
-      'no-write': call.options['no-write'] || call.options['dry-run'],
+      cloudFacts: call.options['cloud-facts'],
+      noWrite: call.options['no-write'] || call.options['dry-run'],
     },
     world,
   );
@@ -42,7 +42,7 @@ async function verifyAll(call: VerifyCall, world: World): Promise<Outcome> {
 
 export async function runSmoke(call: SmokeCall, world: World): Promise<Outcome> {
   const format = formatOf(call.options);
-  const { subject, config } = await subjectOf(call, { cloud: [], 'cloud-facts': [], 'no-write': false }, world);
+  const { subject, config } = await subjectOf(call, {}, world);
   const leftOut = leftOutOf([...checksFor(subject.settings), ...smokeChecks], false, config);
   return show(smokeChecks, subject, { leftOut, all: smokeChecks, format, isOrdered: false, call }, world);
 }

@@ -8,28 +8,26 @@ import { environmentNamed } from '../../../diagnose/files/project/index.ts';
 import { diagnose, NoTarget } from '../../../diagnose/index.ts';
 import { whyOtherServer } from '../../../diagnose/other-server.ts';
 import { reachTargets } from '../../../diagnose/reach.ts';
+import { type DiagnoseOptions, requestOf } from '../../../run/diagnose/request.ts';
 import type { AppAddresses, Subject } from '../../../verify/subject.ts';
 import { UsedRedis } from '../../../verify/used-redis.ts';
 import { channelsOf } from '../../../watch/notices/channels.ts';
 import type { World } from '../../command.ts';
-import type { DiagnoseCall } from '../diagnose/options.ts';
-import { requestOf } from '../diagnose/request.ts';
 import { aroundOf } from '../watch/channels.ts';
 import type { SmokeCall } from './options.ts';
 
 /** Finds the app's Redis in the named environment, and diagnoses it. Throws `diagnose/no-target`. */
 export async function subjectOf(
   { arguments: named, options }: SmokeCall,
-  diagnosis: Pick<DiagnoseCall['options'], 'cloud' | 'cloud-facts' | 'no-write'>,
+  diagnosis: Pick<DiagnoseOptions, 'cloud' | 'cloudFacts' | 'noWrite'>,
   world: World,
 ): Promise<{ subject: Subject; config: Config | null }> {
   const environment = options.env ?? null;
   const variables = { ...world.environment, ...(environment !== null && environmentNamed(environment)) };
   const config = await loadConfig(world.folder);
   const targets = named.length > 0 ? named : targetsFor(environment, config);
-  const call = { arguments: [...targets], options: { ...ofDiagnosis, ...diagnosis } };
   const request = {
-    ...(await requestOf(call, { ...world, environment: variables })),
+    ...(await requestOf({ targets, ...diagnosis }, { ...world, environment: variables })),
     ...(environment !== null && { named: environment }),
   };
   const { signal } = world;
@@ -72,32 +70,6 @@ export async function subjectOf(
     throw thrown instanceof NoTarget ? errors.noTarget({}, { cause: thrown }) : thrown;
   }
 }
-
-/** What `diagnose` does without options. */
-const ofDiagnosis = {
-  project: undefined,
-  budget: undefined,
-  window: undefined,
-  json: false,
-  sample: false,
-  format: undefined,
-  output: undefined,
-  'save-facts': undefined,
-  context: undefined,
-  service: undefined,
-  container: undefined,
-  copy: false,
-  namespace: undefined,
-  log: undefined,
-  facts: undefined,
-  'fail-on': 'error',
-  fix: false,
-  keep: false,
-  'dry-run': false,
-  yes: false,
-  verbose: false,
-  quiet: false,
-} as const;
 
 /**
  * Targets of rediscue.yaml for that environment, and those for all. Empty if none says which it is for. Throws

@@ -14,7 +14,7 @@ export function withStandIn(session: Pick<Session, 'ask' | 'close'>, patienceMs 
   let wasLate = false;
   const ask = async (question: Question, limitMs: number): Promise<Reply | null> => {
     const asked = session.ask(question, limitMs);
-    if ('argv' in question) return asked;
+    if ('diagnose' in question) return asked;
     let reply = await (hasTargets ? asked : within(asked, wasLate ? 0 : patienceMs));
     if (reply === null) {
       wasLate = true;

@@ -1,5 +1,6 @@
 import connectionsOutliveChange from '../../../diagnose/causes/auth/connections-outlive-change.ts';
 import { keyText } from '../../../diagnose/finding-key.ts';
+import { meantBy, survey } from '../../../run/commands/survey.ts';
 import { mayChange } from '../../../run/consent.ts';
 import { runErrors } from '../../../run/errors.ts';
 import { stepsFor } from '../../../run/users/change.ts';
@@ -11,7 +12,6 @@ import { confirmationTime } from '../confirm/confirmation-time.ts';
 import { settleAll } from '../confirm/settle.ts';
 import { printed } from '../document.ts';
 import { refuseUnfinished } from '../run.ts';
-import { meantBy, survey } from '../surroundings.ts';
 import { hasRights, planned, textOf } from './plan.ts';
 import { words } from './plan-text.ts';
 

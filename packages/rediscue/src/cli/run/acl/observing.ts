@@ -1,7 +1,7 @@
 import { setInterval } from 'node:timers';
 import { dayMs, duration } from '../../../common/duration.ts';
+import { durationOf } from '../../../common/duration-option.ts';
 import { observeGroup } from '../../../run/users/observe-group.ts';
-import { durationOf } from '../../duration.ts';
 
 const longestMs = dayMs;
 

@@ -1,4 +1,5 @@
 import { until } from '../../../common/wait.ts';
+import { targetOf } from '../../../run/commands/target-of-run.ts';
 import { awaited } from '../../../run/confirmation.ts';
 import { isHolder, runDocument } from '../../../run/document.ts';
 import { Journal } from '../../../run/journal.ts';
@@ -8,7 +9,6 @@ import type { Outcome, World } from '../../command.ts';
 import { clockTime } from '../../local-time.ts';
 import { endText } from '../end-text.ts';
 import { undoRun } from '../perform.ts';
-import { targetOf } from '../target-of-run.ts';
 import { confirmed } from './confirm.ts';
 import { settle } from './settle.ts';
 

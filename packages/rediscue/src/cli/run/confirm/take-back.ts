@@ -1,4 +1,5 @@
 import { isRediscueError } from '../../../common/errors.ts';
+import { targetOf } from '../../../run/commands/target-of-run.ts';
 import { awaited } from '../../../run/confirmation.ts';
 import { undo } from '../../../run/engine.ts';
 import { runErrors } from '../../../run/errors.ts';
@@ -8,7 +9,6 @@ import { type RunRecord, readRun, runsOf } from '../../../run/records.ts';
 import { openTools } from '../../../run/tools.ts';
 import type { World } from '../../command.ts';
 import { endUndo } from '../perform.ts';
-import { targetOf } from '../target-of-run.ts';
 
 /**
  * Undoes a run that nobody confirmed, or that was interrupted. `isDone`: nothing is left that could be tried again.

@@ -1,4 +1,5 @@
 import { clean, wrap } from '../../../common/text/layout.ts';
+import { meantBy } from '../../../run/commands/survey.ts';
 import { mayChange } from '../../../run/consent.ts';
 import type { RunDocument } from '../../../run/contract.ts';
 import { runErrors } from '../../../run/errors.ts';
@@ -12,7 +13,6 @@ import { confirmationTime } from '../confirm/confirmation-time.ts';
 import { settleAll } from '../confirm/settle.ts';
 import { printed } from '../document.ts';
 import { refuseUnfinished } from '../run.ts';
-import { meantBy } from '../surroundings.ts';
 import { settingsDocument, showPlan } from './plan.ts';
 import { settingsText } from './plan-text.ts';
 import { askedChange, ifNothing, planned } from './planned.ts';

@@ -7,6 +7,9 @@ import { ownStackOf, startStack } from '../../../diagnose/causes/fixes/own-stack
 import type { TargetView } from '../../../diagnose/causes/view.ts';
 import { shellLine } from '../../../diagnose/fixes/shell.ts';
 import { describe } from '../../../run/bind.ts';
+import { commandsFor } from '../../../run/commands/own-commands.ts';
+import { meantBy, survey } from '../../../run/commands/survey.ts';
+import { targetOption, withoutLogin } from '../../../run/commands/target-of-run.ts';
 import { isHolder } from '../../../run/document.ts';
 import { holderOf } from '../../../run/lock.ts';
 import { type RunRecord, readRuns, runsOf } from '../../../run/records.ts';
@@ -17,9 +20,6 @@ import type { planOptions } from '../../commands/config/options.ts';
 import { columns } from '../../stack/columns.ts';
 import { settleAll } from '../confirm/settle.ts';
 import { printed } from '../document.ts';
-import { commandsFor } from '../own-commands.ts';
-import { meantBy, survey } from '../surroundings.ts';
-import { targetOption, withoutLogin } from '../target-of-run.ts';
 
 /** Exit 1 if something differs or a change is half made, and 3 if nothing could be compared. */
 export async function runConfigDrift(

@@ -1,11 +1,11 @@
 import { quoted } from '../../../common/quoted.ts';
+import { targetOption } from '../../../run/commands/target-of-run.ts';
 import type { SettingsPlan } from '../../../run/settings/plan.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import type { planOptions } from '../../commands/config/options.ts';
 import type { PlannedRun } from '../begin.ts';
 import { settleAll } from '../confirm/settle.ts';
 import { planDocument, printed } from '../document.ts';
-import { targetOption } from '../target-of-run.ts';
 import { settingsText } from './plan-text.ts';
 import { askedChange, ifNothing, planned } from './planned.ts';
 

@@ -2,13 +2,13 @@ import { isRediscueError } from '../../../common/errors.ts';
 import { printable } from '../../../common/printable.ts';
 import { quoted } from '../../../common/quoted.ts';
 import { comparable, type Target } from '../../../redis/target/index.ts';
+import { meantBy, type Surroundings, survey } from '../../../run/commands/survey.ts';
 import { runErrors } from '../../../run/errors.ts';
 import { config } from '../../../run/library/config.ts';
 import type { SettingsPlan } from '../../../run/settings/plan.ts';
 import type { Outcome, World } from '../../command.ts';
 import { type PlannedRun, planRun } from '../begin.ts';
 import { planDocument, printed } from '../document.ts';
-import { meantBy, type Surroundings, survey } from '../surroundings.ts';
 
 /** What a person typed: settings, and perhaps a target between them. */
 export interface AskedChange {

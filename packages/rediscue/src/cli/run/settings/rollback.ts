@@ -1,11 +1,11 @@
 import { clean } from '../../../common/text/layout.ts';
+import { meantAgain, survey } from '../../../run/commands/survey.ts';
 import { runErrors } from '../../../run/errors.ts';
 import { config } from '../../../run/library/config.ts';
 import { readRuns, runsOf } from '../../../run/records.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import type { undoOptions } from '../../commands/run/options.ts';
 import { recordOf, runUndo } from '../continue.ts';
-import { meantAgain, survey } from '../surroundings.ts';
 
 /** `run undo` for changes of settings, and then a check of Redis. */
 export async function runConfigRollback(call: Call<typeof undoOptions>, world: World): Promise<Outcome> {

@@ -14,10 +14,10 @@ import { refusePacked } from '../../../../data/backup/from-files/packed-file.ts'
 import { timeOf } from '../../../../data/backup/identity.ts';
 import { storeAddress } from '../../../../data/backup/project-store.ts';
 import { openStore } from '../../../../data/backup/stores/index.ts';
+import { total } from '../../../../data/backup/total.ts';
 import type { World } from '../../../command.ts';
 import { assertPresent, isPath } from '../refuse-file.ts';
 import { scratchOf } from '../scratch.ts';
-import { total } from '../total.ts';
 import type { RestoreCall } from './options.ts';
 import { type RestoreSource, sourceInJournal } from './source.ts';
 

@@ -8,13 +8,13 @@ import { extraContent, type RestoredExtras } from '../../../../data/backup/resto
 import { assertUnused } from '../../../../data/backup/restore/running-server.ts';
 import { foldersOf, type RestoredFolder } from '../../../../data/backup/restore/to-folder.ts';
 import type { ReadableStore } from '../../../../data/backup/shard-content.ts';
+import { total } from '../../../../data/backup/total.ts';
 import { parseRedisConf, type RedisConf } from '../../../../diagnose/files/redis-conf/index.ts';
 import { dropRebuilt } from '../../../../run/backup-source.ts';
 import { restoreFolder } from '../../../../run/operations/restore-folder.ts';
 import { performStep } from '../../../../run/single-step.ts';
 import type { Outcome, World } from '../../../command.ts';
 import { fullerDocument, fullerLines } from '../fuller.ts';
-import { total } from '../total.ts';
 import { namedConfiguration } from './configuration.ts';
 import { limitLines } from './limits-in-file.ts';
 import type { RestoreCall } from './options.ts';

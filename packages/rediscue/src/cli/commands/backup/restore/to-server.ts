@@ -10,6 +10,7 @@ import { type RefusedWrites, refusedWrites } from '../../../../data/backup/resto
 import { shortageOf } from '../../../../data/backup/restore/shortage.ts';
 import { strayLines } from '../../../../data/backup/restore/stray-keys.ts';
 import { assertWritable, type RestoredData } from '../../../../data/backup/restore/to-server.ts';
+import { total } from '../../../../data/backup/total.ts';
 import type { Target } from '../../../../redis/target/index.ts';
 import { dropRebuilt } from '../../../../run/backup-source.ts';
 import { mayChangeData } from '../../../../run/consent.ts';
@@ -21,7 +22,6 @@ import { withVerdict } from '../../../run/guarded.ts';
 import { fullerDocument, fullerLines } from '../fuller.ts';
 import { hideNewStore } from '../hide-new-store.ts';
 import { safetyScratchOf } from '../scratch.ts';
-import { total } from '../total.ts';
 import type { RestoreCall } from './options.ts';
 import { shortageLines } from './shortage-lines.ts';
 import { keepRebuilt, type RestoreSource } from './source.ts';

@@ -1,0 +1,159 @@
+import type { Context, Progress } from '../../common/context.ts';
+import { errors, isRediscueError } from '../../common/errors.ts';
+import { printable } from '../../common/printable.ts';
+import type { ProjectView } from '../../diagnose/causes/view.ts';
+import { diagnose, NoTarget } from '../../diagnose/index.ts';
+import type { Judgement } from '../../diagnose/judge.ts';
+import type { DiagnoseRequest } from '../../diagnose/request.ts';
+import { targetsOf } from '../../diagnose/targets.ts';
+import { type SettingsOfServers, withSettings } from '../../diagnose/with-settings.ts';
+import { comparable, type Target } from '../../redis/target/index.ts';
+import { requestOf } from '../diagnose/request.ts';
+import { runErrors } from '../errors.ts';
+import { fileFix, hasFileFix } from '../file-fix.ts';
+import type { PresentCause, Runbook } from '../runbook.ts';
+
+/** What `diagnose` knows of the project now. */
+export interface Surroundings {
+  request: DiagnoseRequest;
+  all: ProjectView;
+  targets: readonly Target[];
+  causes: readonly SeenCause[];
+  /** The same causes if servers had other settings. */
+  foresee(settings: SettingsOfServers): SeenCause[];
+}
+
+interface SeenCause extends PresentCause {
+  target: string | null;
+  isCritical: boolean;
+  /** It hurts the application now, or its data is at risk. */
+  isSerious: boolean;
+  runbooks: readonly string[];
+  /** Values that its fix gives a runbook, by the name of that. */
+  givenTo: Readonly<Record<string, Readonly<Record<string, string>>>>;
+  /** Runbooks of its fixes that need root. */
+  asRoot: readonly string[];
+  /** Runbooks of its fixes that can lose data. */
+  losing: readonly string[];
+}
+
+/** What `diagnose` would do with one target, or with the project. */
+export const requestFor = (named: string | null, context: Context): Promise<DiagnoseRequest> =>
+  requestOf({ targets: named === null ? [] : [named] }, context);
+
+/** Diagnoses the project, or one target of it. Throws `diagnose/no-target`. */
+export async function survey(named: string | null, context: Context & Progress): Promise<Surroundings> {
+  const request = await requestFor(named, context);
+  using _ = context.progress?.(() => 'Checking Redis');
+  const { facts } = await diagnose(request, context.signal).catch((thrown: unknown) => {
+    throw thrown instanceof NoTarget ? errors.noTarget({}, { cause: thrown }) : thrown;
+  });
+  context.signal.throwIfAborted();
+  // A part of its own: most commands that can change something never judge, and all causes take long to load.
+  const { judgementOn } = await import('../../diagnose/verdict.ts');
+  const { project, roots } = judgementOn(facts);
+  const { targets } = await targetsOf(request, null, context.signal);
+  return {
+    request,
+    all: project,
+    targets,
+    causes: roots.map(seen),
+    foresee: (settings) => judgementOn(withSettings(facts, settings)).roots.map(seen),
+  };
+}
+
+/** The same for a runbook that may need no Redis of this project. Throws `diagnose/no-target` for any other. */
+export async function surveyFor(
+  { isAboutService }: Runbook,
+  named: string | null,
+  context: Context & Progress,
+): Promise<Surroundings> {
+  try {
+    return await survey(named, context);
+  } catch (error) {
+    if (!isAboutService || !isRediscueError(error) || error.code !== errors.table.noTarget.code) throw error;
+    const { judgementOn } = await import('../../diagnose/verdict.ts');
+    const { project } = judgementOn({
+      ...{ schema: 1, tool: 'rediscue', takenAt: new Date().toISOString(), budgetMs: 0, look: 'files' },
+      ...{ facts: [], notChecked: [] },
+    });
+    return { request: await requestFor(named, context), all: project, targets: [], causes: [], foresee: () => [] };
+  }
+}
+
+const seen = ({ finding, severity }: Judgement['roots'][number]): SeenCause => ({
+  key: finding.key,
+  code: finding.cause.code,
+  summary: finding.found.summary,
+  subjects: [...finding.subjects],
+  target: finding.target,
+  isCritical: severity === 'critical',
+  // What was slow is over, and says nothing of a change since.
+  isSerious: severity === 'critical' || (severity === 'error' && !finding.cause.code.startsWith('latency/')),
+  runbooks: runbooksIn(finding.found),
+  asRoot: (finding.found.remedies ?? []).flatMap(({ runbook, needsRoot }) => (runbook && needsRoot ? [runbook] : [])),
+  losing: (finding.found.remedies ?? []).flatMap(({ runbook, losesData }) => (runbook && losesData ? [runbook] : [])),
+  givenTo: Object.fromEntries(
+    (finding.found.remedies ?? []).flatMap(({ runbook, given }) => (runbook && given ? [[runbook, given]] : [])),
+  ),
+});
+
+/** Those that its fixes name. */
+const runbooksIn = (found: Judgement['roots'][number]['finding']['found']): string[] => [
+  ...(found.remedies ?? []).flatMap(({ runbook }) => runbook ?? []),
+  ...(hasFileFix(found) ? [fileFix.name] : []),
+];
+
+/** Root causes that a runbook is for, and whose fixes name it. */
+export const causesFor = (
+  { name, fits }: Pick<Runbook, 'name' | 'fits'>,
+  { causes: present }: Pick<Surroundings, 'causes'>,
+) =>
+  present
+    .filter(({ code, runbooks }) => fits.includes(code) || runbooks.includes(name))
+    .map((cause) => ({ ...cause, given: cause.givenTo[name] }));
+
+/**
+ * What `--target` means. Reports hide passwords: a name with `***` is that of a target of this project, which knows
+ * its password.
+ */
+export const meantBy = (text: string | undefined): { named: string | null; reported: string | null } =>
+  text?.includes('***') ? { named: null, reported: text } : { named: text ?? null, reported: null };
+
+/** The same for an earlier run: as it is named now, or as it was. Null: the project's own targets. */
+export function meantAgain(text: string | undefined, before: string | null): string | null {
+  const { named, reported } = meantBy(text);
+  return reported === null ? (named ?? before) : null;
+}
+
+/**
+ * The target that a runbook is about: the `reported` one, the only one, or the only one with a problem that the runbook
+ * is for. Throws `cli/several-targets`: with several, none is chosen, and never all.
+ */
+export function targetFor(runbook: Runbook, surroundings: Surroundings, reported: string | null): Target {
+  const { targets } = surroundings;
+  if (reported !== null) {
+    const own = targets.find(({ fact }) => fact.name === reported);
+    if (own !== undefined) return own;
+    throw runErrors.notPossible({ why: `this project has no ${printable(reported)}`, instead: null });
+  }
+  const ill = new Set(causesFor(runbook, surroundings).map(({ target }) => target));
+  const affected = distinct(targets.filter(({ fact }) => ill.has(fact.name)));
+  const all = distinct(targets);
+  const chosen = affected.length === 0 && all.length === 1 ? all : affected;
+  const [first] = chosen;
+  if (first === undefined && targets.length === 0) throw errors.noTarget({});
+  if (first === undefined || chosen.length > 1)
+    throw errors.severalTargets({ names: (first === undefined ? all : chosen).map(({ fact }) => fact.name) });
+  return first;
+}
+
+/** The first of each group of targets that differ only in spelling, such as no database and database 0. */
+function distinct(targets: readonly Target[]): Target[] {
+  const keys = targets.map(({ fact, credentials, tls }) => {
+    const { kind, addresses, path, primaryName, database, username } = fact;
+    const login = [username ?? 'default', credentials.password];
+    return JSON.stringify([kind, comparable(addresses), path, primaryName, database ?? 0, login, Boolean(tls)]);
+  });
+  return targets.filter((_, index) => keys.indexOf(keys[index] ?? '') === index);
+}

@@ -1,0 +1,50 @@
+import type { Context } from '../../common/context.ts';
+import { errors } from '../../common/errors.ts';
+import { quoted } from '../../common/quoted.ts';
+import { clean } from '../../common/text/layout.ts';
+import { targetsOf } from '../../diagnose/targets.ts';
+import type { Target } from '../../redis/target/index.ts';
+import { oneTarget } from '../../stack/one-target.ts';
+import { runErrors } from '../errors.ts';
+import { nameInJournal } from '../name-in-journal.ts';
+import type { RunRecord } from '../records.ts';
+import { meantAgain, meantBy, requestFor } from './survey.ts';
+
+/** `redis://user:***@host` and `redis://host` are the same Redis. */
+export const withoutLogin = (name: string): string => name.replace(/\/\/[^/]*@/, '//');
+
+/** The option that means the same Redis in the next command, which gets a password from the environment. */
+export function targetOption(text: string | undefined, target: Target | undefined): string {
+  if (text === undefined || target === undefined) return '';
+  return ` --target ${quoted(clean(meantBy(text).reported ?? nameInJournal(text, target).named ?? text))}`;
+}
+
+const hasPassword = ({ credentials, admin }: Target): boolean => (admin ?? credentials).password !== null;
+
+/**
+ * The target of an earlier run, with its credentials as they are now; `again` names it again. Null if the run is only
+ * about files. Throws `diagnose/no-target`, `run/no-password` and `run/other-target`.
+ */
+export async function targetOf(
+  { id, named, target: name }: RunRecord,
+  again: string | undefined,
+  context: Context,
+): Promise<Target | null> {
+  if (name === null) return null;
+  const { reported } = meantBy(again);
+  const isOther = reported !== null && withoutLogin(reported) !== withoutLogin(name);
+  if (isOther) throw runErrors.otherTarget({ id, target: name });
+  const text = meantAgain(again, named);
+  const targets =
+    text === null
+      ? (await targetsOf(await requestFor(null, context), null, context.signal)).targets
+      : [await oneTarget(text, context)];
+  const found =
+    targets.find(({ fact }) => fact.name === name) ??
+    targets.find(({ fact }) => withoutLogin(fact.name) === withoutLogin(name));
+  if (found !== undefined && again === undefined && named !== null && name.includes('***') && !hasPassword(found))
+    throw runErrors.noPassword({ id, target: name });
+  if (found !== undefined) return found;
+  if (again !== undefined) throw runErrors.otherTarget({ id, target: name });
+  throw errors.noTarget({});
+}

@@ -1,0 +1,77 @@
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import type { Context } from '../../common/context.ts';
+import { dayMs, parseDuration } from '../../common/duration.ts';
+import { isRediscueError } from '../../common/errors.ts';
+import type { Config } from '../../config/read.ts';
+import { conditionOf, damagedIn } from '../../data/backup/condition.ts';
+import { notedStores } from '../../data/backup/damage-notes.ts';
+import { openProjectStore } from '../../data/backup/project-store.ts';
+import type { BackupStore } from '../../data/backup/stores/index.ts';
+import type { BackupsFact, OtherStoresFact } from '../../facts/index.ts';
+
+/**
+ * What the store that rediscue.yaml names says of the project's backups. Takes no longer than `withinMs`; what goes
+ * wrong is part of the answer.
+ */
+export async function readBackups(
+  { settings, place }: Config,
+  project: string,
+  withinMs: number,
+  context: Context,
+): Promise<BackupsFact> {
+  const { store = '', newestWithin = '24h', provenWithin = '7d' } = settings.backup ?? {};
+  const declared = {
+    store,
+    place: place(['backup', 'store']),
+    newestWithinMs: parseDuration(newestWithin) ?? dayMs,
+    provenWithinMs: parseDuration(provenWithin) ?? 7 * dayMs,
+  };
+  const found = await readStore(store, project, withinMs, context, conditionOf);
+  const nothing = { oldest: null, newest: null, proven: null, failure: null, damaged: [], emptied: [] };
+  return { ...declared, store: found.store, unreadable: found.unreadable, ...(found.value ?? nothing) };
+}
+
+/**
+ * Damage in the default store, and in each store where a check from this project has found some. The project hasn't
+ * said that it needs these backups, so their age doesn't count. Undefined: there is nothing to report.
+ */
+export async function readOtherStores(
+  config: Config | null,
+  project: string,
+  withinMs: number,
+  context: Context,
+): Promise<OtherStoresFact | undefined> {
+  const addressOf = (store: string) => (store.includes('://') ? store.replace(/\/+$/, '') : resolve(project, store));
+  const own = config?.settings.backup?.store;
+  const addresses = [...new Set(['redis-backups', ...notedStores(project)].map(addressOf))]
+    .filter((address) => own === undefined || address !== addressOf(own))
+    .filter((address) => address.includes('://') || existsSync(address));
+  const read = await Promise.all(addresses.map((address) => readStore(address, project, withinMs, context, damagedIn)));
+  const stores = read
+    .map(({ store, unreadable, value }) => ({ store, unreadable, damaged: value ?? [] }))
+    .filter(({ unreadable, damaged }) => unreadable !== null || damaged.length > 0);
+  return stores.length === 0 ? undefined : { stores };
+}
+
+async function readStore<T>(
+  store: string,
+  project: string,
+  withinMs: number,
+  { environment, signal }: Context,
+  read: (opened: BackupStore, signal: AbortSignal) => Promise<T>,
+): Promise<{ store: string; unreadable: string | null; value: T | null }> {
+  // Plain time: this is a part of the budget, which ends whatever hangs.
+  const within = AbortSignal.any([signal, AbortSignal.timeout(withinMs)]);
+  const ended = new Promise<never>((_, reject) =>
+    within.addEventListener('abort', () => reject(within.reason), { once: true }),
+  );
+  ended.catch(() => undefined);
+  try {
+    const opened = await openProjectStore(store, project, environment);
+    return { store: opened.address, unreadable: null, value: await Promise.race([read(opened, within), ended]) };
+  } catch (error) {
+    if (!isRediscueError(error) && !within.aborted) throw error;
+    return { store, unreadable: isRediscueError(error) ? error.message : 'it did not answer in time', value: null };
+  }
+}

@@ -1,0 +1,144 @@
+import { existsSync } from 'node:fs';
+import { stat } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import type { Context } from '../../common/context.ts';
+import { durationOf } from '../../common/duration-option.ts';
+import { errors } from '../../common/errors.ts';
+import { loadConfig } from '../../config/load.ts';
+import { rememberProjectPasswords } from '../../config/project-passwords.ts';
+import type { Config } from '../../config/read.ts';
+import { refuseNearMiss } from '../../config/refuse-near-miss.ts';
+import { readAppLog } from '../../diagnose/app-log.ts';
+import { type CloudSources, cloudsOf } from '../../diagnose/clouds.ts';
+import { type ClusterNames, kubernetesOf } from '../../diagnose/cluster-request.ts';
+import { readFacts } from '../../diagnose/facts-file.ts';
+import type { LogTail } from '../../diagnose/files/app/index.ts';
+import type { LostReplica } from '../../diagnose/probes/lost-replica.ts';
+import type { DiagnoseRequest } from '../../diagnose/request.ts';
+import { diagnosedStack } from './own-stack.ts';
+
+/** The options of `rediscue diagnose`. What is left out comes from rediscue.yaml, or has its default. */
+export interface DiagnoseOptions extends CloudSources, ClusterNames {
+  /** URLs, or names of rediscue.yaml. Default: those of the project. */
+  targets?: readonly string[];
+  /** The app's folder. */
+  project?: string | undefined;
+  /** Durations, such as `10s`. */
+  budget?: string | undefined;
+  window?: string | undefined;
+  sample?: boolean;
+  /** Skips the write test. */
+  noWrite?: boolean;
+  /** A file of saved facts, which is judged in place of servers. */
+  facts?: string | undefined;
+  /** The content of `log`, if the caller has it already. */
+  pasted?: LogTail | null;
+  /** What the agent remembers and a diagnosis can't see: replicas that their primary no longer names. */
+  lostReplicas?: readonly LostReplica[];
+}
+
+/** Completes the options from rediscue.yaml, the local stack, backups and runs. Reads the files that they name. */
+export async function requestOf(options: DiagnoseOptions, context: Context): Promise<DiagnoseRequest> {
+  const { targets = [], pasted, lostReplicas } = options;
+  const project = await projectOf(options, context);
+  const write = !options.noWrite && !context.isReadOnly;
+  const { environment } = context;
+  if (options.facts !== undefined) {
+    refuseBesideFacts(targets, options);
+    const times = timesOf(options, null);
+    const facts = await readFacts(options.facts);
+    return { targets, project, ...times, write, environment, config: null, ownStack: null, facts };
+  }
+  const config = await loadConfig(project);
+  rememberProjectPasswords(project, environment, config?.settings);
+  const { budgetMs, windowMs } = timesOf(options, config, context.budgetMs);
+  for (const text of targets) refuseNearMiss(text, Object.keys(config?.settings.targets ?? {}));
+  // A log that comes slowly takes its time from the same budget.
+  const began = performance.now();
+  const read = options.log === undefined ? null : (pasted ?? (await readAppLog(options.log, budgetMs, context.signal)));
+  const cloud = await cloudsOf({ options, config, project, ms: budgetMs * 0.8 }, context);
+  const spentMs = Math.round(performance.now() - began);
+  const kubernetes = kubernetesOf(options, config?.settings.diagnose, context);
+  return {
+    targets,
+    project,
+    budgetMs: spentMs < 50 ? budgetMs : budgetMs - spentMs,
+    windowMs,
+    ...(options.sample && { sample: true }),
+    write: write && config?.settings.diagnose?.write !== false,
+    environment,
+    config,
+    ownStack: await diagnosedStack(project, context),
+    ...(options.log !== undefined && read && { log: { file: options.log, read, from: 'argument' } }),
+    mayPingLogged: !context.isUnattended,
+    ...cloud,
+    ...(config?.settings.backup && { backups: backupsOf(config, project, budgetMs * 0.8, context) }),
+    ...(hasOtherStores(project) && { otherStores: otherStoresOf(config, project, budgetMs * 0.8, context) }),
+    ...(await switchedOff(project)),
+    ...(lostReplicas && { lostReplicas }),
+    ...(kubernetes && { kubernetes }),
+  };
+}
+
+async function projectOf({ project: given }: DiagnoseOptions, context: Context): Promise<string> {
+  const project = resolve(context.folder, given ?? '.');
+  const isFolder = await stat(project)
+    .then((found) => found.isDirectory())
+    .catch(() => false);
+  if (!isFolder) throw errors.noProject({ folder: given ?? project });
+  return project;
+}
+
+/** Saved facts are judged as they are, and hold all that was known when they were saved. */
+function refuseBesideFacts(targets: readonly string[], options: DiagnoseOptions): void {
+  const refuse = (other: string, why: string) => {
+    throw errors.conflictingOptions({ options: `${other} and --facts`, why });
+  };
+  if (targets.length > 0) refuse('TARGET', '--facts contacts nothing.');
+  if (options.log !== undefined) refuse('--log', 'Saved facts include the log of that time.');
+  if (options.cloudFacts?.length) refuse('--cloud-facts', 'Saved facts include the cloud facts of that time.');
+  if (options.sample) refuse('--sample', '--facts contacts nothing.');
+  if (options.cloud?.length) refuse('--cloud', '--facts contacts nothing.');
+  if (options.context !== undefined || options.namespace !== undefined)
+    refuse('--context', '--facts contacts nothing.');
+}
+
+/** An option wins over rediscue.yaml. */
+function timesOf(
+  options: DiagnoseOptions,
+  config: Config | null,
+  givenMs?: number,
+): { budgetMs: number; windowMs: number } {
+  const budget =
+    options.budget ??
+    (givenMs === undefined ? undefined : `${givenMs}ms`) ??
+    config?.settings.diagnose?.budget ??
+    '10s';
+  const window = options.window ?? config?.settings.diagnose?.window ?? '200ms';
+  const budgetMs = durationOf('--budget', budget, 100, 600_000);
+  const windowMs = durationOf('--window', window, 10, 60_000);
+  if (windowMs >= budgetMs)
+    throw errors.badValue({
+      option: '--window',
+      value: window,
+      right: `It has to be shorter than the budget of ${budget}.`,
+    });
+  return { budgetMs, windowMs };
+}
+
+const backupsOf = async (...read: Parameters<typeof import('./backups.ts').readBackups>) =>
+  (await import('./backups.ts')).readBackups(...read);
+
+/** The default store, or a note of damage. Most projects have neither, and load no code for stores. */
+const hasOtherStores = (project: string): boolean =>
+  ['redis-backups', '.rediscue/damaged-backups'].some((name) => existsSync(join(project, name)));
+
+const otherStoresOf = async (...read: Parameters<typeof import('./backups.ts').readOtherStores>) =>
+  (await import('./backups.ts')).readOtherStores(...read);
+
+/** Most projects have had no run. */
+async function switchedOff(project: string): Promise<Pick<DiagnoseRequest, 'switchedOff'>> {
+  if (!existsSync(join(project, '.rediscue', 'runs'))) return {};
+  const since = (await import('../off-since.ts')).offSince(project);
+  return since === null ? {} : { switchedOff: { since } };
+}

@@ -1,0 +1,49 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { maskLines } from '../../common/secrets/index.ts';
+import { hideSecrets } from '../../common/secrets/known-secrets.ts';
+import { decodeText } from '../../common/text-file.ts';
+import { edited } from '../../diagnose/fixes/edit.ts';
+import type { Report } from '../../diagnose/report/contract.ts';
+import type { FileEdits } from '../operations/edit-file.ts';
+import type { FileChange } from './plan.ts';
+import type { FileQuestion } from './question.ts';
+
+/** Of a longer line, such as that of a minified file, only the change is shown. */
+const longestLine = 300;
+
+/** What is done to each file, with the lines as people see them. */
+export const editsFor = (
+  { changes }: Pick<FileQuestion, 'changes'>,
+  folder: string,
+  { takenAt }: Pick<Report, 'takenAt'>,
+): FileEdits[] =>
+  changes.map((change) => ({
+    file: change.file,
+    edits: shownEdits(change),
+    keptAs: freeName(`${change.file}.before-fix-${takenAt.replace(/[-:]|\.\d+/g, '')}`, folder),
+  }));
+
+function shownEdits({ before, edits }: FileChange): FileEdits['edits'] {
+  let content = before;
+  return edits.map(({ file, ...edit }) => {
+    const next = edited(content, { file, ...edit });
+    if (typeof next === 'string') return edit;
+    const isNew = 'insertBelow' in edit;
+    const from = isNew ? null : lineOf(content, edit.line);
+    const to = lineOf(next, isNew ? edit.line + 1 : edit.line);
+    content = next;
+    return Math.max(from?.length ?? 0, to.length) > longestLine ? edit : { ...edit, shown: { from, to } };
+  });
+}
+
+const lineOf = (content: Buffer, line: number): string =>
+  hideSecrets(maskLines(decodeText(content).text)[line - 1] ?? '').trim();
+
+/** Two changes within a second keep two old files. */
+function freeName(name: string, folder: string): string {
+  for (let count = 1; ; count += 1) {
+    const candidate = count === 1 ? name : `${name}-${count}`;
+    if (!existsSync(join(folder, candidate))) return candidate;
+  }
+}

@@ -1,0 +1,138 @@
+import { join } from 'node:path';
+import { bytesOf } from '../../common/bytes-of.ts';
+import type { Context } from '../../common/context.ts';
+import type { Edit } from '../../diagnose/fixes/action.ts';
+import { edited } from '../../diagnose/fixes/edit.ts';
+import type { Report, RootCause } from '../../diagnose/report/contract.ts';
+import { type ComposeModel, composeModelIn, noServices } from './compose-model.ts';
+import { sharedAddress } from './shared-address.ts';
+import { sharedValue } from './shared-value.ts';
+import { type Unwritable, unwritableOf, unwritableText } from './unwritable.ts';
+
+/** The content of a file now, and after the fix. */
+export interface FileChange {
+  file: string;
+  before: Buffer;
+  after: Buffer;
+  /** The edits that lead from `before` to `after`. */
+  edits: Edit[];
+}
+
+export interface FixPlan {
+  changes: FileChange[];
+  /** Root causes that the changes are for. */
+  codes: string[];
+  /** Serious root causes without a known exact change, or whose lines have changed since they were read. */
+  left: { code: string; why: string }[];
+  /** The first file that is left because this user can't change it. */
+  unwritable?: Unwritable;
+}
+
+/** The plan for the project in this folder. */
+export async function planIn(report: Report, folder: string, environment: Context['environment']): Promise<FixPlan> {
+  const hasEdits = report.rootCauses.some(({ remedies }) => remedies.some(({ edits = [] }) => edits.length > 0));
+  const compose = hasEdits ? await composeModelIn(folder, environment) : noServices;
+  return planOf(
+    report,
+    (file) => bytesOf(join(folder, file)),
+    compose,
+    (edits) => unwritableOf(edits, folder),
+  );
+}
+
+/**
+ * The first remedy with exact changes of each root cause, laid over the files. `read` gives a file's bytes, null for
+ * none.
+ */
+export function planOf(
+  report: Report,
+  read: (file: string) => Buffer | null,
+  compose: ComposeModel,
+  unwritableIn: (edits: readonly Edit[]) => Unwritable | null = () => null,
+): FixPlan {
+  const files = new Map<string, FileChange>();
+  const plan: FixPlan = { changes: [], codes: [], left: [] };
+  for (const root of report.rootCauses) {
+    const edits = root.remedies.find((remedy) => remedy.edits !== undefined && remedy.edits.length > 0)?.edits;
+    if (edits === undefined) {
+      const why =
+        root.remedies[0]?.risk === 'destructive' ? 'its fix can delete data' : 'the exact change is not known';
+      if (root.severity === 'critical' || root.severity === 'error') plan.left.push({ code: root.code, why });
+      continue;
+    }
+    const drafts = drafted(edits, files, read, compose);
+    if (typeof drafts === 'string') {
+      plan.left.push({ code: root.code, why: drafts });
+      continue;
+    }
+    const unwritable = unwritableIn(edits);
+    if (unwritable !== null) {
+      plan.left.push({ code: root.code, why: unwritableText(unwritable) });
+      plan.unwritable ??= unwritable;
+      continue;
+    }
+    for (const [file, draft] of drafts) files.set(file, draft);
+    plan.codes.push(root.code);
+  }
+  plan.changes = [...files.values()].filter(({ before, after }) => !before.equals(after));
+  return plan;
+}
+
+/** The files that these edits change, after the earlier changes; otherwise a clause that says why they can't. */
+function drafted(
+  edits: readonly Edit[],
+  earlier: ReadonlyMap<string, FileChange>,
+  read: (file: string) => Buffer | null,
+  compose: ComposeModel,
+): Map<string, FileChange> | string {
+  const drafts = new Map<string, FileChange>();
+  for (const edit of edits) {
+    const { file } = edit;
+    const draft = drafts.get(file) ?? earlier.get(file) ?? unchanged(file, read(file));
+    if (draft === null) return `${file} cannot be read`;
+    const own = { ...edit, line: movedLine(edit.line, draft.edits) };
+    const after = sharedValue(edit, read, compose) ?? sharedAddress(edit, compose) ?? edited(draft.after, own);
+    if (typeof after === 'string') return after;
+    drafts.set(file, { ...draft, after, edits: [...draft.edits, own] });
+  }
+  return drafts;
+}
+
+/** The report without the changes that `--fix` would refuse, so that it doesn't offer them. The fix says why. */
+export async function withoutRefused(
+  report: Report,
+  folder: string,
+  environment: Context['environment'],
+): Promise<Report> {
+  const compose = await composeModelIn(folder, environment);
+  const refusal = (edits: readonly Edit[] = []): string | null => {
+    const drafts = drafted(edits, new Map(), (file) => bytesOf(join(folder, file)), compose);
+    if (typeof drafts === 'string') return drafts;
+    const unwritable = unwritableOf(edits, folder);
+    return unwritable && unwritableText(unwritable);
+  };
+  const offered = (root: RootCause): RootCause => {
+    const { question, remedies } = root;
+    const first = remedies.find(({ edits = [] }) => edits.length > 0);
+    const why = refusal(first?.edits);
+    const byHand = (remedy: RootCause['remedies'][number]) => {
+      const { edits: _, ...rest } = remedy;
+      return remedy === first
+        ? { ...rest, title: `${rest.title.replace(/[.:]$/, '')}. Do this by hand: ${why}` }
+        : rest;
+    };
+    return {
+      ...root,
+      ...(why !== null && { remedies: remedies.map(byHand) }),
+      ...(question !== undefined && refusal(question.edits) !== null && { question: { ...question, edits: [] } }),
+    };
+  };
+  return { ...report, rootCauses: report.rootCauses.map(offered) };
+}
+
+/** Where a line of the old file is after these edits: what is inserted above moves it. */
+const movedLine = (line: number, edits: readonly Edit[]): number =>
+  edits.reduce((now, edit) => ('insertBelow' in edit && edit.line < now ? now + 1 : now), line);
+
+const unchanged = (file: string, bytes: Buffer | null): FileChange | null =>
+  bytes === null ? null : { file, before: bytes, after: bytes, edits: [] };

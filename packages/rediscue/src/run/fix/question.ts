@@ -1,0 +1,36 @@
+import type { Report } from '../../diagnose/report/contract.ts';
+import { commandText, observedIn } from '../../diagnose/report/text-watched.ts';
+import { isSerious } from '../../diagnose/report/verdict-line.ts';
+import type { RunStart } from '../records.ts';
+import type { FileChange } from './plan.ts';
+
+type Problems = RunStart['causes'];
+
+/** One question to a person, and what a yes changes in files. */
+export interface FileQuestion {
+  /** Without a question mark: `Make this change in .env`. */
+  asks: string;
+  /** Why, a sentence each. */
+  reasons: readonly string[];
+  changes: readonly FileChange[];
+  /** The problems that it is for. */
+  causes: Problems;
+  /** What a diagnosis after the change says against it; nothing if it helped. */
+  against(after: Report): Problems;
+}
+
+export const problemsIn = (causes: Report['rootCauses']): Problems =>
+  causes.map(({ key, summary }) => ({ key, summary }));
+
+/** The end of a question about a watched app: a yes also runs it again. */
+export function andRunAgain(report: Report): string {
+  const observed = observedIn(report);
+  return observed ? `, and run ${commandText(observed)} again` : '';
+}
+
+/** A change for a watched app hasn't helped if the app still fails, for whatever reason. */
+export const stillFailing = (after: Report): Problems =>
+  after.app === 'fails' && observedIn(after) !== undefined ? problemsIn(after.rootCauses.filter(isSerious)) : [];
+
+export const filesOf = ({ changes }: Pick<FileQuestion, 'changes'>): string =>
+  changes.map(({ file }) => file).join(', ');
