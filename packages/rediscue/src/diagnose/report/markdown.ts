@@ -1,4 +1,5 @@
 import { clean, milliseconds, place, plural } from '../../common/text/layout.ts';
+import { code, commands, escaped, list, page, table } from '../../common/text/markdown.ts';
 import { areas, unknown } from './areas.ts';
 import { byHand, needed } from './by-hand.ts';
 import type { Report, RootCause } from './contract.ts';
@@ -22,18 +23,18 @@ export const renderMarkdown: Render = (report) => {
     ...(lesser.length === 0 ? [] : ['## Warnings', lesser.map(warning).join('\n')]),
     ...(report.notChecked.length === 0
       ? []
-      : ['## Not checked', report.notChecked.map(({ what, why }) => `- ${escaped(what)}: ${escaped(why)}`).join('\n')]),
+      : ['## Not checked', list(...report.notChecked.map(({ what, why }) => `${escaped(what)}: ${escaped(why)}`))]),
     ...report.targets.flatMap(({ name }) => endpointsOf(report, name).flatMap(measurementTable)),
   ];
-  return `${blocks.join('\n\n')}\n`;
+  return page(blocks);
 };
 
 /** The targets that the verdict is about: those with a fault; without one, those that were checked. */
 function title(report: Report): string {
   const { look, status, targets, rootCauses } = report;
   if (targets.length === 0) return 'no Redis found';
-  const names = (list: Report['targets']) =>
-    list.map(({ name }) => `${code(name)}${isSwitchedOff(report, name) ? ' (switched off)' : ''}`).join(', ');
+  const names = (some: Report['targets']) =>
+    some.map(({ name }) => `${code(name)}${isSwitchedOff(report, name) ? ' (switched off)' : ''}`).join(', ');
   const hurt = new Set(rootCauses.filter(isSerious).map(({ target }) => target));
   const affected = targets.filter(({ name }) => hurt.has(name));
   if (affected.length > 0) return names(affected);
@@ -60,12 +61,12 @@ function cause(report: Report, root: RootCause, number: string): string[] {
         ),
       )
       .join('\n'),
-    ...(root.likely ? ['### Likely causes', root.likely.map((each) => `- ${escaped(each)}`).join('\n')] : []),
+    ...(root.likely ? ['### Likely causes', list(...root.likely.map(escaped))] : []),
     ...(root.remedies.length === 0 ? [] : ['### Fix']),
     ...root.remedies.flatMap((remedy) => [
       `**${escaped(remedy.title)}** (${remedy.risk})`,
       ...[...byHand(remedy), ...needed(remedy)].map(escaped),
-      ...(remedy.commands.length === 0 ? [] : [fenced(remedy.commands.map(clean).join('\n'))]),
+      ...(remedy.commands.length === 0 ? [] : [commands(...remedy.commands.map(clean))]),
       `Check: ${remedy.verifyIsObservation ? escaped(remedy.verify) : code(remedy.verify)}`,
     ]),
   ];
@@ -92,40 +93,12 @@ function warning({ summary, code: name, where, remedies }: RootCause): string {
 /** Nothing for a server of which nothing is known. */
 function measurementTable(at: ReturnType<typeof endpointsOf>[number]): string[] {
   const rows = areas(at).flatMap(({ name, figures: all }) =>
-    all
-      .filter(({ text }) => text !== unknown)
-      .map((figure) => `| ${name} | ${escaped(figure.name)} | ${escaped(figure.text)} |`),
+    all.filter(({ text }) => text !== unknown).map((figure) => [name, escaped(figure.name), escaped(figure.text)]),
   );
   if (rows.length === 0) return [];
-  const table = [
+  return [
     `<details><summary>Numbers of ${escaped(at.subject)}</summary>`,
-    '',
-    '| Area | Name | Value |',
-    '| --- | --- | --- |',
-    ...rows,
-    '',
+    table(['Area', 'Name', 'Value'], ...rows),
     '</details>',
   ];
-  return [table.join('\n')];
-}
-
-/** What servers and files say must not become markup. */
-export const escaped = (text: string): string => escapedPart(clean(text));
-
-/** Of a longer text: spaces at its ends stay. */
-export const escapedPart = (text: string): string => text.replace(/[\\`*_{}[\]<>#|~]/g, '\\$&');
-
-/** A span of code whose fence is longer than any run of backticks inside. */
-export function code(text: string): string {
-  const plain = clean(text).replaceAll('|', '\\|');
-  const longest = Math.max(0, ...(plain.match(/`+/g) ?? []).map((run) => run.length));
-  const fence = '`'.repeat(longest + 1);
-  const pad = plain.startsWith('`') || plain.endsWith('`') ? ' ' : '';
-  return `${fence}${pad}${plain}${pad}${fence}`;
-}
-
-function fenced(text: string): string {
-  const longest = Math.max(2, ...(text.match(/`+/g) ?? []).map((run) => run.length));
-  const fence = '`'.repeat(longest + 1);
-  return `${fence}sh\n${text}\n${fence}`;
 }

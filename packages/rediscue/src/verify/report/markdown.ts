@@ -1,5 +1,6 @@
 import { milliseconds, plural } from '../../common/text/layout.ts';
-import { code, escaped } from '../../diagnose/report/markdown.ts';
+import { code, escaped, page, table } from '../../common/text/markdown.ts';
+import type { CountedServer } from '../../redis/checks/check.ts';
 import { titles } from '../category.ts';
 import type { CheckResult, VerifyReport } from '../contract.ts';
 
@@ -9,24 +10,25 @@ const words = { passed: 'passed', failed: '**failed**', 'not-reached': 'not reac
 export function renderMarkdown({ checks, status, environment, takenAt, durationMs, tool }: VerifyReport): string {
   const failures = checks.filter((check) => check.status === 'failed');
   const where = environment === null ? '' : ` in ${escaped(environment)}`;
-  const rows = checks.map(
-    (check) =>
-      `| ${titles[check.category]} | ${check.name} | ${words[check.status]} | ${escaped(check.summary)} | ` +
-      `${check.servers.map(({ address, id, commands }) => `${code(address)} (${id.slice(0, 8)}): ${plural(commands, 'command')}`).join('<br>')} | ` +
-      `${check.status === 'passed' ? milliseconds(check.durationMs) : ''} |`,
-  );
+  const rows = checks.map((check) => [
+    titles[check.category],
+    check.name,
+    words[check.status],
+    escaped(check.summary),
+    check.servers.map(serverText).join('<br>'),
+    check.status === 'passed' ? milliseconds(check.durationMs) : '',
+  ]);
   const blocks = [
     `# Verification ${status}${where}`,
     `Taken ${takenAt} in ${milliseconds(durationMs)} by ${escaped(tool)}.`,
     ...failures.flatMap(failure),
-    [
-      '| Category | Check | Result | What was seen | Counted by | Time |',
-      '| --- | --- | --- | --- | --- | --- |',
-      ...rows,
-    ].join('\n'),
+    table(['Category', 'Check', 'Result', 'What was seen', 'Counted by', 'Time'], ...rows),
   ];
-  return `${blocks.join('\n\n')}\n`;
+  return page(blocks);
 }
+
+const serverText = ({ address, id, commands }: CountedServer): string =>
+  `${code(address)} (${id.slice(0, 8)}): ${plural(commands, 'command')}`;
 
 function failure({ name, summary, hint, cause }: CheckResult): string[] {
   const [remedy] = cause?.remedies ?? [];

@@ -1,5 +1,5 @@
 import { clean } from '../../common/text/layout.ts';
-import { code, escapedPart } from '../../diagnose/report/markdown.ts';
+import { code, escapedPart, list, page } from '../../common/text/markdown.ts';
 import type { IncidentStory } from '../history/contract.ts';
 import type { FollowUp, Section } from './contract.ts';
 
@@ -22,27 +22,26 @@ export function markdownOf({ title, about, opened, sections, followUps, timeline
   const blocks = [
     `# ${say(title)}`,
     `${say(about)}, ${opened.slice(0, 10)}. All times are UTC.`,
-    ...sections.flatMap((section) => [`## ${say(section.title)}`, list(section.lines.map(say))]),
+    ...sections.flatMap((section) => [`## ${say(section.title)}`, list(...section.lines.map(say))]),
     ...(followUps.length === 0
       ? []
-      : ['## Follow-up', list(followUps.map((each) => `${tick(each)} ${task(each, say)}`))]),
+      : ['## Follow-up', list(...followUps.map((each) => `${tick(each)} ${task(each, say)}`))]),
     '## Timeline',
-    list([
+    list(
       ...timeline.slice(0, mostMoments).map(({ at, says, more }) => {
         const [when, what, detail] = [clock(at, opened), say(says), more === null ? '' : ` (${say(aside(more))})`];
         return `${when} ${what}${detail}`;
       }),
       ...(left > 0 ? [`${left} more`] : []),
-    ]),
+    ),
   ];
-  return `${blocks.join('\n\n')}\n`;
+  return page(blocks);
 }
 
 /** Between brackets, no sentence begins. */
 export const aside = (text: string): string =>
   text.replace(/\.$/, '').replace(/^(?:It|The|Note|Change)\b/, (word) => word.toLowerCase());
 
-const list = (lines: readonly string[]): string => lines.map((line) => `- ${line}`).join('\n');
 const tick = ({ done }: FollowUp): string => (done === null ? '[ ]' : '[x]');
 
 function task({ what, command, who, due, doneBy }: FollowUp, say: (text: string) => string): string {

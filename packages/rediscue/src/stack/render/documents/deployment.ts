@@ -1,9 +1,10 @@
 import { bytes } from '../../../common/bytes.ts';
+import { alignedTable, commands, list } from '../../../common/text/markdown.ts';
 import type { Deployment } from '../deployment.ts';
 import { secretsFile } from '../env/application.ts';
 import { passwordIn } from '../env/password.ts';
 import { inProduction } from '../reach.ts';
-import { commands, list, page, table } from './markdown.ts';
+import { renderedPage } from './page.ts';
 import { kindOf } from './set-up.ts';
 
 const providers = { upstash: 'Upstash', aws: 'AWS ElastiCache', google: 'Google Memorystore' };
@@ -41,10 +42,10 @@ export function deploymentPage(deployment: Deployment): string {
           ],
           ['clients connect to', '`terraform -chdir=deploy/terraform output -raw redis_host`'],
         ];
-  return page(
+  return renderedPage(
     'Deploy',
     `\`${name}\` is ${cloud === null ? kindOf(deployment) : 'a managed Redis'} ${where}.`,
-    table(['what', 'value'], ...facts),
+    alignedTable(['what', 'value'], ...facts),
     '## For the first time',
     firstTime(deployment),
     passwords(deployment),

@@ -1,6 +1,7 @@
+import { alignedTable, commands, list } from '../../../common/text/markdown.ts';
 import type { Deployment } from '../deployment.ts';
 import { passwordIn } from '../env/password.ts';
-import { commands, list, page, table } from './markdown.ts';
+import { renderedPage } from './page.ts';
 
 export function securityPage(deployment: Deployment): string {
   const { name, cloud, app, tls, sentinels } = deployment;
@@ -9,11 +10,11 @@ export function securityPage(deployment: Deployment): string {
   const reachable = isKubernetes
     ? `Only pods with the label \`${name}-client: "true"\` reach Redis. A network policy keeps out all others.`
     : 'Redis listens on the loopback address of the server and in the network of its containers, and nowhere else.';
-  return page(
+  return renderedPage(
     'Security',
     '## Who may do what',
     isOwn
-      ? table(
+      ? alignedTable(
           ['user', 'for', 'may'],
           [
             '`app`',

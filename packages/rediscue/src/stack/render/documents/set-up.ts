@@ -1,6 +1,7 @@
+import { alignedTable, commands } from '../../../common/text/markdown.ts';
 import type { Deployment } from '../deployment.ts';
 import { inDevelopment } from '../reach.ts';
-import { commands, page, table } from './markdown.ts';
+import { renderedPage } from './page.ts';
 
 const kinds = {
   standalone: () => 'one server',
@@ -20,7 +21,7 @@ export function setUpPage(deployment: Deployment): string {
   const variable = { standalone: 'REDIS_HOST', replicated: 'REDIS_SENTINELS', cluster: 'REDIS_CLUSTER_NODES' }[
     topology
   ];
-  return page(
+  return renderedPage(
     'Set up Redis on your machine',
     `You need Node.js 24${postgres === null ? '' : ', Docker'} and redis-server. This starts ` +
       `${kindOf(deployment)}, as in production:`,
@@ -37,7 +38,7 @@ export function setUpPage(deployment: Deployment): string {
       'node --env-file=.env.development --env-file=.rediscue/connect.env server.js',
     ),
     'Your application finds Redis by these variables:',
-    table(
+    alignedTable(
       ['variable', 'value'],
       [`\`${variable}\``, `\`${topology === 'standalone' ? (entryPoints[0]?.host ?? '') : addresses}\``],
       ...(topology === 'standalone' ? [['`REDIS_PORT`', `\`${entryPoints[0]?.port}\``]] : []),
@@ -51,7 +52,7 @@ export function setUpPage(deployment: Deployment): string {
       : 'Connect by these addresses and not to one server: the primary changes. `rediscue connect node-redis` ' +
           'prints code that does it.',
     '## Every day',
-    table(
+    alignedTable(
       ['to', 'run'],
       ['see what runs', '`rediscue status`'],
       ['open redis-cli', '`.rediscue/cli`'],

@@ -1,6 +1,7 @@
 import { imageName } from '../../../common/image-name.ts';
+import { alignedTable, commands } from '../../../common/text/markdown.ts';
 import type { Deployment } from '../deployment.ts';
-import { commands, page, table } from './markdown.ts';
+import { renderedPage } from './page.ts';
 
 /** Messages in an application's log, their meaning for this stack, and the page of the cause. */
 const messages = ({ topology, tls, cache, cloud, replicas }: Deployment): string[][] => [
@@ -28,12 +29,12 @@ const messages = ({ topology, tls, cache, cloud, replicas }: Deployment): string
 ];
 
 export function troublePage(deployment: Deployment): string {
-  return page(
+  return renderedPage(
     'Troubleshooting',
     'Ask Rediscue first. It names the cause, the file and line, and a command that fixes it:',
     commands('rediscue diagnose'),
     '## What your application says',
-    table(
+    alignedTable(
       ['message', 'meaning', 'more'],
       ...messages(deployment).map(([message = '', meaning = '', code = '']) => [
         message,
