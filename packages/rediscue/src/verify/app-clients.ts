@@ -10,14 +10,14 @@ import type { Subject } from './subject.ts';
 import type { UsedRedis } from './used-redis.ts';
 
 /** Programs that are connected to one Redis of the app, apart from Rediscue. */
-export interface Connected {
+export interface ConnectedPrograms {
   /** Those that are the app, as far as that can be seen. */
   app: readonly string[];
   others: readonly string[];
 }
 
-/** Who uses a Redis of the app at the moment, in words: `node (process 812)`, `10.8.0.5`. */
-export async function connectedTo(redis: UsedRedis, subject: Subject): Promise<Connected> {
+/** The programs that are connected to a Redis of the app right now: `node (process 812)`, `10.8.0.5`. */
+export async function connectedTo(redis: UsedRedis, subject: Subject): Promise<ConnectedPrograms> {
   const clients: ClientLine[] = [];
   for (const endpoint of await redis.writable()) clients.push(...(await clientsOf(redis, endpoint)));
   const programs = clientPrograms(clients.map(({ address }) => address));
@@ -26,7 +26,7 @@ export async function connectedTo(redis: UsedRedis, subject: Subject): Promise<C
   const isApp = (client: ClientLine) => {
     if (/exporter/i.test(client.name) || (user !== null && client.user !== '' && client.user !== user)) return false;
     const program = programs.get(client.address);
-    // Where a client runs that isn't on this machine can't be seen.
+    // A client on another machine can't be identified, so it counts as the app.
     return program === undefined || (!/^(redis|valkey)-/.test(program.name) && isIn(program, folders));
   };
   const named = (some: readonly ClientLine[]) => [
@@ -45,7 +45,7 @@ async function clientsOf(redis: UsedRedis, endpoint: Endpoint): Promise<ClientLi
   return clients.filter(isApplication);
 }
 
-/** Where the app runs on this machine: in the project, or where the program runs that its address leads to. */
+/** The app's possible folders on this machine: the project, and the folder of the program that listens on its URL. */
 function foldersOf({ folder, app: { url, health } }: Subject): string[] {
   const at = url ?? health;
   const address = at !== null && URL.canParse(at) ? new URL(at) : null;

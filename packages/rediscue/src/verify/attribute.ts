@@ -23,7 +23,7 @@ export function byCheck(causes: readonly RootCause[], checks: readonly VerifyChe
   return found;
 }
 
-/** The most harmful cause that keeps the app from its Redis, for a server that can't be used. */
+/** Explains a server that can't be used: the most harmful cause that keeps the app from reaching it. */
 export const mostHarmful = (causes: readonly RootCause[]): RootCause | null =>
   causes.find((cause) => isSerious(cause) && !unrelated.includes(familyOf(cause.code))) ?? null;
 

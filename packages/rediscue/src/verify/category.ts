@@ -2,7 +2,7 @@ import { usualCategories } from '../config/schema/verify-categories.ts';
 
 export { usualCategories };
 
-/** They take long, or disturb more than a moment. They run, after the others, if they are named. */
+/** These take long or interrupt the app. They run last, and only if they are named. */
 const furtherCategories = ['persistence', 'soak'] as const;
 
 export const categories = [...usualCategories, ...furtherCategories] as const;

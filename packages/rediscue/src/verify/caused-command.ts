@@ -1,24 +1,24 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Watch } from './used-redis.ts';
+import type { CommandCounter } from './used-redis.ts';
 
-const fewestRounds = 8;
-const mostRounds = 100;
+const minRounds = 8;
+const maxRounds = 100;
 const limitMs = 5000;
 /** Some requests may share one command. */
-const least = 0.5;
+const minEffect = 0.5;
 /** How many times larger than its standard error an effect has to be. */
-const clearly = 6;
+const minStandardErrors = 6;
 
 /**
- * The command that servers execute because of `act`, or null. Others use them, too. So `act` is repeated, and each time
- * compared with as long a time without it: traffic of others differs by chance, and what `act` causes always comes.
+ * The command that servers execute because of `act`, or null. Other clients send commands too, so `act` is repeated and
+ * each round is compared with an equally long idle time. Other traffic varies at random; the effect of `act` doesn't.
  */
-export async function causedCommand(watch: Watch, act: () => Promise<void>, signal: AbortSignal) {
+export async function causedCommand(watch: CommandCounter, act: () => Promise<void>, signal: AbortSignal) {
   const gains = new Map<string, number[]>();
   const began = performance.now();
   let tookMs = 1;
   let before = (await watch.end()).counts;
-  for (let round = 1; round <= mostRounds; round += 1) {
+  for (let round = 1; round <= maxRounds; round += 1) {
     await sleep(tookMs, undefined, { signal });
     const quiet = (await watch.end()).counts;
     const since = performance.now();
@@ -31,17 +31,17 @@ export async function causedCommand(watch: Watch, act: () => Promise<void>, sign
       gains.set(name, [...earlier, count - (quiet.get(name) ?? 0) - idle]);
     }
     before = after;
-    if (round < fewestRounds) continue;
+    if (round < minRounds) continue;
     const effects = [...gains].map(([name, values]) => ({ name, ...effectOf(values) }));
-    const found = effects.find(({ mean, error }) => mean >= least && mean >= clearly * error);
+    const found = effects.find(({ mean, error }) => mean >= minEffect && mean >= minStandardErrors * error);
     if (found !== undefined) return found.name;
-    const isOpen = effects.some(({ mean, error }) => mean + clearly * error >= least);
+    const isOpen = effects.some(({ mean, error }) => mean + minStandardErrors * error >= minEffect);
     if (!isOpen || performance.now() - began > limitMs) break;
   }
   return null;
 }
 
-/** How many more there are on average, and the standard error of that. */
+/** The mean number of extra commands, and its standard error. */
 function effectOf(gains: readonly number[]): { mean: number; error: number } {
   const mean = gains.reduce((sum, gain) => sum + gain, 0) / gains.length;
   const squares = gains.reduce((sum, gain) => sum + (gain - mean) ** 2, 0);

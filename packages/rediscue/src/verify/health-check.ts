@@ -3,7 +3,7 @@ import type { Subject } from './subject.ts';
 import { type Answer, ask } from './web.ts';
 
 /** Where applications have their health check. */
-const usualPaths = ['/health', '/api/health'];
+const commonPaths = ['/health', '/api/health'];
 
 /** Asks the health check at the address that is set, or the first usual one that exists. */
 export async function askHealth({ app, signal }: Subject): Promise<Answer & { url: string }> {
@@ -11,12 +11,12 @@ export async function askHealth({ app, signal }: Subject): Promise<Answer & { ur
   if (app.url === null)
     throw new CheckFailed("The app's address isn't known.", 'Set APP_URL, or `app.url` in rediscue.yaml.');
   const base = app.url.replace(/\/+$/, '');
-  for (const path of usualPaths) {
+  for (const path of commonPaths) {
     const answer = { url: `${base}${path}`, ...(await ask(`${base}${path}`, { signal })) };
     if (answer.status !== 404) return answer;
   }
   throw new CheckFailed(
-    `The app has no health check at ${usualPaths.join(' or ')}.`,
+    `The app has no health check at ${commonPaths.join(' or ')}.`,
     'Set HEALTH_URL, or `app.health` in rediscue.yaml.',
   );
 }

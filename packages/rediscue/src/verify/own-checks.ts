@@ -6,7 +6,7 @@ import { defineCheck, type Proof, type VerifyCheck } from './check.ts';
 import { runOwnCommand } from './own-command.ts';
 import type { Subject } from './subject.ts';
 
-const usualMs = 60_000;
+const defaultTimeoutMs = 60_000;
 
 /** Commands of the project that `verify.checks` of rediscue.yaml declares. */
 export const ownChecks = ({ checks = {} }: VerifySettings): VerifyCheck[] =>
@@ -18,13 +18,13 @@ export const ownChecks = ({ checks = {} }: VerifySettings): VerifyCheck[] =>
       what: settings.what ?? `\`${settings.run}\` succeeds.`,
       causes: [],
       writes: true,
-      run: (subject) => succeeds(settings, subject),
+      run: (subject) => runOwnCheck(settings, subject),
     }),
   );
 
-async function succeeds({ run, within = '', usesRedis = true }: OwnCheckSettings, subject: Subject): Promise<Proof> {
+async function runOwnCheck({ run, within = '', usesRedis = true }: OwnCheckSettings, subject: Subject): Promise<Proof> {
   const { redis } = subject;
-  const limitMs = parseDuration(within) ?? usualMs;
+  const limitMs = parseDuration(within) ?? defaultTimeoutMs;
   const began = performance.now();
   const watches = await Promise.all(redis.map((each) => each.watch()));
   try {

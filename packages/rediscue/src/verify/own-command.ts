@@ -20,7 +20,7 @@ export async function runOwnCommand(
   if (status === 0) return;
   if (performance.now() - began >= timeoutMs)
     throw new CheckFailed(`\`${run}\` was stopped after ${milliseconds(timeoutMs)}.`);
-  // Its last line says most.
+  // The last line usually has the error.
   const last = hideSecrets((stderr.trim() || stdout.trim()).split('\n').at(-1) ?? '').slice(0, 200);
   throw new CheckFailed(`\`${run}\` exited with ${status}${last === '' ? '' : `: ${last}`}`);
 }

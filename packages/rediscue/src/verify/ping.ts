@@ -4,7 +4,7 @@ import type { Endpoint } from '../redis/target/index.ts';
 import type { Subject } from './subject.ts';
 import type { UsedRedis } from './used-redis.ts';
 
-const answerMs = 5000;
+const timeoutMs = 5000;
 
 /** Logs in to a server as the app does, and sends one PING, or more after each other. Returns how long each took. */
 export async function pingTimes(
@@ -18,7 +18,7 @@ export async function pingTimes(
   try {
     do {
       const began = performance.now();
-      const reply = await connection.call(['PING'], { timeoutMs: answerMs, signal });
+      const reply = await connection.call(['PING'], { timeoutMs, signal });
       taken.push(performance.now() - began);
       if (reply instanceof RedisError)
         throw new CheckFailed(`${endpoint.subject} answers PING with an error: ${reply.text}.`);

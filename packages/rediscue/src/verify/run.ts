@@ -9,20 +9,20 @@ import type { VerifyCheck } from './check.ts';
 import type { CheckResult, VerifyReport } from './contract.ts';
 import type { Subject } from './subject.ts';
 
-/** Checks that don't run, by name, and why: somebody asked for that. */
-export type LeftOut = ReadonlyMap<string, string>;
+/** The checks that the user left out: the reason for each, by name. */
+export type LeftOutChecks = ReadonlyMap<string, string>;
 
-interface Options {
-  leftOut?: LeftOut;
+interface VerifyOptions {
+  leftOut?: LeftOutChecks;
   /** Every check that there is. A cause belongs to one of them, whether it runs or not. Default: those that run. */
   all?: readonly VerifyCheck[];
-  /** If not, every check runs, whatever the others say. */
+  /** If false, every check runs, even after another has failed. */
   isOrdered?: boolean;
   onCheck?: (check: VerifyCheck) => void;
 }
 
-/** Where a run stands: what stopped it, if anything did. */
-interface Progress {
+/** The results so far, and what stopped the run. */
+interface RunState {
   results: CheckResult[];
   /** A failed check. The rest of its category only shows causes that are known, and later ones are not reached. */
   failed: VerifyCheck | null;
@@ -37,21 +37,21 @@ interface Progress {
 export async function verify(
   checks: readonly VerifyCheck[],
   subject: Subject,
-  { leftOut = new Map(), all = checks, isOrdered = true, onCheck = () => undefined }: Options = {},
+  { leftOut = new Map(), all = checks, isOrdered = true, onCheck = () => undefined }: VerifyOptions = {},
 ): Promise<VerifyReport> {
   const takenAt = new Date();
   const began = performance.now();
   const wanted = checks.filter(({ name }) => !leftOut.has(name));
   const causes = byCheck(subject.report.rootCauses, all);
-  const progress: Progress = { results: [], failed: null, culprit: null };
+  const state: RunState = { results: [], failed: null, culprit: null };
   for (const check of checks) {
     const reason = leftOut.get(check.name);
     if (reason !== undefined) {
-      progress.results.push(result(check, { status: 'left-out', summary: reason }));
+      state.results.push(result(check, { status: 'left-out', summary: reason }));
       continue;
     }
     onCheck(check);
-    progress.results.push(await next(check, subject, progress, { causes, wanted, isOrdered }));
+    state.results.push(await resultOf(check, subject, state, { causes, wanted, isOrdered }));
     subject.signal.throwIfAborted();
   }
   return {
@@ -60,25 +60,25 @@ export async function verify(
     takenAt: takenAt.toISOString(),
     durationMs: performance.now() - began,
     environment: subject.environment,
-    status: progress.failed === null ? 'passed' : 'failed',
-    failedIn: progress.failed?.category ?? null,
+    status: state.failed === null ? 'passed' : 'failed',
+    failedIn: state.failed?.category ?? null,
     targets: subject.redis.map(({ name }) => name),
-    checks: progress.results,
+    checks: state.results,
   };
 }
 
-interface Known {
+interface RunPlan {
   causes: ReadonlyMap<VerifyCheck, RootCause[]>;
   wanted: readonly VerifyCheck[];
   isOrdered: boolean;
 }
 
-async function next(check: VerifyCheck, subject: Subject, progress: Progress, known: Known): Promise<CheckResult> {
-  const { failed, culprit } = known.isOrdered ? progress : { failed: null, culprit: null };
-  const [cause] = known.causes.get(check) ?? [];
+async function resultOf(check: VerifyCheck, subject: Subject, state: RunState, plan: RunPlan): Promise<CheckResult> {
+  const { failed, culprit } = plan.isOrdered ? state : { failed: null, culprit: null };
+  const [cause] = plan.causes.get(check) ?? [];
   const isLater = failed !== null && failed.category !== check.category;
   if (cause !== undefined && !isLater) {
-    progress.failed ??= check;
+    state.failed ??= check;
     return result(check, { status: 'failed', summary: cause.summary, cause });
   }
   const first = failed ?? culprit;
@@ -96,10 +96,10 @@ async function next(check: VerifyCheck, subject: Subject, progress: Progress, kn
   if (outcome.status === 'left-out') return result(check, { status: 'left-out', summary });
   const { error } = outcome;
   // Only a server that can't be used has its cause elsewhere. What a check has measured is its own failure.
-  const isUnusable = known.isOrdered && error instanceof ServerUnusable;
-  progress.culprit = isUnusable ? (known.wanted.find((later) => known.causes.has(later)) ?? null) : null;
-  if (progress.culprit !== null) return notReached(check, progress.culprit);
-  progress.failed ??= check;
+  const isUnusable = plan.isOrdered && error instanceof ServerUnusable;
+  state.culprit = isUnusable ? (plan.wanted.find((later) => plan.causes.has(later)) ?? null) : null;
+  if (state.culprit !== null) return notReached(check, state.culprit);
+  state.failed ??= check;
   return result(check, {
     status: 'failed',
     summary,

@@ -15,13 +15,13 @@ import {
 } from '../redis/index.ts';
 import { type Endpoint, reachedPort, render, type Target } from '../redis/target/index.ts';
 
-const answerMs = 5000;
+const timeoutMs = 5000;
 
 /** Calls of each command that a server has counted since it started. */
 type Calls = ReadonlyMap<string, number>;
 
 /** A known service or program that has no run ID, or no count of each command. Nothing is wrong with it. */
-class CountsNothing extends CheckFailed {}
+class NoCommandStats extends CheckFailed {}
 
 /** One Redis of the app: how the app uses it, and what its servers count meanwhile. */
 export class UsedRedis {
@@ -95,31 +95,31 @@ export class UsedRedis {
   async ask(endpoint: Endpoint, command: Command): Promise<Reply> {
     const { connection } = await openServer(endpoint, this.target, this.#signal);
     try {
-      return await connection.call(command, { timeoutMs: answerMs, signal: this.#signal });
+      return await connection.call(command, { timeoutMs, signal: this.#signal });
     } finally {
       connection.close();
     }
   }
 
   /**
-   * Does the work, and returns what the servers counted during it. `least` says how often each command was sent. A
+   * Does the work, and returns what the servers counted during it. `sent` says how often each command was sent. A
    * server that doesn't count them is no real one, or not the one that was used. A service that is known to count
    * nothing is judged by its replies alone, and has no servers in the result.
    */
-  async counted(least: Readonly<Record<string, number>>, work: () => Promise<void>): Promise<readonly CountedServer[]> {
+  async counted(sent: Readonly<Record<string, number>>, work: () => Promise<void>): Promise<readonly CountedServer[]> {
     using watch = await this.watch().catch((error: unknown) => {
-      if (error instanceof CountsNothing) return null;
+      if (error instanceof NoCommandStats) return null;
       throw error;
     });
     await work();
     if (watch === null) return [];
-    const names = Object.keys(least);
+    const names = Object.keys(sent);
     const { servers, counts } = await watch.end(names);
     for (const name of names) {
       const counted = counts.get(name) ?? 0;
-      if (counted < (least[name] ?? 0))
+      if (counted < (sent[name] ?? 0))
         throw new CheckFailed(
-          `${least[name]} ${name.toUpperCase()} were sent to ${this.name}, but its servers counted ${counted}.`,
+          `${sent[name]} ${name.toUpperCase()} were sent to ${this.name}, but its servers counted ${counted}.`,
           'What answers there is no Redis, or another server gets the commands.',
           { servers },
         );
@@ -128,7 +128,7 @@ export class UsedRedis {
   }
 
   /** Starts to count. */
-  async watch(): Promise<Watch> {
+  async watch(): Promise<CommandCounter> {
     const endpoints = await this.writable();
     // They stay open: a new connection would be counted with all that it begins with.
     const counters = await Promise.all(endpoints.map((endpoint) => this.#counter(endpoint)));
@@ -139,7 +139,7 @@ export class UsedRedis {
       close();
       throw error;
     });
-    const end = async (names?: readonly string[]): Promise<Counted> => {
+    const end = async (names?: readonly string[]): Promise<CommandCounts> => {
       const after = await Promise.all(counters.map((counter) => counter.read()));
       const counts = new Map<string, number>();
       const servers = after.map(({ id, calls }, index): CountedServer => {
@@ -166,7 +166,7 @@ export class UsedRedis {
       ['INFO', 'server'],
       ['INFO', 'commandstats'],
     ];
-    const options = { timeoutMs: answerMs, signal: this.#signal };
+    const options = { timeoutMs, signal: this.#signal };
     const [server = null, stats = null] = await connection.ask(questions, options);
     if (server instanceof ConnectionLost || stats instanceof ConnectionLost) {
       this.#signal.throwIfAborted();
@@ -183,7 +183,7 @@ export class UsedRedis {
     const info = all instanceof ConnectionLost ? undefined : parseInfo(all);
     const kind = info === undefined ? null : serverKind({ host, info });
     if (kind !== null)
-      throw new CountsNothing(message, `${kindText(subject, kind)}, which doesn't report that. This check needs it.`);
+      throw new NoCommandStats(message, `${kindText(subject, kind)}, which doesn't report that. This check needs it.`);
     throw new CheckFailed(
       message,
       'Verification needs a user that may run INFO. Set REDIS_ADMIN_URL if the app may not.',
@@ -191,12 +191,12 @@ export class UsedRedis {
   }
 }
 
-export interface Watch extends Disposable {
+export interface CommandCounter extends Disposable {
   /** What was counted until now: some commands, or all. INFO, which we send ourselves, is only in `counts` then. */
-  end(names?: readonly string[]): Promise<Counted>;
+  end(names?: readonly string[]): Promise<CommandCounts>;
 }
 
-interface Counted {
+interface CommandCounts {
   servers: readonly CountedServer[];
   /** By name of the command, of all servers together. */
   counts: ReadonlyMap<string, number>;

@@ -6,12 +6,12 @@ import type { Subject } from './subject.ts';
 import type { UsedRedis } from './used-redis.ts';
 
 /** What the diagnosis saw of one Redis of the app; undefined if it had no time to check it. */
-export const seenOf = ({ facts }: Subject, { name }: UsedRedis): TargetView | undefined =>
+export const targetView = ({ facts }: Subject, { name }: UsedRedis): TargetView | undefined =>
   projectView(facts).targets.find((target) => target.name === name);
 
-/** What it saw of one of its servers. */
-export function seenAt(subject: Subject, redis: UsedRedis, { subject: address }: Endpoint): EndpointView {
-  const seen = seenOf(subject, redis)?.endpoint(address);
+/** What the diagnosis saw of one server. Throws CheckFailed if it had no time to check it. */
+export function endpointView(subject: Subject, redis: UsedRedis, { subject: address }: Endpoint): EndpointView {
+  const seen = targetView(subject, redis)?.endpoint(address);
   if (seen === undefined)
     throw new CheckFailed(
       `The connection to ${address} wasn't inspected in time.`,

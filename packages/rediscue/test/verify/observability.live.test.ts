@@ -40,7 +40,8 @@ describe.skipIf(!can('monitoring') && !process.env.CI)(`real monitoring (${capab
     };
     const routes = file(
       'alertmanager.yml',
-      'route: { receiver: nobody, group_by: [alertname], group_wait: 0s, routes: [{ receiver: pager, matchers: ["team=shop"] }, ' +
+      'route: { receiver: nobody, group_by: [alertname], group_wait: 0s, ' +
+        'routes: [{ receiver: pager, matchers: ["team=shop"] }, ' +
         '{ receiver: broken, matchers: ["team=old"] }] }\n' +
         `receivers: [{ name: nobody }, { name: pager, webhook_configs: [{ url: "${url(pager)}" }] }, ` +
         '{ name: broken, webhook_configs: [{ url: "http://127.0.0.1:9" }] }]\n',

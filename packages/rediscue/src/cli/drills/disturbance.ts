@@ -1,7 +1,7 @@
 import { jsonText } from '../../common/json-text.ts';
 import { milliseconds, plural } from '../../common/text/layout.ts';
 import type { DisturbanceDocument } from '../../verify/drills/contract.ts';
-import type { Measured } from '../../verify/drills/measure.ts';
+import type { Measurement } from '../../verify/drills/measure.ts';
 import type { Outcome, World } from '../command.ts';
 import { sentences } from '../sentences.ts';
 import { waitLines } from '../stack/wait-text.ts';
@@ -64,7 +64,7 @@ export const foundOf = ({ outageMs, lost }: Pick<Result, 'outageMs' | 'lost'>, [
 
 /** What a drill measured, for a person or a program, and for the history. */
 export function disturbanceResult(
-  { after: healedMs, ...measured }: Measured<number | null>,
+  { after: healedMs, ...measured }: Measurement<number | null>,
   { target, fault, from, limits, isSeenInside, json }: About,
   world: World,
 ): { outcome: Outcome; found: { summary: string; recoveryMs: number; lostWrites: number } } {

@@ -50,14 +50,14 @@ export async function runPlannedDrill(
     using _ = world.progress(() => `Failing over ${nameOf(target)}`);
     const quiet = { ...world, progress: () => ({ [Symbol.dispose]: () => undefined }) };
     const began = performance.now();
-    const strike = async () => {
+    const start = async () => {
       // Errors are judged when the drill is over.
       const { ending } = await beginRun(run, { named, by: 'person' }, { json: true, acceptsErrors: true }, quiet);
       if (ending.outcome !== 'done' && ending.outcome !== 'not-verified')
         throw drillErrors.failed({ why: ending.why ?? 'the failover was not done', now: 'rediscue run history' });
     };
     const settle = () => untilWhole(target, group, began, world.signal);
-    const measured = await measure(group, { strike, settle }, world.signal).catch(explained);
+    const measured = await measure(group, { start, settle }, world.signal).catch(explained);
     const limits = { outageMs, lostWrites: 0, twoPrimariesMs: 0 };
     const from = [group.primary];
     const { json } = options;

@@ -4,7 +4,7 @@ import type { Target } from '../../redis/target/index.ts';
 import { watchChange } from '../../run/guard/after.ts';
 import type { DrillEntry } from '../../verify/drills/contract.ts';
 import { drillErrors } from '../../verify/drills/errors.ts';
-import { remember } from '../../verify/drills/history.ts';
+import { addToHistory } from '../../verify/drills/history.ts';
 import { isScheduled } from '../../watch/schedule/program.ts';
 import type { Outcome, World } from '../command.ts';
 import { withVerdict } from '../run/guarded.ts';
@@ -25,7 +25,7 @@ export async function recorded(
   const save = (passed: boolean, found: Found) => {
     const measured = { recoveryMs: null, lostWrites: null, lossMs: null, ...found };
     try {
-      remember(world.folder, { at, ...about, by, passed, ...measured });
+      addToHistory(world.folder, { at, ...about, by, passed, ...measured });
     } catch (error) {
       world.note(`This drill isn't in the history: ${(error as Error).message}\n`);
     }

@@ -8,8 +8,8 @@ import { openStack } from '../../stack/open-stack.ts';
 import { stackTarget } from '../../stack/stack-target.ts';
 import { readStatus } from '../../stack/status.ts';
 import { drillErrors } from '../../verify/drills/errors.ts';
-import { firewallFor, localRules, spared } from '../../verify/drills/network/local-rules.ts';
-import { groupOfStack, writtenNode } from '../../verify/drills/stack-group.ts';
+import { firewallFor, insideAddress, localRules } from '../../verify/drills/network/local-rules.ts';
+import { drillServerOf, groupOfStack } from '../../verify/drills/stack-group.ts';
 import type { World } from '../command.ts';
 import { primaryOf } from '../stack/drill.ts';
 import type { Zone, ZoneCall } from './cut-zone.ts';
@@ -48,7 +48,7 @@ export async function stackZone({ arguments: [named], options }: ZoneCall, world
     servers: [lead.name],
     group: await groupOfStack(about, lead),
     order: (until) => ({ ...localRules(lead, until), environment: {} }),
-    inside: isIPv6(lead.host) ? [] : [writtenNode(about, lead, spared)],
+    inside: isIPv6(lead.host) ? [] : [drillServerOf(about, lead, insideAddress)],
     untilHealthy: async (began) => {
       const { isUp } = await untilUp(folder, stack, { signal, timeoutMs: healedWithinMs });
       return isUp ? performance.now() - began : null;

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { World } from '../../../../../testbed/index.ts';
 import type { QuestionOptions } from '../../common/consent.ts';
 import { drillsOf } from '../../verify/drills/history.ts';
-import { leftoverFile } from '../../verify/drills/network/order.ts';
+import { leftoverFile } from '../../verify/drills/network/cut-plan.ts';
 import type { World as CommandWorld } from '../command.ts';
 import type { Zone } from './cut-zone.ts';
 import { runZoneDrill } from './zone.ts';

@@ -45,7 +45,7 @@ export async function runZoneDrill(
     let network: CutNetwork | null = null;
     let began = 0;
     const disturbance: Disturbance<number | null> = {
-      strike: async () => {
+      start: async () => {
         began = performance.now();
         doing = `The network of ${servers.join(' and ')} is cut`;
         const limitMs = cutMs + marginMs;
@@ -54,13 +54,13 @@ export async function runZoneDrill(
       },
       cut: {
         ...{ servers, inside },
-        relieve: async () => {
+        heal: async () => {
           await network?.heal();
           doing = 'The network is restored. Waiting until all servers are healthy';
         },
       },
       settle: () => zone.untilHealthy(began),
-      patienceMs: cutMs,
+      timeoutMs: cutMs,
     };
     try {
       const measured = await measure(group, disturbance, world.signal).catch(explained);

@@ -58,7 +58,7 @@ export class Writer implements AsyncDisposable {
     this.#loop = this.#run(options);
   }
 
-  /** Waits until a write that is sent from now on is acknowledged: only that ends an outage. False if none is in time. */
+  /** Waits until a write that is sent from now on is acknowledged, which ends an outage. False after `withinMs`. */
   async nextWrite(signal?: AbortSignal, withinMs = Number.POSITIVE_INFINITY): Promise<boolean> {
     const since = performance.now();
     while (this.#last.sentAt <= since) {

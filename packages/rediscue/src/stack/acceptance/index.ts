@@ -61,8 +61,8 @@ const asFailure = (error: unknown): CheckFailed | null =>
   isUnusableFile(error) ? new CheckFailed(`can't use ${error.path}: ${reason(error)}`) : null;
 
 /**
- * Writes to the shard of this node. After a refusal it tries all nodes in turn, so it measures the outage itself, without
- * the delays of a client library. `tag` selects that shard in a cluster.
+ * Writes to the shard of this node. After a refusal it tries all nodes in turn, so it measures the outage itself,
+ * without the delays of a client library. `tag` selects that shard in a cluster.
  */
 export async function startWriter(running: RunningStack, node: string): Promise<Writer & { tag: string }> {
   const { stack, folder, secrets } = running;

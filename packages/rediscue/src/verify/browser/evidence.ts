@@ -5,17 +5,17 @@ import { hideSecrets } from '../../common/secrets/known-secrets.ts';
 import { masker } from '../../common/secrets/mask-log.ts';
 import type { Subject } from '../subject.ts';
 
-const longest = 200;
-const answerMs = 5000;
+const maxLength = 200;
+const timeoutMs = 5000;
 
 /** What a page shows when a step fails: its text, and a picture in a file that only this user can read. */
 export async function evidence(page: Page, advice: string | null, { folder }: Subject): Promise<string> {
   const text = String(await page.evaluate('document.body.innerText').catch(() => ''));
-  const shown = masker([])(text, longest);
+  const shown = masker([])(text, maxLength);
   const { origin, pathname } = URL.canParse(page.url()) ? new URL(page.url()) : { origin: '', pathname: '' };
   const says = shown === '' ? 'is empty' : `says: ${shown}`;
   const place = /^https?:/.test(origin) ? [hideSecrets(`${origin}${pathname} ${says}`)] : [];
-  const file = await picture(page, join(folder, '.rediscue', 'verify'));
+  const file = await screenshot(page, join(folder, '.rediscue', 'verify'));
   return [
     ...(advice === null ? [] : [advice]),
     ...place,
@@ -24,10 +24,10 @@ export async function evidence(page: Page, advice: string | null, { folder }: Su
 }
 
 /** Null: the browser can't take one, or the folder can't be written. The failure itself matters more. */
-async function picture(page: Page, home: string): Promise<string | null> {
+async function screenshot(page: Page, home: string): Promise<string | null> {
   const file = join(home, 'failure.png');
   try {
-    const image = await page.screenshot({ timeout: answerMs });
+    const image = await page.screenshot({ timeout: timeoutMs });
     await mkdir(home, { recursive: true, mode: 0o700 });
     await writeFile(join(home, '.gitignore'), '*\n');
     // An older file would keep its permissions.

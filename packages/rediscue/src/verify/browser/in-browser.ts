@@ -1,14 +1,15 @@
 import type { Browser } from 'playwright-core';
+import type { StepSettings } from '../../config/schema/verify-browser.ts';
 import { CheckFailed } from '../../redis/checks/check.ts';
 import type { Proof } from '../check.ts';
 import type { Subject } from '../subject.ts';
-import { Traffic } from '../traffic.ts';
 import { withBrowser } from './launch.ts';
+import { Traffic } from './traffic.ts';
 
 /** Uses the app in a browser. Throws CheckFailed if that fails, or if Redis has no part in it. */
 export async function inBrowser(subject: Subject, use: (browser: Browser) => Promise<string>): Promise<Proof> {
   using traffic = await Traffic.watch(subject.redis);
-  // The start of the browser is long enough to see what is usual.
+  // The start of the browser is long enough to measure background traffic.
   return await withBrowser(subject, async (browser) => {
     await traffic.begin();
     const summary = await use(browser);
@@ -20,4 +21,13 @@ export async function inBrowser(subject: Subject, use: (browser: Browser) => Pro
       { servers },
     );
   });
+}
+
+/** What users do in the app. Throws CheckFailed if `verify.flow` isn't set. */
+export function flowOf({ settings: { flow } }: Subject): readonly StepSettings[] {
+  if (flow !== undefined) return flow;
+  throw new CheckFailed(
+    "It isn't known what users do in your app.",
+    'Set `verify.flow` in rediscue.yaml to a list of steps, such as `- open: /`, `- click: Send` and `- see: Sent`.',
+  );
 }

@@ -40,7 +40,7 @@ async function launch({ folder, settings }: Subject): Promise<Browser> {
       executablePath,
       // Without a graphics card, it would simulate one, which takes a third of the processor time.
       args: ['--disable-gpu', '--disable-software-rasterizer', '--disable-quic'],
-      // Playwright would end our process.
+      // Playwright would exit our process.
       ...{ handleSIGINT: false, handleSIGTERM: false, handleSIGHUP: false },
     });
   } catch (error) {

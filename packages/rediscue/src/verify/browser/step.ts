@@ -17,27 +17,27 @@ export class StepFailed extends Error {
 }
 
 /** What `$…` in a step stands for. */
-export interface Secrets {
+export interface Placeholders {
   user: AppUser | null;
   word: string;
 }
 
-interface Around {
-  secrets: Secrets;
+interface StepContext {
+  secrets: Placeholders;
   site: Site;
   withinMs: number;
 }
 
 type Verb = keyof StepSettings;
-type Take = (page: Page, text: string, around: Around) => Promise<void>;
+type StepAction = (page: Page, text: string, context: StepContext) => Promise<void>;
 
 /** Throws StepFailed. */
-export async function take(step: StepSettings, page: Page, around: Around): Promise<void> {
+export async function runStep(step: StepSettings, page: Page, context: StepContext): Promise<void> {
   const [[verb, what] = []] = Object.entries(step).filter(([, value]) => value !== undefined);
   if (verb === 'fill' || verb === 'choose')
     for (const [label, value] of Object.entries(what as Record<string, string>))
-      await enter(verb, page, label, value, around);
-  else await verbs[verb as keyof typeof verbs](page, withWords(what as string, around.secrets), around);
+      await enter(verb, page, label, value, context);
+  else await verbs[verb as keyof typeof verbs](page, withWords(what as string, context.secrets), context);
 }
 
 const verbs = {
@@ -45,7 +45,7 @@ const verbs = {
     if (!URL.canParse(text, site.url.href)) throw new StepFailed(`"${text}" is no address.`);
     const { href, origin, pathname } = new URL(text, site.url);
     const address = new URL(withSecret(text, secrets), site.url).href;
-    if (address !== href) refuseStranger(address, site);
+    if (address !== href) refuseOtherOrigin(address, site);
     // Without what `$TOKEN` stands for.
     const shown = `${origin}${pathname}`;
     const response = await openPage(page, address, { timeout: withinMs }).catch(({ name, message }: Error) => {
@@ -66,17 +66,17 @@ const verbs = {
     if ((await find(words, page, text, withinMs)) === null)
       throw new StepFailed(`"${text}" isn't on the page after ${milliseconds(withinMs)}.`);
   },
-} as const satisfies Record<Exclude<Verb, 'fill' | 'choose'>, Take>;
+} as const satisfies Record<Exclude<Verb, 'fill' | 'choose'>, StepAction>;
 
-async function enter(verb: 'fill' | 'choose', page: Page, label: string, given: string, around: Around) {
-  const { secrets, site, withinMs } = around;
+async function enter(verb: 'fill' | 'choose', page: Page, label: string, given: string, context: StepContext) {
+  const { secrets, site, withinMs } = context;
   const found = await find(field, page, label, withinMs);
-  // The field of this very page: the next one may be another server's.
+  // Hold on to the element: after a navigation, the locator could match a field on another site.
   const element = await found?.elementHandle({ timeout: withinMs }).catch(() => null);
   if (element == null) throw new StepFailed(`The page has no field "${label}".`);
   const plain = withWords(given, secrets);
   const value = withSecret(plain, secrets);
-  if (value !== plain) refuseStranger(page.url(), site);
+  if (value !== plain) refuseOtherOrigin(page.url(), site);
   const options = { timeout: withinMs };
   const entered = verb === 'fill' ? element.fill(value, options) : element.selectOption(value, options);
   await done(entered, verb === 'fill' ? `Nobody can type into "${label}".` : `"${label}" has no such choice.`);
@@ -91,17 +91,17 @@ async function done(action: Promise<unknown>, problem: string): Promise<void> {
   }
 }
 
-const withWords = (text: string, { user, word }: Secrets): string =>
+const withWords = (text: string, { user, word }: Placeholders): string =>
   text.replace(/\$(USER|RANDOM)\b/g, (_, name) => (name === 'USER' ? (user?.name ?? '') : word));
 
-function withSecret(text: string, { user }: Secrets): string {
+function withSecret(text: string, { user }: Placeholders): string {
   return text.replace(/\$(PASSWORD|TOKEN)\b/g, (name) => {
     if (user?.secret.kind === name.slice(1).toLowerCase()) return user.secret.value;
     throw new StepFailed(`${name} isn't known.`, `Set it for a user in \`verify.users\`.`);
   });
 }
 
-function refuseStranger(address: string, site: Site): void {
+function refuseOtherOrigin(address: string, site: Site): void {
   if (site.mayHaveSecrets(address)) return;
   const { origin } = new URL(address);
   throw new StepFailed(

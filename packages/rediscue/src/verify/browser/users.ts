@@ -5,7 +5,7 @@ import { CheckFailed } from '../../redis/checks/check.ts';
 import { withSecrets } from '../../watch/notices/channels.ts';
 import type { Subject } from '../subject.ts';
 
-const answerMs = 60_000;
+const timeoutMs = 60_000;
 
 /** A test user of the app. Lives in memory only. */
 export interface AppUser {
@@ -34,7 +34,7 @@ async function secretOf(name: string, settings: AppUserSettings, subject: Subjec
 }
 
 async function printedBy(command: string, what: string, { folder, signal, variables }: Subject): Promise<string> {
-  const options = { timeoutMs: answerMs, environment: variables };
+  const options = { timeoutMs, environment: variables };
   const { status, stdout } = await runProgram(['sh', '-c', command], folder, signal, options);
   const value = stdout.trim();
   // What it prints on failure may hold the secret, too.

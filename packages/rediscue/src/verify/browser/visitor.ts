@@ -7,11 +7,11 @@ import { CheckFailed } from '../../redis/checks/check.ts';
 import type { Subject } from '../subject.ts';
 import { evidence } from './evidence.ts';
 import { Site } from './site.ts';
-import { type Secrets, StepFailed, take } from './step.ts';
+import { type Placeholders, runStep, StepFailed } from './step.ts';
 import { type SentToken, sendToken, sentToken, storageWith } from './token.ts';
 import type { AppUser } from './users.ts';
 
-const usualMs = 10_000;
+const defaultTimeoutMs = 10_000;
 
 /** Somebody who uses the app, in a browser window that shares nothing with those of others. */
 export class Visitor {
@@ -73,14 +73,14 @@ export class Visitor {
 
   /** Throws CheckFailed, with what the page shows. */
   async #steps(steps: readonly StepSettings[], message: Message, advice: string | null = null): Promise<void> {
-    const withinMs = parseDuration(this.#subject.settings.stepWithin ?? '') ?? usualMs;
-    const secrets: Secrets = { user: this.user, word: this.word };
-    const around = { secrets, site: this.#site, withinMs };
+    const withinMs = parseDuration(this.#subject.settings.stepWithin ?? '') ?? defaultTimeoutMs;
+    const secrets: Placeholders = { user: this.user, word: this.word };
+    const stepContext = { secrets, site: this.#site, withinMs };
     for (const [index, step] of steps.entries())
       try {
         const isNew = this.page.url() === 'about:blank' && step.open === undefined;
-        if (isNew) await take({ open: this.#site.url.href }, this.page, around);
-        await take(step, this.page, around);
+        if (isNew) await runStep({ open: this.#site.url.href }, this.page, stepContext);
+        await runStep(step, this.page, stepContext);
       } catch (error) {
         this.#subject.signal.throwIfAborted();
         if (!(error instanceof StepFailed)) throw error;

@@ -6,17 +6,16 @@ import { keySeconds } from '../../redis/checks/writer.ts';
 import { defineCheck, type Proof } from '../check.ts';
 import { shardsOf } from '../client/own-keys.ts';
 import { AppWriter } from '../client/writer.ts';
-import { written } from '../client/written.ts';
 import { isReplaced, oncePerServer, serverId } from '../failover/groups.ts';
-import { forEachRedis } from '../for-each-redis.ts';
+import { combined, forEachRedis, withoutReadOnly } from '../for-each-redis.ts';
 import { recreate } from '../recreate/index.ts';
 import type { Subject } from '../subject.ts';
 import type { UsedRedis } from '../used-redis.ts';
 
 /** A server may need long to load its data. */
-const backMs = 300_000;
-const answerMs = 10_000;
-/** Whoever replaces a server waits until the old one has stopped. */
+const restartMs = 300_000;
+const timeoutMs = 10_000;
+/** `recreate` waits until the old server has stopped, so it must be gone within this time. */
 const sameMs = 3000;
 
 export default defineCheck({
@@ -27,29 +26,27 @@ export default defineCheck({
   causes: ['persistence/*', 'container/data-not-persisted'],
   writes: true,
   disturbs: () => 'Replaces Redis by a new container or process. Until it is back, the app has none.',
-  run: async (subject) => forEachRedis(await oncePerServer(written(subject)), (redis) => keeps(redis, subject)),
+  run: async (subject) =>
+    forEachRedis(await oncePerServer(withoutReadOnly(subject)), (redis) => checkPersistence(redis, subject)),
 });
 
 /** Replaces each server that takes writes, while a client writes. */
-async function keeps(redis: UsedRedis, subject: Subject): Promise<Proof> {
+async function checkPersistence(redis: UsedRedis, subject: Subject): Promise<Proof> {
   const proofs: Proof[] = [];
   for (const [index, shard] of (await shardsOf(redis)).entries()) {
     const before = await serverId(redis, index);
     await using writer = new AppWriter(redis, shard, subject);
-    if (!(await writer.nextWrite(subject.signal, answerMs)))
+    if (!(await writer.nextWrite(subject.signal, timeoutMs)))
       throw new CheckFailed(`The app can't write to ${shard.endpoint.subject}: ${writer.problem}`);
     const done = await recreate(redis, shard.endpoint, subject);
     await redis.findAgain();
-    if (!(await isReplaced(before, redis, { index, withinMs: backMs, sameMs, signal: subject.signal })))
+    if (!(await isReplaced(before, redis, { index, withinMs: restartMs, sameMs, signal: subject.signal })))
       throw new CheckFailed(`${done} But ${shard.endpoint.subject} is still the same server.`);
-    if (!(await writer.nextWrite(subject.signal, backMs)))
+    if (!(await writer.nextWrite(subject.signal, restartMs)))
       throw new CheckFailed(`${done} Since then, the app can't write: ${writer.problem}`, 'rediscue diagnose');
     proofs.push(await proofOf(done, redis, writer));
   }
-  return {
-    summary: proofs.map(({ summary }) => summary).join(' '),
-    servers: proofs.flatMap(({ servers }) => servers),
-  };
+  return combined(proofs);
 }
 
 async function proofOf(done: string, redis: UsedRedis, writer: AppWriter): Promise<Proof> {

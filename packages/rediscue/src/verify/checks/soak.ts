@@ -6,10 +6,11 @@ import { milliseconds } from '../../common/text/layout.ts';
 import { CheckFailed, type CountedServer } from '../../redis/checks/check.ts';
 import { defineCheck, type Proof } from '../check.ts';
 import { AppSession } from '../client/session.ts';
+import { combined } from '../for-each-redis.ts';
 import type { Subject } from '../subject.ts';
 import type { UsedRedis } from '../used-redis.ts';
 
-const usualMs = 30 * minuteMs;
+const defaultDurationMs = 30 * minuteMs;
 const everyMs = 1000;
 const pingsPerRound = 5;
 const limitMs = 10;
@@ -23,20 +24,17 @@ export default defineCheck({
   what: 'Redis runs for a long time without a restart, a failed connection or slow answers.',
   causes: [],
   run: async (subject) => {
-    const forMs = parseDuration(subject.settings.soak ?? '') ?? usualMs;
-    const proofs = await Promise.all(subject.redis.map((redis) => lasts(redis, forMs, subject)));
-    return {
-      summary: proofs.map(({ summary }) => summary).join(' '),
-      servers: proofs.flatMap(({ servers }) => servers),
-    };
+    const forMs = parseDuration(subject.settings.soak ?? '') ?? defaultDurationMs;
+    const proofs = await Promise.all(subject.redis.map((redis) => checkSoak(redis, forMs, subject)));
+    return combined(proofs);
   },
 });
 
 /** Connects again and again, as new processes of the app do. Ends as soon as it can't pass any more. */
-async function lasts(redis: UsedRedis, forMs: number, subject: Subject): Promise<Proof> {
+async function checkSoak(redis: UsedRedis, forMs: number, subject: Subject): Promise<Proof> {
   const began = performance.now();
   const seen = new Map<string, CountedServer>();
-  const most = Math.max(pingsPerRound, (forMs / everyMs) * pingsPerRound * slowShare);
+  const maxSlowPings = Math.max(pingsPerRound, (forMs / everyMs) * pingsPerRound * slowShare);
   let [rounds, slow, slowestMs] = [0, 0, 0];
   const fail = (why: string, cause?: unknown): never => {
     const after = duration(performance.now() - began);
@@ -61,7 +59,7 @@ async function lasts(redis: UsedRedis, forMs: number, subject: Subject): Promise
     rounds += 1;
     slow += taken.filter((ms) => ms > limitMs).length;
     slowestMs = Math.max(slowestMs, ...taken);
-    if (slow > most) fail(`${numberText(slow)} PINGs to ${redis.name} took longer than ${limitMs} ms.`);
+    if (slow > maxSlowPings) fail(`${numberText(slow)} PINGs to ${redis.name} took longer than ${limitMs} ms.`);
     await sleep(Math.max(0, Math.min(roundAt + everyMs, began + forMs) - performance.now()), undefined, subject);
   } while (performance.now() < began + forMs);
   return {

@@ -11,7 +11,7 @@ import { AppSession, refused } from './session.ts';
 export const features = { transactions, scripts, messages } as const;
 export type Feature = keyof typeof features;
 
-type Use = (redis: UsedRedis, shard: Shard, subject: Subject) => Promise<'works' | 'missing'>;
+type FeatureTest = (redis: UsedRedis, shard: Shard, subject: Subject) => Promise<'works' | 'missing'>;
 
 /** Whether the server refuses a command as such. Any other error, such as OOM, fails the check. */
 function isMissing(reply: unknown, command: string, shard: Shard, redis: UsedRedis): boolean {
@@ -20,7 +20,7 @@ function isMissing(reply: unknown, command: string, shard: Shard, redis: UsedRed
   throw refused(shard.endpoint.subject, [command], reply, redis);
 }
 
-async function transactions(...[redis, shard, subject]: Parameters<Use>): ReturnType<Use> {
+async function transactions(...[redis, shard, subject]: Parameters<FeatureTest>): ReturnType<FeatureTest> {
   using session = await AppSession.open(redis, shard.endpoint, subject);
   if (isMissing(await session.ask('MULTI'), 'MULTI', shard, redis)) return 'missing';
   const key = ownKey(subject, 'transaction', shard);
@@ -32,7 +32,7 @@ async function transactions(...[redis, shard, subject]: Parameters<Use>): Return
   throw new CheckFailed(`${shard.endpoint.subject} doesn't run all commands of a transaction.`);
 }
 
-async function scripts(...[redis, shard, subject]: Parameters<Use>): ReturnType<Use> {
+async function scripts(...[redis, shard, subject]: Parameters<FeatureTest>): ReturnType<FeatureTest> {
   using session = await AppSession.open(redis, shard.endpoint, subject);
   const key = ownKey(subject, 'script', shard);
   const script = "redis.call('SET', KEYS[1], ARGV[1], 'EX', 60) return redis.call('DEL', KEYS[1])";
@@ -42,7 +42,7 @@ async function scripts(...[redis, shard, subject]: Parameters<Use>): ReturnType<
   throw new CheckFailed(`${shard.endpoint.subject} answers a script with a wrong result.`);
 }
 
-async function messages(...[redis, shard, subject]: Parameters<Use>): ReturnType<Use> {
+async function messages(...[redis, shard, subject]: Parameters<FeatureTest>): ReturnType<FeatureTest> {
   using subscriber = await AppSession.open(redis, shard.endpoint, subject);
   using publisher = await AppSession.open(redis, shard.endpoint, subject);
   const channel = ownName(subject, 'channel');

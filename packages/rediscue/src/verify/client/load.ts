@@ -8,17 +8,17 @@ import { ownKey, type Shard } from './own-keys.ts';
 
 const connectionsPerServer = 4;
 const keysPerConnection = 25;
-const answerMs = 10_000;
+const timeoutMs = 10_000;
 
 export interface Load {
   perSecond: number;
   forMs: number;
 }
 
-export interface Measured {
-  /** How long each command took since it was due, the shortest first. */
+export interface LoadResult {
+  /** The latency of each command, counted from when it was due, in ascending order. */
   waits: Float64Array;
-  /** How late we sent a command at most: this machine was busy, and not Redis. */
+  /** The longest delay in sending a command. It shows that this machine was busy, not Redis. */
   lateMs: number;
 }
 
@@ -26,14 +26,14 @@ export interface Measured {
  * Sends commands at a fixed rate, half of them writes, whether or not earlier ones were answered. If it waited for each
  * answer, it would send less while Redis is slow, and so miss the worst times. Throws CheckFailed if a command fails.
  */
-export async function putLoad(
+export async function sendLoad(
   redis: UsedRedis,
   shards: readonly Shard[],
   { perSecond, forMs }: Load,
   subject: Subject,
-): Promise<Measured> {
+): Promise<LoadResult> {
   const opening = shards.flatMap((shard) =>
-    Array.from({ length: connectionsPerServer }, () => Lane.open(redis, shard, subject)),
+    Array.from({ length: connectionsPerServer }, () => LoadConnection.open(redis, shard, subject)),
   );
   const lanes = await Promise.all(opening);
   const waits = new Float64Array(Math.max(1, Math.round((perSecond * forMs) / 1000)));
@@ -68,12 +68,12 @@ export async function putLoad(
   }
 }
 
-/** How long this share of the commands took at most. */
-export const atMost = ({ waits }: Measured, share: number): number =>
+/** The latency that this share of the commands stayed within. */
+export const percentile = ({ waits }: LoadResult, share: number): number =>
   waits[Math.ceil(waits.length * share) - 1] ?? Number.NaN;
 
 /** One connection, with keys of its own. */
-class Lane {
+class LoadConnection {
   readonly #connection: Connection;
   readonly #server: string;
   readonly #keys: readonly string[];
@@ -87,16 +87,16 @@ class Lane {
     this.#isReadOnly = isReadOnly;
   }
 
-  static async open(redis: UsedRedis, shard: Shard, subject: Subject): Promise<Lane> {
+  static async open(redis: UsedRedis, shard: Shard, subject: Subject): Promise<LoadConnection> {
     const keys = Array.from({ length: keysPerConnection }, () => ownKey(subject, 'load', shard));
     const connection = await redis.asApp(shard.endpoint);
-    return new Lane(connection, shard.endpoint.subject, keys, redis.target.fact.readOnly);
+    return new LoadConnection(connection, shard.endpoint.subject, keys, redis.target.fact.readOnly);
   }
 
   /** Sends the next commands at once. Returns when the last one was answered. */
   async send(count: number): Promise<number> {
     const commands = Array.from({ length: count }, () => this.#next());
-    const replies = await this.#connection.ask(commands, { timeoutMs: answerMs });
+    const replies = await this.#connection.ask(commands, { timeoutMs });
     const failure = replies.find((reply) => reply instanceof RedisError || reply instanceof ConnectionLost);
     if (failure instanceof RedisError) throw new CheckFailed(`${this.#server} refuses a command: ${failure.text}`);
     if (failure instanceof ConnectionLost)
@@ -114,7 +114,7 @@ class Lane {
   }
 
   async clear(): Promise<void> {
-    if (!this.#isReadOnly) await this.#connection.ask([['DEL', ...this.#keys]], { timeoutMs: answerMs });
+    if (!this.#isReadOnly) await this.#connection.ask([['DEL', ...this.#keys]], { timeoutMs });
   }
 
   close(): void {

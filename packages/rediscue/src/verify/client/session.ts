@@ -1,10 +1,12 @@
+import type { CountedServer } from '../../redis/checks/check.ts';
 import { CheckFailed } from '../../redis/checks/check.ts';
 import { type Connection, ConnectionLost, RedisError, type Reply, text } from '../../redis/index.ts';
 import type { Endpoint } from '../../redis/target/index.ts';
 import type { Subject } from '../subject.ts';
 import type { UsedRedis } from '../used-redis.ts';
+import { ownName, type Shard } from './own-keys.ts';
 
-const answerMs = 5000;
+const timeoutMs = 5000;
 
 /** One connection of the app. Any answer that the app couldn't use fails the check. */
 export class AppSession implements Disposable {
@@ -35,7 +37,7 @@ export class AppSession implements Disposable {
   /** An error reply is a value. */
   async ask(...command: string[]): Promise<Reply> {
     try {
-      return await this.#connection.call(command, { timeoutMs: answerMs, signal: this.#signal });
+      return await this.#connection.call(command, { timeoutMs, signal: this.#signal });
     } catch (error) {
       this.#signal.throwIfAborted();
       if (!(error instanceof ConnectionLost)) throw error;
@@ -67,4 +69,18 @@ function hintFor(name: string, { code, text: reason }: RedisError, user: string)
   return /key|channel/i.test(reason)
     ? `If the user ${user} may only use some names, set \`verify.keyPrefix\` in rediscue.yaml to one that it may use.`
     : `Verification uses what the app may do. Give the user ${user} the right to run ${name}.`;
+}
+
+/** Reads from each server as the app does. A long check starts with this, to detect a mock at once. */
+export function readFromEach(
+  redis: UsedRedis,
+  shards: readonly Shard[],
+  subject: Subject,
+): Promise<readonly CountedServer[]> {
+  return redis.counted({ get: shards.length }, async () => {
+    for (const shard of shards) {
+      using session = await AppSession.open(redis, shard.endpoint, subject);
+      await session.expect(null, 'GET', ownName(subject, 'missing', shard));
+    }
+  });
 }

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { keepOwner } from '../../stack/owner.ts';
 import type { DrillEntry, Trend } from './contract.ts';
 
-/** Where a project keeps what drills have to remember. */
+/** The folder with a project's drill history, and the plan of a network that is cut. */
 export const drillsOf = (project: string): string => join(project, '.rediscue', 'drills');
 const fileOf = (project: string): string => join(drillsOf(project), 'history.jsonl');
 
@@ -19,7 +19,7 @@ export function makeDrillsFolder(project: string): string {
 }
 
 /** Throws a system error where the project can't be written. */
-export function remember(project: string, entry: DrillEntry): void {
+export function addToHistory(project: string, entry: DrillEntry): void {
   makeDrillsFolder(project);
   const file = fileOf(project);
   const isNew = !existsSync(file);
@@ -48,12 +48,12 @@ export function forgetDrills(project: string, target: string): void {
   const kept = readHistory(project).filter((entry) => entry.target !== target);
   if (!existsSync(fileOf(project))) return;
   rmSync(fileOf(project));
-  for (const entry of kept) remember(project, entry);
+  for (const entry of kept) addToHistory(project, entry);
   const folder = drillsOf(project);
   if (readdirSync(folder).every((name) => name === '.gitignore')) rmSync(folder, { recursive: true });
 }
 
-const most = 10;
+const maxCompared = 10;
 
 /** How the recovery time of each drill develops. `entries`: the newest first. */
 export function trendsOf(entries: readonly DrillEntry[]): Trend[] {
@@ -64,7 +64,7 @@ export function trendsOf(entries: readonly DrillEntry[]): Trend[] {
     return {
       ...{ drill, target, runs: group.length, failed: group.filter(({ passed }) => !passed).length },
       lastMs: last ?? null,
-      medianBeforeMs: median(before.slice(0, most)),
+      medianBeforeMs: median(before.slice(0, maxCompared)),
     };
   });
 }

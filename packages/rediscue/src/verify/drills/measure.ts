@@ -3,37 +3,36 @@ import { CheckFailed } from '../../redis/checks/check.ts';
 import { keySeconds } from '../../redis/checks/writer.ts';
 import { RedisError, text } from '../../redis/index.ts';
 import type { ClientWait } from '../../stack/contract.ts';
-import type { Setup } from './apps/client.ts';
+import type { AppSetup } from './apps/client.ts';
 import { Apps } from './apps/index.ts';
 import { longestGap, longestOverlap } from './periods.ts';
 import { type DrillServer, ServerWriter } from './server-writer.ts';
 
 /** Servers with the same data, and the apps that write to them. */
-export interface Group {
+export interface DrillGroup {
   servers: readonly DrillServer[];
-  apps: readonly Setup[];
+  apps: readonly AppSetup[];
   /** In a cluster, a hash tag of the primary's slots. */
   tag: string;
 }
 
 /** What is done to the group while apps write. */
 export interface Disturbance<After> {
-  strike(): Promise<void>;
+  start(): Promise<void>;
   /** A network that is cut, for as long as that lasts. */
   cut?: {
     servers: readonly string[];
     /** The same servers, as a client reaches them that is cut off with them. */
     inside: readonly DrillServer[];
-    /** Ends it. */
-    relieve(): Promise<void>;
+    heal(): Promise<void>;
   };
-  /** Waits until all is well again, or for too long. */
+  /** Waits until all servers are healthy again, or until a timeout. */
   settle(): Promise<After>;
   /** How long servers may take to accept writes again. */
-  patienceMs?: number;
+  timeoutMs?: number;
 }
 
-export interface Measured<After> {
+export interface Measurement<After> {
   after: After;
   /** With `performance.now()`. */
   began: number;
@@ -54,57 +53,59 @@ export interface Measured<After> {
   lostInside: number;
 }
 
-/** A client that needs longer has given up. */
-const usualMs = 25_000;
+/** The default time for servers to accept writes again. Most clients give up sooner. */
+const recoveryMs = 25_000;
 /** Our keys expire after a minute, or later if servers may take longer: lost writes have to be counted before. */
-const expiryOf = (patienceMs: number): number => Math.max(keySeconds, Math.ceil((patienceMs * 3) / 1000));
+const expiryOf = (timeoutMs: number): number => Math.max(keySeconds, Math.ceil((timeoutMs * 3) / 1000));
 const everyMs = 5;
 /** A primary that needs its replicas refuses writes 10 s after it has lost them (`min-replicas-max-lag`). */
 const withoutReplicasMs = 15_000;
 /** Enough that some writes are in flight when the fault happens. */
-const manyWrites = 200;
+const warmUpWrites = 200;
 
 /**
- * Disturbs a group while clients write to every server, and measures the effect. Throws CheckFailed when no server takes
- * writes in time, and the reason of `signal`.
+ * Disturbs a group while clients write to every server, and measures the effect. Throws CheckFailed when no server
+ * takes writes in time, and the reason of `signal`.
  */
 export async function measure<After>(
-  { servers, apps: setups, tag }: Group,
-  { strike, cut, settle, patienceMs = usualMs }: Disturbance<After>,
+  { servers, apps: setups, tag }: DrillGroup,
+  { start, cut, settle, timeoutMs = recoveryMs }: Disturbance<After>,
   signal: AbortSignal,
-): Promise<Measured<After>> {
-  const startWriter = (server: DrillServer) => new ServerWriter(server, tag, expiryOf(patienceMs));
+): Promise<Measurement<After>> {
+  const startWriter = (server: DrillServer) => new ServerWriter(server, tag, expiryOf(timeoutMs));
   const writers = servers.map(startWriter);
   const inside = cut?.inside.map(startWriter) ?? [];
   using apps = new Apps(setups);
   const end = () => Promise.all([...writers, ...inside].map((each) => each.stop()));
   try {
     const before = performance.now();
-    if (!(await isWritten(before, writers, { least: manyWrites, patienceMs: usualMs, signal })))
-      throw noWrites(usualMs);
+    if (!(await untilWritten(before, writers, { minWrites: warmUpWrites, timeoutMs: recoveryMs, signal })))
+      throw noWrites(recoveryMs);
     await apps.start(signal);
     const isCut = ({ node }: ServerWriter) => cut?.servers.includes(node) === true;
     const lead = newest(writers);
     // A zone without the primary should interrupt nothing.
     const isSame = cut !== undefined && !isCut(lead);
     const began = performance.now();
-    await strike();
+    await start();
     const cutAt = performance.now();
-    if (isSame) await sleep(Math.min(withoutReplicasMs, patienceMs), undefined, { signal });
+    if (isSame) await sleep(Math.min(withoutReplicasMs, timeoutMs), undefined, { signal });
     const isUncut = isSame && writers.some((each) => isCut(each) && each.lastAnswered > cutAt);
     const others = writers.filter((each) => !isCut(each));
-    const isTakenOver = await isWritten(isSame ? performance.now() : began, others, {
-      least: 0,
-      patienceMs,
+    const isTakenOver = await untilWritten(isSame ? performance.now() : began, others, {
+      minWrites: 0,
+      timeoutMs,
       signal,
       isSame,
     });
-    if (!isTakenOver && cut === undefined) throw noWrites(patienceMs);
+    if (!isTakenOver && cut === undefined) throw noWrites(timeoutMs);
     let clients = isTakenOver ? await apps.recover(signal) : [];
-    await cut?.relieve();
+    await cut?.heal();
     if (!isTakenOver) {
-      if (!(await isWritten(performance.now(), writers, { least: 0, patienceMs: usualMs, signal, isSame: true })))
-        throw noWrites(usualMs);
+      if (
+        !(await untilWritten(performance.now(), writers, { minWrites: 0, timeoutMs: recoveryMs, signal, isSame: true }))
+      )
+        throw noWrites(recoveryMs);
       clients = await apps.recover(signal);
     }
     const after = await settle();
@@ -118,7 +119,7 @@ export async function measure<After>(
       [...writers, ...inside].filter((each) => each.node === node).flatMap(({ periods }) => periods);
     return {
       ...{ after, began, lead: lead.node, to: last.node, isTakenOver, isUncut, clients },
-      // What apps could write was accepted, too.
+      // An app's successful write also proves that a server accepted writes.
       outageMs: Math.min(
         longestGap(writers.flatMap(({ periods }) => periods)),
         ...clients.map(({ waitedMs }) => waitedMs ?? Infinity),
@@ -133,16 +134,16 @@ export async function measure<After>(
   }
 }
 
-/** The one whose server took the last write. */
+/** The writer whose server accepted the last write. */
 const newest = (writers: readonly ServerWriter[]): ServerWriter =>
   writers.toSorted((a, b) => (b.periods.at(-1)?.to ?? 0) - (a.periods.at(-1)?.to ?? 0))[0] as ServerWriter;
 
 const noWrites = (ms: number) => new CheckFailed(`no node accepted writes for ${ms / 1000} s`);
 
-interface Waiting {
-  /** How many writes it has to have taken. */
-  least: number;
-  patienceMs: number;
+interface WriteWait {
+  /** The server must have accepted more writes than this. */
+  minWrites: number;
+  timeoutMs: number;
   signal: AbortSignal;
   /** A server that never stopped counts, too. */
   isSame?: boolean;
@@ -152,16 +153,16 @@ interface Waiting {
  * Waits until a node takes writes that did not at this time, and has taken this many. Without a replica the same node
  * becomes the primary again. False: none does in time.
  */
-async function isWritten(
+async function untilWritten(
   began: number,
   writers: readonly ServerWriter[],
-  { least, patienceMs, signal, isSame = false }: Waiting,
+  { minWrites, timeoutMs, signal, isSame = false }: WriteWait,
 ): Promise<boolean> {
-  const end = performance.now() + patienceMs;
-  // A late answer may come from a node that is dead by now. Only questions asked since then count.
-  const leads = ({ periods }: ServerWriter) =>
+  const end = performance.now() + timeoutMs;
+  // A late answer may come from a node that is dead by now. Only writes that were sent since then count.
+  const isWritable = ({ periods }: ServerWriter) =>
     periods.slice(-1).some(({ from, to }) => (isSame || from > began) && to > began);
-  while (!writers.some((writer) => leads(writer) && writer.acknowledged > least)) {
+  while (!writers.some((writer) => isWritable(writer) && writer.acknowledged > minWrites)) {
     if (performance.now() > end) return false;
     await sleep(everyMs, undefined, { signal });
   }

@@ -10,7 +10,7 @@ type Fault = keyof typeof faults;
 
 const healedWithinMs = 25_000;
 
-interface Drilled {
+interface StackFailoverResult {
   drill: FailoverDrill;
   after: WaitResult;
 }
@@ -21,15 +21,15 @@ interface Drilled {
  */
 export async function drillFailover(
   running: RunningStack,
-  lead: NodeStatus,
+  primary: NodeStatus,
   fault: Fault,
   onStatus: (status: StackStatus) => void,
-): Promise<Drilled> {
+): Promise<StackFailoverResult> {
   const { stack, folder, signal } = running;
   let healedAt = 0;
   const disturbance = {
-    strike: async () => {
-      if (lead.pid !== null) process.kill(lead.pid, faults[fault]);
+    start: async () => {
+      if (primary.pid !== null) process.kill(primary.pid, faults[fault]);
     },
     settle: async () => {
       const after = await untilUp(folder, stack, { signal, timeoutMs: healedWithinMs, onStatus });
@@ -38,13 +38,13 @@ export async function drillFailover(
     },
   };
   const { after, began, to, outageMs, clients, acknowledged, lost, twoPrimariesMs } = await measure(
-    await groupOfStack(running, lead),
+    await groupOfStack(running, primary),
     disturbance,
     signal,
   );
   const healedMs = after.isUp ? healedAt - began : null;
   return {
-    drill: { fault, from: lead.name, to, outageMs, clients, healedMs, acknowledged, lost, twoPrimariesMs },
+    drill: { fault, from: primary.name, to, outageMs, clients, healedMs, acknowledged, lost, twoPrimariesMs },
     after,
   };
 }

@@ -7,57 +7,57 @@ import { tagForSlot } from '../../diagnose/probes/wire/slots.ts';
 import { CheckFailed } from '../../redis/checks/check.ts';
 import { ConnectionLost, RedisError } from '../../redis/index.ts';
 import type { Credentials, Endpoint, Target } from '../../redis/target/index.ts';
-import type { AppTls, Setup } from './apps/client.ts';
+import type { AppSetup, AppTls } from './apps/client.ts';
 import { drillErrors } from './errors.ts';
-import type { Group } from './measure.ts';
+import type { DrillGroup } from './measure.ts';
 import type { DrillSession } from './server-writer.ts';
 
-export interface TargetGroup extends Group {
+export interface TargetGroup extends DrillGroup {
   /** `10.0.0.5:6379` */
   primary: string;
   /** The same server. */
   endpoint: Endpoint;
   replicas: readonly string[];
-  apps: readonly [Setup];
+  apps: readonly [AppSetup];
 }
 
-const answerMs = 5000;
+const timeoutMs = 5000;
 const nobody: Credentials = { username: null, password: null };
 
 /**
- * Servers that share their data, and apps that use them as the target says. In a cluster, those with a primary that is
- * `meant`, or else with a replica. By default the first ones. Throws `drill/not-possible` and `server/unusable`.
+ * Servers that share their data, and apps that use them as the target says. In a cluster, it is the shard with a
+ * primary in `names`, or else a replica, or else the first. Throws `drill/not-possible` and `server/unusable`.
  */
 export async function groupOfTarget(
   target: Target,
-  meant: readonly string[],
+  names: readonly string[],
   signal: AbortSignal,
 ): Promise<TargetGroup> {
   const sources = await findSources(target, signal);
-  const isMeant = ({ endpoint }: Candidate) => meant.length === 0 || meant.includes(endpoint.subject);
+  const isNamed = ({ endpoint }: Candidate) => names.length === 0 || names.includes(endpoint.subject);
   const source =
-    sources.find(({ candidates }) => candidates.slice(-1).some(isMeant)) ??
-    sources.find(({ candidates }) => candidates.some(isMeant));
-  const lead = source?.candidates.at(-1);
-  if (source === undefined || lead?.role !== 'primary') {
+    sources.find(({ candidates }) => candidates.slice(-1).some(isNamed)) ??
+    sources.find(({ candidates }) => candidates.some(isNamed));
+  const primary = source?.candidates.at(-1);
+  if (source === undefined || primary?.role !== 'primary') {
     const primaries = sources.flatMap(({ candidates }) => candidates.at(-1)?.endpoint.subject ?? []);
-    if (meant.length === 0)
+    if (names.length === 0)
       throw drillErrors.notPossible({
         why: `${target.fact.name} has no primary`,
         instead: 'Find out why: rediscue diagnose',
       });
     throw errors.badValue({
       option: 'The server',
-      value: printable(meant.join(' ')),
+      value: printable(names.join(' ')),
       right: `Use a server that has data: ${primaries.join(', ')}.`,
     });
   }
   const [slots] = source.slots ?? [];
   const tag = slots === undefined ? '' : tagForSlot(...slots);
   const endpoints = source.candidates.map(({ endpoint }) => endpoint);
-  await refuseWithoutRights(lead.endpoint, target, tag, signal);
+  await refuseWithoutRights(primary.endpoint, target, tag, signal);
   return {
-    ...{ tag, primary: lead.endpoint.subject, endpoint: lead.endpoint },
+    ...{ tag, primary: primary.endpoint.subject, endpoint: primary.endpoint },
     replicas: source.candidates.slice(0, -1).map(({ endpoint }) => endpoint.subject),
     servers: endpoints.map((endpoint) => ({
       name: endpoint.subject,
@@ -69,13 +69,13 @@ export async function groupOfTarget(
 
 /** Logs in as the app does, and never as an administrator. Throws CheckFailed. */
 async function openAsApp(endpoint: Endpoint, target: Target, signal: AbortSignal): Promise<DrillSession> {
-  const { connection } = await openServer(endpoint, { ...target, admin: null }, signal, answerMs).catch((error) => {
+  const { connection } = await openServer(endpoint, { ...target, admin: null }, signal, timeoutMs).catch((error) => {
     throw isRediscueError(error) ? new CheckFailed(error.message, null, { cause: error }) : error;
   });
   return {
     ask: async (...words) => {
       try {
-        return await connection.call(words, { timeoutMs: answerMs, signal });
+        return await connection.call(words, { timeoutMs, signal });
       } catch (error) {
         throw error instanceof ConnectionLost ? new CheckFailed(error.message, null, { cause: error }) : error;
       }
@@ -104,7 +104,7 @@ async function refuseWithoutRights(at: Endpoint, target: Target, tag: string, si
   }
 }
 
-async function appOf(target: Target, tag: string, signal: AbortSignal): Promise<Setup> {
+async function appOf(target: Target, tag: string, signal: AbortSignal): Promise<AppSetup> {
   const { fact, credentials, sentinelCredentials } = target;
   const by = ({ server: 'url', unix: 'url', sentinel: 'sentinels', cluster: 'cluster' } as const)[fact.kind];
   const needsLogin = by === 'sentinels' && (await asksForLogin(target, signal));
@@ -120,13 +120,13 @@ async function appOf(target: Target, tag: string, signal: AbortSignal): Promise<
 async function asksForLogin(target: Target, signal: AbortSignal): Promise<boolean> {
   const [first] = endpointsOf(target);
   if (first === undefined) return false;
-  const stranger = { ...target, admin: null, credentials: nobody, sentinelCredentials: null };
-  const opened = await openServer(first, stranger, signal).catch(() => null);
+  const anonymous = { ...target, admin: null, credentials: nobody, sentinelCredentials: null };
+  const opened = await openServer(first, anonymous, signal).catch(() => null);
   opened?.connection.close();
   return opened === null;
 }
 
-const loginOf = ({ username, password }: Credentials): Setup['login'] => ({
+const loginOf = ({ username, password }: Credentials): AppSetup['login'] => ({
   username: username ?? undefined,
   password: password ?? undefined,
 });

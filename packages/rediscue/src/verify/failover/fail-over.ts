@@ -17,7 +17,7 @@ import { type Group, groupsOf } from './groups.ts';
 import { type Initiator, initiatorOf } from './initiator.ts';
 
 /** Sentinel and clusters may refuse a second failover for a while. */
-const longestMs = 120_000;
+const timeoutMs = 120_000;
 const settledMs = 10_000;
 const everyMs = 200;
 
@@ -83,18 +83,18 @@ async function operationOf(
   }
   const { folder, stack } = initiator;
   const status = await readStatus(folder, stack, signal);
-  const heir = status.nodes.find(({ port }) => port === replica?.port)?.name ?? null;
+  const successor = status.nodes.find(({ port }) => port === replica?.port)?.name ?? null;
   return stack.topology === 'cluster'
-    ? stackFailover({ folder, from: null, to: heir })
+    ? stackFailover({ folder, from: null, to: successor })
     : stackFailover({ folder, from: status.primary?.name ?? null, to: null });
 }
 
-/** An interruption waits for its end. */
+/** Ctrl-C waits until the operation has finished. */
 function byOperation(operation: Operation, { target }: UsedRedis, subject: Subject): Failover {
   const { folder: project, variables: environment } = subject;
   let saved: Json = null;
   const perform = async <Result>(work: (step: BoundOperation) => Promise<Result>) => {
-    const signal = AbortSignal.timeout(longestMs);
+    const signal = AbortSignal.timeout(timeoutMs);
     const given = { project, folder: '', environment, target, signal, progress: () => undefined };
     await using tools = openTools(given);
     return await work(bind(operation, tools));

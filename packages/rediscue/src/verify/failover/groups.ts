@@ -52,11 +52,11 @@ async function ofCluster(redis: UsedRedis): Promise<Group[]> {
     }));
 }
 
-interface Replacement {
+interface ReplacementWait {
   /** Which of the servers that take writes. */
   index?: number;
   withinMs: number;
-  /** For how long the same one may go on. */
+  /** How long the old server may keep answering. */
   sameMs?: number;
   signal: AbortSignal;
 }
@@ -65,7 +65,7 @@ interface Replacement {
 export async function isReplaced(
   id: string,
   redis: UsedRedis,
-  { index = 0, withinMs, sameMs = withinMs, signal }: Replacement,
+  { index = 0, withinMs, sameMs = withinMs, signal }: ReplacementWait,
 ): Promise<boolean> {
   const began = performance.now();
   let awayAt = began;
@@ -84,7 +84,7 @@ export async function isReplaced(
   }
 }
 
-/** The same, with only one database of each server: all of them fail over and restart together. */
+/** The subject with only one database of each server, because they all fail over and restart together. */
 export async function oncePerServer(subject: Subject): Promise<Subject> {
   const ids = new Set<string>();
   const [first, ...others] = subject.redis;

@@ -12,7 +12,7 @@ export type Initiator =
   | { by: 'sentinel' }
   | { by: 'cluster' };
 
-/** Null: nobody would. */
+/** Null if nothing can start a failover. */
 export function initiatorOf(redis: UsedRedis, subject: Subject): Initiator | null {
   const { failoverCommand: command } = subject.settings;
   if (command !== undefined) return { by: 'command', command };

@@ -8,8 +8,8 @@ import type { Subject } from '../subject.ts';
 
 const engineMs = 2500;
 const askMs = 4000;
-/** Each one needs a process. */
-const most = 3;
+/** Each container needs a process of ours. */
+const maxContainers = 3;
 
 /**
  * Connects to a server's container from running containers that share no network with it. Null if there are none, or
@@ -24,9 +24,9 @@ export async function triedFromContainers(
   const listed = engines.flatMap((engine) =>
     engine.listed.filter(({ state }) => state === 'running').map(({ id }) => engine.inspect(id, signal)),
   );
-  const strangers = (await Promise.all(listed)).filter((box) => box !== null && isStranger(box, server));
+  const outsiders = (await Promise.all(listed)).filter((box) => box !== null && sharesNoNetwork(box, server));
   const tried: string[] = [];
-  for (const { entry } of strangers.slice(0, most) as InspectedContainer[])
+  for (const { entry } of outsiders.slice(0, maxContainers) as InspectedContainer[])
     for (const { address } of server.networks) {
       if (address === null || entry.pid === null || !isContainers(entry.pid, entry.id, entry.startedAt)) continue;
       const question = { host: address, port, tls: false, fromHostsFile: [], resolver, endMs: askMs };
@@ -46,7 +46,7 @@ export async function triedFromContainers(
 /** Addresses need no name server. */
 const resolver = { nameServers: [], search: [], dots: 1 };
 
-const isStranger = ({ entry }: InspectedContainer, { id, networks }: Container): boolean =>
+const sharesNoNetwork = ({ entry }: InspectedContainer, { id, networks }: Container): boolean =>
   entry.id !== id &&
   entry.networks.length > 0 &&
   entry.networks.every(({ name }) => name !== 'host' && !networks.some((each) => each.name === name));

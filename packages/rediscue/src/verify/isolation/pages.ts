@@ -8,8 +8,8 @@ import type { AppUser } from '../browser/users.ts';
 import { Visitor } from '../browser/visitor.ts';
 import type { Subject } from '../subject.ts';
 
-/** What arrives late, such as a message over a web socket, has to be seen, too. */
-const leastMs = 500;
+/** Data may arrive late, for example over a WebSocket. */
+const minWatchMs = 500;
 const everyMs = 100;
 
 /**
@@ -33,17 +33,17 @@ export async function separatePages(
     Visitor.arrive(browser, users[1], subject),
   ]);
   const both = [
-    { reader: first, writer: second, received: new Received(first.page, second.word) },
-    { reader: second, writer: first, received: new Received(second.page, first.word) },
+    { reader: first, writer: second, received: new WordWatcher(first.page, second.word) },
+    { reader: second, writer: first, received: new WordWatcher(second.page, first.word) },
   ];
   await Promise.all([first.follow(flow), second.follow(flow)]);
   const addresses = new Map([first, second].map((visitor) => [visitor, visitor.page.url()]));
   const tookMs = await Promise.all([first.findsAgain(), second.findsAgain()]);
   await Promise.all(both.map(({ reader, writer }) => visit(reader, writer, addresses)));
-  const until = performance.now() + Math.max(leastMs, ...tookMs);
+  const until = performance.now() + Math.max(minWatchMs, ...tookMs);
   do {
     for (const { reader, writer, received } of both)
-      if (await received.hasIt())
+      if (await received.hasReceived())
         throw new CheckFailed(
           `The user ${reader.name} can read what ${writer.name} wrote${received.from}.`,
           await evidence(reader.page, 'Their keys or channels in Redis may lack the ID of the user.', subject),
@@ -63,7 +63,7 @@ async function visit(reader: Visitor, writer: Visitor, addresses: ReadonlyMap<Vi
 }
 
 /** Looks for a word in everything that a page receives. */
-class Received {
+class WordWatcher {
   readonly #page: Page;
   readonly #word: string;
   #address: string | null = null;
@@ -90,7 +90,7 @@ class Received {
     return `: ${origin}${pathname} sends it`;
   }
 
-  async hasIt(): Promise<boolean> {
+  async hasReceived(): Promise<boolean> {
     return this.#address !== null || isIn(await this.#page.content().catch(() => ''), this.#word);
   }
 

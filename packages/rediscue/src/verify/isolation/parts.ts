@@ -5,12 +5,12 @@ import { parseRights } from '../../run/acl/index.ts';
 import type { Subject } from '../subject.ts';
 import type { UsedRedis } from '../used-redis.ts';
 
-const answerMs = 5000;
+const timeoutMs = 5000;
 /** One for each type. Servers refuse a key before they look for it. */
 const reads = ['GET', 'HGETALL', 'SMEMBERS', 'LRANGE 0 -1', 'ZRANGE 0 -1', 'XRANGE - +', 'DUMP'];
 
-/** An ACL user of its own with which a part of the app logs in. */
-interface Part {
+/** A part of the app that logs in with its own ACL user. */
+interface AppPart {
   user: string;
   redis: UsedRedis;
   at: Endpoint;
@@ -22,7 +22,7 @@ interface Part {
  */
 export async function separateParts({ redis, signal }: Subject): Promise<string[]> {
   const parts = await Promise.all(
-    redis.map(async (each): Promise<Part> => {
+    redis.map(async (each): Promise<AppPart> => {
       const [at] = await each.writable();
       return { user: each.target.credentials.username ?? 'default', redis: each, at };
     }),
@@ -33,23 +33,24 @@ export async function separateParts({ redis, signal }: Subject): Promise<string[
       // `default` is for whoever may do everything.
       const isPair = owner.at.subject === other.at.subject && owner.user !== other.user;
       if (!isPair || [owner.user, other.user].includes('default')) continue;
-      proved.push(...(await refuses(owner, other, signal)), ...(await refuses(other, owner, signal)));
+      proved.push(...(await checkSeparation(owner, other, signal)), ...(await checkSeparation(other, owner, signal)));
     }
   return proved;
 }
 
 /** Throws CheckFailed if `other` can read what belongs to `owner`. Returns what it can't, as a sentence. */
-async function refuses(owner: Part, other: Part, signal: AbortSignal): Promise<string[]> {
+async function checkSeparation(owner: AppPart, other: AppPart, signal: AbortSignal): Promise<string[]> {
   const refused: string[] = [];
   const [own, others] = [await patternsOf(owner), await patternsOf(other)];
   const [writer, reader] = [await owner.redis.asApp(owner.at), await other.redis.asApp(other.at)];
   try {
     for (const { kind, pattern } of own) {
-      // Parts may share something on purpose. Everything is none of that.
+      // Parts may share a pattern on purpose, but `*` never counts as that.
       const isShared = pattern !== '*' && others.some((each) => each.kind === kind && each.pattern === pattern);
       const name = isShared ? null : exampleOf(pattern);
       if (name === null) continue;
-      const isOpen = kind === 'key' ? await canRead(reader, name, signal) : await hears(reader, writer, name, signal);
+      const isOpen =
+        kind === 'key' ? await canRead(reader, name, signal) : await receivesMessage(reader, writer, name, signal);
       if (isOpen)
         throw new CheckFailed(
           `The ACL user ${other.user} can read ${kind}s of ${owner.user}, such as ${name}.`,
@@ -64,7 +65,7 @@ async function refuses(owner: Part, other: Part, signal: AbortSignal): Promise<s
   return refused.length === 0 ? [] : [`The ACL user ${other.user} can't read ${refused.join(' and ')}.`];
 }
 
-async function patternsOf({ user, redis, at }: Part): Promise<{ kind: 'key' | 'channel'; pattern: string }[]> {
+async function patternsOf({ user, redis, at }: AppPart): Promise<{ kind: 'key' | 'channel'; pattern: string }[]> {
   const rights = parseRights(await redis.ask(at, ['ACL', 'GETUSER', user]));
   if (rights == null)
     throw new CheckFailed(
@@ -92,7 +93,7 @@ function exampleOf(pattern: string): string | null {
 async function canRead(connection: Connection, key: string, signal: AbortSignal): Promise<boolean> {
   for (const command of reads) {
     const [name = '', ...more] = command.split(' ');
-    const reply = await connection.call([name, key, ...more], { timeoutMs: answerMs, signal });
+    const reply = await connection.call([name, key, ...more], { timeoutMs, signal });
     // Some users lack this command, and have another one.
     if (!(reply instanceof RedisError) || reply.code !== 'NOPERM') return true;
   }
@@ -100,8 +101,13 @@ async function canRead(connection: Connection, key: string, signal: AbortSignal)
 }
 
 /** Whether a message of `writer` arrives. */
-async function hears(reader: Connection, writer: Connection, channel: string, signal: AbortSignal): Promise<boolean> {
-  const options = { timeoutMs: answerMs, signal };
+async function receivesMessage(
+  reader: Connection,
+  writer: Connection,
+  channel: string,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const options = { timeoutMs, signal };
   const reply = await reader.call(['SUBSCRIBE', channel], options);
   if (reply instanceof RedisError) return false;
   const receivers = await writer.call(['PUBLISH', channel, 'rediscue verify'], options);

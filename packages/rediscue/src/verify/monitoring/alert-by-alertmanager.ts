@@ -4,21 +4,22 @@ import { parseDuration } from '../../common/duration.ts';
 import { milliseconds } from '../../common/text/layout.ts';
 import { CheckFailed } from '../../redis/checks/check.ts';
 import type { Subject } from '../subject.ts';
-import type { Alertmanager, AlertState, Sent } from './alertmanager.ts';
+import { Alertmanager, type AlertState, type NotificationCounts } from './alertmanager.ts';
 import { waitForArrival } from './arrival.ts';
+import { Prometheus } from './prometheus.ts';
 
 const everyMs = 500;
 /** Failures may be those of other alerts, and Alertmanager repeats its own. */
 const retriesMs = 3000;
 /** Alertmanager waits 30 s for other alerts of the same group, if nothing else is set. */
-const usualMs = 60_000;
+const defaultLimitMs = 60_000;
 
-/** Opens an alert, waits until somebody was told, and ends it. Throws CheckFailed if nobody was. */
+/** Opens an alert, waits until it is delivered, and resolves it. Throws CheckFailed if it isn't delivered. */
 export async function alertByAlertmanager(alertmanager: Alertmanager, subject: Subject): Promise<string> {
   const { within = '', labels: given } = subject.settings.alert ?? {};
-  const limitMs = parseDuration(within) ?? usualMs;
+  const limitMs = parseDuration(within) ?? defaultLimitMs;
   const id = randomUUID();
-  // Most routes group by name, and a group that was told of something waits for minutes before the next message.
+  // Most routes group by name, and a group waits for minutes between two notifications.
   const labels = { alertname: `RediscueTest_${id.slice(0, 8)}`, severity: 'critical', ...given, verification: id };
   const text = `Test of Redis alerts: ${id}`;
   const before = await alertmanager.sent();
@@ -34,7 +35,7 @@ export async function alertByAlertmanager(alertmanager: Alertmanager, subject: S
   }
 }
 
-interface Expected {
+interface ExpectedAlert {
   id: string;
   until: number;
   limitMs: number;
@@ -52,8 +53,8 @@ interface Delivery {
  */
 async function delivered(
   alertmanager: Alertmanager,
-  before: readonly Sent[],
-  { id, until, limitMs }: Expected,
+  before: readonly NotificationCounts[],
+  { id, until, limitMs }: ExpectedAlert,
   signal: AbortSignal,
 ): Promise<Delivery> {
   let failedAt = Number.POSITIVE_INFINITY;
@@ -74,12 +75,12 @@ async function delivered(
         `Alertmanager can't deliver alerts by ${failed.service}.`,
         'Its log has the reason: look for "Notify attempt failed".',
       );
-    if (seen === null && now > until) throw silence(alert, limitMs);
+    if (seen === null && now > until) throw notDelivered(alert, limitMs);
     await sleep(everyMs, undefined, { signal });
   }
 }
 
-function silence(alert: AlertState | null, limitMs: number): CheckFailed {
+function notDelivered(alert: AlertState | null, limitMs: number): CheckFailed {
   if (alert?.isSuppressed)
     return new CheckFailed(
       'Alertmanager got a test alert, but a silence or another alert suppresses it.',
@@ -94,7 +95,7 @@ function silence(alert: AlertState | null, limitMs: number): CheckFailed {
   );
 }
 
-const since = (before: readonly Sent[], now: readonly Sent[]): Sent[] =>
+const since = (before: readonly NotificationCounts[], now: readonly NotificationCounts[]): NotificationCounts[] =>
   now.map(({ service, receiver, requests, failures }) => {
     const earlier = before.find((each) => each.service === service && each.receiver === receiver);
     return {
@@ -104,3 +105,30 @@ const since = (before: readonly Sent[], now: readonly Sent[]): Sent[] =>
       failures: failures - (earlier?.failures ?? 0),
     };
   });
+
+/** The Alertmanager that gets the alerts of Prometheus, which must have some about Redis. */
+export async function alertmanagerOf({ settings, signal }: Subject): Promise<Alertmanager> {
+  const named = settings.alert?.alertmanager;
+  if (settings.prometheus === undefined) {
+    if (named !== undefined) return new Alertmanager(named, signal);
+    throw new CheckFailed(
+      "It isn't known who sends your alerts.",
+      'In rediscue.yaml, set `verify.prometheus` to the address of Prometheus, or `watch.notify` if `rediscue watch` ' +
+        'sends them.',
+    );
+  }
+  const prometheus = new Prometheus(settings.prometheus, signal);
+  const rules = await prometheus.alertingRules();
+  if (!rules.some((rule) => /redis|valkey/i.test(rule)))
+    throw new CheckFailed(
+      `No alert in Prometheus is about Redis (it has ${rules.length} in all).`,
+      'Create rules with `rediscue render prometheus`, and name their file under `rule_files` in prometheus.yml.',
+    );
+  const [known] = await prometheus.alertmanagers();
+  if (known === undefined)
+    throw new CheckFailed(
+      'Prometheus sends its alerts to nobody: it knows no Alertmanager.',
+      'Add yours under `alerting` in prometheus.yml.',
+    );
+  return new Alertmanager(named ?? known, signal);
+}

@@ -9,7 +9,7 @@ export interface AlertState {
 }
 
 /** Requests of Alertmanager to a service such as `webhook`, since it started. */
-export interface Sent {
+export interface NotificationCounts {
   service: string;
   /** Whose service it is; null before Alertmanager 0.28, which doesn't say it. */
   receiver: string | null;
@@ -47,9 +47,9 @@ export class Alertmanager {
   }
 
   /** A notification is counted before it is sent, but a request only after its answer. */
-  async sent(): Promise<Sent[]> {
+  async sent(): Promise<NotificationCounts[]> {
     const text = await request(this.#service, '/metrics', this.#signal);
-    const counts = new Map<string, Sent>();
+    const counts = new Map<string, NotificationCounts>();
     for (const [, failed, labels = '', value] of text.matchAll(requestCount)) {
       const label = (name: string) => new RegExp(`\\b${name}="([^"]*)"`).exec(labels)?.[1] ?? null;
       const [service, receiver] = [label('integration') ?? '', label('receiver_name')];

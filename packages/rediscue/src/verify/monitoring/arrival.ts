@@ -5,10 +5,10 @@ import { milliseconds } from '../../common/text/layout.ts';
 import { CheckFailed } from '../../redis/checks/check.ts';
 import type { Subject } from '../subject.ts';
 
-const usualMs = 60_000;
+const defaultLimitMs = 60_000;
 const everyMs = 1000;
 
-/** Services accept messages that nobody sees: only the project's own command knows more. */
+/** A service may accept an alert and never show it. The project's own command checks that it arrived. */
 export async function waitForArrival(
   text: string,
   accepted: string,
@@ -16,7 +16,7 @@ export async function waitForArrival(
 ): Promise<string> {
   const command = settings.alert?.arrived;
   if (command === undefined) return accepted;
-  const limitMs = parseDuration(settings.alert?.within ?? '') ?? usualMs;
+  const limitMs = parseDuration(settings.alert?.within ?? '') ?? defaultLimitMs;
   const began = performance.now();
   for (;;) {
     const environment = { ...process.env, REDISCUE_ALERT: text };

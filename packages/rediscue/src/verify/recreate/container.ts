@@ -16,20 +16,20 @@ import { performOperation } from './perform.ts';
 /** Compose creates it from its file, and the engine as it was. Only its volumes stay. */
 export async function recreateContainer(
   at: EndpointView,
-  box: Container,
+  container: Container,
   { redis, endpoint }: { redis: UsedRedis; endpoint: Endpoint },
   subject: Subject,
 ): Promise<string> {
-  if (box.pod !== null)
+  if (container.pod !== null)
     throw new CheckFailed(
       `${at.subject} runs in Kubernetes, where verification replaces nothing by itself.`,
       'Set `verify.recreateCommand` in rediscue.yaml, for example to `kubectl delete pod --wait redis-0`.',
     );
-  refuseWithoutVolume(at, box);
-  const engine = await EngineClient.having(box.id, subject.signal);
+  refuseWithoutVolume(at, container);
+  const engine = await EngineClient.having(container.id, subject.signal);
   if (engine === null)
     throw new CheckFailed(
-      `No container engine of this machine has ${box.name}.`,
+      `No container engine of this machine has ${container.name}.`,
       'Run this where `docker ps` shows it, or set DOCKER_HOST.',
     );
   const { signal } = subject;
@@ -40,9 +40,9 @@ export async function recreateContainer(
   connection.close();
   const operation = replaceContainer({
     engine: engine.name,
-    id: box.id,
-    name: box.name,
-    // Its name may mean nothing on this machine.
+    id: container.id,
+    name: container.name,
+    // The server's host name may not resolve on this machine.
     server: null,
     canLogIn: false,
     loadsLog: null,
@@ -50,15 +50,15 @@ export async function recreateContainer(
     publish: [],
     isOpened: false,
     volume: null,
-    compose: composeOf(at, box),
+    compose: composeOf(at, container),
   });
   await performOperation('recreate-container', operation, redis, subject);
   // It was only needed to bring the old container back.
-  await engine.send('DELETE', `/images/${encodeURIComponent(keptImage(box.name))}`, undefined, [404, 409]);
-  return `The container ${box.name} was created again.`;
+  await engine.send('DELETE', `/images/${encodeURIComponent(keptImage(container.name))}`, undefined, [404, 409]);
+  return `The container ${container.name} was created again.`;
 }
 
-/** What is inside of it, or in a volume without a name, isn't there for the next one. */
+/** A new container gets neither the old one's files nor its anonymous volumes. */
 function refuseWithoutVolume(at: EndpointView, { name, mounts }: Container): void {
   const folder = at.config('dir') ?? '';
   const isIn = (destination: string) => `${folder}/`.startsWith(`${destination.replace(/\/$/, '')}/`);

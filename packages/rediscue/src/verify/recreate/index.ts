@@ -1,17 +1,22 @@
+import { isRediscueError } from '../../common/errors.ts';
 import { servingContainers } from '../../diagnose/causes/live/containers.ts';
 import { persists } from '../../diagnose/causes/live/server.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
 import { CheckFailed } from '../../redis/checks/check.ts';
 import type { Endpoint } from '../../redis/target/index.ts';
+import { restartOf } from '../../run/library/restart-redis.ts';
+import type { Operation } from '../../run/operation.ts';
+import { openTools } from '../../run/tools.ts';
+import { takeDown, untilUp } from '../../stack/await.ts';
 import type { Stack } from '../../stack/stack.ts';
+import { writeWanted } from '../../stack/wanted.ts';
 import { ownStackOf } from '../failover/initiator.ts';
 import { runOwnCommand } from '../own-command.ts';
 import type { Subject } from '../subject.ts';
 import type { UsedRedis } from '../used-redis.ts';
-import { seenAt } from '../view.ts';
+import { endpointView } from '../view.ts';
 import { recreateContainer } from './container.ts';
-import { restartProcess } from './process.ts';
-import { restartStack } from './stack.ts';
+import { performOperation } from './perform.ts';
 
 /** For a command of the project. */
 const commandMs = 300_000;
@@ -30,7 +35,7 @@ export async function recreate(redis: UsedRedis, endpoint: Endpoint, subject: Su
     if (isUnsaved(stack.stack)) throw savesNothing(endpoint.subject);
     return restartStack(stack);
   }
-  const at = seenAt(subject, redis, endpoint);
+  const at = endpointView(subject, redis, endpoint);
   refuseLoss(at);
   const [container] = servingContainers(at).filter(({ state }) => state === 'running');
   return container === undefined
@@ -58,4 +63,41 @@ function refuseLoss(at: EndpointView): void {
       `It isn't known whether ${at.subject} saves its data. A restart could lose all of it.`,
       'Set REDIS_ADMIN_URL to the URL of a user who may run CONFIG GET.',
     );
+}
+
+/** A server without a container is stopped, and started as it was: by its service, or with the same arguments. */
+async function restartProcess(at: EndpointView, redis: UsedRedis, subject: Subject): Promise<string> {
+  await performOperation('restart-redis', await restartOperation(at, redis, subject), redis, subject);
+  return `${at.subject} was stopped, and started again from its files.`;
+}
+
+async function restartOperation(at: EndpointView, { target }: UsedRedis, subject: Subject): Promise<Operation> {
+  const { folder: project, variables: environment, signal } = subject;
+  await using tools = openTools({ project, environment, folder: '', target, signal, progress: () => undefined });
+  try {
+    return await restartOf(at, { project, tools });
+  } catch (error) {
+    if (!isRediscueError(error) || error.code !== 'run/not-possible') throw error;
+    throw new CheckFailed(
+      `Verification can't replace this server: ${error.message}.`,
+      'Set `verify.recreateCommand` in rediscue.yaml to a command that replaces it by a new one with the same data. ' +
+        'If nobody can, give your reason in `verify.without.persistence`.',
+      { cause: error },
+    );
+  }
+}
+
+/** Servers may need long to save their data. */
+const downMs = 180_000;
+const upMs = 60_000;
+
+/** Stops all its servers, like `rediscue down`, and starts them from their files. Ctrl-C waits for that. */
+async function restartStack({ folder, stack }: { folder: string; stack: Stack }): Promise<string> {
+  const signal = AbortSignal.timeout(downMs + upMs);
+  const left = await takeDown(folder, stack, { signal });
+  writeWanted(folder, { state: 'up' });
+  if (left.length > 0) throw new CheckFailed(`These servers of your stack don't stop: ${left.join(', ')}.`);
+  const started = await untilUp(folder, stack, { signal, timeoutMs: upMs });
+  if (started.isUp) return 'All servers of your stack were stopped and started again.';
+  throw new CheckFailed(`Your stack isn't healthy after a restart: ${started.why}.`, 'rediscue status');
 }

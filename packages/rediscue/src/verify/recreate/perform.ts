@@ -12,10 +12,10 @@ import type { Subject } from '../subject.ts';
 import type { UsedRedis } from '../used-redis.ts';
 
 /** A server may need long to save its data and to load it again. */
-const longestMs = 600_000;
+const timeoutMs = 600_000;
 
 /**
- * Does one operation like `rediscue run`, and undoes it if it fails. An interruption waits for its end: halfway there
+ * Does one operation like `rediscue run`, and undoes it if it fails. Ctrl-C waits until it has finished: halfway, there
  * is no server. Its journal is removed then. Only if this process is killed, `rediscue run` shows it, and can continue
  * it. Throws CheckFailed and `run/busy`.
  */
@@ -32,7 +32,7 @@ export async function performOperation(
   const start = { named: null, target: target.fact.name, by: 'person', operations: [operation], causes: [] } as const;
   using journal = Journal.begin(runs, { runbook, title, ...start });
   const { folder, record } = journal;
-  const until = AbortSignal.timeout(longestMs);
+  const until = AbortSignal.timeout(timeoutMs);
   await using tools = openTools({ project, environment, folder, target, signal: until, progress: () => undefined });
   const { outcome, why, verdict } = await perform(journal, tools, () => undefined);
   if (outcome !== 'done') {
@@ -40,16 +40,15 @@ export async function performOperation(
     journal.write({ event: 'ended', outcome: left.length === 0 ? 'undone' : 'stopped', why });
     const failure = `This failed: ${title}. The reason: ${why}.`;
     if (left.length > 0) throw new CheckFailed(failure, `It isn't undone yet. Try: rediscue run undo ${record.id}`);
-    forget(runs, record.id);
+    removeJournal(runs, record.id);
     throw new CheckFailed(failure, 'It was undone.');
   }
-  forget(runs, record.id);
+  removeJournal(runs, record.id);
   const [harm] = verdict.harms;
   if (harm !== undefined) throw new CheckFailed(harm.summary, 'See why: rediscue diagnose');
 }
 
-/** Nobody has to know of it any more. */
-function forget(runs: string, id: string): void {
+function removeJournal(runs: string, id: string): void {
   rmSync(join(runs, id), { recursive: true, force: true });
   const left = readdirSync(runs).filter((name) => !['.gitignore', 'lock'].includes(name));
   if (left.length > 0) return;

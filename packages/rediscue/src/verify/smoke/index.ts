@@ -3,5 +3,5 @@ import app from './app.ts';
 import metrics from './metrics.ts';
 import redis from './redis.ts';
 
-/** What scripts for health checks test. Each runs, whatever the others say. */
+/** The checks of a typical health script. Each runs, even after another has failed. */
 export const smokeChecks: readonly VerifyCheck[] = [redis, app, metrics];

@@ -3,8 +3,8 @@ import { CheckFailed } from '../../redis/checks/check.ts';
 import { defineCheck } from '../check.ts';
 import { ask, shownUrl } from '../web.ts';
 
-/** Of OpenTelemetry's exporter for Prometheus. */
-const usualPort = 9464;
+/** The default of OpenTelemetry's Prometheus exporter. */
+const defaultPort = 9464;
 
 export default defineCheck({
   name: 'metrics-page',
@@ -14,7 +14,7 @@ export default defineCheck({
   causes: ['app/metrics-missing'],
   run: async ({ app, signal }) => {
     const host = app.url === null ? '127.0.0.1' : new URL(app.url).hostname;
-    const url = app.metrics ?? `http://${host}:${usualPort}/metrics`;
+    const url = app.metrics ?? `http://${host}:${defaultPort}/metrics`;
     const { status, text } = await ask(url, { signal });
     if (status !== 200) throw new CheckFailed(`${shownUrl(url)} answers ${status}.`);
     const count = text.match(/^[a-zA-Z_:][\w:]*(\{.*\})? \S+/gm)?.length ?? 0;

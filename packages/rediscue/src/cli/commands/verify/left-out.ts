@@ -1,13 +1,13 @@
 import { errors } from '../../../common/errors.ts';
 import type { Config } from '../../../config/read.ts';
 import type { VerifyCheck } from '../../../verify/check.ts';
-import type { LeftOut } from '../../../verify/run.ts';
+import type { LeftOutChecks } from '../../../verify/run.ts';
 
 /**
  * Checks that somebody left out, with the reason. Throws `config/wrong-value` for one that doesn't exist: the one that
  * is meant would run.
  */
-export function leftOutOf(all: readonly VerifyCheck[], noWrite: boolean, config: Config | null): LeftOut {
+export function leftOutOf(all: readonly VerifyCheck[], noWrite: boolean, config: Config | null): LeftOutChecks {
   const without = Object.entries(config?.settings.verify?.without ?? {});
   for (const [name] of without)
     if (!all.some((check) => check.name === name))

@@ -42,7 +42,8 @@ export const persistence: StackCheck = {
         () => recreate(trial, node, names, admin, key, value),
         () => `a test restart with a copy of the files of ${node.name} lost a key`,
       );
-      return `a test server with a copy of the files of ${node.name} has ${keys === 1 ? 'the key' : `all ${keys} keys`}`;
+      const found = keys === 1 ? 'the key' : `all ${keys} keys`;
+      return `a test server with a copy of the files of ${node.name} has ${found}`;
     });
   },
 };

@@ -5,8 +5,7 @@ import { keySeconds } from '../../../redis/checks/writer.ts';
 import { defineCheck } from '../../check.ts';
 import { ownKey, type Shard, shardsOf } from '../../client/own-keys.ts';
 import { AppSession } from '../../client/session.ts';
-import { written } from '../../client/written.ts';
-import { forEachRedis } from '../../for-each-redis.ts';
+import { forEachRedis, withoutReadOnly } from '../../for-each-redis.ts';
 import type { Subject } from '../../subject.ts';
 import type { UsedRedis } from '../../used-redis.ts';
 
@@ -23,11 +22,11 @@ export default defineCheck({
   causes: [],
   writes: true,
   run: async (subject) =>
-    forEachRedis(written(subject), async (redis) => {
+    forEachRedis(withoutReadOnly(subject), async (redis) => {
       const shards = await shardsOf(redis);
       let goneMs = 0;
       const servers = await redis.counted({ set: 2 * shards.length, get: 2 * shards.length }, async () => {
-        for (const shard of shards) goneMs = Math.max(goneMs, await caches(redis, shard, subject));
+        for (const shard of shards) goneMs = Math.max(goneMs, await checkCache(redis, shard, subject));
       });
       return {
         summary:
@@ -39,20 +38,20 @@ export default defineCheck({
 });
 
 /** Returns after what time the short-lived item was gone. */
-async function caches(redis: UsedRedis, shard: Shard, subject: Subject): Promise<number> {
+async function checkCache(redis: UsedRedis, shard: Shard, subject: Subject): Promise<number> {
   using writer = await AppSession.open(redis, shard.endpoint, subject);
   using reader = await AppSession.open(redis, shard.endpoint, subject);
-  const [lasting, brief] = [ownKey(subject, 'cache', shard), ownKey(subject, 'cache', shard)];
-  await writer.expect('OK', 'SET', lasting, 'item', 'EX', String(keySeconds));
-  await reader.expect('item', 'GET', lasting);
-  const ttl = Number(await reader.call('TTL', lasting));
+  const [longLived, shortLived] = [ownKey(subject, 'cache', shard), ownKey(subject, 'cache', shard)];
+  await writer.expect('OK', 'SET', longLived, 'item', 'EX', String(keySeconds));
+  await reader.expect('item', 'GET', longLived);
+  const ttl = Number(await reader.call('TTL', longLived));
   if (!(ttl > 0 && ttl <= keySeconds))
     throw new CheckFailed(`${shard.endpoint.subject} doesn't keep the TTL of an item: it was ${keySeconds} s.`);
-  await writer.expect(1, 'DEL', lasting);
+  await writer.expect(1, 'DEL', longLived);
   const began = performance.now();
-  await writer.expect('OK', 'SET', brief, 'item', 'PX', String(ttlMs));
+  await writer.expect('OK', 'SET', shortLived, 'item', 'PX', String(ttlMs));
   for (;;) {
-    const isThere = (await reader.call('GET', brief)) !== null;
+    const isThere = (await reader.call('GET', shortLived)) !== null;
     const tookMs = performance.now() - began;
     if (!isThere) return tookMs;
     if (tookMs > ttlMs + lateMs)

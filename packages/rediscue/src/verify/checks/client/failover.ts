@@ -7,17 +7,16 @@ import { watchChange } from '../../../run/guard/after.ts';
 import { defineCheck, type Proof } from '../../check.ts';
 import { shardsOf } from '../../client/own-keys.ts';
 import { AppWriter } from '../../client/writer.ts';
-import { written } from '../../client/written.ts';
 import { failoverOf } from '../../failover/fail-over.ts';
 import { isReplaced, oncePerServer, serverId } from '../../failover/groups.ts';
 import { initiatorOf } from '../../failover/initiator.ts';
-import { forEachRedis } from '../../for-each-redis.ts';
+import { forEachRedis, withoutReadOnly } from '../../for-each-redis.ts';
 import type { Subject } from '../../subject.ts';
 import type { UsedRedis } from '../../used-redis.ts';
 
-const usualMs = 30_000;
+const defaultLimitMs = 30_000;
 const startMs = 10_000;
-const lossy =
+const lostWritesHint =
   'Replicas copy writes a moment later. With `min-replicas-to-write 1`, a primary without replicas accepts none.';
 
 export default defineCheck({
@@ -34,12 +33,13 @@ export default defineCheck({
     subject.redis.some((redis) => initiatorOf(redis, subject) !== null)
       ? "Makes a replica the primary. The app's writes wait for a moment."
       : null,
-  run: async (subject) => forEachRedis(await oncePerServer(written(subject)), (redis) => goesOn(redis, subject)),
+  run: async (subject) =>
+    forEachRedis(await oncePerServer(withoutReadOnly(subject)), (redis) => checkFailover(redis, subject)),
 });
 
 /** Fails over while a client writes. If the client can't go on, the former primary gets its role back. */
-async function goesOn(redis: UsedRedis, subject: Subject): Promise<Proof> {
-  const limitMs = parseDuration(subject.settings.failoverWithin ?? '') ?? usualMs;
+async function checkFailover(redis: UsedRedis, subject: Subject): Promise<Proof> {
+  const limitMs = parseDuration(subject.settings.failoverWithin ?? '') ?? defaultLimitMs;
   const failover = await failoverOf(redis, subject, limitMs);
   const [shard] = await shardsOf(redis);
   const before = await serverId(redis);
@@ -51,7 +51,7 @@ async function goesOn(redis: UsedRedis, subject: Subject): Promise<Proof> {
   const judge = await watchChange(access, { errors: ['READONLY'] });
   await failover.start();
   try {
-    await continues(writer, before, redis, { limitMs, signal: subject.signal });
+    await untilWritable(writer, before, redis, { limitMs, signal: subject.signal });
     const problem = await failover.check();
     if (problem !== null) throw new CheckFailed(`After the failover of ${redis.name}: ${problem}.`);
   } catch (error) {
@@ -66,7 +66,7 @@ async function goesOn(redis: UsedRedis, subject: Subject): Promise<Proof> {
   const summary =
     `The app's writes to ${redis.name} waited for at most ${milliseconds(longestWaitMs)}. ${plural(failed, 'write')} ` +
     `failed. Of ${plural(acknowledged, 'acknowledged write')}, ${numberText(lost)} were lost.`;
-  if (lost > 0) throw new CheckFailed(summary, lossy, { servers });
+  if (lost > 0) throw new CheckFailed(summary, lostWritesHint, { servers });
   if (longestWaitMs > limitMs) throw new CheckFailed(summary, `The limit is ${milliseconds(limitMs)}.`, { servers });
   const [harm] = (await judge()).harms;
   if (harm !== undefined) throw new CheckFailed(harm.summary, 'See why: rediscue diagnose', { servers });
@@ -74,7 +74,7 @@ async function goesOn(redis: UsedRedis, subject: Subject): Promise<Proof> {
 }
 
 /** Throws if the app can't write to the new primary in time. */
-async function continues(
+async function untilWritable(
   writer: AppWriter,
   before: string,
   redis: UsedRedis,
@@ -86,7 +86,8 @@ async function continues(
     throw new CheckFailed(`${redis.name} still leads to the same server ${milliseconds(limitMs)} after the failover.`);
   if (await writer.nextWrite(signal, limitMs)) return;
   throw new CheckFailed(
-    `After a replica of ${redis.name} took over, the app couldn't write for ${milliseconds(limitMs)}: ${writer.problem}`,
+    `After a replica of ${redis.name} took over, the app couldn't write for ${milliseconds(limitMs)}: ` +
+      writer.problem,
     'The replica needs the same users and passwords as the primary.',
   );
 }

@@ -3,15 +3,15 @@ import { numberText } from '../../../common/number-text.ts';
 import { milliseconds } from '../../../common/text/layout.ts';
 import { CheckFailed } from '../../../redis/checks/check.ts';
 import { defineCheck, type Proof } from '../../check.ts';
-import { contact } from '../../client/contact.ts';
-import { atMost, type Load, type Measured, putLoad } from '../../client/load.ts';
+import { type Load, type LoadResult, percentile, sendLoad } from '../../client/load.ts';
 import { shardsOf } from '../../client/own-keys.ts';
+import { readFromEach } from '../../client/session.ts';
 import { forEachRedis } from '../../for-each-redis.ts';
 import type { Subject } from '../../subject.ts';
 import type { UsedRedis } from '../../used-redis.ts';
 
-/** Redis executes a hundred times more. */
-const unnoticed = 1000;
+/** Redis can execute a hundred times more, so the app notices nothing. */
+const maxHarmlessPerSecond = 1000;
 /** If this machine was busy, its delays would look like those of Redis. */
 const attempts = 3;
 
@@ -27,31 +27,31 @@ export default defineCheck({
   writes: true,
   disturbs: (subject) => {
     const { perSecond, forMs } = loadOf(subject);
-    return perSecond > unnoticed
+    return perSecond > maxHarmlessPerSecond
       ? `Sends ${numberText(perSecond)} commands a second for ${milliseconds(forMs)}.`
       : null;
   },
-  run: (subject) => forEachRedis(subject, (redis) => staysFast(redis, subject)),
+  run: (subject) => forEachRedis(subject, (redis) => checkLoad(redis, subject)),
 });
 
-async function staysFast(redis: UsedRedis, subject: Subject): Promise<Proof> {
+async function checkLoad(redis: UsedRedis, subject: Subject): Promise<Proof> {
   const { withinMs, ...load } = loadOf(subject);
   const shards = await shardsOf(redis);
-  await contact(redis, shards, subject);
-  const isFast = (measured: Measured) => atMost(measured, 0.99) <= withinMs;
+  await readFromEach(redis, shards, subject);
+  const isFast = (measured: LoadResult) => percentile(measured, 0.99) <= withinMs;
   const half = Math.floor((load.perSecond * load.forMs) / 2000);
-  const least: Record<string, number> = redis.target.fact.readOnly ? { get: 2 * half } : { set: half, get: half };
-  let measured: Measured = { waits: new Float64Array(), lateMs: 0 };
-  const servers = await redis.counted(least, async () => {
+  const expected: Record<string, number> = redis.target.fact.readOnly ? { get: 2 * half } : { set: half, get: half };
+  let measured: LoadResult = { waits: new Float64Array(), lateMs: 0 };
+  const servers = await redis.counted(expected, async () => {
     for (let attempt = 0; attempt < attempts; attempt += 1) {
-      measured = await putLoad(redis, shards, load, subject);
+      measured = await sendLoad(redis, shards, load, subject);
       if (isFast(measured) || measured.lateMs < withinMs) return;
     }
   });
-  const [typical, most, all] = [0.5, 0.99, 1].map((share) => milliseconds(atMost(measured, share)));
+  const [median, p99, slowest] = [0.5, 0.99, 1].map((share) => milliseconds(percentile(measured, share)));
   const summary =
-    `With ${numberText(load.perSecond)} commands a second, 99 % took at most ${most}. Half of them took at most ` +
-    `${typical}, and the slowest ${all}.`;
+    `With ${numberText(load.perSecond)} commands a second, 99 % took at most ${p99}. Half of them took at most ` +
+    `${median}, and the slowest ${slowest}.`;
   if (isFast(measured)) return { summary: `${redis.name} is fast enough. ${summary}`, servers };
   throw new CheckFailed(
     `${redis.name} is too slow. ${summary}`,

@@ -1,9 +1,8 @@
 import { keySeconds } from '../../../redis/checks/writer.ts';
 import { defineCheck } from '../../check.ts';
-import { contact } from '../../client/contact.ts';
 import { type Feature, features } from '../../client/features.ts';
 import { ownKey, type Shard, shardsOf } from '../../client/own-keys.ts';
-import { AppSession } from '../../client/session.ts';
+import { AppSession, readFromEach } from '../../client/session.ts';
 import { forEachRedis } from '../../for-each-redis.ts';
 import type { Subject } from '../../subject.ts';
 import type { UsedRedis } from '../../used-redis.ts';
@@ -27,12 +26,12 @@ export default defineCheck({
       const shards = await shardsOf(redis);
       const missing = new Set<Feature>();
       if (redis.target.fact.readOnly) {
-        const servers = await contact(redis, shards, subject);
+        const servers = await readFromEach(redis, shards, subject);
         return { summary: `${redis.name} answers reads. The app only reads there.`, servers };
       }
       const servers = await redis.counted({ set: shards.length, incr: shards.length }, async () => {
         for (const shard of shards) {
-          await stores(redis, shard, subject);
+          await checkStrings(redis, shard, subject);
           for (const name of Object.keys(features) as Feature[])
             if ((await features[name](redis, shard, subject)) === 'missing') missing.add(name);
         }
@@ -41,7 +40,7 @@ export default defineCheck({
     }),
 });
 
-async function stores(redis: UsedRedis, shard: Shard, subject: Subject): Promise<void> {
+async function checkStrings(redis: UsedRedis, shard: Shard, subject: Subject): Promise<void> {
   using session = await AppSession.open(redis, shard.endpoint, subject);
   const key = ownKey(subject, 'string', shard);
   await session.expect('OK', 'SET', key, '1', 'EX', String(keySeconds));

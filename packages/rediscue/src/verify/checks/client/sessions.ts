@@ -3,8 +3,7 @@ import { keySeconds } from '../../../redis/checks/writer.ts';
 import { defineCheck } from '../../check.ts';
 import { ownKey, type Shard, shardsOf } from '../../client/own-keys.ts';
 import { AppSession } from '../../client/session.ts';
-import { written } from '../../client/written.ts';
-import { forEachRedis } from '../../for-each-redis.ts';
+import { forEachRedis, withoutReadOnly } from '../../for-each-redis.ts';
 import type { Subject } from '../../subject.ts';
 import type { UsedRedis } from '../../used-redis.ts';
 
@@ -18,11 +17,11 @@ export default defineCheck({
   causes: [],
   writes: true,
   run: async (subject) =>
-    forEachRedis(written(subject), async (redis) => {
+    forEachRedis(withoutReadOnly(subject), async (redis) => {
       const shards = await shardsOf(redis);
       const all = users * shards.length;
       const servers = await redis.counted({ set: all, get: all }, async () => {
-        for (const shard of shards) await keepsApart(redis, shard, subject);
+        for (const shard of shards) await checkSessions(redis, shard, subject);
       });
       return {
         summary:
@@ -34,7 +33,7 @@ export default defineCheck({
 });
 
 /** Users log in at the same time, each request comes over another connection, and one of them logs out. */
-async function keepsApart(redis: UsedRedis, shard: Shard, subject: Subject): Promise<void> {
+async function checkSessions(redis: UsedRedis, shard: Shard, subject: Subject): Promise<void> {
   using one = await AppSession.open(redis, shard.endpoint, subject);
   using other = await AppSession.open(redis, shard.endpoint, subject);
   const sessions = Array.from({ length: users }, (_, index) => ({

@@ -1,6 +1,5 @@
 import { milliseconds, plural } from '../../../common/text/layout.ts';
-import { flowOf } from '../../browser/flow.ts';
-import { inBrowser } from '../../browser/in-browser.ts';
+import { flowOf, inBrowser } from '../../browser/in-browser.ts';
 import { appUsers } from '../../browser/users.ts';
 import { Visitor } from '../../browser/visitor.ts';
 import { defineCheck } from '../../check.ts';

@@ -17,13 +17,17 @@ export default defineCheck({
     const health = await askHealth(subject);
     refuseUnready(health);
     // The address is known now.
-    const again = { ...subject, app: { ...subject.app, health: health.url } };
+    const withHealthUrl = { ...subject, app: { ...subject.app, health: health.url } };
     const asked: string[] = [];
     const others: string[] = [];
     const servers: CountedServer[] = [];
     for (const redis of subject.redis) {
       using watch = await redis.watch();
-      const command = await causedCommand(watch, async () => refuseUnready(await askHealth(again)), subject.signal);
+      const command = await causedCommand(
+        watch,
+        async () => refuseUnready(await askHealth(withHealthUrl)),
+        subject.signal,
+      );
       if (command === null) others.push(redis.name);
       else {
         asked.push(`${redis.name} with ${command.replace('|', ' ').toUpperCase()}`);

@@ -1,6 +1,5 @@
 import { CheckFailed } from '../../../redis/checks/check.ts';
-import { flowOf } from '../../browser/flow.ts';
-import { inBrowser } from '../../browser/in-browser.ts';
+import { flowOf, inBrowser } from '../../browser/in-browser.ts';
 import { appUsers } from '../../browser/users.ts';
 import { defineCheck } from '../../check.ts';
 import { separatePages } from '../../isolation/pages.ts';

@@ -8,9 +8,9 @@ import { defineCheck } from '../../check.ts';
 import { forEachRedis } from '../../for-each-redis.ts';
 import type { Subject } from '../../subject.ts';
 import type { UsedRedis } from '../../used-redis.ts';
-import { seenAt } from '../../view.ts';
+import { endpointView } from '../../view.ts';
 
-const answerMs = 5000;
+const timeoutMs = 5000;
 
 export default defineCheck({
   name: 'authentication',
@@ -29,22 +29,23 @@ export default defineCheck({
     forEachRedis(subject, async (redis) => {
       const summaries = new Set<string>();
       const servers = await redis.counted({ ping: 1 }, async () => {
-        for (const endpoint of await redis.writable()) summaries.add(await refusesOthers(endpoint, redis, subject));
+        for (const endpoint of await redis.writable())
+          summaries.add(await checkWrongPassword(endpoint, redis, subject));
       });
       return { summary: [...summaries].join(' '), servers };
     }),
 });
 
 /** Throws if a server lets in somebody who doesn't know the password, and isn't on the app's machine. */
-async function refusesOthers(endpoint: Endpoint, redis: UsedRedis, subject: Subject): Promise<string> {
+async function checkWrongPassword(endpoint: Endpoint, redis: UsedRedis, subject: Subject): Promise<string> {
   const { username } = redis.target.credentials;
   // A connection that is logged in has a name, so that the server's log shows who sent the wrong password.
   const connection = await redis.asApp(endpoint);
   try {
-    if (await needsNoLogin(endpoint, redis)) return isUnexposed(endpoint, redis, subject);
+    if (await needsNoLogin(endpoint, redis)) return checkUnexposed(endpoint, redis, subject);
     const wrong = randomBytes(18).toString('base64url');
     const command = username === null ? ['AUTH', wrong] : ['AUTH', username, wrong];
-    const reply = await connection.call(command, { timeoutMs: answerMs, signal: subject.signal });
+    const reply = await connection.call(command, { timeoutMs, signal: subject.signal });
     const user = username ?? 'default';
     if (!(reply instanceof RedisError))
       throw new CheckFailed(
@@ -69,8 +70,8 @@ async function needsNoLogin(endpoint: Endpoint, redis: UsedRedis): Promise<boole
 }
 
 /** A server without a password is fine where only the app's own machine reaches it. */
-function isUnexposed(endpoint: Endpoint, redis: UsedRedis, subject: Subject): string {
-  const exposed = exposure(seenAt(subject, redis, endpoint));
+function checkUnexposed(endpoint: Endpoint, redis: UsedRedis, subject: Subject): string {
+  const exposed = exposure(endpointView(subject, redis, endpoint));
   if (exposed === null) return `${endpoint.subject} needs no password. Other machines can't reach it.`;
   if (exposed.unknown !== undefined)
     throw new CheckFailed(

@@ -6,7 +6,7 @@ import { connectedTo } from '../../app-clients.ts';
 import { defineCheck } from '../../check.ts';
 import { forEachRedis } from '../../for-each-redis.ts';
 import { pingEach } from '../../ping.ts';
-import { seenOf } from '../../view.ts';
+import { targetView } from '../../view.ts';
 
 export default defineCheck({
   name: 'connector',
@@ -23,12 +23,12 @@ export default defineCheck({
   run: (subject) =>
     forEachRedis(subject, async (redis) => {
       const servers = await pingEach(redis, subject);
-      const seen = seenOf(subject, redis);
-      const known = seen === undefined ? null : (ofServices(seen) ?? ofContainers(seen) ?? ofThisMachine(seen));
+      const view = targetView(subject, redis);
+      const known = view === undefined ? null : (ofServices(view) ?? ofContainers(view) ?? ofThisMachine(view));
       if (known !== null) return { summary: known, servers };
       const { app } = await connectedTo(redis, subject);
       if (app.length > 0) return { summary: `${app.join(', ')} reached ${redis.name}.`, servers };
-      const [service] = seen?.project.objects('cloud-service') ?? [];
+      const [service] = view?.project.objects('cloud-service') ?? [];
       throw new CheckFailed(
         service === undefined
           ? `Nothing shows where the app runs that uses ${redis.name}.`
@@ -40,10 +40,10 @@ export default defineCheck({
     }),
 });
 
-/** By what the provider says of each service that uses this Redis. Null if no such service is known. */
-function ofServices(seen: TargetView): string | null {
-  const { cloud } = seen.project;
-  const services = cloud.services.filter((service) => targetsFor(seen.project, service).includes(seen));
+/** Uses the cloud provider's description of each service that uses this Redis. Null if no such service is known. */
+function ofServices(view: TargetView): string | null {
+  const { cloud } = view.project;
+  const services = cloud.services.filter((service) => targetsFor(view.project, service).includes(view));
   const ways = services.map((service) => {
     const { product, name, access, network } = service;
     const who = `${product} ${name}`;
@@ -62,7 +62,7 @@ function ofServices(seen: TargetView): string | null {
   return ways.length === 0 ? null : ways.join(' ');
 }
 
-/** By a connection from each container of the app. */
+/** Uses the connections that the diagnosis made from each container of the app. */
 function ofContainers({ entries }: TargetView): string | null {
   const looks = entries.flatMap(looksFrom);
   const cut = looks.find(({ reaches }) => !reaches);
@@ -72,7 +72,7 @@ function ofContainers({ entries }: TargetView): string | null {
     : looks.map(({ from, networks }) => `The container ${from} reaches it through ${networks.join(', ')}.`).join(' ');
 }
 
-/** The project's files start the app here, and don't send it to a cloud. */
+/** Applies if the project's files run the app on this machine, and deploy it to no cloud. */
 function ofThisMachine({ consumers, project }: TargetView): string | null {
   const here = consumers.find(({ runs, looked }) => runs === 'host' && looked === 'here');
   return here === undefined || project.objects('cloud-service').length > 0

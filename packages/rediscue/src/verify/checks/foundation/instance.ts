@@ -2,7 +2,7 @@ import { parseInfo } from '../../../redis/index.ts';
 import { defineCheck } from '../../check.ts';
 import { forEachRedis } from '../../for-each-redis.ts';
 
-const answerMs = 5000;
+const timeoutMs = 5000;
 
 export default defineCheck({
   name: 'instance',
@@ -31,9 +31,7 @@ export default defineCheck({
       let version = '';
       const servers = await redis.counted({ info: 1 }, async () => {
         const connection = await redis.asApp();
-        const info = parseInfo(
-          await connection.call(['INFO', 'server'], { timeoutMs: answerMs, signal: subject.signal }),
-        );
+        const info = parseInfo(await connection.call(['INFO', 'server'], { timeoutMs, signal: subject.signal }));
         connection.close();
         version = info?.get('valkey_version') ?? info?.get('redis_version') ?? '';
       });

@@ -7,10 +7,10 @@ import { CheckFailed } from '../../../redis/checks/check.ts';
 import { defineCheck } from '../../check.ts';
 import { forEachRedis } from '../../for-each-redis.ts';
 import { pingEach } from '../../ping.ts';
-import { seenAt } from '../../view.ts';
+import { endpointView } from '../../view.ts';
 
-/** Certificates that renew themselves do so a month before they end. */
-const usualLimit = '14d';
+/** Certificates that renew themselves do so a month before they expire. */
+const defaultMinValidity = '14d';
 
 export default defineCheck({
   name: 'encryption',
@@ -20,37 +20,37 @@ export default defineCheck({
   causes: ['tls/*', 'config/tls-setting-conflict'],
   run: (subject) =>
     forEachRedis(subject, async (redis) => {
-      const leastMs = parseDuration(subject.settings.certificate ?? usualLimit) ?? Number.NaN;
+      const minMs = parseDuration(subject.settings.certificate ?? defaultMinValidity) ?? Number.NaN;
       // The login checks the certificate as the app does.
       const servers = await pingEach(redis, subject);
       const summaries = (await redis.writable()).map((endpoint) => {
-        const seen = seenAt(subject, redis, endpoint);
-        return redis.target.fact.tls ? certificateOf(seen, leastMs) : unencrypted(seen);
+        const view = endpointView(subject, redis, endpoint);
+        return redis.target.fact.tls ? certificateOf(view, minMs) : unencrypted(view);
       });
       return { summary: [...new Set(summaries)].join(' '), servers };
     }),
 });
 
-function certificateOf(seen: EndpointView, leastMs: number): string {
-  const tls = ownHandshake(seen);
+function certificateOf(view: EndpointView, minMs: number): string {
+  const tls = ownHandshake(view);
   const end = tls?.certificate?.validTo;
-  if (tls === null || end === undefined) throw new CheckFailed(`${seen.subject} shows no certificate.`);
+  if (tls === null || end === undefined) throw new CheckFailed(`${view.subject} shows no certificate.`);
   const leftMs = Date.parse(end) - Date.now();
-  const summary = `The certificate of ${seen.subject} is valid for ${duration(leftMs)}.`;
-  if (!(leftMs >= leastMs))
+  const summary = `The certificate of ${view.subject} is valid for ${duration(leftMs)}.`;
+  if (!(leftMs >= minMs))
     throw new CheckFailed(
-      `${summary} It should be ${duration(leastMs)} at least.`,
+      `${summary} It should be ${duration(minMs)} at least.`,
       'Renew it, and find out why that did not happen. For another limit, set `verify.certificate` in rediscue.yaml.',
     );
   return tls.verificationOff ? `${summary} The app doesn't check it.` : summary;
 }
 
-function unencrypted(seen: EndpointView): string {
-  const used = usedAddress(seen) ?? '';
-  if (crossesHosts(seen) === false) return `Connections to ${seen.subject} aren't encrypted, and stay on this machine.`;
-  if (isPrivate(used)) return `Connections to ${seen.subject} aren't encrypted, and stay in a private network.`;
+function unencrypted(view: EndpointView): string {
+  const used = usedAddress(view) ?? '';
+  if (crossesHosts(view) === false) return `Connections to ${view.subject} aren't encrypted, and stay on this machine.`;
+  if (isPrivate(used)) return `Connections to ${view.subject} aren't encrypted, and stay in a private network.`;
   throw new CheckFailed(
-    `Everything between the app and ${seen.subject} crosses a public network unencrypted.`,
+    `Everything between the app and ${view.subject} crosses a public network unencrypted.`,
     'Turn on TLS on the server, and use rediss:// in the app.',
   );
 }

@@ -2,7 +2,7 @@ import { defineCheck } from '../../check.ts';
 import { forEachRedis } from '../../for-each-redis.ts';
 import { provenIsolation } from '../../isolation/index.ts';
 import { pingEach } from '../../ping.ts';
-import { seenAt } from '../../view.ts';
+import { endpointView } from '../../view.ts';
 
 export default defineCheck({
   name: 'firewall',
@@ -15,7 +15,7 @@ export default defineCheck({
       const servers = await pingEach(redis, subject);
       const proofs: string[] = [];
       for (const endpoint of await redis.writable())
-        proofs.push(await provenIsolation(endpoint, seenAt(subject, redis, endpoint), subject));
+        proofs.push(await provenIsolation(endpoint, endpointView(subject, redis, endpoint), subject));
       return { summary: proofs.join(' '), servers };
     }),
 });

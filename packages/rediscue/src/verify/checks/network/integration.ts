@@ -8,7 +8,7 @@ import { pingEach } from '../../ping.ts';
 import type { Subject } from '../../subject.ts';
 import type { UsedRedis } from '../../used-redis.ts';
 
-const answerMs = 5000;
+const timeoutMs = 5000;
 /** More new connections than anybody else opens meanwhile. */
 const requests = 5;
 
@@ -54,7 +54,7 @@ async function connectsOnRequest(redis: UsedRedis, url: URL, { signal }: Subject
     return numberOf(info?.get('total_connections_received')) ?? Number.NaN;
   };
   const before = await accepted();
-  for (let sent = 0; sent < requests; sent += 1) await get(url, answerMs, signal);
+  for (let sent = 0; sent < requests; sent += 1) await get(url, timeoutMs, signal);
   // The second question needs a connection, too.
   return (await accepted()) - before > requests;
 }

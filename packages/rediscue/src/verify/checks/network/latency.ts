@@ -9,10 +9,10 @@ import { pingTimes } from '../../ping.ts';
 import type { Subject } from '../../subject.ts';
 import type { UsedRedis } from '../../used-redis.ts';
 
-const usualLimit = '10ms';
+const defaultLimit = '10ms';
 const pings = 100;
-const mostSlow = 1;
-/** A machine that is busy for a moment delays us, and not the app. */
+const maxSlowPings = 1;
+/** A brief load on this machine delays our PINGs but not the app, so slow rounds are repeated. */
 const rounds = 5;
 
 export default defineCheck({
@@ -23,13 +23,13 @@ export default defineCheck({
   causes: ['latency/*', 'network/slow-path'],
   run: (subject) =>
     forEachRedis(subject, async (redis) => {
-      const limitMs = parseDuration(subject.settings.latency ?? usualLimit) ?? Number.NaN;
+      const limitMs = parseDuration(subject.settings.latency ?? defaultLimit) ?? Number.NaN;
       const endpoints = await redis.writable();
-      const rest: number[] = [];
+      const times: number[] = [];
       const servers = await redis.counted({ ping: endpoints.length }, async () => {
-        for (const endpoint of endpoints) rest.push(await slowestOfMost(redis, endpoint, subject, limitMs));
+        for (const endpoint of endpoints) times.push(await p99Of(redis, endpoint, subject, limitMs));
       });
-      const slowest = Math.max(...rest);
+      const slowest = Math.max(...times);
       if (!(slowest <= limitMs))
         throw new CheckFailed(
           `PINGs to ${redis.name} take longer than ${milliseconds(limitMs)}: ${slowest.toFixed(1)} ms.`,
@@ -42,11 +42,11 @@ export default defineCheck({
     }),
 });
 
-/** More programs wait for a processor than run. */
+/** The load average is more than twice the number of cores. */
 const isBusy = (): boolean => (loadavg()[0] ?? 0) > 2 * availableParallelism();
 
-/** How long all PINGs but the slowest took. A round ends when too many were slow, and another one follows. */
-async function slowestOfMost(redis: UsedRedis, endpoint: Endpoint, subject: Subject, limitMs: number): Promise<number> {
+/** The latency of all PINGs but the slowest. A round with too many slow PINGs stops early, and is repeated. */
+async function p99Of(redis: UsedRedis, endpoint: Endpoint, subject: Subject, limitMs: number): Promise<number> {
   const isSlow = (ms: number) => ms > limitMs;
   let best = Number.POSITIVE_INFINITY;
   for (let round = 0; round < rounds && isSlow(best); round += 1) {
@@ -54,9 +54,9 @@ async function slowestOfMost(redis: UsedRedis, endpoint: Endpoint, subject: Subj
       redis,
       endpoint,
       subject,
-      (all) => all.length < pings && all.filter(isSlow).length <= mostSlow,
+      (all) => all.length < pings && all.filter(isSlow).length <= maxSlowPings,
     );
-    best = Math.min(best, taken.toSorted((a, b) => b - a)[mostSlow] ?? Number.POSITIVE_INFINITY);
+    best = Math.min(best, taken.toSorted((a, b) => b - a)[maxSlowPings] ?? Number.POSITIVE_INFINITY);
   }
   return best;
 }

@@ -10,10 +10,10 @@ import { Prometheus, selector } from '../../monitoring/prometheus.ts';
 import type { Subject } from '../../subject.ts';
 import type { UsedRedis } from '../../used-redis.ts';
 
-const answerMs = 5000;
+const timeoutMs = 5000;
 const everyMs = 500;
 /** Prometheus asks a server every minute, if nothing else is set. */
-const usualMs = 70_000;
+const defaultLimitMs = 70_000;
 
 export default defineCheck({
   name: 'metrics',
@@ -34,7 +34,7 @@ export default defineCheck({
 
 /** Prometheus has to show a count of commands that the server reached only just now. */
 async function metricsOf(redis: UsedRedis, prometheus: Prometheus, { settings, signal }: Subject) {
-  const limitMs = parseDuration(settings.metricsWithin ?? '') ?? usualMs;
+  const limitMs = parseDuration(settings.metricsWithin ?? '') ?? defaultLimitMs;
   const began = performance.now();
   const servers = await redis.counted({ ping: 1 }, async () => {
     for (const endpoint of await redis.writable()) {
@@ -66,7 +66,7 @@ async function metricsOf(redis: UsedRedis, prometheus: Prometheus, { settings, s
 /** The server's own number of commands, after one of ours. */
 async function executedBy(redis: UsedRedis, endpoint: Endpoint, signal: AbortSignal) {
   const connection = await redis.asApp(endpoint);
-  const options = { timeoutMs: answerMs, signal };
+  const options = { timeoutMs, signal };
   await connection.call(['PING'], options);
   connection.close();
   const info = parseInfo(await redis.ask(endpoint, ['INFO', 'all']));
@@ -78,7 +78,7 @@ async function executedBy(redis: UsedRedis, endpoint: Endpoint, signal: AbortSig
   return { id, executed };
 }
 
-/** 0: there is none. */
+/** The count of commands that Prometheus has for this server, or 0. */
 async function shownBy(prometheus: Prometheus, id: string): Promise<number> {
   const values: number[] = [];
   for (const { labels } of await prometheus.query(`redis_instance_info${selector({ run_id: id })}`)) {

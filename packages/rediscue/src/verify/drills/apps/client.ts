@@ -11,7 +11,7 @@ interface Login {
 }
 
 /** How an app connects. Its process gets this as a message. */
-export interface Setup {
+export interface AppSetup {
   by: ClientWait['by'];
   /** Of the server, the Sentinels, or some nodes of a cluster. */
   addresses: readonly Address[];
@@ -42,9 +42,9 @@ export interface Client {
 }
 
 /** A client with the defaults of node-redis. */
-export function clientOf({ by, addresses, primaryName, login, sentinelLogin, tls }: Setup): Client {
+export function clientOf({ by, addresses, primaryName, login, sentinelLogin, tls }: AppSetup): Client {
   const socket = tls === null ? {} : { socket: { tls: true as const, ...tls } };
-  const options = { ...known(login), ...socket };
+  const options = { ...withoutUndefined(login), ...socket };
   const nodes = addresses.map(({ host, port }) => ({ host, port }));
   const clients: Record<ClientWait['by'], () => unknown> = {
     url: () =>
@@ -54,14 +54,14 @@ export function clientOf({ by, addresses, primaryName, login, sentinelLogin, tls
         name: primaryName,
         sentinelRootNodes: nodes,
         nodeClientOptions: options,
-        sentinelClientOptions: { ...known(sentinelLogin), ...socket },
+        sentinelClientOptions: { ...withoutUndefined(sentinelLogin), ...socket },
       }),
     cluster: () => createCluster({ rootNodes: nodes.map((each) => ({ socket: each })), defaults: options }),
   };
   return clients[by]() as Client;
 }
 
-const known = ({ username, password }: Login) => ({
+const withoutUndefined = ({ username, password }: Login) => ({
   ...(username !== undefined && { username }),
   ...(password !== undefined && { password }),
 });

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import type { ClientWait } from '../../../stack/contract.ts';
 import { environmentOfPrograms } from '../../../stack/processes/environment.ts';
-import type { Setup } from './client.ts';
+import type { AppSetup } from './client.ts';
 
 /** In a checkout it is beside this file; in the published package it is a separate bundle. */
 const program = fileURLToPath(new URL(import.meta.url.endsWith('.ts') ? './main.ts' : './app.mjs', import.meta.url));
@@ -20,7 +20,7 @@ export class Apps implements Disposable {
   readonly #started: readonly Promise<unknown>[];
   #measured: readonly ChildProcess[] = [];
 
-  constructor(setups: readonly Setup[]) {
+  constructor(setups: readonly AppSetup[]) {
     this.#processes = setups.map((setup) => {
       const app = fork(program, [], {
         env: environmentOfPrograms(),

@@ -4,7 +4,7 @@ import '../../../common/older-node.ts';
 import { once } from 'node:events';
 import { testKey } from '../../../redis/checks/writer.ts';
 import type { ClientWait } from '../../../stack/contract.ts';
-import { clientOf, LibraryWriter, type Setup } from './client.ts';
+import { type AppSetup, clientOf, LibraryWriter } from './client.ts';
 
 /** A failover must not wait for an app that can't reach Redis. */
 const startMs = 5000;
@@ -12,7 +12,7 @@ const startMs = 5000;
 const recoveredMs = 25_000;
 
 process.on('disconnect', () => process.exit());
-const [setup] = (await once(process, 'message')) as [Setup];
+const [setup] = (await once(process, 'message')) as [AppSetup];
 const client = clientOf(setup);
 // Without a listener, an error would end the process.
 client.on('error', () => undefined);

@@ -4,11 +4,11 @@ import type { ClientWait } from '../../../stack/contract.ts';
 import { layout } from '../../../stack/layout.ts';
 import { isProxyListening } from '../../../stack/processes/members.ts';
 import { primaryName, type Stack } from '../../../stack/stack.ts';
-import type { Setup } from './client.ts';
+import type { AppSetup } from './client.ts';
 
-interface About {
+interface StackAccess {
   stack: Stack;
-  /** The stack's. */
+  /** The stack's folder. */
   folder: string;
   password: string;
   /** In a cluster, a hash tag of the primary's slots. */
@@ -16,10 +16,9 @@ interface About {
 }
 
 /** Apps that connect as `exec` and `connect node` do it, one for each kind of connection. */
-export const appsOfStack = (about: About): Setup[] => connectionsTo(about).map((by) => setupOf(by, about));
+export const appsOfStack = (access: StackAccess): AppSetup[] => connectionsTo(access).map((by) => setupOf(by, access));
 
-/** One of them. */
-export function setupOf(by: ClientWait['by'], { stack, folder, password, tag }: About): Setup {
+export function setupOf(by: ClientWait['by'], { stack, folder, password, tag }: StackAccess): AppSetup {
   const { host, tls, entryPoints, authority } = accessTo(stack, folder);
   const login = { username: 'app', password };
   const ports = by === 'url' ? [(stack.proxy ?? stack.nodes[0])?.port ?? 0] : entryPoints.map(({ port }) => port);
@@ -30,7 +29,7 @@ export function setupOf(by: ClientWait['by'], { stack, folder, password, tag }: 
   };
 }
 
-function connectionsTo({ stack, folder }: About): ClientWait['by'][] {
+function connectionsTo({ stack, folder }: StackAccess): ClientWait['by'][] {
   const { topology, proxy } = stack;
   if (topology === 'cluster') return ['cluster'];
   // Another program at the proxy's port must not get the password.

@@ -4,7 +4,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { quoted } from '../../../common/quoted.ts';
 import { drillErrors } from '../errors.ts';
-import { type GuardMessage, leftover, type Order, restore, signOfLifeMs } from './order.ts';
+import { type CutPlan, type GuardMessage, heartbeatMs, leftover, restore } from './cut-plan.ts';
 
 /** In a checkout it is beside this file; in the published package it is a separate bundle. */
 const program = fileURLToPath(
@@ -13,29 +13,29 @@ const program = fileURLToPath(
 
 /** A network that is cut until `heal`, and no longer than this process lives. */
 export class CutNetwork {
-  readonly #order: Order;
+  readonly #plan: CutPlan;
   readonly #guard: ChildProcessWithoutNullStreams;
   readonly #messages: AsyncIterator<string>;
-  readonly #alive: NodeJS.Timeout;
+  readonly #heartbeat: NodeJS.Timeout;
   #healed: Promise<void> | null = null;
 
-  private constructor(order: Order, environment: NodeJS.ProcessEnv) {
-    this.#order = order;
+  private constructor(plan: CutPlan, environment: NodeJS.ProcessEnv) {
+    this.#plan = plan;
     this.#guard = spawn(process.execPath, ['--disable-warning=ExperimentalWarning', program], {
-      ...{ cwd: order.folder, env: environment, detached: true },
+      ...{ cwd: plan.folder, env: environment, detached: true },
       stdio: ['pipe', 'pipe', 'pipe'],
     });
     this.#guard.on('error', () => undefined);
     this.#guard.stdin.on('error', () => undefined);
     this.#guard.stderr.resume();
-    this.#alive = setInterval(() => this.#guard.stdin.write('\n'), signOfLifeMs).unref();
+    this.#heartbeat = setInterval(() => this.#guard.stdin.write('\n'), heartbeatMs).unref();
     this.#messages = createInterface(this.#guard.stdout)[Symbol.asyncIterator]();
   }
 
   /** Throws `drill/not-possible` if the network can't be cut, after it was restored. */
-  static async cut(order: Order, environment: NodeJS.ProcessEnv): Promise<CutNetwork> {
-    const network = new CutNetwork(order, environment);
-    network.#guard.stdin.write(`${JSON.stringify(order)}\n`);
+  static async cut(plan: CutPlan, environment: NodeJS.ProcessEnv): Promise<CutNetwork> {
+    const network = new CutNetwork(plan, environment);
+    network.#guard.stdin.write(`${JSON.stringify(plan)}\n`);
     const message = await network.#next();
     if (message?.event === 'cut') return network;
     if (message === null) await network.heal();
@@ -50,13 +50,13 @@ export class CutNetwork {
   }
 
   async #heal(): Promise<void> {
-    clearInterval(this.#alive);
+    clearInterval(this.#heartbeat);
     this.#guard.stdin.end();
     const message = await this.#next();
     // Somebody has killed the guard.
-    const why = message?.event === 'healed' ? message.why : await restore(this.#order);
+    const why = message?.event === 'healed' ? message.why : await restore(this.#plan);
     if (this.#guard.exitCode === null && this.#guard.signalCode === null) await once(this.#guard, 'exit');
-    if (why !== null) throw notHealed(this.#order, why);
+    if (why !== null) throw notHealed(this.#plan, why);
   }
 
   async #next(): Promise<GuardMessage | null> {
@@ -74,10 +74,10 @@ export async function healLeftover(project: string): Promise<boolean> {
   if (found === null) return false;
   if (found.isGuarded)
     throw drillErrors.notPossible({ why: 'another drill has cut a network now', instead: 'Wait until it is over.' });
-  const why = await restore(found.order);
-  if (why !== null) throw notHealed(found.order, why);
+  const why = await restore(found.plan);
+  if (why !== null) throw notHealed(found.plan, why);
   return true;
 }
 
-const notHealed = ({ heal }: Order, why: string) =>
+const notHealed = ({ heal }: CutPlan, why: string) =>
   drillErrors.notHealed({ why, command: heal.map((command) => command.map(quoted).join(' ')).join(' && ') });

@@ -1,9 +1,9 @@
 import { isIPv6 } from 'node:net';
 import type { Address } from '../../../common/address.ts';
-import type { Order } from './order.ts';
+import type { CutPlan } from './cut-plan.ts';
 
-/** Connections from here still reach a server that is cut off: as those of a client that is cut off with it. */
-export const spared = '127.0.0.9';
+/** Connections from this address are not blocked. They play a client that is cut off together with the server. */
+export const insideAddress = '127.0.0.9';
 
 export const firewallFor = ({ host }: Address): string => (isIPv6(host) ? 'ip6tables' : 'iptables');
 
@@ -11,10 +11,10 @@ export const firewallFor = ({ host }: Address): string => (isIPv6(host) ? 'ip6ta
  * Rules for this machine's firewall that block a server's port, also on open connections. The kernel ignores them after
  * `until`, even if nobody is left to remove them.
  */
-export function localRules(at: Address, until: Date): Pick<Order, 'cut' | 'heal'> {
+export function localRules(at: Address, until: Date): Pick<CutPlan, 'cut' | 'heal'> {
   const { host, port } = at;
   const program = firewallFor(at);
-  const except = (side: string) => (isIPv6(host) ? [] : ['!', side, spared]);
+  const except = (side: string) => (isIPv6(host) ? [] : ['!', side, insideAddress]);
   const time = ['-m', 'time', '--datestop', until.toISOString().slice(0, 19)];
   const note = ['-m', 'comment', '--comment', 'rediscue-drill'];
   const rules = [
@@ -22,7 +22,7 @@ export function localRules(at: Address, until: Date): Pick<Order, 'cut' | 'heal'
     ['--sport', String(port), ...except('-d')],
   ].map((match) => ['INPUT', '-p', 'tcp', ...match, ...time, ...note, '-j', 'DROP']);
   return {
-    // Before those that accept all connections of this machine.
+    // Insert them before any rule that accepts all local connections.
     cut: rules.map((rule) => [program, '-w', '-I', ...rule]),
     heal: rules.map((rule) => ['sh', '-c', remove, program, ...rule]),
   };

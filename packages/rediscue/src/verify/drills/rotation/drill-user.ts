@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { savePasswords } from '../../../run/save-passwords.ts';
 import type { RunServer } from '../../../run/server.ts';
 
-/** What a drill changes the password of when it can't change the app's. The next drill replaces one that was left. */
+/** A drill rotates this user's password if it can't rotate the app's. The next drill replaces a leftover user. */
 export const drillUser = 'rediscue-drill';
 
 /** It may only write the keys of drills. Returns its password. */

@@ -22,7 +22,7 @@ export class Refusals implements AsyncDisposable {
     return new Refusals(await Promise.all(servers.map((at) => RefusedLogins.of(at, [user]))));
   }
 
-  /** From the first refused login to the last one, as exactly as we look. 0: nobody was refused. */
+  /** From the first refused login to the last one, to within one polling interval. 0: nobody was refused. */
   get ms(): number {
     return this.#firstAt === null ? 0 : this.#lastAt - this.#firstAt;
   }

@@ -1,14 +1,14 @@
 import { createClient } from '@redis/client';
 import { testKey } from '../../../redis/checks/writer.ts';
 import type { Credentials, Endpoint } from '../../../redis/target/index.ts';
-import { LibraryWriter, type Setup } from '../apps/client.ts';
+import { type AppSetup, LibraryWriter } from '../apps/client.ts';
 
 /** An app that reads its password again whenever it connects, and sends a failed write once more. */
 export class RotationWriter extends LibraryWriter {
   readonly #client: ReturnType<typeof createClient>;
 
   /** Connects to the primary as an app does. `login` is called for each connection. */
-  constructor({ host, port, path }: Endpoint, { tls, tag }: Setup, login: () => Promise<Credentials>) {
+  constructor({ host, port, path }: Endpoint, { tls, tag }: AppSetup, login: () => Promise<Credentials>) {
     const credentials = async () => {
       const { username, password } = await login();
       return { username: username ?? 'default', ...(password !== null && { password }) };

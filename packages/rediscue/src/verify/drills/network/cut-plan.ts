@@ -5,8 +5,8 @@ import { isRunning, type ProcessIdentity } from '../../../common/os/identity.ts'
 import { drillsOf } from '../history.ts';
 
 /** How a network is cut and restored. */
-export interface Order {
-  /** The project's. */
+export interface CutPlan {
+  /** The project's folder. */
   folder: string;
   cut: readonly (readonly string[])[];
   heal: readonly (readonly string[])[];
@@ -22,47 +22,47 @@ export type GuardMessage =
   | { event: 'failed'; why: string }
   | { event: 'healed'; why: string | null };
 
-/** How often the parent tells its guard that it still runs. */
-export const signOfLifeMs = 1000;
+/** How often the parent sends its guard a heartbeat. */
+export const heartbeatMs = 1000;
 
-/** The order of a network that is cut now. */
+/** Holds the plan while a network is cut. */
 export const leftoverFile = 'cut.json';
 
 const commandMs = 30_000;
 
-/** One after the other. Null: all succeeded; else why the first one failed that did. */
-export async function runAll(commands: Order['cut'], order: Order): Promise<string | null> {
+/** Runs them in order until one fails. Returns why it failed, or null. */
+export async function runAll(commands: CutPlan['cut'], plan: CutPlan): Promise<string | null> {
   for (const command of commands) {
-    const why = await run(command, order);
+    const why = await run(command, plan);
     if (why !== null) return why;
   }
   return null;
 }
 
-/** Restores the network, and forgets the order if that worked. Null, or why it didn't. */
-export async function restore(order: Order): Promise<string | null> {
+/** Restores the network, and deletes the saved plan if that worked. Null, or why it didn't. */
+export async function restore(plan: CutPlan): Promise<string | null> {
   const failures: string[] = [];
-  for (const command of order.heal) {
-    const why = await run(command, order);
+  for (const command of plan.heal) {
+    const why = await run(command, plan);
     if (why !== null) failures.push(why);
   }
   if (failures[0] !== undefined) return failures[0];
-  rmSync(join(drillsOf(order.folder), leftoverFile), { force: true });
+  rmSync(join(drillsOf(plan.folder), leftoverFile), { force: true });
   return null;
 }
 
-/** The order of a network that is cut, and whether a guard takes care of it. */
-export function leftover(project: string): { order: Order; isGuarded: boolean } | null {
+/** The plan of a network that is cut, and whether a guard takes care of it. */
+export function leftover(project: string): { plan: CutPlan; isGuarded: boolean } | null {
   const file = join(drillsOf(project), leftoverFile);
   // It names commands. Ours can't be read by others, unlike one that came with somebody's repository.
   if (!existsSync(file) || (statSync(file).mode & 0o077) !== 0) return null;
-  const { guard, ...order } = JSON.parse(readFileSync(file, 'utf8')) as Order & {
+  const { guard, ...plan } = JSON.parse(readFileSync(file, 'utf8')) as CutPlan & {
     guard: ProcessIdentity | null;
   };
-  return { order, isGuarded: guard !== null && isRunning(guard) };
+  return { plan, isGuarded: guard !== null && isRunning(guard) };
 }
 
-function run([program = '', ...words]: readonly string[], { folder, environment }: Order): Promise<string | null> {
+function run([program = '', ...words]: readonly string[], { folder, environment }: CutPlan): Promise<string | null> {
   return new Promise((resolve) => {
     const child = spawn(program, words, {
       ...{ cwd: folder, env: { ...process.env, ...environment }, timeout: commandMs },

@@ -1,21 +1,21 @@
-import type { CountedServer } from '../redis/checks/check.ts';
-import type { UsedRedis, Watch } from './used-redis.ts';
+import type { CountedServer } from '../../redis/checks/check.ts';
+import type { CommandCounter, UsedRedis } from '../used-redis.ts';
 
 /** Commands of monitoring and of idle connections. */
 const idle = new Set(['info', 'ping']);
 
-/** Tells the commands that something causes from those that come all the time. */
+/** Separates the commands that an action causes from background traffic. */
 export class Traffic implements Disposable {
-  readonly #watches: readonly Watch[];
+  readonly #watches: readonly CommandCounter[];
   readonly #since = performance.now();
   #before: readonly Counts[] = [];
   #began = 0;
 
-  private constructor(watches: readonly Watch[]) {
+  private constructor(watches: readonly CommandCounter[]) {
     this.#watches = watches;
   }
 
-  /** What is counted from now on is usual. */
+  /** Everything from now until `begin` counts as background traffic. */
   static async watch(all: readonly UsedRedis[]): Promise<Traffic> {
     return new Traffic(await Promise.all(all.map((redis) => redis.watch())));
   }
@@ -48,4 +48,4 @@ export class Traffic implements Disposable {
   }
 }
 
-type Counts = Awaited<ReturnType<Watch['end']>>['counts'];
+type Counts = Awaited<ReturnType<CommandCounter['end']>>['counts'];
