@@ -20,8 +20,7 @@ export function topOf({ unit, values, least, limits }: ChartRow, isTall: boolean
 
 /** Short enough for the margin of a chart: `80 MiB`, `3/min`, `30k`. */
 export function scaleText(top: number, unit: ChartRow['unit']): string {
-  return valueText(top, unit)
-    .replace(' a minute', '/min')
+  return (unit === 'per-minute' ? `${valueText(top, 'count')}/min` : valueText(top, unit))
     .replace(/^(\d+),(\d)00,000\b(?!,)/, '$1.$2M')
     .replace(/^(\d+),000\b(?!,)/, '$1k')
     .replace('.0', (zero, at, text) => (/\d/.test(text[at + 2] ?? '') ? zero : ''));

@@ -16,6 +16,7 @@ interface ErrorEntry<Detail> {
 }
 
 const brand = Symbol.for('rediscue.error');
+const detailKey = Symbol.for('rediscue.error.detail');
 
 /** An error about our work, in contrast to a finding, which is about the user's system. */
 export class RediscueError extends Error {
@@ -35,6 +36,10 @@ export class RediscueError extends Error {
 /** By brand and not by class: each part of the published program has its own copy of the class. */
 export const isRediscueError = (thrown: unknown): thrown is RediscueError => thrown instanceof Error && brand in thrown;
 
+/** The fields that an error's message was written from; null for any other error. Read these, never the message. */
+export const detailOf = <Detail>(thrown: unknown, { code }: ErrorEntry<Detail>): Detail | null =>
+  isRediscueError(thrown) && thrown.code === code && detailKey in thrown ? (thrown[detailKey] as Detail) : null;
+
 type Table = Record<string, ErrorEntry<never>>;
 type Makers<T extends Table> = {
   readonly [K in keyof T]: T[K] extends ErrorEntry<infer Detail>
@@ -50,7 +55,9 @@ export function defineErrors<const T extends Table>(table: T): Makers<T> & { rea
   const makers = Object.entries(table).map(([name, entry]) => {
     const make = (detail: never, options?: ErrorOptions) => {
       const hint = typeof entry.hint === 'function' ? entry.hint(detail) : (entry.hint ?? null);
-      return new RediscueError(entry.code, entry.exit, entry.say(detail), hint, options);
+      const error = new RediscueError(entry.code, entry.exit, entry.say(detail), hint, options);
+      // Not enumerable: a printed error shows only what `say` and `hint` chose to show.
+      return Object.defineProperty(error, detailKey, { value: detail });
     };
     return [name, make] as const;
   });

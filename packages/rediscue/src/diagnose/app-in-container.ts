@@ -9,6 +9,7 @@ import { isRediscueError } from '../common/errors.ts';
 import { nearestWord } from '../common/nearest-word.ts';
 import type { AppContainersFact } from '../facts/app-containers.ts';
 import type { AppLogFact, Facts, NotChecked } from '../facts/index.ts';
+import { appParts, logPart } from '../facts/not-checked.ts';
 import type { Environment, Target } from '../redis/target/index.ts';
 import { containerErrors } from './app/container/errors.ts';
 import { answeringEngines, containerNamed, engineMs } from './app/container/find.ts';
@@ -160,7 +161,7 @@ export async function diagnoseContainer(
   );
   addFact(facts, 'appContainers', thisMachine, app.fact);
   if (app.chosen.targets.length === 0)
-    notChecked.push({ what: "your app's Redis", why: "neither the container's variables nor a file here names one" });
+    notChecked.push({ what: appParts.redis, why: "neither the container's variables nor a file here names one" });
   facts.notChecked.unshift(...notChecked);
   const { verdictOn } = await import('./verdict.ts');
   const read = (file: string) => bytesOf(join(request.project, file));
@@ -186,7 +187,7 @@ async function logOf(
     if (!(error instanceof EngineUnavailable)) throw error;
     return {
       said: null,
-      notChecked: [{ what: `the log of the container ${found.box.entry.name}`, why: error.message }],
+      notChecked: [{ what: logPart('one', `the container ${found.box.entry.name}`), why: error.message }],
     };
   }
 }

@@ -1,6 +1,7 @@
 import { milliseconds } from '../common/text/layout.ts';
 import { connectionAddress, gotGoodReply, hadHook } from '../facts/connection-state.ts';
 import type { NotChecked } from '../facts/index.ts';
+import { appParts } from '../facts/not-checked.ts';
 import type { ObservedFact } from '../facts/observed.ts';
 import { addressOf, sentences, settingOf } from './causes/app/logged-words.ts';
 import { stateOf } from './causes/app/looks.ts';
@@ -17,8 +18,8 @@ export function unseenOfApp(project: ProjectView, isUnknown: boolean): NotChecke
     (target) => !isInCode(target) && !attemptsOf(project).some(({ declaredAlike }) => declaredAlike.includes(target)),
   );
   return [
-    ...(isUnknown ? [{ what: 'your app', why: whyUnknown(observed, project) }] : []),
-    ...(limits === null ? [] : [{ what: "your app's connections", why: limits }]),
+    ...(isUnknown ? [{ what: appParts.app, why: whyUnknown(observed, project) }] : []),
+    ...(limits === null ? [] : [{ what: appParts.connections, why: limits }]),
     ...unused.map((target) => ({
       what: settingOf(target) ?? target.name,
       why: `your app didn't connect to ${addressOf(target)} while it was watched${

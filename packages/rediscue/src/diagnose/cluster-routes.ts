@@ -44,7 +44,8 @@ export async function clusterRoutes(
   if (!isLoginKnown)
     context.skip(
       `${name} as ${declared?.consumers[0]?.name ?? 'the application'}`,
-      `${lacksFile ? 'its TLS files' : 'its password'} could not be read${cluster.whyNoSecrets}`,
+      `${lacksFile ? 'its TLS files' : 'its password'} could not be read` +
+        (cluster.secretsRefusal === null ? '' : `, because ${cluster.secretsRefusal}`),
     );
   const routes = found.map((route): Route => route ?? 'here');
   return {

@@ -1,4 +1,4 @@
-import { isRediscueError } from '../common/errors.ts';
+import { detailOf, isRediscueError } from '../common/errors.ts';
 import { isOwnMachine } from '../common/own-machine.ts';
 import type { NotChecked } from '../facts/index.ts';
 import { roleNamed } from '../facts/info.ts';
@@ -6,6 +6,7 @@ import { serverKind } from '../facts/server-kind.ts';
 import type { ServerTraffic, TrafficLine } from '../facts/traffic.ts';
 import { ConnectionLost } from '../redis/index.ts';
 import type { Endpoint, Target } from '../redis/target/index.ts';
+import { probeErrors } from './probes/errors.ts';
 import type { ClusterRequest } from './probes/kubernetes/cluster.ts';
 import { ClusterFault } from './probes/kubernetes/fault.ts';
 import { openServer } from './probes/open-server.ts';
@@ -124,7 +125,9 @@ export class TargetMeter implements Disposable {
           if (!(error instanceof ConnectionLost) && !isRediscueError(error)) throw error;
           if (isRediscueError(error)) failures.push(error);
           const nothing = { pingMs: null, traffic: null, hotKeys: null, slots: null, queues: null };
-          return { server, role: role(), problem: error.message.replace(`can't use ${server}: `, ''), ...nothing };
+          const unusable = detailOf(error, probeErrors.table.unusable);
+          const problem = unusable?.server === server ? unusable.why : error.message;
+          return { server, role: role(), problem, ...nothing };
         }
       }),
     );

@@ -36,10 +36,13 @@ export type Reply =
 /** The bytes are no RESP, or break a bound. `at` counts bytes from the start of the stream. */
 export class ProtocolError extends Error {
   readonly at: number;
-  constructor(message: string, at: number) {
+  /** It is RESP so far, but too large, too long or too deep. */
+  readonly isTooLarge: boolean;
+  constructor(message: string, at: number, isTooLarge = false) {
     super(`${message} at byte ${at}`);
     this.name = 'ProtocolError';
     this.at = at;
+    this.isTooLarge = isTooLarge;
   }
 }
 
@@ -135,11 +138,15 @@ export class RespDecoder {
     throw new ProtocolError(message, this.#queue.consumed);
   }
 
+  #failTooLarge(message: string): never {
+    throw new ProtocolError(message, this.#queue.consumed, true);
+  }
+
   #take(bytes: number): void {
     this.#replyBytes += bytes;
-    if (this.#replyBytes > this.#bounds.replyBytes) this.#fail('reply is larger than allowed');
+    if (this.#replyBytes > this.#bounds.replyBytes) this.#failTooLarge('reply is larger than allowed');
     this.#replyValues += 1;
-    if (this.#replyValues > this.#bounds.replyValues) this.#fail('reply has more values than allowed');
+    if (this.#replyValues > this.#bounds.replyValues) this.#failTooLarge('reply has more values than allowed');
     this.#queue.take(bytes);
   }
 
@@ -159,7 +166,8 @@ export class RespDecoder {
     const type = String.fromCharCode(first);
     if (!'+-:_#,($=!*~>%|'.includes(type)) this.#fail('not a RESP type');
     const end = this.#queue.indexOf(LF);
-    if (end > maxLine || (end === -1 && this.#queue.length > maxLine)) this.#fail('line is longer than allowed');
+    if (end > maxLine || (end === -1 && this.#queue.length > maxLine))
+      this.#failTooLarge('line is longer than allowed');
     if (end === -1) return undefined;
     if (end < 2 || this.#queue.at(end - 1) !== CR) this.#fail('line does not end in CR LF');
     const line = this.#queue.text(1, end - 1);
@@ -210,7 +218,7 @@ export class RespDecoder {
       return null;
     }
     const total = end + 1 + length + 2;
-    if (total > this.#bounds.replyBytes - this.#replyBytes) this.#fail('bulk string is larger than allowed');
+    if (total > this.#bounds.replyBytes - this.#replyBytes) this.#failTooLarge('bulk string is larger than allowed');
     if (this.#queue.length < total) {
       this.#needBytes = total;
       return undefined;
@@ -228,9 +236,9 @@ export class RespDecoder {
     const count = this.#length(line);
     this.#take(end + 1);
     if (count === -1) return null;
-    if (this.#frames.length >= this.#bounds.depth) this.#fail('reply is nested deeper than allowed');
+    if (this.#frames.length >= this.#bounds.depth) this.#failTooLarge('reply is nested deeper than allowed');
     const left = type === '%' || type === '|' ? count * 2 : count;
-    if (left > this.#bounds.replyValues) this.#fail('array is larger than allowed');
+    if (left > this.#bounds.replyValues) this.#failTooLarge('array is larger than allowed');
     return new Frame(frameKinds[type] ?? 'array', left);
   }
 

@@ -1,4 +1,4 @@
-import { isRediscueError, RediscueError } from '../common/errors.ts';
+import { detailOf, isRediscueError, RediscueError } from '../common/errors.ts';
 import { type ManagedServer, managedBy, wayOf } from '../diagnose/causes/cloud/managed.ts';
 import type { TargetView } from '../diagnose/causes/view.ts';
 import { kindText, type ServerKind } from '../facts/server-kind.ts';
@@ -72,6 +72,7 @@ export function refuseAtProvider(view: TargetView, runbook: string, operations: 
 export function withUsersWay(error: unknown, name: string, kind: ServerKind | null): unknown {
   if (kind?.service == null || !isRediscueError(error)) return error;
   const { code, exit, message } = error;
-  if (code !== 'acl/refused' && !(code === 'run/refused' && / refused (ACL|COMMAND)\b/.test(message))) return error;
+  const command = detailOf(error, runErrors.table.refused)?.command ?? '';
+  if (code !== 'acl/refused' && !/^(ACL|COMMAND)\b/.test(command)) return error;
   return new RediscueError(code, exit, message, `${kindText(name, kind)}. Manage its users in ${kind.service.users}.`);
 }

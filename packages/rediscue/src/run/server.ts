@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { isRediscueError } from '../common/errors.ts';
+import { detailOf, isRediscueError } from '../common/errors.ts';
 import { retry } from '../common/wait.ts';
 import { openServer } from '../diagnose/probes/open-server.ts';
 import {
@@ -106,6 +106,9 @@ const commandOf = ([command = '', next = '']: readonly (string | Buffer)[]): str
 const fullEveryMs = 20;
 /** A full server may close the connection before its reply is read. */
 const otherErrorsMs = 5000;
+
+/** The server's own error reply behind `run/refused`; empty for any other error. */
+export const refusalIn = (error: unknown): string => detailOf(error, runErrors.table.refused)?.reply ?? '';
 
 export const isFull = (error: unknown): boolean =>
   isRediscueError(error) && /max number of (clients|cluster connections)/.test(error.message);

@@ -41,7 +41,11 @@ function Details({ instance, group, state, sentence, lead, limits, facts, client
         <Charts instance={instance} />
         <div class="cols half">
           <Clients clients={clients} />
-          <Found title="What takes the memory" found={memory} columns={['Keys', 'Size']}>
+          <Found
+            title="What takes the memory"
+            found={memory}
+            columns={[{ name: 'Keys', isText: true }, { name: 'Size' }]}
+          >
             {memory.rows.map(({ keys, about: more, size }) => (
               <tr key={keys}>
                 <td>
@@ -56,7 +60,14 @@ function Details({ instance, group, state, sentence, lead, limits, facts, client
         <Found
           title="Slow commands"
           found={slow}
-          columns={['Command', 'From', 'Times', 'Others waited', 'Last', 'Better']}
+          columns={[
+            { name: 'Command', isText: true },
+            { name: 'From', isText: true },
+            { name: 'Times' },
+            { name: 'Others waited' },
+            { name: 'Last', isOptional: true },
+            { name: 'Better', isText: true, isOptional: true },
+          ]}
         >
           {slow.rows.map(({ command, from, times, slowest, lastAt, instead }) => (
             <tr key={`${command} ${from}`}>
@@ -78,8 +89,13 @@ function Details({ instance, group, state, sentence, lead, limits, facts, client
 
 function Clients({ clients }: Pick<ServerDetails, 'clients'>) {
   const traffic = clients.rows.some(({ received }) => received !== null) ? ['Received', 'Sent'] : [];
+  const columns = [
+    { name: 'Name', isText: true },
+    { name: 'Connections' },
+    ...[...traffic, 'Since'].map((name) => ({ name, isOptional: true })),
+  ];
   return (
-    <Found title="Clients by name" found={clients} columns={['Name', 'Connections', ...traffic, 'Since']}>
+    <Found title="Clients by name" found={clients} columns={columns}>
       {clients.rows.map(({ name, about, connections, received, sent, firstSeen }) => (
         <tr key={`${name} ${about}`}>
           <td>
@@ -156,13 +172,10 @@ const Fact = ({ name, says, state, note }: ServerFact) => (
 interface FoundProps {
   title: string;
   found: { at: string | null; missing: string | null; note: string | null; rows: readonly unknown[] };
-  columns: readonly string[];
+  /** Numbers are aligned right, text left. Optional columns are left out on a phone. */
+  columns: readonly { name: string; isText?: boolean; isOptional?: boolean }[];
   children: ComponentChildren;
 }
-
-/** Columns of numbers stand right, and the last ones are left out on a phone. */
-const isNumber = (name: string): boolean => !/^(Name|Keys|Command|From|Better)$/.test(name);
-const isOptional = (name: string): boolean => /^(Received|Sent|Since|Last|Better)$/.test(name);
 
 /** What was found, and when; or why there is no data. */
 const Found = ({ title, found: { at, missing, note, rows }, columns, children }: FoundProps) => (
@@ -181,8 +194,8 @@ const Found = ({ title, found: { at, missing, note, rows }, columns, children }:
       <table>
         <thead>
           <tr>
-            {columns.map((name) => (
-              <th key={name} class={`${isNumber(name) ? 'n' : ''} ${isOptional(name) ? 'opt' : ''}`}>
+            {columns.map(({ name, isText, isOptional }) => (
+              <th key={name} class={`${isText ? '' : 'n'} ${isOptional ? 'opt' : ''}`}>
                 {name}
               </th>
             ))}

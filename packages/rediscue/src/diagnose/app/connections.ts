@@ -42,7 +42,7 @@ export interface Connection
 }
 
 const maxRefusals = 50;
-export const maxAddresses = 8;
+const maxAddresses = 8;
 
 export const hasFailed = (result: ConnectionResult): boolean =>
   result !== 'replied' && result !== 'connected' && result !== 'connecting';
@@ -135,3 +135,10 @@ export function isRefusalHealed(
   // While a slot moves, a cluster's client is redirected at any time.
   return (owner.usesCluster && owner.dataReply > last) || [...places].some((each) => each !== place && hasWorked(each));
 }
+
+/** A program that tries `::1` and then `127.0.0.1` means one server. */
+export const placeKey = (address: string): string =>
+  address.toLowerCase().replace(/^(?:localhost|127\.0\.0\.1|\[::1\]):/, 'loopback:');
+
+export const ipAddresses = (given: readonly string[]): string[] =>
+  [...new Set(given.filter((each) => /^[\da-f.:]{2,45}(?:%\w{1,16})?$/i.test(each)))].slice(0, maxAddresses);

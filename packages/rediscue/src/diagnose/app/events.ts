@@ -119,3 +119,5 @@ export const HookEvent = z.discriminatedUnion('event', [
   event('file', { path: z.string() }),
 ]);
 export type HookEvent = z.infer<typeof HookEvent>;
+
+export type EventOf<Name extends HookEvent['event']> = Extract<HookEvent, { event: Name }>;

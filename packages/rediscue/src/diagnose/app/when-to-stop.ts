@@ -1,4 +1,4 @@
-import type { Progress } from './collector.ts';
+import type { Progress } from './connection-tracker.ts';
 
 export interface Times {
   /** How long a failure may take to heal, and how long further clients are waited for. */

@@ -55,7 +55,7 @@ function explained(match: ErrorMatch): ExplainedError {
   const seen = { text, address, source, count, line, lastLine, at, recovery };
   const head = { id: row.id, origin: row.origin, level: row.level ?? 'error', service } as const;
   if (service !== null && service !== 'redis') {
-    const title = `This error is about ${serviceNames[service]}, not about Redis`;
+    const title = `This error is ${aboutOtherService(service)}`;
     const meaning = 'If your app should connect to Redis there, its Redis setting has the wrong address.';
     return { ...head, title, meaning, notes: [], causes: [], check: null, codes: [], ...seen };
   }
@@ -64,7 +64,11 @@ function explained(match: ErrorMatch): ExplainedError {
   return { ...head, title, meaning, notes: match.notes, causes: [...causes], check, codes: codesOf(row), ...seen };
 }
 
-const serviceNames = {
+/** `about PostgreSQL, not about Redis` */
+export const aboutOtherService = (service: string): string =>
+  `about ${serviceNames[service] ?? service}, not about Redis`;
+
+const serviceNames: Readonly<Record<string, string>> = {
   postgres: 'PostgreSQL',
   mysql: 'MySQL',
   sql: 'an SQL database',

@@ -1,8 +1,14 @@
 import { defineErrors } from '../../common/errors.ts';
 import { quoted } from '../../common/quoted.ts';
 
-/** `target` is null if the fault is in how the project declares it. */
-type Unusable = { server: string; target: string | null; why: string };
+interface Unusable {
+  server: string;
+  /** Null if the fault is in how the project declares it. */
+  target: string | null;
+  why: string;
+  /** The server needs a password, or rejects the credentials. */
+  needsCredentials?: boolean;
+}
 
 export const probeErrors = defineErrors({
   unusable: {

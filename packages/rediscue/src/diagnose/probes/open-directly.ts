@@ -43,7 +43,9 @@ export async function openDirectly(
   }
   usable?.close();
   signal.throwIfAborted();
+  const auth = context.get('auth', endpoint.subject, target.fact.name)?.outcome;
   throw probeErrors.unusable({
+    needsCredentials: auth === 'missing' || auth === 'rejected',
     server: endpoint.subject,
     target: target.fact.name,
     why: whyNot(endpoint, target, context),

@@ -1,6 +1,7 @@
 import { numberText } from '../../common/number-text.ts';
 import { clean, wrap } from '../../common/text/layout.ts';
 import type { AppLogFact, HostedLogsFact } from '../../facts/index.ts';
+import { isAboutLog } from '../../facts/not-checked.ts';
 import type { Report, RootCause } from './contract.ts';
 import type { RenderOptions } from './options.ts';
 import { closerLook, containersIn, missingContainers } from './text-container.ts';
@@ -45,7 +46,7 @@ export function appNotSeen(report: Report, options: RenderOptions): string[] {
   }
   // No command of this machine starts an app in a cluster.
   if (log === undefined && evidence.some(({ probe }) => probe === 'appPods')) {
-    const unread = report.notChecked.find(({ what }) => /^the logs? of /.test(what));
+    const unread = report.notChecked.find(isAboutLog);
     return text(
       unread
         ? `Your app's log was not read, because ${unread.why}.`

@@ -101,7 +101,7 @@ function fix(report: Report, roots: readonly RootCause[], options: RenderOptions
 /** The runbooks that do the same with a plan, checks and an undo. */
 function runsOf(report: Report, roots: readonly RootCause[], options: RenderOptions): string[] {
   // An audit contacts nothing, so it can't know whether there is a server to fix.
-  if (options.again?.startsWith('rediscue audit')) return [];
+  if (report.look === 'files') return [];
   const runs = roots.flatMap((root) => {
     const runbook = firstFix(root)?.runbook;
     const isGiven = firstFix(root)?.commands.some((line) => line.includes(`rediscue run ${runbook}`));

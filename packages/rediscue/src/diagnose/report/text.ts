@@ -1,6 +1,7 @@
 import { ascii, clean, milliseconds, place, plural, wrap } from '../../common/text/layout.ts';
 import { upperFirst } from '../../common/text/letter-case.ts';
 import { type Paint, painter } from '../../common/text/paint.ts';
+import { isAboutApp } from '../../facts/not-checked.ts';
 import type { Report, RootCause } from './contract.ts';
 import { foldedLine, isFolded } from './folded.ts';
 import { type Render, type RenderOptions, withOption } from './options.ts';
@@ -99,7 +100,7 @@ const isHappening = ({ root }: CauseItem): boolean =>
 /** Why targets could not be checked or used; where nothing is said of them, everything that was not checked. */
 function reasonsOf(report: Report): Report['notChecked'] {
   const { targets, notChecked } = report;
-  if (isAppUnknown(report)) return notChecked.filter(({ what }) => what.startsWith('your app'));
+  if (isAppUnknown(report)) return notChecked.filter(isAboutApp);
   const own = notChecked.filter(({ what }) => targets.some(({ name }) => what.includes(name)));
   return own.length > 0 ? own : notChecked;
 }

@@ -2,6 +2,7 @@ import { clientHost } from '../../common/address.ts';
 import { withoutTokens } from '../../common/key-tokens.ts';
 import type { ClientTraffic, TrafficClient } from '../../facts/traffic.ts';
 import type { ClientLine } from '../../redis/index.ts';
+import { appId, namePattern } from '../probes/server/client-groups.ts';
 import { isApplication } from '../probes/server/own-traces.ts';
 import { commandName, type Reading } from './reading.ts';
 
@@ -26,7 +27,7 @@ export interface Apps {
 
 const maxHosts = 5;
 
-/** Groups connections into apps: by name and user, and without a name by where they come from. */
+/** What each app did between two readings of CLIENT LIST. */
 export function appsBetween(before: Reading, after: Reading, windowMs: number, options: AppOptions): Apps {
   const earlier = new Map((before.clients ?? []).map((line) => [connectionId(line), line]));
   const later = new Map((after.clients ?? []).map((line) => [connectionId(line), line]));
@@ -35,7 +36,7 @@ export function appsBetween(before: Reading, after: Reading, windowMs: number, o
     byAddress.set(line.address, null);
     return isApplication(line) && !options.ownAddresses?.has(line.address);
   });
-  const groups = Map.groupBy(connections, (line) => appId(line, options));
+  const groups = Map.groupBy(connections, (line) => appId(line, options.hostNames));
   const all = [...groups].map(([id, lines]) => {
     const current = after.clients === null ? lines : lines.filter((line) => later.has(connectionId(line)));
     const app = emptyApp(describe(id, lines, current.length, options));
@@ -72,18 +73,6 @@ export function clientAt(host: string, given: string | null, apps: Apps, { hostN
 }
 
 const connectionId = ({ id, address }: ClientLine): string => `${id} ${address}`;
-
-/** `worker-*` for `worker-17`, and for a name with a process ID, a UUID or the suffix of a pod. */
-export const namePattern = (name: string): string =>
-  name
-    .replace(/-[b-df-hj-np-tv-z\d]{8,10}-[b-df-hj-np-tv-z\d]{5}\b/, '-*')
-    .replace(/[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|\b(?=[a-f]*\d)[\da-f]{8,}\b|(?<![a-z\d])\d+(?![a-z\d])/gi, '*');
-
-function appId({ name, user, library, address }: ClientLine, { hostNames }: AppOptions): string {
-  if (name !== '') return `${withoutTokens(namePattern(name))} as ${user}`;
-  const host = clientHost(address);
-  return `${library.split(' ', 1)[0]} at ${namePattern(hostNames?.get(host) ?? '') || host} as ${user}`;
-}
 
 function describe(id: string, lines: ClientLine[], connections: number, { hostNames }: AppOptions): TrafficClient {
   const shared = (values: (string | undefined)[]) => {

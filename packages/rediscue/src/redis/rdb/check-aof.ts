@@ -218,14 +218,19 @@ function newerThan(snapshot: Snapshot, loadable: Loadable | null | undefined): s
   return `its snapshot is of RDB version ${snapshot.version}; the server loads ${loads}`;
 }
 
+const refusesToStart = 'a server does not start with it';
+
+/** A check's `reason` without the end that says that a server refuses the file. Saved facts have only the whole text. */
+export const damageIn = (reason: string): string => reason.split(`; ${refusesToStart}`)[0] ?? reason;
+
 /** What a server does when it starts on such a file. */
 function behaviour(isCut: boolean, inSnapshot: boolean, isLast: boolean, loadTruncated: boolean | null): string {
   if (inSnapshot) return 'a server does not start with a broken snapshot in its log';
-  if (!isCut) return 'a server does not start with it';
-  if (!isLast) return 'only the last part may end early: a server does not start with it';
+  if (!isCut) return refusesToStart;
+  if (!isLast) return `only the last part may end early: ${refusesToStart}`;
   if (loadTruncated === null)
     return 'a server cuts it there when aof-load-truncated is yes, otherwise it does not start';
   return loadTruncated
     ? 'a server cuts it there and goes on (aof-load-truncated is yes)'
-    : 'a server does not start with it (aof-load-truncated is no)';
+    : `${refusesToStart} (aof-load-truncated is no)`;
 }

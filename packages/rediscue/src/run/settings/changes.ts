@@ -95,13 +95,13 @@ function checkedValue(name: string, text: string, from: string): string {
     why: `${name} can't be ${text === '' ? 'empty' : `"${printable(text)}"`}`,
     right:
       nearest === undefined
-        ? `${sentence(problem?.reason)}It is ${shown(name, from)} now.`
+        ? `${sentence(problem?.expected ?? problem?.reason)}It is ${shown(name, from)} now.`
         : `Did you mean ${nearest}?`,
   });
 }
 
 const sentence = (reason: string | undefined): string =>
-  reason === undefined ? '' : `${reason.replaceAll('`', '').replace(/, not .*$/, '')}. `;
+  reason === undefined ? '' : `${reason.replaceAll('`', '')}. `;
 
 /** No setting of these kinds can have it: a server refuses it before it changes anything. */
 const nonsense = '?';

@@ -6,6 +6,7 @@ import { printable } from '../../../common/printable.ts';
 import { loadConfig } from '../../../config/load.ts';
 import { appErrors } from '../../../diagnose/app/errors.ts';
 import type { World } from '../../command.ts';
+import { otherSourceIn } from './container-choice.ts';
 import { appInCluster } from './kubernetes.ts';
 import type { DiagnoseCall } from './options.ts';
 
@@ -24,13 +25,7 @@ export async function appCommand(call: DiagnoseCall, world: World): Promise<stri
   if (world.isUnattended) throw errors.appNotTyped({});
   if (/^(?:kubectl|oc)$/.test(basename(name))) throw appInCluster(basename(name), command.slice(1));
   if (runsElsewhere.test(basename(name))) throw errors.appInContainer({ program: basename(name) });
-  const others = {
-    TARGET: dashesAt > 0,
-    '--log': options.log !== undefined,
-    '--facts': options.facts !== undefined,
-    '--context': options.context !== undefined || options.namespace !== undefined,
-  };
-  const [other] = Object.entries(others).find(([, isGiven]) => isGiven) ?? [];
+  const other = dashesAt > 0 ? 'TARGET' : otherSourceIn(options);
   if (other !== undefined)
     throw errors.conflictingOptions({
       options: `${other} and a command`,

@@ -44,6 +44,13 @@ export function startedBy([program = '', ...rest]: readonly string[]): Container
   return { choice: { compose: names }, project: values.get('--project-directory') ?? (file ? dirname(file) : null) };
 }
 
+/** The first option that names something else to check than an app that runs here. */
+export function otherSourceIn({ log, facts, context, namespace }: DiagnoseCall['options']): string | undefined {
+  if (log !== undefined) return '--log';
+  if (facts !== undefined) return '--facts';
+  return (context ?? namespace) === undefined ? undefined : '--context';
+}
+
 /** Null if the call is about no container. Throws for options that don't go with one. */
 export function containerCall({
   options,
@@ -60,14 +67,8 @@ export function containerCall({
   const [first, second] = ways.filter(([, call]) => call !== null);
   if (first === undefined && options.copy) throw errors.copyWithoutContainer({});
   if (first === undefined) return null;
-  const others = {
-    [second?.[0] ?? '']: second !== undefined,
-    [dashesAt > 0 ? 'TARGET' : 'another command']: dashesAt > 0 || (typed === null && words.length > 0),
-    '--log': options.log !== undefined,
-    '--facts': options.facts !== undefined,
-    '--context': options.context !== undefined || options.namespace !== undefined,
-  };
-  const [other] = Object.entries(others).find(([, isGiven]) => isGiven) ?? [];
+  const otherCommand = typed === null && words.length > 0 ? 'another command' : undefined;
+  const other = second?.[0] ?? (dashesAt > 0 ? 'TARGET' : otherCommand) ?? otherSourceIn(options);
   if (other !== undefined)
     throw errors.conflictingOptions({
       options: `${other} and ${first[0]}`,

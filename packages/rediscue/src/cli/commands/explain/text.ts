@@ -2,7 +2,7 @@ import { clean, shownOn, wrap } from '../../../common/text/layout.ts';
 import { painter } from '../../../common/text/paint.ts';
 import { version } from '../../../common/version.ts';
 import type { ExplainedError, Explanation } from '../../../diagnose/error-text/contract.ts';
-import { checkFor, codesOf } from '../../../diagnose/error-text/index.ts';
+import { aboutOtherService, checkFor, codesOf } from '../../../diagnose/error-text/index.ts';
 import type { ErrorRow } from '../../../redis/errors/row.ts';
 import type { Terminal } from '../../command.ts';
 
@@ -87,9 +87,9 @@ function otherLines(others: readonly ExplainedError[], most: number, { width }: 
   if (others.length === 0) return [];
   const shown = others.slice(0, most);
   const countWidth = Math.max(...shown.map(({ count }) => number(count).length));
-  const lines = shown.map(({ count, title, address, recovery, check }) => {
+  const lines = shown.map(({ count, title, address, recovery, service }) => {
     const notes = [address, recovery?.kind === 'recovered' && 'over'].filter(Boolean).join(', ');
-    const what = check === null ? title.replace('This error is', 'An error') : title;
+    const what = service === null || service === 'redis' ? title : `An error ${aboutOtherService(service)}`;
     return clipped(`    ${number(count).padStart(countWidth)} × ${what}${notes && ` (${notes})`}`, width);
   });
   const heading = `  The log has ${others.length} more ${others.length === 1 ? 'kind' : 'kinds'} of error`;

@@ -14,11 +14,14 @@ export const addressOf = ({ entries, name }: TargetView): string =>
   entries.length === 1 && entries[0] ? entries[0].subject : name;
 
 /** `REDIS_URL (.env:1)`; null for a target that was typed. */
-export function settingOf({ declared }: TargetView): string | null {
+export function settingOf(
+  { declared }: TargetView,
+  unnamed = (place: string) => `the address in ${place}`,
+): string | null {
   const [source] = declared?.sources ?? [];
   if (source === undefined || source.kind === 'argument') return null;
   const [name, place] = [writtenName(source), source.place && placeText(source.place)];
-  return name ? `${name} (${place ?? 'environment'})` : `the address in ${place ?? 'the environment'}`;
+  return name ? `${name} (${place ?? 'environment'})` : unnamed(place ?? 'the environment');
 }
 
 const pings: Readonly<Record<NonNullable<LoggedAddress['ping']>, string>> = {

@@ -1,3 +1,4 @@
+import { upperArticle } from '../../../common/text/letter-case.ts';
 import { type CauseFinding, defineCause, type ProjectView, type Undecided } from '../define.ts';
 import { fix } from '../fixes/index.ts';
 import { clientOf } from './clients/index.ts';
@@ -45,7 +46,7 @@ function judged(refusal: CloudRefusal, project: ProjectView): CauseFinding | Und
     severity: kind === 'other' && 'warning',
     which: [kind, refusal.name ?? '', identity ?? name ?? ''],
     summary:
-      `${by.replace(/^the /, 'The ')} may not read ` +
+      `${upperArticle(by)} may not read ` +
       `${thing(refusal)}${permission === null ? '' : ` (${permission})`}${
         who === 'service' ? `. Without it, ${name ?? 'the service'} cannot start` : ', so Rediscue cannot check it'
       }.`,

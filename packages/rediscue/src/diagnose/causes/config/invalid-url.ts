@@ -141,7 +141,8 @@ const urlsOfServices = (project: ProjectView): CauseFinding[] =>
     ...faultInFile({
       which: [program, name],
       summary:
-        `\`${program.split(' in ')[0]}\` takes its port from ${name}, which is not set. So Kubernetes sets it to ` +
+        `\`${project.programs.find(({ subject }) => subject === program)?.name ?? program}\` takes its port from ` +
+        `${name}, which is not set. So Kubernetes sets it to ` +
         `\`tcp://…\`, because of the Service in ${placeText(service)}, and that is no port.`,
       fix: `Set \`${name}\` to "6379" in the container, or \`enableServiceLinks: false\` in the pod`,
       places: [place, service],

@@ -79,6 +79,7 @@ function unpinnedActions(jobs: readonly PipelineJob[]): Verdict {
       'other actions',
       `${names.length} other actions are not pinned (${names.slice(0, 3).join(', ')}, …)`,
       rest.flatMap(([, steps]) => steps),
+      false,
     ),
   ];
 }
@@ -97,9 +98,8 @@ function howIn(steps: Steps): string {
   return `${by} in ${steps.length > 1 ? `${steps.length} steps` : `the job ${first?.job}`}`;
 }
 
-function unpinned(subject: string, what: string, [first, ...more]: Steps): Verdict {
+function unpinned(subject: string, what: string, [first, ...more]: Steps, isOne = true): Verdict {
   if (!first) return null;
-  const isOne = subject !== 'other actions';
   return faultInFile({
     which: subject,
     summary: `${what}. Whoever changes ${isOne ? 'it' : 'one of them'} can run code with the secrets of the pipeline.`,

@@ -1,5 +1,6 @@
 import { addressText } from '../../../common/address.ts';
 import { isOwnMachine } from '../../../common/own-machine.ts';
+import { upperArticle } from '../../../common/text/letter-case.ts';
 import { composeService, declaredConnections, declaredServers } from '../declared/connections.ts';
 import { about, inConnections, programs } from '../declared/faults.ts';
 import { isSetting, placeOf, placeText } from '../declared/places.ts';
@@ -144,8 +145,8 @@ export default defineCause({
     return {
       severity: !isSetting(place) && !isStartedApart(meant, project) && !isByHand && 'warning',
       summary:
-        `${consumer.name.replace(/^the /, 'The ')} runs on the host and connects to ${addressText(address)}, but ${meant.name} in ` +
-        `${meant.place.file} does not publish its port ${port} there.`,
+        `${upperArticle(consumer.name)} runs on the host and connects to ${addressText(address)}, ` +
+        `but ${meant.name} in ${meant.place.file} does not publish its port ${port} there.`,
       why: `port ${port} of ${meant.name} is not published`,
       evidence: ['target', programs(meant)],
       where: [meant.place, place],

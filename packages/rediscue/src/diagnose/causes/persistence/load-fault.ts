@@ -1,6 +1,7 @@
 import { numberText } from '../../../common/number-text.ts';
 import { usualCommands } from '../../../common/usual-commands.ts';
 import type { DataFact } from '../../../facts/index.ts';
+import { damageIn } from '../../../redis/rdb/index.ts';
 import type { CauseCode } from '../catalogue.ts';
 import type { EndpointView } from '../define.ts';
 import { appendOnlyOn, directive, isDown, type LogEvent, lastEvent } from '../live/index.ts';
@@ -175,11 +176,7 @@ const isTooNew = ({ state }: FileCheck): boolean => state === 'format-too-new';
 /** `, at byte 12345 of 67890 (checksum)` as far as it is known. */
 export function damage({ event, file }: LoadFault): string {
   const offset = file?.offset ?? (event?.detail.offset === undefined ? null : Number(event.detail.offset));
-  const reason =
-    (event?.detail.reason ?? file?.reason ?? event?.detail.how ?? null)?.replace(
-      /; a server does not start with it.*$/,
-      '',
-    ) ?? null;
+  const reason = event?.detail.reason ?? (file?.reason == null ? event?.detail.how : damageIn(file.reason));
   const size = file === undefined || file.bytes <= 0 ? '' : ` of ${numberText(file.bytes)}`;
   return `${offset === null || Number.isNaN(offset) ? '' : ` at byte ${numberText(offset)}${size}`}${reason ? ` (${reason})` : ''}`;
 }

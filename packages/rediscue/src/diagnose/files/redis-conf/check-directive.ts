@@ -3,7 +3,7 @@ import { nearestWord } from '../../../common/nearest-word.ts';
 import { checkSentinel } from './check-sentinel.ts';
 import type { DirectiveProblem } from './conf.ts';
 import { isVariable } from './placeholder.ts';
-import { severalValues, size } from './several-values.ts';
+import { severalValues, size, wants } from './several-values.ts';
 
 /** Settings of modules carry their module's prefix; a reader of files cannot know them. */
 const modulePrefixes = /^(search|ts|bf|cf|cms|topk|tdigest|json|vset|graph|gears|rg|ldap)[-_.]/;
@@ -104,5 +104,5 @@ function checkValue(name: string, value: string, shape: Shape): DirectiveProblem
 
 const bad = (name: string, value: string, wanted: string): DirectiveProblem => ({
   kind: 'value',
-  reason: `\`${name}\` wants ${wanted}, not \`${value.slice(0, 40)}\``,
+  ...wants(name, wanted, value.slice(0, 40)),
 });

@@ -14,6 +14,8 @@ export interface Directive {
 export interface DirectiveProblem {
   kind: 'unknown' | 'count' | 'value' | 'our-limit';
   reason: string;
+  /** The reason without the refused value, where it names one. */
+  expected?: string;
   /** The directive that the server refuses, where the line begins with one: `maxmemory`, `sentinel monitor`. */
   directive?: string;
   correction?: { find: string; replace: string };

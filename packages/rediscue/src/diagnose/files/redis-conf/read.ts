@@ -199,7 +199,10 @@ function* parse(
     conf.directives.push({ name, values, place });
     hasModules ||= name === 'loadmodule';
     if (name === 'sentinel') conf.sentinel = true;
-    if (problem) conf.problems.push({ place, ...problem });
+    if (problem) {
+      const { expected: _, ...saved } = problem;
+      conf.problems.push({ place, ...saved });
+    }
     for (const word of rest) {
       const variable = /\$\{[A-Za-z_][A-Za-z0-9_]*(?::?[-=?+][^}]{0,200})?\}/.exec(word.text);
       if (variable)

@@ -3,7 +3,13 @@ import { refusedRule } from './acl-rules.ts';
 /** Why a server refuses the values; `correction` where there is one right text. */
 export interface RefusedValues {
   reason: string;
+  expected?: string;
   correction?: { find: string; replace: string };
+}
+
+export function wants(name: string, wanted: string, given: string): RefusedValues {
+  const expected = `\`${name}\` wants ${wanted}`;
+  return { reason: `${expected}, not \`${given}\``, expected };
 }
 
 const clientClass = /^(?:normal|slave|replica|pubsub)$/i;
@@ -26,7 +32,7 @@ function refusedAddresses(values: readonly string[]): RefusedValues | null {
   const several = words.find((word) => /[,;]/.test(word));
   if (several !== undefined)
     return {
-      reason: `\`bind\` wants spaces between addresses, not \`${several.slice(0, 60)}\``,
+      ...wants('bind', 'spaces between addresses', several.slice(0, 60)),
       ...(/^[\w.:*-]+(?:[,;][\w.:*-]+)+$/.test(several) && {
         correction: { find: several, replace: several.split(/[,;]/).join(' ') },
       }),
@@ -39,7 +45,7 @@ function refusedAddresses(values: readonly string[]): RefusedValues | null {
   if (wrong === undefined) return null;
   return wrong.startsWith('#')
     ? { reason: 'a comment needs a line of its own' }
-    : { reason: `\`bind\` wants addresses, not \`${wrong.slice(0, 60)}\`` };
+    : wants('bind', 'addresses', wrong.slice(0, 60));
 }
 
 /** Nothing and an empty text switch snapshots off. Since 7.0 several pairs may be on one line, also in one text. */

@@ -41,13 +41,14 @@ export class Cluster {
   readonly context: string;
   readonly live: LiveObjects;
   readonly notChecked: NotChecked[];
+  readonly secretsRefusal: string | null;
   readonly #access: ClusterAccess;
   readonly #own: Namespace;
   readonly #stores: Stores;
   readonly #forwards = new Map<string, Promise<Forward>>();
   #programs = new Map<string, LiveProgram>();
 
-  private constructor(api: Api, { own, live, stores }: ReadCluster, notChecked: NotChecked[]) {
+  private constructor(api: Api, { own, live, stores, secretsRefusal }: ReadCluster, notChecked: NotChecked[]) {
     this.#access = {
       api,
       spaces: new Namespaces(api, own, this.#note),
@@ -59,6 +60,7 @@ export class Cluster {
     this.live = live;
     this.context = api.access.context;
     this.notChecked = notChecked;
+    this.secretsRefusal = secretsRefusal;
   }
 
   /** Reads the namespace. Throws ClusterFault. */
@@ -89,12 +91,6 @@ export class Cluster {
   readonly #note = (note: NotChecked): void => {
     if (!this.notChecked.some(({ what }) => what === note.what)) this.notChecked.push(note);
   };
-
-  /** The end of a sentence, if Secrets were refused. */
-  get whyNoSecrets(): string {
-    const why = this.notChecked.find(({ what }) => what.startsWith('the secrets '))?.why;
-    return why === undefined ? '' : `, because ${why}`;
-  }
 
   /** Records which programs of the model run in the cluster. */
   readonly onPrograms = (programs: readonly LiveProgram[]): void => {

@@ -1,5 +1,6 @@
 import { asObject } from '../../../common/is-object.ts';
 import type { NotChecked } from '../../../facts/index.ts';
+import { logPart } from '../../../facts/not-checked.ts';
 import type { FoundLog, LogTail } from '../../files/app/index.ts';
 import type { ProbeContext } from '../context.ts';
 import { instant, list, number, text } from '../runtime/json.ts';
@@ -23,7 +24,7 @@ async function read(api: Api, pod: Json, container: string, query: Record<string
 }
 
 const unread = (pod: Json, error: ClusterFault): NotChecked => ({
-  what: error.kind === 'forbidden' ? `the logs of the namespace ${namespaceOf(pod)}` : `the log of ${nameOf(pod)}`,
+  what: error.kind === 'forbidden' ? logPart('namespace', namespaceOf(pod)) : logPart('one', nameOf(pod)),
   why: whyUnread(error, 'get', 'pods/log', namespaceOf(pod)),
 });
 

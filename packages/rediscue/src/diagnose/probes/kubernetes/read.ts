@@ -28,6 +28,8 @@ export interface ReadCluster {
   own: Namespace;
   live: LiveObjects;
   stores: Stores;
+  /** Why Secrets could not be read; null if none was refused. */
+  secretsRefusal: string | null;
 }
 
 /**
@@ -49,7 +51,12 @@ export async function readCluster(
       why: `its workloads name ${wanted.length}, of which ${maxStores} are read`,
     });
   const seen = new Set<string>();
-  const stores = await readStores(api, namespace, wanted.slice(0, maxStores), seen, report);
+  let secretsRefusal: string | null = null;
+  const onRefused: OnRefused = (resource, note) => {
+    if (resource === 'secrets') secretsRefusal ??= note.why;
+    report(note);
+  };
+  const stores = await readStores(api, namespace, wanted.slice(0, maxStores), seen, onRefused);
   const current = new Map<string, LiveObject>();
   for (const workload of workloads) {
     const [first] = podsOf(workload, pods)
@@ -62,10 +69,11 @@ export async function readCluster(
   const mounted = [...workloads, ...current.values()]
     .flatMap((workload) => mountedForRedis(workload, lookUp))
     .filter((store, index, all) => [...wanted, ...all.slice(0, index)].every((other) => !isSame(store, other)));
-  stores.push(...(await readStores(api, namespace, mounted.slice(0, maxStores), seen, report)));
+  stores.push(...(await readStores(api, namespace, mounted.slice(0, maxStores), seen, onRefused)));
   return {
     own,
     stores: lookUp,
+    secretsRefusal,
     live: {
       context: api.access.context,
       namespace,
@@ -102,6 +110,8 @@ const withKind = (workload: Json): Json => (workload.kind === 'Pod' ? { ...workl
 const createdAt = (pod: Json): number =>
   Date.parse(String((pod.metadata as Json | undefined)?.creationTimestamp ?? '')) || 0;
 
+type OnRefused = (resource: string, note: NotChecked) => void;
+
 /**
  * Requests each object by its name, so that an account needs no right to list all secrets. `seen` gets the objects
  * whose existence is known.
@@ -111,7 +121,7 @@ async function readStores(
   namespace: string,
   wanted: readonly StoreName[],
   seen: Set<string>,
-  report: (note: NotChecked) => void,
+  onRefused: OnRefused,
 ): Promise<Json[]> {
   const refused = new Map<string, { names: string[]; why: string }>();
   const found = await Promise.all(
@@ -139,7 +149,7 @@ async function readStores(
     }),
   );
   for (const [resource, { names, why }] of refused)
-    report({
+    onRefused(resource, {
       what:
         `the ${resource} ${names.slice(0, 5).join(', ')}${names.length > 5 ? ` and ${names.length - 5} more` : ''} ` +
         `of the namespace ${namespace}`,

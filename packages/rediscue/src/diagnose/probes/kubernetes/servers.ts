@@ -1,10 +1,12 @@
 // The servers that run in a namespace, for a diagnosis that finds no app there.
 
 import { RediscueError } from '../../../common/define-errors.ts';
+import { detailOf } from '../../../common/errors.ts';
 import { asObject } from '../../../common/is-object.ts';
 import type { NotChecked } from '../../../facts/index.ts';
 import { noTlsFiles, parseTarget, type Target } from '../../../redis/target/index.ts';
 import { livePlace } from '../../files/kubernetes/live.ts';
+import { probeErrors } from '../errors.ts';
 import { list, number, text } from '../runtime/json.ts';
 import type { Json } from './api.ts';
 import { isServer, serverContainer } from './containers.ts';
@@ -57,7 +59,8 @@ export async function serverTargets(
         if (!(error instanceof RediscueError)) throw error;
         // The login was a guess, so a refusal is no fault.
         const command = `rediscue diagnose redis://${address} --context ${context}`;
-        const next = /password|login/.test(error.message) ? `. Set REDIS_PASSWORD, and run \`${command}\`` : '';
+        const needsCredentials = detailOf(error, probeErrors.table.unusable)?.needsCredentials;
+        const next = needsCredentials ? `. Set REDIS_PASSWORD, and run \`${command}\`` : '';
         note({ what: `the server ${nameOf(workload)}`, why: `${error.message}${next}` });
         return [];
       }

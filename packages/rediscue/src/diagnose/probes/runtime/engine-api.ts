@@ -12,7 +12,7 @@ export class EngineUnavailable extends Error {
 }
 
 const maxBytes = 4 * 1024 * 1024;
-const tooLong = 'the answer is too long';
+const tooLong = 'ANSWER_TOO_LONG';
 /** So many of the longest lines still fit. */
 const fewLines = 60;
 
@@ -46,7 +46,7 @@ export function callEngine(
       let size = 0;
       response.on('data', (part: Buffer) => {
         size += part.length;
-        if (size > maxBytes) response.destroy(new Error(tooLong));
+        if (size > maxBytes) response.destroy(new EngineUnavailable('the answer is too long', tooLong));
         else parts.push(part);
       });
       response.on('error', fail);
@@ -106,7 +106,7 @@ export async function getLogs(
   const newest = (count: number) =>
     get(address, `/containers/${id}/logs?stdout=1&stderr=1&tail=${count}${timed}`, signal);
   const { body } = await newest(lines).catch((error: unknown) => {
-    if (error instanceof EngineUnavailable && error.message === tooLong) return newest(fewLines);
+    if (error instanceof EngineUnavailable && error.code === tooLong) return newest(fewLines);
     throw error;
   });
   return unframe(body);

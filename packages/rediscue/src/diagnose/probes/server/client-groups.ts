@@ -1,4 +1,5 @@
 import { clientHost } from '../../../common/address.ts';
+import { withoutTokens } from '../../../common/key-tokens.ts';
 import type { ClientGroup } from '../../../facts/server.ts';
 import type { ClientLine } from '../../../redis/index.ts';
 import { isApplication } from './own-traces.ts';
@@ -10,16 +11,27 @@ const readSoonBytes = 64 * 1024;
 
 /** The connections of each app, the largest group first. */
 export function clientGroups(lines: readonly ClientLine[]): ClientGroup[] {
-  const byApp = Map.groupBy(lines.filter(isApplication), ({ name, user, address }) =>
-    JSON.stringify([appName(name), user, name === '' ? clientHost(address) : '']),
-  );
+  const byApp = Map.groupBy(lines.filter(isApplication), (line) => appId(line));
   return bySize(byApp)
     .slice(0, maxGroups)
     .map(([, members]) => groupOf(members));
 }
 
-/** Many apps number their connections: `worker-17`. */
-const appName = (name: string): string => name.replace(/(?<=[-_:#.])(\d+|[\da-f-]{8,})$/i, '*');
+/**
+ * Connections with the same ID belong to one app: by name and user, and without a name by library, host and user.
+ * `hostNames`: containers or pods by IP address.
+ */
+export function appId({ name, user, library, address }: ClientLine, hostNames?: ReadonlyMap<string, string>): string {
+  if (name !== '') return `${withoutTokens(namePattern(name))} as ${user}`;
+  const host = clientHost(address);
+  return `${library.split(' ', 1)[0]} at ${namePattern(hostNames?.get(host) ?? '') || host} as ${user}`;
+}
+
+/** `worker-*` for `worker-17`, and for a name with a process ID, a UUID or the suffix of a pod. */
+export const namePattern = (name: string): string =>
+  name
+    .replace(/-[b-df-hj-np-tv-z\d]{8,10}-[b-df-hj-np-tv-z\d]{5}\b/, '-*')
+    .replace(/[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|\b(?=[a-f]*\d)[\da-f]{8,}\b|(?<![a-z\d])\d+(?![a-z\d])/gi, '*');
 
 const bySize = <T>(groups: Map<string, T[]>): [string, T[]][] => [...groups].sort((a, b) => b[1].length - a[1].length);
 
@@ -34,7 +46,7 @@ function groupOf(lines: readonly ClientLine[]): ClientGroup {
   );
   const abandoned = abandonedOf(lines);
   return {
-    name: lines.every((line) => line.name === name) ? name : appName(name),
+    name: lines.every((line) => line.name === name) ? name : withoutTokens(namePattern(name)),
     user,
     library,
     host: hosts[0]?.[0] ?? '',

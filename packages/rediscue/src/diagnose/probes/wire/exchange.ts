@@ -52,7 +52,7 @@ export function exchange(
       } catch (error) {
         if (!(error instanceof ProtocolError)) throw error;
         // An endless reply begins like RESP. Anything else is another protocol.
-        finish(/larger|longer|deeper/.test(error.message) ? 'dribble' : 'not-resp');
+        finish(error.isTooLarge ? 'dribble' : 'not-resp');
       }
     };
     const timer = deadline(timeoutMs, onTime);

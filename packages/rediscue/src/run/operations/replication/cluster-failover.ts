@@ -1,10 +1,10 @@
 import { z } from 'zod';
-import { isRediscueError } from '../../../common/errors.ts';
 import { until } from '../../../common/wait.ts';
 import { redisCli } from '../../by-hand.ts';
 import { runErrors } from '../../errors.ts';
 import { defineOperation } from '../../operation.ts';
 import type { RunServer } from '../../server.ts';
+import { refusalIn } from '../../server.ts';
 import type { Tools } from '../../tools.ts';
 import { primaryOf } from './role.ts';
 
@@ -93,7 +93,7 @@ async function ask(server: RunServer, how: How, tools: Tools): Promise<void> {
       if ((await primaryOf(server)) !== null) await server.call('CLUSTER', 'FAILOVER', ...option[how]);
       return true;
     } catch (error) {
-      if (!isRediscueError(error) || !/is down or failed|to a replica/.test(error.message)) throw error;
+      if (!/is down or failed|to a replica/.test(refusalIn(error))) throw error;
       refusal = error;
       return false;
     }

@@ -1,7 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { addressText } from '../../../common/address.ts';
-import { isRediscueError } from '../../../common/errors.ts';
 import { until } from '../../../common/wait.ts';
 import { infoNumber } from '../../../facts/info.ts';
 import {
@@ -16,6 +15,7 @@ import { runErrors } from '../../errors.ts';
 import { clientsLeftOn } from '../../guard/readonly.ts';
 import { defineOperation } from '../../operation.ts';
 import type { RunServer } from '../../server.ts';
+import { refusalIn } from '../../server.ts';
 import { steadily } from '../../steadily.ts';
 import type { Tools } from '../../tools.ts';
 import { demote } from './clients.ts';
@@ -232,7 +232,7 @@ async function isAccepted(sentinel: RunServer, name: string): Promise<boolean> {
     return true;
   } catch (error) {
     // It knows its replicas a moment after its start.
-    if (isRediscueError(error) && /INPROG|NOGOODSLAVE/.test(error.message)) return false;
+    if (/INPROG|NOGOODSLAVE/.test(refusalIn(error))) return false;
     throw error;
   }
 }

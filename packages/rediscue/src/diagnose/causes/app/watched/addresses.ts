@@ -63,7 +63,7 @@ const isHealthy = (target: TargetView): boolean => stateOf(target) === 'healthy'
 
 function asMeant(declared: TargetView): IntendedServer {
   const address = addressOf(declared);
-  const setting = (settingOf(declared) ?? 'Your stack').replace(/^the address in /, '');
+  const setting = settingOf(declared, (place) => place) ?? 'Your stack';
   const sentence = `${setting} has ${address}${isHealthy(declared) ? ', where Redis works' : ''}.`;
   return { address, sentence, place: placeOf(declared, 'host'), declared };
 }
