@@ -4,7 +4,7 @@ import { type Diagnosis, rootCausesOf } from '../incidents/root-cause.ts';
 import type { Failover, Finding } from './story.ts';
 
 /** Causes that say more than a probe sees, by the way in which the server failed. */
-const causes: Partial<Record<Failover['trouble'], RegExp>> = {
+const causes: Partial<Record<Failover['mode'], RegExp>> = {
   died: /^(?:process\/crashed|container\/(?:oom|exited|restart-loop)|memory\/.*killed)/,
   frozen: /^(?:process\/(?:unresponsive|busy-script)|container\/paused|memory\/swapped)/,
 };
@@ -14,7 +14,7 @@ export function findingFor(story: Failover, diagnosis: Diagnosis | null, servers
   if (diagnosis === null || diagnosis.at < story.since) return null;
   const own = new Set(diagnosis.report.evidence.filter(({ subject }) => subject === story.server).map(({ id }) => id));
   const found = rootCausesOf(diagnosis, servers).find(
-    ({ code, evidence }) => causes[story.trouble]?.test(code) && evidence.some((id) => own.has(id)),
+    ({ code, evidence }) => causes[story.mode]?.test(code) && evidence.some((id) => own.has(id)),
   );
   return found === undefined ? null : { code: found.code, summary: found.summary, next: nextStep(found, servers) };
 }

@@ -83,9 +83,9 @@ export class Group {
       const isNoticed = (events.hasRestarted && keysIn(before) !== 0) || (waitedMs ?? 0) >= noticeableMs;
       if (events.lostKeys !== null) this.#lose(server, events.lostKeys, before, waitedMs);
       else if (wasPrimary && server.isPrimary && isNoticed && !this.#isInBlackout(instance)) {
-        const trouble = events.hasRestarted || ended === null ? 'restarted' : ended.trouble;
+        const mode = events.hasRestarted || ended === null ? 'restarted' : ended.mode;
         this.#replace((story) => story.kind === 'interruption' && story.server === instance, {
-          ...{ kind: 'interruption', group: this.name, since: ended?.from ?? reading.at, server: instance, trouble },
+          ...{ kind: 'interruption', group: this.name, since: ended?.from ?? reading.at, server: instance, mode },
           ...{ command: ended?.command ?? null, backAt: now, waitedMs, keys: keysIn(reading) },
         });
       }
@@ -109,7 +109,7 @@ export class Group {
       const gone = [...this.servers.values()]
         .filter(
           ({ reading, absence, isAbsent, instance }) =>
-            isAbsent && reading?.role === role && absence?.trouble !== 'loading' && !replaced.includes(instance),
+            isAbsent && reading?.role === role && absence?.mode !== 'loading' && !replaced.includes(instance),
         )
         // A shard that has lost its primary too is an outage, and has a message of its own.
         .filter((each) => !each.reading?.isClustered || !this.shardOf(each).some(isLostPrimary));
@@ -148,7 +148,7 @@ export class Group {
     const all = [...this.servers.values()];
     for (const primary of all.filter(isLostPrimary)) {
       const servers = this.shardOf(primary);
-      if (servers.length < 2 || !servers.every(({ isAbsent, absence }) => isAbsent && absence?.trouble === 'died'))
+      if (servers.length < 2 || !servers.every(({ isAbsent, absence }) => isAbsent && absence?.mode === 'died'))
         continue;
       const since = primary.absence?.from ?? now;
       const isSeen = all.some((each) => !servers.includes(each) && each.last?.isUp && each.last.at > since + 1_000);
@@ -202,7 +202,7 @@ export class Group {
     if (hasFailed) this.#failOver(old, absence);
   }
 
-  #failOver(old: TrackedServer, { from, trouble, command, apps }: Absence): void {
+  #failOver(old: TrackedServer, { from, mode, command, apps }: Absence): void {
     const taken = this.#overtaken.get(old);
     if (taken === undefined) return;
     this.#overtaken.delete(old);
@@ -212,7 +212,7 @@ export class Group {
     this.#endOutage(old.instance, taken.at);
     this.#down.delete(old.instance);
     const story: Failover = {
-      ...{ kind: 'failover', group: this.name, since: from, server: old.instance, trouble, command, finding: null },
+      ...{ kind: 'failover', group: this.name, since: from, server: old.instance, mode, command, finding: null },
       ...{ successor: taken.by.instance, promotedAt: taken.at, apps, missing: apps, followedAt: taken.followedAt },
       replicas: Math.max(1, old.reading?.replicas.length ?? 1),
     };
@@ -237,7 +237,7 @@ export class Group {
     for (const story of this.stories) {
       if (story.kind !== 'failover') continue;
       const { absence } = this.servers.get(story.server) ?? {};
-      if (absence?.from === story.since) Object.assign(story, { trouble: absence.trouble, command: absence.command });
+      if (absence?.from === story.since) Object.assign(story, { mode: absence.mode, command: absence.command });
       const successor = this.servers.get(story.successor);
       if (now - story.promotedAt < followMs && hasFollowed(story.apps, successor)) story.followedAt ??= now;
       // Once others have followed, a client without a name has more likely finished its work than got stuck.

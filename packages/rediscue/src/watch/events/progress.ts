@@ -28,18 +28,18 @@ export function isDue(story: Story, group: Group, now: number): boolean {
     return now - story.backAt >= settleMs && group.servers.get(story.server)?.isServing(now) !== false;
   if (story.kind === 'data-loss') return now - story.since - (story.waitedMs ?? 0) >= settleMs;
   if (story.kind !== 'failover') return true;
-  const { since, promotedAt, followedAt, apps, trouble } = story;
+  const { since, promotedAt, followedAt, apps, mode } = story;
   if (isBrief(story)) return now - promotedAt >= healMs && group.servers.get(story.server)?.isStillAbsent(now) === true;
   const areAppsKnown = apps.length === 0 || followedAt !== null || now - promotedAt >= followWaitMs;
-  return areAppsKnown && (trouble !== 'frozen' || now - since >= busyReplyMs);
+  return areAppsKnown && (mode !== 'frozen' || now - since >= busyReplyMs);
 }
 
 /** Working primaries that have the role of the dead ones. Those of other shards never had their keys. */
 const primariesAfter = ({ servers }: Blackout, { working }: Group): TrackedServer[] =>
   working.filter(({ instance, reading }) => !reading?.isClustered || servers.includes(instance));
 
-export const isBrief = ({ since, promotedAt, trouble }: Failover): boolean =>
-  trouble !== 'paused' && promotedAt - since < briefMs;
+export const isBrief = ({ since, promotedAt, mode }: Failover): boolean =>
+  mode !== 'paused' && promotedAt - since < briefMs;
 
 /** How it ended, as a sentence. Null while it lasts, and while its servers haven't answered a restarted agent. */
 export function endOf(story: Story, group: Group, incident: Incident | undefined, now: number): string | null {

@@ -7,14 +7,14 @@ import type { ProbeResult } from '../probes/server-probe.ts';
 import { callsBetween, growth, type Reading, readingOf } from './reading.ts';
 
 /** How a server stopped taking commands. `blocked`: by one long command. */
-export type Trouble = 'died' | 'cut-off' | 'frozen' | 'script' | 'blocked' | 'loading' | 'paused';
+export type FailureMode = 'died' | 'cut-off' | 'frozen' | 'script' | 'blocked' | 'loading' | 'paused';
 
 /** A time in which a server took no commands. */
 export interface Absence {
   from: number;
   /** Null while it lasts. */
   to: number | null;
-  trouble: Trouble;
+  mode: FailureMode;
   /** The command that blocked it, known once it answers again. */
   command: string | null;
   /** The applications that were connected before. */
@@ -24,7 +24,7 @@ export interface Absence {
 }
 
 /** Other failures, such as a refused password, don't show that the server is gone for its clients. */
-const troubles: Partial<Record<FailureReason, Trouble>> = {
+const modes: Partial<Record<FailureReason, FailureMode>> = {
   refused: 'died',
   'no-socket': 'died',
   'connection-closed': 'died',
@@ -37,7 +37,7 @@ const troubles: Partial<Record<FailureReason, Trouble>> = {
   loading: 'loading',
 };
 /** A server that is cut off or runs a script only gives no answer at first. The last one says most. */
-const byCertainty: readonly Trouble[] = ['frozen', 'loading', 'cut-off', 'script', 'died'];
+const byCertainty: readonly FailureMode[] = ['frozen', 'loading', 'cut-off', 'script', 'died'];
 /** A server that fails is probed once a second, so it changed about half a second from a probe. */
 const halfProbeMs = 500;
 /** Sentinels publish on their primary every two seconds, which moves its replication offset. */
@@ -102,23 +102,23 @@ export class TrackedServer {
     const isWaitedFor = (now.blockedClients ?? 0) > (moving.blockedClients ?? 0) || this.#pausedAt >= moving.at;
     // The reading that counted the last writes came after them.
     return isWaitedFor
-      ? { from: moving.at - halfProbeMs, to: null, trouble: 'paused', command: null, apps: this.apps }
+      ? { from: moving.at - halfProbeMs, to: null, mode: 'paused', command: null, apps: this.apps }
       : null;
   }
 
   /** Returns the reading of this result, if it has one. `now`: when the probe ended. */
   hear(result: ProbeResult, now: number): Reading | null {
     const [last, before] = [this.last, this.reading];
-    const trouble = result.failure === null ? undefined : troubles[result.failure.reason];
+    const mode = result.failure === null ? undefined : modes[result.failure.reason];
     const reading = readingOf(result);
     this.last = result;
-    if (trouble !== undefined && (trouble === 'loading' || trouble === 'script' || !isAnswering(result))) {
-      this.#fail(trouble, result.at, last);
+    if (mode !== undefined && (mode === 'loading' || mode === 'script' || !isAnswering(result))) {
+      this.#fail(mode, result.at, last);
       return null;
     }
     if (this.absence?.to === null) {
       // A server that was gone is probed only after a diagnosis, which is later than its return.
-      const to = Math.min(now, (last?.at ?? now) + (this.absence.trouble === 'died' ? 1 : 4) * halfProbeMs);
+      const to = Math.min(now, (last?.at ?? now) + (this.absence.mode === 'died' ? 1 : 4) * halfProbeMs);
       Object.assign(this.absence, { to }, before && reading && blockedBy(before, reading, this.absence, to));
     }
     if (result.clients !== null && result.clients !== last?.clients) {
@@ -137,7 +137,7 @@ export class TrackedServer {
   /** Clients retry with a delay, so their writes wait for longer than the server was gone. */
   #noteReturn(clients: readonly ClientGroup[], at: number): void {
     const { absence } = this;
-    if (absence?.trouble !== 'died' || absence.to === null || absence.servedAt !== undefined) return;
+    if (absence?.mode !== 'died' || absence.to === null || absence.servedAt !== undefined) return;
     const ages = clients.flatMap((each) => (namedIn(absence.apps).includes(clientName(each)) ? each.ageSeconds : []));
     const servedAt = Math.max(absence.to, at - 1_000 * Math.max(...ages) - halfProbeMs);
     if (ages.length > 0 && servedAt - absence.to <= reconnectMs) absence.servedAt = servedAt;
@@ -146,26 +146,26 @@ export class TrackedServer {
   /** Whether it is back, and its applications are too or have had their time. */
   isServing(now: number): boolean {
     const { absence } = this;
-    if (absence?.trouble !== 'died') return !this.isAbsent;
+    if (absence?.mode !== 'died') return !this.isAbsent;
     const isExpected = absence.apps.length > 0 && absence.servedAt === undefined;
     return absence.to !== null && (!isExpected || Math.abs(now - absence.to) >= reconnectMs);
   }
 
-  #fail(trouble: Trouble, at: number, last: ProbeResult | null): void {
+  #fail(mode: FailureMode, at: number, last: ProbeResult | null): void {
     if (this.absence?.to !== null) {
       const from = Math.max(at - halfProbeMs, Math.min(last?.at ?? at, at));
-      this.absence = { from, to: null, trouble, command: null, apps: this.apps };
-    } else if (byCertainty.indexOf(trouble) > byCertainty.indexOf(this.absence.trouble)) this.absence.trouble = trouble;
+      this.absence = { from, to: null, mode, command: null, apps: this.apps };
+    } else if (byCertainty.indexOf(mode) > byCertainty.indexOf(this.absence.mode)) this.absence.mode = mode;
   }
 }
 
 /** The command that ran for most of the time in which a server gave no answer. */
-function blockedBy(before: Reading, now: Reading, { from, trouble }: Absence, to: number): Partial<Absence> | null {
-  if (before.runId !== now.runId || (trouble !== 'frozen' && trouble !== 'script')) return null;
+function blockedBy(before: Reading, now: Reading, { from, mode }: Absence, to: number): Partial<Absence> | null {
+  if (before.runId !== now.runId || (mode !== 'frozen' && mode !== 'script')) return null;
   const isLong = ([name, seconds]: [string, number]) =>
     growth(before.seconds.get(name), seconds) >= Math.max(2, (0.6 * (to - from)) / 1000);
   const long = [...now.seconds].filter(isLong).map(([name]) => name);
   // The commands inside a script are counted, too.
-  if (long.some((name) => /^(?:eval|fcall)/.test(name))) return { trouble: 'script' };
-  return long[0] === undefined ? null : { trouble: 'blocked', command: long[0].replace('|', ' ').toUpperCase() };
+  if (long.some((name) => /^(?:eval|fcall)/.test(name))) return { mode: 'script' };
+  return long[0] === undefined ? null : { mode: 'blocked', command: long[0].replace('|', ' ').toUpperCase() };
 }

@@ -9,7 +9,7 @@ import type { Group } from './group.ts';
 import { isBrief } from './progress.ts';
 import { sum } from './reading.ts';
 import type { RestoreStep } from './restore-step.ts';
-import type { TrackedServer, Trouble } from './server.ts';
+import type { TrackedServer, FailureMode } from './server.ts';
 import { type Blackout, type DataLoss, type Departure, type Failover, type Interruption, waitedMsOf } from './story.ts';
 
 /** What people read of a story. */
@@ -27,7 +27,7 @@ export interface StoryText extends Pick<Incident, 'rule' | 'cause' | 'severity' 
 
 export type StartOf = (server: Planned) => string | null;
 
-const troubles: Readonly<Record<Trouble, { did: string; cause: string }>> = {
+const modeTexts: Readonly<Record<FailureMode, { did: string; cause: string }>> = {
   died: { did: 'died', cause: 'process/not-running' },
   'cut-off': { did: 'became unreachable', cause: 'network/unreachable' },
   frozen: { did: 'stopped answering', cause: 'process/unresponsive' },
@@ -39,12 +39,12 @@ const troubles: Readonly<Record<Trouble, { did: string; cause: string }>> = {
 /** As the alert rule `no-replica`. */
 const noReplicaPageMs = 60_000;
 
-const did = (trouble: Trouble, command: string | null): string =>
-  command === null ? troubles[trouble].did : `was blocked by ${command}`;
+const did = (mode: FailureMode, command: string | null): string =>
+  command === null ? modeTexts[mode].did : `was blocked by ${command}`;
 const waited = (ms: number | null): string => (ms === null || ms < 500 ? '' : ` Writes waited ${lasted(ms)}.`);
 
 export function failoverText(story: Failover, group: Group, startOf: StartOf): StoryText {
-  const { server, successor, trouble, command, finding, followedAt, apps } = story;
+  const { server, successor, mode, command, finding, followedAt, apps } = story;
   const old = group.servers.get(server);
   const replicas = group.replicasOf(old, group.servers.get(successor)).length;
   const isBack = old !== undefined && !old.isAbsent && old.pause === null;
@@ -53,17 +53,17 @@ export function failoverText(story: Failover, group: Group, startOf: StartOf): S
   const isFollowed = followedAt !== null || apps.length === 0;
   const timed = isFollowed ? `took over, and writes waited ${time}` : `took over after ${time}`;
   const tookOver = waitedMs === null ? 'took over' : timed;
-  const none = trouble === 'died' ? `No replica is left: start ${server}.` : 'No replica is left.';
+  const none = mode === 'died' ? `No replica is left: start ${server}.` : 'No replica is left.';
   const left = replicas === 0 ? none : `It has ${plural(replicas, 'replica')}.`;
-  const revival = old && (isBack ? afterwards(old, trouble) : (finding?.next ?? revive([old], trouble, startOf)));
+  const revival = old && (isBack ? afterwards(old, mode) : (finding?.next ?? revive([old], mode, startOf)));
   const state = [
     ...(isFollowed ? [] : [`${listed(apps)} ${apps.length === 1 ? "hasn't" : "haven't"} connected to it yet.`]),
     isBack ? `${server} answers again.` : left,
   ];
   return {
-    ...{ rule: 'server-down', cause: finding?.code ?? troubles[trouble].cause, severity: 'warning' },
+    ...{ rule: 'server-down', cause: finding?.code ?? modeTexts[mode].cause, severity: 'warning' },
     wake: isBrief(story) && replicas > 0 ? 'ticket' : 'page',
-    happened: `The primary ${server} ${did(trouble, command)}. ${successor} ${tookOver}.`,
+    happened: `The primary ${server} ${did(mode, command)}. ${successor} ${tookOver}.`,
     state: state.join(' '),
     why: finding?.summary ?? null,
     next: revival ?? null,
@@ -71,19 +71,19 @@ export function failoverText(story: Failover, group: Group, startOf: StartOf): S
 }
 
 export function interruptionText(story: Interruption, group: Group): StoryText {
-  const { server, trouble, command, waitedMs, keys } = story;
+  const { server, mode, command, waitedMs, keys } = story;
   const name = group.servers.size > 1 ? `The primary ${server}` : server;
   const data = keys === null || keys === 0 ? '' : ` with its data (${plural(keys, 'key')})`;
   const what =
-    trouble === 'restarted'
+    mode === 'restarted'
       ? `restarted${data}`
-      : `${did(trouble === 'died' ? 'cut-off' : trouble, command)}, and works again`;
+      : `${did(mode === 'died' ? 'cut-off' : mode, command)}, and works again`;
   const tracked = group.servers.get(server);
   return {
-    rule: trouble === 'restarted' ? 'server-restarts' : 'server-down',
-    cause: trouble === 'restarted' ? null : troubles[trouble].cause,
+    rule: mode === 'restarted' ? 'server-restarts' : 'server-down',
+    cause: mode === 'restarted' ? null : modeTexts[mode].cause,
     ...{ severity: 'warning', wake: 'ticket', happened: `${name} ${what}.${waited(waitedMs)}`, state: null, why: null },
-    next: tracked === undefined ? null : afterwards(tracked, trouble),
+    next: tracked === undefined ? null : afterwards(tracked, mode),
   };
 }
 
@@ -102,19 +102,19 @@ export function departureText(story: Departure, group: Group, startOf: StartOf, 
   const gone = story.servers
     .flatMap((instance) => group.servers.get(instance) ?? [])
     .filter(({ isAbsent }) => isAbsent);
-  const [first, ...others] = gone.map(({ absence }) => absence?.trouble ?? 'frozen');
-  const trouble = first !== undefined && others.every((each) => each === first) ? first : 'frozen';
+  const [first, ...others] = gone.map(({ absence }) => absence?.mode ?? 'frozen');
+  const mode = first !== undefined && others.every((each) => each === first) ? first : 'frozen';
   const noun = `${story.kind === 'replicas' ? 'replica' : 'Sentinel'}${gone.length > 1 ? 's' : ''}`;
   const text = {
     ...({
       rule: 'server-down',
-      cause: troubles[trouble].cause,
+      cause: modeTexts[mode].cause,
       severity: 'warning',
       wake: 'ticket',
       why: null,
     } as const),
-    happened: `The ${noun} ${listed(gone.map(({ instance }) => instance))} ${troubles[trouble].did}.`,
-    next: revive(gone, trouble, startOf),
+    happened: `The ${noun} ${listed(gone.map(({ instance }) => instance))} ${modeTexts[mode].did}.`,
+    next: revive(gone, mode, startOf),
   };
   if (story.kind === 'sentinels') {
     const all = [...group.servers.values()].filter(({ planned }) => planned.isSentinel);
@@ -173,21 +173,21 @@ export function lossText({ losses, waitedMs }: DataLoss, step: RestoreStep): Sto
 }
 
 /** How to get servers back that are still gone. */
-function revive(servers: readonly TrackedServer[], trouble: Trouble, startOf: StartOf): string {
+function revive(servers: readonly TrackedServer[], mode: FailureMode, startOf: StartOf): string {
   const names = listed(servers.map(({ instance }) => instance));
   const [first] = servers;
-  if (trouble === 'paused' && first !== undefined) return redisCli(first, 'CLIENT UNPAUSE');
-  if (trouble === 'script' && first !== undefined) return redisCli(first, 'SCRIPT KILL');
-  if (trouble === 'cut-off') return `Check the machine of ${names}, and the network and firewall on the way to it`;
-  if (trouble !== 'died')
+  if (mode === 'paused' && first !== undefined) return redisCli(first, 'CLIENT UNPAUSE');
+  if (mode === 'script' && first !== undefined) return redisCli(first, 'SCRIPT KILL');
+  if (mode === 'cut-off') return `Check the machine of ${names}, and the network and firewall on the way to it`;
+  if (mode !== 'died')
     return `Check whether the process of ${names} is stopped or overloaded, and restart it if it stays so`;
   const starts = [...new Set(servers.map(({ planned }) => startOf(planned)))];
   return starts.includes(null) ? `Start ${names} again, with the same settings and data` : starts.join(' && ');
 }
 
 /** How to find out why, when the server works again. */
-function afterwards(server: TrackedServer, trouble: Trouble | 'restarted'): string {
-  const isSlow = trouble === 'script' || trouble === 'blocked';
+function afterwards(server: TrackedServer, mode: FailureMode | 'restarted'): string {
+  const isSlow = mode === 'script' || mode === 'blocked';
   return isSlow ? redisCli(server, 'SLOWLOG GET 5') : 'rediscue logs search --since 1h';
 }
 

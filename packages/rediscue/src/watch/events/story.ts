@@ -1,6 +1,6 @@
 import type { Incident } from '../store/tables/incidents.ts';
 import type { LostKeys } from './lost-keys.ts';
-import type { Trouble } from './server.ts';
+import type { FailureMode } from './server.ts';
 
 /** An incident that is made of events. Plain data: it is stored with its incident, and a restarted agent goes on. */
 export type Story = Failover | Interruption | Blackout | Departure | DataLoss;
@@ -21,7 +21,7 @@ export interface Finding {
 export interface Failover extends About {
   kind: 'failover';
   server: string;
-  trouble: Trouble;
+  mode: FailureMode;
   command: string | null;
   finding: Finding | null;
   successor: string;
@@ -40,7 +40,7 @@ export interface Failover extends About {
 export interface Interruption extends About {
   kind: 'interruption';
   server: string;
-  trouble: Trouble | 'restarted';
+  mode: FailureMode | 'restarted';
   command: string | null;
   backAt: number;
   /** Null: it was back before a probe failed. */

@@ -1,4 +1,4 @@
-import { queueTroubles } from '../../diagnose/causes/queue/rules.ts';
+import { queueProblems } from '../../diagnose/causes/queue/rules.ts';
 import { libraryNames, type Queues } from '../../facts/queues.ts';
 import { clientName } from '../clients/group.ts';
 import type { ServerTraffic } from './contract.ts';
@@ -77,14 +77,14 @@ const linesOf = (window: TrafficWindow): ServerTraffic['lines'] =>
   }));
 
 export function queueRows(all: Queues): ServerTraffic['queues'] {
-  const troubles = queueTroubles(all);
+  const problems = queueProblems(all);
   return all.queues.map((queue) => {
     const { waiting, active, failed, oldestMs, inPerSecond, outPerSecond, workers, isPaused } = queue;
     return {
       ...{ name: queueName(queue), library: libraryNames[queue.library] },
       ...{ waiting, active, failed, inPerSecond, outPerSecond, workers, isPaused },
       oldestSeconds: oldestMs && Math.round(oldestMs / 1000),
-      problem: troubles.find((each) => each.queue === queue)?.headline ?? null,
+      problem: problems.find((each) => each.queue === queue)?.headline ?? null,
     };
   });
 }

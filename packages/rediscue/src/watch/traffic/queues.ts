@@ -1,6 +1,6 @@
 import { dayMs, minuteMs } from '../../common/duration.ts';
 import { withoutTokens } from '../../common/key-tokens.ts';
-import { queueTroubles } from '../../diagnose/causes/queue/rules.ts';
+import { queueProblems } from '../../diagnose/causes/queue/rules.ts';
 import type { Evidence } from '../../diagnose/report/contract.ts';
 import type { FactData } from '../../facts/index.ts';
 import { type Queue, type Queues, queueLabel } from '../../facts/queues.ts';
@@ -72,12 +72,12 @@ function samplesOf({ at, all, labelled }: Known): Sample[] {
   for (const [id, { seenAt }] of labelled) if (at - seenAt > labelKeptMs) labelled.delete(id);
   const done = new Set<string>();
   const seen = all.flatMap((queues) => {
-    const troubles = queueTroubles(queues);
+    const problems = queueProblems(queues);
     // Those in trouble get the free places first.
-    return [...troubles.map(({ queue }) => queue), ...queues.queues].flatMap((queue): Sample[] => {
+    return [...problems.map(({ queue }) => queue), ...queues.queues].flatMap((queue): Sample[] => {
       const labels = { library: queue.library, queue: queueName(queue) };
       const id = JSON.stringify(labels);
-      const own = troubles.filter((each) => each.queue === queue).map(({ code }) => code);
+      const own = problems.filter((each) => each.queue === queue).map(({ code }) => code);
       const most = own.length > 0 ? maxLabelled.all : maxLabelled.healthy;
       if (done.has(id) || (!labelled.has(id) && labelled.size >= most)) return [];
       done.add(id);

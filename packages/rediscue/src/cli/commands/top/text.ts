@@ -4,7 +4,7 @@ import { type Column, tableOf, toLeft, toRight, widthOf } from '../../../common/
 import { clean, milliseconds, plural, shownOn, wrap } from '../../../common/text/layout.ts';
 import { painter } from '../../../common/text/paint.ts';
 import { bar, percent } from '../../../data/keys/report/bar.ts';
-import { queueTroubles } from '../../../diagnose/causes/queue/rules.ts';
+import { queueProblems } from '../../../diagnose/causes/queue/rules.ts';
 import { queueTable } from '../../../diagnose/report/queue-table.ts';
 import type { TopDocument, TopLine } from '../../../diagnose/top.ts';
 import { costOf } from '../../../diagnose/traffic/bytes.ts';
@@ -96,7 +96,7 @@ const headline = ({ servers: [first, ...others] }: TopDocument): string =>
 function queueLines({ servers }: TopDocument, width: number, rows: number): string[] {
   const all = servers.flatMap(({ queues }) => queues ?? []);
   const longest = all.flatMap(({ queues }) => queues).sort((a, b) => (b.waiting ?? 0) - (a.waiting ?? 0));
-  const queues = new Set([...all.flatMap(queueTroubles).map(({ queue }) => queue), ...longest]);
+  const queues = new Set([...all.flatMap(queueProblems).map(({ queue }) => queue), ...longest]);
   return queues.size === 0 || rows < 1 ? [] : [...queueTable([...queues], width, rows), ''];
 }
 

@@ -3,7 +3,7 @@ import { isPattern } from '../../../common/key-tokens.ts';
 import type { CauseFinding, EndpointView } from '../define.ts';
 import { type Action, call, changeSettings, fix } from '../fixes/index.ts';
 import { raised } from '../memory/room.ts';
-import { type QueueCode, type QueueTrouble, queueTroubles } from './rules.ts';
+import { type QueueCode, type QueueProblem, queueProblems } from './rules.ts';
 
 /** The table shows the others. */
 const maxFindings = 3;
@@ -12,38 +12,38 @@ const maxFindings = 3;
 export function queueFindings(at: EndpointView, code: QueueCode): CauseFinding[] {
   const all = at.value('queues');
   if (all === undefined) return [];
-  return queueTroubles(all)
-    .filter((trouble) => trouble.code === code)
+  return queueProblems(all)
+    .filter((problem) => problem.code === code)
     .slice(0, maxFindings)
-    .map((trouble) => {
-      const { queue, summary, severity, advice } = trouble;
+    .map((problem) => {
+      const { queue, summary, severity, advice } = problem;
       return {
         summary,
         severity,
         which: queue.group === null ? queue.key : [queue.key, queue.group],
         evidence: ['queues'],
-        explainsNothing: !fillsMemory(at, trouble),
-        remedies: [fix(advice), gainTime(at, trouble), inspect(at, trouble)],
+        explainsNothing: !fillsMemory(at, problem),
+        remedies: [fix(advice), gainTime(at, problem), inspect(at, problem)],
       };
     });
 }
 
 /** The queue was seen to hold most of the data, so a big key and a full memory are its symptoms. */
-function fillsMemory(at: EndpointView, { code, queue }: QueueTrouble): boolean {
+function fillsMemory(at: EndpointView, { code, queue }: QueueProblem): boolean {
   const [biggest] = at.value('keys')?.biggest ?? [];
   const data = at.infoNumber('used_memory_dataset');
   return code !== 'queue/jobs-pile-up' && biggest?.key === queue.key && data !== undefined && biggest.bytes >= data / 2;
 }
 
-function gainTime(at: EndpointView, trouble: QueueTrouble): Action[] {
+function gainTime(at: EndpointView, problem: QueueProblem): Action[] {
   const limit = at.infoNumber('maxmemory');
-  const more = limit && (trouble.fullInMs !== null || fillsMemory(at, trouble)) ? raised(at, limit) : null;
+  const more = limit && (problem.fullInMs !== null || fillsMemory(at, problem)) ? raised(at, limit) : null;
   if (more === null) return [];
   const title = `To gain time, raise the memory limit to ${bytes(parseBytes(more) ?? 0)}`;
   return changeSettings(at, { maxmemory: more }, { title, runbook: 'raise-memory-limit' });
 }
 
-function inspect(at: EndpointView, { code, queue: { key, group } }: QueueTrouble): Action | null {
+function inspect(at: EndpointView, { code, queue: { key, group } }: QueueProblem): Action | null {
   if (code === 'queue/jobs-pile-up' || isPattern(key)) return null;
   return group === null
     ? fix('See whether it gets shorter', call(at, 'LLEN', key))

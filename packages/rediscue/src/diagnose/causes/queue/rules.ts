@@ -7,7 +7,7 @@ import { libraryNames, type Queue, type QueueLibrary, type Queues } from '../../
 export type QueueCode = 'queue/no-worker' | 'queue/backlog' | 'queue/unacknowledged' | 'queue/jobs-pile-up';
 
 /** What is wrong with one queue, for `diagnose`, `top` and `watch`. */
-export interface QueueTrouble {
+export interface QueueProblem {
   code: QueueCode;
   queue: Queue;
   severity: 'error' | 'warning';
@@ -197,18 +197,18 @@ function fullInMs({ memory: { usedBytes, limitBytes, bytesPerSecond } }: Queues)
 }
 
 /** Everything that is wrong with the queues of one server, errors first. */
-export function queueTroubles(all: Queues): QueueTrouble[] {
-  const troubles = (Object.keys(rules) as QueueCode[]).flatMap((code) =>
-    all.queues.flatMap((queue): QueueTrouble[] => {
-      const said = rules[code](queue, all);
-      if (said === null) return [];
-      const { headline, details, advice } = said;
-      const full = said.isGrowing ? fullInMs(all) : null;
+export function queueProblems(all: Queues): QueueProblem[] {
+  const problems = (Object.keys(rules) as QueueCode[]).flatMap((code) =>
+    all.queues.flatMap((queue): QueueProblem[] => {
+      const message = rules[code](queue, all);
+      if (message === null) return [];
+      const { headline, details, advice } = message;
+      const full = message.isGrowing ? fullInMs(all) : null;
       const forecast = full === null ? '' : `At this rate the memory is full in about ${duration(full)}.`;
       const summary = [`${headline}.`, ...details, forecast].filter(Boolean).join(' ');
-      const severity = said.isError || (full !== null && full < hourMs) ? 'error' : 'warning';
+      const severity = message.isError || (full !== null && full < hourMs) ? 'error' : 'warning';
       return [{ code, queue, severity, headline, summary, advice, fullInMs: full }];
     }),
   );
-  return troubles.sort((a, b) => Number(b.severity === 'error') - Number(a.severity === 'error'));
+  return problems.sort((a, b) => Number(b.severity === 'error') - Number(a.severity === 'error'));
 }

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { type Client, type Server, seeded, startServer, World } from '../../../../../../testbed/index.ts';
 import type { Queues } from '../../../facts/queues.ts';
-import { queueTroubles } from '../../causes/queue/rules.ts';
+import { queueProblems } from '../../causes/queue/rules.ts';
 import { isBefore7 } from '../../probes/server/probed.fixture.ts';
 import { watchQueues } from './reader.fixture.ts';
 
@@ -72,7 +72,7 @@ test('a worker that takes jobs without registering is not missing', async () => 
   await client.call('LPUSH', 'shop:queue:mail', ...jobs(5));
   const all = await watched.read();
   expect(all.queues).toMatchObject([{ library: 'sidekiq', waiting: 14, workers: null }]);
-  expect(queueTroubles(all)).toEqual([]);
+  expect(queueProblems(all)).toEqual([]);
 });
 
 test('the queues of Resque are plain lists, with unknown workers', async () => {
@@ -94,12 +94,12 @@ test('Bull: a worker without a name is unknown, and a paused queue needs none', 
   expect(await watched.queue('video')).toMatchObject({ library: 'bull', waiting: 3, workers: null });
   await client.call('DEL', 'app:video:stalled-check');
   await watched.read();
-  expect(queueTroubles(await watched.read())).toMatchObject([{ code: 'queue/no-worker' }]);
+  expect(queueProblems(await watched.read())).toMatchObject([{ code: 'queue/no-worker' }]);
   await client.call('RENAME', 'app:video:wait', 'app:video:paused');
   await client.call('SET', 'app:video:meta-paused', '1');
   const all = await watched.read();
   expect(all.queues).toMatchObject([{ waiting: 3, isPaused: true }]);
-  expect(queueTroubles(all)).toEqual([]);
+  expect(queueProblems(all)).toEqual([]);
 });
 
 test.each([{ createdAt: secondsAgo(600) }, { pushedAt: `${secondsAgo(600)}.1234` }])('Laravel: %j', async (time) => {
@@ -149,7 +149,7 @@ test.skipIf(isBefore7)('a stream has a row for each group, and none without one'
     { group: 'billing', waiting: 10, active: 5, workers: 1, entries: 15 },
   ]);
   expect(flowOf({ ...all, queues: all.queues.slice(1) })).toEqual([5, 3]);
-  expect(queueTroubles(all)).toMatchObject([{ code: 'queue/no-worker', queue: { group: 'audit' } }]);
+  expect(queueProblems(all)).toMatchObject([{ code: 'queue/no-worker', queue: { group: 'audit' } }]);
   expect(watched.received()).not.toContain('private');
 });
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, test } from 'vitest';
 import { can, capabilities, eventually, startServer, World } from '../../../../../../testbed/index.ts';
 import type { Queue } from '../../../facts/queues.ts';
-import { queueTroubles } from '../../causes/queue/rules.ts';
+import { queueProblems } from '../../causes/queue/rules.ts';
 import { watchQueues } from './reader.fixture.ts';
 
 const content = 'private-job-text';
@@ -147,16 +147,16 @@ describe.skipIf(!can('queueLibraries') && !process.env.CI)(`real queues (${capab
       app.isReady(String(await client.call('CLIENT', 'LIST')), String(await client.call('KEYS', '*'))),
     );
     const alone = await mailIs({ library: app.library, waiting: 20, workers: 0, outPerSecond: 0, ...app.alone });
-    expect(queueTroubles(alone).map(({ headline }) => headline)).toEqual(['The queue `mail` has no worker']);
+    expect(queueProblems(alone).map(({ headline }) => headline)).toEqual(['The queue `mail` has no worker']);
     expect(alone.queues[0]?.oldestMs === null).toBe(app.library === 'celery');
 
     start(app.work('mail'));
     await eventually('a job runs', () => client.call('EXISTS', 'started'));
-    expect(queueTroubles(await mailIs({ ...app.busy, growthPerSecond: 0 }))).toEqual([]);
-    expect(queueTroubles(await watched.read())).toEqual([]);
+    expect(queueProblems(await mailIs({ ...app.busy, growthPerSecond: 0 }))).toEqual([]);
+    expect(queueProblems(await watched.read())).toEqual([]);
 
     await client.call('SET', 'go', '1');
-    expect(queueTroubles(await mailIs({ waiting: 0, ...app.done }))).toEqual([]);
+    expect(queueProblems(await mailIs({ waiting: 0, ...app.done }))).toEqual([]);
     expect(watched.received()).not.toContain(content);
     expect(watched.received()).not.toContain('"body"');
   });
