@@ -1,5 +1,6 @@
 import type { Config } from '../config/read.ts';
 import type { AppLogFact, BackupsFact, CloudFact, Facts, OtherStoresFact, SwitchedOffFact } from '../facts/index.ts';
+import type { KnownQueues } from '../facts/queues.ts';
 import type { HostedLog } from './cloud/hosted-log.ts';
 import type { LogTail } from './files/app/index.ts';
 import type { OwnStack } from './own-stack.ts';
@@ -52,6 +53,8 @@ export interface DiagnoseRequest {
   mayLackToken?: boolean;
   /** Replicas to check although nothing names them any more. */
   lostReplicas?: readonly LostReplica[];
+  /** The queues that the agent's last diagnosis has read. */
+  knownQueues?: readonly KnownQueues[];
   /** The cluster to read beside all else. */
   kubernetes?: ClusterRequest;
   /** Judge saved facts instead of gathering new ones. */

@@ -74,3 +74,10 @@ export const QueuesFact = asked(Queues);
 /** `mail`, or `orders (billing)` for a consumer group. */
 export const queueLabel = ({ name, group }: Pick<Queue, 'name' | 'group'>): string =>
   group === null ? name : `${name} (${group})`;
+
+/** What an earlier diagnosis of `watch` has read on one server. */
+export interface KnownQueues {
+  subject: string;
+  at: number;
+  queues: readonly Queue[];
+}

@@ -2,6 +2,7 @@ import { setMaxListeners } from 'node:events';
 import { availableParallelism, loadavg } from 'node:os';
 import { signalWithin } from '../../common/deadline.ts';
 import type { AppLogFact, Fact, FactData, NotChecked, ProbeName } from '../../facts/index.ts';
+import type { KnownQueues } from '../../facts/queues.ts';
 import { factWithoutTokens } from '../../facts/without-tokens.ts';
 import type { AppSettings } from '../files/app/index.ts';
 import type { LostReplica } from './lost-replica.ts';
@@ -49,6 +50,8 @@ export interface ProbeOptions {
   engines?: Promise<Engines>;
   /** Replicas to check although nothing names them any more. */
   lostReplicas?: readonly LostReplica[];
+  /** The queues that the agent's last diagnosis has read. */
+  knownQueues?: readonly KnownQueues[];
   /** Called while rates are being measured: there is time for other work. */
   onWindow?: () => void;
 }

@@ -13,6 +13,7 @@ import { type CloudSources, cloudsOf } from '../../diagnose/clouds.ts';
 import { type ClusterNames, kubernetesOf } from '../../diagnose/cluster-request.ts';
 import { readFacts } from '../../diagnose/facts-file.ts';
 import type { LogTail } from '../../diagnose/files/app/index.ts';
+import type { KnownQueues } from '../../facts/queues.ts';
 import type { LostReplica } from '../../diagnose/probes/lost-replica.ts';
 import type { DiagnoseRequest } from '../../diagnose/request.ts';
 import { diagnosedStack } from './own-stack.ts';
@@ -35,11 +36,13 @@ export interface DiagnoseOptions extends CloudSources, ClusterNames {
   pasted?: LogTail | null;
   /** What the agent remembers and a diagnosis can't see: replicas that their primary no longer names. */
   lostReplicas?: readonly LostReplica[];
+  /** The queues that the agent's last diagnosis has read. */
+  knownQueues?: readonly KnownQueues[];
 }
 
 /** Completes the options from rediscue.yaml, the local stack, backups and runs. Reads the files that they name. */
 export async function requestOf(options: DiagnoseOptions, context: Context): Promise<DiagnoseRequest> {
-  const { targets = [], pasted, lostReplicas } = options;
+  const { targets = [], pasted, lostReplicas, knownQueues } = options;
   const project = await projectOf(options, context);
   const write = !options.noWrite && !context.isReadOnly;
   const { environment } = context;
@@ -76,6 +79,7 @@ export async function requestOf(options: DiagnoseOptions, context: Context): Pro
     ...(hasOtherStores(project) && { otherStores: otherStoresOf(config, project, budgetMs * 0.8, context) }),
     ...(await switchedOff(project)),
     ...(lostReplicas && { lostReplicas }),
+    ...(knownQueues && { knownQueues }),
     ...(kubernetes && { kubernetes }),
   };
 }

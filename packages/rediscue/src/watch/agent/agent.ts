@@ -82,7 +82,7 @@ export class Agent {
       waiting: this.#waiting,
       isUnwatched: (name) => this.#health.isUnwatched(name),
       problems: () => [...this.#options.problems(), ...this.#health.problems(this.open)],
-      who: (cause, servers) => this.#traffic.who(cause, servers),
+      who: (...fault) => this.#traffic.who(...fault),
     });
     this.#now = new NowRecord(store);
     this.#pace = new Pace(this.#options);
@@ -115,7 +115,7 @@ export class Agent {
       expected: Math.max(targets.length, this.#options.declared),
       choose: (found, isUrgent) => this.#inventory.chooseTargets(found, isUrgent),
       spared: () => this.#pace.spared(this, this.#inventory.known),
-      lostReplicas: () => lostReplicas(this.#members),
+      remembered: () => ({ lostReplicas: lostReplicas(this.#members), knownQueues: this.#recorder.queues.known(this.#inventory.planned.map(({ subject }) => subject)) }),
       onTargets: (found, at) => this.#inventory.setTargets(found, at),
       onDiagnosis: (diagnosis, found, sent) => {
         this.#diagnosed(diagnosis, found);

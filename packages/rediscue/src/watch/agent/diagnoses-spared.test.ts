@@ -22,7 +22,7 @@ async function diagnosed(spared: string[], isUrgent = false): Promise<string[] |
     ...{ folder: '', environment: {}, targets: [], expected: 2, clock: agentClock, everyMs: () => 60_000 },
     choose: (due) => due.map(({ target }) => ({ name: target.fact.name, text: target.fact.name })),
     spared: () => new Set(spared),
-    lostReplicas: () => [],
+    remembered: () => ({ lostReplicas: [], knownQueues: [] }),
     ...{ onTargets: nothing, onDiagnosis: nothing, onFailure: nothing },
   });
   if (isUrgent) diagnoses.soon();

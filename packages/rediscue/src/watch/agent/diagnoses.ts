@@ -1,4 +1,5 @@
 import { RediscueError } from '../../common/errors.ts';
+import type { KnownQueues } from '../../facts/queues.ts';
 import type { LostReplica } from '../../diagnose/probes/lost-replica.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import type { SentCommands } from '../../redis/sent-commands.ts';
@@ -23,7 +24,8 @@ interface Options {
   choose: Choose;
   /** Targets that a routine diagnosis leaves out for now, to save commands. */
   spared: () => ReadonlySet<string>;
-  lostReplicas: () => LostReplica[];
+  /** What the agent remembers, and a diagnosis may not find by itself. */
+  remembered: () => { lostReplicas: LostReplica[]; knownQueues: KnownQueues[] };
   /** The targets, where their diagnosis comes later or has failed. `at`: when the search for them began. */
   onTargets: (found: readonly ProjectTarget[], at: number) => void;
   onDiagnosis: (diagnosis: Diagnosis, found: readonly ProjectTarget[], sent: SentCommands) => void;
@@ -155,8 +157,8 @@ export class Diagnoses {
   }
 
   async #ask(targets: readonly string[]): Promise<{ report: Report; sent: SentCommands } | RediscueError> {
-    const { session, folder, environment, lostReplicas } = this.#options;
-    const diagnose = { targets, budget, lostReplicas: lostReplicas() };
+    const { session, folder, environment, remembered } = this.#options;
+    const diagnose = { targets, budget, ...remembered() };
     const reply = await session.ask({ folder, environment, diagnose }, limitMs);
     if (reply === null || !('diagnosis' in reply)) return noDiagnosis(reply);
     const { diagnosis, sent } = reply;

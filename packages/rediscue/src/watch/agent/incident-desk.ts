@@ -26,7 +26,7 @@ interface Options
 }
 
 /** What the agent knows beside the alerts. */
-type Seen = Omit<Parameters<IncidentBook['update']>[0], 'at' | 'alerts' | 'problems' | 'absorbs'>;
+type Seen = Omit<Parameters<IncidentBook['update']>[0], 'at' | 'alerts' | 'problems' | 'absorbs' | 'awaitsRecovery'>;
 
 const rules = Object.values(alertRules).flat();
 
@@ -79,7 +79,15 @@ export class IncidentDesk {
     this.#alerts = nextAlerts(this.#alerts, { ...judgement, passed });
     const told = this.#stories.update({ ...seen, at, others: this.#book });
     const absorbs = (each: Case) => events.absorbs(each, at);
-    const judged = this.#book.update({ ...seen, at, alerts: this.#alerts, problems: problems(), absorbs });
+    const awaitsRecovery = (incident: Incident) => events.awaitsRecovery(incident, at);
+    const judged = this.#book.update({
+      ...seen,
+      at,
+      alerts: this.#alerts,
+      problems: problems(),
+      absorbs,
+      awaitsRecovery,
+    });
     const news: News = {
       incidents: [
         ...this.#send(this.#stories.book, told, at),

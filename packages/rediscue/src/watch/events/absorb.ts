@@ -1,6 +1,7 @@
 import type { CauseCode } from '../../diagnose/causes/catalogue.ts';
 import type { Case } from '../incidents/case.ts';
 import type { Group } from './group.ts';
+import type { TrackedServer } from './server.ts';
 import { type Blackout, type Story, serversOf } from './story.ts';
 import { canElect } from './story-text.ts';
 
@@ -16,6 +17,7 @@ const ofLostReplica: ReadonlySet<string | null> = new Set<CauseCode>([
 ]);
 const ofLostPrimary = /^sentinel\/(?:primary-down|unreachable-announcement)/;
 const ofLostSentinels = /^sentinel\/(?:quorum-unreachable|too-few|stale|disagreement)/;
+const ofFailedSave = /^persistence\/(?:disk-full|writes-blocked|fork-failed)/;
 const ofLostKeys = /^(?:persistence\/(?:flushed|data-missing)|latency\/slow-flush)/;
 /** A server that is back needs this long to be demoted by the Sentinels and to connect to its primary. */
 const rejoinMs = 30_000;
@@ -32,10 +34,15 @@ export function follows(each: Consequence, story: Story, group: Group, now: numb
     return endedAt !== null && since <= endedAt + alertLagMs && now - endedAt < 2 * alertLagMs;
   if (rule?.startsWith('budget-burns')) return endedAt !== null && since <= endedAt + alertLagMs;
   if (story.kind === 'interruption') return false;
+  if (story.kind === 'failover' && story.mode === 'cannot-save' && ofFailedSave.test(cause ?? ''))
+    return each.affected.length === 0 || each.affected.includes(story.server);
   const servers = serversOf(story).flatMap((instance) => group.servers.get(instance) ?? []);
   const isAway = servers.some(
-    ({ absence, pause, reading }) =>
-      reading === null || pause !== null || now - (absence === null ? story.since : (absence.to ?? now)) < rejoinMs,
+    ({ absence, pause, reading, isRefusing }) =>
+      reading === null ||
+      pause !== null ||
+      isRefusing ||
+      now - (absence === null ? story.since : (absence.to ?? now)) < rejoinMs,
   );
   // What is still wrong long after their return has a cause of its own.
   if (!isAway) return false;
@@ -85,7 +92,7 @@ const nodeTimeoutMs = 15_000;
 /** Whether a primary has just failed, and a replica is about to take over: one message then says all of it. */
 export function awaitsFailover(group: Group, now: number): boolean {
   const servers = [...group.servers.values()];
-  const failed = servers.filter(({ isPrimary, isAbsent }) => isPrimary && isAbsent);
+  const failed = servers.filter((each) => each.isPrimary && failedAt(each) !== null);
   if (failed.length === 0 || failed.some((each) => group.replicasOf(each).length === 0)) return false;
   const downAfter = servers
     .flatMap(({ planned, last }) => (planned.isSentinel ? (last?.samples ?? []) : []))
@@ -93,5 +100,11 @@ export function awaitsFailover(group: Group, now: number): boolean {
   const bySentinels = canElect(group) ? downAfter : undefined;
   const waitMs = failed[0]?.reading?.isClustered ? nodeTimeoutMs : bySentinels;
   if (waitMs === undefined || waitMs > longestDownAfterMs) return false;
-  return failed.every(({ absence }) => Math.abs(now - (absence?.from ?? 0)) < waitMs + electionMs);
+  return failed.every((each) => Math.abs(now - (failedAt(each) ?? 0)) < waitMs + electionMs);
+}
+
+/** Sentinels also replace a primary that can't save, as it answers their PING with an error. A cluster doesn't. */
+function failedAt({ absence, refusal, reading }: TrackedServer): number | null {
+  if (absence?.to === null) return absence.from;
+  return refusal?.to === null && refusal.mode === 'cannot-save' && !reading?.isClustered ? refusal.from : null;
 }

@@ -24,7 +24,11 @@ class MadeUpServer {
   readonly planned: Planned;
   info: Info;
   fault: FailureReason | null = null;
+  /** Its probes fail, and it still answers INFO. */
+  refusal: FailureReason | null = null;
+  latencyMs = 1;
   apps: readonly string[] = [];
+  appAgeSeconds = 0;
   isWriting = true;
   /** False: its next probe isn't due, or hasn't ended. */
   isAsked = true;
@@ -86,10 +90,11 @@ class MadeUpServer {
     };
     const more = this.planned.isSentinel ? [downAfter] : emptyDatabases(samples, 1);
     const clients = this.apps.map(
-      (name) => ({ kind: 'application', name, connections: 1, ageSeconds: 0 }) as ClientGroup,
+      (name) => ({ kind: 'application', name, connections: 1, ageSeconds: this.appAgeSeconds }) as ClientGroup,
     );
     const all = [...samples, ...more, { name: 'redis_up', value: 1 }];
-    return { ...this.#earlier.state, at, isUp: true, latencyMs: 1, failure: null, clients, samples: all };
+    const outcome = { isUp: this.refusal === null, failure: this.refusal && failure(this.refusal) };
+    return { ...this.#earlier.state, at, ...outcome, latencyMs: this.latencyMs, clients, samples: all };
   }
 }
 
@@ -144,7 +149,7 @@ export class MadeUpGroup {
       this.#events.watch(planned, this.now);
       for (const server of this.servers.filter(({ isAsked }) => isAsked)) {
         const last = server.probe(this.now, 1000 * everySeconds);
-        this.#series.record(server.planned.subject, this.now, last.samples);
+        this.#series.record(server.planned.subject, this.now, last.isUp ? last.samples : [{ name: 'redis_up', value: 0 }]);
         this.timeline.push(...this.#events.hear({ planned: server.planned, last }, this.now).lines);
       }
       this.desk.judge(this.#series, {

@@ -6,6 +6,8 @@ import type { Failover, Finding } from './story.ts';
 /** Causes that say more than a probe sees, by the way in which the server failed. */
 const causes: Partial<Record<Failover['mode'], RegExp>> = {
   died: /^(?:process\/crashed|container\/(?:oom|exited|restart-loop)|memory\/.*killed)/,
+  'cannot-save': /^persistence\/(?:disk-full|writes-blocked|fork-failed)/,
+  'locked-out': /^auth\/password-/,
   frozen: /^(?:process\/(?:unresponsive|busy-script)|container\/paused|memory\/swapped)/,
 };
 

@@ -1,4 +1,5 @@
 import { unnamedClient } from '../clients/group.ts';
+import { isAnswering } from '../probes/answering.ts';
 import type { ProbeResult } from '../probes/server-probe.ts';
 import type { TimelineEvent } from '../store/tables/events.ts';
 import { type LostKeys, missingKeys } from './lost-keys.ts';
@@ -31,6 +32,8 @@ export class Group {
   readonly stories = new Set<Story>();
   /** The last outage of each primary. */
   readonly #down = new Map<string, { from: number; to: number | null }>();
+  /** The same, while it answered with a refusal. */
+  readonly #refused = new Map<string, { from: number; to: number | null }>();
   /** Old primaries that still answered when another one took over. */
   readonly #overtaken = new Map<TrackedServer, { by: TrackedServer; at: number; followedAt: number | null }>();
 
@@ -73,6 +76,8 @@ export class Group {
     }
     const ended = wasAbsent && !server.isAbsent ? server.absence : null;
     if (ended !== null) this.#endOutage(instance, ended.to ?? now);
+    if (wasPrimary) this.#countStall(result, ended);
+    if (wasPrimary) this.#countRefusal(server);
     if (reading !== null && before !== null && !server.planned.isSentinel) {
       const events = eventsBetween(before, reading, wasPrimary, result.version);
       heard.lines = events.lines.map((line) => ({ ...about, ...line }));
@@ -127,6 +132,7 @@ export class Group {
     this.#endOutage(server.instance, now);
     this.#overtaken.delete(server);
     this.#down.delete(server.instance);
+    this.#endRefusal(server.instance, now);
     this.servers.delete(server.instance);
   }
 
@@ -141,6 +147,29 @@ export class Group {
     span.to = absence.servedAt ?? absence.to;
     for (const story of this.stories)
       if ('waitedMs' in story && story.since === absence.from) story.waitedMs = waitedIn(absence);
+  }
+
+  /** A busy server answers some probes in time, some late and some not at all. */
+  #countStall({ at, latencyMs }: ProbeResult, ended: Absence | null): void {
+    if (latencyMs !== null) this.outages.stalled(at, at + latencyMs);
+    if (ended?.to && (ended.mode === 'frozen' || ended.mode === 'blocked')) this.outages.stalled(ended.from, ended.to);
+  }
+
+  #countRefusal({ instance, refusal }: TrackedServer): void {
+    if (refusal === null) return;
+    const span = this.#refused.get(instance);
+    if (span?.from === refusal.from) span.to = refusal.servedAt ?? refusal.to;
+    else if (refusal.to === null) {
+      const begun = { from: refusal.from, to: null };
+      this.#refused.set(instance, begun);
+      this.outages.down(begun);
+    }
+  }
+
+  #endRefusal(instance: string, at: number): void {
+    const span = this.#refused.get(instance);
+    if (span !== undefined) span.to ??= at;
+    this.#refused.delete(instance);
   }
 
   /** Without a Sentinel or another node that answers, the alert about their machine or their address says it better. */
@@ -199,7 +228,11 @@ export class Group {
     const { absence } = old;
     const hasFailed = absence !== null && now - (absence.to ?? now) < lateFailoverMs;
     this.#overtaken.set(old, { by: successor, at: now, followedAt: null });
-    if (hasFailed) this.#failOver(old, absence);
+    // While the probe keeps its connection, a refused login doesn't show that writes wait.
+    const refusal = old.refusal?.mode === 'cannot-save' || !isAnswering(old.last) ? old.refusal : null;
+    if (refusal !== null && now - (refusal.to ?? now) < lateFailoverMs) this.#failOver(old, refusal);
+    else if (hasFailed) this.#failOver(old, absence);
+    else this.#endRefusal(old.instance, now);
   }
 
   #failOver(old: TrackedServer, { from, mode, command, apps }: Absence): void {
@@ -211,6 +244,7 @@ export class Group {
     old.isReplaced = true;
     this.#endOutage(old.instance, taken.at);
     this.#down.delete(old.instance);
+    this.#endRefusal(old.instance, taken.at);
     const story: Failover = {
       ...{ kind: 'failover', group: this.name, since: from, server: old.instance, mode, command, finding: null },
       ...{ successor: taken.by.instance, promotedAt: taken.at, apps, missing: apps, followedAt: taken.followedAt },

@@ -83,6 +83,17 @@ export class Events {
     return [...group.stories, ...ended.map(({ story }) => story)].some((story) => follows(each, story, group, now));
   }
 
+  /**
+   * Whether the alert of an outage has ended without a recovery: another server takes the writes while the one that
+   * failed still does, or the applications have not logged in again.
+   */
+  awaitsRecovery({ rule, group, opened }: Incident, now: number): boolean {
+    if (rule !== 'unavailable') return false;
+    return [...(this.#groups.get(group ?? '')?.servers.values() ?? [])].some(
+      (each) => (!each.isAbsent && each.failingSince !== null && each.failingSince <= opened) || each.awaitsLogins(now),
+    );
+  }
+
   /** For how long writes failed because of the incident of an alert or a finding. Of a machine, the longest time. */
   outageMs(incident: Incident, now: number): number | null {
     const { groups = [incident.group ?? ''] } = (incident.details ?? {}) as { groups?: string[] };

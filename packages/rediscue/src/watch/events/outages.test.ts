@@ -4,11 +4,11 @@ import { Outages } from './outages.ts';
 import type { Reading } from './reading.ts';
 
 /** One reading a second. OOM is counted in the seconds of `refused`, and something is written in all others. */
-function outageOf(refused: (second: number) => boolean, incident: Partial<Incident>, isIdle = false): number | null {
+function outageOf(refused: (second: number) => boolean, incident: Partial<Incident>, isIdle = false, error = 'OOM'): number | null {
   const outages = new Outages();
   let before = { at: 0, errors: new Map(), unsavedChanges: 0 } as unknown as Reading;
   for (let second = 1; second <= 300; second += 1) {
-    const errors = new Map([['OOM', (before.errors.get('OOM') ?? 0) + Number(refused(second))]]);
+    const errors = new Map([[error, (before.errors.get(error) ?? 0) + Number(refused(second))]]);
     const unsavedChanges = (before.unsavedChanges ?? 0) + Number(!refused(second) && !isIdle);
     const now = { ...before, at: 1000 * second, errors, unsavedChanges };
     outages.hear('a', before, now);
@@ -30,4 +30,25 @@ test('it goes on between the few writes of a quiet app', () => {
 
 test('it does not belong to another incident of the same time', () => {
   expect(outageOf(() => true, { cause: 'latency/slow-command' })).toBeNull();
+});
+
+test('denied commands in scripts count as ERR, but only while nothing is written', () => {
+  const denied = { cause: 'auth/command-denied' };
+  expect(outageOf((second) => second >= 100 && second <= 115, denied, false, 'ERR')).toBe(15_000);
+  const outages = new Outages();
+  const reading = (second: number) =>
+    ({ at: 1000 * second, errors: new Map([['ERR', second]]), unsavedChanges: second }) as unknown as Reading;
+  for (let second = 1; second < 20; second += 1) outages.hear('a', reading(second - 1), reading(second));
+  expect(outages.during({ ...denied, rule: null, opened: 0, resolved: null } as Incident, 20_000)).toBeNull();
+});
+
+test('a busy server that answers a probe now and then has one outage, also before its incident', () => {
+  const outages = new Outages();
+  outages.stalled(0, 4_000);
+  for (let from = 100_000; from < 140_000; from += 5_000) outages.stalled(from, from + 4_000);
+  outages.stalled(140_000, 140_300);
+  const during = (about: object) => outages.during({ opened: 125_000, resolved: 150_000, ...about } as Incident, 2e5);
+  expect(during({ rule: 'unavailable' })).toBe(39_000);
+  expect(during({ rule: null, cause: 'latency/slow-command' })).toBe(39_000);
+  expect(during({ rule: null, cause })).toBeNull();
 });

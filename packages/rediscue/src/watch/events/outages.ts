@@ -1,7 +1,7 @@
 import type { Incident } from '../store/tables/incidents.ts';
 import { growth, type Reading } from './reading.ts';
 
-/** A time in which writes to a group failed. `kind` is `down`, or the error with which Redis refused them. */
+/** A time in which writes to a group failed. `kind` is `down`, `stalled`, or the error that refused them. */
 interface Span {
   kind: string;
   from: number;
@@ -13,6 +13,8 @@ interface Span {
 export const outageRules: ReadonlySet<string | null> = new Set(['unavailable', 'host-down', 'cluster-broken']);
 /** Errors that refuse writes, and the causes that they belong to. */
 const refusals: Readonly<Record<string, RegExp>> = {
+  // Inside a script, Redis counts a denied command as ERR.
+  ERR: /^auth\/(?:command|key)-denied/,
   OOM: /^memory\/full/,
   MISCONF: /^persistence\//,
   NOREPLICAS: /^replication\/not-enough-replicas/,
@@ -20,6 +22,9 @@ const refusals: Readonly<Record<string, RegExp>> = {
   NOPERM: /^auth\/(?:command|key)-denied/,
   CLUSTERDOWN: /^cluster\//,
 };
+const stallCauses = /^(?:latency\/(?:slow-command|busy-command|cpu-saturated|stall)|process\/unresponsive)/;
+/** One probe that gets through between two that don't is not the end of an outage. */
+const lullMs = 2_500;
 /** Refusals that are this close together are one outage. */
 const denseMs = 3_000;
 /** The same if nothing was written between them. */
@@ -40,10 +45,20 @@ export class Outages {
     this.#add(Object.assign(time, { kind: 'down' }));
   }
 
+  /** A primary gave no answer for this time. Short waits don't count. */
+  stalled(from: number, to: number): void {
+    if (to - from < shortestMs) return;
+    const last = this.#spans.findLast(({ kind }) => kind === 'stalled');
+    if (last?.to == null || from - last.to > lullMs || to < last.from) this.#add({ kind: 'stalled', from, to });
+    else Object.assign(last, { from: Math.min(last.from, from), to: Math.max(last.to, to) });
+  }
+
   /** Two readings of one run of a server. */
   hear(instance: string, before: Reading, now: Reading): void {
     for (const [kind, count] of now.errors) {
       if (!Object.hasOwn(refusals, kind) || growth(before.errors.get(kind), count) === 0) continue;
+      // Applications get ERR for many reasons.
+      if (kind === 'ERR' && (now.unsavedChanges === null || now.unsavedChanges !== before.unsavedChanges)) continue;
       const at = (before.at + now.at) / 2;
       const last = this.#refused.get(`${instance} ${kind}`);
       const gapMs = before.at - (last?.span.to ?? Number.NEGATIVE_INFINITY);
@@ -57,7 +72,10 @@ export class Outages {
   /** For how long writes failed because of an incident, in ms. Null: no write was seen to fail. */
   during({ rule, cause, opened, resolved }: Incident, now: number): number | null {
     const isDown = outageRules.has(rule);
-    const isOf = ({ kind }: Span) => (kind === 'down' ? isDown : refusals[kind]?.test(cause ?? '') === true);
+    const isOf = ({ kind }: Span): boolean => {
+      if (kind === 'stalled') return isDown || stallCauses.test(cause ?? '');
+      return kind === 'down' ? isDown : refusals[kind]?.test(cause ?? '') === true;
+    };
     const spans = this.#spans
       .filter((span) => isOf(span) && span.from <= (resolved ?? now) && (span.to ?? now) >= opened - noticedMs)
       .toSorted((one, other) => one.from - other.from);

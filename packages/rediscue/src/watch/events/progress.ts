@@ -3,7 +3,7 @@ import { plural } from '../../common/plural.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import type { Group } from './group.ts';
 import { keysIn } from './reading.ts';
-import type { TrackedServer } from './server.ts';
+import type { FailureMode, TrackedServer } from './server.ts';
 import type { Blackout, DataLoss, Failover, Story } from './story.ts';
 
 /** For how long the message about a failover waits for applications to show up on the new primary. */
@@ -20,6 +20,9 @@ const settleMs = 3_000;
 const steadyMs = 20_000;
 /** So many of the keys are back when a loss is over. */
 const refilled = 0.9;
+
+/** The old primary still runs, so no supervisor repairs it. */
+const neverBrief: readonly FailureMode[] = ['paused', 'cannot-save', 'locked-out'];
 
 /** Whether enough is known for its first message. */
 export function isDue(story: Story, group: Group, now: number): boolean {
@@ -39,7 +42,7 @@ const primariesAfter = ({ servers }: Blackout, { working }: Group): TrackedServe
   working.filter(({ instance, reading }) => !reading?.isClustered || servers.includes(instance));
 
 export const isBrief = ({ since, promotedAt, mode }: Failover): boolean =>
-  mode !== 'paused' && promotedAt - since < briefMs;
+  !neverBrief.includes(mode) && promotedAt - since < briefMs;
 
 /** How it ended, as a sentence. Null while it lasts, and while its servers haven't answered a restarted agent. */
 export function endOf(story: Story, group: Group, incident: Incident | undefined, now: number): string | null {
@@ -63,11 +66,11 @@ function endOfFailover(story: Failover, group: Group, isTold: boolean, now: numb
   // Writes that waited are worth a message, however soon the old primary is back.
   if (!isTold && !isBrief(story)) return null;
   if (old === undefined) return `${story.server} is no longer part of the group.`;
-  if (!old.isAbsent && !isTold) return `${story.server} answers again.`;
-  if (!old.isAbsent && old.reading?.isLinked) return `${story.server} is back, as a replica.`;
-  if (!old.isAbsent && old.isPrimary && successor?.reading?.role === 'replica')
-    return `${story.server} is the primary again.`;
-  const linked = group.replicasOf(successor).filter(({ reading }) => reading?.isLinked);
+  const isBack = old.hasRecoveredFrom(story.mode);
+  if (isBack && !isTold) return `${story.server} answers again.`;
+  if (isBack && old.reading?.isLinked) return `${story.server} is back, as a replica.`;
+  if (isBack && old.isPrimary && successor?.reading?.role === 'replica') return `${story.server} is the primary again.`;
+  const linked = group.replicasOf(successor).filter((each) => each !== old && each.reading?.isLinked);
   const isReplaced = now - story.promotedAt > healMs && linked.length >= story.replicas;
   return isReplaced ? `Another replica has taken the place of ${story.server}.` : null;
 }

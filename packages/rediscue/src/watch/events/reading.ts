@@ -20,6 +20,8 @@ export interface Reading extends Pick<ProbeResult, 'at' | 'role' | 'runId' | 're
   isLinked: boolean;
   isClustered: boolean;
   hasAppendOnlyFile: boolean | null;
+  /** Its last snapshot, or its last write to the append-only file, has failed. */
+  isSaveFailing: boolean;
   /** Addresses of the replicas that are connected. */
   replicas: readonly string[];
   /** Those that INFO shows. Null where CONFIG GET works: a diagnosis then compares all settings. */
@@ -65,6 +67,7 @@ export function readingOf(result: ProbeResult): Reading | null {
     isLinked: number('master_link_up') === 1,
     isClustered: number('cluster_enabled') === 1,
     hasAppendOnlyFile: appendOnly === null ? null : appendOnly === 1,
+    isSaveFailing: number('aof_last_write_status') === 0 || number('rdb_last_bgsave_status') === 0,
     replicas: result.replicas.map(({ host, port }) => `${host}:${port}`),
     settings: number('config_maxmemory') === null ? settingsOf(number, policy) : null,
   };

@@ -7,7 +7,8 @@ import type { ProbeResult } from '../probes/server-probe.ts';
 import { callsBetween, growth, type Reading, readingOf } from './reading.ts';
 
 /** How a server stopped taking commands. `blocked`: by one long command. */
-export type FailureMode = 'died' | 'cut-off' | 'frozen' | 'script' | 'blocked' | 'loading' | 'paused';
+export type FailureMode = 'died' | 'cut-off' | 'frozen' | 'script' | 'blocked' | 'loading' | 'paused' | RefusalMode;
+type RefusalMode = 'cannot-save' | 'locked-out';
 
 /** A time in which a server took no commands. */
 export interface Absence {
@@ -23,7 +24,14 @@ export interface Absence {
   servedAt?: number;
 }
 
-/** Other failures, such as a refused password, don't show that the server is gone for its clients. */
+/** A server that fails like this still runs, and may serve some of its clients. */
+const refusalModes: Partial<Record<FailureReason, RefusalMode>> = {
+  'cannot-save': 'cannot-save',
+  'password-missing': 'locked-out',
+  'password-rejected': 'locked-out',
+};
+
+/** These failures show that the server is gone for its clients. */
 const modes: Partial<Record<FailureReason, FailureMode>> = {
   refused: 'died',
   'no-socket': 'died',
@@ -47,6 +55,8 @@ const pingBytes = 14;
 
 /** An application that connects later than this after a restart was not waiting for it. */
 const reconnectMs = 8_000;
+/** After many refused logins, clients wait longer between their tries: BullMQ for 20 s. */
+const loginRetryMs = 21_000;
 
 /** A client without a name may be anybody, such as a person with redis-cli: it counts only if none has one. */
 export function namedIn(apps: readonly string[]): readonly string[] {
@@ -66,6 +76,10 @@ export class TrackedServer {
   reading: Reading | null = null;
   /** The present one, or the last. */
   absence: Absence | null = null;
+  /** The present time in which it answers with a refusal, or the last. */
+  refusal: Absence | null = null;
+  /** When its probes began to fail, if it was a primary then. Null once one succeeds. */
+  failingSince: number | null = null;
   apps: readonly string[] = [];
   /** Another server took over from it, and it hasn't become a replica yet. */
   isReplaced = false;
@@ -83,6 +97,15 @@ export class TrackedServer {
 
   get isAbsent(): boolean {
     return this.absence !== null && this.absence.to === null;
+  }
+
+  get isRefusing(): boolean {
+    return this.refusal !== null && this.refusal.to === null;
+  }
+
+  /** Whether it was seen to work again after it had failed like this. A replica answers PING also with a full disk. */
+  hasRecoveredFrom(mode: FailureMode): boolean {
+    return !this.isAbsent && !this.isRefusing && (mode !== 'cannot-save' || this.reading?.isSaveFailing === false);
   }
 
   /** A server that is back has no results until a diagnosis has checked it, so its last failure may be outdated. */
@@ -112,6 +135,9 @@ export class TrackedServer {
     const mode = result.failure === null ? undefined : modes[result.failure.reason];
     const reading = readingOf(result);
     this.last = result;
+    if (result.isUp) this.failingSince = null;
+    else if (this.isPrimary) this.failingSince ??= result.at;
+    this.#noteRefusal(result, last);
     if (mode !== undefined && (mode === 'loading' || mode === 'script' || !isAnswering(result))) {
       this.#fail(mode, result.at, last);
       return null;
@@ -124,6 +150,7 @@ export class TrackedServer {
     if (result.clients !== null && result.clients !== last?.clients) {
       this.apps = connectedTo([{ connected: result.clients }]);
       this.#noteReturn(result.clients, result.at);
+      this.#noteLogin(result.clients, result.at);
     }
     if (reading === null) return null;
     const sent = (reading.offset ?? 0) - (before?.offset ?? 0);
@@ -138,9 +165,31 @@ export class TrackedServer {
   #noteReturn(clients: readonly ClientGroup[], at: number): void {
     const { absence } = this;
     if (absence?.mode !== 'died' || absence.to === null || absence.servedAt !== undefined) return;
-    const ages = clients.flatMap((each) => (namedIn(absence.apps).includes(clientName(each)) ? each.ageSeconds : []));
-    const servedAt = Math.max(absence.to, at - 1_000 * Math.max(...ages) - halfProbeMs);
-    if (ages.length > 0 && servedAt - absence.to <= reconnectMs) absence.servedAt = servedAt;
+    const servedAt = Math.max(absence.to, firstConnectedAt(absence.apps, clients, at));
+    if (servedAt - absence.to <= reconnectMs) absence.servedAt = servedAt;
+  }
+
+  /** Applications may log in before or after the probe does. One that has kept its connection never waited. */
+  #noteLogin(clients: readonly ClientGroup[], at: number): void {
+    const { refusal } = this;
+    if (refusal?.mode !== 'locked-out' || refusal.to === null || refusal.servedAt !== undefined) return;
+    const servedAt = Math.max(refusal.from, firstConnectedAt(refusal.apps, clients, at));
+    if (servedAt - refusal.to <= loginRetryMs) refusal.servedAt = servedAt;
+  }
+
+  #noteRefusal({ at, failure }: ProbeResult, last: ProbeResult | null): void {
+    const mode = failure === null ? undefined : refusalModes[failure.reason];
+    if (this.refusal?.to !== null) {
+      if (mode !== undefined)
+        this.refusal = { from: beganAt(at, last), to: null, mode, command: null, apps: this.apps };
+    } else if (failure === null) this.refusal.to = Math.max(at - halfProbeMs, this.refusal.from);
+  }
+
+  /** Whether it accepts logins again, and none of the applications that it had is back yet. */
+  awaitsLogins(now: number): boolean {
+    const { refusal } = this;
+    if (refusal?.mode !== 'locked-out' || refusal.to === null || !this.isPrimary) return false;
+    return refusal.apps.length > 0 && refusal.servedAt === undefined && Math.abs(now - refusal.to) < loginRetryMs;
   }
 
   /** Whether it is back, and its applications are too or have had their time. */
@@ -152,11 +201,19 @@ export class TrackedServer {
   }
 
   #fail(mode: FailureMode, at: number, last: ProbeResult | null): void {
-    if (this.absence?.to !== null) {
-      const from = Math.max(at - halfProbeMs, Math.min(last?.at ?? at, at));
-      this.absence = { from, to: null, mode, command: null, apps: this.apps };
-    } else if (byCertainty.indexOf(mode) > byCertainty.indexOf(this.absence.mode)) this.absence.mode = mode;
+    if (this.absence?.to !== null)
+      this.absence = { from: beganAt(at, last), to: null, mode, command: null, apps: this.apps };
+    else if (byCertainty.indexOf(mode) > byCertainty.indexOf(this.absence.mode)) this.absence.mode = mode;
   }
+}
+
+const beganAt = (at: number, last: ProbeResult | null): number =>
+  Math.max(at - halfProbeMs, Math.min(last?.at ?? at, at));
+
+/** When the oldest connection of these applications was opened. Infinite if none is connected. */
+function firstConnectedAt(apps: readonly string[], clients: readonly ClientGroup[], listedAt: number): number {
+  const ages = clients.flatMap((each) => (namedIn(apps).includes(clientName(each)) ? each.ageSeconds : []));
+  return listedAt - 1_000 * Math.max(...ages) - halfProbeMs;
 }
 
 /** The command that ran for most of the time in which a server gave no answer. */

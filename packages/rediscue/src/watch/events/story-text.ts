@@ -9,7 +9,7 @@ import type { Group } from './group.ts';
 import { isBrief } from './progress.ts';
 import { sum } from './reading.ts';
 import type { RestoreStep } from './restore-step.ts';
-import type { TrackedServer, FailureMode } from './server.ts';
+import type { FailureMode, TrackedServer } from './server.ts';
 import { type Blackout, type DataLoss, type Departure, type Failover, type Interruption, waitedMsOf } from './story.ts';
 
 /** What people read of a story. */
@@ -35,6 +35,8 @@ const modeTexts: Readonly<Record<FailureMode, { did: string; cause: string }>> =
   blocked: { did: 'was blocked by a long command', cause: 'latency/slow-command' },
   loading: { did: 'was loading its data', cause: 'process/loading' },
   paused: { did: 'paused its writes (CLIENT PAUSE)', cause: 'process/unresponsive' },
+  'cannot-save': { did: "couldn't save to its disk, and refused writes", cause: 'persistence/writes-blocked' },
+  'locked-out': { did: 'refused logins', cause: 'auth/password-wrong' },
 };
 /** As the alert rule `no-replica`. */
 const noReplicaPageMs = 60_000;
@@ -46,8 +48,8 @@ const waited = (ms: number | null): string => (ms === null || ms < 500 ? '' : ` 
 export function failoverText(story: Failover, group: Group, startOf: StartOf): StoryText {
   const { server, successor, mode, command, finding, followedAt, apps } = story;
   const old = group.servers.get(server);
-  const replicas = group.replicasOf(old, group.servers.get(successor)).length;
-  const isBack = old !== undefined && !old.isAbsent && old.pause === null;
+  const replicas = group.replicasOf(old, group.servers.get(successor)).filter((each) => !each.isRefusing).length;
+  const isBack = old?.hasRecoveredFrom(mode) === true && old.pause === null;
   const waitedMs = waitedMsOf(story);
   const time = lasted(Math.max(1_000, waitedMs ?? 0));
   const isFollowed = followedAt !== null || apps.length === 0;
@@ -75,9 +77,7 @@ export function interruptionText(story: Interruption, group: Group): StoryText {
   const name = group.servers.size > 1 ? `The primary ${server}` : server;
   const data = keys === null || keys === 0 ? '' : ` with its data (${plural(keys, 'key')})`;
   const what =
-    mode === 'restarted'
-      ? `restarted${data}`
-      : `${did(mode === 'died' ? 'cut-off' : mode, command)}, and works again`;
+    mode === 'restarted' ? `restarted${data}` : `${did(mode === 'died' ? 'cut-off' : mode, command)}, and works again`;
   const tracked = group.servers.get(server);
   return {
     rule: mode === 'restarted' ? 'server-restarts' : 'server-down',
@@ -178,6 +178,8 @@ function revive(servers: readonly TrackedServer[], mode: FailureMode, startOf: S
   const [first] = servers;
   if (mode === 'paused' && first !== undefined) return redisCli(first, 'CLIENT UNPAUSE');
   if (mode === 'script' && first !== undefined) return redisCli(first, 'SCRIPT KILL');
+  if (mode === 'cannot-save') return `Check the free space and the permissions of the data folder of ${names}`;
+  if (mode === 'locked-out') return `Give ${names} the same passwords and users as the other servers`;
   if (mode === 'cut-off') return `Check the machine of ${names}, and the network and firewall on the way to it`;
   if (mode !== 'died')
     return `Check whether the process of ${names} is stopped or overloaded, and restart it if it stays so`;

@@ -92,11 +92,22 @@ function timelineOf({ incident, events, all, now }: Omit<Known, 'hasChannels'>):
   const others = onePerMessage(events)
     // What people write about it later belongs to it, too.
     .filter((event) => concerns(event, incident) && (event.at <= end || event.kind === 'note'))
+    .filter((event) => !isInHeadline(event, incident))
     .map((event) => ({ at: event.at, ...eventWords(event), tone: null }));
   return [...others, ...alertsBeside(incident, all, end), ...own]
     .toSorted((one, other) => one.at - other.at)
     .map(({ at, ...moment }) => ({ at: isoTime(at), ...moment }));
 }
+
+/** The first line of an incident about lost keys says that they were lost. */
+function isInHeadline({ kind, at, instance }: TimelineEvent, incident: Incident): boolean {
+  const story = storyIn(incident);
+  if (kind !== 'keys-lost' || story?.kind !== 'data-loss') return false;
+  const isFirst = Math.abs(at - story.since - (story.waitedMs ?? 0)) <= sameLossMs;
+  return isFirst && story.losses.length === 1 && story.losses[0]?.server === instance;
+}
+
+const sameLossMs = 2_000;
 
 /** Other alerts about the same servers, which may have announced it. */
 function alertsBeside({ id, group, opened }: Incident, all: readonly Incident[], end: number): TimedMoment[] {

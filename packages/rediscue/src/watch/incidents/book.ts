@@ -34,7 +34,11 @@ interface Options {
   /** Who can't go on without these servers. */
   waiting?: (outage: Pick<Case, 'group' | 'servers'>) => readonly string[];
   /** Whose traffic is behind a cause on these servers. `isWaiting`: they are being measured. */
-  who?: (cause: string | null, servers: readonly Planned[]) => { who: string | null; isWaiting: boolean };
+  who?: (
+    cause: string | null,
+    servers: readonly Planned[],
+    since: number,
+  ) => { who: string | null; isWaiting: boolean };
 }
 
 export interface Situation {
@@ -47,6 +51,8 @@ export interface Situation {
   planned: readonly Planned[];
   /** Whether an incident that is made of events says it already. */
   absorbs?: (each: Case) => boolean;
+  /** Whether the probes have yet to see the recovery, although its alert has ended. */
+  awaitsRecovery?: (incident: Incident) => boolean;
   /** Of the agent itself. */
   problems?: readonly OwnProblem[];
   /** The command that starts a server as it was started before. */
@@ -198,8 +204,8 @@ export class IncidentBook {
   }
 
   /** What nothing is known of is not over: its alert is not judged yet after a restart, or no diagnosis was made. */
-  #isOver(incident: Incident, { alerts }: Situation): boolean {
-    if (incident.rule !== null) return alerts.at > 0;
+  #isOver(incident: Incident, { alerts, awaitsRecovery }: Situation): boolean {
+    if (incident.rule !== null) return alerts.at > 0 && !awaitsRecovery?.(incident);
     return incident.group === null || this.#causes.isOver(incident);
   }
 
@@ -232,7 +238,7 @@ export class IncidentBook {
     const mayNameCulprit = cause === 'process/unresponsive' && known?.who === undefined;
     // Only a new message is worth a measurement.
     const isDue = each.wake !== 'log' && (sent === undefined || hasNewCause || mayNameCulprit);
-    const traffic = isDue ? this.#who?.(cause ?? each.cause, affectedBy(each)) : undefined;
+    const traffic = isDue ? this.#who?.(cause ?? each.cause, affectedBy(each), each.since) : undefined;
     const who = traffic?.who ?? known?.who;
     const isNews = hasNewCause || (mayNameCulprit && who !== undefined);
     const isReady = (isExplained || isLate) && !traffic?.isWaiting;

@@ -2,6 +2,7 @@ import type { Planned } from '../agent/plan.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import { type Case, casesOfCauses, type HasErrors, hidesOthers, isAbout } from './case.ts';
 import { fitsKind, serverOf } from './explains.ts';
+import { isQueueUnchanged } from './queue-recovery.ts';
 import { covers, type Diagnosis, hasInfoOf } from './root-cause.ts';
 import { confirmMs, isAcute } from './urgency.ts';
 
@@ -76,19 +77,13 @@ export class FoundCauses {
       }
       for (const { key, group, cause, rule } of open) {
         if (rule !== null) continue;
-        if (now.has(key)) this.#clearMisses(key);
+        const servers = planned.filter(({ subject }) => subject.group === group);
+        if (now.has(key) || isQueueUnchanged(diagnosis, { key, cause }, servers)) this.#clearMisses(key);
         // While a server is down, nobody sees what else is wrong with it.
         else if (isLookedAt(group) && diagnosis.report.status !== 'unknown' && !isCovered(group, cause)) {
           const since = this.#unansweredSince.get(key) ?? diagnosis.at;
           this.#unansweredSince.set(key, since);
-          if (
-            hasAnswered(
-              diagnosis,
-              key,
-              planned.filter(({ subject }) => subject.group === group),
-            ) ||
-            diagnosis.at - since >= unansweredMs
-          )
+          if (hasAnswered(diagnosis, key, servers) || diagnosis.at - since >= unansweredMs)
             this.#missed.set(key, this.#missed.get(key) ?? diagnosis.at);
         }
       }

@@ -116,10 +116,11 @@ const clients: Question = {
     return isServer(known) && (connectedOf(known) <= fewClients || needsHolders(known)) ? [['CLIENT', 'LIST']] : [];
   },
   read: ([reply = null], known) => {
+    const isRoutine = known.isNewPrimary && !needsHolders(known);
     known.listedClients = connectedOf(known);
     const lines = parseClientList(reply);
     // Each list would end a window of the traffic.
-    known.clientLines = known.isNewPrimary ? undefined : lines;
+    known.clientLines = isRoutine ? undefined : lines;
     known.clients = lines === undefined ? null : clientGroups(lines);
     return [];
   },

@@ -68,7 +68,7 @@ const retryMs = 50;
 const mostPatience = 4;
 /** Reading an answer takes some time, too. */
 const usualOwnMs = 2;
-/** For so long after a failover or a restart, each probe lists the clients of the primary. */
+/** For so long after a failover, a restart or refused logins, each probe lists the clients of the primary. */
 const followMs = 30_000;
 /** As often as clients are listed. */
 const trafficWindowMs = 60_000;
@@ -95,6 +95,7 @@ export class ServerProbe {
   #running: Promise<ProbeResult> | null = null;
   #wasUp = false;
   #primarySince = Number.NEGATIVE_INFINITY;
+  #wasLockedOut = false;
   #hasSeenInfo = false;
   #infoFailure: ProbeFailure | null = null;
   #kind: ServerKind | null;
@@ -183,6 +184,7 @@ export class ServerProbe {
 
   async #attempt(at: number): Promise<Attempt> {
     const problem = await this.#connection.renew();
+    this.#noteLogin(problem);
     const connection = this.#connection.current;
     if (connection === null) return { failure: problem, latencyMs: null, samples: [] };
     const left = countdown(this.#patientMs());
@@ -215,6 +217,15 @@ export class ServerProbe {
       if (!(error instanceof ConnectionLost)) throw error;
       return { failure: problem ?? failureOfLoss(error), latencyMs, samples: [] };
     }
+  }
+
+  /** When logins work again, a new list of clients shows when the applications came back. */
+  #noteLogin(problem: ProbeFailure | null): void {
+    if (problem?.reason === 'password-rejected' || problem?.reason === 'password-missing') this.#wasLockedOut = true;
+    if (problem !== null || !this.#wasLockedOut) return;
+    this.#wasLockedOut = false;
+    this.#primarySince = performance.now();
+    this.#known.clients = null;
   }
 
   /** A proxy answers PING by itself. Only a command for a key shows whether a server is behind it. */

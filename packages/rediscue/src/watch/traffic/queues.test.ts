@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { queueProblems } from '../../diagnose/causes/queue/rules.ts';
+import { withEarlierReading } from '../../diagnose/traffic/queues/rates.ts';
 import type { Evidence } from '../../diagnose/report/contract.ts';
 import type { Queue, Queues } from '../../facts/queues.ts';
 import { WatchedQueues } from './queues.ts';
@@ -12,18 +14,15 @@ const queue = (name: string, more: Partial<Queue> = {}): Queue => ({
 });
 const forgotten = queue('mail', { waiting: 900, workers: 0, outPerSecond: 0, growthPerSecond: 0 });
 
-function diagnose(watched: WatchedQueues, queues: readonly Queue[] | 'no answer', at = 0, isReadOnce = false) {
-  const memory = { usedBytes: null, limitBytes: null, bytesPerSecond: null, keys: null };
-  const value: Queues = {
-    queues: [...(queues === 'no answer' ? [] : queues)],
-    leftOut: 0,
-    isComplete: true,
-    windowMs: isReadOnce ? null : 1000,
-    memory,
-  };
-  const fact = (probe: string) => ({ probe, subject: instance, data: { state: 'ok', value } }) as Evidence;
-  const probes = queues === 'no answer' ? ['connect'] : ['keys', ...(queues.length > 0 ? ['queues'] : [])];
-  watched.update(probes.map(fact), [instance], at);
+const memory = { usedBytes: null, limitBytes: null, bytesPerSecond: null, keys: null };
+const readOnce: Queues = { queues: [], leftOut: 0, isComplete: true, windowMs: null, memory };
+
+function diagnose(watched: WatchedQueues, queues: Queue[] | 'no answer' | 'not read', at = 0, isReadOnce = false) {
+  const fact = (probe: string, data: object) => ({ probe, subject: instance, data }) as Evidence;
+  const value = { ...readOnce, queues, windowMs: isReadOnce ? null : 1000 };
+  const read = fact('queues', queues === 'not read' ? { state: 'not-asked' } : { state: 'ok', value });
+  const facts = [fact('keys', { state: 'ok' }), ...(queues.length > 0 ? [read] : [])];
+  watched.update(queues === 'no answer' ? [fact('connect', {})] : facts, [instance], at);
   return watched.of(instance, at)?.samples ?? [];
 }
 
@@ -45,18 +44,34 @@ test('what is unknown has no metric, and a problem ends when its queue is draine
 
 test('two diagnoses that each read a queue once show that it has no worker', () => {
   const problemsAfter = (second: Partial<Queue>) => {
-    const watched = new WatchedQueues();
-    const read = (at: number, more: Partial<Queue>) =>
-      diagnose(watched, [queue('mail', { workers: 0, waiting: 400, oldestMs: 40_000, ...more })], at, true);
-    expect(read(0, {})).toContainEqual(problem(0));
-    return read(60_000, { waiting: 1000, oldestMs: 100_000, ...second });
+    const first = queue('mail', { workers: 0, waiting: 400, oldestMs: 40_000 });
+    const now = { ...readOnce, queues: [{ ...first, waiting: 1000, oldestMs: 100_000, ...second }] };
+    return queueProblems(withEarlierReading(now, { subject: instance, at: 0, queues: [first] }, 60_000));
   };
-  expect(problemsAfter({})).toContainEqual(problem(1));
-  for (const other of [{ workers: 1 }, { oldestMs: 5_000 }, { waiting: 10 }])
-    expect(problemsAfter(other)).toContainEqual(problem(0));
+  expect(problemsAfter({})).toMatchObject([{ headline: 'The queue `mail` has no worker, and grows by 10 a second' }]);
+  for (const other of [{ workers: 1 }, { oldestMs: 5_000 }, { oldestMs: 45_000 }, { waiting: 10 }])
+    expect(problemsAfter(other)).toEqual([]);
 });
 
-test('queues with ever new names make at most 25 label values, and one in trouble still gets a place', () => {
+test('a problem lasts until a reading shows the recovery', () => {
+  const watched = new WatchedQueues();
+  const unmeasured = queue('mail', { waiting: 900, workers: null, oldestMs: 400_000 });
+  diagnose(watched, [forgotten]);
+  expect(diagnose(watched, [unmeasured], 1, true)).toContainEqual(problem(1));
+  expect(diagnose(watched, 'not read', 2)).toContainEqual(problem(1));
+  expect(diagnose(watched, [{ ...unmeasured, workers: 1 }], 3, true)).toContainEqual(problem(0));
+  expect(diagnose(watched, [unmeasured], 4, true)).toContainEqual(problem(0));
+});
+
+test('the next diagnosis learns the queues of each server, also of the one that may take over', () => {
+  const watched = new WatchedQueues();
+  diagnose(watched, [forgotten]);
+  const server = (name: string, group: string) => ({ kind: 'server' as const, group, host: '', instance: name });
+  const known = watched.known([server('replica:1', 'shop'), server(instance, 'shop'), server('other:1', 'blog')]);
+  expect(known).toEqual(['replica:1', instance].map((subject) => ({ subject, at: 0, queues: [forgotten] })));
+});
+
+test('queues with ever new names make at most 25 label values, and one with a problem still gets a place', () => {
   const watched = new WatchedQueues();
   const names = new Set<string | undefined>();
   for (let minute = 0; minute < 30; minute++) {

@@ -90,6 +90,19 @@ test('a message waits for one measurement, also if that fails', async () => {
   await expect.poll(() => who().who).toContain('new since 14:02 UTC');
 });
 
+test('a silent server is measured soon after another fault, and its late message still names the command', async () => {
+  const minutes = [usual, withKeys];
+  const { recorder, clock, who } = after([], async () => trafficOf(minutes.shift() ?? usual));
+  await expect.poll(() => who('network/connection-limit').isWaiting).toBe(false);
+  clock.at += 90_000;
+  // The made-up window is a minute long.
+  const since = clock.at - 60_000;
+  recorder.measureLate(server);
+  const culprit = (from: number) => recorder.who('process/unresponsive', [server], from).who;
+  await expect.poll(() => culprit(since)).toContain('KEYS from turn-relay');
+  expect(culprit(clock.at)).toBeNull();
+});
+
 test('a window keeps 20 lines with short names, and the page shows the one that was asked for', () => {
   const many = Object.fromEntries(
     Array.from({ length: 40 }, (_, at) => [`${'x'.repeat(at * 10)}app`, [`cmd${at}`, 900, 1000 + at]]),

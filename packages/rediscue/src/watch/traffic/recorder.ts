@@ -3,7 +3,7 @@ import type { Traffic } from '../../facts/traffic.ts';
 import type { AgentClock } from '../agent/clock.ts';
 import type { Planned } from '../agent/plan.ts';
 import { Onsets } from './onsets.ts';
-import { resourceOf, type Usage, whoUses } from './who.ts';
+import { type Resource, resourceOf, type Usage, whoUses } from './who.ts';
 import { type TrafficWindow, windowOf } from './window.ts';
 
 interface Options {
@@ -20,6 +20,8 @@ interface Recent {
   /** The newest first. A measurement after the fault may show less than the minute before it: no write succeeds. */
   last: Usage[];
   measuredAt: number;
+  /** By what was used up. A leak of connections says nothing about the commands of a minute later. */
+  measuredFor: Map<Resource, number>;
   isMeasuring: boolean;
 }
 
@@ -30,7 +32,7 @@ const maxAtOnce = 3;
 const patienceMs = 4_000;
 /** An older window may not show the fault. */
 const freshMs = 90_000;
-/** What kept a server busy earlier than this doesn't explain why it is silent now. */
+/** What kept a server busy so long before it fell silent doesn't explain that. */
 const blockedMs = 20_000;
 
 /** Keeps the top lines of each server until they are stored, and says who is behind a fault. */
@@ -62,13 +64,17 @@ export class TrafficRecorder {
   }
 
   /** Who is behind a fault of these servers. The first call measures them, and `isWaiting` until that is done. */
-  who(cause: string | null, all: readonly Planned[]): { who: string | null; isWaiting: boolean } {
-    if (cause === 'process/unresponsive') return { who: this.#whoBlocks(all), isWaiting: false };
+  who(
+    cause: string | null,
+    all: readonly Planned[],
+    since = this.#options.clock.now(),
+  ): { who: string | null; isWaiting: boolean } {
+    if (cause === 'process/unresponsive') return { who: this.#whoBlocks(all, since), isWaiting: false };
     const resource = resourceOf(cause);
     if (resource === null) return { who: null, isWaiting: false };
     // A replica's writes are those of its primary.
     const servers = all.filter((server) => resource !== 'data' || !this.#options.isReplica(server));
-    for (const server of servers.slice(0, maxAtOnce)) this.#measure(server);
+    for (const server of servers.slice(0, maxAtOnce)) this.#measure(server, resource, measureEveryMs);
     const recent = servers.map(({ subject }) => this.#of(subject.instance));
     const now = this.#options.clock.now();
     const [who = null] = recent
@@ -82,24 +88,27 @@ export class TrafficRecorder {
 
   /** A server has stopped answering in time. If it is only busy, a patient measurement shows with what. */
   measureLate(server: Planned): void {
-    this.#measure(server);
+    this.#measure(server, 'time', blockedMs);
   }
 
-  #whoBlocks(servers: readonly Planned[]): string | null {
-    const now = this.#options.clock.now();
+  #whoBlocks(servers: readonly Planned[], since: number): string | null {
     const usages = servers.flatMap(({ subject }) => this.#of(subject.instance).last);
-    return usages.flatMap((usage) => (now - usage.window.from <= blockedMs && whoUses('time', usage)) || [])[0] ?? null;
+    return (
+      usages.flatMap((usage) => (since - usage.window.from <= blockedMs && whoUses('time', usage)) || [])[0] ?? null
+    );
   }
 
-  #measure(server: Planned): void {
+  #measure(server: Planned, resource: Resource, everyMs: number): void {
     const { clock, measure, onMeasured } = this.#options;
     const { instance } = server.subject;
     const recent = this.#of(instance);
-    if (clock.now() - recent.measuredAt < measureEveryMs) return;
+    if (recent.isMeasuring || clock.now() - (recent.measuredFor.get(resource) ?? Number.NEGATIVE_INFINITY) < everyMs)
+      return;
     if ([...this.#servers.values()].filter(({ isMeasuring }) => isMeasuring).length >= maxAtOnce) return;
     const measuring = measure(server);
     if (measuring === null) return;
     Object.assign(recent, { measuredAt: clock.now(), isMeasuring: true });
+    recent.measuredFor.set(resource, clock.now());
     // Without it, the last minute has to do.
     void measuring
       .catch(() => null)
@@ -119,7 +128,7 @@ export class TrafficRecorder {
 
   #of(instance: string): Recent {
     const recent = this.#servers.get(instance) ?? {
-      ...{ onsets: new Onsets(), last: [] },
+      ...{ onsets: new Onsets(), last: [], measuredFor: new Map() },
       ...{ measuredAt: Number.NEGATIVE_INFINITY, isMeasuring: false },
     };
     this.#servers.set(instance, recent);

@@ -4,7 +4,7 @@ import type { Traffic } from '../../facts/traffic.ts';
 import { type Onset, type StoredLine, shortName, type TrafficWindow } from './window.ts';
 
 /** What a fault uses up. */
-type Resource = 'time' | 'data' | 'buffers' | 'connections';
+export type Resource = 'time' | 'data' | 'buffers' | 'connections';
 
 const resources: readonly (readonly [RegExp, Resource])[] = [
   [/^latency\/(?:slow-command|cpu-saturated|busy-command)$/, 'time'],

@@ -35,6 +35,13 @@ const deniesSelect = (at: EndpointView): boolean =>
   /^-?NOPERM/.test(at.get('select')?.reply ?? '') &&
   deniedDatabase(at) === null;
 
+/** The user's rules take away all writes, and several were denied. Allowing only these would let the next one fail. */
+function lacksWrites(at: EndpointView, commands: readonly string[]): boolean {
+  const { self, categories } = at.get('acl') ?? {};
+  const isTakenAway = self?.state === 'ok' && self.value.commands.split(' ').includes('-@write');
+  return isTakenAway && commands.length > 1 && commands.every((each) => categories?.[each]?.includes('@write'));
+}
+
 /** What the rules of the application's user leave out. */
 export function deniedByRights(at: EndpointView): CauseFinding | null {
   const other = deniedDatabase(at);
@@ -64,6 +71,7 @@ export function deniedByRights(at: EndpointView): CauseFinding | null {
   ];
   const powerful = commands.filter((command) => administration.has(command));
   const harmless = commands.filter((command) => !powerful.includes(command));
+  const allowed = lacksWrites(at, harmless) && write !== null ? ['@write'] : harmless;
   const denied = {
     select:
       `User ${user} may not run SELECT on ${at.subject}, so the application cannot use database ` +
@@ -86,8 +94,8 @@ export function deniedByRights(at: EndpointView): CauseFinding | null {
       harmless.length !== 0 &&
         allow(
           at,
-          harmless.join(', '),
-          harmless.map((command) => `+${command}`),
+          allowed.join(', '),
+          allowed.map((command) => `+${command}`),
         ),
       powerful.length !== 0 && fix(`Leave ${powerful.join(', ')} to an administrator`),
     ],

@@ -27,11 +27,14 @@ function holdsWrites(at: EndpointView): boolean {
   return write?.state === 'lost' && write.step === 'set' && (at.get('ping')?.rttMs.length ?? 0) > 0;
 }
 
-/** It is ready to run, and mostly doesn't. A long command would use all the time that there is. */
+/** It is ready to run, and hardly ran while it was measured. */
 function lacksCpu(at: EndpointView, state: string): boolean {
   const cpu = at.get('cpu');
-  return state === 'R' && cpu !== undefined && (cpu.mainThreadShare ?? 1) < 0.02 && cpu.windowMs >= 100;
+  return state === 'R' && cpu !== undefined && (cpu.mainThreadShare ?? 1) < 0.02;
 }
+
+/** On a busy machine, a server that works all the time may get no turn for a shorter time than this. */
+const starvedMs = 1_000;
 
 /** What the state of its process says, and what helps. */
 function seen(at: EndpointView): { words: string; remedies: Some<Action> } | null {
@@ -65,7 +68,8 @@ function seen(at: EndpointView): { words: string; remedies: Some<Action> } | nul
         ],
       };
     default: {
-      if (lacksCpu(at, state))
+      const isWaiting = lacksCpu(at, state);
+      if (isWaiting && (at.get('cpu')?.windowMs ?? 0) >= starvedMs)
         return {
           words: `${who} gets too little CPU time`,
           remedies: [
@@ -75,7 +79,7 @@ function seen(at: EndpointView): { words: string; remedies: Some<Action> } | nul
         };
       const busy = state === 'R' || (at.get('cpu')?.mainThreadShare ?? 0) > 0.8;
       const words = busy
-        ? `${who} is busy with one long command or script`
+        ? `${who} is busy with ${isWaiting ? 'commands, or waits for its turn on the CPU' : 'one long command or script, or with many'}`
         : `${who} is in state ${state} and does not answer its clients`;
       return {
         words,
@@ -103,8 +107,8 @@ function pausedWrites(at: EndpointView): CauseFinding {
   };
 }
 
-const usedCpu = (share: number) => ({
-  windowMs: 200,
+const usedCpu = (share: number, windowMs = 200) => ({
+  windowMs,
   mainThreadShare: share,
   mainThreadWaitShare: 1 - share,
   processShare: share,
@@ -182,6 +186,11 @@ export default defineCause({
       {
         name: 'ready to run, but other programs use the CPU',
         says: 'too little CPU time',
+        facts: { ...silentServer, process: serverProcess({ state: 'R' }), cpu: usedCpu(0, 1500) },
+      },
+      {
+        name: 'it got no turn in a short measurement',
+        says: 'busy with commands, or waits',
         facts: { ...silentServer, process: serverProcess({ state: 'R' }), cpu: usedCpu(0) },
       },
     ],

@@ -212,3 +212,21 @@ export function queueProblems(all: Queues): QueueProblem[] {
   );
   return problems.sort((a, b) => Number(b.severity === 'error') - Number(a.severity === 'error'));
 }
+
+/**
+ * Whether a reading shows that a problem of this queue is over. That its rule finds nothing doesn't show it: the rates
+ * or the workers may be unknown, or the workers that fell behind may be gone.
+ */
+export function hasRecovered(code: QueueCode, queue: Queue, all: Queues): boolean {
+  const { waiting, oldestMs, workers, isPaused, growthPerSecond: growth, outPerSecond: out } = queue;
+  if (rules[code](queue, all) !== null) return false;
+  if (code === 'queue/unacknowledged') return (queue.active ?? 1000) < 1000 || queue.activePerSecond !== null;
+  if (code === 'queue/jobs-pile-up') {
+    const kept = Math.max(queue.failed ?? 0, queue.finished ?? 0);
+    return kept < 10_000 || (queue.failedPerSecond ?? queue.finishedPerSecond) !== null;
+  }
+  if (waiting === 0 || isPaused || (growth ?? 0) < 0) return true;
+  if (code === 'queue/no-worker') return Boolean(workers || out) || (oldestMs ?? minuteMs) < minuteMs;
+  const isShort = (waiting ?? 100) < 100 || (oldestMs ?? minuteMs) < minuteMs;
+  return workers !== 0 && (isShort || (Boolean(out) && growth !== null));
+}

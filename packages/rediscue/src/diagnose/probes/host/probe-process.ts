@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { statOf } from '../../../common/os/proc.ts';
 import type { ProcessFact } from '../../../facts/index.ts';
 import type { Endpoint, Target } from '../../../redis/target/types.ts';
 import type { ProbeContext } from '../context.ts';
@@ -6,6 +7,10 @@ import { cgroupOf } from './cgroup.ts';
 import { cpuTime, share } from './cpu.ts';
 import type { MatchedProcess } from './find-server.ts';
 import { describeProcess } from './process-fact.ts';
+
+const ranShare = 0.02;
+const longestWindowMs = 1_500;
+const stepMs = 100;
 
 export interface ProcessProbe {
   fact: ProcessFact | null;
@@ -40,6 +45,12 @@ async function overWindow(pid: number, subject: string, target: string, context:
   const before = cpuTime(pid);
   const firstPeriods = group?.throttling() ?? null;
   await sleep(context.windowFromNow(), undefined, { signal: context.signal }).catch(() => undefined);
+  // On a busy machine, even a server that works all the time may get no turn in a short window.
+  const isReady = () => statOf(pid)?.state === 'R';
+  const hasRun = () => (share(before.mainMs, cpuTime(pid).mainMs, context.clock.tick() - startTick) ?? 1) >= ranShare;
+  const hasTime = () => context.clock.tick() - startTick < longestWindowMs && context.remaining() > stepMs;
+  while (!context.signal.aborted && hasTime() && isReady() && !hasRun())
+    await sleep(stepMs, undefined, { signal: context.signal }).catch(() => undefined);
   const after = cpuTime(pid);
   const lastPeriods = group?.throttling() ?? null;
   const windowMs = context.clock.tick() - startTick;

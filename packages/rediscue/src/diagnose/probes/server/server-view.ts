@@ -21,7 +21,7 @@ export class ServerView {
   slowKeys: readonly string[] = [];
   /** All lines of CLIENT LIST, of which the fact has a summary. Null while there are none. */
   clientLines: readonly ClientLine[] | null = null;
-  readonly #subject: string;
+  readonly subject: string;
   readonly #localAtInfo: number;
 
   constructor(
@@ -32,7 +32,7 @@ export class ServerView {
     whoami: CommandResult<string>,
     ownAddresses: ReadonlySet<string>,
   ) {
-    this.#subject = subject;
+    this.subject = subject;
     this.target = target;
     this.context = context;
     this.info = info;
@@ -47,7 +47,7 @@ export class ServerView {
 
   /** A recorded fact of this server, if the server answered. */
   known<K extends AskedProbe>(probe: K): Answer<K> | undefined {
-    const fact = this.context.get(probe, this.#subject, this.target.fact.name) as CommandResult<Answer<K>> | undefined;
+    const fact = this.context.get(probe, this.subject, this.target.fact.name) as CommandResult<Answer<K>> | undefined;
     return fact?.state === 'ok' ? fact.value : undefined;
   }
 
@@ -58,7 +58,7 @@ export class ServerView {
 
   /** Key patterns that the application's user may access, separated by spaces; undefined when unknown. */
   get keyPatterns(): string | undefined {
-    const acl = this.context.get('acl', this.#subject, this.target.fact.name);
+    const acl = this.context.get('acl', this.subject, this.target.fact.name);
     return acl?.self.state === 'ok' ? acl.self.value.keys : undefined;
   }
 

@@ -10,6 +10,7 @@ import { readScan, shownKey } from '../../probes/server/keys/rows.ts';
 import { answer, type Outcome } from '../../probes/server/question.ts';
 import type { ServerView } from '../../probes/server/server-view.ts';
 import { isInSlots, listClients } from './lookup.ts';
+import { withEarlierReading } from './rates.ts';
 import { QueueReader } from './reader.ts';
 
 /** What a healthy server gets if it refuses scripts. */
@@ -36,7 +37,11 @@ export async function probeQueues(
 
   const listed = server.known('clients');
   const biggest = server.known('keys')?.biggest.filter(({ key }) => !isPattern(key)) ?? [];
-  const keys = [...scanned.value.keys.map((key) => ({ key: shownKey(key) })), ...biggest];
+  const earlier = context.options.knownQueues?.find(({ subject }) => subject === server.subject);
+  const remembered = (earlier?.queues ?? [])
+    .filter(({ key }) => !isPattern(key))
+    .map(({ key, library }) => ({ key, type: library === 'stream' ? 'stream' : 'list' }));
+  const keys = [...remembered, ...scanned.value.keys.map((key) => ({ key: shownKey(key) })), ...biggest];
   const search = { info, keys, clients: listed?.entries ?? null, hasAllKeys: scanned.value.cursor === '0' };
   const isBig = biggest.some(({ type, bytes }) => (type === 'list' || type === 'stream') && bytes >= mebibyte);
   const { usedBytes, limitBytes } = dataSizeIn(info);
@@ -46,13 +51,14 @@ export async function probeQueues(
   if (!(await reader.find({ ...search, steps: 1 }))) return null;
 
   const known = listed !== undefined && listed.entries.length === listed.total ? listed.entries : null;
-  const queues = await reader.read(info, async () => known);
+  const queues = withEarlierReading(await reader.read(info, async () => known), earlier, Date.now());
   if (reader.isCutShort) {
     const why = 'the server refuses scripts, so they would take too many commands. `rediscue top` reads them';
     context.skip(`the queues of ${server.target.fact.name}`, why);
     return { state: 'not-asked', why };
   }
-  if (queues.queues.length === 0) return null;
+  const isLate = context.signal.aborted || context.remaining() === 0;
+  if (queues.queues.length === 0) return isLate && earlier ? { state: 'not-asked', why: 'the time was over' } : null;
   const wantedMs = Math.min(windowMs.most, Math.max(windowMs.least, context.options.windowMs));
   // The diagnoses of `watch` have little time, and a shorter window is better than none.
   const waitMs = Math.min(wantedMs, Math.max(windowMs.least, context.remaining() / 2));

@@ -1,5 +1,5 @@
 import { withoutTokens } from '../../../common/key-tokens.ts';
-import type { Queue } from '../../../facts/queues.ts';
+import type { KnownQueues, Queue, Queues } from '../../../facts/queues.ts';
 import type { State } from './library.ts';
 
 type Count = number | null | undefined;
@@ -72,3 +72,21 @@ function takenBetween(before: State, after: State, growth: number | null): numbe
   if (after.library === 'list' && second.added === 0 && growth > 0) return 0;
   return second.added >= growth ? second.added - growth : null;
 }
+
+/** A diagnosis may have no time for a second reading. For a queue without a worker, the diagnosis before it is one. */
+export function withEarlierReading(now: Queues, earlier: KnownQueues | undefined, at: number): Queues {
+  if (now.windowMs !== null || earlier === undefined || at <= earlier.at) return now;
+  const windowMs = at - earlier.at;
+  const queues = now.queues.map((queue) => {
+    const same = earlier.queues.find(({ key, group }) => key === queue.key && group === queue.group);
+    if (same?.workers !== 0 || queue.workers !== 0 || same.waiting === null || queue.waiting === null) return queue;
+    // The oldest job has aged by the time between the readings, unless somebody has taken it.
+    const agedMs = (queue.oldestMs ?? 0) - (same.oldestMs ?? Number.POSITIVE_INFINITY);
+    if (agedMs <= 0 || agedMs < windowMs - longestDiagnosisMs) return queue;
+    return { ...queue, growthPerSecond: ((queue.waiting - same.waiting) * 1000) / agedMs };
+  });
+  return queues.some((queue, index) => queue !== now.queues[index]) ? { ...now, queues, windowMs } : now;
+}
+
+/** The earlier reading was made some time after its diagnosis began. */
+const longestDiagnosisMs = 10_000;

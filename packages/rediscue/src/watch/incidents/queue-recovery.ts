@@ -1,0 +1,26 @@
+import { hasRecovered, type QueueCode } from '../../diagnose/causes/queue/rules.ts';
+import type { Planned } from '../agent/plan.ts';
+import type { Incident } from '../store/tables/incidents.ts';
+import { queuesIn } from '../traffic/queues.ts';
+import { serverOf } from './explains.ts';
+import type { Diagnosis } from './root-cause.ts';
+
+/** Whether a diagnosis that no longer finds the problem of a queue has not seen it recover either. */
+export function isQueueUnchanged(
+  { report }: Diagnosis,
+  { key, cause }: Pick<Incident, 'key' | 'cause'>,
+  servers: readonly Planned[],
+): boolean {
+  if (!cause?.startsWith('queue/')) return false;
+  const queuesOf = ({ subject }: Planned) =>
+    queuesIn(report.evidence.filter((each) => each.subject === subject.instance));
+  const keyParts = key.split(' | ');
+  // After a failover, another server has the queue.
+  const readings = servers
+    .flatMap((server) => queuesOf(server) ?? [])
+    .flatMap((all) => all.queues.map((queue) => ({ queue, all })))
+    .filter(({ queue }) => keyParts.includes(queue.key) && (queue.group === null || keyParts.includes(queue.group)));
+  if (readings.length > 0) return readings.some(({ queue, all }) => !hasRecovered(cause as QueueCode, queue, all));
+  const server = serverOf({ key }, servers);
+  return server !== undefined && queuesOf(server) === null;
+}
