@@ -13,9 +13,9 @@ import { type CloudSources, cloudsOf } from '../../diagnose/clouds.ts';
 import { type ClusterNames, kubernetesOf } from '../../diagnose/cluster-request.ts';
 import { readFacts } from '../../diagnose/facts-file.ts';
 import type { LogTail } from '../../diagnose/files/app/index.ts';
-import type { KnownQueues } from '../../facts/queues.ts';
 import type { LostReplica } from '../../diagnose/probes/lost-replica.ts';
 import type { DiagnoseRequest } from '../../diagnose/request.ts';
+import type { KnownQueues } from '../../facts/queues.ts';
 import { diagnosedStack } from './own-stack.ts';
 
 /** The options of `rediscue diagnose`. What is left out comes from rediscue.yaml, or has its default. */

@@ -115,7 +115,7 @@ export class Agent {
       expected: Math.max(targets.length, this.#options.declared),
       choose: (found, isUrgent) => this.#inventory.chooseTargets(found, isUrgent),
       spared: () => this.#pace.spared(this, this.#inventory.known),
-      remembered: () => ({ lostReplicas: lostReplicas(this.#members), knownQueues: this.#recorder.queues.known(this.#inventory.planned.map(({ subject }) => subject)) }),
+      remembered: () => ({ lostReplicas: lostReplicas(this.#members), knownQueues: this.#recorder.knownQueues() }),
       onTargets: (found, at) => this.#inventory.setTargets(found, at),
       onDiagnosis: (diagnosis, found, sent) => {
         this.#diagnosed(diagnosis, found);

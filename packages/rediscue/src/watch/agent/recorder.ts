@@ -1,4 +1,5 @@
 import { hostname } from 'node:os';
+import type { KnownQueues } from '../../facts/queues.ts';
 import { FirstSeen } from '../clients/first-seen.ts';
 import type { Diagnosis } from '../incidents/index.ts';
 import type { Observed } from '../metrics/otlp.ts';
@@ -36,6 +37,10 @@ export class Recorder {
   /** When a client of a server came for the first time. */
   get firstSeen(): Pick<FirstSeen, 'at'> {
     return this.#firstSeen;
+  }
+
+  knownQueues(): KnownQueues[] {
+    return this.queues.known([...this.#options.members()].map(({ planned }) => planned.subject));
   }
 
   /** Takes over what the last agent saved, and returns the rest of it. */

@@ -149,7 +149,11 @@ export class MadeUpGroup {
       this.#events.watch(planned, this.now);
       for (const server of this.servers.filter(({ isAsked }) => isAsked)) {
         const last = server.probe(this.now, 1000 * everySeconds);
-        this.#series.record(server.planned.subject, this.now, last.isUp ? last.samples : [{ name: 'redis_up', value: 0 }]);
+        this.#series.record(
+          server.planned.subject,
+          this.now,
+          last.isUp ? last.samples : [{ name: 'redis_up', value: 0 }],
+        );
         this.timeline.push(...this.#events.hear({ planned: server.planned, last }, this.now).lines);
       }
       this.desk.judge(this.#series, {

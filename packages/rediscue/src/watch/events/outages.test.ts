@@ -4,7 +4,12 @@ import { Outages } from './outages.ts';
 import type { Reading } from './reading.ts';
 
 /** One reading a second. OOM is counted in the seconds of `refused`, and something is written in all others. */
-function outageOf(refused: (second: number) => boolean, incident: Partial<Incident>, isIdle = false, error = 'OOM'): number | null {
+function outageOf(
+  refused: (second: number) => boolean,
+  incident: Partial<Incident>,
+  isIdle = false,
+  error = 'OOM',
+): number | null {
   const outages = new Outages();
   let before = { at: 0, errors: new Map(), unsavedChanges: 0 } as unknown as Reading;
   for (let second = 1; second <= 300; second += 1) {

@@ -6,6 +6,9 @@ import { deniedByRights } from './denied-by-rights.ts';
 import { renamedCommands } from './logged-commands.ts';
 import { lacksRight } from './rights-in-files.ts';
 
+const deniedOften = (object: string) =>
+  ({ count: 3, reason: 'command', object, username: 'app', ageSeconds: 20, client: '192.0.2.20:51000' }) as const;
+
 export default defineCause({
   code: 'auth/command-denied',
   title: 'The user may not run a command that the application uses',
@@ -90,6 +93,26 @@ export default defineCause({
             },
           },
         },
+      },
+      {
+        name: 'all writes were taken away, and the application has tried two so far',
+        facts: {
+          target: { username: 'app' },
+          write: {
+            ...{ state: 'refused', step: 'set', error: 'NOPERM' },
+            reply: "NOPERM User app has no permissions to run the 'set' command",
+          },
+          acl: {
+            whoami: { state: 'ok', value: 'app' },
+            self: {
+              state: 'ok',
+              value: { enabled: true, noPassword: false, commands: '+@all -@write', keys: '~*', channels: '&*' },
+            },
+            log: { state: 'ok', value: [deniedOften('incr'), deniedOften('lpush')] },
+            categories: { incr: ['@write'], lpush: ['@write'] },
+          },
+        },
+        offers: '+@write',
       },
       {
         name: 'an administrator command that was refused again and again',
