@@ -98,7 +98,7 @@ const parts = {
   verdict: source('diagnose/verdict.ts'),
   verify: source('cli/commands/verify/run.ts'),
   keys: source('cli/commands/keys/run-keys.ts'),
-  'keys-idle-reader': source('cli/commands/keys/idle-reader.ts'),
+  'keys-idle-reader': source('data/keys/live/idle-reader.ts'),
   'keys-change': source('cli/commands/keys/run.ts'),
   explain: source('cli/commands/explain/run.ts'),
   'explain-text': source('cli/commands/explain/run-text.ts'),

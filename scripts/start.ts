@@ -5,7 +5,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { styleText } from 'node:util';
-import { clockTime } from '../packages/rediscue/src/cli/local-time.ts';
+import { clockTime } from '../packages/rediscue/src/common/local-time.ts';
 import { followEvents, journalEnd } from '../packages/rediscue/src/stack/events.ts';
 
 const root = join(import.meta.dirname, '..');

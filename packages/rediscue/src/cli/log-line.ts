@@ -1,7 +1,7 @@
+import { clockTime, dayAndTime } from '../common/local-time.ts';
 import { clean } from '../common/text/layout.ts';
 import { painter } from '../common/text/paint.ts';
 import type { Terminal } from './command.ts';
-import { clockTime, dayAndTime } from './local-time.ts';
 
 interface Entry {
   at: string;

@@ -34,17 +34,24 @@ export async function mayChange(
  * Consent for a command on data. Production has to be named only if the way back is waived: scripts that keep a copy
  * go on working. `waiver`: the option that waives it, or null. `as`: how the command takes a target, such as `--to`.
  */
-export async function mayChangeData(
-  question: string,
-  target: Target,
-  { yes, target: named, waiver, as }: Asking & { waiver: string | null; as: string | null },
+export async function mayChangeData<Plan>(
+  plan: Plan,
+  {
+    target,
+    named,
+    waiver,
+    as,
+  }: { target: Target; named: string | undefined; waiver: string | null; as: string | null },
   refusal: RediscueError,
-  context: Context & Questions,
+  request: Questions<Plan> & { yes?: boolean },
+  context: Context,
 ): Promise<boolean> {
   const name = waiver === null ? null : await productionName(target, context);
-  if (waiver === null || name === null) return hasConsent(question, { yes }, refusal, context);
-  if (yes && named !== name) throw runErrors.production({ name, waived: { waiver, as } });
-  return yes || typedName(question, name, refusal, context);
+  if (waiver === null || name === null) return hasConsent(plan, request, refusal, request);
+  if (request.yes && named !== name) throw runErrors.production({ name, waived: { waiver, as } });
+  const answer = request.yes || ((await request.ask?.(plan, { expected: name })) ?? null);
+  if (answer === null) throw refusal;
+  return answer;
 }
 
 async function typedName(

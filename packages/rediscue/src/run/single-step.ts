@@ -29,6 +29,7 @@ interface SingleStep {
   named: string | undefined;
   /** The user accepts that servers evict keys. */
   acceptsDataLoss?: boolean;
+  progress: Progress['progress'];
   /** Puts into the run's own folder what the operation needs there. */
   prepare?: (folder: string) => Promise<void>;
   /** Removes from there what nobody needs once it is done. */
@@ -48,11 +49,11 @@ interface Performed {
  * Does one operation for a command of its own, and writes it into the project's journal, so that `rediscue run undo`
  * can undo it. Throws what the operation throws.
  */
-export async function performStep(given: SingleStep, context: Context & Progress): Promise<Performed> {
+export async function performStep(given: SingleStep, context: Context): Promise<Performed> {
   const { operation, target, runbook } = given;
   const { title } = describe(operation);
   let doing = title;
-  using _ = context.progress?.(() => doing);
+  using _ = given.progress?.(() => doing);
   const start = { runbook, title, ...nameInJournal(given.named, target), by: 'person' } as const;
   using kept = openJournal(context.folder, { ...start, operations: [operation], causes: [] });
   const { journal } = kept;

@@ -1,11 +1,11 @@
 import { duration } from '../../common/duration.ts';
 import { jsonText } from '../../common/json-text.ts';
+import { dayAndTime } from '../../common/local-time.ts';
 import { age, clean, milliseconds, plural, wrap } from '../../common/text/layout.ts';
 import type { DrillEntry, DrillHistory, Trend } from '../../verify/drills/contract.ts';
 import { readHistory, trendsOf } from '../../verify/drills/history.ts';
 import type { Call, Outcome, Terminal, World } from '../command.ts';
 import type { historyOptions } from '../commands/drill/options.ts';
-import { dayAndTime } from '../local-time.ts';
 import { columns } from '../stack/columns.ts';
 
 /** What a person wants to see of many. */

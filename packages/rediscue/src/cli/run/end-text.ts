@@ -1,8 +1,8 @@
+import { clockTime } from '../../common/local-time.ts';
 import { clean } from '../../common/text/layout.ts';
 import { commandsFor } from '../../run/commands/own-commands.ts';
 import type { RunDocument } from '../../run/contract.ts';
 import type { Terminal } from '../command.ts';
-import { clockTime } from '../local-time.ts';
 
 /** In `remaining`: a change that wasn't saved. */
 const unsavedKey = 'run/not-saved';

@@ -1,9 +1,7 @@
 import { jsonText } from '../../common/json-text.ts';
 import { clean } from '../../common/text/layout.ts';
-import type { Target } from '../../redis/target/index.ts';
-import { type Verdict, watchChange } from '../../run/guard/after.ts';
-import type { Expected } from '../../run/guard/expected.ts';
-import type { Outcome, World } from '../command.ts';
+import type { Verdict } from '../../run/guard/after.ts';
+import type { Outcome } from '../command.ts';
 
 /**
  * Adds what the guard saw to the outcome of a command that prints no run: on stderr, and as exit code 1 for a harm.
@@ -19,17 +17,4 @@ export function withVerdict(outcome: Outcome, { harms, notes, afterRestart = [] 
       : outcome.stdout + linesOf(afterRestart);
   const stderr = (outcome.stderr ?? '') + linesOf(warnings);
   return { ...outcome, status, stdout, ...(stderr !== '' && { stderr }) };
-}
-
-/** The guard around a change that has no journal, and so doesn't go through the engine. */
-export async function guarded(
-  target: Target,
-  expected: Expected,
-  { signal }: World,
-  change: () => Promise<Outcome>,
-  isJson = false,
-): Promise<Outcome> {
-  const judge = await watchChange({ target, folder: '', signal }, expected);
-  const outcome = await change();
-  return withVerdict(outcome, await judge(), isJson);
 }

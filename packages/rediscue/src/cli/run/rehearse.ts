@@ -1,17 +1,18 @@
 import { isRediscueError } from '../../common/errors.ts';
 import { findBackup } from '../../data/backup/catalogue.ts';
+import { existingStore } from '../../data/backup/chosen-store.ts';
 import { backupErrors } from '../../data/backup/errors.ts';
 import { explainInterruption } from '../../data/backup/explain-interruption.ts';
 import { findRunbook, valuesFor } from '../../run/commands/find-runbook.ts';
+import { readableStore } from '../../data/backup/readable-store.ts';
+import { scratchOf } from '../../data/backup/scratch.ts';
 import type { RehearsalDocument } from '../../run/contract.ts';
 import { runErrors } from '../../run/errors.ts';
 import { runbooks } from '../../run/library/index.ts';
 import { faults } from '../../run/rehearsal/faults.ts';
 import { Stage, type StageRequest } from '../../run/rehearsal/stage.ts';
 import type { Call, Outcome, World } from '../command.ts';
-import { existingStore } from '../commands/backup/chosen-store.ts';
-import { readableStore } from '../commands/backup/readable-store.ts';
-import { scratchOf } from '../commands/backup/scratch.ts';
+import { decryptionKeys } from '../commands/backup/options.ts';
 import type { rehearseOptions } from '../commands/run/options.ts';
 import { printed } from './document.ts';
 import { rehearsalText } from './rehearsal-text.ts';
@@ -57,7 +58,7 @@ async function newestBackup(options: RehearseCall['options'], world: World): Pro
     const store = await existingStore(options.store, world);
     const { manifest } = await findBackup(store, 'latest', world.signal);
     if (manifest.shards.every(({ keys }) => keys === 0)) return null;
-    return { manifest, readable: await readableStore(store, manifest, options) };
+    return { manifest, readable: await readableStore(store, manifest, decryptionKeys(options)) };
   } catch (error) {
     const none: readonly string[] = ['store/missing', backupErrors.table.unknown.code];
     if (options.store === undefined && isRediscueError(error) && none.includes(error.code)) return null;

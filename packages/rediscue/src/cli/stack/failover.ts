@@ -121,11 +121,11 @@ async function failOver(
     target,
     named,
     withLogin: await stackTarget(input.folder, world),
+    // This command shows its own progress.
+    progress: undefined,
   };
-  // This command shows its own progress.
-  const quiet = { ...world, progress: () => ({ [Symbol.dispose]: () => undefined }) };
   try {
-    const { data, verdict } = await performStep(step, quiet);
+    const { data, verdict } = await performStep(step, world);
     return { answer: String(data), verdict };
   } catch (error) {
     if (!isRediscueError(error) || error.code !== 'run/not-possible') throw error;

@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { clockTime } from '../../common/local-time.ts';
 import { again } from '../../stack/again.ts';
 import { takeDown } from '../../stack/await.ts';
 import { stackCommandErrors } from '../../stack/commands/errors.ts';
@@ -6,7 +7,6 @@ import { followEvents } from '../../stack/events.ts';
 import { layout } from '../../stack/layout.ts';
 import type { OpenedStack } from '../../stack/open-stack.ts';
 import type { Outcome, World } from '../command.ts';
-import { clockTime } from '../local-time.ts';
 import { sentences } from '../sentences.ts';
 import { sentence } from './sentence.ts';
 

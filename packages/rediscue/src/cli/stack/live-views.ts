@@ -1,6 +1,6 @@
+import { clockTime } from '../../common/local-time.ts';
 import type { NodeLoad } from '../../stack/contract.ts';
 import type { World } from '../command.ts';
-import { clockTime } from '../local-time.ts';
 import { Screen } from '../screen.ts';
 import { headline } from './glance.ts';
 import { type SeenStatus, statusDocument, statusLines } from './seen-status.ts';

@@ -69,3 +69,6 @@ export async function emptiedServers(
   }
   return emptied;
 }
+
+export const fullerDocument = (fuller: Manifest | null): { id: string; keys: number } | null =>
+  fuller && { id: fuller.id, keys: contentsOf(fuller).keys };

@@ -6,7 +6,7 @@ import { listBackups } from './catalogue.ts';
 import type { Manifest } from './manifest.ts';
 import { storeAddress } from './project-store.ts';
 import { openStore } from './stores/index.ts';
-import { total } from './total.ts';
+import { total } from './contents.ts';
 
 /** A store that doesn't answer in this time is ignored. */
 const patienceMs = 5000;

@@ -1,8 +1,8 @@
 import { assertWritable } from '../../data/backup/restore/to-server.ts';
 import { inspectServers, type KeysReport, paces, toReport } from '../../data/keys/index.ts';
+import { holdersOf } from '../../data/keys/live/holders.ts';
+import { inBackground } from '../../data/keys/live/in-background.ts';
 import type { Target } from '../../redis/target/index.ts';
-import { holdersOf } from './holders.ts';
-import { inBackground } from './in-background.ts';
 
 /**
  * The keys that a pattern means on a target, counted on a replica if there is one. Throws `backup/no-primary` if the

@@ -1,9 +1,9 @@
 import { findSources } from '../../data/backup/sources/find.ts';
 import { type KeyServers, LiveServer, type LoadTarget } from '../../data/keys/index.ts';
+import { holdersIn } from '../../data/keys/live/holders.ts';
+import { inBackground } from '../../data/keys/live/in-background.ts';
 import type { Target } from '../../redis/target/index.ts';
 import { runErrors } from '../errors.ts';
-import { holdersIn } from './holders.ts';
-import { inBackground } from './in-background.ts';
 
 /** Calls `work` with every primary of a target, ready for commands on one database. */
 export async function withPrimaries<Result>(

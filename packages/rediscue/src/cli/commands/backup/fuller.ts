@@ -11,6 +11,3 @@ export function fullerLines(manifest: Manifest, fuller: Manifest | null): string
   if (own.keys === 0) return [`Warning: this backup is empty. The last one with data has ${held}`];
   return [`Warning: this backup has only ${plural(own.keys, 'key')} (${bytes(own.bytes)}). An older one has ${held}`];
 }
-
-export const fullerDocument = (fuller: Manifest | null): { id: string; keys: number } | null =>
-  fuller && { id: fuller.id, keys: contentsOf(fuller).keys };

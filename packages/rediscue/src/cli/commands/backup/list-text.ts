@@ -4,9 +4,9 @@ import { isInFuture } from '../../../common/is-in-future.ts';
 import { tableOf, toLeft, toRight, widthOf } from '../../../common/text/columns.ts';
 import { ascii, plural, wrap } from '../../../common/text/layout.ts';
 import type { BackupListing } from '../../../data/backup/catalogue.ts';
+import { total } from '../../../data/backup/contents.ts';
 import { shortIds, timeOf } from '../../../data/backup/identity.ts';
 import type { KeptBackup } from '../../../data/backup/manifest.ts';
-import { total } from '../../../data/backup/total.ts';
 import type { Terminal } from '../../command.ts';
 import { ageText } from './age-text.ts';
 

@@ -1,4 +1,5 @@
-import type { Options } from '../../command.ts';
+import type { DecryptionKeys } from '../../../data/backup/encryption/index.ts';
+import type { Call, Options } from '../../command.ts';
 import { contextOptions } from '../../context-option.ts';
 
 const storeOption = {
@@ -43,6 +44,12 @@ export const decryption = {
     what: 'File with the passphrase for an encrypted backup.',
   },
 } as const;
+
+export const decryptionKeys = (options: Call<typeof decryption>['options']): DecryptionKeys => ({
+  identityFiles: options.identity,
+  passphraseFile: options['passphrase-file'],
+});
+
 export const scratchOptions = {
   server: {
     type: 'string',

@@ -8,20 +8,20 @@ import { age, milliseconds } from '../../../common/text/layout.ts';
 import { upperFirst } from '../../../common/text/letter-case.ts';
 import { archivedUntil, planReplay, rehearseIfRoom, usualNames } from '../../../data/archive/restore.ts';
 import { findBackup } from '../../../data/backup/catalogue.ts';
+import { existingStore } from '../../../data/backup/chosen-store.ts';
 import { noteDamage } from '../../../data/backup/damage-notes.ts';
 import { type DrillRecord, drillRestore } from '../../../data/backup/drill.ts';
-import { findFullerBackup } from '../../../data/backup/emptied.ts';
+import { findFullerBackup, fullerDocument } from '../../../data/backup/emptied.ts';
 import { explainInterruption } from '../../../data/backup/explain-interruption.ts';
+import { readableStore } from '../../../data/backup/readable-store.ts';
+import { refuseFile } from '../../../data/backup/refuse-file.ts';
+import { scratchOf } from '../../../data/backup/scratch.ts';
 import { skippedDocument, skippedLines } from '../../../data/backup/skipped-lines.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import { limitsOf, recorded } from '../../drills/record.ts';
-import { existingStore } from './chosen-store.ts';
-import { fullerDocument, fullerLines } from './fuller.ts';
+import { fullerLines } from './fuller.ts';
 import { matchText } from './newer-data.ts';
-import type { drillOptions } from './options.ts';
-import { readableStore } from './readable-store.ts';
-import { refuseFile } from './refuse-file.ts';
-import { scratchOf } from './scratch.ts';
+import { decryptionKeys, type drillOptions } from './options.ts';
 
 export async function runDrill(
   { arguments: [id = 'latest'], options }: Call<typeof drillOptions>,
@@ -34,7 +34,7 @@ export async function runDrill(
   const store = await existingStore(options.store, world);
   const backup = await findBackup(store, id, signal);
   const { program, scratch } = await scratchOf(options, world);
-  const readable = await readableStore(store, backup.manifest, options);
+  const readable = await readableStore(store, backup.manifest, decryptionKeys(options));
   await using _noted = { [Symbol.asyncDispose]: () => noteDamage(store, world.folder, signal) };
   let step = '';
   using _ = world.progress(() => `Restoring ${backup.manifest.id}: ${step}`);

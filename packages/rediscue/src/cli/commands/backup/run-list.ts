@@ -2,18 +2,15 @@ import { bytes } from '../../../common/bytes.ts';
 import { jsonText } from '../../../common/json-text.ts';
 import { numberText } from '../../../common/number-text.ts';
 import { plural } from '../../../common/text/layout.ts';
-import { findBackup, listBackups } from '../../../data/backup/catalogue.ts';
+import { total } from '../../../data/backup/contents.ts';
 import { extraKinds } from '../../../data/backup/extras/index.ts';
 import type { KeptBackup } from '../../../data/backup/manifest.ts';
-import { skippedDocument, skippedLines } from '../../../data/backup/skipped-lines.ts';
-import { total } from '../../../data/backup/total.ts';
+import { skippedLines } from '../../../data/backup/skipped-lines.ts';
+import { backupList, showBackup, storedBackups } from '../../../data/commands/backup-list.ts';
 import type { Call, Outcome, World } from '../../command.ts';
-import { existingStore } from './chosen-store.ts';
-import { listDocument } from './list-document.ts';
 import { listText } from './list-text.ts';
 import { newerLines } from './newer-data.ts';
 import type { listOptions } from './options.ts';
-import { refuseFile } from './refuse-file.ts';
 
 type ListCall = Call<typeof listOptions>;
 
@@ -21,21 +18,22 @@ const proof = ({ verified }: KeptBackup): string =>
   verified === null ? 'not verified' : `verified ${verified.verifiedAt.slice(0, 16).replace('T', ' ')} UTC`;
 
 export async function runList({ options }: ListCall, world: World): Promise<Outcome> {
-  const store = await existingStore(options.store, world);
-  const { backups, damaged } = await listBackups(store, world.signal);
-  const status = damaged.length === 0 ? 0 : 1;
+  const request = { store: options.store };
   if (options.json) {
-    const document = await listDocument(store, { backups, damaged }, world.signal);
-    return { status, stdout: jsonText(document) };
+    const document = await backupList(request, world);
+    return { status: document.damaged.length === 0 ? 0 : 1, stdout: jsonText(document) };
   }
-  return { status, stdout: listText(store.address, { backups, damaged }, world.stdout, Date.now()) };
+  const { store, ...listed } = await storedBackups(request, world);
+  return {
+    status: listed.damaged.length === 0 ? 0 : 1,
+    stdout: listText(store.address, listed, world.stdout, Date.now()),
+  };
 }
 
 export async function runShow({ arguments: [id = 'latest'], options }: ListCall, world: World): Promise<Outcome> {
-  await refuseFile(id, world);
-  const backup = await findBackup(await existingStore(options.store, world), id, world.signal);
-  const { manifest, verified } = backup;
-  if (options.json) return { status: 0, stdout: jsonText({ ...manifest, verified, ...skippedDocument(backup) }) };
+  const { document, backup } = await showBackup({ store: options.store, backup: id }, world);
+  if (options.json) return { status: 0, stdout: jsonText(document) };
+  const { manifest } = backup;
   const { keys, stored, source } = total(manifest);
   const lines = [
     `${manifest.id}: ${proof(backup)}`,

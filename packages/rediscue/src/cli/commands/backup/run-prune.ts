@@ -1,85 +1,39 @@
 import { join } from 'node:path';
 import { bytes } from '../../../common/bytes.ts';
-import { hasConsent } from '../../../common/consent.ts';
 import { errors } from '../../../common/errors.ts';
 import { jsonText } from '../../../common/json-text.ts';
 import { printable } from '../../../common/printable.ts';
 import { quoted } from '../../../common/quoted.ts';
 import { plural } from '../../../common/text/layout.ts';
-import { type BackupListing, listBackups } from '../../../data/backup/catalogue.ts';
-import { contentsOf } from '../../../data/backup/contents.ts';
 import { shortIds, timeOf } from '../../../data/backup/identity.ts';
 import { isFullFolder } from '../../../data/backup/no-room.ts';
-import { sweep } from '../../../data/backup/objects.ts';
-import { type Decision, planRetention, type RetentionRules } from '../../../data/backup/retention/plan.ts';
-import { removeBackup } from '../../../data/backup/retention/removal.ts';
-import { total } from '../../../data/backup/total.ts';
+import type { Decision, RetentionRules } from '../../../data/backup/retention/plan.ts';
+import { isHeld, type PrunePlan, pruneBackups } from '../../../data/commands/backup-prune.ts';
+import { asking } from '../../callbacks.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import { columns } from '../../stack/columns.ts';
 import { ageText } from './age-text.ts';
-import { existingStore } from './chosen-store.ts';
 import type { pruneOptions } from './options.ts';
 
 export async function runPrune({ options }: Call<typeof pruneOptions>, world: World): Promise<Outcome> {
-  const rules = rulesOf(options);
-  const store = await existingStore(options.store, world);
-  const { signal } = world;
-  const now = new Date();
-  const { backups, damaged } = await listBackups(store, signal);
-  const candidates = backups.map(({ manifest, manifest: { id, target, createdAt, incident }, verified }) => ({
-    id,
-    target,
-    createdAt: new Date(createdAt),
-    isProven: verified !== null,
-    isIncident: incident,
-    contents: contentsOf(manifest),
-  }));
-  const decisions = planRetention(candidates, rules, now);
-  const going = decisions.filter(({ keptAs }) => keptAs === null).map(({ backup: { id } }) => id);
-  const freed = backups
-    .filter(({ manifest: { id } }) => going.includes(id))
-    .reduce((sum, { manifest }) => sum + total(manifest).stored, 0);
-  const isHeld = decisions.some(({ keptAs }) => keptAs === 'nothing newer is proven');
-
-  const plan = planText(store.address, decisions, damaged, freed, now);
-  const isIdle = going.length === 0;
-  const refusal = errors.noConsent({ what: store.address });
-  const isDone =
-    !options['dry-run'] &&
-    (isIdle ||
-      (await hasConsent(
-        `${plan}\n\nDelete ${plural(going.length, 'backup')} now? This can't be undone.`,
-        options,
-        refusal,
-        world,
-      )));
-  if (isDone) {
-    for (const id of going) await removeBackup(store, id, signal);
-    await sweep(store, signal, now);
-  }
-  const status = isHeld || damaged.length > 0 ? 1 : 0;
-  if (options.json) {
-    const kept = decisions.flatMap(({ backup: { id, contents }, keptAs }) =>
-      keptAs === null ? [] : [{ id, because: keptAs, keys: contents.keys }],
-    );
-    return {
-      status,
-      stdout: jsonText({
-        schema: 1,
-        store: store.address,
-        isDone,
-        removed: going,
-        kept,
-        damaged: damaged.map(({ id }) => id),
-        bytes: freed,
-      }),
-    };
-  }
+  const { store, yes } = options;
+  const request = { store, rules: rulesOf(options), dryRun: options['dry-run'], yes, ...asking(world, question) };
+  const { document, plan } = await pruneBackups(request, world);
+  const held = isHeld(document);
+  const status = held || document.damaged.length > 0 ? 1 : 0;
+  if (options.json) return { status, stdout: jsonText(document) };
+  const { removed, isDone } = document;
+  const isIdle = removed.length === 0;
   let end = 'Nothing was deleted.';
-  if (isIdle && !isHeld) end = 'No backup is old enough to delete.';
-  else if (isDone && !isIdle) end = `Deleted ${plural(going.length, 'backup')} (${bytes(freed)}).`;
-  const room = isIdle && (await isFullFolder(store.address)) ? roomAdvice(decisions, store.address) : '';
-  return { status, stdout: `${plan}\n${end}\n${isHeld ? heldAdvice(decisions, options.store, room) : room}` };
+  if (isIdle && !held) end = 'No backup is old enough to delete.';
+  else if (isDone && !isIdle) end = `Deleted ${plural(removed.length, 'backup')} (${bytes(plan.freedBytes)}).`;
+  const room = isIdle && (await isFullFolder(plan.store)) ? roomAdvice(plan.decisions, plan.store) : '';
+  return { status, stdout: `${planText(plan)}\n${end}\n${held ? heldAdvice(plan.decisions, store, room) : room}` };
+}
+
+function question(plan: PrunePlan): string {
+  const count = plan.decisions.filter(({ keptAs }) => keptAs === null).length;
+  return `${planText(plan)}\n\nDelete ${plural(count, 'backup')} now? This can't be undone.`;
 }
 
 /** Moving a backup loses nothing, whether or not the others can be restored. */
@@ -146,13 +100,7 @@ const reasons: Readonly<Record<NonNullable<Decision['keptAs']>, string>> = {
   'nothing newer is proven': 'no newer backup is verified',
 };
 
-function planText(
-  address: string,
-  decisions: readonly Decision[],
-  damaged: BackupListing['damaged'],
-  freed: number,
-  now: Date,
-): string {
+function planText({ store: address, decisions, damaged, freedBytes: freed, now }: PrunePlan): string {
   const short = shortIds([...decisions.map(({ backup }) => backup.id), ...damaged.map(({ id }) => id)]);
   const row = (verb: string, id: string, why: string) => {
     const old = ageText(timeOf(id)?.getTime() ?? 0, now.getTime());

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import { jsonText } from '../../../common/json-text.ts';
+import { dayAndTime } from '../../../common/local-time.ts';
 import { printable } from '../../../common/printable.ts';
 import { clean, shownOn } from '../../../common/text/layout.ts';
 import { loadConfig } from '../../../config/load.ts';
@@ -12,7 +13,6 @@ import { sendSaid } from '../../../watch/procedure/requests.ts';
 import { type Deed, refusalOf, saidOf } from '../../../watch/procedure/said.ts';
 import { readStore } from '../../../watch/store/index.ts';
 import type { Call, Outcome, World } from '../../command.ts';
-import { dayAndTime } from '../../local-time.ts';
 import { ownName } from '../../own-name.ts';
 import { notWritable } from '../pause/run.ts';
 import { incidentErrors } from './errors.ts';

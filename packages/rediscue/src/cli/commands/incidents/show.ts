@@ -1,4 +1,5 @@
 import { duration } from '../../../common/duration.ts';
+import { dayAndTime } from '../../../common/local-time.ts';
 import { clean, wrap } from '../../../common/text/layout.ts';
 import type { Unclear } from '../../../watch/agent/now.ts';
 import type { Wrong } from '../../../watch/agent/status.ts';
@@ -9,7 +10,6 @@ import { waitingFor } from '../../../watch/incidents/waiting.ts';
 import { acknowledgerOf } from '../../../watch/on-call/acknowledged.ts';
 import { calledWords, nextWords } from '../../../watch/on-call/words.ts';
 import type { Incident } from '../../../watch/store/tables/incidents.ts';
-import { dayAndTime } from '../../local-time.ts';
 
 /** What is wrong now, with what to do. */
 export function openText({ headline, since, next, incident }: Wrong, now: number, isWatching = true): string {

@@ -3,6 +3,7 @@ import { errors } from '../../../common/errors.ts';
 import { jsonText } from '../../../common/json-text.ts';
 import { writePrivately } from '../../../common/output-file.ts';
 import { printable } from '../../../common/printable.ts';
+import { type KeysRequest, keysReport } from '../../../data/commands/keys.ts';
 import {
   differenceOf,
   differenceText,
@@ -15,10 +16,11 @@ import {
   toLongText,
   toText,
 } from '../../../data/keys/index.ts';
+import { showing } from '../../callbacks.ts';
 import type { Call, Outcome, World } from '../../command.ts';
+import { decryptionKeys } from '../backup/options.ts';
 import type { options as known } from './options.ts';
 import { percent } from './percent.ts';
-import { reportOn, type Wish } from './source.ts';
 
 /** Lines of a comparison. */
 const usualChanges = 20;
@@ -27,7 +29,7 @@ type KeysCall = Call<typeof known>;
 
 export async function runKeys({ arguments: [source, later], options }: KeysCall, world: World): Promise<Outcome> {
   const most = options.top === undefined ? null : whole('--top', options.top, 1000);
-  const wish = wishOf(options);
+  const request = { ...requestOf(options), ...showing(world) };
   if (options.diff !== (later !== undefined))
     throw options.diff
       ? errors.missingArgument({
@@ -41,9 +43,9 @@ export async function runKeys({ arguments: [source, later], options }: KeysCall,
       options: '--diff and --html',
       why: 'A flame graph shows one source. Leave out --diff or --html.',
     });
-  const report = await reportOn(source, wish, world);
+  const report = await keysReport({ ...request, source }, world);
   if (later !== undefined) {
-    const laterReport = await reportOn(later, wish, world);
+    const laterReport = await keysReport({ ...request, source: later }, world);
     const difference = differenceOf(report, laterReport);
     const shown = options['whole-names'] ? difference : differenceWithoutTokens(difference);
     return {
@@ -70,7 +72,7 @@ const textOf = (report: KeysReport, most: number | null, { stdout }: World): str
 const isWhole = ({ source, notChecked, missingSlots }: KeysReport): boolean =>
   missingSlots === undefined && (source.kind === 'server' || notChecked.length === 0);
 
-function wishOf(options: KeysCall['options']): Wish {
+function requestOf(options: KeysCall['options']): KeysRequest {
   const { match, primary: onlyPrimary, 'via-replication': viaReplication } = options;
   const sample = options.sample === undefined ? undefined : whole('--sample', options.sample, Number.MAX_SAFE_INTEGER);
   if (viaReplication && (sample !== undefined || options.fast))
@@ -88,7 +90,7 @@ function wishOf(options: KeysCall['options']): Wish {
     ...base,
     maxCpu: options['max-cpu'] === undefined ? base.maxCpu : percent('--max-cpu', options['max-cpu'], 1),
   };
-  return { pace, match, sample, backups: options, onlyPrimary, viaReplication };
+  return { pace, match, sample, onlyPrimary, viaReplication, store: options.store, ...decryptionKeys(options) };
 }
 
 function whole(option: string, text: string, most: number): number {

@@ -1,6 +1,6 @@
+import { dayAndTime } from '../../../common/local-time.ts';
 import { clean } from '../../../common/text/layout.ts';
 import type { Pause } from '../../../watch/pauses/files.ts';
-import { dayAndTime } from '../../local-time.ts';
 
 /** What a pause holds back, as the beginning of a sentence. */
 export const pausedThing = ({ only, group }: Pick<Pause, 'only' | 'group'>): string =>

@@ -3,6 +3,7 @@ import { dayMs, minuteMs } from '../../../common/duration.ts';
 import { durationOf } from '../../../common/duration-option.ts';
 import { RediscueError } from '../../../common/errors.ts';
 import { jsonText } from '../../../common/json-text.ts';
+import { dayAndTime } from '../../../common/local-time.ts';
 import { printable } from '../../../common/printable.ts';
 import { clean } from '../../../common/text/layout.ts';
 import { instantOf } from '../../../config/schema/instant.ts';
@@ -12,7 +13,6 @@ import { checkedMatching, type History } from '../../../watch/silences/names.ts'
 import { storeErrors } from '../../../watch/store/errors.ts';
 import { readStore } from '../../../watch/store/index.ts';
 import type { Call, Outcome, World } from '../../command.ts';
-import { dayAndTime } from '../../local-time.ts';
 import { ownName } from '../../own-name.ts';
 import { sentences } from '../../sentences.ts';
 import { notWritable } from '../pause/run.ts';

@@ -1,4 +1,5 @@
 import { jsonText } from '../../../common/json-text.ts';
+import { clockTime } from '../../../common/local-time.ts';
 import { clean, plural } from '../../../common/text/layout.ts';
 import type { Agent } from '../../../watch/agent/agent.ts';
 import { unclearOf } from '../../../watch/agent/now.ts';
@@ -9,7 +10,6 @@ import type { News } from '../../../watch/incidents/index.ts';
 import type { Notice } from '../../../watch/notices/notice.ts';
 import { serverDocument } from '../../../watch/server/api/documents.ts';
 import { incidentDocument } from '../../../watch/server/api/incident-document.ts';
-import { clockTime } from '../../local-time.ts';
 import { stepLines, unclearText, unwatchedText } from '../incidents/show.ts';
 
 const beginnings: Readonly<Partial<Record<Notice['event'], string>>> = {

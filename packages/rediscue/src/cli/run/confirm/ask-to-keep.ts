@@ -1,12 +1,12 @@
 import { until } from '../../../common/wait.ts';
 import { targetOf } from '../../../run/commands/target-of-run.ts';
+import { clockTime } from '../../../common/local-time.ts';
 import { awaited } from '../../../run/confirmation.ts';
 import { isHolder, runDocument } from '../../../run/document.ts';
 import { Journal } from '../../../run/journal.ts';
 import { holderOf, lockProject } from '../../../run/lock.ts';
 import { readRun, runsOf } from '../../../run/records.ts';
 import type { Outcome, World } from '../../command.ts';
-import { clockTime } from '../../local-time.ts';
 import { endText } from '../end-text.ts';
 import { undoRun } from '../perform.ts';
 import { confirmed } from './confirm.ts';

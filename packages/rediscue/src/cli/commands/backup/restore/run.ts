@@ -1,93 +1,133 @@
-import { errors, isRediscueError } from '../../../../common/errors.ts';
-import { zonedTime } from '../../../../common/zoned-time.ts';
-import { archivedUntil } from '../../../../data/archive/restore.ts';
-import { assertCertain, findBackup } from '../../../../data/backup/catalogue.ts';
-import { findFullerBackup } from '../../../../data/backup/emptied.ts';
-import { originOf } from '../../../../data/backup/identity.ts';
-import type { KeptBackup, Manifest } from '../../../../data/backup/manifest.ts';
-import { storeAddress } from '../../../../data/backup/project-store.ts';
-import { assertOpens, type ReadableStore } from '../../../../data/backup/shard-content.ts';
-import { skippedDocument, skippedLines } from '../../../../data/backup/skipped-lines.ts';
-import { oneTarget } from '../../../../stack/one-target.ts';
+import { errors } from '../../../../common/errors.ts';
+import { jsonText } from '../../../../common/json-text.ts';
+import { printable } from '../../../../common/printable.ts';
+import { readTime } from '../../../../common/written-time.ts';
+import type { PointInTime } from '../../../../data/archive/restore.ts';
+import { restoreBackup } from '../../../../run/commands/restore/index.ts';
+import type { RestoreRequest, SomeKeys } from '../../../../run/commands/restore/request.ts';
+import { asking } from '../../../callbacks.ts';
 import type { Outcome, World } from '../../../command.ts';
-import { existingStore } from '../chosen-store.ts';
-import { readableStore } from '../readable-store.ts';
-import { sourceFromFiles } from './from-files.ts';
+import { withVerdict } from '../../../run/guarded.ts';
+import { timeOf } from '../../../time-since.ts';
+import { decryptionKeys } from '../options.ts';
 import type { RestoreCall } from './options.ts';
-import { pointInTimeOf, rebuiltAt } from './point-in-time.ts';
 import { refuseFolder } from './refuse-folder.ts';
-import { runRestoreKeys, selectionOf } from './some-keys.ts';
-import { type RestoreSource, sourceInJournal } from './source.ts';
-import { runRestoreToFolder } from './to-folder.ts';
-import { runRestoreToServer } from './to-server.ts';
+import { planText, question, restoredLines } from './text.ts';
 
-export async function runRestore(call: RestoreCall, world: World): Promise<Outcome> {
-  const { to, dir } = call.options;
+export async function runRestore(
+  { arguments: [backup = 'latest'], options }: RestoreCall,
+  world: World,
+): Promise<Outcome> {
+  const to = destinationOf(options);
+  await refuseFolder(options, world);
+  const { store, config, server, scratch, yes } = options;
+  const restore = await restoreBackup(
+    {
+      ...{ backup, store, to, config, server, scratch, yes },
+      keys: selectionOf(options),
+      pointInTime: pointInTimeOf(options),
+      noBackup: options['no-backup'],
+      safetyServer: options['safety-server'],
+      acceptsDataLoss: options['accept-data-loss'],
+      dryRun: options['dry-run'],
+      ...decryptionKeys(options),
+      ...asking(world, question),
+    },
+    world,
+  );
+  if (restore.outcome === 'declined') return { status: 0, stdout: 'Nothing was changed.\n' };
+  if (restore.outcome === 'planned')
+    return {
+      status: 0,
+      stdout: options.json ? jsonText(restore.document) : `${planText(restore.plan)}\nNothing was changed.\n`,
+    };
+  const stdout = options.json ? jsonText(restore.document) : `${restoredLines(restore).join('\n')}\n`;
+  if (restore.kind === 'folder') return { status: 0, stdout };
+  return withVerdict({ status: restore.data.losses?.length ? 1 : 0, stdout }, restore.verdict, options.json);
+}
+
+function destinationOf({ to, dir }: RestoreCall['options']): RestoreRequest['to'] {
   if (to !== undefined && dir !== undefined)
     throw errors.conflictingOptions({
       options: '--to and --dir',
       why: 'Use --to for a running server, or --dir for a stopped one.',
     });
-  if (to === undefined && dir === undefined)
-    throw errors.missingArgument({
-      name: '--to TARGET or --dir DIR',
-      command: 'backup restore',
-      example: 'rediscue backup restore latest --dir /var/lib/redis',
-    });
-  await refuseFolder(call.options, world);
-  const selection = selectionOf(call.options);
-  const pointInTime = pointInTimeOf(call.options);
-  const target = to === undefined ? null : await oneTarget(to, world);
-  const restore = (source: RestoreSource) => {
-    if (target === null) return runRestoreToFolder(dir as string, source, call, world);
-    if (selection !== null) return runRestoreKeys(target, source, selection, call, world);
-    return runRestoreToServer(target, source, call, world);
-  };
-  await using files = await sourceFromFiles(call, pointInTime, world);
-  // Awaited here, as below: what was made for this restore is deleted at the end of the block.
-  if (files !== null) return await restore(files);
-  const address = await storeAddress(call.options.store, world.folder);
-  const store = await existingStore(address, world);
-  const [id = 'latest'] = call.arguments;
-  const backup = await findBackup(store, id, world.signal, target && originOf(target));
-  // Scripts rely on `latest --dir`. It changes no running server, and says which backup it took.
-  if (target !== null) assertCertain(backup, pointInTime !== null);
-  const { manifest } = backup;
-  const readable = await readableStore(store, manifest, call.options);
-  await assertOpens(readable, manifest, world.signal);
-  await using rebuilt =
-    pointInTime === null ? null : await rebuiltAt(pointInTime, readable, manifest, call, target, world);
-  const fuller = rebuilt === null ? await findFullerBackup(store, manifest, world.signal) : null;
-  const source: RestoreSource = {
-    ...(rebuilt ?? { readable, manifest }),
-    title: titleOf(rebuilt?.manifest ?? manifest, rebuilt?.words),
-    notes: [
-      // A point in time has the same data from whichever backup it starts, unless the archive ends before a newer one.
-      ...(pointInTime === null || ('at' in pointInTime && pointInTime.at === 'latest') ? skippedLines(backup) : []),
-      ...(rebuilt?.notes ?? (id === 'latest' ? await laterWrites(readable, backup, world.signal) : [])),
-    ],
-    about: { ...rebuilt?.about, ...skippedDocument(backup) },
-    extras: readable,
-    fuller,
-    store,
-    inJournal: sourceInJournal(address, manifest, rebuilt !== null, call.options, world),
-  };
-  return await restore(source);
-}
-
-/** Who asks for `latest` wants the newest data, and an archive may have newer data than the newest backup. */
-async function laterWrites(readable: ReadableStore, backup: KeptBackup, signal: AbortSignal): Promise<string[]> {
-  const until = await archivedUntil(readable, backup, signal).catch((error: unknown) => {
-    // The backup doesn't need the archive.
-    if (isRediscueError(error) && !signal.aborted) return null;
-    throw error;
+  if (to !== undefined) return { server: to };
+  if (dir !== undefined) return { folder: dir };
+  throw errors.missingArgument({
+    name: '--to TARGET or --dir DIR',
+    command: 'backup restore',
+    example: 'rediscue backup restore latest --dir /var/lib/redis',
   });
-  return until === null
-    ? []
-    : [`The archive goes on until ${zonedTime(until)}. To restore the writes since this backup too, add --at latest.`];
 }
 
-const titleOf = (
-  { id, target, createdAt }: Manifest,
-  time = `on ${createdAt.slice(0, 16).replace('T', ' ')} UTC`,
-): string => `${target} ${time} (${id})`;
+/** The keys that the options name; null where everything is restored. */
+function selectionOf({ keys, db, 'to-prefix': prefix, overwrite, dir }: RestoreCall['options']): SomeKeys | null {
+  if ((keys.length === 0 && prefix !== undefined) || (keys.length === 0 && db.length === 0 && overwrite))
+    throw errors.missingArgument({
+      name: '--keys PATTERN',
+      command: 'backup restore',
+      example: "rediscue backup restore latest --keys 'cart:*' --to redis://127.0.0.1",
+    });
+  if (keys.length === 0 && db.length === 0) return null;
+  if (dir !== undefined)
+    throw errors.conflictingOptions({
+      options: '--dir and --keys or --db',
+      why: 'Single keys can only be restored to a running server. Use --to.',
+    });
+  const wrong = db.find((each) => !/^\d{1,9}$/.test(each));
+  if (wrong !== undefined)
+    throw errors.badValue({ option: '--db', value: wrong, right: 'Use the number of a database, such as 0.' });
+  return { patterns: keys, databases: db.map(Number), prefix: prefix ?? null, overwrite };
+}
+
+/** The point in time that the options name; null where a backup is restored as it is. */
+function pointInTimeOf({
+  at,
+  occurrence,
+  'before-offset': offset,
+  'before-command': command,
+}: RestoreCall['options']): PointInTime | null {
+  if ([at, offset, command].filter((each) => each !== undefined).length > 1)
+    throw errors.conflictingOptions({
+      options: '--at, --before-offset and --before-command',
+      why: 'Each of them sets the point in time. Use one.',
+    });
+  if (occurrence !== undefined) return repeatedTime(at, occurrence);
+  if (offset !== undefined) {
+    const [, id, number] = /^(?:([0-9a-f]{4,40}):)?(\d{1,15})$/.exec(offset) ?? [];
+    if (number === undefined)
+      throw errors.badValue({
+        option: '--before-offset',
+        value: offset,
+        right: 'Use a number, as in master_repl_offset of INFO replication, or what `rediscue backup timeline` prints.',
+      });
+    return { beforeOffset: Number(number), replicationId: id ?? null };
+  }
+  if (command !== undefined) {
+    const words = command.trim().split(/\s+/);
+    if (words[0] === '')
+      throw errors.badValue({
+        option: '--before-command',
+        value: command,
+        right: "Use a command, or its beginning: FLUSHALL, or 'DEL cart:7'.",
+      });
+    return { beforeCommand: words };
+  }
+  if (at === undefined) return null;
+  // No archive has the writes of this very second.
+  if (at === 'latest' || at === 'now') return { at: 'latest' };
+  return { at: timeOf(at, '--at') };
+}
+
+function repeatedTime(at: string | undefined, occurrence: string): PointInTime {
+  if (at === undefined || at === 'latest' || at === 'now' || !/^[1-9]\d{0,2}$/.test(occurrence))
+    throw errors.badValue({
+      option: '--occurrence',
+      value: printable(occurrence),
+      right: 'Use a number from 1, and --at with a time: --at 02:30 --occurrence 2.',
+    });
+  // A time from before the jump may be in the future now. With a full date, it doesn't depend on today's.
+  const dated = /^\d{4}-/.test(at) ? readTime(at, new Date('9999-01-01')) : null;
+  return { at: dated !== null && 'at' in dated ? dated.at : timeOf(at, '--at'), occurrence: Number(occurrence) };
+}

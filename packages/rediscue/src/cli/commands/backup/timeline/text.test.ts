@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Accident } from '../../../../data/archive/restore.ts';
-import { newestTime } from './newest-time.ts';
-import { firstOfFlush, restoreWords } from './restore-words.ts';
+import { firstOfFlush, restoreWords } from '../../../../data/archive/restore-words.ts';
+import { newestTime } from '../../../../data/commands/backup-timeline.ts';
 import { timelineText } from './text.ts';
 
 const at = Date.parse('2026-12-21T10:00:00Z');
@@ -43,9 +43,9 @@ it('says so if nothing happened', () => {
 });
 
 it('prints commands that can be pasted into a shell', () => {
-  const options: Record<string, unknown> = { store: '/my backups', identity: ['key.txt'] };
+  const options: Record<string, unknown> = { store: '/my backups', identityFiles: ['key.txt'] };
   const words = (accident: Accident, hasSeveralIds = false) =>
-    restoreWords(accident, { target: 'redis://cache:6379', hasSeveralIds, options: options as never });
+    restoreWords(accident, { target: 'redis://cache:6379', hasSeveralIds, request: options as never });
   const position = { replicationId: '1234567890abcdef', offset: 53 };
   expect(words(event(0, { position }))).toBe(
     "rediscue backup restore latest --store '/my backups' --before-offset 53 --identity key.txt --to redis://cache:6379",

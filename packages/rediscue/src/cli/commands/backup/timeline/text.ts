@@ -1,27 +1,9 @@
 import { plural } from '../../../../common/plural.ts';
 import { ascii, clean } from '../../../../common/text/layout.ts';
 import { zonedTime, zoneOf } from '../../../../common/zoned-time.ts';
-import { type Accident, type ArchivedSpan, byWeight } from '../../../../data/archive/restore.ts';
+import { type Accident, byWeight } from '../../../../data/archive/restore.ts';
+import type { TimelineView } from '../../../../data/commands/backup-timeline.ts';
 import type { Terminal } from '../../../command.ts';
-
-export interface TimelineView {
-  target: string;
-  /** Unix times in milliseconds. */
-  since: number;
-  until: number;
-  covered: ArchivedSpan | null;
-  /** The archive began after these times, or ends before them. */
-  isOutside?: boolean;
-  /** The times between `to` and `from` came twice. */
-  clockSetBack?: readonly { from: string; to: string }[];
-  rows: readonly (Accident & { restore: string })[];
-  /** How many were not even kept. */
-  left: number;
-  /** How many other servers the store has archives of. */
-  others: number;
-  /** Only deletions of these keys were looked for; null: of all. */
-  keys?: string | null;
-}
 
 /** With two lines each, they fit on a screen. */
 const mostRows = 8;

@@ -1,0 +1,63 @@
+import { quoted } from '../../common/quoted.ts';
+import type { DecryptionKeys } from '../backup/encryption/index.ts';
+import { type Accident, marginMs } from './restore.ts';
+
+interface RestoreContext {
+  /** The words that name the server. */
+  target: string;
+  /** Offsets of another history may be the same. */
+  hasSeveralIds: boolean;
+  request: DecryptionKeys & { store?: string | undefined; keys?: string | undefined };
+}
+
+const idLength = 8;
+
+/** The command that restores the data as it was just before an accident. */
+export function restoreWords(
+  { at, occurrence, position, database }: Accident,
+  { target, hasSeveralIds, request: { store, identityFiles, passphraseFile: passphrase, keys } }: RestoreContext,
+): string {
+  const time = ['--at', new Date(at - marginMs).toISOString()];
+  if (occurrence !== undefined) time.push('--occurrence', String(occurrence));
+  const id = hasSeveralIds && position !== null ? `${position.replicationId.slice(0, idLength)}:` : '';
+  return [
+    ...['rediscue', 'backup', 'restore', 'latest'],
+    ...(store === undefined ? [] : ['--store', store]),
+    ...(position === null ? time : ['--before-offset', `${id}${position.offset}`]),
+    ...identityFiles.flatMap((file) => ['--identity', file]),
+    ...(passphrase === undefined ? [] : ['--passphrase-file', passphrase]),
+    ...['--to', target],
+    ...(keys === undefined ? [] : keyWords(keys, database)),
+  ]
+    .map(quoted)
+    .join(' ');
+}
+
+/** Other databases may have keys of the same name. */
+const keyWords = (keys: string, database: number | null): string[] => [
+  // An option's value may begin with a dash only if it is part of the same word.
+  ...(keys.startsWith('-') ? [`--keys=${keys}`] : ['--keys', keys]),
+  ...(database === null ? [] : ['--db', String(database)]),
+];
+
+/** A tool that flushes a cluster goes from one shard to the next within this time. */
+const nextShardMs = 5000;
+
+/**
+ * The flush with which this one began on another shard, or the accident itself. A restore takes all shards to the same
+ * time, so just before a later flush, the first shards are empty already. `all` is in the order of time.
+ */
+export function firstOfFlush(accident: Accident, all: readonly Accident[]): Accident {
+  const { kind, position, occurrence } = accident;
+  if (position !== null || (kind !== 'flushall' && kind !== 'flushdb')) return accident;
+  let first = accident;
+  for (const other of all.toReversed())
+    if (
+      other.kind === kind &&
+      (other.occurrence ?? occurrence) === (occurrence ?? other.occurrence) &&
+      other.at < first.at &&
+      first.at - other.until <= nextShardMs
+    )
+      first = other;
+  return first;
+}

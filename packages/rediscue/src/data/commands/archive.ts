@@ -1,0 +1,67 @@
+import type { Context, Progress } from '../../common/context.ts';
+import { signalWithin } from '../../common/deadline.ts';
+import { milliseconds } from '../../common/text/layout.ts';
+import { oneTarget } from '../../stack/one-target.ts';
+import { coverageOf } from '../archive/coverage.ts';
+import { type ArchiveEvent, keepArchive } from '../archive/index.ts';
+import { chosenStore } from '../backup/chosen-store.ts';
+import { createEncryption } from '../backup/encryption/index.ts';
+import { hideNewStore } from '../backup/hide-new-store.ts';
+import { originOf } from '../backup/identity.ts';
+import { type ScratchChoice, scratchOf } from '../backup/scratch.ts';
+
+interface ArchiveRequest extends ScratchChoice, Progress {
+  target?: string | undefined;
+  store?: string | undefined;
+  recipients: readonly string[];
+  everyMs: number;
+  backupEveryMs: number;
+  /** How often a restore is tested; null: never. */
+  testEveryMs: number | null;
+  onEvent(event: ArchiveEvent): void;
+}
+
+export interface StoppedArchive {
+  /** The address of the store. */
+  store: string;
+  hasBegun: boolean;
+  /** What can be restored. Null: nothing, as the store has no backup. Undefined: it wasn't checked. */
+  covered?: Awaited<ReturnType<typeof coverageOf>> | undefined;
+}
+
+const reportEveryMs = 10_000;
+/** Time for reading the store after the archive has stopped. */
+const lastCheckMs = 10_000;
+
+/** `rediscue archive`: records all writes until the signal aborts. */
+export async function archiveWrites(request: ArchiveRequest, context: Context): Promise<StoppedArchive> {
+  const { everyMs, backupEveryMs, testEveryMs } = request;
+  const target = await oneTarget(request.target, context);
+  const store = await chosenStore(request.store, context);
+  const hide = hideNewStore(store, context);
+  const encrypt = await createEncryption({ recipients: request.recipients });
+  let lag = '';
+  let hasBegun = false;
+  using _ = request.progress?.(() => `Recording ${target.fact.name}${lag}`);
+  await keepArchive({
+    target,
+    store,
+    encrypt,
+    everyMs,
+    backupEveryMs,
+    test: testEveryMs === null ? null : { everyMs: testEveryMs, server: () => scratchOf(request, context) },
+    reportEveryMs,
+    onEvent: (event) => {
+      if (event.event === 'backup') void hide();
+      if (event.event === 'following') hasBegun = true;
+      if (event.event === 'stored')
+        lag = `, ${event.lagMs === 0 ? 'everything is saved' : `${milliseconds(event.lagMs)} behind`}`;
+      request.onEvent(event);
+    },
+    signal: context.signal,
+  });
+  if (!hasBegun) return { store: store.address, hasBegun };
+  const signal = signalWithin(lastCheckMs, new AbortController().signal);
+  const covered = await coverageOf(store, originOf(target), signal).catch(() => undefined);
+  return { store: store.address, hasBegun, covered };
+}

@@ -1,0 +1,106 @@
+import { bytes } from '../../common/bytes.ts';
+import type { Context, Progress } from '../../common/context.ts';
+import { milliseconds } from '../../common/text/layout.ts';
+import { oneTarget } from '../../stack/one-target.ts';
+import { chosenStore } from '../backup/chosen-store.ts';
+import { recordFailure } from '../backup/condition.ts';
+import { total } from '../backup/contents.ts';
+import { createBackup } from '../backup/create/index.ts';
+import { letServerGoFirst } from '../backup/create/server-first.ts';
+import { findFullerBackup, fullerDocument } from '../backup/emptied.ts';
+import { createEncryption, type EncryptionKeys } from '../backup/encryption/index.ts';
+import { explainInterruption } from '../backup/explain-interruption.ts';
+import { hideNewStore } from '../backup/hide-new-store.ts';
+import type { Manifest } from '../backup/manifest.ts';
+import { findSources } from '../backup/sources/find.ts';
+import { assertNoneLost } from '../backup/sources/own-snapshot.ts';
+import { isUnknownServer } from '../backup/unknown-server.ts';
+
+export interface CreateRequest extends EncryptionKeys, Progress {
+  /** A URL, or a name of rediscue.yaml. Default: the Redis that the project uses. */
+  target?: string | undefined;
+  store?: string | undefined;
+  /** `prune` never deletes it. */
+  incident?: boolean;
+  /** Bytes that it reads from the servers. */
+  maxPerSecond?: number | undefined;
+}
+
+export type CreateDocument = ReturnType<typeof documentOf>;
+
+interface CreatedBackup {
+  document: CreateDocument;
+  manifest: Manifest;
+  /** The address of the store. */
+  store: string;
+  /** An older backup with far more data. */
+  fuller: Manifest | null;
+}
+
+/** `rediscue backup create` */
+export async function backUp(request: CreateRequest, context: Context): Promise<CreatedBackup> {
+  const { incident = false, maxPerSecond } = request;
+  const target = await oneTarget(request.target, context);
+  const store = await chosenStore(request.store, context);
+  const hide = hideNewStore(store, context);
+  const encrypt = await createEncryption(request);
+  const started = performance.now();
+  let seen = { bytes: 0, expectedBytes: null as number | null };
+  using _ = request.progress?.(() => `Backing up ${target.fact.name}: ${transfer(seen, performance.now() - started)}`);
+  const onProgress = (progress: typeof seen) => {
+    seen = progress;
+  };
+  const { signal } = context;
+  const create = async () => {
+    const groups = await findSources(target, signal);
+    await assertNoneLost(target, groups, signal);
+    letServerGoFirst(groups);
+    return createBackup({ target, groups, store, encrypt, incident, maxPerSecond, onProgress, signal });
+  };
+  const manifest = await explainInterruption(signal, 'no backup was saved', () =>
+    create().catch(async (error: unknown) => {
+      if (!(await isUnknownServer(target, store, signal).catch(() => false))) await recordFailure(store, error, signal);
+      throw error;
+    }),
+  );
+  await hide();
+  // The backup is there, whether or not others can be read.
+  const fuller = incident ? null : await findFullerBackup(store, manifest, signal).catch(() => null);
+  return { document: documentOf(manifest, fuller), manifest, store: store.address, fuller };
+}
+
+/** What the contract promises, and each part of a cluster. */
+function documentOf(manifest: Manifest, fuller: Manifest | null) {
+  const { keys, stored, source } = total(manifest);
+  const [first] = manifest.shards;
+  return {
+    schema: 1,
+    id: manifest.id,
+    bytes: stored,
+    sourceBytes: source,
+    keys,
+    sha256: first?.sha256,
+    server: manifest.server,
+    replicationId: first?.replicationId,
+    offset: first?.offset,
+    durationMs: manifest.durationMs,
+    shards: manifest.shards,
+    notSaved: manifest.notSaved,
+    fullerBackup: fullerDocument(fuller),
+  };
+}
+
+/** Bytes so far, their rate, and the time that is left where the whole is known. */
+function transfer(
+  { bytes: done, expectedBytes }: { bytes: number; expectedBytes: number | null },
+  elapsedMs: number,
+): string {
+  if (done === 0) return 'waiting for the snapshot';
+  const perMs = done / elapsedMs;
+  const rate = `${bytes(Math.round(perMs * 1000))}/s`;
+  if (expectedBytes === null) return `${bytes(done)}, ${rate}`;
+  return (
+    `${bytes(done)} of ${bytes(expectedBytes)}, ${rate}, ` +
+    `${milliseconds(Math.max(0, expectedBytes - done) / perMs)} left`
+  );
+}

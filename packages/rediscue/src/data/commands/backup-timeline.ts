@@ -1,0 +1,132 @@
+import type { Context, Progress } from '../../common/context.ts';
+import { clockTime } from '../../common/local-time.ts';
+import { keyPattern } from '../../redis/index.ts';
+import { oneTarget } from '../../stack/one-target.ts';
+import { archiveErrors } from '../archive/errors.ts';
+import { latestBeforeJump } from '../archive/repeated-times.ts';
+import { type Accident, type ArchivedSpan, archivedSpan, findAccidents } from '../archive/restore.ts';
+import { firstOfFlush, restoreWords } from '../archive/restore-words.ts';
+import { listArchived, listTimelines } from '../archive/timeline.ts';
+import { listBackups, namesOf } from '../backup/catalogue.ts';
+import { existingStore } from '../backup/chosen-store.ts';
+import type { DecryptionKeys } from '../backup/encryption/index.ts';
+import { originOf } from '../backup/identity.ts';
+import { readableStore } from '../backup/readable-store.ts';
+
+export interface TimelineRequest extends DecryptionKeys, Progress {
+  /** Default: the first server that the store has an archive of. */
+  target?: string | undefined;
+  store?: string | undefined;
+  /** Unix times in milliseconds. Without `until`, to the end of the archive. */
+  since: number;
+  until?: number | undefined;
+  /** Only deletions of keys that match this pattern. */
+  keys?: string | undefined;
+}
+
+export interface TimelineView {
+  target: string;
+  /** Unix times in milliseconds. */
+  since: number;
+  until: number;
+  covered: ArchivedSpan | null;
+  /** The archive began after these times, or ends before them. */
+  isOutside?: boolean;
+  /** The times between `to` and `from` came twice. */
+  clockSetBack?: readonly { from: string; to: string }[];
+  rows: readonly (Accident & { restore: string })[];
+  /** How many were not even kept. */
+  left: number;
+  /** How many other servers the store has archives of. */
+  others: number;
+  /** Only deletions of these keys were looked for; null: of all. */
+  keys?: string | null;
+}
+
+/** What may have taken certain keys away. Nobody knows what was written in a gap. */
+const deleting: ReadonlySet<string> = new Set(['deleted', 'flushall', 'flushdb', 'swapdb', 'restore', 'gap']);
+
+/** `rediscue backup timeline` */
+export async function backupTimeline(request: TimelineRequest, context: Context) {
+  const { signal } = context;
+  const { target: text, since, until: asked = Date.now(), keys } = request;
+  const store = await existingStore(request.store, context);
+  const archived = await listArchived(store, signal);
+  const named = text === undefined ? null : await oneTarget(text, context);
+  const target = named === null ? archived[0] : namesOf(originOf(named), new Set(archived))[0];
+  if (target === undefined)
+    throw archiveErrors.notCovered({
+      moment: named === null ? 'any time after a backup' : originOf(named),
+      store: store.address,
+      covered: archived.length === 0 ? null : `the writes of ${archived.slice(0, 5).join(', ')}`,
+    });
+  const { backups } = await listBackups(store, signal);
+  const own = backups.filter(({ manifest }) => manifest.target === target && !manifest.incident);
+  const isEncrypted = own.some(({ manifest }) => manifest.encryption !== null);
+  const readable = await readableStore(store, { encryption: isEncrypted ? 'age' : null }, request);
+  const covered = await archivedSpan(readable, own, signal);
+  const timelines = (await listTimelines(store, signal)).timelines.filter((each) => each.target === target);
+  const jumps = timelines.filter((each) => Date.parse(each.clockWas ?? '') >= since);
+  const until = request.until === undefined ? newestTime(Math.max(asked, latestBeforeJump(jumps)), covered) : asked;
+  const clockSetBack = jumps
+    .filter(({ startedAt }) => Date.parse(startedAt) <= until)
+    .map(({ startedAt, clockWas = startedAt }) => ({ from: clockWas, to: startedAt }));
+  const isBefore = timelines.every(({ startedAt }) => Date.parse(startedAt) > until);
+  const isOutside = isBefore || (covered !== null && jumps.length === 0 && covered.until.getTime() < since);
+  let at = since;
+  using _ = request.progress?.(() => `Reading the archive: ${clockTime(at)}`);
+  const onProgress = (time: number) => {
+    at = time;
+  };
+  const { accidents, left, replicationIds } = await findAccidents({
+    readable,
+    target,
+    since,
+    until,
+    keys: keys === undefined ? null : keyPattern(keys),
+    onProgress,
+    signal,
+  });
+  // A name of rediscue.yaml also has the password. What a URL has of it is never printed.
+  const server = text === undefined || /[@?]/.test(text) ? target : text;
+  // Keys of one database would be restored into the one that the target names.
+  const into = keys === undefined ? null : named?.fact.database || null;
+  const meant = accidents.filter(({ kind }) => keys === undefined || deleting.has(kind));
+  const rows = meant.map((accident) => ({
+    ...accident,
+    ...(accident.kind === 'deleted' && keys !== undefined && { pattern: keys }),
+    restore: restoreWords(firstOfFlush(accident, meant), {
+      target: into === null || into === accident.database ? server : target,
+      ...{ hasSeveralIds: replicationIds > 1, request },
+    }),
+  }));
+  const document = {
+    schema: 1,
+    ...{ store: store.address, target, since: new Date(since).toISOString(), until: new Date(until).toISOString() },
+    archived: covered && { from: covered.from.toISOString(), until: covered.until.toISOString() },
+    clockSetBack,
+    events: rows.map(({ at, until: end, ...row }) => ({
+      ...{ at: new Date(at).toISOString(), until: new Date(end).toISOString(), ...row },
+    })),
+    /** Smaller ones that are missing here. */
+    left,
+  };
+  const others = archived.length - 1;
+  const view: TimelineView = {
+    target,
+    since,
+    until,
+    covered,
+    isOutside,
+    clockSetBack,
+    rows,
+    left,
+    others,
+    keys: keys ?? null,
+  };
+  return { document, view };
+}
+
+/** The archive has times after now if a clock went back, or if that of its machine is ahead. */
+export const newestTime = (nowMs: number, covered: ArchivedSpan | null): number =>
+  Math.max(nowMs, (covered?.until.getTime() ?? 0) + 1);

@@ -1,0 +1,52 @@
+import type { Context, Progress } from '../../common/context.ts';
+import { verifyWithAnyProgram } from '../backup/any-program.ts';
+import { findBackup } from '../backup/catalogue.ts';
+import { existingStore } from '../backup/chosen-store.ts';
+import { noteDamage } from '../backup/damage-notes.ts';
+import { findFullerBackup, fullerDocument } from '../backup/emptied.ts';
+import type { DecryptionKeys } from '../backup/encryption/index.ts';
+import { explainInterruption } from '../backup/explain-interruption.ts';
+import { readableStore } from '../backup/readable-store.ts';
+import { refuseFile } from '../backup/refuse-file.ts';
+import { findStrays, strayDocument } from '../backup/restore/stray-keys.ts';
+import { type ScratchChoice, scratchOf } from '../backup/scratch.ts';
+import { skippedDocument } from '../backup/skipped-lines.ts';
+import { verifyBackup } from '../backup/verify.ts';
+
+export interface VerifyBackupRequest extends DecryptionKeys, ScratchChoice, Progress {
+  /** An ID, or `latest`. */
+  backup: string;
+  store?: string | undefined;
+}
+
+export type VerifyDocument = Awaited<ReturnType<typeof verifyStored>>['document'];
+
+/** `rediscue backup verify`. Throws if the backup can't be restored, or its data differs. */
+export async function verifyStored(request: VerifyBackupRequest, context: Context) {
+  const { signal } = context;
+  await refuseFile(request.backup, context);
+  const store = await existingStore(request.store, context);
+  const backup = await findBackup(store, request.backup, signal);
+  const { program, scratch } = await scratchOf(request, context);
+  const readable = await readableStore(store, backup.manifest, request);
+  await using _noted = { [Symbol.asyncDispose]: () => noteDamage(store, context.folder, signal) };
+  let step = '';
+  using _ = request.progress?.(() => `Verifying ${backup.manifest.id}: ${step}`);
+  const onStep = (next: string) => {
+    step = next;
+  };
+  const verify = request.server === undefined ? verifyWithAnyProgram : verifyBackup;
+  const verified = await explainInterruption(signal, 'the temporary server was deleted', () =>
+    verify({ readable, backup, program, scratch, onStep, signal }),
+  );
+  const fuller = await findFullerBackup(store, backup.manifest, signal).catch(() => null);
+  const strayKeys = strayDocument(await findStrays(readable, backup.manifest, signal));
+  const document = {
+    ...verified,
+    id: backup.manifest.id,
+    fullerBackup: fullerDocument(fuller),
+    ...skippedDocument(backup),
+    ...(strayKeys && { strayKeys }),
+  };
+  return { document, backup, fuller };
+}

@@ -1,0 +1,106 @@
+import { readdir, stat } from 'node:fs/promises';
+import { basename, resolve } from 'node:path';
+import type { Context } from '../../../common/context.ts';
+import { errors } from '../../../common/errors.ts';
+import { plural } from '../../../common/plural.ts';
+import { printable } from '../../../common/printable.ts';
+import { zonedTime } from '../../../common/zoned-time.ts';
+import { total } from '../../../data/backup/contents.ts';
+import { backupErrors } from '../../../data/backup/errors.ts';
+import { explainInterruption } from '../../../data/backup/explain-interruption.ts';
+import { backupOfFiles } from '../../../data/backup/from-files/backup-of-files.ts';
+import { type DataFiles, dataFilesAt } from '../../../data/backup/from-files/data-files.ts';
+import { otherSnapshot, savedAt } from '../../../data/backup/from-files/file-times.ts';
+import { refusePacked } from '../../../data/backup/from-files/packed-file.ts';
+import { timeOf } from '../../../data/backup/identity.ts';
+import { storeAddress } from '../../../data/backup/project-store.ts';
+import { assertPresent, isPath } from '../../../data/backup/refuse-file.ts';
+import { scratchOf } from '../../../data/backup/scratch.ts';
+import { openStore } from '../../../data/backup/stores/index.ts';
+import type { RestoreRequest } from './request.ts';
+import { type RestoreSource, sourceInJournal } from './source.ts';
+
+interface NamedFiles {
+  path: string;
+  files: DataFiles;
+  /** They were given instead of a store. */
+  isStore: boolean;
+}
+
+/** Files of a server that were named instead of a backup; null if there are none. */
+async function namedFiles({ backup: id, store }: RestoreRequest, { folder }: Context): Promise<NamedFiles | null> {
+  const named = id === 'latest' ? store : id;
+  // The folder of a backup is no data folder.
+  if (named === undefined || named.includes('://') || timeOf(basename(id)) !== null) return null;
+  const path = resolve(folder, named);
+  const isStore = id === 'latest';
+  if (isStore && (await readdir(path).catch(() => [])).some((name) => timeOf(name) !== null)) return null;
+  if (isPath(id)) await assertPresent(path);
+  const files = await dataFilesAt(path);
+  // An ID has neither. What exists is meant.
+  const found = files === null && !isStore && /[./]/.test(named) ? await stat(path).catch(() => null) : null;
+  if (found?.isFile()) await refusePacked(path);
+  if (found !== null) throw backupErrors.noDataFile({ file: path });
+  return files && { path, files, isStore };
+}
+
+/** Makes a backup of a dump.rdb or an append-only file that was named instead of one. Null if none was. */
+export async function sourceFromFiles(
+  request: RestoreRequest,
+  context: Context,
+): Promise<(RestoreSource & AsyncDisposable) | null> {
+  const named = await namedFiles(request, context);
+  if (named === null) return null;
+  const { path, files, isStore } = named;
+  const point = request.pointInTime;
+  const beforeCommand = point !== null && 'beforeCommand' in point ? point.beforeCommand : null;
+  if (point !== null && (beforeCommand === null || files.kind === 'snapshot'))
+    throw errors.conflictingOptions({
+      options: `${printable(path)} and a point in time`,
+      why:
+        files.kind === 'snapshot'
+          ? 'A snapshot has the data of one time only. Remove the option.'
+          : 'An append-only file has no times. Use --before-command, such as --before-command FLUSHALL.',
+    });
+  const { signal } = context;
+  const address = await storeAddress(isStore ? undefined : request.store, context.folder);
+  const store = await openStore(address, context.environment);
+  const scratch = await scratchOf(request, context);
+  let step = '';
+  using _ = request.progress?.(() => `${path}: ${step}`);
+  const onStep = (next: string) => {
+    step = next;
+  };
+  const at = await savedAt(files);
+  const made = await explainInterruption(signal, 'nothing was changed', () =>
+    backupOfFiles({ ...scratch, files, beforeCommand, onStep, signal }),
+  );
+  const other = beforeCommand === null ? await otherSnapshot(files, total(made.manifest).keys, signal) : null;
+  const notes = [
+    ...(made.isCutShort
+      ? ['The append-only file ends in the middle of a command or transaction, which is left out.']
+      : []),
+    ...(other === null
+      ? []
+      : [
+          `Warning: this is the data of the append-only file. ${printable(other.file)} has other data: ` +
+            `${plural(other.keys, 'key')} of ${zonedTime(other.at)}. To restore that, name it instead of the folder.`,
+        ]),
+  ];
+  const time =
+    beforeCommand === null
+      ? `of ${at === null ? 'an unknown time' : zonedTime(at)}`
+      : `before the last ${printable(beforeCommand.join(' '))}`;
+  return {
+    ...made,
+    ...{
+      title: `${path} ${time}`,
+      notes,
+      about: { file: path, isCutShort: made.isCutShort, otherSnapshot: other },
+      fuller: null,
+      store,
+    },
+    extras: { store, decrypt: null },
+    inJournal: sourceInJournal(address, made.manifest, true, request, context),
+  };
+}

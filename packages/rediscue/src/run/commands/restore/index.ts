@@ -1,0 +1,81 @@
+import type { Context } from '../../../common/context.ts';
+import { isRediscueError } from '../../../common/errors.ts';
+import { zonedTime } from '../../../common/zoned-time.ts';
+import { archivedUntil } from '../../../data/archive/restore.ts';
+import { assertCertain, findBackup } from '../../../data/backup/catalogue.ts';
+import { existingStore } from '../../../data/backup/chosen-store.ts';
+import { findFullerBackup } from '../../../data/backup/emptied.ts';
+import { originOf } from '../../../data/backup/identity.ts';
+import type { KeptBackup, Manifest } from '../../../data/backup/manifest.ts';
+import { storeAddress } from '../../../data/backup/project-store.ts';
+import { readableStore } from '../../../data/backup/readable-store.ts';
+import { assertOpens, type ReadableStore } from '../../../data/backup/shard-content.ts';
+import { skippedDocument, skippedLines } from '../../../data/backup/skipped-lines.ts';
+import { oneTarget } from '../../../stack/one-target.ts';
+import { sourceFromFiles } from './from-files.ts';
+import { rebuiltAt } from './point-in-time.ts';
+import type { RestoreRequest } from './request.ts';
+import { type KeysRestore, restoreSomeKeys } from './some-keys.ts';
+import { type RestoreSource, sourceInJournal } from './source.ts';
+import { type FolderRestore, restoreIntoFolder } from './to-folder.ts';
+import { restoreAllData, type ServerRestore } from './to-server.ts';
+
+export type Restore = FolderRestore | ServerRestore | KeysRestore;
+
+/** `rediscue backup restore` */
+export async function restoreBackup(request: RestoreRequest, context: Context): Promise<Restore> {
+  const { backup: id, to, pointInTime, keys } = request;
+  const into = 'folder' in to ? to : { named: to.server, target: await oneTarget(to.server, context) };
+  const target = 'target' in into ? into.target : null;
+  const restore = (source: RestoreSource): Promise<Restore> => {
+    if ('folder' in into) return restoreIntoFolder(into.folder, source, request, context);
+    if (keys !== null) return restoreSomeKeys(into, source, keys, request, context);
+    return restoreAllData(into, source, request, context);
+  };
+  await using files = await sourceFromFiles(request, context);
+  // Awaited here, as below: what was made for this restore is deleted at the end of the block.
+  if (files !== null) return await restore(files);
+  const address = await storeAddress(request.store, context.folder);
+  const store = await existingStore(address, context);
+  const backup = await findBackup(store, id, context.signal, target && originOf(target));
+  // Scripts rely on `latest --dir`. It changes no running server, and says which backup it took.
+  if (target !== null) assertCertain(backup, pointInTime !== null);
+  const { manifest } = backup;
+  const readable = await readableStore(store, manifest, request);
+  await assertOpens(readable, manifest, context.signal);
+  await using rebuilt =
+    pointInTime === null ? null : await rebuiltAt(pointInTime, readable, manifest, request, target, context);
+  const fuller = rebuilt === null ? await findFullerBackup(store, manifest, context.signal) : null;
+  const source: RestoreSource = {
+    ...(rebuilt ?? { readable, manifest }),
+    title: titleOf(rebuilt?.manifest ?? manifest, rebuilt?.words),
+    notes: [
+      // A point in time has the same data from whichever backup it starts, unless the archive ends before a newer one.
+      ...(pointInTime === null || ('at' in pointInTime && pointInTime.at === 'latest') ? skippedLines(backup) : []),
+      ...(rebuilt?.notes ?? (id === 'latest' ? await laterWrites(readable, backup, context.signal) : [])),
+    ],
+    about: { ...rebuilt?.about, ...skippedDocument(backup) },
+    extras: readable,
+    fuller,
+    store,
+    inJournal: sourceInJournal(address, manifest, rebuilt !== null, request, context),
+  };
+  return await restore(source);
+}
+
+/** Who asks for `latest` wants the newest data, and an archive may have newer data than the newest backup. */
+async function laterWrites(readable: ReadableStore, backup: KeptBackup, signal: AbortSignal): Promise<string[]> {
+  const until = await archivedUntil(readable, backup, signal).catch((error: unknown) => {
+    // The backup doesn't need the archive.
+    if (isRediscueError(error) && !signal.aborted) return null;
+    throw error;
+  });
+  return until === null
+    ? []
+    : [`The archive goes on until ${zonedTime(until)}. To restore the writes since this backup too, add --at latest.`];
+}
+
+const titleOf = (
+  { id, target, createdAt }: Manifest,
+  time = `on ${createdAt.slice(0, 16).replace('T', ' ')} UTC`,
+): string => `${target} ${time} (${id})`;

@@ -1,0 +1,122 @@
+import type { Context } from '../../../common/context.ts';
+import { printable } from '../../../common/printable.ts';
+import { plural } from '../../../common/text/layout.ts';
+import { zonedTime } from '../../../common/zoned-time.ts';
+import {
+  archivedUntil,
+  occurrenceNotes,
+  type PointInTime,
+  planReplay,
+  type RebuiltBackup,
+  type ReplayPlan,
+  rebuild,
+  usualNames,
+} from '../../../data/archive/restore.ts';
+import { listBackups } from '../../../data/backup/catalogue.ts';
+import { contentsOf } from '../../../data/backup/contents.ts';
+import { findFullerBackup } from '../../../data/backup/emptied.ts';
+import { explainInterruption } from '../../../data/backup/explain-interruption.ts';
+import type { Manifest } from '../../../data/backup/manifest.ts';
+import { scratchOf } from '../../../data/backup/scratch.ts';
+import type { ReadableStore } from '../../../data/backup/shard-content.ts';
+import type { Target } from '../../../redis/target/index.ts';
+import { namedConfiguration } from './configuration.ts';
+import type { RestoreRequest } from './request.ts';
+import type { RestoreSource } from './source.ts';
+
+/** For the plan, behind the title of the backup. */
+function pointText(point: PointInTime, time: Date | null): string {
+  const came = time === null ? '' : ` (${zonedTime(time)})`;
+  if ('beforeOffset' in point) return `before offset ${point.beforeOffset}${came}`;
+  if ('beforeCommand' in point) return `before the last ${printable(point.beforeCommand.join(' '))}${came}`;
+  return point.at === 'latest' ? `at the end of the archive${came}` : `at ${zonedTime(point.at)}`;
+}
+
+/** What a person should know of the point in time, and a program. */
+function about(
+  point: PointInTime,
+  { leftOutAt, command, away, occurrence }: ReplayPlan,
+  hasOlderBackup: boolean,
+): Pick<RestoreSource, 'notes' | 'about'> {
+  const earlier = command?.earlier ?? null;
+  const further = hasOlderBackup ? ' To search further back, use the ID of an older backup.' : '';
+  return {
+    notes: [
+      ...('beforeCommand' in point && command?.isExact === false
+        ? [
+            `No command since this backup is exactly ${printable(point.beforeCommand.join(' '))}, so this is the ` +
+              `last one that begins so.${further}`,
+          ]
+        : []),
+      // A script deletes with many commands, and only the last of them is left out.
+      ...(earlier === null
+        ? []
+        : [
+            `${plural(earlier.count, 'more command')} like it came just before, from ` +
+              `${zonedTime(new Date(earlier.at))}. To go back to before all of them, use --before-offset ` +
+              `${earlier.offset}.`,
+          ]),
+      ...occurrenceNotes({ occurrence }),
+      ...(away === null
+        ? []
+        : [
+            `The archive wasn't running from ${zonedTime(away.from)} to ${zonedTime(away.until)}. Writes from that ` +
+              'time are not restored.',
+          ]),
+    ],
+    about: {
+      at: 'at' in point && point.at !== 'latest' ? point.at.toISOString() : null,
+      occurrence,
+      leftOutAt: leftOutAt?.toISOString() ?? null,
+      earlierCommands: earlier && { ...earlier, at: new Date(earlier.at).toISOString() },
+      archiveAway: away && { from: away.from.toISOString(), until: away.until.toISOString() },
+    },
+  };
+}
+
+/** A server that came back empty is archived too, so the end of the archive has that loss. */
+const lostBeforeEnd = (fuller: Manifest): string =>
+  `Warning: the archive ends with much less data than before. Backup ${fuller.id} has ` +
+  `${plural(contentsOf(fuller).keys, 'key')}. To find the time before the loss, run \`rediscue backup timeline\`.`;
+
+/**
+ * Makes a backup of the point in time, from the latest one before it: that of the id, or with `latest` any of the same
+ * target.
+ */
+export async function rebuiltAt(
+  point: PointInTime,
+  readable: ReadableStore,
+  named: Manifest,
+  request: RestoreRequest,
+  target: Target | null,
+  context: Context,
+): Promise<RebuiltBackup & { words: string } & Pick<RestoreSource, 'notes' | 'about'>> {
+  const { signal } = context;
+  const id = request.backup;
+  const { program, scratch } = await scratchOf(request, context);
+  const usualName = usualNames(await namedConfiguration(request.config, context), target, signal);
+  let step = 'finding the point in time';
+  using _ = request.progress?.(() => `Restoring the point in time: ${step}`);
+  return explainInterruption(signal, 'nothing was changed', async () => {
+    const { backups } = await listBackups(readable.store, signal);
+    const candidates = backups.filter(({ manifest }) =>
+      id === 'latest' ? manifest.target === named.target && !manifest.incident : manifest.id === named.id,
+    );
+    const found = await planReplay(readable, candidates, point, signal);
+    // The archive may have stopped long ago.
+    const isLatest = 'at' in point && point.at === 'latest';
+    const end = isLatest ? await archivedUntil(readable, { manifest: found.manifest, verified: null }, signal) : null;
+    const onStep = (next: string) => {
+      step = next;
+    };
+    const known = about(point, found, candidates.at(-1)?.manifest.id !== found.manifest.id);
+    const rebuilt = await rebuild({ readable, ...found, program, scratch, usualName, onStep, signal });
+    const fuller = isLatest ? await findFullerBackup(readable.store, rebuilt.manifest, signal).catch(() => null) : null;
+    return {
+      ...rebuilt,
+      ...known,
+      notes: [...known.notes, ...(fuller === null ? [] : [lostBeforeEnd(fuller)])],
+      words: pointText(point, found.leftOutAt ?? end),
+    };
+  });
+}

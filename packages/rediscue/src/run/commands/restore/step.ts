@@ -1,0 +1,46 @@
+import type { Context } from '../../../common/context.ts';
+import { hideNewStore } from '../../../data/backup/hide-new-store.ts';
+import { scratchOf } from '../../../data/backup/scratch.ts';
+import type { Target } from '../../../redis/target/index.ts';
+import { dropRebuilt } from '../../backup-source.ts';
+import { describe } from '../../bind.ts';
+import type { Verdict } from '../../guard/after.ts';
+import type { Operation } from '../../operation.ts';
+import { performStep } from '../../single-step.ts';
+import type { RestoreRequest } from './request.ts';
+import { keepRebuilt, type RestoreSource } from './source.ts';
+
+/** A running server, and how the person named it. */
+export interface NamedTarget {
+  target: Target;
+  named: string;
+}
+
+/** The scratch server for the copy of the current data, which may be of another product than the backup. */
+export const safetyScratchOf = (request: RestoreRequest, context: Context): ReturnType<typeof scratchOf> =>
+  scratchOf({ server: request.safetyServer ?? request.server, scratch: request.scratch }, context);
+
+/** Restores as a run with a journal. `into` is null for a folder. `Data` is what the operation returns. */
+export async function performRestore<Data>(
+  operation: Operation,
+  into: NamedTarget | null,
+  source: RestoreSource,
+  request: RestoreRequest,
+  context: Context,
+): Promise<{ data: Data; undoId: string | null; verdict: Verdict }> {
+  const hide = into === null ? null : hideNewStore(source.store, context);
+  const { id, data, verdict } = await performStep(
+    {
+      runbook: 'restore-backup',
+      operation,
+      target: into?.target ?? null,
+      named: into?.named,
+      acceptsDataLoss: into !== null && request.acceptsDataLoss === true,
+      progress: request.progress,
+      prepare: (folder) => keepRebuilt(source, folder),
+      tidy: dropRebuilt,
+    },
+    context,
+  ).finally(hide);
+  return { data: data as Data, undoId: describe(operation).undo === null ? null : id, verdict };
+}

@@ -1,0 +1,90 @@
+import { resolve } from 'node:path';
+import { hasConsent } from '../../../common/consent.ts';
+import type { Context } from '../../../common/context.ts';
+import { errors } from '../../../common/errors.ts';
+import { total } from '../../../data/backup/contents.ts';
+import { fullerDocument } from '../../../data/backup/emptied.ts';
+import type { Manifest } from '../../../data/backup/manifest.ts';
+import { type DataNames, defaultNames } from '../../../data/backup/restore/data-folder.ts';
+import { extraContent, type RestoredExtras } from '../../../data/backup/restore/extras.ts';
+import { assertUnused } from '../../../data/backup/restore/running-server.ts';
+import { foldersOf, type RestoredFolder } from '../../../data/backup/restore/to-folder.ts';
+import type { ReadableStore } from '../../../data/backup/shard-content.ts';
+import { parseRedisConf, type RedisConf } from '../../../diagnose/files/redis-conf/index.ts';
+import { restoreFolder } from '../../operations/restore-folder.ts';
+import { namedConfiguration } from './configuration.ts';
+import { limitLines } from './limits-in-file.ts';
+import type { FolderPlan, RestoreRequest, RestoreResult } from './request.ts';
+import type { RestoreSource } from './source.ts';
+import { performRestore } from './step.ts';
+
+export type FolderRestore = RestoreResult<FolderPlan, RestoredFolders>;
+export type RestoredFolders = RestoredExtras & { folders: RestoredFolder[] };
+
+export async function restoreIntoFolder(
+  dir: string,
+  source: RestoreSource,
+  request: RestoreRequest,
+  context: Context,
+): Promise<FolderRestore> {
+  const { manifest, fuller, extras } = source;
+  const { signal } = context;
+  const folder = resolve(context.folder, dir);
+  for (const each of foldersOf(manifest, folder)) await assertUnused(each);
+  const own = await namedConfiguration(request.config, context);
+  const names = own === null ? await savedNames(extras, manifest, signal) : namesIn(own);
+  const limits = own === null ? [] : await limitLines(own, source, signal);
+  const group = groupOf(manifest);
+  const document = {
+    schema: 1,
+    id: manifest.id,
+    to: folder,
+    fullerBackup: fullerDocument(fuller),
+    sentinelGroup: group,
+    ...source.about,
+  };
+  const kind = 'folder';
+  const plan: FolderPlan = { kind, source, folder, names, limits, group };
+  if (request.dryRun) return { kind, plan, outcome: 'planned', document: { ...document, restored: false } };
+  if (!(await hasConsent(plan, request, errors.noConsent({ what: folder }), request)))
+    return { kind, plan, outcome: 'declined' };
+  const ownFiles = own === null ? null : { file: own.file, users: own.setting('aclfile') || null };
+  const operation = restoreFolder({
+    source: source.inJournal,
+    folder,
+    names,
+    own: ownFiles,
+    keys: total(manifest).keys,
+  });
+  const done = await performRestore<RestoredFolders>(operation, null, source, request, context);
+  const { folders, written, left } = done.data;
+  return {
+    kind,
+    plan,
+    outcome: 'restored',
+    ...done,
+    document: { ...document, restored: true, folders, written, left },
+  };
+}
+
+/** The Sentinel group that a backup comes from; null if there is none. */
+const groupOf = ({ target }: Manifest): string | null => (/^sentinels?:/.test(target) ? target : null);
+
+/** How the configuration of the server names its files. */
+function namesIn(conf: RedisConf): DataNames {
+  const usesLog = conf.setting('appendonly');
+  return {
+    snapshot: conf.setting('dbfilename') ?? defaultNames.snapshot,
+    log: conf.setting('appendfilename') ?? defaultNames.log,
+    logFolder: conf.setting('appenddirname') ?? defaultNames.logFolder,
+    usesLog: usesLog === undefined ? null : usesLog === 'yes',
+  };
+}
+
+/** How the server named them that was saved. It may have got a log since. */
+async function savedNames(readable: ReadableStore, { extras }: Manifest, signal: AbortSignal): Promise<DataNames> {
+  const saved = extras.find(({ what }) => what === 'configuration');
+  if (saved === undefined) return defaultNames;
+  const names = namesIn(parseRedisConf(saved.file, String(await extraContent(readable, saved, signal))));
+  return { ...names, usesLog: names.usesLog || null };
+}

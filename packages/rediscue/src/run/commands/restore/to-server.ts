@@ -1,0 +1,98 @@
+import type { Context } from '../../../common/context.ts';
+import { errors } from '../../../common/errors.ts';
+import { total } from '../../../data/backup/contents.ts';
+import { fullerDocument } from '../../../data/backup/emptied.ts';
+import { readCurrentData } from '../../../data/backup/restore/current-data.ts';
+import { expiredIn } from '../../../data/backup/restore/expired-keys.ts';
+import { isWrittenTo } from '../../../data/backup/restore/other-writers.ts';
+import { previewRestore } from '../../../data/backup/restore/preview.ts';
+import { refusedWrites } from '../../../data/backup/restore/refused-writes.ts';
+import { shortageOf } from '../../../data/backup/restore/shortage.ts';
+import { shortageLines } from '../../../data/backup/restore/shortage-lines.ts';
+import { assertWritable, type RestoredData } from '../../../data/backup/restore/to-server.ts';
+import { mayChangeData } from '../../consent.ts';
+import { refuseShortage } from '../../guard/harms.ts';
+import { restoreServer } from '../../operations/restore-server.ts';
+import type { RestoreRequest, RestoreResult, ServerPlan } from './request.ts';
+import type { RestoreSource } from './source.ts';
+import { type NamedTarget, performRestore, safetyScratchOf } from './step.ts';
+
+export type ServerRestore = RestoreResult<ServerPlan, RestoredServer>;
+export type RestoredServer = RestoredData & { keptAs: string | null };
+
+export async function restoreAllData(
+  into: NamedTarget,
+  source: RestoreSource,
+  request: RestoreRequest,
+  context: Context,
+): Promise<ServerRestore> {
+  const { readable, manifest, fuller } = source;
+  const { signal } = context;
+  const { target } = into;
+  const { name, database } = target.fact;
+  // Most URLs end in database 0, and mean no more than the server.
+  if (database)
+    throw errors.conflictingOptions({
+      options: `database ${database} in --to and a whole backup`,
+      why:
+        `All databases would be replaced. To restore only this one, use --db ${database}. To restore all, remove ` +
+        'it from the URL.',
+    });
+  const databases = manifest.shards.flatMap((shard) => shard.databases.map((each) => each.database));
+  await assertWritable(target, signal, databases);
+  const { keys: present, libraries } = await readCurrentData(target, signal);
+  const shortage = await shortageOf(target, readable, manifest, signal);
+  const isInUse = await isWrittenTo(target, signal);
+  // With --yes nobody reads the plan, and the restore reports both.
+  const isPlanRead = request.dryRun || !request.yes;
+  const refused = isPlanRead ? await refusedWrites(target, signal) : null;
+  const expiredKeys = isPlanRead ? await expiredIn(readable, manifest, signal) : null;
+  const isEmpty = present === 0 && libraries === 0;
+  const isKept = !isEmpty && !request.noBackup;
+  // Data that isn't saved is only replaced by a whole backup.
+  const acceptsLosses = isEmpty || isKept;
+  const situation = { isFile: 'file' in source.about, takesWrites: refused === null, acceptsLosses };
+  const preview = isPlanRead ? await previewRestore(target, { readable, manifest, signal }, situation) : null;
+  const kind = 'server';
+  const plan: ServerPlan = {
+    kind,
+    source,
+    name,
+    isKept,
+    shortage,
+    present,
+    isEmpty,
+    isInUse,
+    refused,
+    expiredKeys,
+    preview,
+  };
+  const document = {
+    schema: 1,
+    id: manifest.id,
+    to: name,
+    fullerBackup: fullerDocument(fuller),
+    isInUse,
+    memoryShortage: shortage,
+    ...source.about,
+  };
+  if (request.dryRun) {
+    const expected = { replacedKeys: present, expiredKeys, refusedWrites: refused, ...preview };
+    return { kind, plan, outcome: 'planned', document: { ...document, restored: false, ...expected } };
+  }
+  if (!request.acceptsDataLoss) refuseShortage(name, shortage);
+  const change = { ...into, waiver: isEmpty || isKept ? null : '--no-backup', as: '--to' };
+  if (!(await mayChangeData(plan, change, errors.noConsent({ what: name }), request, context)))
+    return { kind, plan, outcome: 'declined' };
+  if (request.yes) for (const line of shortageLines(name, shortage)) request.note?.(`${line}\n`);
+  const operation = restoreServer({
+    ...{ source: source.inJournal, name, present, isEmpty, acceptsLosses, keys: total(manifest).keys },
+    safety: isKept ? await safetyScratchOf(request, context) : null,
+  });
+  const done = await performRestore<RestoredServer>(operation, into, source, request, context);
+  const { keys, expired, missing, isCompared = true, keptAs, losses = [], strayKeys = null } = done.data;
+  const isExact = missing === null && isCompared && losses.length === 0;
+  const counts = { keys, expiredKeys: expired, missingKeys: missing ?? 0, isExact };
+  const result = { restored: true, ...counts, losses, strayKeys, replacedKeys: present, keptAs };
+  return { kind, plan, outcome: 'restored', ...done, document: { ...document, ...result } };
+}
