@@ -3,10 +3,10 @@ import type { Context } from '../../common/context.ts';
 import { isRediscueError } from '../../common/errors.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { listBackups } from './catalogue.ts';
+import { total } from './contents.ts';
 import type { Manifest } from './manifest.ts';
 import { storeAddress } from './project-store.ts';
 import { openStore } from './stores/index.ts';
-import { total } from './contents.ts';
 
 /** A store that doesn't answer in this time is ignored. */
 const patienceMs = 5000;

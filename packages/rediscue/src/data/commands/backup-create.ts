@@ -26,7 +26,7 @@ export interface CreateRequest extends EncryptionKeys, Progress {
   maxPerSecond?: number | undefined;
 }
 
-export type CreateDocument = ReturnType<typeof documentOf>;
+type CreateDocument = ReturnType<typeof documentOf>;
 
 interface CreatedBackup {
   document: CreateDocument;

@@ -13,8 +13,6 @@ export interface ListRequest {
   store?: string | undefined;
 }
 
-export type ListDocument = Awaited<ReturnType<typeof backupList>>;
-
 /** The backups of a store. Unlike `backupList`, it doesn't read the archive. */
 export async function storedBackups(
   request: ListRequest,

@@ -19,8 +19,6 @@ export interface VerifyBackupRequest extends DecryptionKeys, ScratchChoice, Prog
   store?: string | undefined;
 }
 
-export type VerifyDocument = Awaited<ReturnType<typeof verifyStored>>['document'];
-
 /** `rediscue backup verify`. Throws if the backup can't be restored, or its data differs. */
 export async function verifyStored(request: VerifyBackupRequest, context: Context) {
   const { signal } = context;

@@ -1,4 +1,5 @@
 import { dayMs } from '../../../common/duration.ts';
+import { durationOf } from '../../../common/duration-option.ts';
 import { errors } from '../../../common/errors.ts';
 import { jsonText } from '../../../common/json-text.ts';
 import { quoted } from '../../../common/quoted.ts';
@@ -10,7 +11,6 @@ import { expireMatching } from '../../../run/commands/keys/expire.ts';
 import { type LoadPlan, loadFile } from '../../../run/commands/keys/load.ts';
 import { asking } from '../../callbacks.ts';
 import type { Call, Outcome, World } from '../../command.ts';
-import { durationOf } from '../../../common/duration-option.ts';
 import { withVerdict } from '../../run/guarded.ts';
 import type { deleteOptions, expireOptions, loadOptions } from './change-options.ts';
 import { percent } from './percent.ts';

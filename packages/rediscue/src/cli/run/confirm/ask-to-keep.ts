@@ -1,6 +1,6 @@
+import { clockTime } from '../../../common/local-time.ts';
 import { until } from '../../../common/wait.ts';
 import { targetOf } from '../../../run/commands/target-of-run.ts';
-import { clockTime } from '../../../common/local-time.ts';
 import { awaited } from '../../../run/confirmation.ts';
 import { isHolder, runDocument } from '../../../run/document.ts';
 import { Journal } from '../../../run/journal.ts';
