@@ -4,13 +4,42 @@ import { hideSecrets, rememberSecretsIn, rememberSecretsOf } from '../common/sec
 import type { Answer, CallName, Handlers, RequestOf } from '../watch/calls/contract.ts';
 import { asFailure } from './failure.ts';
 
+const runs = () => import('../run/commands/index.ts');
+
 /** The function behind each call of the agent. Only the one that is called is loaded. */
 export const handlers: Handlers = {
   diagnose: {
     run: async (request, context) =>
       (await import('../run/diagnose/diagnose-project.ts')).diagnoseProject(request, context),
   },
-  runbooks: { run: async (_, context) => (await import('../run/commands/list.ts')).allRunbooks(context) },
+  runbooks: { run: async (_, context) => (await runs()).allRunbooks(context) },
+  'run plan': {
+    tidiesUp: true,
+    run: async (request, context) => {
+      const [{ runRunbook }, { keepingTargetInHint }] = await Promise.all([runs(), import('./next-steps.ts')]);
+      const plan = () => runRunbook({ ...request, savePlan: true }, context);
+      return (await keepingTargetInHint(request.target, context.environment, plan)).document;
+    },
+  },
+  'run start': {
+    tidiesUp: true,
+    run: async ({ plan }, context) => (await (await runs()).runSavedPlan({ plan, yes: true }, context)).document,
+  },
+  'run undo': {
+    tidiesUp: true,
+    run: async ({ run }, context) => (await (await runs()).undoRun({ run, yes: true }, context)).document,
+  },
+  'run resume': {
+    tidiesUp: true,
+    run: async ({ run }, context) => (await (await runs()).resumeRun({ run, yes: true }, context)).document,
+  },
+  'run automatic': {
+    tidiesUp: true,
+    run: async (_, context) => {
+      const { status, document } = await (await runs()).runAutomatic({}, context);
+      return { status, document };
+    },
+  },
 };
 
 /** Runs a call for another process. An error is an answer too, and no part of a secret is in either. */
@@ -32,7 +61,9 @@ export async function answerCall<Name extends CallName>(
   return JSON.parse(hideSecrets(JSON.stringify(answer)));
 }
 
-function textsIn(value: unknown): string[] {
-  if (typeof value === 'string') return [value];
-  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(textsIn) : [];
+/** Each text as `NAME=VALUE`, because its name can show that it is a secret. */
+function textsIn(value: unknown, name = ''): string[] {
+  if (typeof value === 'string') return [`${name}=${value}`];
+  if (typeof value !== 'object' || value === null) return [];
+  return Object.entries(value).flatMap(([key, each]) => textsIn(each, key));
 }

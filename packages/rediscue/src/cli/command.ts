@@ -1,6 +1,5 @@
 import type { QuestionOptions } from '../common/consent.ts';
 import type { Context } from '../common/context.ts';
-import type { HeldServers } from '../run/server.ts';
 import type { Answer } from '../watch/agent/session-messages.ts';
 
 /** An option as data: parsing, help, completion and the manual's page all come from it. */
@@ -85,8 +84,6 @@ export interface World extends Context {
   catchInterrupts?(handler: (signal: string) => void): Disposable;
   /** Writes the output of another program now, as it is. */
   passOn?(stream: 'stdout' | 'stderr', text: string): void;
-  /** Connections that a plan keeps open for its run. */
-  held?: HeldServers;
   /** Runs another command for a program. Absent in a process that has one purpose. */
   answer?(
     argv: readonly string[],

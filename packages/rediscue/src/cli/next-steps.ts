@@ -56,17 +56,28 @@ export async function keepingTarget(
   run: (world: World) => Promise<Outcome>,
 ): Promise<Outcome> {
   const complete = (text: string) => withTarget(text, target, world.environment);
-  try {
-    const outcome = await run({
+  const own: World = {
       ...world,
       print: (text) => world.print(json ? text : complete(text)),
       ask: (question, options) => world.ask(complete(question), options),
-    });
-    return json ? outcome : { ...outcome, stdout: complete(outcome.stdout) };
+    };
+  const outcome = await keepingTargetInHint(target, world.environment, () => run(own));
+  return json ? outcome : { ...outcome, stdout: complete(outcome.stdout) };
+}
+
+/** The same for the next step in the hint of an error. */
+export async function keepingTargetInHint<Result>(
+  target: string | undefined,
+  environment: World['environment'],
+  work: () => Promise<Result>,
+): Promise<Result> {
+  try {
+    return await work();
   } catch (error) {
+    if (target === undefined) throw error;
     // These are about the target itself, so their next step must not repeat it.
     if (!isRediscueError(error) || error.hint === null || /^(cli|config|diagnose|target)\//.test(error.code))
       throw error;
-    throw Object.assign(error, { hint: complete(error.hint) });
+    throw Object.assign(error, { hint: withTarget(error.hint, target, environment) });
   }
 }

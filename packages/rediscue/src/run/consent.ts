@@ -7,7 +7,7 @@ import { runErrors } from './errors.ts';
 import { productionIn } from './guard/production.ts';
 
 interface Asking {
-  yes: boolean;
+  yes?: boolean | undefined;
   /** As the person named it. */
   target?: string | undefined;
 }
@@ -16,18 +16,35 @@ interface Asking {
  * Whether a change may be made. If rediscue.yaml says that the target is production, the person types its name; with
  * `--yes`, the command has to name it. Throws `refusal` where there is no terminal to ask on, and `run/production`.
  */
-export async function mayChange(
-  question: string,
+export async function isAllowed(
   target: Target | null,
   { yes, target: named }: Asking,
   refusal: RediscueError,
-  context: Context & Questions,
+  context: Context,
+  ask: (production: string | null) => Promise<boolean | null> | undefined,
 ): Promise<boolean> {
   const name = target && (await productionName(target, context));
-  if (name === null) return hasConsent(`${question}\nDo this now?`, { yes }, refusal, context);
-  if (yes && named === name) return true;
-  if (yes) throw runErrors.production({ name });
-  return typedName(question, name, refusal, context);
+  if (yes && name !== null && named !== name) throw runErrors.production({ name });
+  return hasConsent(name, { yes }, refusal, { ask: async (production) => (await ask(production)) ?? null });
+}
+
+/** The same for a change that is described by a text. */
+export const mayChange = (
+  question: string,
+  target: Target | null,
+  asking: Asking,
+  refusal: RediscueError,
+  context: Context & Questions,
+): Promise<boolean> =>
+  isAllowed(target, asking, refusal, context, (production) => askToChange(question, production, context));
+
+/** Asks whether to do what the text says. For production, only its name means yes. */
+export async function askToChange(text: string, production: string | null, questions: Questions): Promise<boolean | null> {
+  const answer =
+    production === null
+      ? questions.ask?.(`${text}\nDo this now?`)
+      : questions.ask?.(`${text}\nThis is production. Type ${production} to do it:`, { expected: production });
+  return (await answer) ?? null;
 }
 
 /**
@@ -51,17 +68,6 @@ export async function mayChangeData<Plan>(
   if (request.yes && named !== name) throw runErrors.production({ name, waived: { waiver, as } });
   const answer = request.yes || ((await request.ask?.(plan, { expected: name })) ?? null);
   if (answer === null) throw refusal;
-  return answer;
-}
-
-async function typedName(
-  question: string,
-  name: string,
-  refusal: RediscueError,
-  context: Context & Questions,
-): Promise<boolean> {
-  const answer = await context.ask?.(`${question}\nThis is production. Type ${name} to do it:`, { expected: name });
-  if (answer === null || answer === undefined) throw refusal;
   return answer;
 }
 

@@ -12,8 +12,8 @@ import { drillErrors } from '../../verify/drills/errors.ts';
 import { measure } from '../../verify/drills/measure.ts';
 import { groupOfTarget, type TargetGroup } from '../../verify/drills/target-group.ts';
 import type { Call, Outcome, World } from '../command.ts';
-import { beginRun, planRun } from '../run/begin.ts';
-import { refuseUnfinished } from '../run/run.ts';
+import { beginRun, planRun } from '../../run/commands/begin.ts';
+import { refuseUnfinished } from '../../run/commands/prepare.ts';
 import type { failoverDrillOptions } from '../stack/options.ts';
 import { disturbanceResult } from './disturbance.ts';
 import { limitsOf, recordedWithGuard } from './record.ts';
@@ -52,7 +52,7 @@ export async function runPlannedDrill(
     const began = performance.now();
     const start = async () => {
       // Errors are judged when the drill is over.
-      const { ending } = await beginRun(run, { named, by: 'person' }, { json: true, acceptsErrors: true }, quiet);
+      const { ending } = await beginRun(run, { named, by: 'person' }, { acceptsErrors: true }, quiet);
       if (ending.outcome !== 'done' && ending.outcome !== 'not-verified')
         throw drillErrors.failed({ why: ending.why ?? 'the failover was not done', now: 'rediscue run history' });
     };

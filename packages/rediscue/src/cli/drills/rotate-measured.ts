@@ -15,8 +15,8 @@ import { Refusals } from '../../verify/drills/rotation/refusals.ts';
 import { RotationWriter } from '../../verify/drills/rotation/writer.ts';
 import { groupOfTarget } from '../../verify/drills/target-group.ts';
 import type { World } from '../command.ts';
-import { beginRun, type PlannedRun } from '../run/begin.ts';
-import { runUndo } from '../run/continue.ts';
+import { beginRun, type PlannedRun } from '../../run/commands/begin.ts';
+import { undoRun } from '../../run/commands/continue.ts';
 
 export interface Rotation {
   target: Target;
@@ -61,25 +61,19 @@ export async function rotateMeasured(rotation: Rotation, world: World): Promise<
     if (!(await client.nextWrite(world.signal, againMs)))
       throw drillErrors.notPossible({ why: "a test client can't write", instead: 'Find out why: rediscue diagnose' });
     await using refusals = await Refusals.of(await group(), user);
-    const step = (run: RunRecord, index: number) => {
+    const onStep = (run: RunRecord, index: number) => {
       state.run = run;
       const kind = run.operations[index]?.kind;
       if (kind === 'withdraw-passwords') state.hasNew = true;
       // We try whether the old password is refused.
       if (kind === 'try-old-passwords') refusals.stop();
-      return null;
     };
-    const options = { json: false, words: { step, end: () => '' } };
-    const { ending } = await beginRun(await rotation.plan(), { named, by: 'person' }, options, quiet);
+    const { ending } = await beginRun(await rotation.plan(), { named, by: 'person' }, { onStep }, quiet);
     const harm = ending.verdict.harms.find(isHarm)?.summary ?? null;
     const isRotated = harm === null && (ending.outcome === 'done' || ending.outcome === 'not-verified');
     // Both passwords are valid then, and the files get the old one again.
     if (!isRotated && !isOwnUser && state.run !== null) {
-      const undo = {
-        arguments: [state.run.id],
-        options: { target: named ?? undefined, budget: undefined, yes: true, json: true },
-      };
-      await runUndo(undo, { ...quiet, signal });
+      await undoRun({ run: state.run.id, target: named ?? undefined, yes: true }, { ...quiet, signal });
       state.hasNew = false;
     }
     if (!isRotated && world.signal.aborted) throw drillErrors.interrupted({ now: "Your app's password is as before." });

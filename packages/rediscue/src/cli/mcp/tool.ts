@@ -1,3 +1,4 @@
+import type { Context } from '../../common/context.ts';
 import type { z } from 'zod';
 
 /** How a tool calls the command line. */
@@ -5,8 +6,6 @@ export interface CallOptions<Document = never> {
   /** `{ match: 'cart:*' }` is `--match=cart:*`. Left out where it is undefined. */
   options?: Readonly<Record<string, string | true | readonly string[] | undefined>>;
   arguments?: readonly string[];
-  /** Answers the question whether something may be changed. */
-  ask?: () => Promise<boolean | null>;
   /** Takes out of the answer what an assistant must not get, not even as evidence. */
   hide?: (document: Document) => Document;
 }
@@ -22,7 +21,10 @@ export interface Use {
   project: string;
   /** Whether `apply` and `undo` are there. */
   mayChange: boolean;
-  signal: AbortSignal;
+  /** For commands. It is read-only: only what a person has approved writes anything. */
+  context: Context;
+  /** Keeps the document of a command as evidence, and returns it without secrets. */
+  kept<Document>(document: Document): Kept<Document>;
   /** Runs `rediscue COMMAND --json`. Throws its error, unless that comes with a report. */
   call<Document>(command: string, options?: CallOptions<Document>): Promise<Kept<Document>>;
   /** Keeps what was read without a command. */

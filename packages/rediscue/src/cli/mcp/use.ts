@@ -1,3 +1,5 @@
+import { hideSecrets } from '../../common/secrets/known-secrets.ts';
+import { type Context, unattendedContext } from '../../common/context.ts';
 import { RediscueError } from '../../common/errors.ts';
 import { mcpErrors } from './errors.ts';
 import { EvidenceBook } from './evidence.ts';
@@ -5,16 +7,17 @@ import type { CallOptions, Use } from './tool.ts';
 
 export interface Surroundings {
   project: string;
+  environment: Context['environment'];
   /** Whether `apply` and `undo` are there. */
   mayChange: boolean;
   /** Runs a command, and returns what it printed. */
-  run: (argv: readonly string[], options: Pick<CallOptions, 'ask'> & { signal: AbortSignal }) => Promise<string>;
+  run: (argv: readonly string[], signal: AbortSignal) => Promise<string>;
   /** The Redis servers of the project: as reports name them, and what commands call them if that is another name. */
   targets: () => Promise<{ name: string; argument: string | null }[]>;
 }
 
 /** What tools of one connection work with. */
-export function connect({ project, mayChange, run, targets }: Surroundings): (signal: AbortSignal) => Use {
+export function connect({ project, environment, mayChange, run, targets }: Surroundings): (signal: AbortSignal) => Use {
   const book = new EvidenceBook();
   const targetNamed = async (text: string) => {
     const known = await targets();
@@ -23,16 +26,21 @@ export function connect({ project, mayChange, run, targets }: Surroundings): (si
     return found.argument ?? found.name;
   };
   return (signal) => ({
-    ...{ project, mayChange, signal, targetNamed },
+    ...{ project, mayChange, targetNamed },
+    context: { ...unattendedContext({ folder: project, environment, signal }), isReadOnly: true },
+    kept: (whole) => {
+      // Evidence is shown in pages, and a page break could split a secret.
+      const document = JSON.parse(hideSecrets(JSON.stringify(whole)));
+      return { id: book.keep(document), document };
+    },
     keep: (document) => book.keep(document),
     evidence: (id) => book.find(id),
-    call: async (command, { ask, hide, ...given } = {}) => {
-      const printed = await run(wordsOf(command, given), { signal, ...(ask && { ask }) });
-      const { error, report, ...document } = JSON.parse(printed);
-      if (error !== undefined && report === undefined)
+    call: async (command, { hide, ...given } = {}) => {
+      const printed = await run(wordsOf(command, given), signal);
+      const { error, ...document } = JSON.parse(printed);
+      if (error !== undefined)
         throw new RediscueError(error.code, error.exit, error.message, error.hint);
-      // A diagnosis that could check no server says what it knows.
-      const found = hide?.(report ?? document) ?? report ?? document;
+      const found = hide?.(document) ?? document;
       return { id: book.keep(found), document: found };
     },
   });

@@ -1,22 +1,10 @@
+import { lengthText } from '../../run/commands/plan-document.ts';
 import { clean, wrap } from '../../common/text/layout.ts';
 import { describe } from '../../run/bind.ts';
 import type { Description, Operation } from '../../run/operation.ts';
-import type { Plan, Runbook } from '../../run/runbook.ts';
-import type { Outcome, Terminal } from '../command.ts';
+import type { Plan } from '../../run/runbook.ts';
+import type { Terminal } from '../command.ts';
 import { sentences } from '../sentences.ts';
-import { lengthText, planDocument, printed } from './document.ts';
-
-/** The answer to `--dry-run`. `saved`: the ID of the plan. */
-export function planOnly(
-  run: { runbook: Pick<Runbook, 'name'>; plan: Plan },
-  saved: string | null,
-  { json }: { json: boolean },
-  terminal: Terminal,
-): Outcome {
-  if (json) return { status: 0, stdout: printed(planDocument(run, 'planned', saved)) };
-  const next = saved === null ? '' : `Do exactly this: rediscue run --plan ${saved}\n`;
-  return { status: 0, stdout: `${planText(run.plan, terminal)}\nNothing was changed.\n${next}` };
-}
 
 /** The whole plan for a person: what each step changes, and how it is undone. */
 export function planText({ title, operations, notes = [] }: Plan, { width }: Terminal): string {

@@ -1,3 +1,4 @@
+import { jsonText } from '../../common/json-text.ts';
 import { isRediscueError } from '../../common/errors.ts';
 import { findBackup } from '../../data/backup/catalogue.ts';
 import { existingStore } from '../../data/backup/chosen-store.ts';
@@ -14,7 +15,6 @@ import { Stage, type StageRequest } from '../../run/rehearsal/stage.ts';
 import type { Call, Outcome, World } from '../command.ts';
 import { decryptionKeys } from '../commands/backup/options.ts';
 import type { rehearseOptions } from '../commands/run/options.ts';
-import { printed } from './document.ts';
 import { rehearsalText } from './rehearsal-text.ts';
 import { timedRun } from './timed-run.ts';
 
@@ -47,7 +47,7 @@ export async function runRehearse(call: RehearseCall, world: World): Promise<Out
     const status = { done: document.left.length === 0 ? 0 : 1, 'not-verified': 1, stopped: 3 } as const;
     return {
       status: status[document.outcome],
-      stdout: options.json ? printed(document) : rehearsalText(document, world.stdout),
+      stdout: options.json ? jsonText(document) : rehearsalText(document, world.stdout),
     };
   });
 }

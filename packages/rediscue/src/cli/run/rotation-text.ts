@@ -11,7 +11,7 @@ import type { Seen } from '../../run/rotation/withdraw-old.ts';
 import { together, usersText } from '../../run/rotation/words.ts';
 import type { Terminal } from '../command.ts';
 import { endText } from './end-text.ts';
-import type { RunWords } from './perform.ts';
+import type { RunWords } from './callbacks.ts';
 
 /** What the steps of a rotation that matter here were given. */
 interface Withdrawn {

@@ -9,8 +9,8 @@ import { runsOf } from '../../run/records.ts';
 import type { Runbook } from '../../run/runbook.ts';
 import { openTools, type Tools } from '../../run/tools.ts';
 import type { World } from '../command.ts';
-import { planRun } from './begin.ts';
-import { remainingCauses } from './perform.ts';
+import { planRun } from '../../run/commands/begin.ts';
+import { remainingCauses } from '../../run/commands/perform.ts';
 
 type Found = Omit<RehearsalDocument, 'schema' | 'runbook' | 'backup' | 'keys'>;
 

@@ -16,13 +16,12 @@ export function findRunbook(text: string, runbooks: readonly Runbook[]): Runbook
   throw runErrors.unknownRunbook({ name: printable(text), nearest });
 }
 
-/**
- * Values for a runbook: words in the order of its parameters, and `NAME=VALUE`. Throws `run/bad-parameter`.
- */
+/** Values for a runbook: words in the order of its parameters, `NAME=VALUE`, and by name. Throws `run/bad-parameter`. */
 export function valuesFor(
   { name, parameters }: Pick<Runbook, 'name' | 'parameters'>,
   words: readonly string[],
   settings: readonly string[],
+  byName: Readonly<Record<string, string>> = {},
 ): Record<string, string> {
   const names = Object.keys(parameters);
   const example = () => {
@@ -50,6 +49,7 @@ export function valuesFor(
     if (at < 1) throw runErrors.badParameter({ why: `--set needs a name and a value`, right: example() });
     give(setting.slice(0, at), setting.slice(at + 1));
   }
+  for (const [key, value] of Object.entries(byName)) give(key, value);
   const missing = names.find((key) => parameters[key]?.isRequired && values[key] === undefined);
   if (missing !== undefined) {
     const { what = '', example: right = '' } = parameters[missing] ?? {};

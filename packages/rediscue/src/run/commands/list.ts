@@ -1,15 +1,60 @@
-import type { Context } from '../../common/context.ts';
+import { causesFor, type Surroundings, survey } from './survey.ts';
+import { prepareRunbooks } from './prepare.ts';
+import type { RunContext } from './contract.ts';
+import type { TargetView } from '../../diagnose/causes/view.ts';
+import { isSentinel } from '../../diagnose/causes/live/reach.ts';
+import { isRediscueError } from '../../common/errors.ts';
 import { loadConfig } from '../../config/load.ts';
 import { runbooksOf } from '../all.ts';
 import type { RunbooksDocument } from '../contract.ts';
 import { type Listed, withFileFix } from '../file-fix.ts';
 
 /** Every runbook of the project, without a diagnosis. */
-export async function allRunbooks({ folder }: Context): Promise<RunbooksDocument> {
+export async function allRunbooks({ folder }: RunContext): Promise<RunbooksDocument> {
   return runbooksDocument(withFileFix(runbooksOf(await loadConfig(folder))));
 }
 
-export const runbooksDocument = (
+interface RunbookList {
+  document: RunbooksDocument;
+  /** Those for the present problems. */
+  fitting: Listed[];
+  others: Listed[];
+  /** Names of runbooks that only help if root runs them. */
+  needRoot: string[];
+  hasSeriousProblem: boolean;
+}
+
+/** Diagnoses, and returns all runbooks with those that fit. */
+export async function listRunbooks({ target }: { target?: string | undefined }, context: RunContext): Promise<RunbookList> {
+  const { runbooks } = await prepareRunbooks(true, context);
+  // The list is there without a Redis, too.
+  const found = await survey(target ?? null, context).catch((error: unknown) => {
+    if (target !== undefined || !isRediscueError(error) || error.code !== 'diagnose/no-target') throw error;
+    return { causes: [], all: { targets: [] } };
+  });
+  const fitting = withFileFix(runbooks).filter((runbook) => causesFor(runbook, found).length > 0);
+  const about = { problems: problems(fitting, found), targets: targetsIn(found.all) };
+  return {
+    document: runbooksDocument(runbooks, fitting, about),
+    fitting,
+    others: runbooks.filter((runbook) => !fitting.includes(runbook)),
+    needRoot: found.causes.flatMap(({ asRoot }) => asRoot),
+    hasSeriousProblem: found.causes.some(({ isSerious }) => isSerious),
+  };
+}
+
+/** What is wrong now that runbooks are for, each problem once. */
+const problems = (fitting: readonly Listed[], surroundings: Pick<Surroundings, 'causes'>): string[] => [
+  ...new Set(fitting.flatMap((runbook) => causesFor(runbook, surroundings).map(({ summary }) => summary))),
+];
+
+const targetsIn = ({ targets }: { targets: readonly TargetView[] }): RunbooksDocument['targets'] =>
+  targets.map(({ name, endpoints }) => ({
+    name,
+    servers: endpoints.filter((at) => !isSentinel(at)).map(({ subject }) => subject),
+  }));
+
+const runbooksDocument = (
   runbooks: readonly Listed[],
   fitting: readonly Listed[] = [],
   about: Pick<RunbooksDocument, 'problems' | 'targets'> = { problems: [], targets: [] },

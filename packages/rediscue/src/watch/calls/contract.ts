@@ -1,7 +1,9 @@
+import type { RunResult } from '../../run/commands/contract.ts';
+import type { RunRequest } from '../../run/commands/run.ts';
 import type { Context } from '../../common/context.ts';
 import type { RediscueError } from '../../common/errors.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
-import type { RunbooksDocument } from '../../run/contract.ts';
+import type { RunbooksDocument, RunDocument } from '../../run/contract.ts';
 import type { DiagnoseOptions } from '../../run/diagnose/request.ts';
 
 /**
@@ -11,6 +13,13 @@ import type { DiagnoseOptions } from '../../run/diagnose/request.ts';
 interface Calls {
   diagnose: { request: Omit<DiagnoseOptions, 'pasted'>; document: Report };
   runbooks: { request: Record<string, never>; document: RunbooksDocument };
+  /** Saves the plan of a runbook. */
+  'run plan': { request: Pick<RunRequest, 'runbook' | 'target' | 'values'>; document: RunDocument };
+  /** Does a saved plan. Like undo and resume, it doesn't ask: a person has pressed its button. */
+  'run start': { request: { plan: string }; document: RunDocument };
+  'run undo': { request: { run: string }; document: RunDocument };
+  'run resume': { request: { run: string }; document: RunDocument };
+  'run automatic': { request: Record<string, never>; document: Pick<RunResult, 'status' | 'document'> };
 }
 
 export type CallName = keyof Calls;

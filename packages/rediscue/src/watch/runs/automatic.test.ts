@@ -1,12 +1,18 @@
 import { beforeEach, expect, test } from 'vitest';
-import type { Ended } from '../schedule/program.ts';
+import type { RunDocument } from '../../run/contract.ts';
+import type { Reply } from '../calls/contract.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import { AutomaticRuns } from './automatic.ts';
+
+type Answer = Reply<'run automatic'>;
+
+const ran = (status: number, id: string): Answer => ({ kind: 'done', document: { status, document: { id } as RunDocument } });
+const refused = (code: string, message = ''): Answer => ({ kind: 'failed', error: { code, message, exit: 3, hint: null } });
 
 const minute = 60_000;
 let now: number;
 let calls: number;
-let answer: Ended;
+let answer: Answer;
 let isPaused: boolean;
 let runs: AutomaticRuns;
 
@@ -14,7 +20,7 @@ beforeEach(() => {
   now = 0;
   calls = 0;
   isPaused = false;
-  answer = { status: 0, document: { id: 'raise-memory-limit-1', title: 'Raise the limit' }, why: '' };
+  answer = ran(0, 'raise-memory-limit-1');
   runs = new AutomaticRuns({
     call: async () => {
       calls += 1;
@@ -71,10 +77,10 @@ test('at most three runs start in an hour', async () => {
 
 test('after a run that did not help, none starts until all incidents are over', async () => {
   now = minute;
-  answer = { status: 1, document: { id: 'raise-memory-limit-1' }, why: '' };
+  answer = ran(1, 'raise-memory-limit-1');
   await update(incident('a'), incident('b'));
   expect(runs.problems()).toMatchObject([{ id: 'automatic-run', next: 'rediscue run history raise-memory-limit-1' }]);
-  answer = { status: 0, document: { id: 'raise-memory-limit-2', title: '' }, why: '' };
+  answer = ran(0, 'raise-memory-limit-2');
   await update(incident('b'));
   expect(calls).toBe(1);
   await update();
@@ -85,7 +91,7 @@ test('after a run that did not help, none starts until all incidents are over', 
 
 test('where no allowed runbook fits, others may still run', async () => {
   now = minute;
-  answer = { status: 3, document: { error: { code: 'run/not-possible' } }, why: '' };
+  answer = refused('run/not-possible');
   for (const id of ['a', 'b', 'c', 'd']) await update(incident(id));
   expect(calls).toBe(4);
   expect(runs.problems()).toEqual([]);
@@ -93,10 +99,10 @@ test('where no allowed runbook fits, others may still run', async () => {
 
 test('what keeps runs from starting is reported, and a run of a person only delays them', async () => {
   now = minute;
-  answer = { status: 3, document: { error: { code: 'run/busy', message: 'restart-redis is running' } }, why: '' };
+  answer = refused('run/busy', 'restart-redis is running');
   await update(incident('a'));
   expect(runs.problems()).toEqual([]);
-  answer = { status: 2, document: { error: { code: 'run/unfinished', message: 'x-1 was interrupted' } }, why: '' };
+  answer = refused('run/unfinished', 'x-1 was interrupted');
   await update(incident('a'));
   expect(calls).toBe(2);
   expect(runs.problems()).toMatchObject([

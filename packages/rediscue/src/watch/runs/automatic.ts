@@ -1,12 +1,12 @@
 import { hourMs } from '../../common/duration.ts';
 import type { OwnProblem } from '../incidents/index.ts';
 import type { Clock } from '../notices/clock.ts';
-import type { Ended } from '../schedule/program.ts';
+import type { Reply } from '../calls/contract.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 
 interface Options {
-  /** Runs `rediscue` with these words, in the project. */
-  call: (argv: readonly string[]) => Promise<Ended>;
+  /** Runs the first allowed runbook that fits. */
+  call: () => Promise<Reply<'run automatic'>>;
   /** A run may change any server of the project, so a pause of one holds all runs back. */
   isPaused: () => boolean;
   clock: Clock;
@@ -62,24 +62,23 @@ export class AutomaticRuns {
 
   async #run({ id: incident, headline }: Incident): Promise<void> {
     const { call, clock, log } = this.#options;
-    const { status, document, why } = await call(['run', '--automatic', '--json']);
-    const {
-      id = null,
-      title = '',
-      error,
-    } = (document ?? {}) as { id?: string; title?: string; error?: { code: string; message: string } };
+    const reply = await call();
+    const run = reply.kind === 'done' ? reply.document : null;
+    const error = reply.kind === 'failed' ? reply.error : null;
     // No runbook that is allowed fits, or it would do harm.
     if (error?.code === 'run/not-possible') return;
     // A person runs one now. It may not help.
     if (error?.code === 'run/busy') return void this.#tried.delete(incident);
     this.#started.push(clock.now());
-    if (status === 0) return log(`${title}: done automatically. Undo it: rediscue run undo ${id}`);
+    const id = run?.document.id ?? null;
+    if (run?.status === 0) return log(`${run.document.title}: done automatically. Undo it: rediscue run undo ${id}`);
+    const why = reply.kind === 'lost' ? reply.why : error?.message;
     this.#failed = {
       id: 'automatic-run',
       since: clock.now(),
       headline:
         id === null
-          ? `No runbook could start by itself: ${error?.message ?? why}. No other one starts until this is over.`
+          ? `No runbook could start by itself: ${why}. No other one starts until this is over.`
           : `An automatic run didn't help (${headline.replace(/\.$/, '')}). No other one starts until this is over.`,
       cause: null,
       next: id === null ? 'rediscue run history' : `rediscue run history ${id}`,

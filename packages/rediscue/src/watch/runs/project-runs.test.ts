@@ -7,7 +7,7 @@ const secret = 'redis://:hunter2@127.0.0.1:1';
 test.each([
   ['the target', { target: secret, values: {} }],
   ['a value', { target: null, values: { from: secret } }],
-])('no password gets into the arguments of a process: %s', async (_, asked) => {
+])('no password gets into a saved plan: %s', async (_, asked) => {
   const runs = new ProjectRuns({
     folder: tmpdir(),
     environment: {},

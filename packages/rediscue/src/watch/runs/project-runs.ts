@@ -1,6 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { minuteMs } from '../../common/duration.ts';
-import { type FailureStatus, RediscueError } from '../../common/errors.ts';
 import { maskSecrets } from '../../common/secrets/mask-text.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import type { RunbooksDocument, RunDocument } from '../../run/contract.ts';
@@ -8,11 +7,9 @@ import { presentRun } from '../../run/document.ts';
 import { runErrors } from '../../run/errors.ts';
 import { askToStop, readRun, readRuns, runsOf } from '../../run/records.ts';
 import type { Planned } from '../agent/plan.ts';
-import { callInProcess, documentOrThrow } from '../calls/call.ts';
-import { watchErrors } from '../errors.ts';
-import { runProgram } from '../schedule/program.ts';
+import { callDetached, callInProcess, documentOrThrow } from '../calls/call.ts';
+import type { Reply } from '../calls/contract.ts';
 import { fittingFirst, targetsOf } from './fitting.ts';
-import { type Lasting, startLasting } from './lasting.ts';
 
 interface Options {
   folder: string;
@@ -30,6 +27,8 @@ export interface PlanRequest {
   values: Readonly<Record<string, string>>;
 }
 
+type RunReply = Reply<'run start' | 'run undo' | 'run resume'>;
+
 const everyMs = 100;
 const listMs = 30_000;
 /** Counting the keys of a large database takes minutes. */
@@ -38,8 +37,8 @@ const planMs = 10 * minuteMs;
 const listedForMs = 60_000;
 
 /**
- * What a page can do with the runbooks of a project. It calls the command line, so both have the same rights, questions
- * and journal. A run goes on without the agent, which finds it again in the journal.
+ * What a page can do with the runbooks of a project. It calls the functions of the command line, so both have the same
+ * rights and journal. A run goes on without the agent, which finds it again in the journal.
  */
 export class ProjectRuns {
   readonly #options: Options;
@@ -72,35 +71,33 @@ export class ProjectRuns {
     return presentRun(readRun(this.#runs, id), this.#runs);
   }
 
-  /** Makes a plan, and saves it for `start`. What is typed becomes a word of its own, never a part of a shell line. */
+  /** Makes a plan, and saves it for `start`. */
   async plan({ runbook, target, values }: PlanRequest, signal: AbortSignal): Promise<RunDocument> {
-    // Everybody on this machine can read the arguments of a process.
+    // A saved plan stores its values, and has no password for its target.
     if ([target ?? '', ...Object.values(values)].some((each) => maskSecrets(each) !== each))
       throw runErrors.badParameter({
         why: 'the URL has a password',
         right: 'Set REDIS_PASSWORD for `rediscue watch`, or use the name of a target in rediscue.yaml.',
       });
     const { folder, environment } = this.#options;
-    const given = Object.entries(values).map(([name, value]) => `--set=${name}=${value}`);
-    const about = target === null ? [] : [`--target=${target}`];
-    const argv = ['run', '--dry-run', '--save-plan', '--json', ...about, ...given, '--', runbook];
-    const { document } = await runProgram(argv, { folder, environment, timeoutMs: planMs, signal, isUrgent: true });
-    return checked(document);
+    const request = { runbook, values, target: target ?? undefined };
+    const options = { folder, environment, timeoutMs: planMs, signal, isUrgent: true };
+    return documentOrThrow(await callInProcess('run plan', request, options));
   }
 
   /** Does exactly that plan. Who asks again gets the same run. */
   start(plan: string): Promise<RunDocument> {
     const find = () => readRuns(this.#runs).find((record) => record.plan === plan)?.id ?? null;
     const known = find();
-    return known === null ? this.#begin([`--plan=${plan}`], find) : Promise.resolve(this.one(known));
+    return known === null ? this.#begin(callDetached('run start', { plan }, this.#options), find) : Promise.resolve(this.one(known));
   }
 
   undo(id: string): Promise<RunDocument> {
-    return this.#again('undo', id);
+    return this.#again('run undo', id);
   }
 
   resume(id: string): Promise<RunDocument> {
-    return this.#again('resume', id);
+    return this.#again('run resume', id);
   }
 
   /** After its present step. */
@@ -110,31 +107,20 @@ export class ProjectRuns {
     return run;
   }
 
-  #again(word: 'undo' | 'resume', id: string): Promise<RunDocument> {
+  #again(name: 'run undo' | 'run resume', id: string): Promise<RunDocument> {
     const before = readRun(this.#runs, id).resumedAt;
-    return this.#begin([word, id], () => (readRun(this.#runs, id).resumedAt === before ? null : id));
+    const call = callDetached(name, { run: id }, this.#options);
+    return this.#begin(call, () => (readRun(this.#runs, id).resumedAt === before ? null : id));
   }
 
   /** Answers as soon as the run has begun: it may take long. Throws why it didn't. */
-  async #begin(words: readonly string[], find: () => string | null): Promise<RunDocument> {
-    const { folder, environment } = this.#options;
-    const lasting: Lasting = startLasting(['run', ...words, '--yes', '--json'], folder, environment);
+  async #begin(call: Promise<RunReply>, find: () => string | null): Promise<RunDocument> {
+    let reply: RunReply | undefined;
     for (;;) {
-      const { ended } = lasting;
       const id = find();
       if (id !== null) return this.one(id);
-      if (ended !== null) return checked(ended.document);
-      await sleep(everyMs);
+      if (reply !== undefined) return documentOrThrow(reply);
+      reply = await Promise.race([call, sleep(everyMs, undefined)]);
     }
   }
-}
-
-/** Throws the error that a command printed. */
-function checked(document: unknown): RunDocument {
-  const { error } = (document ?? {}) as {
-    error?: { code: string; exit: FailureStatus; message: string; hint: string | null };
-  };
-  if (error !== undefined) throw new RediscueError(error.code, error.exit, error.message, error.hint);
-  if (document === null) throw watchErrors.noAnswer({});
-  return document as RunDocument;
 }

@@ -1,3 +1,7 @@
+import { askAbout } from '../../run/questions.ts';
+import { runSavedPlan } from '../../../run/commands/saved-plan.ts';
+import { undoRun } from '../../../run/commands/continue.ts';
+import type { RunQuestion } from '../../../run/commands/contract.ts';
 import { approve, proposalOf } from '../../../run/approvals.ts';
 import { runsOf } from '../../../run/records.ts';
 import type { Call, Outcome, World } from '../../command.ts';
@@ -10,8 +14,7 @@ export async function runApprove(
   { arguments: [hash = ''], options }: Call<typeof approveOptions>,
   world: World,
 ): Promise<Outcome> {
-  const { answer } = world;
-  if (!world.stderr.isTerminal || answer === undefined) throw mcpErrors.noTerminal({});
+  if (!world.stderr.isTerminal) throw mcpErrors.noTerminal({});
   const folder = await projectOf(options.project, world);
   const runs = runsOf(folder);
   const proposal = proposalOf(runs, hash);
@@ -20,16 +23,17 @@ export async function runApprove(
     'An assistant wants to make this change. Nothing happens now: your yes allows it once, for 10 minutes.\n\n',
   );
   let isAgreed = false;
-  const ask: World['ask'] = async (question, how) => {
-    const said = await world.ask(question, how);
+  const ask = async (question: RunQuestion): Promise<boolean> => {
+    const said = await askAbout(question, world);
     if (said === null) throw mcpErrors.noTerminal({});
     isAgreed = said;
     // The command goes no further.
     return false;
   };
-  const words = 'plan' in proposal ? ['run', `--plan=${proposal.plan}`] : ['run', 'undo', proposal.undo];
-  const { status, stderr } = await answer(words, { ...world, folder, ask, isReadOnly: true });
-  if (!isAgreed) return { status, stdout: status === 0 ? 'Not approved. Nothing was changed.\n' : '', stderr };
+  const context = { ...world, folder, isReadOnly: true, isUnattended: true } as const;
+  if ('plan' in proposal) await runSavedPlan({ plan: proposal.plan, ask }, context);
+  else await undoRun({ run: proposal.undo, ask }, context);
+  if (!isAgreed) return { status: 0, stdout: 'Not approved. Nothing was changed.\n' };
   // The yes was to what was shown, and that may have been changed after its hash was compared.
   if (proposalOf(runs, hash) === null) throw mcpErrors.unknownHash({});
   approve(runs, hash);

@@ -16,12 +16,8 @@ export async function runMcp({ options }: Call<typeof known>, world: World): Pro
   shareProcess();
   const mayChange = options['allow-write'];
   await serve({
-    ...{ project, mayChange, signal: ending },
-    run: async (argv, { signal, ask }) => {
-      // Only what a person has approved writes anything.
-      const own = { folder: project, environment, signal, ...(ask ? { ask } : ({ isReadOnly: true } as const)) };
-      return (await answer(argv, own)).stdout;
-    },
+    ...{ project, environment, mayChange, signal: ending },
+    run: async (argv, signal) => (await answer(argv, { folder: project, environment, signal, isReadOnly: true })).stdout,
     targets: async () => {
       const { findTargets } = await import('../../../run/diagnose/find-targets.ts');
       const found = await findTargets({

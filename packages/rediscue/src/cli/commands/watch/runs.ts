@@ -1,3 +1,4 @@
+import { callInProcess } from '../../../watch/calls/call.ts';
 import { minuteMs } from '../../../common/duration.ts';
 import type { WatchSettings } from '../../../config/schema/index.ts';
 import type { Agent } from '../../../watch/agent/agent.ts';
@@ -6,7 +7,6 @@ import type { OwnProblem } from '../../../watch/incidents/index.ts';
 import type { Pauses } from '../../../watch/pauses/index.ts';
 import { AutomaticRuns } from '../../../watch/runs/automatic.ts';
 import { RunTimeline } from '../../../watch/runs/timeline.ts';
-import { runProgram } from '../../../watch/schedule/program.ts';
 import type { Store } from '../../../watch/store/index.ts';
 
 interface Given {
@@ -34,7 +34,7 @@ export function runsFor({ folder, environment, settings, store, pauses, clock, l
     settings.runbooks === undefined
       ? null
       : new AutomaticRuns({
-          call: (argv) => runProgram(argv, { folder, environment, timeoutMs, signal, isUrgent: true }),
+          call: () => callInProcess('run automatic', {}, { folder, environment, timeoutMs, signal, isUrgent: true }),
           isPaused: () => pauses.all.length > 0,
           clock,
           log,

@@ -1,6 +1,5 @@
 import { z } from 'zod';
 import { isApproved, proposalOf, useApproval } from '../../../run/approvals.ts';
-import type { RunDocument } from '../../../run/contract.ts';
 import { runsOf } from '../../../run/records.ts';
 import { mcpErrors } from '../errors.ts';
 import { defineTool } from '../tool.ts';
@@ -12,7 +11,7 @@ export default defineTool({
   input: z.strictObject({ hash: z.string().max(100) }),
   output: RunAnswer,
   changes: true,
-  run: async ({ hash }, { project, call }) => {
+  run: async ({ hash }, { project, kept, context }) => {
     const runs = runsOf(project);
     const proposal = proposalOf(runs, hash);
     if (proposal === null) throw mcpErrors.unknownHash({});
@@ -25,10 +24,9 @@ export default defineTool({
       if (!useApproval(runs, hash)) throw refusal;
       return true;
     };
-    return answerOf(
-      'plan' in proposal
-        ? await call<RunDocument>('run', { options: { plan: proposal.plan }, ask })
-        : await call<RunDocument>('run undo', { arguments: [proposal.undo], ask }),
-    );
+    const { runSavedPlan, undoRun } = await import('../../../run/commands/index.ts');
+    const { isReadOnly: _, ...writing } = context;
+    const { document } = 'plan' in proposal ? await runSavedPlan({ plan: proposal.plan, ask }, writing) : await undoRun({ run: proposal.undo, ask }, writing);
+    return answerOf(kept(document));
   },
 });

@@ -1,5 +1,5 @@
+import { offered } from '../../../run/fix/offered.ts';
 import { z } from 'zod';
-import type { Report } from '../../../diagnose/report/contract.ts';
 import { defineTool } from '../tool.ts';
 import { answerOf, ReportAnswer } from './report.ts';
 
@@ -8,5 +8,9 @@ export default defineTool({
   what: "Check only the project's files, such as before a deployment. No server is contacted.",
   input: z.strictObject({}),
   output: ReportAnswer,
-  run: async (_, { call }) => answerOf(await call<Report>('audit')),
+  run: async (_, { kept, context }) => {
+ const { auditProject } = await import('../../../diagnose/audit-project.ts');
+ const { report, project } = await auditProject({}, context);
+ return answerOf(kept(await offered(report, project, context.environment)));
+},
 });

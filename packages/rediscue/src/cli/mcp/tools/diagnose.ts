@@ -1,5 +1,4 @@
 import { z } from 'zod';
-import type { Report } from '../../../diagnose/report/contract.ts';
 import { defineTool } from '../tool.ts';
 import { answerOf, ReportAnswer } from './report.ts';
 
@@ -8,5 +7,8 @@ export default defineTool({
   what: "Find out why this project's app can't use Redis, now: root causes, proof and fixes. Start here.",
   input: z.strictObject({}),
   output: ReportAnswer,
-  run: async (_, { call }) => answerOf(await call<Report>('diagnose')),
+  run: async (_, { kept, context }) => {
+ const { diagnoseProject } = await import('../../../run/diagnose/diagnose-project.ts');
+ return answerOf(kept(await diagnoseProject({}, context)));
+},
 });

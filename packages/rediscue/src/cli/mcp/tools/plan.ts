@@ -1,5 +1,6 @@
+import { rememberSecretsIn } from '../../../common/secrets/known-secrets.ts';
+import { keepingTargetInHint } from '../../next-steps.ts';
 import { z } from 'zod';
-import type { RunbooksDocument, RunDocument } from '../../../run/contract.ts';
 import { defineTool } from '../tool.ts';
 import { data, evidence, more } from './parts.ts';
 import { answerOf, nextFor, RunAnswer } from './run.ts';
@@ -21,8 +22,10 @@ export default defineTool({
   }),
   run: async ({ runbook, values, target }, use) => {
     const named = target === undefined ? undefined : await use.targetNamed(target);
+    const { context, kept } = use;
+    const { listRunbooks, runRunbook } = await import('../../../run/commands/index.ts');
     if (runbook === undefined) {
-      const { id, document } = await use.call<RunbooksDocument>('run', { options: { target: named } });
+      const { id, document } = kept((await listRunbooks({ target: named }, context)).document);
       const runbooks = document.runbooks
         .toSorted((one, other) => Number(other.isFitting) - Number(one.isFitting))
         .map(({ name, isFitting, what, parameters }) => ({
@@ -34,11 +37,9 @@ export default defineTool({
         }));
       return { runbooks, evidence: id };
     }
-    const set = Object.entries(values).map(([name, value]) => `${name}=${value}`);
-    const planned = await use.call<RunDocument>('run', {
-      options: { 'save-plan': true, set, target: named },
-      arguments: [runbook],
-    });
+    for (const [name, value] of Object.entries(values)) rememberSecretsIn(`${name}=${value}`);
+    const save = () => runRunbook({ runbook, values, target: named, savePlan: true }, context);
+    const planned = kept((await keepingTargetInHint(named, context.environment, save)).document);
     const { plan } = planned.document;
     return { ...answerOf(planned), ...(plan !== null && nextFor({ plan }, use)) };
   },

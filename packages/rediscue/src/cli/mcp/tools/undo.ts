@@ -1,5 +1,4 @@
 import { z } from 'zod';
-import type { RunDocument } from '../../../run/contract.ts';
 import { defineTool } from '../tool.ts';
 import { answerOf, nextFor, RunAnswer } from './run.ts';
 
@@ -10,7 +9,8 @@ export default defineTool({
   output: RunAnswer,
   changes: true,
   run: async ({ run }, use) => {
-    const found = await use.call<RunDocument>('run history', { arguments: [run] });
+    const { findRun } = await import('../../../run/commands/index.ts');
+    const found = use.kept((await findRun({ run }, use.context)).document);
     return { ...answerOf(found), ...(found.document.can.includes('undo') && nextFor({ undo: run }, use)) };
   },
 });

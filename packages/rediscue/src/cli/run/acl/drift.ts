@@ -1,24 +1,15 @@
+import { compareRights } from '../../../run/commands/inspect-rights.ts';
+import { jsonText } from '../../../common/json-text.ts';
 import { plural } from '../../../common/plural.ts';
 import { clean, wrap } from '../../../common/text/layout.ts';
 import type { AclDriftDocument } from '../../../run/users/contract.ts';
-import { findDrift } from '../../../run/users/drift.ts';
 import type { Call, Outcome, Terminal, World } from '../../command.ts';
 import type { driftOptions } from '../../commands/acl/options.ts';
-import { printed } from '../document.ts';
-import { withGroup } from './group.ts';
 
 export async function runAclDrift({ options }: Call<typeof driftOptions>, world: World): Promise<Outcome> {
-  const document = await withGroup(
-    options.target,
-    world,
-    async ({ group, target }): Promise<AclDriftDocument> => ({
-      ...{ schema: 1, target: target.fact.name },
-      ...{ servers: group.servers.map(({ at }) => at.name), absent: group.absent },
-      ...(await findDrift(group)),
-    }),
-  );
+  const document = await compareRights(options, world);
   const status = isUnknown(document) ? 3 : Number(document.differences.length > 0);
-  return { status, stdout: options.json ? printed(document) : textOf(document, world.stdout) };
+  return { status, stdout: options.json ? jsonText(document) : textOf(document, world.stdout) };
 }
 
 /** One server can only be compared with its file. */

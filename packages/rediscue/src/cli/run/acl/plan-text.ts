@@ -1,3 +1,4 @@
+import type { RightsPlan } from '../../../run/commands/contract.ts';
 import { numberText } from '../../../common/number-text.ts';
 import { plural } from '../../../common/plural.ts';
 import { quoted } from '../../../common/quoted.ts';
@@ -11,8 +12,7 @@ type Server = AclPlanDocument['servers'][number];
 /** More rows would not fit on one screen. */
 const mostRows = 8;
 
-/** The plan for a person. `allowing`: rules that would keep what is lost. */
-export function changeText(plan: AclPlanDocument, allowing: readonly string[], { width, unicode }: Terminal): string {
+export function changeText({ document: plan, allowing }: RightsPlan, { width, unicode }: Terminal): string {
   const { user, servers, checked, losses, unseen, perhaps, notes } = plan;
   const mark = (sign: '✔' | '✖' | '!') => (unicode ? `${sign} ` : '');
   const clients = plan.clients.reduce((sum, { connections }) => sum + connections, 0);

@@ -1,53 +1,21 @@
+import { proposeRights } from '../../../run/commands/inspect-rights.ts';
+import { jsonText } from '../../../common/json-text.ts';
 import { clean, wrap } from '../../../common/text/layout.ts';
-import { managedUsers, type Observation, propose } from '../../../run/acl/index.ts';
 import type { AclProposalDocument } from '../../../run/users/contract.ts';
 import { observedText } from '../../../run/users/document.ts';
-import type { Group } from '../../../run/users/group.ts';
-import { ownUserFor } from '../../../run/users/own-user.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import type { planOptions } from '../../commands/acl/options.ts';
-import { printed } from '../document.ts';
-import { withGroup } from './group.ts';
-import { observeMs, observing } from './observing.ts';
+import { observeMs } from './observing.ts';
 import { words } from './plan-text.ts';
 
 export async function runAclPropose(
   { arguments: [named], options }: Call<typeof planOptions>,
   world: World,
 ): Promise<Outcome> {
-  const ms = observeMs(options);
-  const document = await withGroup(options.target, world, async (access): Promise<AclProposalDocument> => {
-    const seen = await observing(access, ms);
-    const users = named === undefined ? await applicationUsers(access.group, seen) : [named];
-    const servers = access.group.servers.flatMap(({ at, table }, index) => {
-      const each = seen[index];
-      return each === undefined ? [] : [{ at, table, seen: each }];
-    });
-    const proposals: AclProposalDocument['proposals'] = [];
-    for (const user of users.toSorted()) {
-      const proposal = await propose(user, servers);
-      const ownUser = proposal.uses === 0 ? null : await ownUserFor(access.group, user, proposal.rules);
-      proposals.push({ ...proposal, ownUser });
-    }
-    return {
-      ...{ schema: 1, target: access.target.fact.name },
-      observedMs: Math.max(...seen.map((each) => each.ms)),
-      commands: seen.reduce((sum, { commands }) => sum + commands, 0),
-      proposals,
-      notes: seen.flatMap(({ server, refusal }) => (refusal === null ? [] : [`${server} refused MONITOR: ${refusal}`])),
-    };
-  });
+  const document = await proposeRights({ user: named, target: options.target, observeMs: observeMs(options) }, world);
   const isEmpty = document.proposals.every(({ uses }) => uses === 0);
-  const text = options.json ? printed(document) : textOf(document, world.stdout.width);
+  const text = options.json ? jsonText(document) : textOf(document, world.stdout.width);
   return { status: isEmpty ? 1 : 0, stdout: text };
-}
-
-/** Those with connected clients, without the users that keep a stack of `rediscue up` working. */
-async function applicationUsers({ servers }: Group, seen: readonly Observation[]): Promise<string[]> {
-  const managed = new Set((await Promise.all(servers.map(({ at }) => managedUsers(at)))).flat());
-  managed.delete('app');
-  const users = new Set(seen.flatMap(({ uses }) => uses.flatMap(({ user }) => user ?? [])));
-  return [...users].filter((user) => !managed.has(user));
 }
 
 function textOf({ proposals, notes, ...seen }: AclProposalDocument, width: number): string {

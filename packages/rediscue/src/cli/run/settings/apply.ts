@@ -1,75 +1,88 @@
+import { jsonText } from '../../../common/json-text.ts';
+import { printable } from '../../../common/printable.ts';
+import { quoted } from '../../../common/quoted.ts';
 import { clean, wrap } from '../../../common/text/layout.ts';
-import { meantBy } from '../../../run/commands/survey.ts';
-import { mayChange } from '../../../run/consent.ts';
-import type { RunDocument } from '../../../run/contract.ts';
+import { changeSettings, rollBackSettings, type SettingsResult } from '../../../run/commands/settings.ts';
+import { targetOption } from '../../../run/commands/target-of-run.ts';
 import { runErrors } from '../../../run/errors.ts';
-import { readRun, runsOf } from '../../../run/records.ts';
 import type { SettingsPlan } from '../../../run/settings/plan.ts';
 import type { Call, Outcome, World } from '../../command.ts';
-import type { applyOptions } from '../../commands/config/options.ts';
-import { sentence } from '../../stack/sentence.ts';
-import { beginRun } from '../begin.ts';
-import { confirmationTime } from '../confirm/confirmation-time.ts';
-import { settleAll } from '../confirm/settle.ts';
-import { printed } from '../document.ts';
-import { refuseUnfinished } from '../run.ts';
-import { settingsDocument, showPlan } from './plan.ts';
+import type { applyOptions, planOptions } from '../../commands/config/options.ts';
+import type { undoOptions } from '../../commands/run/options.ts';
+import { runCallbacks, showRun } from '../callbacks.ts';
+import { confirmationTime } from '../confirmation-time.ts';
+import { continueRequest } from '../continue.ts';
 import { settingsText } from './plan-text.ts';
-import { askedChange, ifNothing, planned } from './planned.ts';
 
-/** Who used `--yes` has read no plan. A server that was away has other settings now: not all is done. */
-function withReminder(outcome: Outcome, plan: SettingsPlan, isRead: boolean, world: World): Outcome {
-  const { byHand, left, unsaved = [] } = plan;
+export async function runConfigPlan({ arguments: words, options }: Call<typeof planOptions>, world: World): Promise<Outcome> {
+  const asked = askedChange(words, options.target);
+  return show(await changeSettings({ ...asked, dryRun: true }, world), asked, options, world);
+}
+
+export async function runConfigApply({ arguments: words, options }: Call<typeof applyOptions>, world: World): Promise<Outcome> {
+  const asked = askedChange(words, options.target);
+  const { yes, 'dry-run': dryRun, 'accept-data-loss': acceptsDataLoss, 'break-clients': breaksClients } = options;
+  const request = { ...asked, yes, dryRun, acceptsDataLoss, breaksClients, confirmWithinMs: confirmationTime(options) };
+  return show(await changeSettings({ ...request, ...runCallbacks(options, world) }, world), asked, options, world);
+}
+
+export async function runConfigRollback(call: Call<typeof undoOptions>, world: World): Promise<Outcome> {
+  const result = await rollBackSettings({ ...continueRequest(call, world), checks: !call.options.json }, world);
+  const outcome = showRun(result, call.options, world);
+  if (result.problems === undefined) return outcome;
+  if (result.problems.length === 0) return { status: 0, stdout: `${outcome.stdout}  Redis is working.\n` };
+  const lines = result.problems.map((summary) => `  ${clean(summary)}\n`);
+  return { status: 1, stdout: `${outcome.stdout}But this is wrong now:\n${lines.join('')}` };
+}
+
+function show(result: SettingsResult, asked: AskedChange, flags: { json: boolean; yes?: boolean }, world: World): Outcome {
+  const { status, document } = result;
+  if (flags.json) return { status, stdout: jsonText(document) };
+  if (result.kind === 'unneeded') return { status, stdout: `Nothing to do: ${document.title}.\n` };
+  if (result.kind === 'planned') {
+    const { plan, target } = result.run;
+    const deletes = plan.effects.some(({ harm }) => harm === 'deletes') ? ' --accept-data-loss' : '';
+    const words = `${asked.settings.map(quoted).join(' ')}${targetOption(asked.target, target)}${deletes}`;
+    const next = `Nothing was changed. Do it: rediscue config apply ${words}\n`;
+    return { status, stdout: `${settingsText(plan, world.stdout)}${next}` };
+  }
+  if (result.kind === 'declined' || result.kept === undefined) return showRun(result, flags, world);
+  const { stdout } = showRun({ ...result, document: { ...document, notes: [...result.record.notes] } }, flags, world);
+  return { status, stdout: stdout + reminder(result.kept, !flags.yes, world.stdout.width) };
+}
+
+/** What is left to a person. Who used `--yes` has read no plan. */
+function reminder({ byHand, left, unsaved = [] }: SettingsPlan, isRead: boolean, width: number): string {
   // The run has named what is unsaved.
   const remarks = isRead ? [] : byHand.filter((text) => !unsaved.includes(text));
-  const lines = [...left, ...remarks].flatMap((text) => wrap(clean(text), world.stdout.width - 4, '    ', '  ! '));
-  const stdout = outcome.stdout + lines.map((line) => `${line}\n`).join('');
-  return { status: left.length > 0 ? 1 : outcome.status, stdout };
+  const lines = [...left, ...remarks].flatMap((text) => wrap(clean(text), width - 4, '    ', '  ! '));
+  return lines.map((line) => `${line}\n`).join('');
 }
 
-/** The same for programs. */
-function withNotes({ status, stdout }: Outcome, { byHand, left }: SettingsPlan): Outcome {
-  const document: RunDocument = JSON.parse(stdout);
-  return {
-    status: left.length > 0 ? 1 : status,
-    stdout: printed({ ...document, notes: [...left, ...byHand, ...document.notes] }),
-  };
+/** What a person typed: settings, and perhaps a target between them. */
+interface AskedChange {
+  settings: readonly string[];
+  target: string | undefined;
 }
 
-export async function runConfigApply(
-  { arguments: words, options }: Call<typeof applyOptions>,
-  world: World,
-): Promise<Outcome> {
-  const asked = askedChange(words, options.target);
-  const confirmWithinMs = confirmationTime(options);
-  const { target } = asked;
-  const isPlanOnly = options['dry-run'];
-  // A change that was killed halfway is set back first: then the new one starts from a known state.
-  await settleAll(world, { interrupted: !isPlanOnly });
-  if (!isPlanOnly) refuseUnfinished(world.folder);
-  for (;;) {
-    const run = await planned(asked, options['accept-data-loss'] || isPlanOnly, world).catch((error: unknown) =>
-      ifNothing(error, options),
-    );
-    if ('status' in run) return run;
-    if (isPlanOnly) return showPlan(run, asked.settings, { ...options, target }, world);
-    const refusal = runErrors.noConsent({ runbook: 'config apply' });
-    const text = settingsText(run.plan, world.stderr);
-    if (!(await mayChange(text, run.target, { yes: options.yes, target }, refusal, world)))
-      return {
-        status: 0,
-        stdout: options.json ? printed(settingsDocument(run, 'declined')) : 'Nothing was changed.\n',
-      };
-    const before = [...run.before, ...run.plan.expected];
-    const by = { named: meantBy(target).named, by: 'person' } as const;
-    // Who has read in the plan that writes will stop, and said yes, has asked for it.
-    const acceptsErrors =
-      options['break-clients'] || (!options.yes && run.plan.effects.some(({ harm }) => harm === 'stops'));
-    const outcome = await beginRun(run, by, { ...options, target, confirmWithinMs, before, acceptsErrors }, world);
-    const isKept = ['done', 'not-verified'].includes(readRun(runsOf(world.folder), outcome.id).outcome ?? '');
-    if (isKept)
-      return options.json ? withNotes(outcome, run.plan) : withReminder(outcome, run.plan, !options.yes, world);
-    if (!outcome.ending.isOutdated || options.yes || options.json) return outcome;
-    world.print(`${sentence(outcome.ending.why ?? '')} This is the new plan:\n\n`);
-  }
+/** Throws `run/bad-parameter`. */
+function askedChange(words: readonly string[], target: string | undefined): AskedChange {
+  const settings = words.filter((word) => /^[a-z][\w.-]*=/i.test(word));
+  const others = words.filter((word) => !settings.includes(word));
+  const [other] = others;
+  const [name, value, ...more] = words;
+  if (settings.length === 0 && value !== undefined && more.length === 0)
+    throw runErrors.badParameter({
+      why: `${printable(name ?? '')} has no value`,
+      right: `Did you mean ${quoted(`${name}=${printable(value)}`)}?`,
+    });
+  if (others.length > 1 || (other !== undefined && target !== undefined) || settings.length === 0)
+    throw runErrors.badParameter({
+      why:
+        settings.length === 0
+          ? 'no setting has a value'
+          : `"${printable(others.at(-1) ?? '')}" is no setting with a value`,
+      right: 'For example: rediscue config plan maxmemory=2gb maxmemory-policy=allkeys-lru',
+    });
+  return { settings, target: target ?? other };
 }

@@ -1,4 +1,6 @@
-import { errors } from '../../../common/errors.ts';
+import { jsonText } from '../../../common/json-text.ts';
+import { compareSettings } from '../../../run/commands/settings-drift.ts';
+import type { RunRecord } from '../../../run/records.ts';
 import { plural } from '../../../common/plural.ts';
 import { quoted } from '../../../common/quoted.ts';
 import { clean, place, wrap } from '../../../common/text/layout.ts';
@@ -8,41 +10,20 @@ import type { TargetView } from '../../../diagnose/causes/view.ts';
 import { shellLine } from '../../../diagnose/fixes/shell.ts';
 import { describe } from '../../../run/bind.ts';
 import { commandsFor } from '../../../run/commands/own-commands.ts';
-import { meantBy, survey } from '../../../run/commands/survey.ts';
-import { targetOption, withoutLogin } from '../../../run/commands/target-of-run.ts';
-import { isHolder } from '../../../run/document.ts';
-import { holderOf } from '../../../run/lock.ts';
-import { type RunRecord, readRuns, runsOf } from '../../../run/records.ts';
-import { type Drift, type FoundDrift, findDrift } from '../../../run/settings/drift.ts';
+import { targetOption } from '../../../run/commands/target-of-run.ts';
+import type { Drift, FoundDrift } from '../../../run/settings/drift.ts';
 import { shown, written } from '../../../run/settings/kinds.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import type { planOptions } from '../../commands/config/options.ts';
 import { columns } from '../../stack/columns.ts';
-import { settleAll } from '../confirm/settle.ts';
-import { printed } from '../document.ts';
 
-/** Exit 1 if something differs or a change is half made, and 3 if nothing could be compared. */
 export async function runConfigDrift(
   { options: { target, json } }: Call<typeof planOptions>,
   world: World,
 ): Promise<Outcome> {
-  await settleAll(world);
-  const { named, reported } = meantBy(target);
-  const { all, targets } = await survey(named, world);
-  const views = all.targets.filter(({ name }) => reported === null || name === reported);
-  if (views.length === 0) throw errors.noTarget({});
-  const found = await findDrift(views, world.folder, world.signal);
-  const { drifts, compared } = found;
-  const halfMade = interruptedChanges(
-    world.folder,
-    reported ?? (named === null ? null : (targets[0]?.fact.name ?? null)),
-  );
-  const interrupted = halfMade.map(({ id }) => id);
-  const isDrifting = drifts.length + halfMade.length > 0;
-  const isUnknown = !isDrifting && compared === 0;
-  const status = isUnknown ? 3 : Number(isDrifting);
-  if (json)
-    return { status, stdout: printed({ schema: 1, isDrifting: isUnknown ? null : isDrifting, ...found, interrupted }) };
+  const { status, document: found, views, targets, halfMade } = await compareSettings({ target }, world);
+  if (json) return { status, stdout: jsonText(found) };
+  const { drifts } = found;
   const viewOf = ({ server }: Drift) =>
     views.find(({ endpoints }) => endpoints.some(({ subject }) => subject === server)) ?? views[0];
   const next = [...Map.groupBy(drifts, viewOf)].flatMap(([view, some]) => {
@@ -57,20 +38,6 @@ export async function runConfigDrift(
     ...(drifts.length === 0 ? [] : [driftText(found, [], world)]),
   ];
   return { status, stdout: texts.join('\n') };
-}
-
-/** Runs that were killed after they began to change settings. `target`: only those of this one. */
-function interruptedChanges(project: string, target: string | null): RunRecord[] {
-  const runs = runsOf(project);
-  const holder = holderOf(runs);
-  return readRuns(runs).filter(
-    (record) =>
-      record.outcome === null &&
-      !isHolder(record, holder) &&
-      (target === null || withoutLogin(record.target ?? '') === withoutLogin(target)) &&
-      (record.runbook === 'config' || record.operations.some(({ kind }) => kind === 'set-config')) &&
-      record.steps.some(({ state }) => state !== 'waiting'),
-  );
 }
 
 const stepStates = {

@@ -1,10 +1,10 @@
+import type { RunContext } from '../contract.ts';
 import { isRediscueError } from '../../../common/errors.ts';
 import { until } from '../../../common/wait.ts';
-import { awaited, hasGuard } from '../../../run/confirmation.ts';
-import { isHolder, runDocument } from '../../../run/document.ts';
-import { holderOf } from '../../../run/lock.ts';
-import { type RunRecord, readRun, readRuns, runsOf } from '../../../run/records.ts';
-import type { World } from '../../command.ts';
+import { awaited, hasGuard } from '../../confirmation.ts';
+import { isHolder, runDocument } from '../../document.ts';
+import { holderOf } from '../../lock.ts';
+import { type RunRecord, readRun, readRuns, runsOf } from '../../records.ts';
 import { startGuard } from './start-guard.ts';
 import { takeBack } from './take-back.ts';
 
@@ -13,8 +13,8 @@ const everyMs = 100;
 const patienceMs = 30_000;
 
 /** Sees a run undone that is due: by its guard, or by this process if that is gone. */
-export async function settle(id: string, target: string | undefined, world: World): Promise<RunRecord> {
-  const runs = runsOf(world.folder);
+export async function settle(id: string, target: string | undefined, context: RunContext): Promise<RunRecord> {
+  const runs = runsOf(context.folder);
   let settled: RunRecord | undefined;
   const isOver = () => {
     if (!hasGuard(runs, id)) return true;
@@ -22,18 +22,18 @@ export async function settle(id: string, target: string | undefined, world: Worl
     if (awaited(record, isHolder(record, holderOf(runs))).is === 'nothing') settled = record;
     return settled !== undefined;
   };
-  await until(isOver, patienceMs, { signal: world.signal, everyMs });
+  await until(isOver, patienceMs, { signal: context.signal, everyMs });
   if (settled !== undefined) return settled;
-  return hasGuard(runs, id) ? readRun(runs, id) : (await takeBack(id, target, world)).record;
+  return hasGuard(runs, id) ? readRun(runs, id) : (await takeBack(id, target, context)).record;
 }
 
 /**
  * The processes that should undo unconfirmed runs may be gone, after a restart of the machine for example. Then this
  * one does what they had to do, and says so. `interrupted`: also for runs that nobody has to confirm.
  */
-export async function settleAll(world: World, { interrupted = false } = {}): Promise<void> {
-  if (world.isReadOnly) return;
-  const runs = runsOf(world.folder);
+export async function settleAll(context: RunContext, { interrupted = false } = {}): Promise<void> {
+  if (context.isReadOnly) return;
+  const runs = runsOf(context.folder);
   const holder = holderOf(runs);
   const lines: string[] = [];
   for (const record of readRuns(runs)) {
@@ -42,9 +42,9 @@ export async function settleAll(world: World, { interrupted = false } = {}): Pro
     const isOurs = interrupted || record.confirmWithinMs !== undefined;
     if (!isOurs || is === 'nothing' || is === 'end' || hasGuard(runs, id)) continue;
     try {
-      if (is === 'confirmation') await startGuard(id, undefined, world);
+      if (is === 'confirmation') await startGuard(id, undefined, context);
       else {
-        const { record: now, isDone } = await takeBack(id, undefined, world);
+        const { record: now, isDone } = await takeBack(id, undefined, context);
         const { sentence, lead } = runDocument(now, false);
         if (!isDone) lines.push(`${id} can't be undone now. Try it again: rediscue run undo ${id}`);
         else lines.push(`${id}: ${sentence}${lead === null ? '.' : `: ${lead}`}`);
@@ -54,5 +54,5 @@ export async function settleAll(world: World, { interrupted = false } = {}): Pro
       lines.push(`${id} can't be undone: ${error.message}. ${error.hint ?? ''}`.trimEnd());
     }
   }
-  if (lines.length > 0) world.note(`${lines.join('\n')}\n\n`);
+  if (lines.length > 0) context.note?.(`${lines.join('\n')}\n\n`);
 }

@@ -1,12 +1,10 @@
-import { jsonText } from '../../common/json-text.ts';
+import type { RunResult } from './contract.ts';
 import { plural } from '../../common/plural.ts';
-import { describe } from '../../run/bind.ts';
-import type { RunDocument } from '../../run/contract.ts';
-import { stepOf } from '../../run/document.ts';
-import type { Description } from '../../run/operation.ts';
-import type { Plan, Runbook } from '../../run/runbook.ts';
-
-export const printed = (document: object): string => jsonText(document);
+import { describe } from '../bind.ts';
+import type { RunDocument } from '../contract.ts';
+import { stepOf } from '../document.ts';
+import type { Description } from '../operation.ts';
+import type { Plan, Runbook } from '../runbook.ts';
 
 /** A plan that was not begun. `saved`: its ID. */
 export function planDocument(
@@ -32,6 +30,16 @@ export function planDocument(
     remaining: [],
   };
 }
+
+type Planned = Parameters<typeof planDocument>[0];
+
+/** The result of a dry run. */
+export const planOnly = (run: Planned, saved: string | null = null): RunResult => ({
+  ...{ kind: 'planned', status: 0, plan: run.plan },
+  document: planDocument(run, 'planned', saved),
+});
+
+export const declined = (document: RunDocument): RunResult => ({ kind: 'declined', status: 0, document });
 
 /** `2 steps, about 3 minutes.` */
 export function lengthText(steps: readonly Pick<Description, 'seconds'>[]): string {

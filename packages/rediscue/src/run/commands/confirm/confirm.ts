@@ -1,31 +1,23 @@
-import { awaited } from '../../../run/confirmation.ts';
-import { isHolder, runDocument } from '../../../run/document.ts';
-import { runErrors } from '../../../run/errors.ts';
-import { Journal } from '../../../run/journal.ts';
-import { holderOf, lockProject } from '../../../run/lock.ts';
-import { type RunRecord, readRuns, runsOf } from '../../../run/records.ts';
-import type { Call, Outcome, World } from '../../command.ts';
-import type { confirmOptions } from '../../commands/run/options.ts';
+import { settled } from '../perform.ts';
+import type { EndedRun, RunContext } from '../contract.ts';
+import { awaited } from '../../confirmation.ts';
+import { isHolder } from '../../document.ts';
+import { runErrors } from '../../errors.ts';
+import { Journal } from '../../journal.ts';
+import { holderOf, lockProject } from '../../lock.ts';
+import { type RunRecord, readRuns, runsOf } from '../../records.ts';
 import { recordOf } from '../continue.ts';
-import { printed } from '../document.ts';
-import { endText } from '../end-text.ts';
 import { settle } from './settle.ts';
 
 /** Keeps what a run with `--confirm-within` has changed. Exit 1 if it is too late. */
-export async function runConfirm(
-  { arguments: [named], options: { json } }: Call<typeof confirmOptions>,
-  world: World,
-): Promise<Outcome> {
-  const record = confirmed(waiting(named, runsOf(world.folder)), world);
-  const isKept = record.isConfirmed;
-  const now = isKept ? record : await settle(record.id, undefined, world);
-  const document = runDocument(now, false);
-  return { status: isKept ? 0 : 1, stdout: json ? printed(document) : endText(document, world.stdout) };
+export async function confirmRun({ run }: { run?: string | undefined }, context: RunContext): Promise<EndedRun> {
+  const record = confirmed(waiting(run, runsOf(context.folder)), context);
+  return record.isConfirmed ? settled(record, 0) : settled(await settle(record.id, undefined, context), 1);
 }
 
 /** Writes down that a run stays, unless it is too late. */
-export function confirmed({ id }: RunRecord, world: World): RunRecord {
-  const runs = runsOf(world.folder);
+export function confirmed({ id }: RunRecord, context: RunContext): RunRecord {
+  const runs = runsOf(context.folder);
   using _ = lockProject(runs, id);
   const record = recordOf(id, runs);
   return awaited(record, false).is === 'confirmation' ? Journal.confirm(runs, id) : record;

@@ -1,10 +1,10 @@
+import { unattendedContext } from '../../../common/context.ts';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { dayMs } from '../../../common/duration.ts';
-import { awaited, becomeGuard } from '../../../run/confirmation.ts';
-import { isHolder } from '../../../run/document.ts';
-import { holderOf } from '../../../run/lock.ts';
-import { readRun, runsOf } from '../../../run/records.ts';
-import { unattended } from '../../unattended.ts';
+import { awaited, becomeGuard } from '../../confirmation.ts';
+import { isHolder } from '../../document.ts';
+import { holderOf } from '../../lock.ts';
+import { readRun, runsOf } from '../../records.ts';
 import { takeBack } from './take-back.ts';
 
 const everyMs = 200;
@@ -15,21 +15,14 @@ const givesUpMs = dayMs;
 
 /** Waits until a run is confirmed or undone; if it is due, it undoes it, and tries until that works. */
 export async function guardRun(id: string, target: string | undefined): Promise<void> {
-  const world = unattended({
-    environment: process.env,
-    folder: process.cwd(),
-    signal: new AbortController().signal,
-    print: () => undefined,
-    note: () => undefined,
-    commands: async () => [],
-  });
+  const context = unattendedContext({ environment: process.env, folder: process.cwd(), signal: new AbortController().signal });
   // A system may end all processes of a session. Then the run is undone while that is possible.
   let isEnding = false;
   for (const name of ['SIGTERM', 'SIGHUP', 'SIGINT'] as const)
     process.on(name, () => {
       isEnding = true;
     });
-  const runs = runsOf(world.folder);
+  const runs = runsOf(context.folder);
   becomeGuard(runs, id);
   let failedSince: number | null = null;
   let pauseMs = everyMs;
@@ -39,7 +32,7 @@ export async function guardRun(id: string, target: string | undefined): Promise<
     const { is } = awaited(record, isHolder(record, holderOf(runs)));
     if (is === 'nothing') return;
     if (is === 'due' || (isEnding && is === 'confirmation')) {
-      const { isDone } = await takeBack(id, target, world, isEnding).catch(() => ({ isDone: false }));
+      const { isDone } = await takeBack(id, target, context, isEnding).catch(() => ({ isDone: false }));
       if (isDone) return;
       failedSince ??= performance.now();
       if (performance.now() - failedSince > givesUpMs) return;

@@ -1,13 +1,13 @@
+import type { RunContext } from '../contract.ts';
 import { isRediscueError } from '../../../common/errors.ts';
-import { targetOf } from '../../../run/commands/target-of-run.ts';
-import { awaited } from '../../../run/confirmation.ts';
-import { undo } from '../../../run/engine.ts';
-import { runErrors } from '../../../run/errors.ts';
-import { Journal } from '../../../run/journal.ts';
-import { lockProject } from '../../../run/lock.ts';
-import { type RunRecord, readRun, runsOf } from '../../../run/records.ts';
-import { openTools } from '../../../run/tools.ts';
-import type { World } from '../../command.ts';
+import { targetOf } from '../target-of-run.ts';
+import { awaited } from '../../confirmation.ts';
+import { undo } from '../../engine.ts';
+import { runErrors } from '../../errors.ts';
+import { Journal } from '../../journal.ts';
+import { lockProject } from '../../lock.ts';
+import { type RunRecord, readRun, runsOf } from '../../records.ts';
+import { openTools } from '../../tools.ts';
 import { endUndo } from '../perform.ts';
 
 /**
@@ -18,11 +18,11 @@ import { endUndo } from '../perform.ts';
 export async function takeBack(
   id: string,
   target: string | undefined,
-  world: World,
+  context: RunContext,
   isEarly = false,
 ): Promise<{ record: RunRecord; isDone: boolean }> {
-  const runs = runsOf(world.folder);
-  const found = await targetOf(readRun(runs, id), target, world);
+  const runs = runsOf(context.folder);
+  const found = await targetOf(readRun(runs, id), target, context);
   using lock = lockIfFree(runs, id);
   const record = readRun(runs, id);
   if (lock === null) return { record, isDone: false };
@@ -32,11 +32,11 @@ export async function takeBack(
   const neglect = record.neglect ?? (record.outcome === null ? 'interruption' : 'no-confirmation');
   using journal = Journal.resume(runs, id, neglect);
   await using tools = openTools({
-    project: world.folder,
-    environment: world.environment,
+    project: context.folder,
+    environment: context.environment,
     folder: journal.folder,
     target: found,
-    signal: world.signal,
+    signal: context.signal,
     progress: (text) => journal.say(text),
   });
   const undone = await undo(journal, tools, () => undefined);

@@ -1,21 +1,22 @@
+import type { Ending } from '../engine.ts';
+import type { EndedRun, RunContext, StartRequest } from './contract.ts';
 import { errors } from '../../common/errors.ts';
 import { managedBy } from '../../diagnose/causes/cloud/managed.ts';
 import type { Target } from '../../redis/target/index.ts';
-import { causesFor, type Surroundings, targetFor } from '../../run/commands/survey.ts';
-import { runErrors } from '../../run/errors.ts';
-import { checkAhead } from '../../run/guard/before.ts';
-import { Journal } from '../../run/journal.ts';
-import { lockProject } from '../../run/lock.ts';
-import { refuseAtProvider, withUsersWay } from '../../run/managed.ts';
-import { nameInJournal } from '../../run/name-in-journal.ts';
-import { refuseUsed } from '../../run/plans.ts';
-import { type RunStart, runsOf } from '../../run/records.ts';
-import type { Plan, Runbook, Situation } from '../../run/runbook.ts';
-import { openTools } from '../../run/tools.ts';
-import type { World } from '../command.ts';
+import { causesFor, type Surroundings, targetFor } from './survey.ts';
+import { runErrors } from '../errors.ts';
+import { checkAhead } from '../guard/before.ts';
+import { Journal } from '../journal.ts';
+import { lockProject } from '../lock.ts';
+import { refuseAtProvider, withUsersWay } from '../managed.ts';
+import { nameInJournal } from '../name-in-journal.ts';
+import { refuseUsed } from '../plans.ts';
+import { type RunStart, runsOf } from '../records.ts';
+import type { Plan, Runbook, Situation } from '../runbook.ts';
+import { openTools } from '../tools.ts';
 import { askToKeep } from './confirm/ask-to-keep.ts';
 import { startGuard } from './confirm/start-guard.ts';
-import { performRun, type RunWords } from './perform.ts';
+import { type PerformOptions, performRun } from './perform.ts';
 
 /** A runbook with its plan for one target. */
 export interface PlannedRun<Made extends Plan = Plan, About extends Target | null = Target> {
@@ -40,11 +41,11 @@ export async function planRun<Made extends Plan>(
   runbook: Runbook<Made>,
   surroundings: Surroundings,
   given: Given,
-  world: World,
+  context: RunContext,
   reported: string | null = null,
 ): Promise<PlannedRun<Made>> {
   const target = targetFor(runbook, surroundings, reported);
-  return { ...(await planFor(runbook, target, surroundings, given, world)), target };
+  return { ...(await planFor(runbook, target, surroundings, given, context)), target };
 }
 
 /** The same for a runbook that may be about a hosted service. */
@@ -52,11 +53,11 @@ export async function planAnyRun(
   runbook: Runbook,
   surroundings: Surroundings,
   given: Given,
-  world: World,
+  context: RunContext,
   reported: string | null = null,
 ): Promise<AnyRun> {
-  if (!runbook.isAboutService) return planRun(runbook, surroundings, given, world, reported);
-  return { ...(await planFor(runbook, null, surroundings, given, world)), target: null };
+  if (!runbook.isAboutService) return planRun(runbook, surroundings, given, context, reported);
+  return { ...(await planFor(runbook, null, surroundings, given, context)), target: null };
 }
 
 async function planFor<Made extends Plan>(
@@ -64,19 +65,19 @@ async function planFor<Made extends Plan>(
   target: Target | null,
   surroundings: Surroundings,
   given: Given,
-  world: World,
+  context: RunContext,
 ): Promise<Omit<PlannedRun<Made>, 'target'>> {
   const view = target && surroundings.all.targets.find(({ name }) => name === target.fact.name);
   if (view === undefined) throw runErrors.notPossible({ why: `${target?.fact.name} was not checked`, instead: null });
   let doing = 'Making a plan';
-  using _ = world.progress(() => doing);
+  using _ = context.progress?.(() => doing);
   await using tools = openTools({
-    project: world.folder,
-    environment: world.environment,
+    project: context.folder,
+    environment: context.environment,
     folder: '',
     target,
-    signal: world.signal,
-    held: world.held,
+    signal: context.signal,
+    held: context.held,
     progress: (text) => {
       doing = text;
     },
@@ -89,7 +90,7 @@ async function planFor<Made extends Plan>(
   const foresee: Situation['foresee'] = (settings) =>
     surroundings.foresee(settings).filter((cause) => cause.target === view?.name && !known.has(cause.key));
   const situation: Situation = {
-    ...{ project: world.folder, all, causes, causesFor: ofTarget, foresee, tools },
+    ...{ project: context.folder, all, causes, causesFor: ofTarget, foresee, tools },
     get target() {
       return target ?? missing();
     },
@@ -114,20 +115,7 @@ const missing = (): never => {
   throw errors.noTarget({});
 };
 
-interface RunOptions {
-  json: boolean;
-  /** What the command says in place of a line for each step. */
-  words?: RunWords | undefined;
-  yes?: boolean;
-  /** As it was named now: the journal has no password. */
-  target?: string | undefined;
-  /** It is undone unless somebody confirms it in this time after its end, also if this process is killed. */
-  confirmWithinMs?: number | undefined;
-  /** Serious problems from before: see `performRun`. */
-  before?: readonly string[] | undefined;
-  /** Clients may get errors afterwards. */
-  acceptsErrors?: boolean;
-}
+type RunOptions = PerformOptions & Pick<StartRequest, 'confirmWithinMs'>;
 
 /**
  * Begins a journal, and does the plan. `saved`: its ID, if a person agreed to it earlier. Throws `run/busy`, and
@@ -137,24 +125,24 @@ export async function beginRun(
   run: AnyRun,
   start: Pick<RunStart, 'named' | 'by'>,
   options: RunOptions,
-  world: World,
+  context: RunContext,
   saved: string | null = null,
-) {
+): Promise<EndedRun & { ending: Ending }> {
   const whole = run.runbook.isWhole ? { before: run.before } : {};
-  const ended = await doRun(run, start, { ...whole, ...options }, world, saved);
+  const ended = await doRun(run, start, { ...whole, ...options }, context, saved);
   if (options.confirmWithinMs === undefined) return ended;
-  return { ...ended, ...(await askToKeep(ended.id, ended, { yes: false, ...options }, world)) };
+  return { ...(await askToKeep(ended, options, context)), ending: ended.ending };
 }
 
 async function doRun(
   { runbook, plan, target, causes }: AnyRun,
   { named, by }: Pick<RunStart, 'named' | 'by'>,
   options: RunOptions,
-  world: World,
+  context: RunContext,
   saved: string | null,
-) {
+): ReturnType<typeof performRun> {
   const { confirmWithinMs } = options;
-  const runs = runsOf(world.folder);
+  const runs = runsOf(context.folder);
   using _ = lockProject(runs, runbook.name);
   if (saved !== null) refuseUsed(saved, runs);
   using journal = Journal.begin(runs, {
@@ -171,9 +159,9 @@ async function doRun(
   });
   const { id } = journal.record;
   if (confirmWithinMs !== undefined)
-    await startGuard(id, options.target, world).catch((error: unknown) => {
+    await startGuard(id, options.target, context).catch((error: unknown) => {
       journal.write({ event: 'ended', outcome: 'undone', why: null });
       throw error;
     });
-  return { id, ...(await performRun(journal, target, options, world)) };
+  return await performRun(journal, target, options, context);
 }

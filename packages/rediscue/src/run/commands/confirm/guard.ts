@@ -2,9 +2,10 @@
 // The name of its Redis comes by standard input, as it may hold a password.
 import '../../../common/older-node.ts';
 import { text } from 'node:stream/consumers';
+import type { GuardRequest } from './start-guard.ts';
 
 const [id = ''] = process.argv.slice(2);
-const { target } = JSON.parse(await text(process.stdin)) as { target?: string };
+const { target }: GuardRequest = JSON.parse(await text(process.stdin));
 const { guardRun } = await import('../index.ts');
 await guardRun(id, target);
 process.exit(0);

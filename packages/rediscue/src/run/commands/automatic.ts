@@ -1,44 +1,44 @@
+import { prepareRunbooks } from './prepare.ts';
+import { planOnly } from './plan-document.ts';
+import type { RunContext, RunResult, StartRequest } from './contract.ts';
 import { isRediscueError } from '../../common/errors.ts';
-import { describe } from '../../run/bind.ts';
-import { findRunbook } from '../../run/commands/find-runbook.ts';
-import { causesFor, type Surroundings, survey } from '../../run/commands/survey.ts';
-import { runErrors } from '../../run/errors.ts';
-import type { Runbook } from '../../run/runbook.ts';
-import type { Outcome, World } from '../command.ts';
+import { describe } from '../bind.ts';
+import { findRunbook } from './find-runbook.ts';
+import { causesFor, type Surroundings, survey } from './survey.ts';
+import { runErrors } from '../errors.ts';
+import type { Runbook } from '../runbook.ts';
 import { type AnyRun, beginRun, planAnyRun } from './begin.ts';
-import { planOnly } from './plan-text.ts';
 
 /**
  * For the agent: runs the first allowed runbook that fits a present problem and can help, without asking. It never
  * deletes data. Throws `run/not-possible` if there is none.
  */
 export async function runAutomatic(
-  runbooks: readonly Runbook[],
-  allowed: readonly string[],
-  options: { target?: string | undefined; 'dry-run': boolean; json: boolean },
-  world: World,
-): Promise<Outcome> {
-  const named = options.target ?? null;
-  const surroundings = await survey(named, world);
+  request: Pick<StartRequest, 'target' | 'dryRun' | 'onStep' | 'onHarm'>,
+  context: RunContext,
+): Promise<RunResult> {
+  const { runbooks, automatic: allowed } = await prepareRunbooks(request.dryRun ?? false, context);
+  const named = request.target ?? null;
+  const surroundings = await survey(named, context);
   const fitting = allowed
     .map((name) => findRunbook(name, runbooks))
     .filter((each) => causesFor(each, surroundings).length > 0);
   let refusal: unknown = runErrors.notPossible({ why: 'no allowed runbook fits what is wrong now', instead: null });
   for (const runbook of fitting) {
-    const run = await harmlessRun(runbook, surroundings, world).catch((error: unknown) => {
+    const run = await harmlessRun(runbook, surroundings, context).catch((error: unknown) => {
       // Another one may still help.
       if (!isRediscueError(error) || error.code !== runErrors.table.notPossible.code) throw error;
       refusal = error;
       return null;
     });
-    if (run !== null && options['dry-run']) return planOnly(run, null, options, world.stderr);
-    if (run !== null) return beginRun(run, { named, by: 'agent' }, options, world);
+    if (run !== null && request.dryRun) return planOnly(run);
+    if (run !== null) return beginRun(run, { named, by: 'agent' }, request, context);
   }
   throw refusal;
 }
 
-async function harmlessRun(runbook: Runbook, surroundings: Surroundings, world: World): Promise<AnyRun> {
-  const run = await planAnyRun(runbook, surroundings, {}, world);
+async function harmlessRun(runbook: Runbook, surroundings: Surroundings, context: RunContext): Promise<AnyRun> {
+  const run = await planAnyRun(runbook, surroundings, {}, context);
   const deletes = run.plan.operations.some((operation) => describe(operation).effect === 'destructive');
   if (!deletes && !surroundings.causes.some(({ losing }) => losing.includes(runbook.name))) return run;
   throw runErrors.notPossible({

@@ -1,36 +1,28 @@
+import { declined, planDocument, planOnly } from './plan-document.ts';
+import { prepareRunbooks } from './prepare.ts';
+import type { RunContext, RunResult, StartRequest } from './contract.ts';
 import { isRediscueError } from '../../common/errors.ts';
-import { bind, describe } from '../../run/bind.ts';
-import { findRunbook } from '../../run/commands/find-runbook.ts';
-import { meantAgain, surveyFor } from '../../run/commands/survey.ts';
-import { mayChange } from '../../run/consent.ts';
-import { runErrors } from '../../run/errors.ts';
-import { fileFix } from '../../run/file-fix.ts';
-import { nameInJournal } from '../../run/name-in-journal.ts';
-import type { Operation } from '../../run/operation.ts';
-import { readPlan, refuseUsed, type SavedPlan, savePlan } from '../../run/plans.ts';
-import { runsOf } from '../../run/records.ts';
-import type { Runbook } from '../../run/runbook.ts';
-import { openTools } from '../../run/tools.ts';
-import type { Outcome, World } from '../command.ts';
+import { bind, describe } from '../bind.ts';
+import { findRunbook } from './find-runbook.ts';
+import { meantAgain, surveyFor } from './survey.ts';
+import { isAllowed } from '../consent.ts';
+import { runErrors } from '../errors.ts';
+import { fileFix } from '../file-fix.ts';
+import { nameInJournal } from '../name-in-journal.ts';
+import type { Operation } from '../operation.ts';
+import { readPlan, refuseUsed, type SavedPlan, savePlan } from '../plans.ts';
+import { runsOf } from '../records.ts';
+import type { Runbook } from '../runbook.ts';
+import { openTools } from '../tools.ts';
 import { type AnyRun, beginRun, planAnyRun } from './begin.ts';
-import { planDocument, printed } from './document.ts';
 import { runSavedFix } from './fix.ts';
-import { planOnly, planText } from './plan-text.ts';
-
-interface Options {
-  target?: string | undefined;
-  'dry-run': boolean;
-  yes: boolean;
-  json: boolean;
-  confirmWithinMs?: number | undefined;
-}
 
 /** Returns the ID of the plan. */
 export const keepPlan = (
   { runbook, plan, target, causes }: AnyRun,
   given: SavedPlan['given'],
   named: string | undefined,
-  { folder }: World,
+  { folder }: RunContext,
 ): string =>
   savePlan(runsOf(folder), { runbook: runbook.name, ...plan, given, causes, ...nameInJournal(named, target) });
 
@@ -38,28 +30,22 @@ export const keepPlan = (
  * Does exactly the plan that a person has read. Throws `run/unknown-plan`, `run/plan-used`, and `run/plan-outdated`
  * with what has changed since: then nothing is done.
  */
-export async function runSavedPlan(
-  id: string,
-  runbooks: readonly Runbook[],
-  options: Options,
-  world: World,
-): Promise<Outcome> {
-  const runs = runsOf(world.folder);
+export async function runSavedPlan(request: StartRequest & { plan: string }, context: RunContext): Promise<RunResult> {
+  const { plan: id, dryRun = false } = request;
+  const { runbooks } = await prepareRunbooks(dryRun, context);
+  const runs = runsOf(context.folder);
   const saved = readPlan(runs, id);
   refuseUsed(id, runs);
   if (saved.runbook === fileFix.name && !runbooks.some(({ name }) => name === saved.runbook))
-    return runSavedFix(saved, options, world);
-  const run = { ...(await presentPlan(saved, runbooks, options.target, world)), plan: saved };
-  if (options['dry-run']) return planOnly(run, id, options, world.stderr);
+    return runSavedFix(saved, request, context);
+  const run = { ...(await presentPlan(saved, runbooks, request.target, context)), plan: saved };
+  if (dryRun) return planOnly(run, id);
   const refusal = runErrors.noConsent({ runbook: saved.runbook });
   // Who saved the plan may have named its target already.
-  const asking = { ...options, target: options.target ?? saved.named ?? undefined };
-  if (!(await mayChange(planText(saved, world.stderr), run.target, asking, refusal, world)))
-    return {
-      status: 0,
-      stdout: options.json ? printed(planDocument(run, 'declined', id)) : 'Nothing was changed.\n',
-    };
-  return beginRun(run, { named: saved.named, by: 'person' }, options, world, id);
+  const asking = { yes: request.yes, target: request.target ?? saved.named ?? undefined };
+  const ask = (production: string | null) => request.ask?.({ kind: 'steps', plan: saved, production });
+  if (!(await isAllowed(run.target, asking, refusal, context, ask))) return declined(planDocument(run, 'declined', id));
+  return beginRun(run, { named: saved.named, by: 'person' }, request, context, id);
 }
 
 /** The plan as it would be now. What was measured may differ; what the saved one relies on may not. */
@@ -67,15 +53,15 @@ async function presentPlan(
   saved: SavedPlan,
   runbooks: readonly Runbook[],
   again: string | undefined,
-  world: World,
+  context: RunContext,
 ): Promise<AnyRun> {
   const { runbook: name, causes, given, target, named } = saved;
   const outdated = (why: string) => runErrors.planOutdated({ why, runbook: name });
   const text = meantAgain(again, named);
-  const surroundings = await surveyFor(findRunbook(name, runbooks), text, world);
+  const surroundings = await surveyFor(findRunbook(name, runbooks), text, context);
   // One of several, which was chosen when the plan was made.
   const reported = text === null ? (again ?? target) : null;
-  const run = await planAnyRun(findRunbook(name, runbooks), surroundings, given, world, reported).catch(
+  const run = await planAnyRun(findRunbook(name, runbooks), surroundings, given, context, reported).catch(
     (error: unknown) => {
       const isRefusal = isRediscueError(error) && error.code.startsWith('run/');
       throw isRefusal ? outdated(error.message) : error;
@@ -86,7 +72,7 @@ async function presentPlan(
   const isThere = ({ key }: SavedPlan['causes'][number]) => run.causes.some((cause) => cause.key === key);
   if (causes.length > 0 && !causes.some(isThere))
     throw outdated(`this problem is gone: ${causes.map(({ summary }) => summary).join(' ')}`);
-  const different = otherStep(saved.operations, run.plan.operations) ?? (await changedSince(saved, run, world));
+  const different = otherStep(saved.operations, run.plan.operations) ?? (await changedSince(saved, run, context));
   if (different !== null) throw outdated(different);
   return run;
 }
@@ -110,10 +96,10 @@ function otherStep(before: readonly Operation[], now: readonly Operation[]): str
 async function changedSince(
   { operations: [first] }: SavedPlan,
   { target }: AnyRun,
-  world: World,
+  context: RunContext,
 ): Promise<string | null> {
   if (first === undefined) return null;
-  const { environment, folder: project, signal } = world;
+  const { environment, folder: project, signal } = context;
   await using tools = openTools({
     ...{ project, environment, folder: '', target, signal, progress: () => undefined },
   });

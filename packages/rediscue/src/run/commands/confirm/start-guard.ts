@@ -1,13 +1,18 @@
+import type { RunContext } from '../contract.ts';
 import { spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { until } from '../../../common/wait.ts';
-import { hasGuard } from '../../../run/confirmation.ts';
-import { runErrors } from '../../../run/errors.ts';
-import { runsOf } from '../../../run/records.ts';
-import type { World } from '../../command.ts';
+import { hasGuard } from '../../confirmation.ts';
+import { runErrors } from '../../errors.ts';
+import { runsOf } from '../../records.ts';
 
 /** In a checkout it is beside this file; in the published package it is a separate bundle. */
 const program = fileURLToPath(new URL(import.meta.url.endsWith('.ts') ? './guard.ts' : './guard.mjs', import.meta.url));
+
+/** What the guard reads from standard input. */
+export interface GuardRequest {
+  target?: string | undefined;
+}
 
 const everyMs = 20;
 const startingMs = 20_000;
@@ -16,9 +21,9 @@ const startingMs = 20_000;
  * Starts the process that undoes a run unless somebody confirms it, in a session of its own: neither a closed terminal
  * nor the end of this process stops it. Throws `run/no-guard`.
  */
-export async function startGuard(id: string, target: string | undefined, world: World): Promise<void> {
+export async function startGuard(id: string, target: string | undefined, context: RunContext): Promise<void> {
   const child = spawn(process.execPath, ['--disable-warning=ExperimentalWarning', program, id], {
-    ...{ cwd: world.folder, env: { ...world.environment }, detached: true },
+    ...{ cwd: context.folder, env: { ...context.environment }, detached: true },
     stdio: ['pipe', 'ignore', 'ignore'],
   });
   let why: string | null = null;
@@ -29,9 +34,9 @@ export async function startGuard(id: string, target: string | undefined, world: 
     why ??= `it exited with ${signal ?? `status ${status}`}`;
   });
   child.stdin.on('error', () => undefined);
-  child.stdin.end(JSON.stringify({ target }));
+  child.stdin.end(JSON.stringify({ target } satisfies GuardRequest));
   child.unref();
-  const isGuarded = () => hasGuard(runsOf(world.folder), id);
-  await until(() => why !== null || isGuarded(), startingMs, { signal: world.signal, everyMs });
+  const isGuarded = () => hasGuard(runsOf(context.folder), id);
+  await until(() => why !== null || isGuarded(), startingMs, { signal: context.signal, everyMs });
   if (!isGuarded()) throw runErrors.noGuard({ why: why ?? 'it took too long' });
 }

@@ -1,0 +1,109 @@
+import { join } from 'node:path';
+import { hasConsent } from '../../common/consent.ts';
+import { similarWords } from '../../common/nearest-word.ts';
+import { printable } from '../../common/printable.ts';
+import { describe } from '../bind.ts';
+import { presentRun, runDocument } from '../document.ts';
+import type { RunDocument } from '../contract.ts';
+import { runErrors } from '../errors.ts';
+import { checkUndo } from '../guard/before.ts';
+import { Journal } from '../journal.ts';
+import { lockProject } from '../lock.ts';
+import type { Description } from '../operation.ts';
+import { askToStop, type RunRecord, readRuns, runsOf } from '../records.ts';
+import { openTools } from '../tools.ts';
+import type { ChangeRequest, RunContext, RunResult } from './contract.ts';
+import { performRun, undoJournal } from './perform.ts';
+import { declined } from './plan-document.ts';
+import { targetOf } from './target-of-run.ts';
+
+export interface ContinueRequest extends ChangeRequest {
+  /** Its ID. Default: the last run. */
+  run?: string | undefined;
+}
+
+export interface UndoRequest extends ContinueRequest {
+  /** Sets the old values even if Redis then deletes keys. */
+  acceptsDataLoss?: boolean;
+}
+
+/** Asks, and undoes a run, the last step first. Throws `run/unknown-run` and `run/nothing-to-do`. */
+export async function undoRun(request: UndoRequest, context: RunContext): Promise<RunResult> {
+  const runs = runsOf(context.folder);
+  const record = recordOf(request.run, runs);
+  // What couldn't be undone can be tried again.
+  if (changingSteps(record).length === 0)
+    throw runErrors.nothingToDo({
+      id: record.id,
+      why: record.outcome === 'undone' ? 'was undone already' : 'has changed nothing',
+    });
+  const warnings = request.yes ? [] : await undoWarnings(record, request.target, context);
+  const refusal = runErrors.noConsent({ runbook: 'undo' });
+  if (!(await hasConsent({ kind: 'undo', record, warnings }, request, refusal, request)))
+    return declined(runDocument(record, false));
+  const target = await targetOf(record, request.target, context);
+  using _ = lockProject(runs, record.id);
+  using journal = reopen(record, runs, 'undo');
+  return await undoJournal(journal, target, request, context);
+}
+
+/** The steps that have changed something, or may have. */
+export const changingSteps = ({ operations, steps }: RunRecord): (Description & { number: number })[] =>
+  operations
+    .map((operation, index) => ({ ...describe(operation), number: index + 1 }))
+    .filter(({ effect }, index) => effect !== 'none' && ['begun', 'done', 'failed'].includes(steps[index]?.state ?? ''));
+
+/** What clients would notice of an undo. */
+async function undoWarnings(record: RunRecord, named: string | undefined, context: RunContext): Promise<readonly string[]> {
+  const { folder: project, environment, signal } = context;
+  const target = await targetOf(record, named, context);
+  const folder = join(runsOf(project), record.id);
+  await using tools = openTools({ project, environment, folder, target, signal, progress: () => undefined });
+  return (await checkUndo(record, tools)).warnings;
+}
+
+/** Asks, and does the steps that are left. Throws `run/unknown-run` and `run/nothing-to-do`. */
+export async function resumeRun(request: ContinueRequest, context: RunContext): Promise<RunResult> {
+  const runs = runsOf(context.folder);
+  const record = recordOf(request.run, runs);
+  const { id, outcome } = record;
+  if (outcome === 'undone') throw runErrors.nothingToDo({ id, why: 'was undone' });
+  if (outcome === 'done' || outcome === 'not-verified') throw runErrors.nothingToDo({ id, why: 'has done every step' });
+  if (!(await hasConsent({ kind: 'resume', record }, request, runErrors.noConsent({ runbook: 'resume' }), request)))
+    return declined(runDocument(record, false));
+  const target = await targetOf(record, request.target, context);
+  using _ = lockProject(runs, id);
+  using journal = reopen(record, runs);
+  return await performRun(journal, target, request, context);
+}
+
+/** Asks a run to stop after its present step. Throws `run/nothing-to-do`. */
+export function stopRun({ run }: Pick<ContinueRequest, 'run'>, { folder }: RunContext): RunDocument {
+  const runs = runsOf(folder);
+  const record = recordOf(run, runs);
+  const { id } = record;
+  if (presentRun(record, runs).outcome !== 'running') throw runErrors.nothingToDo({ id, why: 'is not running' });
+  askToStop(runs, id);
+  return presentRun(record, runs);
+}
+
+/** While one person read the question, another may have continued or undone the run. Throws `run/nothing-to-do`. */
+function reopen({ id, steps }: RunRecord, runs: string, purpose: 'continue' | 'undo' = 'continue'): Journal {
+  const now = recordOf(id, runs).steps;
+  if (now.some(({ state }, index) => state !== steps[index]?.state))
+    throw runErrors.nothingToDo({ id, why: 'was continued or undone meanwhile' });
+  return Journal.resume(runs, id, purpose);
+}
+
+/** The named run, or the last one. Throws `run/unknown-run`. */
+export function recordOf(named: string | undefined, runs: string): RunRecord {
+  const records = readRuns(runs);
+  const found = named === undefined ? records[0] : records.find(({ id }) => id === named);
+  if (found !== undefined) return found;
+  const id = named === undefined ? 'to continue or undo' : printable(named);
+  const [nearest = null] = similarWords(
+    named ?? '',
+    records.map((record) => record.id),
+  );
+  throw runErrors.unknownRun({ id, nearest });
+}

@@ -1,0 +1,28 @@
+import type { RunDocument } from '../contract.ts';
+import { isHolder, presentRun, runDocument } from '../document.ts';
+import { holderOf } from '../lock.ts';
+import { type RunRecord, readRuns, runsOf } from '../records.ts';
+import { settleAll } from './confirm/settle.ts';
+import { recordOf } from './continue.ts';
+import type { RunContext } from './contract.ts';
+
+export interface PastRun {
+  record: RunRecord;
+  document: RunDocument;
+}
+
+/** All runs of the project, the newest first. */
+export async function listRuns(context: RunContext): Promise<PastRun[]> {
+  await settleAll(context);
+  const runs = runsOf(context.folder);
+  const active = holderOf(runs);
+  return readRuns(runs).map((record) => ({ record, document: runDocument(record, isHolder(record, active)) }));
+}
+
+/** Throws `run/unknown-run`. */
+export async function findRun({ run }: { run: string }, context: RunContext): Promise<PastRun> {
+  await settleAll(context);
+  const runs = runsOf(context.folder);
+  const record = recordOf(run, runs);
+  return { record, document: presentRun(record, runs) };
+}

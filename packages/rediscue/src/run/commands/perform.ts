@@ -1,0 +1,193 @@
+import { clean } from '../../common/text/layout.ts';
+import type { EndedRun, RunCallbacks, RunContext } from './contract.ts';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { errors, isRediscueError } from '../../common/errors.ts';
+import type { Target } from '../../redis/target/index.ts';
+import { describe } from '../bind.ts';
+import { meantAgain, type Surroundings, survey } from './survey.ts';
+import type { RunDocument } from '../contract.ts';
+import { isHarm, runDocument } from '../document.ts';
+import { type Ending, type OnStep, perform, type Undone, undo } from '../engine.ts';
+import type { Journal } from '../journal.ts';
+import type { RunRecord } from '../records.ts';
+import { openTools, type Tools } from '../tools.ts';
+
+const recheckDelayMs = 1500;
+
+/** A run that changes a file makes it newer than its server. */
+const ofFiles: readonly string[] = ['config/change-not-applied', 'config/drift'];
+const ofRefusedWrites: readonly string[] = ['replication/not-enough-replicas', 'memory/full-noeviction'];
+
+export interface PerformOptions extends RunCallbacks {
+  /** As it was named now: the journal has no password. */
+  target?: string | undefined;
+  /** Serious problems from before. If a step fails or Redis has a new one afterwards, the run is undone by itself. */
+  before?: readonly string[] | undefined;
+  /** An undo may make Redis evict keys. */
+  acceptsDataLoss?: boolean;
+  /** Clients may get errors afterwards. */
+  acceptsErrors?: boolean;
+}
+
+/** Does the steps of a run that are left, checks whether the problem is gone, and undoes it if it did harm. */
+export async function performRun(
+  journal: Journal,
+  target: Target | null,
+  options: PerformOptions,
+  context: RunContext,
+): Promise<EndedRun & { ending: Ending }> {
+  const ending = await withTools(journal, target, options, context, (tools, onStep) => perform(journal, tools, onStep));
+  const { remaining: causes, others } =
+    ending.outcome === 'done' ? await remainingCauses(journal, options.target, context) : { remaining: [], others: [] };
+  const remaining = [...causes, ...ending.verdict.harms];
+  const isWhole = options.before !== undefined;
+  const stopped = async () => ({
+    ...(isWhole ? await undoNow(journal, target, options, context) : interrupted(journal)),
+    ending,
+  });
+  if (context.signal.aborted) return stopped();
+  const cause = options.before === undefined ? null : await harm(journal, ending, options.before, options, context);
+  if (context.signal.aborted) return stopped();
+  if (cause !== null) {
+    options.onHarm?.(cause);
+    return {
+      ...(await undoJournal(journal, target, options, context, cause)),
+      status: ending.outcome === 'done' ? 1 : 3,
+      ending,
+    };
+  }
+  const outcome = remaining.length > 0 ? 'not-verified' : ending.outcome;
+  journal.write({ event: 'ended', outcome, why: ending.why, remaining, notes: ending.verdict.notes });
+  const document = runDocument(journal.record, false);
+  const status = ending.isUnsaved ? 1 : ({ done: 0, 'not-verified': 1, stopped: 3, undone: 0 } as const)[outcome];
+  return { kind: 'performed', status, document, record: journal.record, others, ending };
+}
+
+/** Undoes a run. Its document says what stays. */
+export async function undoJournal(
+  journal: Journal,
+  target: Target | null,
+  options: PerformOptions,
+  context: RunContext,
+  cause: string | null = null,
+): Promise<EndedRun> {
+  const undone = await withTools(journal, target, options, context, (tools, onStep) => undo(journal, tools, onStep));
+  if (context.signal.aborted) return interrupted(journal);
+  endUndo(journal, undone, cause);
+  return settled(journal.record, undone.left.length + undone.verdict.harms.length === 0 ? 0 : 1);
+}
+
+/** Writes how an undo has ended: why steps stay as they are, and what the guard saw. */
+export function endUndo(journal: Journal, { left, isRefused, verdict }: Undone, cause: string | null = null): void {
+  const why = left.map(({ step, why }) => `step ${step + 1}: ${why}`).join('; ') || null;
+  const { harms: remaining, notes } = verdict;
+  journal.write({ event: 'ended', outcome: 'undone', why, remaining, notes, cause, isRefused });
+}
+
+/** After Ctrl-C, a run that is done completely or not at all is undone. A second Ctrl-C ends that, too. */
+const undoNow = async (journal: Journal, target: Target | null, options: PerformOptions, context: RunContext): Promise<EndedRun> => ({
+  ...(await undoJournal(journal, target, options, { ...context, signal: new AbortController().signal }, 'You stopped it.')),
+  status: 130,
+});
+
+/** The journal stays open: `run resume` and `run undo` go on from there. */
+function interrupted({ record }: Journal): EndedRun {
+  const document = { ...runDocument(record, false), why: 'it was interrupted' };
+  return { kind: 'interrupted', status: 130, document, record };
+}
+
+export function settled(record: RunRecord, status: number): EndedRun {
+  return { kind: 'settled', status, document: runDocument(record, false), record };
+}
+
+async function withTools<Result>(
+  journal: Journal,
+  target: Target | null,
+  { onStep: report, acceptsDataLoss = false, acceptsErrors = false }: PerformOptions,
+  context: RunContext,
+  work: (tools: Tools, onStep: OnStep) => Promise<Result>,
+): Promise<Result> {
+  const { record, folder } = journal;
+  let doing = 'starting';
+  using _ = context.progress?.(() => doing);
+  const onStep = (index: number) => {
+    const operation = record.operations[index];
+    if (operation === undefined) return;
+    doing = `${index + 1} of ${record.steps.length}  ${describe(operation).title}`;
+    report?.(record, index);
+  };
+  await using tools = openTools({
+    project: context.folder,
+    environment: context.environment,
+    folder,
+    target,
+    acceptsDataLoss,
+    acceptsErrors,
+    signal: context.signal,
+    held: context.held,
+    progress: (text) => {
+      doing = text;
+      journal.say(text);
+    },
+  });
+  return work(tools, onStep);
+}
+
+/** Why a run that is done completely or not at all has to be undone; null if it worked. */
+async function harm(
+  { record }: Journal,
+  ending: Ending,
+  before: readonly string[],
+  { target, acceptsErrors }: PerformOptions,
+  context: RunContext,
+): Promise<string | null> {
+  if (ending.outcome !== 'done') return `${clean(ending.why ?? 'A step failed').replace(/\.$/, '')}.`;
+  const harms = ending.verdict.harms.filter(isHarm);
+  if (harms.length > 0) return harms.map(({ summary }) => summary).join(' ');
+  const accepted = acceptsErrors ? [...ofFiles, ...ofRefusedWrites] : ofFiles;
+  const problems = async () => {
+    const causes = await presentCauses(record, target, context);
+    return causes.filter(
+      ({ key, code, isSerious, target: about }) =>
+        isSerious && !before.includes(key) && !accepted.includes(code) && [null, record.target].includes(about),
+    );
+  };
+  const first = await problems();
+  if (first.length === 0) return null;
+  // What passes by itself is no reason.
+  await sleep(recheckDelayMs, undefined, { signal: context.signal }).catch(() => undefined);
+  if (context.signal.aborted) return null;
+  const lasting = (await problems()).filter(({ key }) => first.some((each) => each.key === key));
+  return lasting.length === 0 ? null : lasting.map(({ summary }) => summary).join(' ');
+}
+
+/** What a diagnosis finds now; nothing if somebody interrupts it, which the caller sees. */
+async function presentCauses(
+  { named, target: about }: RunRecord,
+  target: string | undefined,
+  context: RunContext,
+): Promise<Surroundings['causes']> {
+  try {
+    return (await survey(meantAgain(target, named), context)).causes;
+  } catch (error) {
+    // A hosted service may be changed from a folder without a Redis.
+    const isAway = about === null && isRediscueError(error) && error.code === errors.table.noTarget.code;
+    if (context.signal.aborted || isAway) return [];
+    throw error;
+  }
+}
+
+/** What a diagnosis finds after a run: problems that it was for, and others that stop the app. */
+export async function remainingCauses(
+  { record }: Journal,
+  target: string | undefined,
+  context: RunContext,
+): Promise<{ remaining: RunDocument['remaining']; others: string[] }> {
+  if (record.causes.length === 0) return { remaining: [], others: [] };
+  const causes = await presentCauses(record, target, context);
+  const isOwn = (key: string) => record.causes.some((cause) => cause.key === key);
+  return {
+    remaining: record.causes.filter(({ key }) => causes.some((cause) => cause.key === key)),
+    others: causes.filter(({ key, isCritical }) => isCritical && !isOwn(key)).map(({ summary }) => summary),
+  };
+}

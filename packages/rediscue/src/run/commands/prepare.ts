@@ -1,0 +1,41 @@
+import { loadConfig } from '../../config/load.ts';
+import { runbooksOf } from '../all.ts';
+import { awaited } from '../confirmation.ts';
+import { runErrors } from '../errors.ts';
+import { holderOf } from '../lock.ts';
+import { readRuns, runsOf } from '../records.ts';
+import type { Runbook } from '../runbook.ts';
+import { settleAll } from './confirm/settle.ts';
+import type { RunContext } from './contract.ts';
+import { commandsFor } from './own-commands.ts';
+
+/** Undoes runs that are due, and returns the project's runbooks. Before a change, no other run may be open. */
+export async function prepareRunbooks(
+  isPlanOnly: boolean,
+  context: RunContext,
+): Promise<{ runbooks: Runbook[]; automatic: readonly string[] }> {
+  await settleAll(context);
+  const config = await loadConfig(context.folder);
+  const runbooks = runbooksOf(config);
+  if (!isPlanOnly) refuseUnfinished(context.folder);
+  return { runbooks, automatic: config?.settings.watch?.runbooks ?? [] };
+}
+
+/** The same before a change of settings or rights. One that was killed halfway is undone, for a known state. */
+export async function prepareChange(isPlanOnly: boolean, context: RunContext): Promise<void> {
+  await settleAll(context, { interrupted: !isPlanOnly });
+  if (!isPlanOnly) refuseUnfinished(context.folder);
+}
+
+/** Throws `run/busy`, `run/unfinished` and `run/unconfirmed`. */
+export function refuseUnfinished(project: string): void {
+  const runs = runsOf(project);
+  const id = holderOf(runs);
+  if (id !== null) throw runErrors.busy({ id });
+  const records = readRuns(runs);
+  const open = records.find(({ outcome }) => outcome === null);
+  if (open !== undefined) throw runErrors.unfinished({ id: open.id });
+  // To undo it later would mix up two changes.
+  const unconfirmed = records.find((record) => awaited(record, false).is !== 'nothing');
+  if (unconfirmed !== undefined) throw runErrors.unconfirmed({ id: unconfirmed.id, ...commandsFor(unconfirmed) });
+}

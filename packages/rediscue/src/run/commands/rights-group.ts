@@ -1,0 +1,48 @@
+import { observeGroup } from '../users/observe-group.ts';
+import { duration } from '../../common/duration.ts';
+import type { RunContext } from './contract.ts';
+import { serverKind } from '../../facts/server-kind.ts';
+import type { Target } from '../../redis/target/index.ts';
+import { withUsersWay } from '../managed.ts';
+import { openTools, type Tools } from '../tools.ts';
+import { type Group, type GroupServer, openGroup } from '../users/group.ts';
+import { oneTarget } from '../../stack/one-target.ts';
+
+interface Access extends Pick<Tools, 'target' | 'signal' | 'progress'> {
+  group: Group;
+  target: Target;
+}
+
+/** Calls `work` with all servers of a target. It may only ask: a change is a run with a journal. */
+export async function withGroup<Result>(
+  named: string | undefined,
+  context: RunContext,
+  work: (access: Access) => Promise<Result>,
+): Promise<Result> {
+  const target = await oneTarget(named, context);
+  let doing = 'Connecting';
+  using _ = context.progress?.(() => doing);
+  const progress = (text: string) => {
+    doing = text;
+  };
+  const { environment, folder: project, signal } = context;
+  await using tools = openTools({ project, environment, folder: '', target, signal, progress });
+  const group = await openGroup(tools);
+  const { at, info } = group.servers.at(-1) as GroupServer;
+  return await work({ group, target, signal, progress }).catch((error) => {
+    throw withUsersWay(error, at.name, serverKind({ host: target.fact.addresses[0]?.host, info }));
+  });
+}
+
+/** Watches all clients, and shows how far that is. */
+export async function observing(access: Access, ms: number): ReturnType<typeof observeGroup> {
+  const began = performance.now();
+  const say = () => access.progress(`Watching clients: ${duration(performance.now() - began)} of ${duration(ms)}`);
+  say();
+  const timer = setInterval(say, 500);
+  try {
+    return await observeGroup(access.group, ms, access);
+  } finally {
+    clearInterval(timer);
+  }
+}

@@ -1,0 +1,96 @@
+import { weekMs } from '../../common/duration.ts';
+import { durationOf } from '../../common/duration-option.ts';
+import { planOnly } from './plan-document.ts';
+import type { ChangeRequest, RunContext, RunResult } from './contract.ts';
+import { join } from 'node:path';
+import { errors, isRediscueError } from '../../common/errors.ts';
+import { printable } from '../../common/printable.ts';
+import { targetOf } from './target-of-run.ts';
+import { runErrors } from '../errors.ts';
+import { removeOldPasswords } from '../library/remove-old-passwords.ts';
+import { rotatePasswords } from '../library/rotate-passwords.ts';
+import { holderOf } from '../lock.ts';
+import { type RunRecord, readRuns, runsOf } from '../records.ts';
+import { type Patience, setPatience } from '../rotation/patience.ts';
+import { confirmSaved } from '../rotation/saved-by-hand.ts';
+import { resumeRun } from './continue.ts';
+import { runRunbook } from './run.ts';
+
+export interface RotateRequest extends ChangeRequest {
+  /** Default: the app's user. */
+  users: readonly string[];
+  /** How long to wait for clients with the old password, such as `10m`. */
+  wait: string;
+  /** Closes connections that have logged in with the old password. */
+  reconnect: boolean;
+  /** A file with the new password. Default: a random one. */
+  passwordFile?: string | undefined;
+  /** A person has saved the new password where the rotation couldn't. */
+  isSaved?: boolean;
+  dryRun?: boolean;
+  /** An unfinished rotation goes on. */
+  onContinue?(id: string): void;
+}
+
+/** Throws `cli/bad-value`. */
+export const patienceOf = ({ wait, reconnect }: Pick<RotateRequest, 'wait' | 'reconnect'>): Patience => ({
+  waitMs: durationOf('--wait', wait, 0, weekMs),
+  closesOlder: reconnect,
+});
+
+/** Begins a rotation of passwords, or continues the one of the same users that is not finished. */
+export async function rotate(request: RotateRequest, context: RunContext): Promise<RunResult> {
+  const { users, target, wait, reconnect, passwordFile: file, isSaved } = request;
+  const patience = patienceOf(request);
+  const spaced = users.find((user) => user === '' || /\s/.test(user));
+  if (spaced !== undefined)
+    throw errors.badValue({
+      option: 'USER',
+      value: printable(spaced),
+      right: 'Names of users have no spaces. Name several one after the other: rediscue acl rotate app metrics',
+    });
+  const earlier = await unfinished(users, target, context);
+  if (earlier === null && isSaved)
+    throw runErrors.nothingToDo({ id: 'no rotation', why: 'waits for a password to be saved. Leave out --saved' });
+  if (earlier === null) {
+    const all = { users: users.join(' '), file: file ?? '', wait, reconnect: reconnect ? 'yes' : '' };
+    const values = Object.fromEntries(Object.entries(all).filter(([, value]) => value !== ''));
+    return runRunbook({ ...request, runbook: rotatePasswords.name, values }, context);
+  }
+  // It has made a password already, and some clients may have it.
+  if (file !== undefined) throw runErrors.unfinished({ id: earlier.id });
+  if (request.dryRun) return planOnly({ runbook: rotatePasswords, plan: whatIsLeft(earlier) });
+  const folder = join(runsOf(context.folder), earlier.id);
+  setPatience(folder, patience);
+  if (isSaved) confirmSaved(folder);
+  request.onContinue?.(earlier.id);
+  return resumeRun({ ...request, run: earlier.id }, context);
+}
+
+/** The last rotation, if it stopped before its end and is about the same users and servers. */
+async function unfinished(users: readonly string[], named: string | undefined, context: RunContext) {
+  const runs = runsOf(context.folder);
+  if (holderOf(runs) !== null) return null;
+  const about = [rotatePasswords.name, removeOldPasswords.name];
+  const last = readRuns(runs).find(({ runbook }) => about.includes(runbook));
+  if (last?.runbook !== rotatePasswords.name || last.isUndoing) return null;
+  if (last.outcome !== null && last.outcome !== 'stopped') return null;
+  const target = await targetOf(last, named, context).catch((error: unknown) => {
+    if (isRediscueError(error)) return null;
+    throw error;
+  });
+  const meant = users.length === 0 ? [target?.credentials.username ?? 'default'] : users;
+  return target !== null && isSame(meant, usersOf(last)) ? last : null;
+}
+
+const isSame = (some: readonly string[], others: readonly string[]): boolean =>
+  [...new Set(some)].toSorted().join(' ') === [...others].toSorted().join(' ');
+
+/** Its first step names them. */
+const usersOf = ({ operations }: RunRecord): readonly string[] =>
+  (operations[0]?.input as { users?: string[] } | undefined)?.users ?? [];
+
+const whatIsLeft = ({ title, operations, steps }: RunRecord) => ({
+  title,
+  operations: operations.filter((_, index) => !['done', 'unneeded'].includes(steps[index]?.state ?? '')),
+});

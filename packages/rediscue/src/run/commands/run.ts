@@ -1,0 +1,68 @@
+import { errors } from '../../common/errors.ts';
+import { isAllowed } from '../consent.ts';
+import { runErrors } from '../errors.ts';
+import { fileFix } from '../file-fix.ts';
+import type { Runbook } from '../runbook.ts';
+import { HeldServers } from '../server.ts';
+import { beginRun, planAnyRun } from './begin.ts';
+import type { RunContext, RunResult, StartRequest } from './contract.ts';
+import { findRunbook, valuesFor } from './find-runbook.ts';
+import { runFix } from './fix.ts';
+import { declined, planDocument, planOnly } from './plan-document.ts';
+import { prepareRunbooks } from './prepare.ts';
+import { keepPlan } from './saved-plan.ts';
+import { meantBy, surveyFor } from './survey.ts';
+import { withTypedValue } from './typed-value.ts';
+
+export interface RunRequest extends StartRequest {
+  runbook: string;
+  /** Values for the runbook, by name. */
+  values?: Readonly<Record<string, string>>;
+  /** The same as a person types them: in the order of the parameters, and as `NAME=VALUE`. */
+  words?: readonly string[];
+  set?: readonly string[];
+  /** Saves the plan for `runSavedPlan`, and changes nothing. */
+  savePlan?: boolean;
+}
+
+/** Plans a runbook, asks, and does it. */
+export async function runRunbook(request: RunRequest, context: RunContext): Promise<RunResult> {
+  const { runbook: name, words = [], set = [], dryRun = false, savePlan = false } = request;
+  const { runbooks } = await prepareRunbooks(dryRun || savePlan, context);
+  if (name === fileFix.name && !runbooks.some((runbook) => runbook.name === name)) {
+    valuesFor(fileFix, words, set, request.values);
+    if (request.target !== undefined)
+      throw errors.conflictingOptions({
+        options: 'fix and --target',
+        why: 'It corrects the files of this project, whatever Redis they name.',
+      });
+    return runFix(request, context);
+  }
+  const runbook = findRunbook(name, runbooks);
+  const values = valuesFor(runbook, words, set, request.values);
+  // A saved plan is done by another process, which doesn't know what was typed here.
+  if (savePlan) return runOne(runbook, values, request, context);
+  const typed = await withTypedValue(runbook, values, request, context);
+  using held = new HeldServers();
+  return await runOne(runbook, typed.given, request, { ...typed.context, held });
+}
+
+async function runOne(
+  runbook: Runbook,
+  given: Readonly<Record<string, string>>,
+  request: RunRequest,
+  context: RunContext,
+): Promise<RunResult> {
+  const { named, reported } = meantBy(request.target);
+  for (;;) {
+    const run = await planAnyRun(runbook, await surveyFor(runbook, named, context), given, context, reported);
+    if (request.savePlan) return planOnly(run, keepPlan(run, given, named ?? undefined, context));
+    if (request.dryRun) return planOnly(run);
+    const refusal = runErrors.noConsent({ runbook: runbook.name });
+    const ask = (production: string | null) => request.ask?.({ kind: 'steps', plan: run.plan, production });
+    if (!(await isAllowed(run.target, request, refusal, context, ask))) return declined(planDocument(run, 'declined'));
+    const ended = await beginRun(run, { named, by: 'person' }, request, context);
+    if (!ended.ending.isOutdated || request.onOutdated === undefined) return ended;
+    request.onOutdated(ended.ending.why ?? '');
+  }
+}

@@ -1,0 +1,118 @@
+import { isRediscueError } from '../../common/errors.ts';
+import { comparable, type Target } from '../../redis/target/index.ts';
+import { isAllowed } from '../consent.ts';
+import type { RunDocument } from '../contract.ts';
+import { runErrors } from '../errors.ts';
+import { config } from '../library/config.ts';
+import { readRun, readRuns, runsOf } from '../records.ts';
+import type { SettingsPlan } from '../settings/plan.ts';
+import { beginRun, type PlannedRun, planRun } from './begin.ts';
+import { recordOf, type UndoRequest, undoRun } from './continue.ts';
+import type { EndedRun, RunContext, RunResult, StartRequest } from './contract.ts';
+import { planDocument } from './plan-document.ts';
+import { prepareChange } from './prepare.ts';
+import { meantAgain, meantBy, type Surroundings, survey } from './survey.ts';
+
+export interface SettingsRequest extends StartRequest {
+  /** Each as `NAME=VALUE`. */
+  settings: readonly string[];
+  /** Also if Redis then deletes keys at once. */
+  acceptsDataLoss?: boolean;
+  /** Also if clients then get errors. */
+  breaksClients?: boolean;
+}
+
+export type SettingsResult =
+  /** `kept`: the plan of a change that stays. The document's notes begin with what it leaves to a person. */
+  | (EndedRun & { kept?: SettingsPlan })
+  | { kind: 'planned'; status: 0; document: RunDocument; run: PlannedRun<SettingsPlan> }
+  | { kind: 'declined'; status: 0; document: RunDocument }
+  /** The servers have these settings already, so a script can repeat the command. */
+  | { kind: 'unneeded'; status: 0; document: RunDocument };
+
+/** Plans a change of settings, asks, makes it on all servers, and undoes it if it does harm. */
+export async function changeSettings(request: SettingsRequest, context: RunContext): Promise<SettingsResult> {
+  const { dryRun = false, acceptsDataLoss: mayDelete = false, breaksClients, ...options } = request;
+  await prepareChange(dryRun, context);
+  for (;;) {
+    const run = await planned(request, mayDelete || dryRun, context).catch(ifUnneeded);
+    if ('kind' in run) return run;
+    const { plan } = run;
+    if (dryRun) return { kind: 'planned', status: 0, document: settingsDocument(run, 'planned'), run };
+    const refusal = runErrors.noConsent({ runbook: 'config apply' });
+    const ask = (production: string | null) => request.ask?.({ kind: 'settings', plan, production });
+    if (!(await isAllowed(run.target, request, refusal, context, ask)))
+      return { kind: 'declined', status: 0, document: settingsDocument(run, 'declined') };
+    const before = [...run.before, ...plan.expected];
+    const by = { named: meantBy(request.target).named, by: 'person' } as const;
+    // Who has read in the plan that writes will stop, and said yes, has asked for it.
+    const acceptsErrors = breaksClients || (!request.yes && plan.effects.some(({ harm }) => harm === 'stops'));
+    const ended = await beginRun(run, by, { ...options, before, acceptsErrors }, context);
+    const { outcome } = readRun(runsOf(context.folder), ended.record.id);
+    if (outcome === 'done' || outcome === 'not-verified') return kept(ended, plan);
+    if (!ended.ending.isOutdated || request.onOutdated === undefined) return ended;
+    request.onOutdated(ended.ending.why ?? '');
+  }
+}
+
+/** A server that was away has other settings now, so not all is done. */
+function kept(ended: EndedRun, plan: SettingsPlan): SettingsResult {
+  const document = { ...ended.document, notes: [...plan.left, ...plan.byHand, ...ended.document.notes] };
+  return { ...ended, status: plan.left.length > 0 ? 1 : ended.status, document, kept: plan };
+}
+
+/** Undoes a change of settings, by default the last one. With `checks`, `problems` has what stops the app afterwards. */
+export async function rollBackSettings(
+  request: UndoRequest & { checks: boolean },
+  context: RunContext,
+): Promise<RunResult & { problems?: string[] }> {
+  const runs = runsOf(context.folder);
+  const changes = readRuns(runs).filter(({ runbook }) => runbook === config.name);
+  const record =
+    request.run === undefined
+      ? changes.find(({ outcome, isRefused }) => outcome !== 'undone' || isRefused)
+      : recordOf(request.run, runs);
+  if (record === undefined) throw runErrors.nothingToDo({ id: 'this project', why: 'has no change to set back' });
+  const result = await undoRun({ ...request, run: record.id }, context);
+  if (result.status !== 0 || recordOf(record.id, runs).outcome !== 'undone' || !request.checks) return result;
+  const { causes } = await survey(meantAgain(request.target, record.named), context);
+  const problems = causes.filter(({ isCritical, target }) => isCritical && [null, record.target].includes(target));
+  return { ...result, problems: problems.map(({ summary }) => summary) };
+}
+
+function ifUnneeded(error: unknown): SettingsResult {
+  if (!isRediscueError(error) || error.code !== runErrors.table.alreadySo.code) throw error;
+  const plan = { title: error.message, operations: [] };
+  return { kind: 'unneeded', status: 0, document: planDocument({ runbook: config, plan }, 'done') };
+}
+
+async function planned(
+  { settings, target }: SettingsRequest,
+  mayDelete: boolean,
+  context: RunContext,
+): Promise<PlannedRun<SettingsPlan>> {
+  const { named, reported } = meantBy(target);
+  const surroundings = await survey(named, context);
+  const given = { settings: settings.join('\n'), ...(mayDelete && { 'accept-data-loss': 'yes' }) };
+  return planRun(config, surroundings, given, context, reported ?? onlyServer(surroundings));
+}
+
+/** Uses that differ in their database alone have one server, and its settings. */
+function onlyServer({ targets }: Pick<Surroundings, 'targets'>): string | null {
+  const [first] = targets;
+  const addresses = ({ fact }: Target) => JSON.stringify(comparable(fact.addresses));
+  return first !== undefined && targets.every((each) => addresses(each) === addresses(first)) ? first.fact.name : null;
+}
+
+const settingsDocument = (run: PlannedRun<SettingsPlan>, outcome: 'planned' | 'declined') => ({
+  ...planDocument(run, outcome),
+  target: run.target.fact.name,
+  servers: run.plan.servers.map(({ at, isPrimary, settings }) => ({
+    server: at.subject,
+    isPrimary,
+    settings: settings.map(({ name, from, to, inFile, lasting }) => ({
+      ...{ name, now: from, wanted: to, inFile, isSaved: lasting.by !== 'hand' },
+    })),
+  })),
+  effects: run.plan.effects.map(({ text, harm }) => ({ text, harm })),
+});
