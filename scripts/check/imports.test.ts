@@ -39,6 +39,40 @@ const client: Rules = {
   testkit: [],
 };
 
+/**
+ * The files of `cli/` that use files, processes or sockets themselves. Most of them check what was typed, or run a
+ * program in the terminal. Don't add to them: the work of a command is a function outside `cli/`.
+ */
+const cliWithSystemAccess = [
+  'cli/commands/backup/restore/refuse-folder.ts',
+  'cli/commands/diagnose/app-command.ts',
+  'cli/commands/explain/run-text.ts',
+  'cli/commands/init/run.ts',
+  'cli/commands/mcp/project-of.ts',
+  'cli/commands/render/from.ts',
+  'cli/commands/render/run.ts',
+  'cli/commands/watch/run-notify.ts',
+  'cli/commands/watch/run-unit.ts',
+  'cli/commands/watch/stack-logs.ts',
+  'cli/drills/rotate-measured.ts',
+  'cli/drills/stack-zone.ts',
+  'cli/ending.ts',
+  'cli/in-repository.ts',
+  'cli/run-program.ts',
+  'cli/stack/cli.ts',
+  'cli/stack/follow.ts',
+  'cli/stack/with-problems.ts',
+];
+
+/** What a command's work needs, and printing doesn't. */
+const notForCli = [
+  'redis/connection.ts',
+  'redis/reopening-connection.ts',
+  'run/journal.ts',
+  'run/engine.ts',
+  'run/tools.ts',
+];
+
 interface Import {
   file: string;
   path: string;
@@ -70,6 +104,21 @@ describe('rediscue', () => {
   test('each folder of diagnose/ has its rule, and keeps it', () => {
     expect(foldersIn('rediscue', 'diagnose')).toEqual(Object.keys(diagnose).toSorted());
     expect(againstRules(imports, diagnose)).toEqual([]);
+  });
+
+  test('cli/ leaves files, processes and sockets to the commands', () => {
+    const direct = filesOf('rediscue')
+      .filter((file) => isIn(file, 'cli'))
+      .filter((file) => /from 'node:(fs|child_process|net|tls)\b/.test(textOf('rediscue', file)));
+    expect(direct.toSorted()).toEqual(cliWithSystemAccess);
+  });
+
+  test('cli/ opens no connection and does no step of a run', () => {
+    const files = imports
+      .filter(({ file, path }) => isIn(file, 'cli') && notForCli.includes(path))
+      .map(({ file }) => file);
+    // The rotation drill has a test client of its own.
+    expect(files).toEqual(['cli/drills/rotate-measured.ts']);
   });
 
   test('causes are pure: of Node.js, they import path/posix alone', () => {

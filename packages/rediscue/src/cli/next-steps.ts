@@ -57,10 +57,10 @@ export async function keepingTarget(
 ): Promise<Outcome> {
   const complete = (text: string) => withTarget(text, target, world.environment);
   const own: World = {
-      ...world,
-      print: (text) => world.print(json ? text : complete(text)),
-      ask: (question, options) => world.ask(complete(question), options),
-    };
+    ...world,
+    print: (text) => world.print(json ? text : complete(text)),
+    ask: (question, options) => world.ask(complete(question), options),
+  };
   const outcome = await keepingTargetInHint(target, world.environment, () => run(own));
   return json ? outcome : { ...outcome, stdout: complete(outcome.stdout) };
 }

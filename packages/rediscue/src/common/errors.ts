@@ -1,7 +1,7 @@
 import { defineErrors } from './define-errors.ts';
 import { hasWrittenTestKey } from './test-keys.ts';
 
-export { defineErrors, detailOf, type FailureStatus, isRediscueError, RediscueError } from './define-errors.ts';
+export { defineErrors, detailOf, isRediscueError, RediscueError } from './define-errors.ts';
 
 interface NameSuggestion {
   name: string;

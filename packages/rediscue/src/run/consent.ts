@@ -39,7 +39,11 @@ export const mayChange = (
   isAllowed(target, asking, refusal, context, (production) => askToChange(question, production, context));
 
 /** Asks whether to do what the text says. For production, only its name means yes. */
-export async function askToChange(text: string, production: string | null, questions: Questions): Promise<boolean | null> {
+export async function askToChange(
+  text: string,
+  production: string | null,
+  questions: Questions,
+): Promise<boolean | null> {
   const answer =
     production === null
       ? questions.ask?.(`${text}\nDo this now?`)

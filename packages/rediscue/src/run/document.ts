@@ -10,7 +10,7 @@ type Step = RunDocument['steps'][number];
 type Outcome = RunDocument['outcome'];
 
 /** How a run ended, or how it is now. `isActive`: its process is still there. */
-export const outcomeOf = ({ outcome }: Pick<RunRecord, 'outcome'>, isActive: boolean): Outcome =>
+const outcomeOf = ({ outcome }: Pick<RunRecord, 'outcome'>, isActive: boolean): Outcome =>
   outcome ?? (isActive ? 'running' : 'interrupted');
 
 /** `holder`: the run that holds the project now. While it begins, only its runbook is known. */

@@ -2,6 +2,8 @@ import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { openServer } from '../../diagnose/probes/open-server.ts';
 import type { Credentials, Target } from '../../redis/target/index.ts';
+import { beginRun, type PlannedRun } from '../../run/commands/begin.ts';
+import { undoRun } from '../../run/commands/continue.ts';
 import { targetOf } from '../../run/commands/target-of-run.ts';
 import { isHarm } from '../../run/document.ts';
 import { findMember } from '../../run/members.ts';
@@ -15,8 +17,6 @@ import { Refusals } from '../../verify/drills/rotation/refusals.ts';
 import { RotationWriter } from '../../verify/drills/rotation/writer.ts';
 import { groupOfTarget } from '../../verify/drills/target-group.ts';
 import type { World } from '../command.ts';
-import { beginRun, type PlannedRun } from '../../run/commands/begin.ts';
-import { undoRun } from '../../run/commands/continue.ts';
 
 export interface Rotation {
   target: Target;

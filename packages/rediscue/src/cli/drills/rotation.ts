@@ -1,5 +1,7 @@
 import { dayMs } from '../../common/duration.ts';
 import { durationOf } from '../../common/duration-option.ts';
+import { planRun } from '../../run/commands/begin.ts';
+import { refuseUnfinished } from '../../run/commands/prepare.ts';
 import { meantBy, survey, targetFor } from '../../run/commands/survey.ts';
 import { mayChange } from '../../run/consent.ts';
 import { rotatePasswords } from '../../run/library/rotate-passwords.ts';
@@ -9,9 +11,7 @@ import { drillErrors } from '../../verify/drills/errors.ts';
 import { drillUser } from '../../verify/drills/rotation/drill-user.ts';
 import type { Call, Outcome, World } from '../command.ts';
 import type { rotationOptions } from '../commands/drill/options.ts';
-import { planRun } from '../../run/commands/begin.ts';
 import { planText } from '../run/plan-text.ts';
-import { refuseUnfinished } from '../../run/commands/prepare.ts';
 import { answer, nameOf } from './planned-failover.ts';
 import { limitsOf, recorded } from './record.ts';
 import { rotateMeasured } from './rotate-measured.ts';

@@ -1,13 +1,11 @@
-import type { Context } from '../../common/context.ts';
 import type { z } from 'zod';
+import type { Context } from '../../common/context.ts';
 
 /** How a tool calls the command line. */
-export interface CallOptions<Document = never> {
+export interface CallOptions {
   /** `{ match: 'cart:*' }` is `--match=cart:*`. Left out where it is undefined. */
   options?: Readonly<Record<string, string | true | readonly string[] | undefined>>;
   arguments?: readonly string[];
-  /** Takes out of the answer what an assistant must not get, not even as evidence. */
-  hide?: (document: Document) => Document;
 }
 
 /** What a command answered, and the ID by which an assistant can ask for all of it. */
@@ -25,8 +23,8 @@ export interface Use {
   context: Context;
   /** Keeps the document of a command as evidence, and returns it without secrets. */
   kept<Document>(document: Document): Kept<Document>;
-  /** Runs `rediscue COMMAND --json`. Throws its error, unless that comes with a report. */
-  call<Document>(command: string, options?: CallOptions<Document>): Promise<Kept<Document>>;
+  /** Runs `rediscue COMMAND --json`. Throws its error. Only for commands that have no typed function. */
+  call<Document>(command: string, options?: CallOptions): Promise<Kept<Document>>;
   /** Keeps what was read without a command. */
   keep(document: unknown): string;
   evidence(id: string): unknown;

@@ -1,6 +1,6 @@
-import { hideSecrets } from '../../common/secrets/known-secrets.ts';
 import { type Context, unattendedContext } from '../../common/context.ts';
 import { RediscueError } from '../../common/errors.ts';
+import { hideSecrets } from '../../common/secrets/known-secrets.ts';
 import { mcpErrors } from './errors.ts';
 import { EvidenceBook } from './evidence.ts';
 import type { CallOptions, Use } from './tool.ts';
@@ -35,13 +35,11 @@ export function connect({ project, environment, mayChange, run, targets }: Surro
     },
     keep: (document) => book.keep(document),
     evidence: (id) => book.find(id),
-    call: async (command, { hide, ...given } = {}) => {
+    call: async (command, given = {}) => {
       const printed = await run(wordsOf(command, given), signal);
       const { error, ...document } = JSON.parse(printed);
-      if (error !== undefined)
-        throw new RediscueError(error.code, error.exit, error.message, error.hint);
-      const found = hide?.(document) ?? document;
-      return { id: book.keep(found), document: found };
+      if (error !== undefined) throw new RediscueError(error.code, error.exit, error.message, error.hint);
+      return { id: book.keep(document), document };
     },
   });
 }

@@ -1,4 +1,5 @@
 import { jsonText } from '../../common/json-text.ts';
+import { clockTime } from '../../common/local-time.ts';
 import { clean, wrap } from '../../common/text/layout.ts';
 import { describe } from '../../run/bind.ts';
 import type { EndedRun, RunCallbacks, RunResult } from '../../run/commands/contract.ts';
@@ -6,7 +7,6 @@ import type { RunDocument } from '../../run/contract.ts';
 import { isHarm } from '../../run/document.ts';
 import type { RunRecord } from '../../run/records.ts';
 import type { Outcome, Terminal, World } from '../command.ts';
-import { clockTime } from '../../common/local-time.ts';
 import { endText, notesText } from './end-text.ts';
 import { planText } from './plan-text.ts';
 import { askAbout } from './questions.ts';
@@ -52,7 +52,11 @@ export function showRun(result: RunResult, { json }: Flags, world: World, words?
   return { status, stdout: `${planText(result.plan, world.stderr)}\nNothing was changed.\n${next}` };
 }
 
-function endedText({ kind, record, document, others, isShown }: EndedRun, terminal: Terminal, words?: RunWords): string {
+function endedText(
+  { kind, record, document, others, isShown }: EndedRun,
+  terminal: Terminal,
+  words?: RunWords,
+): string {
   if (isShown) return '';
   if (kind === 'interrupted' && record.confirmWithinMs !== undefined && !record.isUndoing)
     return `Interrupted. What was changed is undone now: rediscue run history ${record.id}\n`;

@@ -20,11 +20,17 @@ export async function runResume(call: ContinueCall, world: World): Promise<Outco
   return showRun(await resumeRun(continueRequest(call, world), world), call.options, world);
 }
 
-export async function runConfirm({ arguments: [run], options }: Call<typeof confirmOptions>, world: World): Promise<Outcome> {
+export async function runConfirm(
+  { arguments: [run], options }: Call<typeof confirmOptions>,
+  world: World,
+): Promise<Outcome> {
   return showRun(await confirmRun({ run }, world), options, world);
 }
 
-export async function runStop({ arguments: [run], options }: Call<typeof historyOptions>, world: World): Promise<Outcome> {
+export async function runStop(
+  { arguments: [run], options }: Call<typeof historyOptions>,
+  world: World,
+): Promise<Outcome> {
   const document = stopRun({ run }, world);
   const text = `${document.id} stops after its present step. You can continue or undo it then.\n`;
   return { status: 0, stdout: options.json ? jsonText(document) : text };

@@ -19,7 +19,9 @@ export async function runHistory(
   if (json) return { status: 0, stdout: jsonText({ schema: 1, runs: runs.map(({ document }) => document) }) };
   if (runs.length === 0) return { status: 0, stdout: 'Nothing was run in this project yet.\n' };
   const width = Math.max(...runs.map(({ record }) => record.id.length));
-  const lines = runs.map((each) => `${each.record.id.padEnd(width)}  ${agoText(each.record).padEnd(14)}  ${resultText(each)}`);
+  const lines = runs.map(
+    (each) => `${each.record.id.padEnd(width)}  ${agoText(each.record).padEnd(14)}  ${resultText(each)}`,
+  );
   const head = `${'RUN'.padEnd(width)}  ${'STARTED'.padEnd(14)}  RESULT`;
   return { status: 0, stdout: `${[head, ...lines].join('\n')}\n` };
 }

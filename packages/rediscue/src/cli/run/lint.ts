@@ -1,5 +1,5 @@
-import { jsonText } from '../../common/json-text.ts';
 import { resolve } from 'node:path';
+import { jsonText } from '../../common/json-text.ts';
 import { clean, place, plural } from '../../common/text/layout.ts';
 import { configName, loadConfig } from '../../config/load.ts';
 import { lintRunbooks } from '../../run/lint.ts';

@@ -4,7 +4,10 @@ import { listRunbooks } from '../../run/commands/list.ts';
 import type { Listed } from '../../run/file-fix.ts';
 import type { Outcome, World } from '../command.ts';
 
-export async function runList({ target, json }: { target?: string | undefined; json: boolean }, world: World): Promise<Outcome> {
+export async function runList(
+  { target, json }: { target?: string | undefined; json: boolean },
+  world: World,
+): Promise<Outcome> {
   const { document, fitting, others, needRoot, hasSeriousProblem } = await listRunbooks({ target }, world);
   if (json) return { status: 0, stdout: jsonText(document) };
   const width = Math.max(...(fitting.length > 0 ? fitting : others).map(({ name }) => name.length));
@@ -22,7 +25,9 @@ export async function runList({ target, json }: { target?: string | undefined; j
   );
   const plan = `See a plan first: rediscue run ${first?.name} --dry-run`;
   if (fitting.length === 0) {
-    const title = hasSeriousProblem ? 'No runbook fits the present problem. See what is wrong: rediscue diagnose' : 'Runbooks:';
+    const title = hasSeriousProblem
+      ? 'No runbook fits the present problem. See what is wrong: rediscue diagnose'
+      : 'Runbooks:';
     return { status: 0, stdout: `${[title, '', ...others.flatMap(line('')), '', plan].join('\n')}\n` };
   }
   const { width: columns } = world.stdout;

@@ -1,6 +1,6 @@
-import { lengthText } from '../../run/commands/plan-document.ts';
 import { clean, wrap } from '../../common/text/layout.ts';
 import { describe } from '../../run/bind.ts';
+import { lengthText } from '../../run/commands/plan-document.ts';
 import type { Description, Operation } from '../../run/operation.ts';
 import type { Plan } from '../../run/runbook.ts';
 import type { Terminal } from '../command.ts';

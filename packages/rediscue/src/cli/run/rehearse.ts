@@ -1,5 +1,5 @@
-import { jsonText } from '../../common/json-text.ts';
 import { isRediscueError } from '../../common/errors.ts';
+import { jsonText } from '../../common/json-text.ts';
 import { findBackup } from '../../data/backup/catalogue.ts';
 import { existingStore } from '../../data/backup/chosen-store.ts';
 import { backupErrors } from '../../data/backup/errors.ts';
@@ -12,11 +12,11 @@ import { runErrors } from '../../run/errors.ts';
 import { runbooks } from '../../run/library/index.ts';
 import { faults } from '../../run/rehearsal/faults.ts';
 import { Stage, type StageRequest } from '../../run/rehearsal/stage.ts';
+import { timedRun } from '../../run/rehearsal/timed-run.ts';
 import type { Call, Outcome, World } from '../command.ts';
 import { decryptionKeys } from '../commands/backup/options.ts';
 import type { rehearseOptions } from '../commands/run/options.ts';
 import { rehearsalText } from './rehearsal-text.ts';
-import { timedRun } from './timed-run.ts';
 
 type RehearseCall = Call<typeof rehearseOptions>;
 

@@ -5,8 +5,20 @@ import type { rotateOptions } from '../commands/acl/rotate-options.ts';
 import { runCallbacks, showRun } from './callbacks.ts';
 import { rotationWords } from './rotation-text.ts';
 
-export async function runRotate({ arguments: users, options }: Call<typeof rotateOptions>, world: World): Promise<Outcome> {
-  const { target, wait, reconnect, yes, json, saved: isSaved, 'dry-run': dryRun, 'password-file': passwordFile } = options;
+export async function runRotate(
+  { arguments: users, options }: Call<typeof rotateOptions>,
+  world: World,
+): Promise<Outcome> {
+  const {
+    target,
+    wait,
+    reconnect,
+    yes,
+    json,
+    saved: isSaved,
+    'dry-run': dryRun,
+    'password-file': passwordFile,
+  } = options;
   const words = rotationWords(['rediscue acl rotate', ...users.map(quoted)].join(' '), patienceOf(options));
   const onContinue = (id: string) => {
     if (yes && !json) world.print(`Continuing ${id}, which was not finished.\n`);

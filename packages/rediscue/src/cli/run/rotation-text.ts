@@ -10,8 +10,8 @@ import type { Edit } from '../../run/rotation/saved-by-hand.ts';
 import type { Seen } from '../../run/rotation/withdraw-old.ts';
 import { together, usersText } from '../../run/rotation/words.ts';
 import type { Terminal } from '../command.ts';
-import { endText } from './end-text.ts';
 import type { RunWords } from './callbacks.ts';
+import { endText } from './end-text.ts';
 
 /** What the steps of a rotation that matter here were given. */
 interface Withdrawn {

@@ -1,13 +1,13 @@
-import { prepareRunbooks } from './prepare.ts';
-import { planOnly } from './plan-document.ts';
-import type { RunContext, RunResult, StartRequest } from './contract.ts';
 import { isRediscueError } from '../../common/errors.ts';
 import { describe } from '../bind.ts';
-import { findRunbook } from './find-runbook.ts';
-import { causesFor, type Surroundings, survey } from './survey.ts';
 import { runErrors } from '../errors.ts';
 import type { Runbook } from '../runbook.ts';
 import { type AnyRun, beginRun, planAnyRun } from './begin.ts';
+import type { RunContext, RunResult, StartRequest } from './contract.ts';
+import { findRunbook } from './find-runbook.ts';
+import { planOnly } from './plan-document.ts';
+import { prepareRunbooks } from './prepare.ts';
+import { causesFor, type Surroundings, survey } from './survey.ts';
 
 /**
  * For the agent: runs the first allowed runbook that fits a present problem and can help, without asking. It never

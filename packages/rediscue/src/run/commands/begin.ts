@@ -1,9 +1,7 @@
-import type { Ending } from '../engine.ts';
-import type { EndedRun, RunContext, StartRequest } from './contract.ts';
 import { errors } from '../../common/errors.ts';
 import { managedBy } from '../../diagnose/causes/cloud/managed.ts';
 import type { Target } from '../../redis/target/index.ts';
-import { causesFor, type Surroundings, targetFor } from './survey.ts';
+import type { Ending } from '../engine.ts';
 import { runErrors } from '../errors.ts';
 import { checkAhead } from '../guard/before.ts';
 import { Journal } from '../journal.ts';
@@ -16,7 +14,9 @@ import type { Plan, Runbook, Situation } from '../runbook.ts';
 import { openTools } from '../tools.ts';
 import { askToKeep } from './confirm/ask-to-keep.ts';
 import { startGuard } from './confirm/start-guard.ts';
+import type { EndedRun, RunContext, StartRequest } from './contract.ts';
 import { type PerformOptions, performRun } from './perform.ts';
+import { causesFor, type Surroundings, targetFor } from './survey.ts';
 
 /** A runbook with its plan for one target. */
 export interface PlannedRun<Made extends Plan = Plan, About extends Target | null = Target> {

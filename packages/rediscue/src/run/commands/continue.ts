@@ -3,8 +3,8 @@ import { hasConsent } from '../../common/consent.ts';
 import { similarWords } from '../../common/nearest-word.ts';
 import { printable } from '../../common/printable.ts';
 import { describe } from '../bind.ts';
-import { presentRun, runDocument } from '../document.ts';
 import type { RunDocument } from '../contract.ts';
+import { presentRun, runDocument } from '../document.ts';
 import { runErrors } from '../errors.ts';
 import { checkUndo } from '../guard/before.ts';
 import { Journal } from '../journal.ts';
@@ -51,10 +51,16 @@ export async function undoRun(request: UndoRequest, context: RunContext): Promis
 export const changingSteps = ({ operations, steps }: RunRecord): (Description & { number: number })[] =>
   operations
     .map((operation, index) => ({ ...describe(operation), number: index + 1 }))
-    .filter(({ effect }, index) => effect !== 'none' && ['begun', 'done', 'failed'].includes(steps[index]?.state ?? ''));
+    .filter(
+      ({ effect }, index) => effect !== 'none' && ['begun', 'done', 'failed'].includes(steps[index]?.state ?? ''),
+    );
 
 /** What clients would notice of an undo. */
-async function undoWarnings(record: RunRecord, named: string | undefined, context: RunContext): Promise<readonly string[]> {
+async function undoWarnings(
+  record: RunRecord,
+  named: string | undefined,
+  context: RunContext,
+): Promise<readonly string[]> {
   const { folder: project, environment, signal } = context;
   const target = await targetOf(record, named, context);
   const folder = join(runsOf(project), record.id);

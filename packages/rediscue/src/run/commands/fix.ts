@@ -1,11 +1,7 @@
-import { settled } from './perform.ts';
-import { declined, planDocument, planOnly } from './plan-document.ts';
-import type { RunContext, RunResult, StartRequest } from './contract.ts';
 import { isDeepStrictEqual } from 'node:util';
 import { errors } from '../../common/errors.ts';
 import { diagnose, NoTarget } from '../../diagnose/index.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
-import { requestFor } from './survey.ts';
 import { runErrors } from '../errors.ts';
 import { fileFix } from '../file-fix.ts';
 import { correction } from '../fix/correction.ts';
@@ -19,6 +15,10 @@ import { editFile } from '../operations/edit-file.ts';
 import { type SavedPlan, savePlan } from '../plans.ts';
 import { runsOf } from '../records.ts';
 import type { Plan } from '../runbook.ts';
+import type { RunContext, RunResult, StartRequest } from './contract.ts';
+import { settled } from './perform.ts';
+import { declined, planDocument, planOnly } from './plan-document.ts';
+import { requestFor } from './survey.ts';
 
 interface Planned {
   question: FileQuestion;

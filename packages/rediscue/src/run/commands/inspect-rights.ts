@@ -7,7 +7,10 @@ import type { RunContext } from './contract.ts';
 import { observing, withGroup } from './rights-group.ts';
 
 /** Compares the users of all servers with each other, and with their files. */
-export function compareRights(request: { target?: string | undefined }, context: RunContext): Promise<AclDriftDocument> {
+export function compareRights(
+  request: { target?: string | undefined },
+  context: RunContext,
+): Promise<AclDriftDocument> {
   return withGroup(request.target, context, async ({ group, target }) => ({
     ...{ schema: 1, target: target.fact.name },
     ...{ servers: group.servers.map(({ at }) => at.name), absent: group.absent },
@@ -23,7 +26,10 @@ interface ProposalRequest {
 }
 
 /** Watches clients, and proposes the fewest rights for what they did. */
-export function proposeRights({ user: named, target, observeMs }: ProposalRequest, context: RunContext): Promise<AclProposalDocument> {
+export function proposeRights(
+  { user: named, target, observeMs }: ProposalRequest,
+  context: RunContext,
+): Promise<AclProposalDocument> {
   return withGroup(target, context, async (access): Promise<AclProposalDocument> => {
     const seen = await observing(access, observeMs);
     const users = named === undefined ? await applicationUsers(access.group, seen) : [named];

@@ -1,13 +1,13 @@
-import { causesFor, type Surroundings, survey } from './survey.ts';
-import { prepareRunbooks } from './prepare.ts';
-import type { RunContext } from './contract.ts';
-import type { TargetView } from '../../diagnose/causes/view.ts';
-import { isSentinel } from '../../diagnose/causes/live/reach.ts';
 import { isRediscueError } from '../../common/errors.ts';
 import { loadConfig } from '../../config/load.ts';
+import { isSentinel } from '../../diagnose/causes/live/reach.ts';
+import type { TargetView } from '../../diagnose/causes/view.ts';
 import { runbooksOf } from '../all.ts';
 import type { RunbooksDocument } from '../contract.ts';
 import { type Listed, withFileFix } from '../file-fix.ts';
+import type { RunContext } from './contract.ts';
+import { prepareRunbooks } from './prepare.ts';
+import { causesFor, type Surroundings, survey } from './survey.ts';
 
 /** Every runbook of the project, without a diagnosis. */
 export async function allRunbooks({ folder }: RunContext): Promise<RunbooksDocument> {
@@ -25,7 +25,10 @@ interface RunbookList {
 }
 
 /** Diagnoses, and returns all runbooks with those that fit. */
-export async function listRunbooks({ target }: { target?: string | undefined }, context: RunContext): Promise<RunbookList> {
+export async function listRunbooks(
+  { target }: { target?: string | undefined },
+  context: RunContext,
+): Promise<RunbookList> {
   const { runbooks } = await prepareRunbooks(true, context);
   // The list is there without a Redis, too.
   const found = await survey(target ?? null, context).catch((error: unknown) => {

@@ -1,16 +1,16 @@
-import { clean } from '../../common/text/layout.ts';
-import type { EndedRun, RunCallbacks, RunContext } from './contract.ts';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { errors, isRediscueError } from '../../common/errors.ts';
+import { clean } from '../../common/text/layout.ts';
 import type { Target } from '../../redis/target/index.ts';
 import { describe } from '../bind.ts';
-import { meantAgain, type Surroundings, survey } from './survey.ts';
 import type { RunDocument } from '../contract.ts';
 import { isHarm, runDocument } from '../document.ts';
 import { type Ending, type OnStep, perform, type Undone, undo } from '../engine.ts';
 import type { Journal } from '../journal.ts';
 import type { RunRecord } from '../records.ts';
 import { openTools, type Tools } from '../tools.ts';
+import type { EndedRun, RunCallbacks, RunContext } from './contract.ts';
+import { meantAgain, type Surroundings, survey } from './survey.ts';
 
 const recheckDelayMs = 1500;
 
@@ -85,8 +85,19 @@ export function endUndo(journal: Journal, { left, isRefused, verdict }: Undone, 
 }
 
 /** After Ctrl-C, a run that is done completely or not at all is undone. A second Ctrl-C ends that, too. */
-const undoNow = async (journal: Journal, target: Target | null, options: PerformOptions, context: RunContext): Promise<EndedRun> => ({
-  ...(await undoJournal(journal, target, options, { ...context, signal: new AbortController().signal }, 'You stopped it.')),
+const undoNow = async (
+  journal: Journal,
+  target: Target | null,
+  options: PerformOptions,
+  context: RunContext,
+): Promise<EndedRun> => ({
+  ...(await undoJournal(
+    journal,
+    target,
+    options,
+    { ...context, signal: new AbortController().signal },
+    'You stopped it.',
+  )),
   status: 130,
 });
 

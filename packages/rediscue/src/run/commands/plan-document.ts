@@ -1,10 +1,10 @@
-import type { RunResult } from './contract.ts';
 import { plural } from '../../common/plural.ts';
 import { describe } from '../bind.ts';
 import type { RunDocument } from '../contract.ts';
 import { stepOf } from '../document.ts';
 import type { Description } from '../operation.ts';
 import type { Plan, Runbook } from '../runbook.ts';
+import type { RunResult } from './contract.ts';
 
 /** A plan that was not begun. `saved`: its ID. */
 export function planDocument(

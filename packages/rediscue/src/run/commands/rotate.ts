@@ -1,11 +1,8 @@
+import { join } from 'node:path';
 import { weekMs } from '../../common/duration.ts';
 import { durationOf } from '../../common/duration-option.ts';
-import { planOnly } from './plan-document.ts';
-import type { ChangeRequest, RunContext, RunResult } from './contract.ts';
-import { join } from 'node:path';
 import { errors, isRediscueError } from '../../common/errors.ts';
 import { printable } from '../../common/printable.ts';
-import { targetOf } from './target-of-run.ts';
 import { runErrors } from '../errors.ts';
 import { removeOldPasswords } from '../library/remove-old-passwords.ts';
 import { rotatePasswords } from '../library/rotate-passwords.ts';
@@ -14,7 +11,10 @@ import { type RunRecord, readRuns, runsOf } from '../records.ts';
 import { type Patience, setPatience } from '../rotation/patience.ts';
 import { confirmSaved } from '../rotation/saved-by-hand.ts';
 import { resumeRun } from './continue.ts';
+import type { ChangeRequest, RunContext, RunResult } from './contract.ts';
+import { planOnly } from './plan-document.ts';
 import { runRunbook } from './run.ts';
+import { targetOf } from './target-of-run.ts';
 
 export interface RotateRequest extends ChangeRequest {
   /** Default: the app's user. */

@@ -1,10 +1,5 @@
-import { declined, planDocument, planOnly } from './plan-document.ts';
-import { prepareRunbooks } from './prepare.ts';
-import type { RunContext, RunResult, StartRequest } from './contract.ts';
 import { isRediscueError } from '../../common/errors.ts';
 import { bind, describe } from '../bind.ts';
-import { findRunbook } from './find-runbook.ts';
-import { meantAgain, surveyFor } from './survey.ts';
 import { isAllowed } from '../consent.ts';
 import { runErrors } from '../errors.ts';
 import { fileFix } from '../file-fix.ts';
@@ -15,7 +10,12 @@ import { runsOf } from '../records.ts';
 import type { Runbook } from '../runbook.ts';
 import { openTools } from '../tools.ts';
 import { type AnyRun, beginRun, planAnyRun } from './begin.ts';
+import type { RunContext, RunResult, StartRequest } from './contract.ts';
+import { findRunbook } from './find-runbook.ts';
 import { runSavedFix } from './fix.ts';
+import { declined, planDocument, planOnly } from './plan-document.ts';
+import { prepareRunbooks } from './prepare.ts';
+import { meantAgain, surveyFor } from './survey.ts';
 
 /** Returns the ID of the plan. */
 export const keepPlan = (

@@ -21,7 +21,10 @@ interface SettingsDrift {
 }
 
 /** Compares the settings of running servers with their files. */
-export async function compareSettings({ target }: { target?: string | undefined }, context: RunContext): Promise<SettingsDrift> {
+export async function compareSettings(
+  { target }: { target?: string | undefined },
+  context: RunContext,
+): Promise<SettingsDrift> {
   await settleAll(context);
   const { named, reported } = meantBy(target);
   const { all, targets } = await survey(named, context);

@@ -1,7 +1,7 @@
-import type { RunCallbacks, RunContext } from './contract.ts';
 import { rememberSecret } from '../../common/secrets/known-secrets.ts';
 import { typedVariable } from '../hosted/new-value.ts';
 import type { Runbook } from '../runbook.ts';
+import type { RunCallbacks, RunContext } from './contract.ts';
 
 type Given = Readonly<Record<string, string>>;
 

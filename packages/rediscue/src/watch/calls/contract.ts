@@ -1,8 +1,8 @@
-import type { RunResult } from '../../run/commands/contract.ts';
-import type { RunRequest } from '../../run/commands/run.ts';
 import type { Context } from '../../common/context.ts';
 import type { RediscueError } from '../../common/errors.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
+import type { RunResult } from '../../run/commands/contract.ts';
+import type { RunRequest } from '../../run/commands/run.ts';
 import type { RunbooksDocument, RunDocument } from '../../run/contract.ts';
 import type { DiagnoseOptions } from '../../run/diagnose/request.ts';
 

@@ -6,8 +6,14 @@ import { AutomaticRuns } from './automatic.ts';
 
 type Answer = Reply<'run automatic'>;
 
-const ran = (status: number, id: string): Answer => ({ kind: 'done', document: { status, document: { id } as RunDocument } });
-const refused = (code: string, message = ''): Answer => ({ kind: 'failed', error: { code, message, exit: 3, hint: null } });
+const ran = (status: number, id: string): Answer => ({
+  kind: 'done',
+  document: { status, document: { id } as RunDocument },
+});
+const refused = (code: string, message = ''): Answer => ({
+  kind: 'failed',
+  error: { code, message, exit: 3, hint: null },
+});
 
 const minute = 60_000;
 let now: number;

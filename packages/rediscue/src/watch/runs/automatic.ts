@@ -1,7 +1,7 @@
 import { hourMs } from '../../common/duration.ts';
+import type { Reply } from '../calls/contract.ts';
 import type { OwnProblem } from '../incidents/index.ts';
 import type { Clock } from '../notices/clock.ts';
-import type { Reply } from '../calls/contract.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 
 interface Options {

@@ -27,7 +27,7 @@ export interface PlanRequest {
   values: Readonly<Record<string, string>>;
 }
 
-type RunReply = Reply<'run start' | 'run undo' | 'run resume'>;
+type RunCall = 'run start' | 'run undo' | 'run resume';
 
 const everyMs = 100;
 const listMs = 30_000;
@@ -55,7 +55,11 @@ export class ProjectRuns {
     const { folder, environment, report, planned } = this.#options;
     if (this.#listed === null || performance.now() - this.#listed.at > listedForMs) {
       const { signal } = new AbortController();
-      const reply = await callInProcess('runbooks', {}, { folder, environment, timeoutMs: listMs, signal, isUrgent: true });
+      const reply = await callInProcess(
+        'runbooks',
+        {},
+        { folder, environment, timeoutMs: listMs, signal, isUrgent: true },
+      );
       this.#listed = { at: performance.now(), document: documentOrThrow(reply) };
     }
     return { ...fittingFirst(this.#listed.document, report()), targets: targetsOf(planned()) };
@@ -89,7 +93,9 @@ export class ProjectRuns {
   start(plan: string): Promise<RunDocument> {
     const find = () => readRuns(this.#runs).find((record) => record.plan === plan)?.id ?? null;
     const known = find();
-    return known === null ? this.#begin(callDetached('run start', { plan }, this.#options), find) : Promise.resolve(this.one(known));
+    return known === null
+      ? this.#begin(callDetached('run start', { plan }, this.#options), find)
+      : Promise.resolve(this.one(known));
   }
 
   undo(id: string): Promise<RunDocument> {
@@ -114,12 +120,12 @@ export class ProjectRuns {
   }
 
   /** Answers as soon as the run has begun: it may take long. Throws why it didn't. */
-  async #begin(call: Promise<RunReply>, find: () => string | null): Promise<RunDocument> {
-    let reply: RunReply | undefined;
+  async #begin(call: Promise<Reply<RunCall>>, find: () => string | null): Promise<RunDocument> {
+    let reply: Reply<RunCall> | undefined;
     for (;;) {
       const id = find();
       if (id !== null) return this.one(id);
-      if (reply !== undefined) return documentOrThrow(reply);
+      if (reply !== undefined) return documentOrThrow<RunCall>(reply);
       reply = await Promise.race([call, sleep(everyMs, undefined)]);
     }
   }

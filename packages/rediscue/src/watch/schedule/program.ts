@@ -3,7 +3,7 @@ import { constants, setPriority } from 'node:os';
 import { fileURLToPath } from 'node:url';
 
 /** The command line for processes that are not a person's. */
-export const ownProgram = fileURLToPath(
+const ownProgram = fileURLToPath(
   new URL(import.meta.url.endsWith('.ts') ? '../../cli/scheduled.ts' : './scheduled.mjs', import.meta.url),
 );
 

@@ -1,11 +1,11 @@
-import { askAbout } from '../../run/questions.ts';
-import { runSavedPlan } from '../../../run/commands/saved-plan.ts';
+import { approve, proposalOf } from '../../../run/approvals.ts';
 import { undoRun } from '../../../run/commands/continue.ts';
 import type { RunQuestion } from '../../../run/commands/contract.ts';
-import { approve, proposalOf } from '../../../run/approvals.ts';
+import { runSavedPlan } from '../../../run/commands/saved-plan.ts';
 import { runsOf } from '../../../run/records.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import { mcpErrors } from '../../mcp/errors.ts';
+import { askAbout } from '../../run/questions.ts';
 import type { approveOptions } from './options.ts';
 import { projectOf } from './project-of.ts';
 

@@ -17,7 +17,8 @@ export async function runMcp({ options }: Call<typeof known>, world: World): Pro
   const mayChange = options['allow-write'];
   await serve({
     ...{ project, environment, mayChange, signal: ending },
-    run: async (argv, signal) => (await answer(argv, { folder: project, environment, signal, isReadOnly: true })).stdout,
+    run: async (argv, signal) =>
+      (await answer(argv, { folder: project, environment, signal, isReadOnly: true })).stdout,
     targets: async () => {
       const { findTargets } = await import('../../../run/diagnose/find-targets.ts');
       const found = await findTargets({

@@ -1,8 +1,8 @@
-import { callInProcess } from '../../../watch/calls/call.ts';
 import { minuteMs } from '../../../common/duration.ts';
 import type { WatchSettings } from '../../../config/schema/index.ts';
 import type { Agent } from '../../../watch/agent/agent.ts';
 import { type AgentClock, repeat } from '../../../watch/agent/clock.ts';
+import { callInProcess } from '../../../watch/calls/call.ts';
 import type { OwnProblem } from '../../../watch/incidents/index.ts';
 import type { Pauses } from '../../../watch/pauses/index.ts';
 import { AutomaticRuns } from '../../../watch/runs/automatic.ts';

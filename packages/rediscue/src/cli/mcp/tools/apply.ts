@@ -26,7 +26,10 @@ export default defineTool({
     };
     const { runSavedPlan, undoRun } = await import('../../../run/commands/index.ts');
     const { isReadOnly: _, ...writing } = context;
-    const { document } = 'plan' in proposal ? await runSavedPlan({ plan: proposal.plan, ask }, writing) : await undoRun({ run: proposal.undo, ask }, writing);
+    const { document } =
+      'plan' in proposal
+        ? await runSavedPlan({ plan: proposal.plan, ask }, writing)
+        : await undoRun({ run: proposal.undo, ask }, writing);
     return answerOf(kept(document));
   },
 });

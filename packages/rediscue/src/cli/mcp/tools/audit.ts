@@ -1,5 +1,5 @@
-import { offered } from '../../../run/fix/offered.ts';
 import { z } from 'zod';
+import { offered } from '../../../run/fix/offered.ts';
 import { defineTool } from '../tool.ts';
 import { answerOf, ReportAnswer } from './report.ts';
 
@@ -9,8 +9,8 @@ export default defineTool({
   input: z.strictObject({}),
   output: ReportAnswer,
   run: async (_, { kept, context }) => {
- const { auditProject } = await import('../../../diagnose/audit-project.ts');
- const { report, project } = await auditProject({}, context);
- return answerOf(kept(await offered(report, project, context.environment)));
-},
+    const { auditProject } = await import('../../../diagnose/audit-project.ts');
+    const { report, project } = await auditProject({}, context);
+    return answerOf(kept(await offered(report, project, context.environment)));
+  },
 });

@@ -2,14 +2,6 @@ import { z } from 'zod';
 import { defineTool } from '../tool.ts';
 import { data, evidence, more } from './parts.ts';
 
-/** What `backup list --json` prints, as far as it is used here. */
-interface Backups {
-  store: string;
-  backups: { id: string; createdAt: string; target: string; keys: number; bytes: number; verifiedAt: string | null }[];
-  damaged: string[];
-  archived: { target: string; from: string; until: string }[];
-}
-
 export default defineTool({
   name: 'backups',
   what: 'Which backups there are, newest first, whether they were verified, and to which times data can be restored.',
@@ -26,8 +18,9 @@ export default defineTool({
     evidence,
     more,
   }),
-  run: async (_, { call }) => {
-    const { id: found, document } = await call<Backups>('backup list');
+  run: async (_, { kept, context }) => {
+    const { backupList } = await import('../../../data/commands/backup-list.ts');
+    const { id: found, document } = kept(await backupList({}, context));
     return {
       backups: document.backups.map(({ id, createdAt, target, keys, bytes, verifiedAt }) => ({
         ...{ id, createdAt, keys, bytes, verifiedAt, data: target },

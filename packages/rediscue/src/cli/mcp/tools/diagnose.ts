@@ -8,7 +8,7 @@ export default defineTool({
   input: z.strictObject({}),
   output: ReportAnswer,
   run: async (_, { kept, context }) => {
- const { diagnoseProject } = await import('../../../run/diagnose/diagnose-project.ts');
- return answerOf(kept(await diagnoseProject({}, context)));
-},
+    const { diagnoseProject } = await import('../../../run/diagnose/diagnose-project.ts');
+    return answerOf(kept(await diagnoseProject({}, context)));
+  },
 });

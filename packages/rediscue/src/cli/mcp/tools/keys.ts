@@ -5,7 +5,7 @@ import { defineTool } from '../tool.ts';
 import { data, evidence, more } from './parts.ts';
 
 /** An assistant waits for a minute or less. With fewer keys than this, all are checked. */
-const sampled = '100000';
+const sampled = 100_000;
 
 export default defineTool({
   name: 'keys',
@@ -21,13 +21,12 @@ export default defineTool({
     evidence,
     more,
   }),
-  run: async ({ match, target }, { call, targetNamed }) => {
-    const { id, document } = await call<KeysReport>('keys', {
-      // A sample can't show how many keys match.
-      options: match === undefined ? { sample: sampled } : { match },
-      arguments: target === undefined ? [] : [await targetNamed(target)],
-      hide: reportWithoutTokens,
-    });
+  run: async ({ match, target }, { kept, context, targetNamed }) => {
+    const source = target === undefined ? undefined : await targetNamed(target);
+    const { keysReport } = await import('../../../data/commands/keys.ts');
+    // A sample can't show how many keys match.
+    const report = await keysReport({ source, ...(match === undefined ? { sample: sampled } : { match }) }, context);
+    const { id, document } = kept(reportWithoutTokens(report));
     const { keys, bytes, withoutExpiry, sample, databases, biggest, advice, notChecked } = document;
     return {
       ...{ keys, bytes, withoutExpiry, isSample: sample !== null, evidence: id },

@@ -1,6 +1,6 @@
+import { z } from 'zod';
 import { rememberSecretsIn } from '../../../common/secrets/known-secrets.ts';
 import { keepingTargetInHint } from '../../next-steps.ts';
-import { z } from 'zod';
 import { defineTool } from '../tool.ts';
 import { data, evidence, more } from './parts.ts';
 import { answerOf, nextFor, RunAnswer } from './run.ts';

@@ -1,7 +1,7 @@
-import { compareRights } from '../../../run/commands/inspect-rights.ts';
 import { jsonText } from '../../../common/json-text.ts';
 import { plural } from '../../../common/plural.ts';
 import { clean, wrap } from '../../../common/text/layout.ts';
+import { compareRights } from '../../../run/commands/inspect-rights.ts';
 import type { AclDriftDocument } from '../../../run/users/contract.ts';
 import type { Call, Outcome, Terminal, World } from '../../command.ts';
 import type { driftOptions } from '../../commands/acl/options.ts';

@@ -1,8 +1,8 @@
-import type { RightsPlan } from '../../../run/commands/contract.ts';
 import { numberText } from '../../../common/number-text.ts';
 import { plural } from '../../../common/plural.ts';
 import { quoted } from '../../../common/quoted.ts';
 import { clean, wrap } from '../../../common/text/layout.ts';
+import type { RightsPlan } from '../../../run/commands/contract.ts';
 import type { AclPlanDocument } from '../../../run/users/contract.ts';
 import { observedText } from '../../../run/users/document.ts';
 import type { Terminal } from '../../command.ts';

@@ -1,6 +1,6 @@
-import { proposeRights } from '../../../run/commands/inspect-rights.ts';
 import { jsonText } from '../../../common/json-text.ts';
 import { clean, wrap } from '../../../common/text/layout.ts';
+import { proposeRights } from '../../../run/commands/inspect-rights.ts';
 import type { AclProposalDocument } from '../../../run/users/contract.ts';
 import { observedText } from '../../../run/users/document.ts';
 import type { Call, Outcome, World } from '../../command.ts';

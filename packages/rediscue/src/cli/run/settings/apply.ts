@@ -14,12 +14,18 @@ import { confirmationTime } from '../confirmation-time.ts';
 import { continueRequest } from '../continue.ts';
 import { settingsText } from './plan-text.ts';
 
-export async function runConfigPlan({ arguments: words, options }: Call<typeof planOptions>, world: World): Promise<Outcome> {
+export async function runConfigPlan(
+  { arguments: words, options }: Call<typeof planOptions>,
+  world: World,
+): Promise<Outcome> {
   const asked = askedChange(words, options.target);
   return show(await changeSettings({ ...asked, dryRun: true }, world), asked, options, world);
 }
 
-export async function runConfigApply({ arguments: words, options }: Call<typeof applyOptions>, world: World): Promise<Outcome> {
+export async function runConfigApply(
+  { arguments: words, options }: Call<typeof applyOptions>,
+  world: World,
+): Promise<Outcome> {
   const asked = askedChange(words, options.target);
   const { yes, 'dry-run': dryRun, 'accept-data-loss': acceptsDataLoss, 'break-clients': breaksClients } = options;
   const request = { ...asked, yes, dryRun, acceptsDataLoss, breaksClients, confirmWithinMs: confirmationTime(options) };
@@ -35,7 +41,12 @@ export async function runConfigRollback(call: Call<typeof undoOptions>, world: W
   return { status: 1, stdout: `${outcome.stdout}But this is wrong now:\n${lines.join('')}` };
 }
 
-function show(result: SettingsResult, asked: AskedChange, flags: { json: boolean; yes?: boolean }, world: World): Outcome {
+function show(
+  result: SettingsResult,
+  asked: AskedChange,
+  flags: { json: boolean; yes?: boolean },
+  world: World,
+): Outcome {
   const { status, document } = result;
   if (flags.json) return { status, stdout: jsonText(document) };
   if (result.kind === 'unneeded') return { status, stdout: `Nothing to do: ${document.title}.\n` };

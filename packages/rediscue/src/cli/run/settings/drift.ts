@@ -1,6 +1,4 @@
 import { jsonText } from '../../../common/json-text.ts';
-import { compareSettings } from '../../../run/commands/settings-drift.ts';
-import type { RunRecord } from '../../../run/records.ts';
 import { plural } from '../../../common/plural.ts';
 import { quoted } from '../../../common/quoted.ts';
 import { clean, place, wrap } from '../../../common/text/layout.ts';
@@ -10,7 +8,9 @@ import type { TargetView } from '../../../diagnose/causes/view.ts';
 import { shellLine } from '../../../diagnose/fixes/shell.ts';
 import { describe } from '../../../run/bind.ts';
 import { commandsFor } from '../../../run/commands/own-commands.ts';
+import { compareSettings } from '../../../run/commands/settings-drift.ts';
 import { targetOption } from '../../../run/commands/target-of-run.ts';
+import type { RunRecord } from '../../../run/records.ts';
 import type { Drift, FoundDrift } from '../../../run/settings/drift.ts';
 import { shown, written } from '../../../run/settings/kinds.ts';
 import type { Call, Outcome, World } from '../../command.ts';

@@ -1,12 +1,12 @@
-import type { EndedRun, RunContext } from '../contract.ts';
 import { until } from '../../../common/wait.ts';
-import { targetOf } from '../target-of-run.ts';
 import { awaited } from '../../confirmation.ts';
 import { isHolder } from '../../document.ts';
 import { Journal } from '../../journal.ts';
 import { holderOf, lockProject } from '../../lock.ts';
 import { readRun, runsOf } from '../../records.ts';
+import type { EndedRun, RunContext } from '../contract.ts';
 import { type PerformOptions, settled, undoJournal } from '../perform.ts';
+import { targetOf } from '../target-of-run.ts';
 import { confirmed } from './confirm.ts';
 import { settle } from './settle.ts';
 

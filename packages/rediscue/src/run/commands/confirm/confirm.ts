@@ -1,5 +1,3 @@
-import { settled } from '../perform.ts';
-import type { EndedRun, RunContext } from '../contract.ts';
 import { awaited } from '../../confirmation.ts';
 import { isHolder } from '../../document.ts';
 import { runErrors } from '../../errors.ts';
@@ -7,6 +5,8 @@ import { Journal } from '../../journal.ts';
 import { holderOf, lockProject } from '../../lock.ts';
 import { type RunRecord, readRuns, runsOf } from '../../records.ts';
 import { recordOf } from '../continue.ts';
+import type { EndedRun, RunContext } from '../contract.ts';
+import { settled } from '../perform.ts';
 import { settle } from './settle.ts';
 
 /** Keeps what a run with `--confirm-within` has changed. Exit 1 if it is too late. */

@@ -1,5 +1,5 @@
-import { unattendedContext } from '../../../common/context.ts';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { unattendedContext } from '../../../common/context.ts';
 import { dayMs } from '../../../common/duration.ts';
 import { awaited, becomeGuard } from '../../confirmation.ts';
 import { isHolder } from '../../document.ts';
@@ -15,7 +15,11 @@ const givesUpMs = dayMs;
 
 /** Waits until a run is confirmed or undone; if it is due, it undoes it, and tries until that works. */
 export async function guardRun(id: string, target: string | undefined): Promise<void> {
-  const context = unattendedContext({ environment: process.env, folder: process.cwd(), signal: new AbortController().signal });
+  const context = unattendedContext({
+    environment: process.env,
+    folder: process.cwd(),
+    signal: new AbortController().signal,
+  });
   // A system may end all processes of a session. Then the run is undone while that is possible.
   let isEnding = false;
   for (const name of ['SIGTERM', 'SIGHUP', 'SIGINT'] as const)

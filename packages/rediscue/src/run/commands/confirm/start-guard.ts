@@ -1,10 +1,10 @@
-import type { RunContext } from '../contract.ts';
 import { spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { until } from '../../../common/wait.ts';
 import { hasGuard } from '../../confirmation.ts';
 import { runErrors } from '../../errors.ts';
 import { runsOf } from '../../records.ts';
+import type { RunContext } from '../contract.ts';
 
 /** In a checkout it is beside this file; in the published package it is a separate bundle. */
 const program = fileURLToPath(new URL(import.meta.url.endsWith('.ts') ? './guard.ts' : './guard.mjs', import.meta.url));

@@ -1,6 +1,4 @@
-import type { RunContext } from '../contract.ts';
 import { isRediscueError } from '../../../common/errors.ts';
-import { targetOf } from '../target-of-run.ts';
 import { awaited } from '../../confirmation.ts';
 import { undo } from '../../engine.ts';
 import { runErrors } from '../../errors.ts';
@@ -8,7 +6,9 @@ import { Journal } from '../../journal.ts';
 import { lockProject } from '../../lock.ts';
 import { type RunRecord, readRun, runsOf } from '../../records.ts';
 import { openTools } from '../../tools.ts';
+import type { RunContext } from '../contract.ts';
 import { endUndo } from '../perform.ts';
+import { targetOf } from '../target-of-run.ts';
 
 /**
  * Undoes a run that nobody confirmed, or that was interrupted. `isDone`: nothing is left that could be tried again.

@@ -1,16 +1,16 @@
 import { isRediscueError } from '../../common/errors.ts';
-import { describe } from '../../run/bind.ts';
-import { survey } from '../../run/commands/survey.ts';
-import type { RehearsalDocument } from '../../run/contract.ts';
-import { perform, undo } from '../../run/engine.ts';
-import { runErrors } from '../../run/errors.ts';
-import { Journal } from '../../run/journal.ts';
-import { runsOf } from '../../run/records.ts';
-import type { Runbook } from '../../run/runbook.ts';
-import { openTools, type Tools } from '../../run/tools.ts';
-import type { World } from '../command.ts';
-import { planRun } from '../../run/commands/begin.ts';
-import { remainingCauses } from '../../run/commands/perform.ts';
+import { describe } from '../bind.ts';
+import { planRun } from '../commands/begin.ts';
+import type { RunContext } from '../commands/contract.ts';
+import { remainingCauses } from '../commands/perform.ts';
+import { survey } from '../commands/survey.ts';
+import type { RehearsalDocument } from '../contract.ts';
+import { perform, undo } from '../engine.ts';
+import { runErrors } from '../errors.ts';
+import { Journal } from '../journal.ts';
+import { runsOf } from '../records.ts';
+import type { Runbook } from '../runbook.ts';
+import { openTools, type Tools } from '../tools.ts';
 
 type Found = Omit<RehearsalDocument, 'schema' | 'runbook' | 'backup' | 'keys'>;
 
@@ -18,24 +18,26 @@ type Found = Omit<RehearsalDocument, 'schema' | 'runbook' | 'backup' | 'keys'>;
 export async function timedRun(
   runbook: Runbook,
   given: Readonly<Record<string, string>>,
-  world: World,
+  context: RunContext,
 ): Promise<Found> {
   const begun = performance.now();
-  const { plan, target, causes } = await planRun(runbook, await survey(null, world), given, world).catch((error) => {
-    if (!isRediscueError(error) || error.code !== runErrors.table.notPossible.code) throw error;
-    throw runErrors.notRehearsed({ runbook: runbook.name, why: error.message }, { cause: error });
-  });
-  using journal = Journal.begin(runsOf(world.folder), {
+  const { plan, target, causes } = await planRun(runbook, await survey(null, context), given, context).catch(
+    (error) => {
+      if (!isRediscueError(error) || error.code !== runErrors.table.notPossible.code) throw error;
+      throw runErrors.notRehearsed({ runbook: runbook.name, why: error.message }, { cause: error });
+    },
+  );
+  using journal = Journal.begin(runsOf(context.folder), {
     ...{ runbook: runbook.name, title: plan.title, named: null, target: target.fact.name, by: 'person' },
     ...{ operations: plan.operations, causes },
   });
-  const { environment, folder: project, signal } = world;
+  const { environment, folder: project, signal } = context;
   await using tools = openTools({
     ...{ project, environment, folder: journal.folder, target, signal },
     progress: () => undefined,
   });
   const { outcome, why, steps } = await timedSteps(journal, tools);
-  const { remaining } = outcome === 'done' ? await remainingCauses(journal, undefined, world) : { remaining: [] };
+  const { remaining } = outcome === 'done' ? await remainingCauses(journal, undefined, context) : { remaining: [] };
   const totalMs = Math.round(performance.now() - begun);
   const undone = await timedUndo(journal, tools);
   signal.throwIfAborted();
