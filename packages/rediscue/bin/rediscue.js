@@ -1,28 +1,36 @@
 #!/usr/bin/env node
 // Plain JavaScript that older versions of Node.js can read too, so that they can be told what is missing.
-const home = new URL('..', import.meta.url);
-const sources = new URL('src/', home);
-const bundle = new URL('dist/rediscue.mjs', home);
+// It is CommonJS, because Node.js needs several milliseconds to set up its loader of ES modules.
+const fs = require('node:fs');
+const { dirname, join } = require('node:path');
 
-// Node.js 24 runs a checkout's sources as well. The function came with 20.16 and 22.3, and the bundle is made of its calls.
-if (Number.parseInt(process.versions.node, 10) >= 24) await run();
-else if (await isCheckout()) await handOver();
-else if (process.getBuiltinModule) await run();
+const home = dirname(__dirname);
+const sources = join(home, 'src');
+const loader = join(home, 'dist', 'load-part.cjs');
+const isCheckout = fs.existsSync(sources);
+
+// Node.js 24 runs a checkout's sources as well. The function came with 20.16 and 22.3, and the build is made of its calls.
+if (Number.parseInt(process.versions.node, 10) >= 24) run();
+else if (isCheckout) handOver();
+else if (process.getBuiltinModule) run();
 else refuse('Install a newer one from https://nodejs.org.');
 
-async function run() {
-  // Not imported: a facade for each would cost more than all that is done here.
-  const fs = process.getBuiltinModule('node:fs');
-  if (process.argv[2] === 'watch') shareMemory();
-  else keepCompiledCode();
-  const program = entry(fs);
-  await import(program).catch((error) => {
-    if (error?.code !== 'ERR_MODULE_NOT_FOUND' || fs.existsSync(new URL(program))) throw error;
+function run() {
+  const isAgent = process.argv[2] === 'watch';
+  if (isAgent) shareMemory();
+  // The agent would keep all compiled code in memory for weeks.
+  const cache = isAgent ? undefined : cacheFolder();
+  // In a checkout, the build counts only while no source is newer.
+  if (isCheckout && hasNewer(sources, fs.statSync(loader, { throwIfNoEntry: false })?.mtimeMs ?? 0)) {
+    if (cache) require('node:module').enableCompileCache(process.env.NODE_COMPILE_CACHE || cache);
+    import('../src/cli/start.ts');
+  } else if (fs.existsSync(loader)) require(loader).loadPart('cli/start.ts', cache);
+  else {
     process.stderr.write(
       'rediscue: This installation was never built, because npm was told to run no scripts.\nInstall it again without --ignore-scripts.\n',
     );
     process.exitCode = 3;
-  });
+  }
 }
 
 /**
@@ -42,42 +50,21 @@ function shareMemory() {
   process.execve(execPath, [execPath, ...own], { MALLOC_ARENA_MAX: '1', ...freed, ...env });
 }
 
-/**
- * The second start need not compile again. The folder belongs to the user alone: others could plant code in a shared one.
- * Not for the agent: it would keep all of it in memory for weeks.
- */
-function keepCompiledCode() {
+/** Where compiled code is kept for the next start. It belongs to the user alone: others could plant code in a shared one. */
+function cacheFolder() {
   const { env, platform } = process;
-  const { enableCompileCache } = process.getBuiltinModule('node:module');
-  if (env.NODE_COMPILE_CACHE || !enableCompileCache) return;
-  const folder = process.getBuiltinModule('node:os').homedir();
-  const caches =
-    platform === 'win32'
-      ? env.LOCALAPPDATA
-      : env.XDG_CACHE_HOME || (platform === 'darwin' ? `${folder}/Library/Caches` : `${folder}/.cache`);
-  if (caches) enableCompileCache(`${caches}/rediscue/compiled`);
+  const below = (folder) => (folder ? join(folder, 'rediscue', 'compiled') : undefined);
+  if (platform === 'win32') return below(env.LOCALAPPDATA);
+  return below(env.XDG_CACHE_HOME || (env.HOME && join(env.HOME, platform === 'darwin' ? 'Library/Caches' : '.cache')));
 }
 
-/** What is published is the bundle. In a checkout it counts only while no source is newer. */
-function entry(fs) {
-  if (!fs.existsSync(sources)) return bundle.href;
-  const built = fs.statSync(bundle, { throwIfNoEntry: false });
-  const folder = process.getBuiltinModule('node:url').fileURLToPath(sources);
-  return built && !hasNewer(fs, folder, built.mtimeMs) ? bundle.href : new URL('cli/start.ts', sources).href;
-}
-
-function hasNewer(fs, folder, time) {
+function hasNewer(folder, time) {
   return fs.readdirSync(folder, { withFileTypes: true }).some((found) => {
     const path = `${folder}/${found.name}`;
     return found.isDirectory()
-      ? hasNewer(fs, path, time)
+      ? hasNewer(path, time)
       : !found.name.endsWith('.test.ts') && fs.statSync(path).mtimeMs > time;
   });
-}
-
-async function isCheckout() {
-  const { existsSync } = await import('node:fs');
-  return existsSync(sources);
 }
 
 function refuse(how) {
@@ -88,12 +75,10 @@ function refuse(how) {
 }
 
 /** A checkout brings its own Node.js. Whoever waits for this process gets the other one's status. */
-async function handOver() {
-  const { spawn } = await import('node:child_process');
-  const { existsSync } = await import('node:fs');
-  const { constants } = await import('node:os');
-  const { fileURLToPath } = await import('node:url');
-  const pinned = pinnedNode(existsSync, home);
+function handOver() {
+  const { spawn } = require('node:child_process');
+  const { constants } = require('node:os');
+  const pinned = pinnedNode(home);
   if (pinned === null) {
     process.stderr.write(
       'rediscue: This checkout is not set up yet: it runs on a Node.js of its own.\nRun `npm install` in it.\n',
@@ -101,9 +86,7 @@ async function handOver() {
     process.exitCode = 2;
     return;
   }
-  const child = spawn(fileURLToPath(pinned), [fileURLToPath(import.meta.url), ...process.argv.slice(2)], {
-    stdio: 'inherit',
-  });
+  const child = spawn(pinned, [__filename, ...process.argv.slice(2)], { stdio: 'inherit' });
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => child.kill(signal));
   child.on('error', (error) => {
     process.stderr.write(`rediscue: ${pinned} could not be started: ${error.message}\n`);
@@ -112,9 +95,8 @@ async function handOver() {
   child.on('exit', (code, signal) => process.exit(code ?? 128 + (constants.signals[signal] ?? 0)));
 }
 
-function pinnedNode(exists, folder) {
-  const file = new URL(`node_modules/node/bin/${process.platform === 'win32' ? 'node.exe' : 'node'}`, folder);
-  if (exists(file)) return file;
-  const above = new URL('..', folder);
-  return above.href === folder.href ? null : pinnedNode(exists, above);
+function pinnedNode(folder) {
+  const file = join(folder, 'node_modules/node/bin', process.platform === 'win32' ? 'node.exe' : 'node');
+  if (fs.existsSync(file)) return file;
+  return dirname(folder) === folder ? null : pinnedNode(dirname(folder));
 }

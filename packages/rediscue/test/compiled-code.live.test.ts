@@ -16,7 +16,7 @@ test.skipIf(process.env.RUN_PROGRAM)(
     };
     const first = await audit();
     expect(first).toMatchObject({ status: 1, stderr: '' });
-    expect(globSync('compiled/*/audit.js-*', { cwd: world.folder })).toHaveLength(1);
+    expect(globSync('compiled/*-audit-*', { cwd: world.folder })).not.toEqual([]);
     expect(await audit()).toEqual(first);
   },
 );

@@ -60,7 +60,8 @@ for (const { version, node } of versions)
     it('remembers what an agent sees', async () => {
       await using world = new World();
       const script = `
-        const { openStore, readStore } = await import(${JSON.stringify(join(installed, '../../dist/store.mjs'))});
+        const { default: loader } = await import(${JSON.stringify(join(installed, '../../dist/load-part.cjs'))});
+        const { openStore, readStore } = await loader.loadPart('watch/store/index.ts');
         const store = await openStore('data');
         const subject = { kind: 'server', group: 'cache', host: 'a', instance: 'a:6379' };
         for (let at = 0; at < 60_000; at += 1000) store.record(at, subject, [{ name: 'redis_up', value: 1 }]);

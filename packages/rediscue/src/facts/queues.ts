@@ -1,22 +1,9 @@
 import { z } from 'zod';
+import { libraryNames, type QueueLibrary } from './queue-names.ts';
 import { asked } from './shared.ts';
 
 /** Null everywhere in this file means unknown, or that the library has no such thing. It never means zero. */
 const Count = z.number().nullable();
-
-/** `list`: a list that is named like a queue, of no known library. */
-export const libraryNames = {
-  bullmq: 'BullMQ',
-  bull: 'Bull',
-  sidekiq: 'Sidekiq',
-  celery: 'Celery',
-  rq: 'RQ',
-  laravel: 'Laravel',
-  asynq: 'asynq',
-  stream: 'stream',
-  list: 'list',
-} as const;
-export type QueueLibrary = keyof typeof libraryNames;
 
 /** One queue, or one consumer group of a stream. It has nothing of a job's content. */
 export const Queue = z.object({
@@ -70,10 +57,6 @@ export const Queues = z.object({
 export type Queues = z.infer<typeof Queues>;
 
 export const QueuesFact = asked(Queues);
-
-/** `mail`, or `orders (billing)` for a consumer group. */
-export const queueLabel = ({ name, group }: Pick<Queue, 'name' | 'group'>): string =>
-  group === null ? name : `${name} (${group})`;
 
 /** What an earlier diagnosis of `watch` has read on one server. */
 export interface KnownQueues {

@@ -13,7 +13,7 @@ afterEach(() => rmSync(folder, { recursive: true }));
 
 /** Like a whole process. */
 function run(value: number, cache = folder): { value: unknown; wasKept: boolean } {
-  const script = compile('/installed/part.js', Buffer.from(`(() => ${value})`), cache);
+  const script = compile('part', `(() => ${value})`, { file: join(cache, 'part'), version: value });
   const result = { value: script.runInThisContext()(), wasKept: script.cachedDataRejected === false };
   keepCompiledCode();
   return result;
@@ -55,5 +55,6 @@ test.skipIf(process.getuid?.() !== 0)("root doesn't run what another user has wr
 });
 
 test("a folder that can't be written to is no error", () => {
-  expect(run(1, join(folder, 'missing'))).toEqual({ value: 1, wasKept: false });
+  writeFileSync(join(folder, 'file'), '');
+  expect(run(1, join(folder, 'file', 'below'))).toEqual({ value: 1, wasKept: false });
 });

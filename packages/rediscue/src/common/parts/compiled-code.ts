@@ -1,12 +1,8 @@
 import type { Script } from 'node:vm';
 
 const fs = process.getBuiltinModule('node:fs');
-const { basename, join } = process.getBuiltinModule('node:path');
+const { dirname } = process.getBuiltinModule('node:path');
 const vm = process.getBuiltinModule('node:vm');
-
-/** Node.js 20 has no such cache. */
-const nodeCache = (): string | undefined =>
-  (process.getBuiltinModule('node:module') as { getCompileCacheDir?: () => string | undefined }).getCompileCacheDir?.();
 
 /** Commands use different functions of a part. This share of all runs adds its own to those that are kept. */
 const addingShare = 1 / 16;
@@ -14,16 +10,20 @@ const addingShare = 1 / 16;
 /** What is done when the process exits, which is when most has been compiled. */
 const atExit: (() => void)[] = [];
 
+/** Where compiled code is kept. `version` is a checksum that changes whenever the source does. */
+export interface CodeCache {
+  file: string;
+  version: number;
+}
+
 /**
- * Compiles a script of ASCII characters, with the help of earlier processes. The cache of Node.js holds only the top
- * level of a file, because it is written before the code runs. This one is in the same folder and also holds the
- * functions that were called, which halves the processor time of a short command.
+ * Compiles a script with the help of earlier processes. The cache of Node.js holds only the top level of a file,
+ * because it is written before the code runs. This one also holds the functions that were called, which halves the
+ * processor time of a short command.
  */
-export function compile(filename: string, source: Buffer, folder = nodeCache()): Script {
-  const text = source.toString('latin1');
-  if (folder === undefined) return new vm.Script(text, { filename });
-  const file = join(folder, `${basename(filename)}-${checksum(filename).toString(16)}`);
-  const version = checksum(source);
+export function compile(filename: string, text: string, cache: CodeCache | null): Script {
+  if (cache === null) return new vm.Script(text, { filename });
+  const { file, version } = cache;
   const cachedData = read(file, version);
   const script = new vm.Script(text, { filename, cachedData });
   const knownBytes = script.cachedDataRejected ? 0 : (cachedData?.length ?? 0);
@@ -43,7 +43,8 @@ export function keepCompiledCode(): void {
   for (const keep of atExit.splice(0)) keep();
 }
 
-const checksum = (data: string | Buffer, start = 0): number => process.getBuiltinModule('node:zlib').crc32(data, start);
+export const checksum = (data: string | Buffer, start = 0): number =>
+  process.getBuiltinModule('node:zlib').crc32(data, start);
 
 /**
  * A file begins with one checksum of the source and the code: V8 checks neither, and would crash on damaged code. It
@@ -73,6 +74,7 @@ function write(file: string, version: number, code: Buffer): void {
   const draft = `${file}.${process.pid}.${Math.random().toString(36).slice(2)}`;
   try {
     try {
+      fs.mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
       fs.writeFileSync(draft, Buffer.concat([header, code]), { flag: 'wx', mode: 0o600 });
       fs.renameSync(draft, file);
     } finally {

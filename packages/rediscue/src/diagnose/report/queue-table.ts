@@ -1,7 +1,9 @@
 import { numberText, shortNumber } from '../../common/number-text.ts';
 import { tableOf, toLeft, toRight } from '../../common/text/columns.ts';
 import { clean, plural } from '../../common/text/layout.ts';
-import { libraryNames, type Queue, QueuesFact, queueLabel } from '../../facts/queues.ts';
+import type { FactData } from '../../facts/index.ts';
+import { libraryNames, queueLabel } from '../../facts/queue-names.ts';
+import type { Queue } from '../../facts/queues.ts';
 import type { Report, RootCause } from './contract.ts';
 import type { RenderOptions } from './options.ts';
 
@@ -68,11 +70,11 @@ export function queueTableOf(report: Report, root: RootCause, { width }: RenderO
   const factOf = ({ evidence }: RootCause) =>
     report.evidence.find(({ id, probe }) => probe === 'queues' && evidence.includes(id));
   const fact = root.code.startsWith('queue/') ? factOf(root) : undefined;
-  const parsed = QueuesFact.safeParse(fact?.data).data;
+  const data = fact?.data as FactData<'queues'> | undefined;
   const roots = report.rootCauses.filter((each) => each.code.startsWith('queue/') && factOf(each) === fact);
-  if (parsed?.state !== 'ok' || roots[0] !== root) return [];
+  if (data?.state !== 'ok' || roots[0] !== root) return [];
   const isNamed = ({ name }: Queue) => Number(roots.some(({ summary }) => summary.includes(`\`${name}\``)));
-  const queues = parsed.value.queues.toSorted((a, b) => isNamed(b) - isNamed(a));
+  const queues = data.value.queues.toSorted((a, b) => isNamed(b) - isNamed(a));
   return [...queueTable(queues, width, rowsOfFinding), ''];
 }
 

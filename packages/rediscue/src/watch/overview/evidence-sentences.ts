@@ -4,7 +4,7 @@ import { numberText } from '../../common/number-text.ts';
 import { clean, milliseconds, plural } from '../../common/text/layout.ts';
 import type { Evidence } from '../../diagnose/report/contract.ts';
 import type { FactData, ProbeName } from '../../facts/index.ts';
-import { queueLabel } from '../../facts/queues.ts';
+import { queueLabel } from '../../facts/queue-names.ts';
 import { listed } from '../incidents/say.ts';
 
 type Sentence<K extends ProbeName> = (data: FactData<K>, server: string) => string | null;

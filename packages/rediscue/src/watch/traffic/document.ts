@@ -1,5 +1,6 @@
 import { queueProblems } from '../../diagnose/causes/queue/rules.ts';
-import { libraryNames, type Queues } from '../../facts/queues.ts';
+import { libraryNames } from '../../facts/queue-names.ts';
+import type { Queues } from '../../facts/queues.ts';
 import { clientName } from '../clients/group.ts';
 import type { ServerTraffic } from './contract.ts';
 import { queueName } from './queues.ts';

@@ -2,7 +2,8 @@ import { duration, hourMs, minuteMs } from '../../../common/duration.ts';
 import { numberText, shortNumber } from '../../../common/number-text.ts';
 import { plural } from '../../../common/plural.ts';
 import { upperFirst } from '../../../common/text/letter-case.ts';
-import { libraryNames, type Queue, type QueueLibrary, type Queues } from '../../../facts/queues.ts';
+import { libraryNames, type QueueLibrary } from '../../../facts/queue-names.ts';
+import type { Queue, Queues } from '../../../facts/queues.ts';
 
 export type QueueCode = 'queue/no-worker' | 'queue/backlog' | 'queue/unacknowledged' | 'queue/jobs-pile-up';
 

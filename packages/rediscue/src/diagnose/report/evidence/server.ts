@@ -1,7 +1,7 @@
 import { addressText } from '../../../common/address.ts';
 import { bytes } from '../../../common/bytes.ts';
 import { milliseconds, plural } from '../../../common/text/layout.ts';
-import { queueLabel } from '../../../facts/queues.ts';
+import { queueLabel } from '../../../facts/queue-names.ts';
 import { answered, type Describers, fields, list } from './words.ts';
 
 /** The fields that a family of causes uses. */

@@ -1,4 +1,5 @@
-import type { Queue, QueueLibrary } from '../../../facts/queues.ts';
+import type { QueueLibrary } from '../../../facts/queue-names.ts';
+import type { Queue } from '../../../facts/queues.ts';
 import { type ClientLine, numberOf, text } from '../../../redis/index.ts';
 import { numberIn } from '../../probes/server/keys/rows.ts';
 import type { Lookup } from './lookup.ts';
