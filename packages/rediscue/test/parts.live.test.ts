@@ -46,7 +46,9 @@ test('every part that is imported can be loaded', () => {
   const programs = globSync(join(loader, '../*.mjs')).map((file) => readFileSync(file, 'utf8'));
   const parts = Object.keys(table.parts).filter((part) => !programs.some((text) => text.includes(`'${part}'`)));
   expect(parts.length).toBeGreaterThan(100);
-  expect(printedBy(`for (const part of ${JSON.stringify(parts)}) await loadPart(part); console.log('all');`)).toBe('all\n');
+  expect(printedBy(`for (const part of ${JSON.stringify(parts)}) await loadPart(part); console.log('all');`)).toBe(
+    'all\n',
+  );
 });
 
 test('`explain` shows the same examples as it does from the sources', async () => {

@@ -8,7 +8,6 @@ import { ContainerFact } from './containers.ts';
 import { asSavedToday } from './earlier-facts.ts';
 import * as host from './host.ts';
 import * as kubernetes from './kubernetes.ts';
-import { NotChecked } from './not-checked.ts';
 import { ObjectsFact } from './objects.ts';
 import { ObservedFact } from './observed.ts';
 import * as place from './place.ts';
@@ -115,7 +114,8 @@ const AnyFact = z.object({
   data: z.unknown(),
 });
 
-export { NotChecked };
+export const NotChecked = z.object({ what: z.string(), why: z.string() });
+export type NotChecked = z.infer<typeof NotChecked>;
 
 /** The budget ended before the check did. */
 const OutOfTime = z.object({

@@ -1,18 +1,13 @@
-import { z } from 'zod';
-
-export const NotChecked = z.object({ what: z.string(), why: z.string() });
-export type NotChecked = z.infer<typeof NotChecked>;
-
 // The JSON of reports and of saved facts has only `what` and `why`. Entries that a report looks for again get their
 // `what` from here, so that writer and reader can't drift apart.
 
 export const appParts = { app: 'your app', connections: "your app's connections", redis: "your app's Redis" } as const;
 
-export const isAboutApp = ({ what }: NotChecked): boolean => Object.values<string>(appParts).includes(what);
+export const isAboutApp = ({ what }: { what: string }): boolean => Object.values<string>(appParts).includes(what);
 
 const logPrefixes = { one: 'the log of ', namespace: 'the logs of the namespace ' } as const;
 
 export const logPart = (kind: keyof typeof logPrefixes, name: string): string => `${logPrefixes[kind]}${name}`;
 
-export const isAboutLog = ({ what }: NotChecked): boolean =>
+export const isAboutLog = ({ what }: { what: string }): boolean =>
   Object.values(logPrefixes).some((prefix) => what.startsWith(prefix));
