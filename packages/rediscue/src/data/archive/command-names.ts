@@ -1,5 +1,5 @@
-import { usualCommands } from '../../common/usual-commands.ts';
 import { retry } from '../../common/wait.ts';
+import { replicatedCommands } from '../../common/replicated-commands.ts';
 import { openServer } from '../../diagnose/probes/open-server.ts';
 import { RedisError } from '../../redis/index.ts';
 import type { Endpoint, Target } from '../../redis/target/index.ts';
@@ -52,7 +52,7 @@ export class CommandNames {
   }
 
   #wants(name: string): number | null {
-    return usualCommands.has(name) || this.#asked.has(name) || this.#asked.size >= maxLookups ? null : 0;
+    return replicatedCommands.has(name) || this.#asked.has(name) || this.#asked.size >= maxLookups ? null : 0;
   }
 
   /** Asks until there is an answer: the server may be away for a moment. */

@@ -1,4 +1,4 @@
-import { usualCommands } from '../../common/usual-commands.ts';
+import { replicatedCommands } from '../../common/replicated-commands.ts';
 
 /** A command of the stream that somebody asked for. */
 export interface ScannedCommand {
@@ -101,7 +101,7 @@ export class CommandScanner {
       if (length !== 'lost' && length.value <= maxNameLength) {
         if (length.next + length.value + 2 > this.bytes.length) return false;
         const name = this.bytes.toString('latin1', length.next, length.next + length.value);
-        if (usualCommands.has(name.toUpperCase())) {
+        if (replicatedCommands.has(name.toUpperCase())) {
           this.#isInStep = true;
           return true;
         }

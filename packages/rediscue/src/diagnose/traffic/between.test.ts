@@ -74,3 +74,13 @@ test('readings from before and after a restart or a reset are not compared', () 
   const at = (seconds: number, calls: number) => reading(seconds, {}, [], { total_commands_processed: calls });
   expect(trafficBetween(at(0, 50), at(1, 3))).toBeNull();
 });
+
+test('the writes that a replica gets from its primary have no line, unless they keep it busy', () => {
+  const onReplica = (commands: Commands) => {
+    const clients = ['flags=M cmd=exec', 'name=shop cmd=get'];
+    const [before, after] = [reading(0, {}, clients), reading(2, commands, clients, { role: 'slave' })];
+    return table(Traffic.parse(trafficBetween(before, after))).map((line) => line.split(' ')[0]);
+  };
+  expect(onReplica({ get: [50, 90], hget: [9, 9], set: [80, 300], 'xgroup|create': [1, 5] })).toEqual(['GET', 'HGET']);
+  expect(onReplica({ get: [50, 90], del: [1, 900_000] })).toEqual(['DEL', 'GET']);
+});

@@ -1,4 +1,5 @@
 import { clientHost } from '../../common/address.ts';
+import { replicatedCommands } from '../../common/replicated-commands.ts';
 import type { CommandTraffic, Traffic, TrafficClient, TrafficLine } from '../../facts/traffic.ts';
 import { isApplication } from '../probes/server/own-traces.ts';
 import { type App, type AppOptions, type Apps, clientAt } from './apps.ts';
@@ -27,14 +28,14 @@ export function linesOf(
   apps: Apps,
   totals: Omit<Traffic['totals'], 'commandMicros'>,
   windowMs: number,
-  options: AppOptions & { sightings?: Sightings },
+  options: AppOptions & { sightings?: Sightings; isReplica: boolean },
 ): TrafficLine[] {
   const { sample = null, logged = [] } = options.sightings ?? {};
   const senders = new Senders(apps, totals.newConnections, sample?.sightings ?? [], logged, options);
   const drafts =
     commands === null
       ? fromSampleAlone(senders, windowMs / Math.max(1, sample?.ms ?? 1))
-      : fromCommands(commands, senders);
+      : fromCommands(commands, senders, options.isReplica);
   addBytes(drafts, apps.all, totals, sample !== null);
   return drafts.map(({ line }) => line);
 }
@@ -105,7 +106,7 @@ class Senders {
   }
 }
 
-function fromCommands(commands: readonly CommandTraffic[], senders: Senders): Draft[] {
+function fromCommands(commands: readonly CommandTraffic[], senders: Senders, isReplica: boolean): Draft[] {
   const known = new Map(commands.map(({ command }) => [command, senders.of(command)]));
   const isUnseen = ({ command }: CommandTraffic) =>
     known.get(command)?.parts.length === 0 && !senders.logged.some((each) => each.command === command);
@@ -139,7 +140,9 @@ function fromCommands(commands: readonly CommandTraffic[], senders: Senders): Dr
   const drafts = commands.flatMap((each): Draft[] => {
     // Monitoring that takes most of the time, and a tenth of a second, is traffic like any other.
     const isCheap = each.micros < Math.max(100_000, allMicros / 2);
-    if (inScripts.includes(each) || (isUpkeep(each.command) && isUnseen(each) && isCheap)) return [];
+    // A replica repeats the writes of its primary, whose lines name the clients that sent them.
+    const isRoutine = isUpkeep(each.command) || (isReplica && replicatedCommands.has(each.command.split(' ')[0] ?? ''));
+    if (inScripts.includes(each) || (isRoutine && isUnseen(each) && isCheap)) return [];
     const direct = directCalls(each);
     const calls = direct ?? each.calls;
     const parts = inExec.includes(each)

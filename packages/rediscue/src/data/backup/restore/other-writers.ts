@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { usualCommands } from '../../../common/usual-commands.ts';
+import { replicatedCommands } from '../../../common/replicated-commands.ts';
 import { infoNumber } from '../../../facts/info.ts';
 import { type Connection, parseInfo } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
@@ -17,7 +17,7 @@ const ignored = new Set(
 );
 
 /** Whether `WriteCounts` counts a command. */
-export const isCounted = (name: string): boolean => usualCommands.has(name) && !ignored.has(name);
+export const isCounted = (name: string): boolean => replicatedCommands.has(name) && !ignored.has(name);
 
 /** What a server says of all that was written to it since it started. */
 export interface WriteCounts {

@@ -1,5 +1,5 @@
 import { numberText } from '../../../common/number-text.ts';
-import { usualCommands } from '../../../common/usual-commands.ts';
+import { replicatedCommands } from '../../../common/replicated-commands.ts';
 import type { DataFact } from '../../../facts/index.ts';
 import { damageIn } from '../../../redis/rdb/index.ts';
 import type { CauseCode } from '../catalogue.ts';
@@ -100,10 +100,10 @@ function fromLog(at: EndpointView): LoadFault | null {
 function isMisspelt(name = ''): boolean {
   const given = name.toUpperCase();
   // A real one may be as close to another: HEXPIRE and PEXPIRE.
-  if (usualCommands.has(given)) return false;
+  if (replicatedCommands.has(given)) return false;
   const differs = (command: string) => [...command].filter((letter, index) => letter !== given[index]).length;
   return (
-    !/^[\w.|-]+$/.test(name) || [...usualCommands].some((each) => each.length === given.length && differs(each) === 1)
+    !/^[\w.|-]+$/.test(name) || [...replicatedCommands].some((each) => each.length === given.length && differs(each) === 1)
   );
 }
 

@@ -1,4 +1,4 @@
-import { usualCommands } from '../../../common/usual-commands.ts';
+import { replicatedCommands } from '../../../common/replicated-commands.ts';
 import { defineCause, type EndpointView } from '../define.ts';
 import { logOf } from '../example-parts.ts';
 import { configFileOf, dataOf, deadServer, fileOf } from '../example-servers.ts';
@@ -38,7 +38,7 @@ const isOfModule = (name: string): boolean => name.includes('.');
 /** Whose command it may be, if redis.conf doesn't say it. */
 function ownerOf(name: string): string {
   if (isOfModule(name)) return 'It belongs to a module that is not loaded.';
-  return usualCommands.has(name)
+  return replicatedCommands.has(name)
     ? 'It was turned off, or belongs to a newer version.'
     : 'It may be the new name that `rename-command` gave to a command.';
 }
