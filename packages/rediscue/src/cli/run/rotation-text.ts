@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { duration } from '../../common/duration.ts';
 import { plural } from '../../common/plural.ts';
 import { clean, wrap } from '../../common/text/layout.ts';
+import { upperArticle } from '../../common/text/letter-case.ts';
 import { othersText } from '../../run/password-in-files.ts';
 import { passwordFileOf } from '../../run/passwords.ts';
 import { type RunRecord, runsOf } from '../../run/records.ts';
@@ -53,7 +54,7 @@ export const rotationWords = (again: string, { waitMs, closesOlder }: Patience):
     const isDone = document.outcome === 'done';
     if (!given || (!isDone && record.steps[at]?.state !== 'failed')) return endText(document, terminal);
     const undo = `Undo it:  rediscue run undo ${record.id}`;
-    const head = `✔ ${capital(usersText(given.users))} ${given.users.length === 1 ? 'has' : 'have'} a new password`;
+    const head = `✔ ${upperArticle(usersText(given.users))} ${given.users.length === 1 ? 'has' : 'have'} a new password`;
     // Nothing was left to withdraw: the servers have restarted with only the new password.
     if (!seen && isDone)
       return screen(
@@ -138,8 +139,6 @@ function unsavedText(edits: readonly Edit[], isEarly: boolean): [string, string[
     ],
   ];
 }
-
-const capital = (text: string): string => (text.startsWith('the ') ? `T${text.slice(1)}` : text);
 
 function screen(
   head: string,
