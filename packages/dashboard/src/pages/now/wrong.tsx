@@ -62,7 +62,7 @@ export function Wrong({ seen, first }: { seen: Overview; first: Problem }) {
         <Pauses pauses={seen.pauses} />
         {seen.others.length > 0 && <Others others={seen.others} />}
         <div class="cols sec">
-          <Chain links={seen.chain} sentence={seen.sentence} />
+          {seen.chain.length > 0 && <Chain links={seen.chain} sentence={seen.sentence} />}
           <Happened title="What changed" seen={seen} />
         </div>
         <div class="sec">

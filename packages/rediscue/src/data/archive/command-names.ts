@@ -1,5 +1,5 @@
-import { retry } from '../../common/wait.ts';
 import { replicatedCommands } from '../../common/replicated-commands.ts';
+import { retry } from '../../common/wait.ts';
 import { openServer } from '../../diagnose/probes/open-server.ts';
 import { RedisError } from '../../redis/index.ts';
 import type { Endpoint, Target } from '../../redis/target/index.ts';

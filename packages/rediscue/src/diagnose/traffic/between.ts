@@ -28,7 +28,10 @@ export function trafficBetween(before: Reading, after: Reading, options: Traffic
   const commands = commandsBetween(before, after, options.ownCalls ?? new Map());
   const apps = appsBetween(before, after, windowMs, options);
   const totals = totalsOf(before, after, windowMs, commands, options);
-  const lines = linesOf(commands, apps, totals, windowMs, { ...options, isReplica: after.info.get('role') === 'slave' });
+  const lines = linesOf(commands, apps, totals, windowMs, {
+    ...options,
+    isReplica: after.info.get('role') === 'slave',
+  });
   const sample = options.sightings?.sample;
   const commandMicros = commands === null ? null : Math.round(lines.reduce((sum, line) => sum + (line.micros ?? 0), 0));
   return {

@@ -16,7 +16,7 @@ export interface WritablePeriod {
   to: number;
 }
 
-export interface WriterConnection {
+interface WriterConnection {
   /**
    * Sends write 1, 2, 3, … A number is repeated until it is acknowledged. After a returned RedisError the connection is
    * used again; after a thrown error the writer reconnects.

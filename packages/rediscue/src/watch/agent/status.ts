@@ -1,5 +1,6 @@
 import { alertRules } from '../../diagnose/causes/alerts/index.ts';
 import type { Report, RootCause } from '../../diagnose/report/contract.ts';
+import { storyIn } from '../events/story.ts';
 import { isAbout } from '../incidents/case.ts';
 import { startFor } from '../incidents/describe.ts';
 import { nextStep } from '../incidents/next-step.ts';
@@ -97,6 +98,14 @@ export function foundBy({ diagnosis, members, startOf }: Pick<Seen, 'diagnosis' 
   });
 }
 
+/** The message about a lost server already says that no replica, or too few Sentinels, are left. */
+function isImplied({ group, rootCause: { code } }: Found, incident: Incident): boolean {
+  const story = storyIn(incident);
+  if (story === null || story.group !== group) return false;
+  if (story.kind === 'sentinels') return code === 'sentinel/quorum-unreachable';
+  return (story.kind === 'failover' || story.kind === 'replicas') && code === 'sentinel/no-replica-to-promote';
+}
+
 export const wrongNow = (agent: Pick<Seen, 'diagnosis' | 'open' | 'members' | 'startOf'>): Wrong[] =>
   wrongOf(agent.open, foundBy(agent));
 
@@ -113,7 +122,7 @@ export function wrongOf(open: readonly Incident[], found: readonly Found[]): Wro
     };
   const isNew = (each: Found) =>
     (each.rootCause.severity === 'critical' || each.rootCause.severity === 'error') &&
-    !shown.some((incident) => isOf(incident)(each));
+    !shown.some((incident) => isOf(incident)(each) || isImplied(each, incident));
   const all: Wrong[] = [
     ...shown.map((incident) => {
       const { opened, details, wake, severity } = incident;

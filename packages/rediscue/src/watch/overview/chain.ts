@@ -2,6 +2,7 @@ import { hourMs } from '../../common/duration.ts';
 import { clean } from '../../common/text/layout.ts';
 import { upperFirst } from '../../common/text/letter-case.ts';
 import type { Seen, Wrong } from '../agent/status.ts';
+import { storyIn } from '../events/story.ts';
 import { isFresh } from '../incidents/describe.ts';
 import type { TimelineEvent } from '../store/tables/events.ts';
 import type { Overview } from './contract.ts';
@@ -22,6 +23,11 @@ export function chainOf(
   const report = diagnosis?.report ?? null;
   const symptom = symptomOf(incident);
   const at = new Date(since).toISOString();
+  // A failover or a flush was seen, and its headline names the cause.
+  if (rootCause === null && incident !== null && storyIn(incident) !== null) {
+    const { why = null } = incident.details as { why?: string | null };
+    return why === null ? [] : [{ ...link(why), at }];
+  }
   if (rootCause === null || report === null)
     return [{ ...link(symptom ?? problem ?? unexplained(diagnosis, since)), at }];
   const noticed = symptom === null ? [] : [{ ...link(symptom), at }];

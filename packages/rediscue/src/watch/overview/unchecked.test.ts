@@ -126,3 +126,18 @@ test.each([
 ])('the agent is started again as with %j, without passwords', (args, expected) => {
   expect(startCommand('/srv/shop', args)).toBe(`cd /srv/shop && ${expected}`);
 });
+
+test('a failover that was seen is not shown as unexplained, nor a second time as a missing replica', () => {
+  const members = [member('a:6379', { isUp: false, failure: failure('refused') })];
+  const [alert] = incidentsOf('unavailable', { group: 'shop' }, null, members);
+  const story = { kind: 'failover', group: 'shop', server: 'a:6379' };
+  const incident = { ...alert, rule: 'server-down', cause: 'process/not-running', details: { story, why: null } };
+  const shown = (code: string) => {
+    const diagnosis = diagnosisOf(code);
+    return overviewOf(
+      seen({ agent: { members: membersOf(diagnosis.report), open: [incident as Incident], diagnosis } }),
+    );
+  };
+  expect(shown('sentinel/no-replica-to-promote')).toMatchObject({ chain: [], others: [] });
+  expect(shown('memory/full-noeviction').others).toHaveLength(1);
+});

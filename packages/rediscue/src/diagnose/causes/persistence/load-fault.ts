@@ -103,7 +103,8 @@ function isMisspelt(name = ''): boolean {
   if (replicatedCommands.has(given)) return false;
   const differs = (command: string) => [...command].filter((letter, index) => letter !== given[index]).length;
   return (
-    !/^[\w.|-]+$/.test(name) || [...replicatedCommands].some((each) => each.length === given.length && differs(each) === 1)
+    !/^[\w.|-]+$/.test(name) ||
+    [...replicatedCommands].some((each) => each.length === given.length && differs(each) === 1)
   );
 }
 

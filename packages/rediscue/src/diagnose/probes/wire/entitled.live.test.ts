@@ -59,8 +59,8 @@ test('nothing else logs in: except for our own stack, and a run that checks the 
     'stack/acceptance/session.ts',
     'stack/acceptance/trial.ts',
     'stack/files/line.ts',
-    'stack/supervisor/rescue.ts',
     'stack/supervisor/member-connection.ts',
+    'stack/supervisor/rescue.ts',
     // A wrong password, to the server that the right one is for.
     'verify/checks/foundation/authentication.ts',
   ]);
