@@ -39,6 +39,7 @@ const tasks = {
   build: { needs: [], run: [['scripts/build.mjs', ...args]] },
   docs: { needs: [], run: [built, ['scripts/docs.ts', ...args]] },
   record: { needs: [installServer], run: [['scripts/build.mjs'], ['packages/dashboard/demo/record.ts']] },
+  pictures: { needs: [installServer], run: [['scripts/build.mjs'], ['scripts/pictures.ts', ...args]] },
   installations: { needs: [installServer], run: [['scripts/build.mjs'], ['scripts/installations.ts']] },
 };
 
