@@ -11,9 +11,9 @@ import { budget, withBudget } from './budget-option.ts';
 import type { Call, Command, Outcome, World } from './command.ts';
 import { contextOptions } from './context-option.ts';
 import { asFailure, failureJson, failureText } from './failure.ts';
-import { commandHelp, overview } from './help.ts';
+import { commandHelp } from './help.ts';
 import { meantBy, nameOf } from './other-names.ts';
-import { commandNames, loadAll, loadCommand } from './registry.ts';
+import { commandNames, loadCommand } from './registry.ts';
 import { splitCall } from './split-call.ts';
 import { startScreen } from './start-screen.ts';
 
@@ -71,8 +71,7 @@ async function run(argv: readonly string[], world: World, onCommand: (command: C
     });
   if (name === undefined) {
     if (argv.includes('--version') || argv.includes('-V')) return { status: 0, stdout: `rediscue ${version}\n` };
-    const isHelp = argv.includes('--help') || argv.includes('-h');
-    return { status: 0, stdout: isHelp ? overview(await loadAll(), world.stdout) : startScreen(world.stdout) };
+    return { status: 0, stdout: startScreen(world.stdout) };
   }
   const called = splitCall(argv, commandNames, early);
   const command = await loadCommand(called.name);
@@ -112,7 +111,7 @@ async function start(command: Command, read: Call, given: World): Promise<Outcom
     const { withContext } = await import('./with-context.ts');
     return withContext(command, read, world, () => command.run(read, world));
   }
-  if (typeof target !== 'string' || !/^(run|config|acl)\b/.test(command.name)) return command.run(read, world);
+  if (typeof target !== 'string' || !/^(run|config|acl|undo)\b/.test(command.name)) return command.run(read, world);
   const { keepingTarget } = await import('./next-steps.ts');
   return keepingTarget({ target, json: Boolean(json) }, world, (own) => command.run(read, own));
 }

@@ -5,7 +5,7 @@ import { commonOptions, optionsOf } from './command.ts';
 import { commandsBelow, topCommands } from './group.ts';
 import { aliasesOf } from './other-names.ts';
 
-/** `rediscue --help`. */
+/** `rediscue help`: what each command does. */
 export function overview(commands: readonly Command[], terminal: Terminal): string {
   const heading = headings(terminal);
   const example = commands[0]?.examples[0];

@@ -1,8 +1,7 @@
-import { overview } from './help.ts';
-import { loadTop } from './registry.ts';
+import { startScreen } from './start-screen.ts';
 import { terminalOf } from './terminal.ts';
 
 /** `rediscue --help` alone: nothing runs that could fail, be interrupted or take time. */
-export async function printOverview(): Promise<void> {
-  process.stdout.write(overview(await loadTop(), terminalOf(process.stdout, process.env, false)));
+export function printOverview(): void {
+  process.stdout.write(startScreen(terminalOf(process.stdout, process.env, false)));
 }

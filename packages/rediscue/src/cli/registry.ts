@@ -1,5 +1,4 @@
 import type { Command } from './command.ts';
-import { topCommands } from './group.ts';
 import { nameOf } from './other-names.ts';
 
 /**
@@ -40,6 +39,8 @@ const commands = {
   'acl rollback': async () => (await import('./commands/acl/rollback.ts')).default,
   'acl propose': async () => (await import('./commands/acl/propose.ts')).default,
   'acl drift': async () => (await import('./commands/acl/drift.ts')).default,
+  undo: async () => (await import('./commands/undo.ts')).default,
+  history: async () => (await import('./commands/history.ts')).default,
   watch: async () => (await import('./commands/watch/index.ts')).default,
   'watch notify': async () => (await import('./commands/watch/notify.ts')).default,
   'watch open': async () => (await import('./commands/watch/open.ts')).default,
@@ -99,12 +100,6 @@ export async function loadCommand(word: string): Promise<Command | null> {
   return (await commands[name as keyof typeof commands]()) as unknown as Command;
 }
 
-const loadNamed = (names: readonly string[]): Promise<Command[]> =>
-  Promise.all(names.map(async (name) => (await loadCommand(name)) as Command));
-
 /** For help and completion. */
-export const loadAll = (): Promise<Command[]> => loadNamed(commandNames);
-
-/** Without those of two words, which the overview leaves out. */
-export const loadTop = (): Promise<Command[]> =>
-  loadNamed(topCommands(commandNames.map((name) => ({ name }))).map(({ name }) => name));
+export const loadAll = (): Promise<Command[]> =>
+  Promise.all(commandNames.map(async (name) => (await loadCommand(name)) as Command));

@@ -56,7 +56,10 @@ export const runErrors = defineErrors({
     exit: 2,
     when: 'There is no terminal to ask on, and --yes was not given.',
     say: ({ runbook }: { runbook: string }) => `${runbook} changes things, and there is no terminal to ask on`,
-    hint: 'See the plan with --dry-run, then add --yes.',
+    hint: ({ runbook }: { runbook: string }) =>
+      ['undo', 'resume'].includes(runbook)
+        ? 'See the run with `rediscue history`, then add --yes.'
+        : 'See the plan with --dry-run, then add --yes.',
   },
   refused: {
     code: 'run/refused',

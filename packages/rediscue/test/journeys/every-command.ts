@@ -160,6 +160,9 @@ export function testEveryCommand(startMachine: (world: World) => Promise<Machine
     await call('run history', /raise-memory-limit-1/);
     await call('run undo --yes', /Undone/);
     for (const command of ['confirm', 'resume', 'stop']) await call(`run ${command}`, /run\/nothing-to-do/, 2);
+    await call('config apply hz=20 --yes', /hz/);
+    await call('history', /config-2/);
+    await call('undo --yes', /Undone/);
     await call('run rehearse delete-keys c:*', /delete-keys works/);
     await call('verify --category foundation', /Foundation/);
     await call('verify smoke', /✔ redis/, 1);

@@ -7,7 +7,7 @@ import { meantBy, nameOf } from '../other-names.ts';
 
 export default defineCommand({
   name: 'help',
-  what: 'Show help.',
+  what: 'Describe all commands, or one of them.',
   details: [],
   arguments: [
     {

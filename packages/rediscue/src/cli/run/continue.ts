@@ -1,6 +1,7 @@
 import { jsonText } from '../../common/json-text.ts';
 import { confirmRun } from '../../run/commands/confirm/confirm.ts';
 import { resumeRun, stopRun, type UndoRequest, undoRun } from '../../run/commands/continue.ts';
+import { newestUndoable } from '../../run/commands/history.ts';
 import type { Call, Outcome, World } from '../command.ts';
 import type { confirmOptions, continueOptions, historyOptions } from '../commands/run/options.ts';
 import { runCallbacks, showRun } from './callbacks.ts';
@@ -14,6 +15,12 @@ export function continueRequest({ arguments: [run], options }: ContinueCall, wor
 
 export async function runUndo(call: ContinueCall, world: World): Promise<Outcome> {
   return showRun(await undoRun(continueRequest(call, world), world), call.options, world);
+}
+
+/** Without an ID, `run undo` means the last run, even if nothing of it is left to undo. `undo` goes further back. */
+export async function runUndoChange(call: ContinueCall, world: World): Promise<Outcome> {
+  const [run = await newestUndoable(world)] = call.arguments;
+  return runUndo({ ...call, arguments: [run] }, world);
 }
 
 export async function runResume(call: ContinueCall, world: World): Promise<Outcome> {

@@ -2,7 +2,7 @@
 export { runAclApply, runAclPlan, runAclRollback } from './acl/apply.ts';
 export { runAclDrift } from './acl/drift.ts';
 export { runAclPropose } from './acl/propose.ts';
-export { runConfirm, runResume, runStop, runUndo } from './continue.ts';
+export { runConfirm, runResume, runStop, runUndo, runUndoChange } from './continue.ts';
 export { runHistory } from './history.ts';
 export { runLint } from './lint.ts';
 export { runRehearse } from './rehearse.ts';

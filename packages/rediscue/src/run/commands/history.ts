@@ -1,5 +1,6 @@
 import type { RunDocument } from '../contract.ts';
 import { isHolder, presentRun, runDocument } from '../document.ts';
+import { runErrors } from '../errors.ts';
 import { holderOf } from '../lock.ts';
 import { type RunRecord, readRuns, runsOf } from '../records.ts';
 import { settleAll } from './confirm/settle.ts';
@@ -17,6 +18,13 @@ export async function listRuns(context: RunContext): Promise<PastRun[]> {
   const runs = runsOf(context.folder);
   const active = holderOf(runs);
   return readRuns(runs).map((record) => ({ record, document: runDocument(record, isHolder(record, active)) }));
+}
+
+/** The ID of the newest run with a change that can still be undone. Throws `run/nothing-to-do`. */
+export async function newestUndoable(context: RunContext): Promise<string> {
+  const found = (await listRuns(context)).find(({ document }) => document.can.includes('undo'));
+  if (found === undefined) throw runErrors.nothingToDo({ id: 'this project', why: 'has no change that can be undone' });
+  return found.record.id;
 }
 
 /** Throws `run/unknown-run`. */

@@ -7,6 +7,7 @@
 export const guarded = [
   ...['run', 'run undo', 'run resume', 'config apply', 'config rollback', 'acl apply', 'acl rollback', 'acl rotate'],
   ...['keys delete', 'keys expire', 'keys load', 'backup restore', 'failover', 'drill failover', 'drill rotation'],
+  'undo',
   ...['POST /api/v1/runs', 'POST /api/v1/runs/{id}/undo', 'POST /api/v1/runs/{id}/resume', 'tool apply'],
 ];
 
@@ -29,7 +30,7 @@ export const ownFiles = ['backup prune', 'render', 'init', 'incidents export'];
 /** They change no server, no data and no file of the project. */
 export const harmless = [
   ...['status', 'logs', 'logs search', 'connect', 'explain', 'completion', 'help', 'keys', 'top', 'verify smoke'],
-  ...['run confirm', 'run stop', 'run rehearse', 'run lint', 'run history'],
+  ...['run confirm', 'run stop', 'run rehearse', 'run lint', 'run history', 'history'],
   ...['config', 'config plan', 'config confirm', 'config drift', 'acl', 'acl plan', 'acl propose', 'acl drift'],
   ...['watch', 'watch notify', 'watch open', 'watch test-alert', 'watch unit'],
   ...['alerts', 'pause', 'resume', 'silence', 'silence end'],

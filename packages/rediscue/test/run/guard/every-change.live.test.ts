@@ -109,6 +109,8 @@ test('runs, settings and users fail if clients get new errors, forward and in th
   await command('config apply', 'hz=20');
   await fine('config apply hz=30 --yes');
   await command('config rollback');
+  await fine('config apply hz=40 --yes');
+  await command('undo');
 });
 
 test('so do changes of users and passwords', async () => {
