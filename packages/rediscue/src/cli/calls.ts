@@ -40,6 +40,34 @@ export const handlers: Handlers = {
       return { status, document };
     },
   },
+  audit: {
+    run: async (_, context) => (await (await import('../diagnose/audit-project.ts')).auditProject({}, context)).report,
+  },
+  keys: { run: async (request, context) => (await import('../data/commands/keys.ts')).keysReport(request, context) },
+  'backup create': {
+    tidiesUp: true,
+    run: async (request, context) =>
+      (await (await import('../data/commands/backup-create.ts')).backUp(request, context)).document,
+  },
+  'backup list': {
+    run: async (request, context) => (await import('../data/commands/backup-list.ts')).backupList(request, context),
+  },
+  'backup verify': {
+    tidiesUp: true,
+    run: async (request, context) =>
+      (await (await import('../data/commands/backup-verify.ts')).verifyStored(request, context)).document,
+  },
+  'backup prune': {
+    run: async (request, context) => {
+      const { isHeld, pruneBackups } = await import('../data/commands/backup-prune.ts');
+      const { document } = await pruneBackups({ ...request, yes: true }, context);
+      return { ...document, isHeld: isHeld(document) };
+    },
+  },
+  drill: {
+    tidiesUp: true,
+    run: async (request, context) => (await import('./drills/scheduled.ts')).scheduledDrill(request, context),
+  },
 };
 
 /** Runs a call for another process. An error is an answer too, and no part of a secret is in either. */

@@ -5,7 +5,6 @@ import { watchChange } from '../../run/guard/after.ts';
 import type { DrillEntry } from '../../verify/drills/contract.ts';
 import { drillErrors } from '../../verify/drills/errors.ts';
 import { addToHistory } from '../../verify/drills/history.ts';
-import { isScheduled } from '../../watch/schedule/program.ts';
 import type { Outcome, World } from '../command.ts';
 import { withVerdict } from '../run/guarded.ts';
 
@@ -21,7 +20,7 @@ export async function recorded(
   drill: () => Promise<{ outcome: Outcome; found: Found }>,
 ): Promise<Outcome> {
   const at = new Date().toISOString();
-  const by = isScheduled(world.environment) ? 'schedule' : 'person';
+  const by = world.isUnattended ? 'schedule' : 'person';
   const save = (passed: boolean, found: Found) => {
     const measured = { recoveryMs: null, lostWrites: null, lossMs: null, ...found };
     try {

@@ -26,7 +26,7 @@ export interface CreateRequest extends EncryptionKeys, Progress {
   maxPerSecond?: number | undefined;
 }
 
-type CreateDocument = ReturnType<typeof documentOf>;
+export type CreateDocument = ReturnType<typeof documentOf>;
 
 interface CreatedBackup {
   document: CreateDocument;

@@ -22,6 +22,8 @@ export async function storedBackups(
   return { store, ...(await listBackups(store, context.signal)) };
 }
 
+export type ListDocument = Awaited<ReturnType<typeof backupList>>;
+
 /** `rediscue backup list` */
 export async function backupList(request: ListRequest, context: Context) {
   const { store, backups, damaged } = await storedBackups(request, context);

@@ -10,7 +10,7 @@ import { removeBackup } from '../backup/retention/removal.ts';
 
 export interface PruneRequest extends Questions<PrunePlan> {
   store?: string | undefined;
-  rules: RetentionRules;
+  rules: { [Name in keyof RetentionRules]?: number | undefined };
   dryRun?: boolean;
   yes?: boolean;
 }
@@ -56,7 +56,8 @@ export async function pruneBackups(
     isIncident: incident,
     contents: contentsOf(manifest),
   }));
-  const decisions = planRetention(candidates, request.rules, now);
+  const { days = 7, least = 3, daily = 0, weekly = 0, monthly = 0, yearly = 0 } = request.rules;
+  const decisions = planRetention(candidates, { days, least, daily, weekly, monthly, yearly }, now);
   const going = decisions.filter(({ keptAs }) => keptAs === null).map(({ backup: { id } }) => id);
   const freed = backups
     .filter(({ manifest: { id } }) => going.includes(id))

@@ -112,7 +112,7 @@ test('the store is read once a minute, and again after a backup', async () => {
   let [time, read] = [now, 0];
   const run = async () => {
     read += 1;
-    return { status: 0, why: '', document: { store: 's', backups: [], damaged: [], archived: [] } };
+    return { kind: 'done' as const, document: { schema: 1, store: 's', backups: [], damaged: [], archived: [] } };
   };
   const tasks = [{ what: 'backup of cache' }] as unknown as Task[];
   const { promise: made, resolve: finish } = Promise.withResolvers<{ ok: boolean; summary: string }>();

@@ -1,26 +1,14 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Ended, Surroundings } from '../schedule/program.ts';
-import { runProgram } from '../schedule/program.ts';
+import type { ListDocument } from '../../data/commands/backup-list.ts';
+import { type CallOptions, callInProcess } from '../calls/call.ts';
 import { runTask } from '../schedule/run-task.ts';
 import type { Task } from '../schedule/tasks.ts';
 
-/** A backup as `rediscue backup list --json` has it. */
-export interface Stored {
-  id: string;
-  createdAt: string;
-  incident: boolean;
-  target: string;
-  keys: number;
-  bytes: number;
-  verifiedAt: string | null;
-  fullerBefore: { id: string; keys: number } | null;
-}
+/** What the agent reads of a backup in `rediscue backup list`. */
+export type Stored = Omit<ListDocument['backups'][number], 'server' | 'sourceBytes' | 'encryption'>;
 
-export interface Listed {
-  store: string;
+export interface Listed extends Pick<ListDocument, 'store' | 'damaged' | 'archived'> {
   backups: Stored[];
-  damaged: string[];
-  archived: { target: string; from: string; until: string }[];
 }
 
 interface Made {
@@ -39,12 +27,12 @@ export interface Listing {
   made: readonly Made[];
 }
 
-interface Options extends Pick<Surroundings, 'folder' | 'environment'> {
+interface Options extends Pick<CallOptions, 'folder' | 'environment'> {
   /** What makes a backup of each server. */
   tasks: readonly Task[];
   log?: (text: string) => void;
   now?: () => number;
-  run?: typeof runProgram;
+  run?: typeof callInProcess<'backup list'>;
   make?: typeof runTask;
 }
 
@@ -65,7 +53,7 @@ export class BackupDesk {
   #made: readonly Made[] = [];
 
   constructor(options: Options) {
-    this.#options = { log: () => undefined, now: Date.now, run: runProgram, make: runTask, ...options };
+    this.#options = { log: () => undefined, now: Date.now, run: callInProcess, make: runTask, ...options };
   }
 
   async listing(): Promise<Listing> {
@@ -107,20 +95,12 @@ export class BackupDesk {
   async #list(): Promise<Pick<Listing, 'listed' | 'why'>> {
     const { run, folder, environment } = this.#options;
     const { signal } = this.#stopping;
-    const ended = await run(['backup', 'list', '--json'], {
-      folder,
-      environment,
-      timeoutMs: limitMs,
-      signal,
-      isUrgent: true,
-    });
-    const document = ended.document as (Listed & { error?: { code: string; message: string } }) | null;
-    if (document !== null && document.error === undefined) return { listed: document, why: null };
+    const reply = await run('backup list', {}, { folder, environment, timeoutMs: limitMs, signal, isUrgent: true });
+    if (reply.kind === 'done') return { listed: reply.document, why: null };
+    if (reply.kind === 'lost') return { listed: null, why: reply.why };
+    const { code, message } = reply.error;
     // A store is made with its first backup.
-    if (document?.error?.code === 'store/missing')
-      return { listed: { store: '', backups: [], damaged: [], archived: [] }, why: document.error.message };
-    return { listed: null, why: document?.error?.message ?? whyOf(ended) };
+    const listed = code === 'store/missing' ? { store: '', backups: [], damaged: [], archived: [] } : null;
+    return { listed, why: message };
   }
 }
-
-const whyOf = ({ why, status }: Ended): string => (why === '' ? `It exited with status ${status}.` : why);

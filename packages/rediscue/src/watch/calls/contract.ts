@@ -1,5 +1,11 @@
 import type { Context } from '../../common/context.ts';
 import type { RediscueError } from '../../common/errors.ts';
+import type { CreateDocument, CreateRequest } from '../../data/commands/backup-create.ts';
+import type { ListDocument, ListRequest } from '../../data/commands/backup-list.ts';
+import type { PruneDocument, PruneRequest } from '../../data/commands/backup-prune.ts';
+import type { VerifyBackupRequest } from '../../data/commands/backup-verify.ts';
+import type { KeysRequest } from '../../data/commands/keys.ts';
+import type { KeysReport } from '../../data/keys/report/contract.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import type { RunResult } from '../../run/commands/contract.ts';
 import type { RunRequest } from '../../run/commands/run.ts';
@@ -20,6 +26,23 @@ interface Calls {
   'run undo': { request: { run: string }; document: RunDocument };
   'run resume': { request: { run: string }; document: RunDocument };
   'run automatic': { request: Record<string, never>; document: Pick<RunResult, 'status' | 'document'> };
+  audit: { request: Record<string, never>; document: Report };
+  keys: { request: Pick<KeysRequest, 'source' | 'sample'>; document: KeysReport };
+  'backup create': { request: CreateRequest; document: CreateDocument };
+  'backup list': { request: ListRequest; document: ListDocument };
+  'backup verify': { request: VerifyBackupRequest; document: { id: string } };
+  /** Deletes without asking. `isHeld`: old backups stay, because no newer one is verified. */
+  'backup prune': { request: Pick<PruneRequest, 'store' | 'rules'>; document: PruneDocument & { isHeld: boolean } };
+  /** `words` follow `rediscue drill`. */
+  drill: { request: { words: readonly string[] }; document: { passed: boolean; measured: DrillMeasurement } };
+}
+
+/** What the agent reads of a drill's document. `drill restore` has no summary, and only it has the other fields. */
+interface DrillMeasurement {
+  summary?: string;
+  recoveryMs?: number;
+  lossMs?: number;
+  isRecoveryInTime?: boolean;
 }
 
 export type CallName = keyof Calls;

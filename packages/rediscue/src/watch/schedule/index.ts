@@ -1,9 +1,9 @@
 import { timesOf } from '../../config/schedule-times.ts';
 import type { Settings } from '../../config/schema/index.ts';
 import type { ScheduleSettings } from '../../config/schema/watch-schedule.ts';
+import type { CallOptions } from '../calls/call.ts';
 import { type Clock, systemClock } from '../notices/clock.ts';
 import type { Notice } from '../notices/notice.ts';
-import type { Surroundings } from './program.ts';
 import type { Memory } from './record.ts';
 import { runTask } from './run-task.ts';
 import { Scheduler } from './scheduler.ts';
@@ -16,8 +16,8 @@ interface Options {
   project: Pick<Settings, 'targets' | 'backup'>;
   folder: string;
   environment: NodeJS.ProcessEnv;
-  /** How its commands run: see `Surroundings`. */
-  commands?: Pick<Surroundings, 'program' | 'isUrgent'>;
+  /** How its commands run: see `CallOptions`. */
+  commands?: Pick<CallOptions, 'program' | 'isUrgent'>;
   memory: Memory;
   /** Whether people paused a target; null: everything. */
   isPaused?: (target: string | null) => boolean;

@@ -10,19 +10,25 @@ const at = '02:00';
 const listed = { backups: [{ id: 'a', createdAt: '2026-12-21T02:00:00Z', target: 'cache' }], damaged: [] };
 const crash = "throw new RangeError('no room for that')";
 const said = 'RangeError: no room for that.';
-const refusal = `console.log('{"error":{"code":"a/b","message":"it is refused"}}'); process.exitCode = 1`;
+const refusal = "answer({ kind: 'failed', error: { code: 'a/b', message: 'it is refused' } })";
 
 it.each([
   [{ prune: at }, crash, said],
   [{ drill: at }, crash, said],
   [{ drill: { at, what: 'failover', production: true } }, crash, said],
   [{ prune: at }, refusal, 'it is refused.'],
-  [{ backup: at }, '', 'it exited with status 0 and printed no result.'],
+  [{ backup: at }, 'process.exit()', 'it exited with status 0 and printed no result.'],
 ])('%j fails with what its command said, if that has no result', async (settings, code, summary) => {
   await using world = new World();
   const { folder } = world;
   const program = join(folder, 'program.cjs');
-  writeFileSync(program, `if (process.argv[3] === 'list') console.log('${JSON.stringify(listed)}'); else { ${code} }`);
+  writeFileSync(
+    program,
+    `const answer = (message) => process.send(message, () => process.exit());
+    process.once('message', ({ name }) => {
+      if (name === 'backup list') answer({ kind: 'done', document: ${JSON.stringify(listed)} }); else { ${code} }
+    });`,
+  );
   const [task] = tasksOf(Schedule.parse(settings), {}, folder);
   const { signal } = new AbortController();
   const result = await runTask(task as Task, { folder, environment: {}, program, isUrgent: true, signal });

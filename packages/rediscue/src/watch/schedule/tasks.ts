@@ -20,7 +20,7 @@ export interface Task {
   /** Tasks with the same one run one after another: the store that they use. */
   lane: string;
   /** For the command, by their names. */
-  options: Readonly<Record<string, string | number | boolean | readonly string[]>>;
+  options: TaskOptions;
   /** Of rediscue.yaml; null: what the command chooses. */
   target: string | null;
   timeoutMs: number;
@@ -28,13 +28,13 @@ export interface Task {
   isDisturbing?: boolean;
 }
 
-type Entry = {
-  at: string;
-  timeout?: string;
-  target?: string | string[];
-  store?: string;
-  what?: string;
-} & Task['options'];
+/** The maps with `at` of all kinds of task. */
+type Given = Extract<ScheduleSettings[CommandKind], { at: string }>;
+type KeyOf<Each> = Each extends unknown ? keyof Each : never;
+type ValueOf<Each, Key> = Each extends unknown ? Each[Key & keyof Each] : never;
+/** Each option that any kind of task has. */
+type Entry = { at: string } & { [Key in KeyOf<Given>]?: ValueOf<Given, Key> };
+type TaskOptions = Readonly<Omit<Entry, 'at' | 'timeout' | 'target'>>;
 type Project = Pick<Settings, 'targets' | 'backup'>;
 
 const timeoutMs = 6 * hourMs;

@@ -10,7 +10,7 @@ test('keys are sampled one at a time, not again at once after a failure, and nev
     await new Promise<void>((resolve) => {
       end = resolve;
     });
-    return { status: 1, document: { error: { code: 'keys/refused' } }, why: '' };
+    return { kind: 'failed', error: { code: 'keys/refused', exit: 2, message: 'refused', hint: null } } as const;
   };
   const samples = new KeySamples({ folder: '.', environment: {}, run });
   const billed = member('a:1', { billing: {} as never });

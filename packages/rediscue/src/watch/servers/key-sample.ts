@@ -7,7 +7,7 @@ import type { KeysReport } from '../../data/keys/report/contract.ts';
 import { tableRows } from '../../data/keys/report/prefix-rows.ts';
 import { reportWithoutTokens } from '../../data/keys/report/without-tokens.ts';
 import type { Member } from '../agent/members.ts';
-import { runProgram, type Surroundings } from '../schedule/program.ts';
+import { type CallOptions, callInProcess } from '../calls/call.ts';
 import type { ServerDetails } from './contract.ts';
 
 type Memory = ServerDetails['memory'];
@@ -20,8 +20,8 @@ const limitMs = 120_000;
 /** The page asks again soon, and gets the result then. */
 const patienceMs = 300;
 
-interface Options extends Pick<Surroundings, 'folder' | 'environment'> {
-  run?: typeof runProgram;
+interface Options extends Pick<CallOptions, 'folder' | 'environment'> {
+  run?: typeof callInProcess<'keys'>;
 }
 
 interface Sample {
@@ -38,7 +38,7 @@ export class KeySamples {
   #running: Promise<void> | null = null;
 
   constructor(options: Options) {
-    this.#options = { run: runProgram, ...options };
+    this.#options = { run: callInProcess, ...options };
   }
 
   /** What takes the memory of a server's group. Null: no sample can be taken. */
@@ -66,9 +66,8 @@ export class KeySamples {
   async #take(target: string, now: number): Promise<void> {
     const { run, folder, environment } = this.#options;
     const around = { folder, environment, timeoutMs: limitMs, signal: this.#stopping.signal, isUrgent: true };
-    const { document } = await run(['keys', `--sample=${sampleKeys}`, '--json', '--', target], around);
-    const report = document as KeysReport | null;
-    const memory = report?.databases === undefined ? null : memoryFrom(reportWithoutTokens(report));
+    const reply = await run('keys', { source: target, sample: sampleKeys }, around);
+    const memory = reply.kind === 'done' ? memoryFrom(reportWithoutTokens(reply.document)) : null;
     this.#samples.set(target, { until: now + (memory === null ? retryMs : keptMs), memory });
   }
 }

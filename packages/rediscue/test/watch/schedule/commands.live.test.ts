@@ -18,7 +18,7 @@ const world = new World();
 const password = world.secret();
 const environment = { ...runFolders, PATH: process.env.PATH, HOME: world.folder, REDIS_PASSWORD: password };
 /** The built program starts in a quarter of the time. Other tests would take the processor from a patient one. */
-const commands = { program: join(import.meta.dirname, '../../../dist/scheduled.mjs'), isUrgent: true };
+const commands = { program: join(import.meta.dirname, '../../../dist/called.mjs'), isUrgent: true };
 const servers: Server[] = [];
 let count = 0;
 

@@ -13,14 +13,17 @@ const world = new World();
 afterAll(() => world.end());
 
 test('alerts of a target wait while a drill disturbs it, and no longer', async () => {
-  // In place of the command line: it prints what is silenced while it runs.
+  // In place of the drill: it answers with what is silenced while it runs.
   const program = join(world.folder, 'program.mjs');
   writeFileSync(
     program,
     `import { readdirSync, readFileSync } from 'node:fs';
     const folder = ${JSON.stringify(join(world.folder, 'silenced'))};
     const all = readdirSync(folder).map((name) => JSON.parse(readFileSync(folder + '/' + name, 'utf8')).group);
-    console.log(JSON.stringify({ summary: all.join() + ': ' + process.argv.slice(2).join(' ') }));`,
+    process.once('message', ({ name, request }) => {
+      const summary = all.join() + ': ' + [name, ...request.words].join(' ');
+      process.send({ kind: 'done', document: { passed: true, measured: { summary } } }, () => process.exit());
+    });`,
   );
   const [clock, memory, silences] = [new TestClock('2026-12-21T00:59Z'), new TestMemory(), new Silences(world.folder)];
   const drill = { at: '01:00', what: 'failover', target: 'cache', production: true, outageWithin: '5s' };
@@ -36,7 +39,7 @@ test('alerts of a target wait while a drill disturbs it, and no longer', async (
   await schedule.start();
   await clock.pass(60_000);
   await eventually('it has run', () => memory.all.some(({ outcome }) => outcome !== null), { withinMs: 30_000 });
-  const summary = 'cache: drill failover --target cache --outage-within 5s --yes --json';
+  const summary = 'cache: drill failover --target cache --outage-within 5s --yes';
   expect(memory.all).toMatchObject([{ name: 'drill failover cache', outcome: 'succeeded', details: { summary } }]);
   expect(await readSilences(world.folder, Date.now())).toEqual([]);
   await schedule.stop();
