@@ -8,9 +8,10 @@ import type { Answer } from '../watch/agent/session-messages.ts';
 import { askingToAllow, withoutAllowOption } from './allow-commands.ts';
 import { readCall } from './arguments.ts';
 import { budget, withBudget } from './budget-option.ts';
-import type { Call, Command, Outcome, World } from './command.ts';
+import { type Call, type Command, type Outcome, optionsOf, type World } from './command.ts';
 import { contextOptions } from './context-option.ts';
 import { asFailure, failureJson, failureText } from './failure.ts';
+import { withHintForGuess } from './guesses.ts';
 import { commandHelp } from './help.ts';
 import { meantBy, nameOf } from './other-names.ts';
 import { commandNames, loadCommand } from './registry.ts';
@@ -30,7 +31,7 @@ export async function answer(
     stderr = '',
     status,
   } = await run(argv, world, onCommand).catch((thrown: unknown) =>
-    failed(isAbort(thrown, world) ? errors.interrupted({}) : asFailure(thrown), argv, world),
+    failed(isAbort(thrown, world) ? errors.interrupted({}) : asFailure(withHintForGuess(thrown, argv)), argv, world),
   );
   return { stdout: hideSecrets(stdout), stderr: hideSecrets(stderr), status };
 }
@@ -103,8 +104,15 @@ async function call(command: Command, given: readonly string[], around: World): 
   return outcome.status === 0 && !read.options.json ? { status: 0, stdout: '' } : outcome;
 }
 
+async function start(command: Command, read: Call, world: World): Promise<Outcome> {
+  const { project, json } = read.options;
+  if (typeof project !== 'string' || command.options.project !== undefined) return startHere(command, read, world);
+  const { inProject } = await import('./in-project.ts');
+  return inProject({ project, json: Boolean(json) }, world, (own) => startHere(command, read, own));
+}
+
 /** Applies the options that many commands share: `--budget`, `--context`, and `--target` in printed next steps. */
-async function start(command: Command, read: Call, given: World): Promise<Outcome> {
+async function startHere(command: Command, read: Call, given: World): Promise<Outcome> {
   const world = command.options.budget === budget ? withBudget(read, given) : given;
   const { target, json, context, namespace } = read.options;
   if (command.options.context === contextOptions.context && (context ?? namespace) !== undefined) {
@@ -129,7 +137,7 @@ async function behindCommand(stray: string, argv: readonly string[]): Promise<st
   const name = argv.find((word) => commandNames.includes(nameOf(word)));
   const command = name === undefined ? null : await loadCommand(name);
   const option = optionName(stray).replace(/^--/, '');
-  return command !== null && Object.hasOwn(command.options, option) ? `rediscue ${name} --${option}` : null;
+  return command !== null && Object.hasOwn(optionsOf(command), option) ? `rediscue ${name} --${option}` : null;
 }
 
 /** The name of an option without its value, which may be anybody's secret. */

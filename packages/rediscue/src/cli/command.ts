@@ -124,6 +124,8 @@ export interface Command<O extends Options = Options> {
   examples: readonly [Example, ...Example[]];
   /** It only groups commands whose names begin with its own, and does nothing itself. */
   isGroup?: true;
+  /** It reads nothing of a project, so it has no `--project`. */
+  hasNoProject?: true;
   /**
    * What it starts it takes back itself when it is interrupted, and says so: by an outcome, or an error with exit
    * status 130.
@@ -149,5 +151,18 @@ export const commonOptions = {
   'no-color': { type: 'boolean', what: 'Print no colours. Setting NO_COLOR does the same.' },
 } as const satisfies Options;
 
+/** For commands that don't define `--project` themselves. */
+const project = {
+  type: 'string',
+  value: 'DIR',
+  complete: 'folder',
+  what: 'Run in this project folder. Relative paths start there.',
+} as const satisfies OptionSpec;
+
 /** All options of a command. Its own definition of a common option wins. */
-export const optionsOf = ({ options }: Command): Options => ({ ...options, ...commonOptions, ...options });
+export const optionsOf = ({ options, isGroup, hasNoProject }: Command): Options => ({
+  ...options,
+  ...(!isGroup && !hasNoProject && { project }),
+  ...commonOptions,
+  ...options,
+});

@@ -58,6 +58,7 @@ const commands = {
   'incidents done': async () => (await import('./commands/incidents/done.ts')).default,
   'incidents export': async () => (await import('./commands/incidents/export.ts')).default,
   pause: async () => (await import('./commands/pause/index.ts')).default,
+  'pause end': async () => (await import('./commands/pause/end.ts')).default,
   resume: async () => (await import('./commands/pause/resume.ts')).default,
   silence: async () => (await import('./commands/silence/index.ts')).default,
   'silence end': async () => (await import('./commands/silence/end.ts')).default,

@@ -22,15 +22,11 @@ export interface FoundTargets {
 /** The schema is a file of the published package. */
 const schemaUrl = (version: string): string => `https://unpkg.com/rediscue@${version}/dist/rediscue.schema.json`;
 
-/** A whole rediscue.yaml, with what can be set beside the targets as comments. `settings` is made from the schema. */
-export function writtenConfig(
-  { targets, leftOut, areComments }: FoundTargets,
-  settings: string,
-  version: string,
-): string {
+/** A whole rediscue.yaml, with only what was found. */
+export function writtenConfig({ targets, leftOut, areComments }: FoundTargets, version: string): string {
   const lines = [
     `# yaml-language-server: $schema=${schemaUrl(version)}`,
-    '# Settings for Rediscue. Everything is optional.',
+    '# Settings for Rediscue. Everything is optional. An editor that reads the line above offers all settings.',
     '',
   ];
   lines.push('# The Redis servers that your app uses. These settings override the other files of the project.');
@@ -54,7 +50,7 @@ export function writtenConfig(
       '# Also found, but not included:',
       ...leftOut.slice(0, 20).map((one) => `# - ${comment(`${one.target}${placesOf(one.declaredIn)}: ${one.why}`)}`),
     );
-  return `${lines.join('\n')}\n\n${settings}`;
+  return `${lines.join('\n')}\n`;
 }
 
 function targetLines({ name, settings, declaredIn, note }: FoundTarget): string[] {

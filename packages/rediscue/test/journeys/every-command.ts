@@ -86,6 +86,7 @@ export function testEveryCommand(startMachine: (world: World) => Promise<Machine
     await call('watch open', /^http:\S+\/login\?code=\S+\n$/);
     await call('pause --for 1m', /paused/);
     await call('resume', /no longer paused/);
+    await call('pause end', /Nothing is paused/);
     await call('silence --rule memory-near-limit --for 1h', /is silenced/);
     await call('silence end', /Nothing is silenced/);
     await call('logs search no-such-word', /No line/, 1);
@@ -97,6 +98,7 @@ export function testEveryCommand(startMachine: (world: World) => Promise<Machine
     await call(`incidents progress ${id} restarting`, /Recorded/);
     await call('incidents note restarted', /timeline/);
     await call(`incidents report ${id}`, /What happened/);
+    await call('incidents report latest', /What happened/);
     await call(`incidents done ${id}`, /follow-ups/);
     await call(`incidents sign-off ${id}`, /Nobody has to sign off/, 2);
     await call(`incidents export ${id} --to github:example/shop`, /GITHUB_TOKEN/, 2);

@@ -19,6 +19,7 @@ export default defineCommand({
   ],
   options: {},
   examples: [{ command: 'rediscue help diagnose', what: 'The same as rediscue diagnose --help.' }],
+  hasNoProject: true,
   run: async ({ arguments: words }, world) => {
     const commands = await world.commands();
     const name = words.join(' ');

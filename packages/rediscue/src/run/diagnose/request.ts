@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
-import { stat } from 'node:fs/promises';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import type { Context } from '../../common/context.ts';
 import { durationOf } from '../../common/duration-option.ts';
 import { errors } from '../../common/errors.ts';
+import { projectOf } from '../../common/project-folder.ts';
 import { loadConfig } from '../../config/load.ts';
 import { rememberProjectPasswords } from '../../config/project-passwords.ts';
 import type { Config } from '../../config/read.ts';
@@ -43,7 +43,7 @@ export interface DiagnoseOptions extends CloudSources, ClusterNames {
 /** Completes the options from rediscue.yaml, the local stack, backups and runs. Reads the files that they name. */
 export async function requestOf(options: DiagnoseOptions, context: Context): Promise<DiagnoseRequest> {
   const { targets = [], pasted, lostReplicas, knownQueues } = options;
-  const project = await projectOf(options, context);
+  const project = await projectOf(options.project, context);
   const write = !options.noWrite && !context.isReadOnly;
   const { environment } = context;
   if (options.facts !== undefined) {
@@ -82,15 +82,6 @@ export async function requestOf(options: DiagnoseOptions, context: Context): Pro
     ...(knownQueues && { knownQueues }),
     ...(kubernetes && { kubernetes }),
   };
-}
-
-async function projectOf({ project: given }: DiagnoseOptions, context: Context): Promise<string> {
-  const project = resolve(context.folder, given ?? '.');
-  const isFolder = await stat(project)
-    .then((found) => found.isDirectory())
-    .catch(() => false);
-  if (!isFolder) throw errors.noProject({ folder: given ?? project });
-  return project;
 }
 
 /** Saved facts are judged as they are, and hold all that was known when they were saved. */

@@ -33,7 +33,7 @@ export const harmless = [
   ...['run confirm', 'run stop', 'run rehearse', 'run lint', 'run history', 'history'],
   ...['config', 'config plan', 'config confirm', 'config drift', 'acl', 'acl plan', 'acl propose', 'acl drift'],
   ...['watch', 'watch notify', 'watch open', 'watch test-alert', 'watch unit'],
-  ...['alerts', 'pause', 'resume', 'silence', 'silence end'],
+  ...['alerts', 'pause', 'pause end', 'resume', 'silence', 'silence end'],
   ...['incidents', 'incidents ack', 'incidents report', 'incidents procedure', 'incidents assign'],
   ...['incidents progress', 'incidents sign-off', 'incidents note', 'incidents done'],
   ...['backup', 'backup create', 'backup list', 'backup show', 'backup verify', 'backup timeline', 'archive'],

@@ -10,6 +10,7 @@ export default defineCommand({
   arguments: [{ name: 'SHELL', what: 'bash, zsh or fish.', required: true, choices: ['bash', 'zsh', 'fish'] }],
   options: {},
   examples: [{ command: 'source <(rediscue completion bash)', what: 'Turn on completion in this shell.' }],
+  hasNoProject: true,
   run: async ({ arguments: [shell = ''] }, world) => ({
     status: 0,
     stdout: await (await import('./script.ts')).completionScript(shell, await world.commands()),

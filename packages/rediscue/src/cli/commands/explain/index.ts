@@ -28,6 +28,7 @@ export default defineCommand({
     { command: 'rediscue explain --list', what: 'List all codes.' },
   ],
   // The causes take long to load, and an error message needs none of them.
+  hasNoProject: true,
   run: async (call, world) =>
     (call.options.list ? null : await (await import('./run-text.ts')).runExplainText(call, world)) ??
     (await import('./run.ts')).runExplain(call, world),

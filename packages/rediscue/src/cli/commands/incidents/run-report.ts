@@ -52,8 +52,21 @@ export async function exportedBefore(home: string, id: string, to: string): Prom
   }
 }
 
+/** The first one that `rediscue incidents` lists. Throws `incidents/unknown-id`. */
+async function latestIn(home: string): Promise<string> {
+  const store = await readStore(home);
+  try {
+    const latest = store.incidents().find(({ wake }) => wake !== 'log');
+    if (latest === undefined) throw incidentErrors.unknownId({ id: 'yet' });
+    return latest.id;
+  } finally {
+    store.close();
+  }
+}
+
 export async function runReport({ arguments: [id = ''], options }: Call<typeof known>, world: World): Promise<Outcome> {
-  const report = await readReport(homeIn(options, world), id);
+  const home = homeIn(options, world);
+  const report = await readReport(home, id === 'latest' ? await latestIn(home) : id);
   return { status: 0, stdout: options.json ? jsonText(report) : shownOn(world.stdout, report.markdown) };
 }
 

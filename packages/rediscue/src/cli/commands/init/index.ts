@@ -6,8 +6,7 @@ export default defineCommand({
   what: 'Find the Redis servers that your project uses, and write them to rediscue.yaml.',
   details: [
     'It only reads files, and connects to nothing. It writes no passwords: `passwordEnv` and `urlEnv` name the ' +
-      'variable that has them. All other settings are included as comments, with their defaults. Editors with YAML ' +
-      'schema support complete and check the file.',
+      'variable that has them. Editors with YAML schema support offer all other settings, and check the file.',
     "You don't need a rediscue.yaml: without one, Rediscue finds the servers in your project's files each time. " +
       'Targets in rediscue.yaml override those files, so keep them up to date or leave them out.',
   ],

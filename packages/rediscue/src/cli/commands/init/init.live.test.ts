@@ -12,11 +12,6 @@ beforeEach(() => {
 afterEach(() => world.end());
 
 const written = (folder: string): string => readFileSync(join(folder, 'rediscue.yaml'), 'utf8');
-/** Every setting that the file has as a comment, switched on. */
-const switchedOn = (text: string): string =>
-  text
-    .slice(text.indexOf('# diagnose:'))
-    .replace(/^# ((?:diagnose|audit|app|stack|backup|watch|verify|drills):| {2}\w+: \S.*)$/gm, '$1');
 
 it('writes what is declared, without secrets, so that a diagnosis checks the same servers', async () => {
   const [one, two] = [world.secret(), world.secret()];
@@ -62,19 +57,12 @@ it('writes what is declared, without secrets, so that a diagnosis checks the sam
     });
 });
 
-it('writes comments that are settings, too', async () => {
+it("writes no settings that it didn't find", async () => {
   const folder = projectFolder(world, {});
   const run = await runCommand(world, ['init'], { folder });
   expect(run).toMatchObject({ status: 0, stdout: expect.stringContaining('no Redis found') });
   expect(readConfig(written(folder), 'rediscue.yaml').settings).toEqual({});
-  expect(readConfig(switchedOn(written(folder)), 'rediscue.yaml').settings).toMatchObject({
-    diagnose: { budget: '10s', window: '200ms', write: true },
-    audit: { baseline: '.rediscue-baseline.json' },
-    app: { health: 'http://127.0.0.1:8080/health' },
-    stack: { topology: 'replicated', directives: { maxmemory: '1gb' } },
-    backup: { store: 's3://backups/shop', newestWithin: '24h', provenWithin: '7d' },
-    watch: { port: 7379, notify: [{ service: 'slack' }] },
-  });
+  expect(written(folder).split('\n').length).toBeLessThan(12);
 });
 
 it('leaves a wrong declaration where it is: a copy of it would hide it', async () => {

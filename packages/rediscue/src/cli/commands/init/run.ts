@@ -1,9 +1,10 @@
-import { lstat, readFile, stat } from 'node:fs/promises';
-import { basename, join, resolve } from 'node:path';
+import { lstat, readFile } from 'node:fs/promises';
+import { basename, join } from 'node:path';
 import { changeFile } from '../../../common/change-file.ts';
 import { errors } from '../../../common/errors.ts';
 import { jsonText } from '../../../common/json-text.ts';
 import { writePrivately } from '../../../common/output-file.ts';
+import { projectOf } from '../../../common/project-folder.ts';
 import { plural } from '../../../common/text/layout.ts';
 import { version } from '../../../common/version.ts';
 import { configName, configNames } from '../../../config/load.ts';
@@ -14,11 +15,7 @@ import { findTargets } from './find-targets.ts';
 import type { options as known } from './options.ts';
 
 export async function runInit({ options }: Call<typeof known>, world: World): Promise<Outcome> {
-  const project = resolve(world.folder, options.dir ?? '.');
-  const isFolder = await stat(project)
-    .then((found) => found.isDirectory())
-    .catch(() => false);
-  if (!isFolder) throw errors.noProject({ folder: options.dir ?? project });
+  const project = await projectOf(options.dir, world);
   const there = await existing(project);
   const name = there ?? configName;
   const file = join(project, name);
@@ -28,8 +25,7 @@ export async function runInit({ options }: Call<typeof known>, world: World): Pr
   const files = filesIn(project, { environment: world.environment });
   const model = projectModel(files, await readersFor(files.paths));
   const found = findTargets(model.targets, isLive);
-  const { commentedSettings } = await import('../../../config/commented.ts');
-  const text = writtenConfig(found, commentedSettings(), version);
+  const text = writtenConfig(found, version);
   if (!options['dry-run']) await write(file, text);
   if (options.json) {
     const targets = found.targets.map(({ name, shown, declaredIn }) => ({ name, target: shown, declaredIn }));

@@ -1,3 +1,4 @@
+import { projectOf } from '../../../common/project-folder.ts';
 import { approve, proposalOf } from '../../../run/approvals.ts';
 import { undoRun } from '../../../run/commands/continue.ts';
 import type { RunQuestion } from '../../../run/commands/contract.ts';
@@ -7,7 +8,6 @@ import type { Call, Outcome, World } from '../../command.ts';
 import { mcpErrors } from '../../mcp/errors.ts';
 import { askAbout } from '../../run/questions.ts';
 import type { approveOptions } from './options.ts';
-import { projectOf } from './project-of.ts';
 
 /** Asks what the command itself would ask. After a yes, `apply` may give that answer, once. */
 export async function runApprove(

@@ -1,3 +1,4 @@
+import { projectOf } from '../../../common/project-folder.ts';
 import { hideSecrets } from '../../../common/secrets/known-secrets.ts';
 import { shareProcess } from '../../../common/shared-process.ts';
 import type { Call, Outcome, World } from '../../command.ts';
@@ -5,7 +6,6 @@ import { asFailure } from '../../failure.ts';
 import { mcpErrors } from '../../mcp/errors.ts';
 import { serve } from '../../mcp/serve.ts';
 import type { options as known } from './options.ts';
-import { projectOf } from './project-of.ts';
 
 export async function runMcp({ options }: Call<typeof known>, world: World): Promise<Outcome> {
   const { answer, environment, signal: ending } = world;

@@ -12,6 +12,7 @@ import { type SavedState, stateId } from '../../../watch/agent/saved-state.ts';
 import { currentPauses, type Pause, writePause } from '../../../watch/pauses/files.ts';
 import { pausesDocument } from '../../../watch/server/api/pause-document.ts';
 import { findTarget } from '../../../watch/server/find-target.ts';
+import { readSilences, silenceText } from '../../../watch/silences/files.ts';
 import { storeErrors } from '../../../watch/store/errors.ts';
 import { readStore } from '../../../watch/store/index.ts';
 import type { Call, Outcome, World } from '../../command.ts';
@@ -19,7 +20,7 @@ import { ownName } from '../../own-name.ts';
 import { sentences } from '../../sentences.ts';
 import { pauseErrors } from './errors.ts';
 import type { pauseOptions, resumeOptions } from './options.ts';
-import { pausedThing, pauseText, resumeText } from './show.ts';
+import { endSilences, pausedThing, pauseText, resumeText } from './show.ts';
 
 export async function runPause({ arguments: [target], options }: Call<typeof pauseOptions>, world: World) {
   const project = resolve(world.folder, options.project ?? '.');
@@ -52,12 +53,14 @@ export async function runResume(
   for (const pause of ended)
     await writePause(home, { ...pause, until: now, endedBy: ownName(world) }).catch(notWritable(home));
   const left = paused.filter((pause) => !ended.includes(pause));
+  const silences = await readSilences(home, now);
   const lines = [
     ...ended.map(resumeText),
     ...(ended.length > 0 ? [] : [nothingText(only, group)]),
     ...left.map(pauseText),
+    ...silences.map((silence) => `${clean(silenceText(silence))} is still silenced.`),
   ];
-  return outcome(home, options.json, world, `${lines.join('\n')}\n`);
+  return outcome(home, options.json, world, `${lines.join('\n')}\n${silences.length > 0 ? endSilences : ''}`);
 }
 
 /** Throws where a server is named as well. */

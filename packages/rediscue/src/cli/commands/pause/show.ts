@@ -11,3 +11,5 @@ export const pauseText = ({ until, by, reason, ...pause }: Pause): string =>
   `${clean(by)}${reason === null ? '' : `: ${clean(reason)}`}`;
 
 export const resumeText = (pause: Pick<Pause, 'only' | 'group'>): string => `${pausedThing(pause)} no longer paused.`;
+
+export const endSilences = 'To end all silences: rediscue silence end\n';

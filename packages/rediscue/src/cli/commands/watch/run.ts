@@ -1,3 +1,4 @@
+import { resolve } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import { errors } from '../../../common/errors.ts';
 import { printable } from '../../../common/printable.ts';
@@ -17,6 +18,7 @@ import type { Call, Outcome, World } from '../../command.ts';
 import { sentences } from '../../sentences.ts';
 import { pauseText } from '../pause/show.ts';
 import { type Assembled, assemble } from './assemble.ts';
+import { refuseGuessedCommand } from './not-targets.ts';
 import type { options as known } from './options.ts';
 import { followExport, heartbeatProblem } from './own-problems.ts';
 import { portOf, serve } from './serve.ts';
@@ -33,6 +35,7 @@ export async function runWatch({ arguments: targets, options }: Call<typeof know
   const { json, once, project } = options;
   if (options.demo)
     return { status: 0, stdout: json ? `${JSON.stringify({ schema: 1, file: demoFile })}\n` : `${demoFile}\n` };
+  await refuseGuessedCommand(targets, resolve(world.folder, project ?? '.'));
   let isWatching = false;
   const shown = (text: string) => sentences(shownOn(world.stdout, text), world.stdout);
   const say = (text: string) => world.print(json ? text : shown(text));

@@ -1,0 +1,52 @@
+import { isRediscueError } from '../common/errors.ts';
+import { printable } from '../common/printable.ts';
+import { quoted } from '../common/quoted.ts';
+
+/** Errors that say that a word wasn't understood. A target that has such a name causes none of them. */
+const notUnderstood = new Set([
+  ...['cli/unknown-command', 'cli/unknown-option', 'cli/unexpected-argument'],
+  ...['pause/unknown-target', 'watch/no-data'],
+]);
+
+const meant = (line: string): string => `Did you mean rediscue ${line}?`;
+
+/** What people type, and the hint for it. `$1` and `$2` are their own words. The first row that matches counts. */
+const guesses: readonly (readonly [typed: RegExp, hint: string])[] = [
+  [/^(?:alerts )?(?:ack|acknowledge) ([\da-f]{8})$/, meant('incidents ack $1')],
+  [/^alerts (?:ack|acknowledge)\b/, meant('incidents ack')],
+  [/^(?:alerts|incidents) (?:show )?([\da-f]{8}|latest)\b(.*)/, meant('incidents report $1$2')],
+  [/^(alerts|incidents) (?:list|ls|show)(| -.*)$/, meant('$1$2')],
+  [/^pause ((?:[^-\s]\S* )?)(\d+[smhd])(| -.*)$/, meant('pause $1--for $2$3')],
+  [
+    /^resume ([a-z][a-z-]*-\d+)\b/,
+    '`rediscue resume` ends a pause. To continue an interrupted run: rediscue run resume $1',
+  ],
+  [
+    /^watch (?:.* )?(?:-d|--detach|--daemon|--background)(?: |$)/,
+    'To keep it running in the background, make it a service: rediscue watch unit',
+  ],
+  [
+    /^watch stop\b/,
+    'Press Ctrl-C where `rediscue watch` runs, or stop its service. To stop only its alerts: rediscue pause',
+  ],
+  [/^watch start\b/, meant('watch')],
+  [/^watch status\b/, meant('alerts')],
+  [/^watch (?:login|ui|dashboard)\b/, meant('watch open')],
+  [/^config (?:get|show) ([a-z][\w-]*)/, meant('cli --admin CONFIG GET $1')],
+  [/^config (?:get|show|list)\b/, meant("cli --admin CONFIG GET '*'")],
+  [/^acl (?:list|ls|users)\b/, meant('cli --admin ACL LIST')],
+];
+
+/** Gives the error of a call that people often guess a hint with the right command. Its code stays. */
+export function withHintForGuess(thrown: unknown, argv: readonly string[]): unknown {
+  if (!isRediscueError(thrown) || !notUnderstood.has(thrown.code)) return thrown;
+  const line = argv.map((word) => quoted(printable(word))).join(' ');
+  for (const [typed, hint] of guesses) {
+    const [words] = typed.exec(line) ?? [];
+    if (words === undefined) continue;
+    // The value of an unknown option may be a secret, so it isn't repeated.
+    if (thrown.code === 'cli/unknown-option' && hint.includes('$')) continue;
+    return Object.assign(thrown, { hint: words.replace(typed, hint) });
+  }
+  return thrown;
+}

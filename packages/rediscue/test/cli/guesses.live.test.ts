@@ -1,0 +1,78 @@
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { freePort, projectFolder, startServer, World } from '../../../../testbed/index.ts';
+import { runCommand } from '../run.ts';
+
+const runIn = (world: World, folder: string) => (line: string) => runCommand(world, line.split(' '), { folder });
+
+test.each([
+  ['ack', 'incidents ack'],
+  ['ack 3f9a01c2', 'incidents ack 3f9a01c2'],
+  ['alerts ack 3f9a01c2', 'incidents ack 3f9a01c2'],
+  ['ui', 'watch open'],
+  ['dashboard', 'watch open'],
+  ['mute', 'pause'],
+  ['rollback', 'undo'],
+  ['incidents 3f9a01c2', 'incidents report 3f9a01c2'],
+  ['incidents show 3f9a01c2 --project shop', 'incidents report 3f9a01c2 --project shop'],
+  ['incidents show', 'incidents'],
+  ['incidents list', 'incidents'],
+  ['pause 30m', 'pause --for 30m'],
+  ['pause cache 2h --reason upgrade', 'pause cache --for 2h --reason upgrade'],
+  ['resume delete-keys-1', 'run resume delete-keys-1'],
+  ['watch -d', 'watch unit'],
+  ['watch stop', 'pause'],
+  ['watch status', 'alerts'],
+  ['watch login', 'watch open'],
+  ['config get maxmemory', 'cli --admin CONFIG GET maxmemory'],
+  ['acl list', 'cli --admin ACL LIST'],
+])('rediscue %s leads to rediscue %s', async (typed, meant) => {
+  await using world = new World();
+  const { status, stderr } = await runIn(world, world.folder)(typed);
+  expect(status).toBeGreaterThan(1);
+  expect(stderr.replace(/\s+/g, ' ')).toMatch(new RegExp(`rediscue ${meant}\\?? $`));
+});
+
+test('a target with the name of a guess is watched', async () => {
+  await using world = new World();
+  const { port } = await startServer(world);
+  const folder = projectFolder(world, { 'rediscue.yaml': `targets: { login: 'redis://127.0.0.1:${port}' }\n` });
+  const run = runIn(world, folder);
+  expect((await run('watch login --once --json')).stdout).toContain(`127.0.0.1:${port}`);
+  expect((await run('pause 30m')).stderr).toContain('rediscue pause --for 30m');
+});
+
+test('pause --rule silences only that rule, and pause end says that it stays silent', async () => {
+  await using world = new World();
+  const run = runIn(world, world.folder);
+  const { silences } = JSON.parse((await run('pause --rule memory-near-limit --for 30d --json')).stdout);
+  expect(silences).toMatchObject([{ rule: 'memory-near-limit' }]);
+  expect(JSON.parse((await run('silence --json')).stdout).silences).toEqual(silences);
+  for (const wrong of ['--rule nonsense', '--rule=', '--runs --rule memory-near-limit', 'cache --rule memory-*'])
+    expect(await run(`pause ${wrong}`), wrong).toMatchObject({ status: 2 });
+  expect((await run('pause end')).stdout).toMatch(/Nothing is paused.*still silenced.*rediscue silence end/s);
+  await run('pause');
+  expect((await run('pause end')).stdout).toContain('no longer paused');
+});
+
+test('--project runs a command in another folder, and stays in the next step', async () => {
+  await using world = new World();
+  const { port } = await startServer(world);
+  writeFileSync(join(world.folder, '.env'), `REDIS_URL=redis://127.0.0.1:${await freePort()}\n`);
+  mkdirSync(join(world.folder, 'shop'));
+  writeFileSync(join(world.folder, 'shop/.env'), `REDIS_URL=redis://127.0.0.1:${port}\n`);
+  const run = runIn(world, world.folder);
+  const [, next = ''] = /Do it: rediscue (.*)/.exec((await run('config plan hz=20 --project shop')).stdout) ?? [];
+  expect(next).toBe('config apply --project shop hz=20');
+  expect((await run(`${next} --yes`)).stdout).toContain('rediscue config rollback --project shop config-1');
+  expect((await run('history --project shop')).stdout).toContain('config-1');
+  expect((await run('history')).stdout).not.toContain('config-1');
+  for (const line of ['undo --yes', 'backup create', 'backup list', 'keys', 'init'])
+    expect(await run(`${line} --project shop`), line).toMatchObject({ status: 0 });
+  expect(['.rediscue', 'rediscue.yaml'].filter((name) => existsSync(join(world.folder, name)))).toEqual([]);
+  expect(await run('history --project nowhere')).toMatchObject({
+    status: 2,
+    stderr: expect.stringContaining('no-project'),
+  });
+});
