@@ -60,7 +60,7 @@ export async function topScene(world: World): Promise<string> {
   return terminalPicture(await typed('rediscue top --once', folder));
 }
 
-/** The primary is killed after two minutes, so that the charts have something to show. */
+/** The primary is killed after a minute, so that the charts have something to show. */
 export async function dashboardScene(world: World): Promise<Buffer> {
   const primary = await startShop(world, ['web', 'worker']);
   writeFileSync(
@@ -71,15 +71,19 @@ export async function dashboardScene(world: World): Promise<Buffer> {
   const watch = [join(root, 'packages/rediscue/dist/rediscue.mjs'), 'watch', '--project', folder];
   world.spawn(process.execPath, watch, { onOutput: (text) => (output += text) });
   const url = await eventually('a login link', () => /http:\S+\/login\S+/.exec(output)?.[0]);
-  await sleep(120_000);
+  await sleep(60_000);
   await primary.stop('SIGKILL');
   await eventually('the failover is reported', () => output.includes('took over'));
-  await sleep(20_000);
+  // Traffic is ranked once a minute.
+  await sleep(70_000);
   const browser = await openBrowser();
   world.defer(() => browser.close());
-  const page = await browser.newPage({ viewport: { width: 1200, height: 1150 } });
+  const page = await browser.newPage({ viewport: { width: 1200, height: 1500 } });
   await page.goto(url);
   await page.getByText('took over').first().waitFor({ timeout: 60_000 });
-  await page.waitForLoadState('networkidle').catch(() => undefined);
+  await page.getByText('Hit rate').first().waitFor({ timeout: 60_000 });
+  await page.locator('canvas').first().waitFor({ timeout: 60_000 });
+  // Charts draw after they have their size.
+  await sleep(3_000);
   return page.screenshot();
 }
