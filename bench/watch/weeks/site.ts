@@ -95,7 +95,7 @@ export class Site {
           if ('wants' in question) return { id: 0, settings };
           if ('targets' in question) return { id: 0, targets: this.#targets() };
           await new Promise<void>((resolve) => this.#clock.after(diagnosisMs, resolve));
-          return { id: 0, answer: { status: 0, stdout: JSON.stringify(this.#report()), stderr: '' } };
+          return { id: 0, diagnosis: { kind: 'done', document: structuredClone(this.#report()) }, sent: {} };
         },
         close: () => undefined,
       },

@@ -28,7 +28,7 @@ test('a replica that loses its primary every few seconds is diagnosed at once, a
     session: {
       ...session,
       ask: (question, limitMs) => {
-        if ('argv' in question) diagnosed.push(clock.now());
+        if ('diagnose' in question) diagnosed.push(clock.now());
         return session.ask(question, limitMs);
       },
     },

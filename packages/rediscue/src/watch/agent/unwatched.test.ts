@@ -40,7 +40,7 @@ async function watching(change: (reply: Reply | null) => Reply | null = (reply) 
       ...session,
       ask: async (question, limitMs) => {
         const reply = await session.ask(question, limitMs);
-        return 'argv' in question ? change(reply) : reply;
+        return 'diagnose' in question ? change(reply) : reply;
       },
     },
   });
@@ -70,6 +70,7 @@ test('a server without a token is unwatched: one ticket, and neither healthy nor
   await pass(300);
   expect(sent()).toEqual(['opened ticket unwatched-no-token']);
   expect(notices[0]?.headline).toContain(`${address} is unwatched`);
+  expect(notices[0]?.next).toContain('Log in to the provider again');
   expect([statusOf(agent), unclearOf(agent)?.sentence]).toEqual(['unknown', `${address} is unwatched`]);
   expect([...agent.members].map(serverDocument)).toMatchObject([
     { isUp: null, unwatched: { why: expect.any(String) } },
@@ -110,8 +111,8 @@ test('diagnoses that keep failing are one ticket with the reason', async () => {
 
 test('a timeout that only the diagnosis saw is not checked, and counts once a probe fails too', async () => {
   const { agent, site, pass, sent } = await watching((reply) => {
-    if (reply === null || !('answer' in reply)) return reply;
-    const report = JSON.parse(reply.answer.stdout) as Report;
+    if (reply === null || !('diagnosis' in reply) || reply.diagnosis.kind !== 'done') return reply;
+    const report = reply.diagnosis.document;
     const about = { target: `redis://${address}`, subject: address };
     const silent = { ...about, id: 'silent', probe: 'speak', data: { state: 'silent', protocol: null } };
     const cause = {
@@ -119,7 +120,7 @@ test('a timeout that only the diagnosis saw is not checked, and counts once a pr
       ...{ evidence: [silent.id], where: [], chain: [], remedies: [] },
     };
     const changed = { ...report, status: 'down', rootCauses: [cause], evidence: [...report.evidence, silent] };
-    return { ...reply, answer: { ...reply.answer, stdout: JSON.stringify(changed) } };
+    return { ...reply, diagnosis: { kind: 'done', document: changed as Report } };
   });
   await pass(300);
   expect(agent.diagnosis?.report).toMatchObject({ rootCauses: [], notChecked: [{ what: address }] });
