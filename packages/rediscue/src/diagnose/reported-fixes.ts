@@ -35,7 +35,7 @@ function withPossibleEdits(action: Action, read: ReadFile): Action {
 }
 
 function shown(action: Action): ReportedFix {
-  const { verify = '', title, runbook, given, edits, save = [], steps } = action;
+  const { verify = '', title, runbook, given, rights, edits, save = [], steps } = action;
   const effect = riskOf(action);
   return {
     title,
@@ -43,6 +43,7 @@ function shown(action: Action): ReportedFix {
     risk: effect === 'none' ? 'safe' : effect,
     runbook,
     ...(given && { given }),
+    ...(rights && { rights }),
     verify: typeof verify === 'string' ? verify : (shellLine(verify) ?? ''),
     ...(typeof verify === 'string' && { verifyIsObservation: true as const }),
     changes: effect !== 'none',

@@ -109,4 +109,6 @@ export interface Action {
   runbook: string | null;
   /** Values that the runbook needs for it. */
   given?: Readonly<Record<string, string>>;
+  /** The rights that its steps give a user. */
+  rights?: { user: string; rules: string[] };
 }

@@ -70,6 +70,10 @@ const ReportRemedy = z.object({
     .record(z.string(), z.string())
     .optional()
     .meta({ description: 'Values that the runbook needs, as for `rediscue run --set`.' }),
+  rights: z
+    .object({ user: z.string(), rules: z.array(z.string()) })
+    .optional()
+    .meta({ description: 'The rights that it gives a user, as for `rediscue acl apply`.' }),
   verify: z.string().meta({ description: 'A command, or what a person should see, that shows whether it helped.' }),
   verifyIsObservation: z
     .literal(true)

@@ -72,7 +72,7 @@ export class Agent {
     const { clock, savesCommands, session, folder, environment, targets, store, isPaused } = this.#options;
     this.#traffic = new TrafficRecorder({
       clock,
-      measure: (server) => this.#measure(server),
+      measure: (server, onAnswer) => this.#measure(server, onAnswer),
       isReplica: ({ subject }) => this.#members.of(subject.instance)?.last?.role === 'replica',
       onMeasured: () => this.#isStopped || this.#judge(),
     });
@@ -253,12 +253,12 @@ export class Agent {
   }
 
   /** Only a server that answers gets credentials, and one that bills commands is measured only if that is configured. */
-  #measure(server: Planned): Promise<Traffic | null> | null {
+  #measure(server: Planned, onAnswer: () => void): Promise<Traffic | null> | null {
     const { samples, savesCommands, network: reached } = this.#options;
     const last = this.#members.of(server.subject.instance)?.last;
     const isThere = last?.isUp || last?.failure?.reason === 'no-answer';
     if (server.isSentinel || !isThere || (savesCommands && last?.billing && !samples)) return null;
-    return reached.measure?.(server, samples, this.#stopped.signal) ?? null;
+    return reached.measure?.(server, samples, this.#stopped.signal, onAnswer) ?? null;
   }
 
   #heard(member: Member, before: ProbeResult | null): void {

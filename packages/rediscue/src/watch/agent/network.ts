@@ -14,8 +14,8 @@ export interface Network {
   probeOf(planned: Planned, clock: AgentClock, savesCommands?: boolean): Probe;
   /** Whether a connection opens. It sends nothing, so no credentials either. */
   isAnswering(planned: Planned): Promise<boolean>;
-  /** What `top` would show now. `sample`: it may use MONITOR. */
-  measure?(planned: Planned, sample: boolean, signal: AbortSignal): Promise<Traffic | null>;
+  /** What `top` would show now. `sample`: it may use MONITOR. `onAnswer`: the server has let it log in. */
+  measure?(planned: Planned, sample: boolean, signal: AbortSignal, onAnswer: () => void): Promise<Traffic | null>;
 }
 
 const limitMs = 1000;
@@ -31,9 +31,13 @@ export const network: Network = {
     socket?.destroy();
     return socket !== null;
   },
-  async measure({ endpoint, target, subject }, sample, stopped) {
+  async measure({ endpoint, target, subject }, sample, stopped, onAnswer) {
     const signal = AbortSignal.any([stopped, AbortSignal.timeout(measuring.withinMs)]);
-    const connect = async () => (await openServer(endpoint, target, signal)).connection;
+    const connect = async () => {
+      const { connection } = await openServer(endpoint, target, signal);
+      onAnswer();
+      return connection;
+    };
     using meter = new ServerMeter({ server: subject.instance, open: connect, sample, hotKeys: false, signal });
     return (await meter.measure(measuring.windowMs)).traffic;
   },

@@ -76,7 +76,8 @@ export class OwnHealth {
   problems(open: readonly Incident[]): OwnProblem[] {
     const { members, clock } = this.#options;
     const failed = this.isWaitingForTarget ? null : this.#failure;
-    const failure = failed && { since: this.#failingSince, code: failed.code, message: failed.message };
+    const since = this.#failingSince;
+    const failure = failed && { since, code: failed.code, message: failed.message, hint: failed.hint };
     return blindSpots({ members, open, failure }, clock.now());
   }
 }

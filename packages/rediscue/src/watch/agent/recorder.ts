@@ -101,8 +101,7 @@ export class Recorder {
   /** `hasBackups`: this agent judges the backups of the project. */
   recordDiagnosis(diagnosis: Diagnosis, watched: readonly Subject[], hasBackups: boolean, now: number): void {
     const { events, backups, machine } = this.#facts.read(diagnosis, watched);
-    const instances = watched.map(({ instance }) => instance);
-    this.queues.update(diagnosis.report.evidence, instances, diagnosis.at);
+    this.queues.update(diagnosis.report.evidence, watched, diagnosis.at);
     for (const event of events) this.#options.store.addEvent(event).catch(() => undefined);
     if (machine.length > 0) this.#recordHost(hostname(), now, machine);
     const about: Subject = { kind: 'agent', group: '', host: hostname(), instance: 'backups' };

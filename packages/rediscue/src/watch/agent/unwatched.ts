@@ -11,6 +11,16 @@ export const unwatchedTexts = {
   bug: 'the probe failed because of a bug in Rediscue',
 } as const;
 
+const restartStep = 'Read the error in the output of `rediscue watch`, fix it, and restart the agent';
+
+const unwatchedSteps: Readonly<Record<Unwatched['reason'], string>> = {
+  'no-token':
+    "Log in to the provider again as the user who runs `rediscue watch`, or fix the target's `passwordCommand`",
+  unverified: restartStep,
+  late: 'Stop other programs on the machine of `rediscue watch`, or give it more CPU',
+  bug: 'Restart `rediscue watch`, and report the bug with its output',
+};
+
 export interface Unwatched {
   since: number;
   reason: keyof typeof unwatchedTexts;
@@ -46,7 +56,7 @@ interface Situation {
   members: Iterable<Member>;
   open: readonly Incident[];
   /** Since when diagnoses fail, and why. */
-  failure: { since: number; code: string; message: string } | null;
+  failure: { since: number; code: string; message: string; hint?: string | null | undefined } | null;
 }
 
 /** What to report about gaps in the watching. If the agent is only too slow, the one message about that covers them. */
@@ -63,13 +73,14 @@ export function blindSpots(situation: Situation, now: number): OwnProblem[] {
     const isCovered = reason === 'late' || (reason === 'unverified' && (isSlow || failure === null));
     if (isCovered || (now - since < unwatchedMs && !isOpen(id))) continue;
     const headline = `${unwatchedSentence(servers)}: ${unwatchedTexts[reason]}. A fault there would go unnoticed.`;
-    problems.push({ id, since, headline, cause: null, next: 'rediscue diagnose' });
+    problems.push({ id, since, headline, cause: null, next: unwatchedSteps[reason] });
   }
   const hasOwnMessage = isSlow || (failure?.code === 'config/no-token' && byReason.has('no-token'));
   if (failure !== null && !hasOwnMessage && (now - failure.since >= undiagnosedMs || isOpen('diagnoses'))) {
     const what = members.length === 0 ? 'watches no server' : "still probes your servers, but can't diagnose them";
     const headline = `\`rediscue watch\` ${what}: ${failure.message}`;
-    problems.push({ id: 'diagnoses', since: failure.since, headline, cause: null, next: 'rediscue diagnose' });
+    const next = failure.hint ?? (failure.code === 'config/no-token' ? unwatchedSteps['no-token'] : restartStep);
+    problems.push({ id: 'diagnoses', since: failure.since, headline, cause: null, next });
   }
   // After a restart, nothing is over before it was tried again.
   const isUnknown = members.some(({ last, unwatched }) => last === null && unwatched === undefined);

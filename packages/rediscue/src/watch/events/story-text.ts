@@ -1,7 +1,7 @@
 import { numberText } from '../../common/number-text.ts';
 import { plural } from '../../common/plural.ts';
-import { quoted } from '../../common/quoted.ts';
 import type { Planned } from '../agent/plan.ts';
+import { redisCli } from '../incidents/next-step.ts';
 import { listed } from '../incidents/say.ts';
 import { lasted } from '../reports/times.ts';
 import type { Incident } from '../store/tables/incidents.ts';
@@ -176,8 +176,8 @@ export function lossText({ losses, waitedMs }: DataLoss, step: RestoreStep): Sto
 function revive(servers: readonly TrackedServer[], mode: FailureMode, startOf: StartOf): string {
   const names = listed(servers.map(({ instance }) => instance));
   const [first] = servers;
-  if (mode === 'paused' && first !== undefined) return redisCli(first, 'CLIENT UNPAUSE');
-  if (mode === 'script' && first !== undefined) return redisCli(first, 'SCRIPT KILL');
+  if (mode === 'paused' && first !== undefined) return redisCli(first.planned, 'CLIENT UNPAUSE');
+  if (mode === 'script' && first !== undefined) return redisCli(first.planned, 'SCRIPT KILL');
   if (mode === 'cannot-save') return `Check the free space and the permissions of the data folder of ${names}`;
   if (mode === 'locked-out') return `Give ${names} the same passwords and users as the other servers`;
   if (mode === 'cut-off') return `Check the machine of ${names}, and the network and firewall on the way to it`;
@@ -190,12 +190,5 @@ function revive(servers: readonly TrackedServer[], mode: FailureMode, startOf: S
 /** How to find out why, when the server works again. */
 function afterwards(server: TrackedServer, mode: FailureMode | 'restarted'): string {
   const isSlow = mode === 'script' || mode === 'blocked';
-  return isSlow ? redisCli(server, 'SLOWLOG GET 5') : 'rediscue logs search --since 1h';
-}
-
-function redisCli({ planned: { endpoint, target } }: TrackedServer, command: string): string {
-  const address = endpoint.path === null ? ['-h', endpoint.host, '-p', String(endpoint.port)] : ['-s', endpoint.path];
-  const { tls, password, username } = target.fact;
-  const login = password.set ? [...(username ? ['--user', username] : []), '--askpass'] : [];
-  return `${['redis-cli', ...address, ...(tls ? ['--tls'] : []), ...login].map(quoted).join(' ')} ${command}`;
+  return isSlow ? redisCli(server.planned, 'SLOWLOG GET 5') : 'rediscue logs search --since 1h';
 }

@@ -23,6 +23,7 @@ import { type Details, detailsOf, hasChanged } from './details.ts';
 import { FollowUps } from './follow-ups.ts';
 import { FoundCauses, unansweredMs } from './found-causes.ts';
 import { LaterCauses } from './later-causes.ts';
+import { stopClientStep } from './next-step.ts';
 import type { Diagnosis } from './root-cause.ts';
 import { oneForEachFault } from './same-fault.ts';
 
@@ -82,6 +83,8 @@ const countedLateMs = 2_000;
 /** A page that nobody acknowledged is repeated. */
 const remindMs = 4 * hourMs;
 const mostMoments = 20;
+/** Their servers may only be too busy to answer. */
+const silentRules: readonly (string | null)[] = ['unavailable', 'server-down'];
 
 /** What is wrong, since when, and what people know of it. It decides nothing by a clock or a network of its own. */
 export class IncidentBook {
@@ -235,10 +238,12 @@ export class IncidentBook {
     const { headline, cause, next } = sent && !hasNewCause ? { ...sent, next: detailsOf(sent).next } : described;
     const isLate = at - each.since >= patienceFor(each, situation);
     // A server that is too busy to answer takes long to measure.
-    const mayNameCulprit = cause === 'process/unresponsive' && known?.who === undefined;
+    const isSilent = cause === 'process/unresponsive' || (cause === null && silentRules.includes(each.rule));
+    const mayNameCulprit = isSilent && known?.who === undefined;
     // Only a new message is worth a measurement.
     const isDue = each.wake !== 'log' && (sent === undefined || hasNewCause || mayNameCulprit);
-    const traffic = isDue ? this.#who?.(cause ?? each.cause, affectedBy(each), each.since) : undefined;
+    const suspected = isSilent ? 'process/unresponsive' : (cause ?? each.cause);
+    const traffic = isDue ? this.#who?.(suspected, affectedBy(each), each.since) : undefined;
     const who = traffic?.who ?? known?.who;
     const isNews = hasNewCause || (mayNameCulprit && who !== undefined);
     const isReady = (isExplained || isLate) && !traffic?.isWaiting;
@@ -263,7 +268,7 @@ export class IncidentBook {
       symptom: headline === symptom ? null : symptom,
       value,
       limit,
-      next,
+      next: isSilent && who !== undefined ? stopClientStep(each.servers) : next,
       affected,
       isTold: isReady,
       remindedAt: event === null ? (known?.remindedAt ?? at) : at,
@@ -295,7 +300,7 @@ export class IncidentBook {
     const { id, severity, wake, opened, headline, subject, group, cause, rule } = incident;
     const { symptom, value, limit, next, affected, groups, who } = detailsOf(incident);
     const details = [
-      ...(cause === null && rule !== null && event !== 'resolved' ? ["The cause isn't known yet."] : []),
+      ...(cause === null && !who && rule !== null && event !== 'resolved' ? ["The cause isn't known yet."] : []),
       // Hours later, it may no longer be true.
       ...(who && isNews ? [who] : []),
     ];

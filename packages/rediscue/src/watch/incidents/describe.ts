@@ -3,7 +3,7 @@ import type { Planned } from '../agent/plan.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import { type Case, dependsOnDiagnosis } from './case.ts';
 import { rootOf } from './explains.ts';
-import { nextStep, usualStep } from './next-step.ts';
+import { nextStep, symptomStep, usualStep } from './next-step.ts';
 import { type Diagnosis, rootCausesOf } from './root-cause.ts';
 
 /** What people read of a case. */
@@ -60,22 +60,10 @@ export function describe(each: Case, { diagnosis, startOf }: Situation, before: 
       (root && hasOneFix ? nextStep(root, each.servers) : null) ??
       each.next ??
       usualStep(root?.code ?? named, each.servers) ??
-      `rediscue diagnose${unseen(each, diagnosis)}`,
+      (root && hasOneFix ? `Read what helps: rediscue explain ${root.code}` : symptomStep(each)),
     hasRoot: root !== undefined,
     isExplained: root !== undefined || (!isPage && (!needsDiagnosis || isFresh(diagnosis, each.since))),
   };
-}
-
-/** A server that the diagnosis didn't reach from the address of the application has to be named. */
-function unseen({ affected, servers }: Case, diagnosis: Diagnosis | null): string {
-  const [instance, ...others] = affected;
-  const server = servers.find(({ subject }) => subject.instance === instance);
-  if (diagnosis === null || server === undefined || others.length > 0 || server.endpoint.path !== null) return '';
-  // A password has no place in a command.
-  if (server.target.fact.password.set) return '';
-  const { evidence } = diagnosis.report;
-  const isSeen = evidence.length === 0 || evidence.some(({ subject }) => subject === instance);
-  return isSeen ? '' : ` ${server.target.fact.tls ? 'rediss' : 'redis'}://${instance}`;
 }
 
 /** How to start what ran there before: a diagnosis that finds nothing would start a new, empty server. */

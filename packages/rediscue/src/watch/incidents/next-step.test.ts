@@ -5,7 +5,9 @@ import type { TargetFact } from '../../facts/index.ts';
 import { parseTarget } from '../../redis/target/index.ts';
 import { runbooks } from '../../run/library/index.ts';
 import type { Planned } from '../agent/plan.ts';
+import { IncidentBook } from './book.ts';
 import { nextStep, usualStep, usualSteps } from './next-step.ts';
+import { alert, down, situation } from './situations.fixture.ts';
 
 type Source = TargetFact['sources'][number];
 
@@ -51,4 +53,35 @@ test('every alert rule that names its cause has a step, and the runbooks of the 
 test('a usual step has the target, or none', () => {
   expect(usualStep('backup/stale', serversOf({ name: 'targets.cache' }))).toBe('rediscue backup create cache');
   expect(usualStep('memory/full-noeviction', [])).toMatch(/raise-memory-limit$/);
+});
+
+test('missing rights get the command that gives them on every server', () => {
+  const servers = serversOf({ name: 'targets.cache' });
+  const remedy = { title: 'Let app use jobs:*', runbook: null, rights: { user: 'app', rules: ['~jobs:*'] } };
+  expect(nextStep(causeOf(servers, remedy), servers)).toBe(
+    "Let app use jobs:*: rediscue acl apply app '~jobs:*' --target cache",
+  );
+});
+
+test.each([
+  [down, 'Check that cache:6379 is running, and what it answers: redis-cli -h cache -p 6379 PING'],
+  [alert('server-down', { group: 'cache', instance: 'cache:6379' }), 'redis-cli -h cache -p 6379 PING'],
+  [alert('host-down', { host: 'db-1' }), 'Check that the machine db-1 is running'],
+  [alert('budget-burns', { group: 'cache' }), 'rediscue incidents'],
+])('a message without a cause has a step for its symptom: $rule', (symptom, step) => {
+  const { notices } = new IncidentBook().update(situation(30_000, [symptom]));
+  expect(notices).toMatchObject([{ cause: null, next: expect.stringContaining(step) }]);
+});
+
+test('the first page about a busy server names the command, also without a diagnosis', () => {
+  const who = 'KEYS from admin-page runs for 86 % of the time.';
+  const answers = [{ who: null, isWaiting: true }];
+  const book = new IncidentBook({
+    who: (cause) => answers.shift() ?? { who: cause === 'process/unresponsive' ? who : null, isWaiting: false },
+  });
+  expect(book.update(situation(30_000, [down])).notices).toEqual([]);
+  expect(book.update(situation(31_000, [down])).notices).toMatchObject([
+    { event: 'opened', details: [who], next: expect.stringMatching(/^Stop the app.*rediscue top redis:\/\/cache/) },
+  ]);
+  expect(book.update(situation(32_000, [down])).notices).toEqual([]);
 });

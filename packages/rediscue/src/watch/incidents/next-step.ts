@@ -5,6 +5,8 @@ import { runbookCommand, withoutPassword } from '../../diagnose/report/run-comma
 import { firstFix } from '../../diagnose/report/same-cause.ts';
 import { configuredName } from '../../facts/source-name.ts';
 import type { Planned } from '../agent/plan.ts';
+import type { Case } from './case.ts';
+import { listed } from './say.ts';
 
 type Cause = Pick<RootCause, 'remedies' | 'question'> & Partial<Pick<RootCause, 'target'>>;
 
@@ -12,21 +14,27 @@ type Cause = Pick<RootCause, 'remedies' | 'question'> & Partial<Pick<RootCause, 
 export function nextStep(cause: Cause, servers: readonly Planned[] = []): string | null {
   const remedy = firstFix(cause);
   if (remedy === undefined) return cause.question?.text ?? null;
-  const { title, places, commands, runbook, given = {}, needs } = remedy;
+  const { title, places, commands, runbook, given = {}, rights, needs } = remedy;
   const [place] = places;
   const where = place && `${place.file}${place.line === undefined ? '' : `:${place.line}`}`;
   const what = where === undefined || title.includes(where) ? title : `${title} (${where})`;
+  const target = targetOf(servers, cause.target ?? null);
   if (runbook !== null) {
-    const command = runbookCommand(runbook, given, targetOf(servers, cause.target ?? null));
+    const command = runbookCommand(runbook, given, target);
     return `${what.replace(/[.:]$/, '')}. Runbook${needs.includes('root') ? ', as root' : ''}: ${command}`;
+  }
+  // Unlike the fix's own commands, this one finds the password, and changes every server.
+  if (rights !== undefined) {
+    const words = [rights.user, ...rights.rules, ...(target === null ? [] : ['--target', target])];
+    return `${what}: rediscue acl apply ${words.map(quoted).join(' ')}`;
   }
   const [command] = commands;
   return where === undefined && commands.length === 1 && command !== undefined ? command : what;
 }
 
-/** The sentences of a step, and the command of ours at its end. */
+/** The sentences of a step, and the command at its end. */
 export function partsOf(step: string): { text: string; command: string | null } {
-  const [text = '', command = null] = step.split(/(?:\. Runbook)?: (?=rediscue )/);
+  const [text = '', command = null] = step.split(/(?:\. Runbook)?: (?=rediscue |redis-cli )/);
   return { text, command };
 }
 
@@ -90,7 +98,39 @@ export const usualSteps: Partial<Record<CauseCode, string>> = {
 /** What helps with a cause that an alert has named, while no diagnosis says more. Null if it has no usual step. */
 export function usualStep(cause: string | null, servers: readonly Planned[]): string | null {
   const step = usualSteps[cause as CauseCode];
+  return step === undefined ? null : withTarget(step, servers);
+}
+
+/** For a server that a client keeps too busy to answer. A restart would not help: the client comes back. */
+export const stopClientStep = (servers: readonly Planned[]): string =>
+  withTarget('Stop the app that sends this command. See whether it goes on: rediscue top TARGET', servers);
+
+function withTarget(step: string, servers: readonly Planned[]): string {
   const target = targetOf(servers, servers[0]?.target.fact.name ?? null);
   // Without a server, the command takes the project's Redis.
-  return step?.replace(/( --target)? TARGET/, (_, flag = '') => (target ? `${flag} ${quoted(target)}` : '')) ?? null;
+  return step.replace(/( --target)? TARGET/, (_, flag = '') => (target ? `${flag} ${quoted(target)}` : ''));
+}
+
+/** What to do about a symptom whose cause isn't known. The agent has already run a diagnosis. */
+export function symptomStep(symptom: Pick<Case, 'rule' | 'host' | 'affected' | 'servers'>): string {
+  const { rule, host, affected, servers } = symptom;
+  if (host !== null) return `Check that the machine ${host} is running, and the network and firewall on the way to it`;
+  if (rule?.startsWith('budget-burns')) return 'See which outages took that time: rediscue incidents';
+  const hit = servers.filter(({ subject }) => affected.includes(subject.instance));
+  const withData = hit.filter(({ isSentinel }) => !isSentinel);
+  const suspects = rule === 'unavailable' && withData.length > 0 ? withData : hit;
+  const [first] = suspects;
+  if (first === undefined) return `${logs} --since 1h`;
+  const names = listed(suspects.map(({ subject }) => subject.instance));
+  if (suspects.length === 1) return `Check that ${names} is running, and what it answers: ${redisCli(first, 'PING')}`;
+  const question = redisCli(first, rule === 'unavailable' ? 'ROLE' : 'PING');
+  return `Check that ${names} are running, and what each answers: ${question}`;
+}
+
+/** The command line that sends `command` to a server. It asks for the password. */
+export function redisCli({ endpoint, target }: Planned, command: string): string {
+  const address = endpoint.path === null ? ['-h', endpoint.host, '-p', String(endpoint.port)] : ['-s', endpoint.path];
+  const { tls, password, username } = target.fact;
+  const login = password.set ? [...(username ? ['--user', username] : []), '--askpass'] : [];
+  return `${['redis-cli', ...address, ...(tls ? ['--tls'] : []), ...login].map(quoted).join(' ')} ${command}`;
 }

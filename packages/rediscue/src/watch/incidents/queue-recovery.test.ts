@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import type { Report } from '../../diagnose/report/contract.ts';
 import type { Queue } from '../../facts/queues.ts';
 import { IncidentBook } from './book.ts';
-import { cause, diagnosis, situation, url } from './situations.fixture.ts';
+import { isQueueUnchanged } from './queue-recovery.ts';
+import { cause, diagnosis, server, situation, url } from './situations.fixture.ts';
 
 const backlog = { ...cause('queue/backlog', 'error'), key: 'queue/backlog | cache:6379 | bull:mail:wait' };
 const behind = {
@@ -35,4 +36,18 @@ test.each<[string, Parameters<typeof messagesWith>[0], string[]]>([
   ['it was deleted', 'gone', ['resolved']],
 ])('a backlog is resolved only when it was seen to recover: %s', (_, reading, messages) => {
   expect(messagesWith(reading)).toEqual(messages);
+});
+
+test('after a failover, only the new primary shows that a queue is gone', () => {
+  const fact = (subject: string, probe: string, value: object) => ({ probe, subject, data: { state: 'ok', value } });
+  const demoted = [fact('cache:6379', 'info', { role: 'slave' }), fact('cache:6379', 'keys', {})];
+  const isUnchanged = (...facts: object[]) =>
+    isQueueUnchanged(
+      { at: 0, report: { evidence: [...demoted, ...facts] } as Report },
+      { key: backlog.key, cause: backlog.code },
+      [server('cache'), server('cache', 6380)],
+    );
+  expect(isUnchanged()).toBe(true);
+  expect(isUnchanged(fact('cache:6380', 'queues', { queues: [behind], windowMs: null, memory: {} }))).toBe(true);
+  expect(isUnchanged(fact('cache:6380', 'keys', {}))).toBe(false);
 });

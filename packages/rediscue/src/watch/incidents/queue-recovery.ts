@@ -1,7 +1,7 @@
 import { hasRecovered, type QueueCode } from '../../diagnose/causes/queue/rules.ts';
 import type { Planned } from '../agent/plan.ts';
 import type { Incident } from '../store/tables/incidents.ts';
-import { queuesIn } from '../traffic/queues.ts';
+import { isReplica, queuesIn } from '../traffic/queues.ts';
 import { serverOf } from './explains.ts';
 import type { Diagnosis } from './root-cause.ts';
 
@@ -12,8 +12,8 @@ export function isQueueUnchanged(
   servers: readonly Planned[],
 ): boolean {
   if (!cause?.startsWith('queue/')) return false;
-  const queuesOf = ({ subject }: Planned) =>
-    queuesIn(report.evidence.filter((each) => each.subject === subject.instance));
+  const factsOf = ({ subject }: Planned) => report.evidence.filter((each) => each.subject === subject.instance);
+  const queuesOf = (server: Planned) => queuesIn(factsOf(server));
   const keyParts = key.split(' | ');
   // After a failover, another server has the queue.
   const readings = servers
@@ -22,5 +22,8 @@ export function isQueueUnchanged(
     .filter(({ queue }) => keyParts.includes(queue.key) && (queue.group === null || keyParts.includes(queue.group)));
   if (readings.length > 0) return readings.some(({ queue, all }) => !hasRecovered(cause as QueueCode, queue, all));
   const server = serverOf({ key }, servers);
-  return server !== undefined && queuesOf(server) === null;
+  if (server !== undefined && !isReplica(factsOf(server))) return queuesOf(server) === null;
+  // Its server was replaced: only a new primary without the queue shows that it is gone.
+  const primaries = servers.filter((each) => !each.isSentinel && !each.isAbsent && !isReplica(factsOf(each)));
+  return servers.length > 0 && (primaries.length === 0 || primaries.some((each) => queuesOf(each) === null));
 }

@@ -42,7 +42,7 @@ export const cause = (code: string, severity: RootCause['severity'] = 'critical'
   evidence: [],
   remedies: [],
 });
-const info = { probe: 'info', subject: 'cache:6379', target: url, data: { state: 'ok' } };
+const info = { probe: 'info', subject: 'cache:6379', target: url, data: { state: 'ok', value: { role: 'master' } } };
 export const diagnosis = (at: number, ...rootCauses: RootCause[]) => ({
   at,
   report: { status: rootCauses.length > 0 ? 'down' : 'healthy', rootCauses, evidence: [info] } as unknown as Report,

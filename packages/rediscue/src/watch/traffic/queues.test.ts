@@ -22,7 +22,7 @@ function diagnose(watched: WatchedQueues, queues: Queue[] | 'no answer' | 'not r
   const value = { ...readOnce, queues, windowMs: isReadOnce ? null : 1000 };
   const read = fact('queues', queues === 'not read' ? { state: 'not-asked' } : { state: 'ok', value });
   const facts = [fact('keys', { state: 'ok' }), ...(queues.length > 0 ? [read] : [])];
-  watched.update(queues === 'no answer' ? [fact('connect', {})] : facts, [instance], at);
+  watched.update(queues === 'no answer' ? [fact('connect', {})] : facts, [{ instance, group: 'shop' }], at);
   return watched.of(instance, at)?.samples ?? [];
 }
 
@@ -81,4 +81,23 @@ test('queues with ever new names make at most 25 label values, and one with a pr
   }
   expect(names.size).toBeLessThanOrEqual(25);
   expect(names).toContain('mail');
+});
+
+test('a failover ends no problem: the old and the new primary have it until the queue recovers', () => {
+  const watched = new WatchedQueues();
+  const servers = [instance, 'next:1'].map((name) => ({ instance: name, group: 'shop' }));
+  const afterFailover = (queues: Queue[] | 'no answer') => {
+    const demoted = [
+      { probe: 'info', subject: instance, data: { state: 'ok', value: { role: 'slave' } } },
+      { probe: 'keys', subject: instance, data: { state: 'ok' } },
+    ];
+    const read = { probe: 'queues', subject: 'next:1', data: { state: 'ok', value: { ...readOnce, queues } } };
+    watched.update([...demoted, ...(queues === 'no answer' ? [] : [read])] as Evidence[], servers, 1);
+    return servers.map((each) => watched.of(each.instance, 1)?.samples ?? []);
+  };
+  diagnose(watched, [forgotten]);
+  expect(afterFailover('no answer')[0]).toContainEqual(problem(1));
+  const unmeasured = queue('mail', { waiting: 900, workers: null, oldestMs: 400_000 });
+  for (const samples of afterFailover([unmeasured])) expect(samples).toContainEqual(problem(1));
+  for (const samples of afterFailover([{ ...unmeasured, workers: 1 }])) expect(samples).toContainEqual(problem(0));
 });

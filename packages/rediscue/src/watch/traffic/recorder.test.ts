@@ -26,7 +26,9 @@ function trafficOf(minute: Minute): Traffic {
   ) as Traffic;
 }
 
-function after(minutes: readonly Minute[], measure: () => Promise<Traffic | null> | null = () => null) {
+type Measure = (server: Planned, onAnswer: () => void) => Promise<Traffic | null> | null;
+
+function after(minutes: readonly Minute[], measure: Measure = () => null) {
   const clock = { at: start, now: () => clock.at };
   const recorder = new TrafficRecorder({
     clock,
@@ -101,6 +103,17 @@ test('a silent server is measured soon after another fault, and its late message
   const culprit = (from: number) => recorder.who('process/unresponsive', [server], from).who;
   await expect.poll(() => culprit(since)).toContain('KEYS from turn-relay');
   expect(culprit(clock.at)).toBeNull();
+});
+
+test('a page waits for the measurement of a server that answers slowly, but not of a frozen one', () => {
+  const answers: (() => void)[] = [];
+  const { recorder, clock, who } = after([], (_, onAnswer) => new Promise(() => answers.push(onAnswer)));
+  recorder.measureLate(server);
+  expect(who('process/unresponsive').isWaiting).toBe(false);
+  answers[0]?.();
+  expect(who('process/unresponsive').isWaiting).toBe(true);
+  clock.at += 20_000;
+  expect(who('process/unresponsive').isWaiting).toBe(false);
 });
 
 test('a window keeps 20 lines with short names, and the page shows the one that was asked for', () => {

@@ -8,8 +8,11 @@ import { type TrafficWindow, windowOf } from './window.ts';
 
 interface Options {
   clock: Pick<AgentClock, 'now'>;
-  /** Measures a server now, for a second or two. Null instead of a promise: that server must not be asked. */
-  measure(server: Planned): Promise<Traffic | null> | null;
+  /**
+   * Measures a server now, for a second or two, and calls `onAnswer` once it has answered. Null instead of a promise:
+   * that server must not be asked.
+   */
+  measure(server: Planned, onAnswer: () => void): Promise<Traffic | null> | null;
   isReplica(server: Planned): boolean;
   /** A measurement has ended, so a message that waited for it can go out. */
   onMeasured(): void;
@@ -23,6 +26,8 @@ interface Recent {
   /** By what was used up. A leak of connections says nothing about the commands of a minute later. */
   measuredFor: Map<Resource, number>;
   isMeasuring: boolean;
+  /** The server has answered the last measurement, so it is not frozen. */
+  hasAnswered: boolean;
 }
 
 /** Several alerts of one fault share a measurement, and an alert that flaps doesn't repeat it. */
@@ -30,6 +35,8 @@ const measureEveryMs = 5 * minuteMs;
 const maxAtOnce = 3;
 /** A server in trouble may answer slowly, and its message must not wait for that. */
 const patienceMs = 4_000;
+/** From the first failed probe. Each of the measurement's commands waits behind those that keep the server busy. */
+const busyPatienceMs = 20_000;
 /** An older window may not show the fault. */
 const freshMs = 90_000;
 /** What kept a server busy so long before it fell silent doesn't explain that. */
@@ -69,7 +76,7 @@ export class TrafficRecorder {
     all: readonly Planned[],
     since = this.#options.clock.now(),
   ): { who: string | null; isWaiting: boolean } {
-    if (cause === 'process/unresponsive') return { who: this.#whoBlocks(all, since), isWaiting: false };
+    if (cause === 'process/unresponsive') return this.#whoBlocks(all, since);
     const resource = resourceOf(cause);
     if (resource === null) return { who: null, isWaiting: false };
     // A replica's writes are those of its primary.
@@ -91,11 +98,17 @@ export class TrafficRecorder {
     this.#measure(server, 'time', blockedMs);
   }
 
-  #whoBlocks(servers: readonly Planned[], since: number): string | null {
-    const usages = servers.flatMap(({ subject }) => this.#of(subject.instance).last);
-    return (
-      usages.flatMap((usage) => (since - usage.window.from <= blockedMs && whoUses('time', usage)) || [])[0] ?? null
+  /** Only a server that answers slowly is waited for: the page about a frozen one goes out at once. */
+  #whoBlocks(servers: readonly Planned[], since: number): { who: string | null; isWaiting: boolean } {
+    const recent = servers.map(({ subject }) => this.#of(subject.instance));
+    const [who = null] = recent
+      .flatMap(({ last }) => last)
+      .flatMap((usage) => (since - usage.window.from <= blockedMs && whoUses('time', usage)) || []);
+    const now = this.#options.clock.now();
+    const isComing = recent.some(
+      ({ isMeasuring, hasAnswered, measuredAt }) => isMeasuring && hasAnswered && now - measuredAt < busyPatienceMs,
     );
+    return { who, isWaiting: who === null && isComing };
   }
 
   #measure(server: Planned, resource: Resource, everyMs: number): void {
@@ -105,7 +118,10 @@ export class TrafficRecorder {
     if (recent.isMeasuring || clock.now() - (recent.measuredFor.get(resource) ?? Number.NEGATIVE_INFINITY) < everyMs)
       return;
     if ([...this.#servers.values()].filter(({ isMeasuring }) => isMeasuring).length >= maxAtOnce) return;
-    const measuring = measure(server);
+    recent.hasAnswered = false;
+    const measuring = measure(server, () => {
+      recent.hasAnswered = true;
+    });
     if (measuring === null) return;
     Object.assign(recent, { measuredAt: clock.now(), isMeasuring: true });
     recent.measuredFor.set(resource, clock.now());
@@ -129,7 +145,7 @@ export class TrafficRecorder {
   #of(instance: string): Recent {
     const recent = this.#servers.get(instance) ?? {
       ...{ onsets: new Onsets(), last: [], measuredFor: new Map() },
-      ...{ measuredAt: Number.NEGATIVE_INFINITY, isMeasuring: false },
+      ...{ measuredAt: Number.NEGATIVE_INFINITY, isMeasuring: false, hasAnswered: false },
     };
     this.#servers.set(instance, recent);
     return recent;

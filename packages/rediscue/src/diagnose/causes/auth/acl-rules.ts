@@ -108,7 +108,9 @@ export const onEach = (at: EndpointView): string => (at.target.endpoints.length 
 export function allow(at: EndpointView, what: string, rules: readonly string[]): Action {
   // Whoever may not read the user's rules goes by what the log still says.
   const forget = at.get('acl')?.self.state === 'ok' ? [] : [administer(at, 'ACL', 'LOG', 'RESET')];
-  return fix(`Let ${userOf(at)} use ${what}${onEach(at)}`, [changeUser(at, userOf(at), rules), forget]);
+  const user = userOf(at);
+  const rights = { user, rules: [...rules] };
+  return fix(`Let ${user} use ${what}${onEach(at)}`, [changeUser(at, user, rules), forget], { rights });
 }
 
 /** The same for keys (`~`) or channels (`&`). A name that starts with a hidden token would allow all of them. */

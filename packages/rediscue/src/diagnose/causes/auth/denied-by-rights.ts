@@ -35,11 +35,11 @@ const deniesSelect = (at: EndpointView): boolean =>
   /^-?NOPERM/.test(at.get('select')?.reply ?? '') &&
   deniedDatabase(at) === null;
 
-/** The user's rules take away all writes, and several were denied. Allowing only these would let the next one fail. */
+/** The user's rules take away all writes, and only writes were denied. Allowing just these would let the next one fail. */
 function lacksWrites(at: EndpointView, commands: readonly string[]): boolean {
   const { self, categories } = at.get('acl') ?? {};
   const isTakenAway = self?.state === 'ok' && self.value.commands.split(' ').includes('-@write');
-  return isTakenAway && commands.length > 1 && commands.every((each) => categories?.[each]?.includes('@write'));
+  return isTakenAway && commands.length > 0 && commands.every((each) => categories?.[each]?.includes('@write'));
 }
 
 /** What the rules of the application's user leave out. */
