@@ -110,6 +110,8 @@ export const asReplica = { role: 'slave', master_host: '10.0.0.1', master_port: 
 
 /** A group whose probes are made up, under the agent's own rules and incidents. */
 export class MadeUpGroup {
+  /** What a measurement of the traffic shows. */
+  culprit = { who: null as string | null, isWaiting: false };
   readonly servers: MadeUpServer[] = [];
   readonly notices: Notice[] = [];
   readonly timeline: TimelineEvent[] = [];
@@ -185,7 +187,7 @@ export class MadeUpGroup {
       notices: { tell: (notice) => void this.notices.push(notice) },
       backups: async () => this.backups,
       waiting: () => [],
-      who: () => ({ who: null, isWaiting: false }),
+      who: () => this.culprit,
     });
   }
 }

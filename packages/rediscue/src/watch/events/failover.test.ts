@@ -38,6 +38,18 @@ test('a failover is one message, and one when the old primary is back, across a 
   expect([...group.stored.values()].filter(({ wake }) => wake !== 'log').map(outageMsOf)).toEqual([6_500]);
 });
 
+test('the message about a primary that was too busy to answer names the command', async () => {
+  const { group, primary, promote } = await sentinelGroup();
+  primary.fault = 'no-answer';
+  group.culprit = { who: null, isWaiting: true };
+  await group.run(6);
+  promote();
+  expect(await group.run(8)).toEqual([]);
+  group.culprit = { who: 'KEYS from admin-page runs for 86 % of the time.', isWaiting: false };
+  await group.run(5);
+  expect(group.notices).toMatchObject([{ details: [group.culprit.who], next: expect.stringMatching(/^Stop the app/) }]);
+});
+
 test('a failover that is seen before the failure is told without a time', async () => {
   const { group, primary, promote } = await sentinelGroup(1_000);
   primary.isAsked = false;

@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { hourMs } from '../../common/duration.ts';
 import type { Planned } from '../agent/plan.ts';
 import { type Diagnosis, IncidentBook, idOf, isTold, type News, remindedNext } from '../incidents/index.ts';
+import { stopClientStep } from '../incidents/next-step.ts';
 import { listed } from '../incidents/say.ts';
 import type { Notice } from '../notices/notice.ts';
 import type { Incident } from '../store/tables/incidents.ts';
@@ -11,7 +12,7 @@ import type { Events } from './index.ts';
 import { outageRules } from './outages.ts';
 import { endOf, isDue } from './progress.ts';
 import { type Backups, restoreStep } from './restore-step.ts';
-import { type DataLoss, type Story, serversOf, waitedMsOf } from './story.ts';
+import { type DataLoss, type Failover, type Story, serversOf, waitedMsOf } from './story.ts';
 import {
   blackoutText,
   departureText,
@@ -29,6 +30,8 @@ interface Options {
   open?: readonly Incident[];
   /** Who can't go on without these servers. */
   waiting: (outage: { group: string; servers: readonly Planned[] }) => readonly string[];
+  /** Whose traffic keeps these servers from answering. `isWaiting`: they are being measured. */
+  who: (cause: string, servers: readonly Planned[], since: number) => { who: string | null; isWaiting: boolean };
   /** The project's backups. It is asked only when keys are lost. */
   backups: () => Promise<Backups>;
 }
@@ -103,12 +106,22 @@ export class StoryBook {
   /** Null: there is nothing new to say, or not yet. */
   #textOf(story: Story, group: Group, situation: Situation): StoryText | null {
     const { at, startOf = () => null } = situation;
-    if (story.kind === 'failover') return failoverText(story, group, startOf);
+    if (story.kind === 'failover') return this.#failoverText(story, group, startOf);
     if (story.kind === 'blackout') return blackoutText(story, group, startOf);
     if (story.kind === 'interruption') return interruptionText(story, group);
     if (story.kind === 'data-loss') return story.isSettled ? null : this.#lossText(story, group, situation);
     const isGone = story.servers.some((instance) => group.servers.get(instance)?.isAbsent);
     return isGone ? departureText(story, group, startOf, at) : null;
+  }
+
+  /** A client that kept the old primary too busy to answer will do the same to the new one. */
+  #failoverText(story: Failover, group: Group, startOf: StartOf): StoryText | null {
+    const text = failoverText(story, group, startOf);
+    const old = group.servers.get(story.server)?.planned;
+    if (story.mode !== 'frozen' || old === undefined) return text;
+    const { who, isWaiting } = this.#options.who('process/unresponsive', [old], story.since);
+    if (isWaiting) return null;
+    return who === null ? text : { ...text, why: who, next: stopClientStep([old]) };
   }
 
   #lossText(story: DataLoss, group: Group, { at, diagnosis }: Situation): StoryText | null {
