@@ -35,7 +35,7 @@ const deniesSelect = (at: EndpointView): boolean =>
   /^-?NOPERM/.test(at.get('select')?.reply ?? '') &&
   deniedDatabase(at) === null;
 
-/** The user's rules take away all writes, and only writes were denied. Allowing just these would let the next one fail. */
+/** The user's rules take away all writes. Allowing only those that were denied would let the next one fail. */
 function lacksWrites(at: EndpointView, commands: readonly string[]): boolean {
   const { self, categories } = at.get('acl') ?? {};
   const isTakenAway = self?.state === 'ok' && self.value.commands.split(' ').includes('-@write');
