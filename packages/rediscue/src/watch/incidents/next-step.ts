@@ -5,7 +5,6 @@ import { runbookCommand, withoutPassword } from '../../diagnose/report/run-comma
 import { firstFix } from '../../diagnose/report/same-cause.ts';
 import { configuredName } from '../../facts/source-name.ts';
 import type { Planned } from '../agent/plan.ts';
-import type { Case } from './case.ts';
 import { listed } from './say.ts';
 
 type Cause = Pick<RootCause, 'remedies' | 'question'> & Partial<Pick<RootCause, 'target'>>;
@@ -111,9 +110,15 @@ function withTarget(step: string, servers: readonly Planned[]): string {
   return step.replace(/( --target)? TARGET/, (_, flag = '') => (target ? `${flag} ${quoted(target)}` : ''));
 }
 
+interface Symptom {
+  rule: string | null;
+  host: string | null;
+  affected: readonly string[];
+  servers: readonly Planned[];
+}
+
 /** What to do about a symptom whose cause isn't known. The agent has already run a diagnosis. */
-export function symptomStep(symptom: Pick<Case, 'rule' | 'host' | 'affected' | 'servers'>): string {
-  const { rule, host, affected, servers } = symptom;
+export function symptomStep({ rule, host, affected, servers }: Symptom): string {
   if (host !== null) return `Check that the machine ${host} is running, and the network and firewall on the way to it`;
   if (rule?.startsWith('budget-burns')) return 'See which outages took that time: rediscue incidents';
   const hit = servers.filter(({ subject }) => affected.includes(subject.instance));
