@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /** Path of the pinned Node.js. */
@@ -16,6 +16,8 @@ export async function installDependencies(root) {
   const mark = join(root, 'node_modules', '.rediscue-installed');
   if (existsSync(mark) && readFileSync(mark, 'utf8') === wanted && existsSync(pinnedNode(root))) return;
   console.error('Installing the npm packages of package-lock.json …');
+  // An installation that fails halfway matches no lock file.
+  rmSync(mark, { force: true });
   // Not `npm ci`, which refuses a lock file without another platform's optional packages. Partial mirrors of the
   // registry leave those out.
   const npm = spawn('npm', ['install', '--no-save', '--no-audit', '--no-fund', '--loglevel=error'], {
