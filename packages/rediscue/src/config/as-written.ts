@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { isObject } from '../common/is-object.ts';
+import { isObject } from '../common/json.ts';
 import { isVariableName } from '../common/secrets/placeholder.ts';
 import type { SchemaNode } from './schema/index.ts';
 import { formsOf, nodeAt, type Path, wholeNodeAt } from './schema-node.ts';

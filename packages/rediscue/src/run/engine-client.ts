@@ -1,9 +1,10 @@
-import { requestTo } from '../diagnose/probes/runtime/request.ts';
+import { requestEngine } from '../diagnose/probes/runtime/request.ts';
 import { type EngineAddress, engineAddresses } from '../diagnose/probes/runtime/sockets.ts';
 import { runErrors } from './errors.ts';
 
 /** Stopping a server with much data takes long, as does saving the files of a container. */
 const answerMs = 600_000;
+const maxBytes = 64 * 1024 * 1024;
 
 /** What `GET /containers/{id}/json` says; only what is used here. */
 export interface Inspected {
@@ -78,21 +79,17 @@ export class EngineClient {
   }
 
   async #ask(method: string, path: string, body?: object): Promise<{ status: number; value: unknown }> {
-    const { promise, resolve, reject } = Promise.withResolvers<{ status: number; value: unknown }>();
-    const signal = AbortSignal.any([this.#signal, AbortSignal.timeout(answerMs)]);
     const text = body === undefined ? '' : JSON.stringify(body);
-    const headers = { 'content-type': 'application/json', 'content-length': Buffer.byteLength(text) };
-    const sent = requestTo(this.#address, { path, method, headers, signal }, (response) => {
-      const parts: Buffer[] = [];
-      response.on('data', (part: Buffer) => parts.push(part));
-      response.on('error', reject);
-      response.on('end', () =>
-        resolve({ status: response.statusCode ?? 500, value: parsed(Buffer.concat(parts).toString('utf8')) }),
-      );
+    const response = await requestEngine(this.#address, path, {
+      method,
+      headers: { 'content-type': 'application/json', 'content-length': String(Buffer.byteLength(text)) },
+      body: text,
+      signal: this.#signal,
+      timeoutMs: answerMs,
+      maxBytes,
     });
-    sent.on('error', reject);
-    sent.end(text);
-    return promise;
+    if (response.isCut) throw new Error('the answer is too long');
+    return { status: response.status, value: parsed(response.body.toString()) };
   }
 }
 

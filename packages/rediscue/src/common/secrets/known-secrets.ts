@@ -1,3 +1,4 @@
+import { percentDecoded } from '../url-login.ts';
 import { forgetPasswords } from './known-passwords.ts';
 import { marks } from './random-looking.ts';
 import { secretsInText } from './secrets-in-text.ts';
@@ -137,7 +138,7 @@ const lowerCase = (text: string): string => text.replace(/[A-Z]+/g, (capitals) =
  * whole.
  */
 function formsOf(value: string): string[] {
-  const plain = [...new Set([value, decoded(value)])];
+  const plain = [...new Set([value, percentDecoded(value)])];
   const base64 = plain.flatMap((each) =>
     // Where it begins in a longer text decides what it becomes.
     [0, 1, 2].flatMap((shift) => {
@@ -150,12 +151,4 @@ function formsOf(value: string): string[] {
   );
   const forms = new Set([...plain, ...plain.map((each) => encodeURIComponent(each.toWellFormed())), ...base64]);
   return [...forms].flatMap((form) => form.split(/[\s"\\<>&|]+/)).filter((form) => form.length >= minSecretLength);
-}
-
-function decoded(value: string): string {
-  try {
-    return decodeURIComponent(value);
-  } catch {
-    return value;
-  }
 }

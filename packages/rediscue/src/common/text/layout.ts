@@ -1,3 +1,5 @@
+import { daySeconds, hourSeconds } from '../duration.ts';
+
 /**
  * Lines of at most `width` columns, broken at spaces; a longer word keeps its line, so that an address can
  * be copied. Every line begins with `indent`, which does not count, the first one with `first` if given.
@@ -59,8 +61,8 @@ export function milliseconds(ms: number): string {
 /** Seconds for people, one unit: `10 days`. */
 export function age(seconds: number): string {
   const units: [string, number][] = [
-    ['day', 86_400],
-    ['hour', 3600],
+    ['day', daySeconds],
+    ['hour', hourSeconds],
     ['minute', 60],
   ];
   for (const [unit, length] of units)

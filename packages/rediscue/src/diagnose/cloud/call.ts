@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { signalWithin } from '../../common/deadline.ts';
+import { type HttpResponse, httpCall, isRedirect } from '../../common/http.ts';
 import { reasonOf } from '../../common/request-error.ts';
 import { hideSecrets } from '../../common/secrets/known-secrets.ts';
 
@@ -70,7 +70,7 @@ export async function call(address: string | URL, request: Call): Promise<unknow
 const isDocument = (answer: unknown): boolean => typeof answer === 'object' && answer !== null;
 
 interface CallResult {
-  response: Response | null;
+  response: HttpResponse | null;
   answer: unknown;
   /** Why there is no usable answer; null: `answer` says it. */
   why: string | null;
@@ -78,42 +78,28 @@ interface CallResult {
 
 async function send(address: string | URL, method: string, request: Call): Promise<CallResult> {
   const { headers, body, text, parse = JSON.parse, signal } = request;
-  const isJson = body !== undefined && !(body instanceof URLSearchParams);
-  const sent = text ?? (isJson ? JSON.stringify(body) : (body as URLSearchParams | undefined));
+  const isForm = body instanceof URLSearchParams;
+  const type = isForm ? 'application/x-www-form-urlencoded;charset=UTF-8' : 'application/json';
   try {
-    const response = await fetch(address, {
+    const response = await httpCall(address, {
       method,
-      headers: {
-        accept: 'application/json',
-        'user-agent': 'rediscue',
-        // fetch names the type of a form by itself.
-        ...(isJson && { 'content-type': 'application/json' }),
-        ...headers,
-      },
-      ...(sent !== undefined && { body: sent }),
-      redirect: 'manual',
-      signal: signalWithin(limitMs, signal),
+      headers: { accept: 'application/json', ...(body !== undefined && { 'content-type': type }), ...headers },
+      body: text ?? (isForm ? String(body) : JSON.stringify(body)),
+      signal,
+      timeoutMs: limitMs,
+      maxBytes,
     });
-    return { response, ...(await readAnswer(response, parse)) };
+    return { response, ...readAnswer(response, parse) };
   } catch (error) {
     return { response: null, answer: null, why: reasonOf(error) };
   }
 }
 
-async function readAnswer(response: Response, parse: (text: string) => unknown): Promise<Omit<CallResult, 'response'>> {
-  const { status, body } = response;
-  if (status >= 300 && status < 400) {
-    await body?.cancel();
-    return { answer: null, why: `it answers with a redirect (${status}), which is not followed` };
-  }
-  const parts: Uint8Array[] = [];
-  let length = 0;
-  for await (const part of body ?? []) {
-    parts.push(part);
-    length += part.length;
-    if (length > maxBytes) return { answer: null, why: 'its answer is larger than 32 MiB' };
-  }
-  const text = Buffer.concat(parts).toString();
+function readAnswer(response: HttpResponse, parse: (text: string) => unknown): Omit<CallResult, 'response'> {
+  const { status, body, isCut } = response;
+  if (isRedirect(status)) return { answer: null, why: `it answers with a redirect (${status}), which is not followed` };
+  if (isCut) return { answer: null, why: 'its answer is larger than 32 MiB' };
+  const text = body.toString();
   if (text.trim() === '') return { answer: null, why: null };
   try {
     return { answer: parse(text), why: null };
@@ -126,7 +112,7 @@ async function readAnswer(response: Response, parse: (text: string) => unknown):
 }
 
 /** Seconds or a date, as the provider asks for it. */
-function waitOf(headers: Headers | undefined): number | null {
+function waitOf(headers: HttpResponse['headers'] | undefined): number | null {
   const after = headers?.get('retry-after')?.trim() ?? '';
   if (after === '') return null;
   const ms = /^\d+(\.\d+)?$/.test(after) ? Number(after) * 1000 : Date.parse(after) - Date.now();

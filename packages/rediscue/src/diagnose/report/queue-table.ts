@@ -1,3 +1,4 @@
+import { daySeconds, hourSeconds } from '../../common/duration.ts';
 import { numberText, shortNumber } from '../../common/number-text.ts';
 import { tableOf, toLeft, toRight } from '../../common/text/columns.ts';
 import { clean, plural } from '../../common/text/layout.ts';
@@ -21,7 +22,7 @@ function age(ms: number | null): string {
   const seconds = Math.round(ms / 1000);
   if (seconds < 120) return `${seconds} s`;
   if (seconds < 7200) return `${Math.round(seconds / 60)} min`;
-  return seconds < 172_800 ? `${Math.round(seconds / 3600)} h` : `${Math.round(seconds / 86_400)} d`;
+  return seconds < 2 * daySeconds ? `${Math.round(seconds / hourSeconds)} h` : `${Math.round(seconds / daySeconds)} d`;
 }
 
 /** `need`: where the table is too wide, the columns with the lowest go first. */

@@ -1,5 +1,5 @@
 import { clientHost } from '../../common/address.ts';
-import { asObject } from '../../common/is-object.ts';
+import { asObject } from '../../common/json.ts';
 import { isLoopback } from '../../common/own-machine.ts';
 import type { ClusterRequest } from '../probes/kubernetes/cluster.ts';
 

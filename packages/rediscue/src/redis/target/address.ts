@@ -1,5 +1,6 @@
 import type { Address } from '../../common/address.ts';
 import { isStringifiedNothing, placeholderIn, variableIn } from '../../common/secrets/placeholder.ts';
+import { percentDecoded } from '../../common/url-login.ts';
 import { type Problem, problem } from './build.ts';
 import { type Piece, shadowOf, splitHost } from './split.ts';
 
@@ -54,7 +55,7 @@ export function readAddress(
 ): ReadAddress {
   const problems: Problem[] = [];
   const { host, port: portPiece, brackets } = splitHost(piece);
-  const name = decoded(host.text);
+  const name = percentDecoded(host.text);
   // `redis://:password:6379`, `redis://user:password:6379`: this part must not be shown.
   const colon = brackets || piece.text.startsWith('[') ? -1 : shadowOf(name).indexOf(':');
   if (colon !== -1) {
@@ -125,12 +126,4 @@ export function signName(sign: string): string {
       "'": 'a quotation mark',
     }[sign] ?? `\`${sign}\``
   );
-}
-
-function decoded(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
 }

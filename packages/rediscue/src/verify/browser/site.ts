@@ -1,6 +1,6 @@
 import type { BrowserContextOptions } from 'playwright-core';
+import { percentDecoded } from '../../common/url-login.ts';
 import { CheckFailed } from '../../redis/checks/check.ts';
-import { decoded } from '../../watch/notices/post.ts';
 import type { Subject } from '../subject.ts';
 
 /** The app as a browser sees it, and who may get the secrets of its users. */
@@ -12,7 +12,7 @@ export class Site {
 
   private constructor(address: string, loginOrigin: string | undefined) {
     const url = new URL(address.replace(/^ws/i, 'http'));
-    const [username, password] = [url.username, url.password].map(decoded) as [string, string];
+    const [username, password] = [url.username, url.password].map(percentDecoded) as [string, string];
     url.username = '';
     url.password = '';
     this.url = url;

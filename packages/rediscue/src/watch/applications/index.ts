@@ -1,5 +1,5 @@
 import { hostname } from 'node:os';
-import { signalWithin } from '../../common/deadline.ts';
+import { httpCall } from '../../common/http.ts';
 import { plainAddress } from '../../common/own-machine.ts';
 import { type AgentClock, repeat } from '../agent/clock.ts';
 import { isOwnAddress } from '../agent/plan.ts';
@@ -17,7 +17,7 @@ interface Options {
 
 const everyMs = 15_000;
 const limitMs = 10_000;
-const mostBytes = 16 * 1024 ** 2;
+const maxBytes = 16 * 1024 ** 2;
 
 /**
  * Reads the metrics of applications every 15 seconds: only they know how long their requests take. Returns a function
@@ -58,13 +58,6 @@ function subjectOf(url: string): Subject {
 /** Null without a usable page. Redirects are not followed: only servers that rediscue.yaml names get a request. */
 async function metricsAt(url: string, signal: AbortSignal): Promise<string | null> {
   const headers = { accept: 'text/plain;version=0.0.4' };
-  const response = await fetch(url, { headers, redirect: 'manual', signal: signalWithin(limitMs, signal) });
-  const parts: Uint8Array[] = [];
-  let length = 0;
-  for await (const part of response.body ?? []) {
-    parts.push(part);
-    length += part.length;
-    if (length > mostBytes) return null;
-  }
-  return response.ok ? Buffer.concat(parts).toString() : null;
+  const { ok, body, isCut } = await httpCall(url, { headers, signal, timeoutMs: limitMs, maxBytes });
+  return ok && !isCut ? body.toString() : null;
 }

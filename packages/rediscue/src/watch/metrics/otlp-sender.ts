@@ -1,3 +1,5 @@
+import { httpCall } from '../../common/http.ts';
+import { parseJson } from '../../common/json.ts';
 import { version } from '../../common/version.ts';
 import { type Observed, otlpRequest } from './otlp.ts';
 import { encodeRequest, rejectedIn } from './otlp-protobuf.ts';
@@ -66,6 +68,9 @@ export class OtlpSender {
   }
 }
 
+/** A receiver answers with a count and a short message. */
+const maxBytes = 1024 * 1024;
+
 /** Resolves with the number of rejected values, or with why the whole request was refused. */
 type Post = (
   request: ReturnType<typeof otlpRequest>,
@@ -75,21 +80,20 @@ type Post = (
 
 const byHttp: Post = async (request, { url, headers, protocol }, signal) => {
   const isJson = protocol === 'http/json';
-  const response = await fetch(url, {
-    method: 'POST',
+  // Headers may hold a key, which belongs to this address alone: no redirect is followed.
+  const response = await httpCall(url, {
     headers: { ...headers, 'content-type': isJson ? 'application/json' : 'application/x-protobuf' },
-    body: isJson ? JSON.stringify(request) : new Uint8Array(encodeRequest(request)),
-    // Headers may hold a key, which belongs to this address alone.
-    redirect: 'error',
+    body: isJson ? JSON.stringify(request) : encodeRequest(request),
     signal,
+    timeoutMs: null,
+    maxBytes,
   });
   if (!response.ok) {
-    await response.body?.cancel();
     const hint = response.status === 415 && isJson ? ' It may need OTEL_EXPORTER_OTLP_PROTOCOL=http/protobuf.' : '';
     return `The receiver answered with HTTP status ${response.status}.${hint}`;
   }
-  if (!isJson) return rejectedIn(Buffer.from(await response.arrayBuffer()));
-  const answer = (await response.json().catch(() => null)) as Answer | null;
+  if (!isJson) return rejectedIn(response.body);
+  const answer = parseJson(response.body.toString()) as Answer | null;
   return Number(answer?.partialSuccess?.rejectedDataPoints ?? 0);
 };
 

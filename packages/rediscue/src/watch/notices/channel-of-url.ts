@@ -1,4 +1,5 @@
 import { rememberSecret, rememberSecretUrl } from '../../common/secrets/known-secrets.ts';
+import { percentDecoded } from '../../common/url-login.ts';
 import { watchErrors } from '../errors.ts';
 
 /** The services whose channel is an address alone, each with what its addresses look like. */
@@ -51,7 +52,7 @@ function pagerDutyChannel({ host, pathname }: URL): NewChannel {
 }
 
 function mailChannel({ protocol, hostname, port, username, password, searchParams }: URL): NewChannel {
-  const [user, secret] = [decoded(username), decoded(password)];
+  const [user, secret] = [percentDecoded(username), percentDecoded(password)];
   for (const form of [password, secret]) rememberSecret(form);
   // In a query, a plus sign stands for a space, but an e-mail address has no spaces.
   const addressesIn = (name: string) => searchParams.getAll(name).flatMap((all) => all.replaceAll(' ', '+').split(','));
@@ -71,13 +72,4 @@ function mailChannel({ protocol, hostname, port, username, password, searchParam
     entry: { service: 'email', ...server, ...(user && { username: user }), from, to: to.length === 1 ? to[0] : to },
     secret: secret === '' ? null : { key: 'password', value: secret },
   };
-}
-
-function decoded(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    // A percent sign that stands for itself.
-    return text;
-  }
 }

@@ -1,4 +1,4 @@
-import { decoded } from './post.ts';
+import { percentDecoded } from '../../common/url-login.ts';
 
 interface Secrets {
   url?: string;
@@ -27,7 +27,9 @@ function secretsOfUrl(address: string): string[] {
   const { pathname, search, username, password } = new URL(address);
   const path = pathname === '/' ? [] : [pathname, pathname.slice(1)];
   const login =
-    password === '' ? [] : [password, decoded(password), base64(`${decoded(username)}:${decoded(password)}`)];
+    password === ''
+      ? []
+      : [password, percentDecoded(password), base64(`${percentDecoded(username)}:${percentDecoded(password)}`)];
   return [...path, search, ...login];
 }
 

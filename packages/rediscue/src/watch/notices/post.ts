@@ -1,4 +1,4 @@
-import { signalWithin } from '../../common/deadline.ts';
+import { type HttpResponse, httpCall, isRedirect } from '../../common/http.ts';
 import { reasonOf } from '../../common/request-error.ts';
 import { hideSecrets } from '../../common/secrets/known-secrets.ts';
 import type { Delivery, Sending } from './service.ts';
@@ -6,7 +6,8 @@ import { plain } from './words.ts';
 
 /** Slow services take seconds; one that takes longer is down, and another channel has to be told soon. */
 const limitMs = 10_000;
-const longestAnswer = 4_096;
+/** Nobody needs more of an answer, and some never end. */
+const maxBytes = 4_096;
 
 interface Call {
   /** Sent with POST; a GET has none. */
@@ -26,54 +27,25 @@ export async function post(
   { body, headers = {}, sending, judge = () => null }: Call,
 ): Promise<Delivery> {
   const url = new URL(address);
-  const login = [url.username, url.password].map(decoded).join(':');
-  url.username = '';
-  url.password = '';
   try {
-    const response = await fetch(url, {
-      method: body === undefined ? 'GET' : 'POST',
-      headers: {
-        'user-agent': 'rediscue',
-        ...(body === undefined ? {} : { 'content-type': 'application/json' }),
-        ...(login === ':' ? {} : { authorization: `Basic ${Buffer.from(login).toString('base64')}` }),
-        ...headers,
-      },
-      ...(body === undefined ? {} : { body }),
-      redirect: 'manual',
-      signal: signalWithin(limitMs, sending.signal),
+    const response = await httpCall(url, {
+      headers: { ...(body !== undefined && { 'content-type': 'application/json' }), ...headers },
+      body,
+      signal: sending.signal,
+      timeoutMs: limitMs,
+      maxBytes,
     });
-    const answer = await beginning(response);
+    const answer = response.body.toString();
     return judge(response.status, answer) ?? judgedByStatus(response, answer, url, sending.now);
   } catch (error) {
     return { ok: false, why: reasonOf(error), mayRetry: true };
   }
 }
 
-export function decoded(part: string): string {
-  try {
-    return decodeURIComponent(part);
-  } catch {
-    return part;
-  }
-}
-
-/** Nobody needs more of an answer, and some never end. */
-async function beginning({ body }: Response): Promise<string> {
-  if (body === null) return '';
-  const parts: Uint8Array[] = [];
-  let length = 0;
-  for await (const part of body) {
-    parts.push(part);
-    length += part.length;
-    if (length >= longestAnswer) break;
-  }
-  return Buffer.concat(parts).subarray(0, longestAnswer).toString();
-}
-
-function judgedByStatus({ status, ok, headers }: Response, answer: string, url: URL, now: number): Delivery {
+function judgedByStatus({ status, ok, headers }: HttpResponse, answer: string, url: URL, now: number): Delivery {
   const waitMs = waitOf(headers, now);
   if (ok) return { ok: true, ...(waitMs === null ? {} : { waitMs }) };
-  if (status >= 300 && status < 400) {
+  if (isRedirect(status)) {
     const why = `it answers with a redirect (${status}), which is not followed`;
     return { ok: false, why, mayRetry: temporaryRedirects.has(status) };
   }
@@ -88,7 +60,7 @@ function judgedByStatus({ status, ok, headers }: Response, answer: string, url: 
 const temporaryRedirects: ReadonlySet<number> = new Set([302, 303, 307]);
 
 /** What the service asks for: seconds or a date, or that a window is used up. */
-function waitOf(headers: Headers, now: number): number | null {
+function waitOf(headers: HttpResponse['headers'], now: number): number | null {
   const after = headers.get('retry-after');
   const seconds = after === null || after.trim() === '' ? Number.NaN : Number(after);
   if (seconds >= 0) return Math.ceil(seconds) * 1000;

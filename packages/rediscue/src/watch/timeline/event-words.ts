@@ -1,5 +1,5 @@
 import { duration } from '../../common/duration.ts';
-import { asObject } from '../../common/is-object.ts';
+import { asObject } from '../../common/json.ts';
 import { numberText } from '../../common/number-text.ts';
 import { plural } from '../../common/plural.ts';
 import type { Outcome } from '../../run/records.ts';

@@ -1,13 +1,15 @@
 import { randomBytes } from 'node:crypto';
+import { request as requestHttp } from 'node:http';
+import { request as requestHttps } from 'node:https';
 import { join } from 'node:path';
 import { PassThrough, type Readable } from 'node:stream';
-import { asObject } from '../../../common/is-object.ts';
+import { asObject } from '../../../common/json.ts';
 import { maskText } from '../../../common/secrets/index.ts';
 import type { FoundContainer } from '../../probes/runtime/app-containers.ts';
 import { callEngine, EngineUnavailable } from '../../probes/runtime/engine-api.ts';
 import { variablesOf } from '../../probes/runtime/inspect.ts';
 import { type Fields, number, text } from '../../probes/runtime/json.ts';
-import { requestTo } from '../../probes/runtime/request.ts';
+import { connectionTo } from '../../probes/runtime/request.ts';
 import type { EngineAddress } from '../../probes/runtime/sockets.ts';
 import type { AppProcess } from '../app-process.ts';
 import type { HookEvent } from '../events.ts';
@@ -105,8 +107,9 @@ function inProject(event: HookEvent, paths: ContainerPaths, { project }: StartCo
 function attach(address: EngineAddress, own: string): Promise<Readable> {
   return new Promise((resolve, reject) => {
     const path = `${own}/attach?stream=1&stdout=1&stderr=1`;
-    const headers = { connection: 'Upgrade', upgrade: 'tcp' };
-    const sent = requestTo(address, { path, method: 'POST', headers }, (response) => {
+    const headers = { host: 'docker', connection: 'Upgrade', upgrade: 'tcp' };
+    const request = address.tls ? requestHttps : requestHttp;
+    const sent = request({ ...connectionTo(address, path), method: 'POST', headers }, (response) => {
       if (response.statusCode === 200) resolve(response);
       else sent.destroy(new Error(`the engine answered ${response.statusCode}`));
     });

@@ -1,3 +1,4 @@
+import { daySeconds, hourSeconds } from '../../../common/duration.ts';
 import type { CauseCode } from '../catalogue.ts';
 import type { Measure } from './measure.ts';
 import { probeSeconds } from './metrics.ts';
@@ -98,8 +99,8 @@ export const defineRules = (
 ): readonly AlertRule[] => rules.map((rule) => ({ about: 'server', bad: 'above', ...rule }));
 
 export const minutes = (count: number): number => count * 60;
-export const hours = (count: number): number => count * 3600;
-export const days = (count: number): number => count * 86_400;
+export const hours = (count: number): number => count * hourSeconds;
+export const days = (count: number): number => count * daySeconds;
 
 /** Three probes in a row see it. What heals before that, such as a failover, wakes nobody. */
 export const threeProbes = (limit: number): Level => ({

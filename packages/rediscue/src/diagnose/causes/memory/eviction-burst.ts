@@ -1,5 +1,5 @@
 import { bytes } from '../../../common/bytes.ts';
-import { duration } from '../../../common/duration.ts';
+import { daySeconds, duration } from '../../../common/duration.ts';
 import { numberText } from '../../../common/number-text.ts';
 import { defineCause, type EndpointView } from '../define.ts';
 import { changeSettings, fix } from '../fixes/index.ts';
@@ -23,7 +23,7 @@ function earlier(at: EndpointView, keys: number): string | null {
   const [used, limit, peak] = ['used_memory', 'maxmemory', 'used_memory_peak'].map((field) => at.infoNumber(field));
   const [uptime, commands] = [at.infoNumber('uptime_in_seconds'), at.infoNumber('total_commands_processed')];
   if (evicted === undefined || expired === undefined || used === undefined || !limit || peak === undefined) return null;
-  if (uptime === undefined || uptime > 86_400 || commands === undefined) return null;
+  if (uptime === undefined || uptime > daySeconds || commands === undefined) return null;
   // Keys that expired or were deleted, or a limit that was raised, also leave room after ordinary eviction.
   const isFreedOtherwise =
     expired > evicted / 10 ||

@@ -1,4 +1,5 @@
 import { bytes } from '../../../common/bytes.ts';
+import { dayMs } from '../../../common/duration.ts';
 import { quoted } from '../../../common/quoted.ts';
 import type { DataFact } from '../../../facts/index.ts';
 import { defineCause, type EndpointView } from '../define.ts';
@@ -14,7 +15,7 @@ const emptyBytes = 64;
 /** Who deletes everything so often between two rewrites does it on purpose, as tests do. */
 const routineCount = 3;
 /** After so long without a write, nobody misses the data. */
-const recentMs = 24 * 60 * 60 * 1000;
+const recentMs = dayMs;
 /** What was written since is less than this part of what was deleted. */
 const refilled = 1 / 4;
 

@@ -1,6 +1,6 @@
 // What is needed to read the providers' documents: their shapes, and zod for the own schema. Loaded only where some are
 // given: see decision 5.
-import { isObject } from '../../../common/is-object.ts';
+import { isObject } from '../../../common/json.ts';
 import type { CloudFact } from '../../../facts/index.ts';
 import { aws } from './aws.ts';
 import { azure } from './azure.ts';

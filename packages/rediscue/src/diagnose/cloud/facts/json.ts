@@ -1,4 +1,4 @@
-import { isObject } from '../../../common/is-object.ts';
+import { isObject } from '../../../common/json.ts';
 
 /** Parts of documents that others wrote: everything may be missing, or something else. */
 export type Json = Readonly<Record<string, unknown>>;

@@ -1,4 +1,4 @@
-import { isObject } from '../../../common/is-object.ts';
+import { isObject } from '../../../common/json.ts';
 import { maskSecrets } from '../../../common/secrets/index.ts';
 import type { Keeper } from './collected.ts';
 import { type Json, last, text } from './json.ts';

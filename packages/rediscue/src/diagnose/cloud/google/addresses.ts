@@ -1,4 +1,4 @@
-import { isObject } from '../../../common/is-object.ts';
+import { isObject } from '../../../common/json.ts';
 import { isOwnMachine, isPrivateIpv4 } from '../../../common/own-machine.ts';
 import { type Json, list, text } from '../facts/json.ts';
 import { refusalOf } from './api.ts';

@@ -2,7 +2,7 @@ import { createSign } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
-import { isObject } from '../../../common/is-object.ts';
+import { isObject } from '../../../common/json.ts';
 import { rememberSecret } from '../../../common/secrets/known-secrets.ts';
 import { CallFailed, call } from '../call.ts';
 import { type Json, text } from '../facts/json.ts';

@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { isObject } from '../../../common/is-object.ts';
+import { isObject } from '../../../common/json.ts';
 import { rememberSecret } from '../../../common/secrets/known-secrets.ts';
 import { readClientJson } from '../client-program.ts';
 import { at, text } from '../facts/json.ts';

@@ -1,4 +1,4 @@
-import { isObject } from '../../../common/is-object.ts';
+import { isObject } from '../../../common/json.ts';
 import { isSecretName } from '../../../common/secrets/secret-names.ts';
 import type { HostedApp } from '../../../facts/app.ts';
 import { at, type Json, list, text } from '../facts/json.ts';

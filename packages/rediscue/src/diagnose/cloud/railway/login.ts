@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
-import { isObject } from '../../../common/is-object.ts';
+import { isObject } from '../../../common/json.ts';
 import { rememberSecret } from '../../../common/secrets/known-secrets.ts';
 import { readClientJson } from '../client-program.ts';
 import { number, text } from '../facts/json.ts';

@@ -1,4 +1,4 @@
-import { isObject } from '../../../common/is-object.ts';
+import { isObject } from '../../../common/json.ts';
 import { CallFailed, call } from '../call.ts';
 import { describeFailure } from '../describe-failure.ts';
 import { type Json, list, number } from '../facts/json.ts';

@@ -1,4 +1,5 @@
 import { placeholderIn } from '../../../common/secrets/placeholder.ts';
+import { percentDecoded } from '../../../common/url-login.ts';
 import type { AppLogFact, AppLook } from '../../../facts/app.ts';
 import type { FilePlace } from '../../../facts/index.ts';
 import type { ProjectOrigin } from '../../../redis/target/compose-origin.ts';
@@ -158,7 +159,7 @@ function neighboursOf(all: (name: string) => Value[]): Neighbour[] {
       place: value.place,
       host: hostname.replace(/^\[|\]$/g, ''),
       port: Number(port || 5432),
-      user: decoded(username) || 'postgres',
+      user: percentDecoded(username) || 'postgres',
     });
   }
   for (const prefix of ['POSTGRES_', 'PG']) {
@@ -176,12 +177,4 @@ function neighboursOf(all: (name: string) => Value[]): Neighbour[] {
       });
   }
   return found;
-}
-
-function decoded(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
 }

@@ -1,4 +1,4 @@
-import { isObject } from '../../../common/is-object.ts';
+import { isObject } from '../../../common/json.ts';
 import type { FilePlace, VariableOrigin } from '../../../facts/index.ts';
 import { groupName, workloadName } from '../../../facts/program-name.ts';
 import type {

@@ -152,7 +152,8 @@ describe('URLs', () => {
       response.end();
     });
     const port = await http((_, response) => response.writeHead(302, { location: `http://127.0.0.1:${other}/` }).end());
-    expect((await looks({ HEALTH_URL: `http://user:pass@127.0.0.1:${port}/` }))[0]?.status).toBe(302);
+    for (const login of ['user:pass', ':pass'])
+      expect((await looks({ HEALTH_URL: `http://${login}@127.0.0.1:${port}/` }))[0]?.status).toBe(302);
     expect((await looks({ HEALTH_URL: `http://127.0.0.1:${port}/` }))[0]?.status).toBe(200);
     expect(heard).toEqual([undefined]);
   });

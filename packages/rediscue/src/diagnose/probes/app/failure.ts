@@ -3,6 +3,7 @@ import type { AppLook } from '../../../facts/app.ts';
 const states: Readonly<Record<string, AppLook['state']>> = {
   ECONNREFUSED: 'refused',
   ETIMEDOUT: 'timed-out',
+  ABORT_ERR: 'timed-out',
   ENOTFOUND: 'name-not-found',
   EAI_AGAIN: 'name-not-found',
   ECONNRESET: 'reset',

@@ -1,5 +1,5 @@
 import { duration } from '../../../common/duration.ts';
-import { isObject } from '../../../common/is-object.ts';
+import { isObject } from '../../../common/json.ts';
 import type { AppLook } from '../../../facts/app.ts';
 
 type Health = NonNullable<AppLook['health']>;

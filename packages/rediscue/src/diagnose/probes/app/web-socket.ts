@@ -1,9 +1,7 @@
-import { randomBytes } from 'node:crypto';
-import { request as requestHttp } from 'node:http';
-import { request as requestHttps } from 'node:https';
-import type { Duplex } from 'node:stream';
 import { deadline } from '../../../common/deadline.ts';
+import { hasLogin } from '../../../common/url-login.ts';
 import type { AppLook } from '../../../facts/app.ts';
+import { newWebSocket } from '../web-socket.ts';
 import { stateOf } from './failure.ts';
 
 export interface SocketAnswer {
@@ -18,81 +16,43 @@ const listenMs = 700;
 const maxBytes = 64 * 1024;
 
 /** Opens a web socket, and waits a while whether the application closes it. Never throws. */
-export function openWebSocket(url: URL, timeoutMs: number, signal: AbortSignal): Promise<SocketAnswer> {
+export async function openWebSocket(url: URL, timeoutMs: number, signal: AbortSignal): Promise<SocketAnswer> {
+  // `ws` refuses a URL with a fragment.
+  const socket = await newWebSocket(new URL(url.href.replace(/#.*/, '')), [], {
+    origin: url.origin.replace(/^ws/, 'http'),
+    headers: { 'user-agent': 'rediscue' },
+    rejectUnauthorized: hasLogin(url),
+    maxPayload: maxBytes,
+  });
   return new Promise((resolve) => {
-    let socket: Duplex | null = null;
+    let isUpgraded = false;
     const finish = (answer: SocketAnswer) => {
       timer.clear();
       signal.removeEventListener('abort', onTime);
-      // Our close frame, with code 1000 (normal). The mask is all zeros, because nothing in it is secret.
-      if (socket?.writable) socket.end(Buffer.from([0x88, 0x82, 0, 0, 0, 0, 0x03, 0xe8]));
-      socket?.on('error', () => undefined);
-      setTimeout(() => socket?.destroy(), 50).unref();
-      request.destroy();
+      socket.close(1000);
       resolve(answer);
     };
-    const onTime = () => finish({ state: socket === null ? 'timed-out' : 'upgraded', status: null, close: null });
-    const asked = new URL(url.href.replace(/^ws/i, 'http'));
-    const ask: typeof requestHttps = url.protocol === 'wss:' ? requestHttps : requestHttp;
-    const request = ask(asked, {
-      agent: false,
-      headers: {
-        connection: 'Upgrade',
-        upgrade: 'websocket',
-        'sec-websocket-version': '13',
-        'sec-websocket-key': randomBytes(16).toString('base64'),
-        origin: asked.origin,
-        'user-agent': 'rediscue',
-      },
-      rejectUnauthorized: url.username !== '',
-    });
+    const upgraded = (close: SocketAnswer['close']) => finish({ state: 'upgraded', status: 101, close });
+    const onTime = () => {
+      // The code of a close frame comes with the event `close`.
+      if (socket.readyState === socket.CLOSING) socket.terminate();
+      else if (isUpgraded) upgraded(null);
+      else finish({ state: 'timed-out', status: null, close: null });
+    };
     let timer = deadline(timeoutMs, onTime);
-    request.on('error', (error) => finish({ state: stateOf(error), status: null, close: null }));
-    request.on('response', ({ statusCode = null }) => finish({ state: 'answered', status: statusCode, close: null }));
-    request.on('upgrade', (_, opened, head) => {
-      socket = opened;
-      let bytes: Buffer = head;
-      const take = () => {
-        const close = closeFrame(bytes);
-        if (close !== null) finish({ state: 'upgraded', status: 101, close });
-        else if (bytes.length > maxBytes) finish({ state: 'upgraded', status: 101, close: null });
-      };
-      // Without a close frame the connection was cut off, which has the code 1006.
-      const onEnd = () => finish({ state: 'upgraded', status: 101, close: { code: 1006, reason: null } });
+    socket.on('unexpected-response', (_, { statusCode = null }) =>
+      finish({ state: 'answered', status: statusCode, close: null }),
+    );
+    socket.on('upgrade', () => {
+      isUpgraded = true;
       timer.clear();
-      timer = deadline(Math.min(listenMs, timeoutMs), () => finish({ state: 'upgraded', status: 101, close: null }));
-      opened.on('data', (chunk: Buffer) => {
-        bytes = Buffer.concat([bytes, chunk]);
-        take();
-      });
-      opened.on('error', onEnd).on('end', onEnd);
-      take();
+      timer = deadline(Math.min(listenMs, timeoutMs), onTime);
     });
+    socket.on('error', (error) =>
+      isUpgraded ? upgraded(null) : finish({ state: stateOf(error), status: null, close: null }),
+    );
+    socket.on('close', (code, reason) => upgraded({ code, reason: reason.toString() || null }));
     if (signal.aborted) onTime();
     else signal.addEventListener('abort', onTime, { once: true });
-    request.end();
   });
-}
-
-/** The close frame in a server's data; null when there is none yet. */
-function closeFrame(bytes: Buffer): { code: number; reason: string | null } | null {
-  let at = 0;
-  while (at + 2 <= bytes.length) {
-    const opcode = (bytes[at] ?? 0) & 0x0f;
-    let length = (bytes[at + 1] ?? 0) & 0x7f;
-    let start = at + 2;
-    if (length === 126) {
-      if (start + 2 > bytes.length) return null;
-      length = bytes.readUInt16BE(start);
-      start += 2;
-    } else if (length === 127) return null;
-    if (start + length > bytes.length) return null;
-    if (opcode === 8) {
-      const payload = bytes.subarray(start, start + length);
-      if (payload.length < 2) return { code: 1005, reason: null };
-      return { code: payload.readUInt16BE(0), reason: payload.subarray(2).toString('utf8') || null };
-    }
-    at = start + length;
-  }
-  return null;
 }

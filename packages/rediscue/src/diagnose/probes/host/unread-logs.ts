@@ -1,5 +1,6 @@
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
+import { dayMs } from '../../../common/duration.ts';
 import { linkOf, namesIn, processIds, procPath } from '../../../common/os/proc.ts';
 import type { DataFact } from '../../../facts/index.ts';
 import type { FileCheck } from '../../../redis/rdb/index.ts';
@@ -12,7 +13,7 @@ const slackMs = 30;
 /** An empty server makes its log within this time; a later one was switched on while it ran. */
 const startMs = 5000;
 /** A log of another name counts only if it was in use until shortly before the start. */
-const recentMs = 24 * 60 * 60 * 1000;
+const recentMs = dayMs;
 /** A snapshot without keys is smaller. */
 const emptyBytes = 256;
 /** Somebody put it aside on purpose: its name has a word for that, a date, or something behind the name in use. */

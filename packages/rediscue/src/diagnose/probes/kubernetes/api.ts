@@ -1,11 +1,11 @@
-import type { ClientRequest, IncomingMessage } from 'node:http';
-import { request as requestHttp } from 'node:http';
-import { Agent, request as requestHttps } from 'node:https';
-import type { Duplex } from 'node:stream';
+import { Agent } from 'node:https';
 import type { ConnectionOptions, SecureContextOptions } from 'node:tls';
+import type { WebSocket } from 'ws';
 import { signalWithin } from '../../../common/deadline.ts';
-import { asObject } from '../../../common/is-object.ts';
+import { httpCall, readBody } from '../../../common/http.ts';
+import { asObject, parseJson } from '../../../common/json.ts';
 import { type Fields, list, text } from '../runtime/json.ts';
+import { newWebSocket } from '../web-socket.ts';
 import { type Login, loginOf } from './credentials.ts';
 import { ClusterFault } from './fault.ts';
 import { type Access, accessOf } from './kubeconfig.ts';
@@ -111,76 +111,66 @@ export class Api {
     return answer.body.toString('utf8');
   }
 
-  /** Opens a WebSocket with the given subprotocol. Throws ClusterFault. */
-  upgrade(
-    path: string,
-    key: string,
-    protocol: string,
-  ): Promise<{ socket: Duplex; head: Buffer; protocol: string | null }> {
-    const request = this.#request(
-      path,
-      {
-        connection: 'Upgrade',
-        upgrade: 'websocket',
-        'sec-websocket-version': '13',
-        'sec-websocket-key': key,
-        'sec-websocket-protocol': protocol,
-      },
-      false,
-    );
-    return this.#answerTo(request, (resolve, reject) => {
-      request.on('response', (response) => {
-        read(response).then((answer) => reject(refused(answer, path)), reject);
-      });
-      request.on('upgrade', (response, socket, head) =>
-        resolve({ socket, head, protocol: text(response.headers['sec-websocket-protocol']) }),
-      );
+  /** Opens a WebSocket with the given subprotocol. It is paused, so that no message is missed. Throws ClusterFault. */
+  async openSocket(path: string, protocol: string): Promise<WebSocket> {
+    const limit = signalWithin(requestMs, this.signal);
+    const socket = await newWebSocket(this.#url(path), [protocol], {
+      ...this.#tls,
+      headers: { 'user-agent': 'rediscue', ...this.#login.headers },
+      maxPayload: maxBytes,
     });
+    try {
+      return await new Promise<WebSocket>((resolve, reject) => {
+        socket.on('error', reject);
+        socket.on('upgrade', ({ headers }) => {
+          // A proxy may drop this header, and `ws` insists on it.
+          headers['sec-websocket-protocol'] ??= protocol;
+          if (headers['sec-websocket-protocol'] !== protocol)
+            reject(new ClusterFault('failed', `the API server offers no ${protocol}`));
+        });
+        socket.on('open', () => {
+          socket.pause();
+          resolve(socket);
+        });
+        socket.on('unexpected-response', (_, response) => {
+          const [status, type] = [response.statusCode ?? 0, response.headers['content-type'] ?? ''];
+          readBody(response, { maxBytes }).then(({ body }) => reject(refused({ status, type, body }, path)), reject);
+        });
+        if (limit.aborted) reject(this.#timedOut());
+        limit.addEventListener('abort', () => reject(this.#timedOut()), { once: true });
+      });
+    } catch (error) {
+      socket.terminate();
+      throw error instanceof ClusterFault ? error : this.#broken(error as NodeJS.ErrnoException);
+    }
   }
 
-  #request(path: string, headers: Record<string, string>, isShared: boolean) {
+  #url(path: string): URL {
     const { server } = this.access;
     const url = new URL(server.href);
     const [bare = '', query = ''] = path.split('?', 2);
     url.pathname = server.pathname.replace(/\/+$/, '') + bare;
     url.search = query;
-    const all = { 'user-agent': 'rediscue', ...headers, ...this.#login.headers };
-    if (url.protocol === 'http:') return requestHttp(url, { agent: false, headers: all });
-    // An upgraded connection cannot be shared, so it needs an agent of its own.
-    return requestHttps(
-      url,
-      isShared ? { agent: this.#agent, headers: all } : { ...this.#tls, agent: false, headers: all },
-    );
+    return url;
   }
 
-  #ask(path: string, accept: string): Promise<Answer> {
-    const request = this.#request(path, { accept }, true);
-    return this.#answerTo(request, (resolve, reject) => {
-      request.on('response', (response) => {
-        read(response).then(resolve, reject);
-      });
+  async #ask(path: string, accept: string): Promise<Answer> {
+    const url = this.#url(path);
+    const { status, headers, body, isCut } = await httpCall(url, {
+      headers: { accept, ...this.#login.headers },
+      signal: this.signal,
+      timeoutMs: requestMs,
+      maxBytes,
+      connection: { agent: url.protocol === 'https:' && this.#agent },
+    }).catch((error: NodeJS.ErrnoException) => {
+      throw this.#broken(error);
     });
+    if (isCut) throw new ClusterFault('too-large', 'the answer is larger than 24 MiB');
+    return { status, type: headers.get('content-type') ?? '', body };
   }
 
-  /** Sends a request. Without an answer in time, it is cancelled. Throws ClusterFault. */
-  async #answerTo<T>(
-    request: ClientRequest,
-    listen: (resolve: (answer: T) => void, reject: (error: unknown) => void) => void,
-  ): Promise<T> {
-    const limit = signalWithin(requestMs, this.signal);
-    try {
-      return await new Promise<T>((resolve, reject) => {
-        const onTime = () => reject(new ClusterFault('timed-out', `${this.access.server.host} did not answer in time`));
-        request.on('error', reject);
-        listen(resolve, reject);
-        if (limit.aborted) onTime();
-        else limit.addEventListener('abort', onTime, { once: true });
-        request.end();
-      });
-    } catch (error) {
-      request.destroy();
-      throw error instanceof ClusterFault ? error : this.#broken(error as NodeJS.ErrnoException);
-    }
+  #timedOut(): ClusterFault {
+    return new ClusterFault('timed-out', `${this.access.server.host} did not answer in time`);
   }
 
   /** The messages of TLS and the system contain no secret, but are not written for users. */
@@ -189,7 +179,8 @@ export class Api {
     if (code === 'ECONNREFUSED') return new ClusterFault('unreachable', `${host} refuses the connection`);
     if (code === 'ENOTFOUND' || code === 'EAI_AGAIN')
       return new ClusterFault('unreachable', `the name ${this.access.server.hostname} does not resolve here`);
-    if (code === 'ETIMEDOUT') return new ClusterFault('timed-out', `${host} did not answer in time`);
+    if (code === 'ETIMEDOUT' || code === 'ABORT_ERR') return this.#timedOut();
+    if (message === 'aborted') return new ClusterFault('failed', 'the answer broke off');
     if (/^(EHOSTUNREACH|ENETUNREACH|ECONNRESET|EPIPE)$/.test(code) || message === 'socket hang up')
       return new ClusterFault('unreachable', `${host} cannot be reached (${code || 'it hung up'})`);
     const fault = certificateFaults[code];
@@ -212,31 +203,8 @@ const certificateFaults: Readonly<Record<string, string>> = {
   ERR_TLS_CERT_ALTNAME_INVALID: 'is for another name: tls-server-name may say which',
 };
 
-function read(response: IncomingMessage): Promise<Answer> {
-  return new Promise((resolve, reject) => {
-    const pieces: Buffer[] = [];
-    let size = 0;
-    response.on('data', (piece: Buffer) => {
-      size += piece.length;
-      pieces.push(piece);
-      if (size <= maxBytes) return;
-      reject(new ClusterFault('too-large', 'the answer is larger than 24 MiB'));
-      response.destroy();
-    });
-    response.on('error', reject);
-    response.on('aborted', () => reject(new ClusterFault('failed', 'the answer broke off')));
-    response.on('end', () =>
-      resolve({
-        status: response.statusCode ?? 0,
-        type: response.headers['content-type'] ?? '',
-        body: Buffer.concat(pieces),
-      }),
-    );
-  });
-}
-
 function object(answer: Answer, path: string): Json {
-  const value = /json/i.test(answer.type) || answer.status === 200 ? parsed(answer.body) : null;
+  const value = /json/i.test(answer.type) || answer.status === 200 ? parseJson(answer.body.toString()) : null;
   if (answer.status !== 200) throw refused(answer, path);
   if (value === null || text(asObject(value).kind) === null) throw notKubernetes(answer);
   return asObject(value);
@@ -244,7 +212,7 @@ function object(answer: Answer, path: string): Json {
 
 /** The explanation in the API's response, if that is a `Status` object. */
 function refused(answer: Answer, path: string): ClusterFault {
-  const said = asObject(parsed(answer.body));
+  const said = asObject(parseJson(answer.body.toString()));
   const isOwn = text(said.kind) === 'Status';
   const message = isOwn ? (text(said.message) ?? '').replace(/\s+/g, ' ').slice(0, 240) : '';
   if (answer.status === 401)
@@ -264,11 +232,3 @@ const notKubernetes = ({ status, type }: Answer): ClusterFault =>
     'what answers there is no API server of Kubernetes ' +
       `(${status}${type === '' ? '' : `, ${type.split(';')[0]}`}): a proxy or a login page, perhaps`,
   );
-
-function parsed(body: Buffer): unknown {
-  try {
-    return JSON.parse(body.toString('utf8'));
-  } catch {
-    return null;
-  }
-}

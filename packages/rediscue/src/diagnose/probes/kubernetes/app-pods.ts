@@ -1,4 +1,4 @@
-import { asObject } from '../../../common/is-object.ts';
+import { asObject } from '../../../common/json.ts';
 import { maskText } from '../../../common/secrets/index.ts';
 import type { FactData, NotChecked } from '../../../facts/index.ts';
 import type { Target } from '../../../redis/target/types.ts';

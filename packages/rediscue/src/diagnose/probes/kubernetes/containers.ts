@@ -1,4 +1,4 @@
-import { asObject } from '../../../common/is-object.ts';
+import { asObject } from '../../../common/json.ts';
 import { maskArguments, maskText } from '../../../common/secrets/index.ts';
 import type { FactData } from '../../../facts/index.ts';
 import { bytesOf } from '../../files/kubernetes/quantity.ts';

@@ -1,7 +1,7 @@
 import { type ExecFileException, execFile } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { asObject } from '../../../common/is-object.ts';
+import { asObject, parseJson } from '../../../common/json.ts';
 import { text } from '../runtime/json.ts';
 import { ClusterFault } from './fault.ts';
 import type { Access, ExecPlugin } from './kubeconfig.ts';
@@ -95,7 +95,7 @@ async function fromPlugin(
     );
     child.stdin?.on('error', () => undefined).end();
   });
-  const status = asObject(asObject(parsed(output)).status);
+  const status = asObject(asObject(parseJson(output)).status);
   const [token, certificate, key] = [
     text(status.token),
     text(status.clientCertificateData),
@@ -123,11 +123,3 @@ const clusterInfo = (cluster: Readonly<Record<string, unknown>>) => ({
   'certificate-authority-data': cluster['certificate-authority-data'],
   config: null,
 });
-
-function parsed(output: string): unknown {
-  try {
-    return JSON.parse(output);
-  } catch {
-    return null;
-  }
-}

@@ -1,4 +1,4 @@
-import { asObject } from '../../../common/is-object.ts';
+import { asObject } from '../../../common/json.ts';
 import { nearestWord } from '../../../common/nearest-word.ts';
 import { isOwnMachine } from '../../../common/own-machine.ts';
 import type { FactData } from '../../../facts/index.ts';

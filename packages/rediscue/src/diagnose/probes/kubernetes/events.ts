@@ -1,4 +1,4 @@
-import { asObject } from '../../../common/is-object.ts';
+import { asObject } from '../../../common/json.ts';
 import { maskText } from '../../../common/secrets/index.ts';
 import type { ProbeContext } from '../context.ts';
 import { instant, text } from '../runtime/json.ts';

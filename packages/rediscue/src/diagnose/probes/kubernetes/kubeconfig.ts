@@ -3,7 +3,7 @@ import { homedir } from 'node:os';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { parse } from 'yaml';
 import { addressText } from '../../../common/address.ts';
-import { asObject } from '../../../common/is-object.ts';
+import { asObject } from '../../../common/json.ts';
 import { nearestWord } from '../../../common/nearest-word.ts';
 import { withoutEnvironment } from '../../../common/without-environment.ts';
 import { type Fields, list, text } from '../runtime/json.ts';

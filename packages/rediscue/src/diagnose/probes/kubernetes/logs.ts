@@ -1,4 +1,4 @@
-import { asObject } from '../../../common/is-object.ts';
+import { asObject } from '../../../common/json.ts';
 import type { NotChecked } from '../../../facts/index.ts';
 import { logPart } from '../../../facts/not-checked.ts';
 import type { FoundLog, LogTail } from '../../files/app/index.ts';

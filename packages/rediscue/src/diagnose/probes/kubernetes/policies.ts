@@ -1,5 +1,5 @@
 import { isIpAddress } from '../../../common/address.ts';
-import { asObject } from '../../../common/is-object.ts';
+import { asObject } from '../../../common/json.ts';
 import { isOwnMachine } from '../../../common/own-machine.ts';
 import type { FactData } from '../../../facts/index.ts';
 import { livePlace } from '../../files/kubernetes/live.ts';

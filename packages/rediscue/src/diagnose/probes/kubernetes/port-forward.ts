@@ -1,9 +1,7 @@
-import { randomBytes } from 'node:crypto';
 import { createServer, type Server, type Socket } from 'node:net';
+import type { WebSocket } from 'ws';
 import { deadline } from '../../../common/deadline.ts';
 import type { Api } from './api.ts';
-import { ClusterFault } from './fault.ts';
-import { WebSocketStream } from './web-socket.ts';
 
 /**
  * The subprotocol of `pods/portforward` over WebSocket: each message begins with its channel, 0 for data and 1 for
@@ -12,17 +10,13 @@ import { WebSocketStream } from './web-socket.ts';
 const protocol = 'v4.channel.k8s.io';
 const dataChannel = 0;
 const errorChannel = 1;
+/** The close code of RFC 6455. */
+const normalEnd = 1000;
 /** How long the node may take to notice that nothing listens in the pod. */
 const refusalMs = 1500;
 
 /** The state of a pod's port, as the node reports it. */
 export type PortState = 'open' | 'refused' | { failed: string };
-
-interface Stream {
-  socket: WebSocketStream;
-  /** Data that arrived before anybody read it. */
-  send(payload: Buffer): boolean;
-}
 
 interface Handlers {
   data(payload: Buffer): void;
@@ -31,30 +25,33 @@ interface Handlers {
 }
 
 /** Opens a stream to one port of a pod. Each channel first sends the port number. Throws ClusterFault. */
-async function openStream(api: Api, namespace: string, pod: string, port: number, handlers: Handlers): Promise<Stream> {
-  const path = `/api/v1/namespaces/${encodeURIComponent(namespace)}/pods/${encodeURIComponent(pod)}/portforward?ports=${port}`;
-  const { socket, head, protocol: agreed } = await api.upgrade(path, randomBytes(16).toString('base64'), protocol);
-  if (agreed !== null && agreed !== protocol) {
-    socket.destroy();
-    throw new ClusterFault('failed', `the API server offers no ${protocol}`);
-  }
+async function openStream(
+  api: Api,
+  namespace: string,
+  pod: string,
+  port: number,
+  handlers: Handlers,
+): Promise<WebSocket> {
+  const path = `/api/v1/namespaces/${encodeURIComponent(namespace)}/pods/${encodeURIComponent(pod)}/portforward`;
+  const stream = await api.openSocket(`${path}?ports=${port}`, protocol);
   const greeted = new Set<number>();
-  const stream = new WebSocketStream(socket, head, {
-    message: (payload) => {
-      const channel = payload[0];
-      if (channel !== dataChannel && channel !== errorChannel) return;
-      // Two bytes with the port number, once for each channel.
-      if (!greeted.has(channel)) {
-        greeted.add(channel);
-        if (payload.length === 3 && payload.readUInt16LE(1) === port) return;
-      }
-      if (channel === dataChannel) handlers.data(payload.subarray(1));
-      else handlers.error(payload.subarray(1).toString('utf8'));
-    },
-    close: () => handlers.close(),
+  stream.on('message', (payload: Buffer) => {
+    const channel = payload[0];
+    if (channel !== dataChannel && channel !== errorChannel) return;
+    // Two bytes with the port number, once for each channel.
+    if (!greeted.has(channel)) {
+      greeted.add(channel);
+      if (payload.length === 3 && payload.readUInt16LE(1) === port) return;
+    }
+    if (channel === dataChannel) handlers.data(payload.subarray(1));
+    else handlers.error(payload.subarray(1).toString('utf8'));
   });
-  return { socket: stream, send: (payload) => stream.send(Buffer.concat([Buffer.of(dataChannel), payload])) };
+  stream.on('close', handlers.close);
+  stream.resume();
+  return stream;
 }
+
+const onDataChannel = (payload: Buffer): Buffer => Buffer.concat([Buffer.of(dataChannel), payload]);
 
 /**
  * Whether something listens on a port of a pod. Without TLS this sends an inline `PING`, which Redis always answers.
@@ -79,18 +76,18 @@ export async function portState(
   const limit = deadline(refusalMs, () => done('open'));
   const onAbort = () => done('open');
   signal.addEventListener('abort', onAbort, { once: true });
-  if (isPlain) stream.send(Buffer.from('PING\r\n'));
+  if (isPlain) stream.send(onDataChannel(Buffer.from('PING\r\n')));
   const found = await state;
   limit.clear();
   signal.removeEventListener('abort', onAbort);
-  stream.socket.close();
+  stream.close(normalEnd);
   return found;
 }
 
 /** Throws ClusterFault unless the API forwards ports of this pod. */
 export async function checkForwarding(api: Api, namespace: string, pod: string, port: number): Promise<void> {
   const ignore = () => undefined;
-  (await openStream(api, namespace, pod, port, { data: ignore, error: ignore, close: ignore })).socket.close();
+  (await openStream(api, namespace, pod, port, { data: ignore, error: ignore, close: ignore })).close(normalEnd);
 }
 
 const brief = (message: string): string =>
@@ -135,17 +132,17 @@ export class Forward {
     socket.setNoDelay(true);
     socket.pause();
     socket.on('error', () => undefined);
-    let stream: Stream | null = null;
+    let stream: WebSocket | null = null;
     socket.on('close', () => {
       this.#sockets.delete(socket);
-      stream?.socket.close();
+      stream?.close(normalEnd);
     });
     try {
       stream = await openStream(this.#api, namespace, pod, port, {
         data: (payload) => {
           if (socket.destroyed || socket.write(payload)) return;
-          stream?.socket.pause();
-          socket.once('drain', () => stream?.socket.resume());
+          stream?.pause();
+          socket.once('drain', () => stream?.resume());
         },
         // Clients see the same: the connection is closed.
         error: () => socket.resetAndDestroy(),
@@ -156,11 +153,10 @@ export class Forward {
       return;
     }
     const opened = stream;
-    if (socket.destroyed) return opened.socket.close();
+    if (socket.destroyed) return opened.close(normalEnd);
     socket.on('data', (payload: Buffer) => {
-      if (opened.send(payload)) return;
       socket.pause();
-      opened.socket.drained(() => socket.resume());
+      opened.send(onDataChannel(payload), () => socket.resume());
     });
     socket.resume();
   }

@@ -2,7 +2,7 @@
 
 import { RediscueError } from '../../../common/define-errors.ts';
 import { detailOf } from '../../../common/errors.ts';
-import { asObject } from '../../../common/is-object.ts';
+import { asObject } from '../../../common/json.ts';
 import type { NotChecked } from '../../../facts/index.ts';
 import { noTlsFiles, parseTarget, type Target } from '../../../redis/target/index.ts';
 import { livePlace } from '../../files/kubernetes/live.ts';

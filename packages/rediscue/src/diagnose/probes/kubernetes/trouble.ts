@@ -1,5 +1,5 @@
 // Why the container of a server doesn't run, as far as the cluster's objects and events say.
-import { asObject } from '../../../common/is-object.ts';
+import { asObject } from '../../../common/json.ts';
 import { masker } from '../../../common/secrets/mask-log.ts';
 import type { PodTrouble } from '../../../facts/containers.ts';
 import { directiveMeantBy } from '../../files/redis-conf/check-directive.ts';

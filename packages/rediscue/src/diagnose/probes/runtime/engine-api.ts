@@ -1,4 +1,4 @@
-import { requestTo } from './request.ts';
+import { requestEngine } from './request.ts';
 import type { EngineAddress } from './sockets.ts';
 
 /** The engine could not be used: no permission, no answer in time, or an invalid answer. */
@@ -30,38 +30,24 @@ interface EngineCall {
 }
 
 /** One request of Docker's API, whatever its status. Rejects with EngineUnavailable, also for more than 4 MiB. */
-export function callEngine(
+export async function callEngine(
   address: EngineAddress,
   { path, method = 'GET', body }: EngineCall,
   signal: AbortSignal,
 ): Promise<EngineResponse & { status: number }> {
-  const { promise, resolve, reject } = Promise.withResolvers<EngineResponse & { status: number }>();
-  const fail = (error: NodeJS.ErrnoException) => reject(new EngineUnavailable(error.message, error.code ?? null));
   const type = body && { 'content-type': Buffer.isBuffer(body) ? 'application/x-tar' : 'application/json' };
-  const sent = requestTo(
-    address,
-    { path, method, headers: { accept: 'application/json', ...type }, signal },
-    (response) => {
-      const parts: Buffer[] = [];
-      let size = 0;
-      response.on('data', (part: Buffer) => {
-        size += part.length;
-        if (size > maxBytes) response.destroy(new EngineUnavailable('the answer is too long', tooLong));
-        else parts.push(part);
-      });
-      response.on('error', fail);
-      response.on('end', () =>
-        resolve({
-          status: response.statusCode ?? 500,
-          body: Buffer.concat(parts),
-          server: String(response.headers.server ?? ''),
-        }),
-      );
-    },
-  );
-  sent.on('error', fail);
-  sent.end(body === undefined || Buffer.isBuffer(body) ? body : JSON.stringify(body));
-  return promise;
+  const response = await requestEngine(address, path, {
+    method,
+    headers: { accept: 'application/json', ...type },
+    body: Buffer.isBuffer(body) ? body : JSON.stringify(body),
+    signal,
+    timeoutMs: null,
+    maxBytes,
+  }).catch((error: NodeJS.ErrnoException) => {
+    throw new EngineUnavailable(error.message, error.code ?? null);
+  });
+  if (response.isCut) throw new EngineUnavailable('the answer is too long', tooLong);
+  return { status: response.status, body: response.body, server: response.headers.get('server') ?? '' };
 }
 
 async function get(address: EngineAddress, path: string, signal: AbortSignal): Promise<EngineResponse> {

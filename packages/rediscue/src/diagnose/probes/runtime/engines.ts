@@ -1,5 +1,5 @@
 import { signalWithin } from '../../../common/deadline.ts';
-import { asObject } from '../../../common/is-object.ts';
+import { asObject } from '../../../common/json.ts';
 import type { ProbeContext } from '../context.ts';
 import type { Engine, Engines, ListedContainer } from './engine.ts';
 import { EngineUnavailable, getJson } from './engine-api.ts';

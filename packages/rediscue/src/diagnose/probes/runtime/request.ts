@@ -1,17 +1,21 @@
-import { type ClientRequest, type IncomingMessage, type RequestOptions, request } from 'node:http';
-import { request as requestSecurely } from 'node:https';
+import type { RequestOptions } from 'node:https';
 import { isIP } from 'node:net';
+import { type HttpRequest, type HttpResponse, httpCall } from '../../../common/http.ts';
 import type { EngineAddress } from './sockets.ts';
 
-/** Begins a request of Docker's API. */
-export function requestTo(
-  { tls, ...address }: EngineAddress,
-  options: RequestOptions,
-  onResponse: (response: IncomingMessage) => void,
-): ClientRequest {
-  const asked = { ...address, ...options, headers: { host: 'docker', ...options.headers }, agent: false } as const;
-  return tls === undefined
-    ? request(asked, onResponse)
-    : // Otherwise the certificate would be compared with the header.
-      requestSecurely({ ...asked, ...tls, servername: isIP(address.host ?? '') ? '' : address.host }, onResponse);
-}
+/** Node's options for a request of Docker's API. */
+export const connectionTo = ({ tls, host, ...address }: EngineAddress, path: string): RequestOptions => ({
+  ...address,
+  hostname: host,
+  path,
+  agent: false,
+  // Otherwise the certificate would be compared with the header `host`.
+  ...(tls && { ...tls, servername: isIP(host) ? '' : host }),
+});
+
+export const requestEngine = (address: EngineAddress, path: string, request: HttpRequest): Promise<HttpResponse> =>
+  httpCall(address.tls ? 'https://docker' : 'http://docker', {
+    ...request,
+    headers: { host: 'docker', ...request.headers },
+    connection: connectionTo(address, path),
+  });

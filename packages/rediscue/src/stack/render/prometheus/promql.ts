@@ -1,3 +1,4 @@
+import { daySeconds, hourSeconds } from '../../../common/duration.ts';
 import {
   type AlertRule,
   alertName,
@@ -107,8 +108,8 @@ const numberText = (value: number): string => String(Number(value.toPrecision(12
 export function duration(seconds: number): string {
   const [unit, length] = (
     [
-      ['d', 86_400],
-      ['h', 3600],
+      ['d', daySeconds],
+      ['h', hourSeconds],
       ['m', 60],
     ] as const
   ).find(([, each]) => seconds >= each && seconds % each === 0) ?? ['s', 1];

@@ -1,4 +1,5 @@
-import { signalWithin } from '../../../common/deadline.ts';
+import { type HttpResponse, httpCall } from '../../../common/http.ts';
+import { parseJson } from '../../../common/json.ts';
 import { reasonOf } from '../../../common/request-error.ts';
 import { hideSecrets } from '../../../common/secrets/known-secrets.ts';
 import { plain, time } from '../../notices/words.ts';
@@ -29,7 +30,7 @@ const limitMs = 20_000;
 /** Nobody waits longer in a terminal. */
 const longestWaitMs = 60_000;
 const mostTries = 4;
-const mostMoves = 3;
+const maxBytes = 32 * 1024 * 1024;
 
 /** Asks the API of a code host. Throws errors that say what to do. */
 export class ApiClient {
@@ -43,13 +44,10 @@ export class ApiClient {
 
   async call(path: string, request: Request = {}): Promise<Answer> {
     for (let tries = 1; ; tries += 1) {
-      const response = await this.#fetch(path, request);
-      if (response.ok) {
-        const content = await response.json().catch(() => null);
-        return { content, next: nextIn(response.headers) };
-      }
+      const response = await this.#send(path, request);
+      if (response.ok) return { content: parseJson(response.body.toString()), next: nextIn(response.headers) };
       const waitMs = waitOf(response, this.#around.now());
-      if (waitMs === null) throw await this.#refusal(response);
+      if (waitMs === null) throw this.#refusal(response);
       if (waitMs > longestWaitMs || tries === mostTries)
         throw exportErrors.tooMany({ host: this.#title, until: time(this.#around.now() + waitMs) });
       await this.#around.pause(waitMs);
@@ -60,55 +58,49 @@ export class ApiClient {
     return codeHosts[this.#project.kind].title;
   }
 
-  #fetch(path: string, { query = {}, ...request }: Request): Promise<Response> {
+  async #send(path: string, { method = 'GET', query = {}, content }: Request): Promise<HttpResponse> {
     const asked = Object.keys(query).length > 0 ? `?${new URLSearchParams(query)}` : '';
-    return this.#send(`${this.#project.api}/${path}${asked}`, request);
-  }
-
-  /** A renamed project has moved within its server. Another server gets neither the token nor the report. */
-  async #send(url: string, { method = 'GET', content }: Omit<Request, 'query'>, moves = 0): Promise<Response> {
+    const url = `${this.#project.api}/${path}${asked}`;
     try {
-      const response = await fetch(url, {
+      return await httpCall(url, {
         method,
         headers: {
           accept: 'application/json',
           authorization: `Bearer ${this.#around.token}`,
-          'user-agent': 'rediscue',
           ...(content !== undefined && { 'content-type': 'application/json' }),
         },
-        ...(content !== undefined && { body: JSON.stringify(content) }),
-        redirect: 'manual',
-        signal: signalWithin(limitMs, this.#around.signal),
+        body: JSON.stringify(content),
+        signal: this.#around.signal,
+        timeoutMs: limitMs,
+        maxBytes,
+        keepsPartial: true,
+        // A renamed project has moved within its server. Another server gets neither the token nor the report.
+        mayFollow: (from, to) => from.origin === to.origin,
       });
-      const to = response.status >= 300 && response.status < 400 ? response.headers.get('location') : null;
-      const isNear = to !== null && URL.canParse(to, url) && new URL(to, url).origin === new URL(url).origin;
-      if (!isNear || moves === mostMoves) return response;
-      return await this.#send(new URL(to, url).href, { method, ...(content && { content }) }, moves + 1);
     } catch (error) {
       this.#around.signal.throwIfAborted();
       throw exportErrors.unreachable({ host: new URL(url).host, why: reasonOf(error) }, { cause: error });
     }
   }
 
-  async #refusal(response: Response): Promise<Error> {
-    const { status } = response;
+  #refusal({ status, body }: HttpResponse): Error {
     const { kind, name } = this.#project;
     const { title: host, tokenName } = codeHosts[kind];
     if (status === 401) return exportErrors.badToken({ host, tokenName });
     if (status === 403) return exportErrors.notAllowed({ host, project: name, tokenName });
     if (status === 404 || status === 410) return exportErrors.noProject({ host, project: name, tokenName });
-    return exportErrors.refused({ host, status, why: saidIn(await response.text().catch(() => '')) });
+    return exportErrors.refused({ host, status, why: saidIn(body.toString()) });
   }
 }
 
 /** A proxy may call the host by another name: only the parameters count. */
-function nextIn(headers: Headers): Answer['next'] {
+function nextIn(headers: HttpResponse['headers']): Answer['next'] {
   const [, address = ''] = /<([^>]+)>;[^,]*rel="?next"?/.exec(headers.get('link') ?? '') ?? [];
   return URL.canParse(address) ? Object.fromEntries(new URL(address).searchParams) : null;
 }
 
 /** How long to wait until the same request may succeed; null: it won't. */
-function waitOf({ status, headers }: Response, now: number): number | null {
+function waitOf({ status, headers }: HttpResponse, now: number): number | null {
   const remaining = headers.get('x-ratelimit-remaining') ?? headers.get('ratelimit-remaining');
   const after = Number(headers.get('retry-after') ?? Number.NaN);
   const isLimited = status === 429 || (status === 403 && (remaining === '0' || !Number.isNaN(after)));

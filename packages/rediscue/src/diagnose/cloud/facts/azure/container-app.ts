@@ -1,4 +1,4 @@
-import { isObject } from '../../../../common/is-object.ts';
+import { isObject } from '../../../../common/json.ts';
 import type { Keeper } from '../collected.ts';
 import { at, type Json, list, text } from '../json.ts';
 import { refusedIn } from '../refusals.ts';

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { parse, stringify } from 'yaml';
-import { isObject } from '../../../../common/is-object.ts';
+import { isObject } from '../../../../common/json.ts';
 import { withoutEnvironment } from '../../../../common/without-environment.ts';
 import { NotRendered } from './expression.ts';
 

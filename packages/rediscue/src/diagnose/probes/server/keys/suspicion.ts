@@ -1,3 +1,4 @@
+import { daySeconds } from '../../../../common/duration.ts';
 import { isAbove, largeReplies } from '../../../../facts/info.ts';
 import type { ServerView } from '../server-view.ts';
 
@@ -43,7 +44,7 @@ export function isShortOfMemory(server: ServerView, holdsLasting: boolean): bool
 
 /** Many keys have a TTL, and the server runs out of time while it removes expired ones, several times a day. */
 export function hasExpiryBursts(server: ServerView, expiring: number | undefined): boolean {
-  const days = Math.max(1, (server.number('uptime_in_seconds') ?? 0) / 86_400);
+  const days = Math.max(1, (server.number('uptime_in_seconds') ?? 0) / daySeconds);
   return isAbove(expiring, 20_000) && isAbove(server.number('expired_time_cap_reached_count'), 2 * days);
 }
 

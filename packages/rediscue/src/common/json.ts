@@ -4,3 +4,12 @@ export const isObject = (value: unknown): value is Record<string, unknown> =>
 
 /** The fields of an object. Any other value has none. */
 export const asObject = (value: unknown): Record<string, unknown> => (isObject(value) ? value : {});
+
+/** Null for text that is no JSON. */
+export function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return null;
+  }
+}
