@@ -124,10 +124,10 @@ function asFunction({ file, text, imports, exports, inputs, part }, chunkOf) {
   }
   pieces.push(text.slice(from, end));
   const body = pieces.join('').trim();
-  const result =
-    part === null
-      ? `[${exports.map(({ ln }) => ln).join(',')}]`
-      : `{${exports.map(({ n, ln }) => `${JSON.stringify(n)}:${commonJs ?? ln}`).join(',')}}`;
+  const named = `{${exports.map(({ n, ln }) => `${JSON.stringify(n)}:${ln}`).join(',')}}`;
+  // As in Node.js, `import()` of CommonJS gives its exports by name, and all of them as `default`.
+  const whole = commonJs === undefined ? named : `(all=>({__proto__:all,default:all}))(${commonJs})`;
+  const result = part === null ? `[${exports.map(({ ln }) => ln).join(',')}]` : whole;
   return `(${hasTopLevelAwait(body) ? 'async ' : ''}function(__chunks,__meta,__load){${body}\nreturn${result}})`;
 }
 

@@ -51,6 +51,12 @@ test('every part that is imported can be loaded', () => {
   );
 });
 
+test('`import()` of a built-in module gives its exports by name', () => {
+  const script = `const http = await loadPart('builtin:node:http');
+    console.log(typeof http.request, typeof http.default.request);`;
+  expect(printedBy(script)).toBe('function function\n');
+});
+
 test('`explain` shows the same examples as it does from the sources', async () => {
   const world = { stdout: { isTerminal: false, colour: false, unicode: true, width: 120 } };
   const calls = causes.map(({ code }) => ({ arguments: [code], options: { verbose: true } }));
