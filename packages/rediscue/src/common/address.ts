@@ -1,4 +1,4 @@
-/** Where a server is in a network. */
+/** A server's host and port. */
 export interface Address {
   host: string;
   port: number;
@@ -24,5 +24,5 @@ export function parseAddress(text: string): Address | null {
 /** An IP address, and no name that has to be resolved. */
 export const isIpAddress = (host: string): boolean => /^\d{1,3}(\.\d{1,3}){3}$/.test(host) || host.includes(':');
 
-/** Where a client comes from, of what Redis calls its address: `10.0.0.2:41234`, or `/run/redis.sock:0`. */
+/** The host part of a client address as Redis reports it: `10.0.0.2:41234`, or `/run/redis.sock:0`. */
 export const clientHost = (address: string): string => address.replace(/:\d+$/, '').replace(/^\[|\]$/g, '');

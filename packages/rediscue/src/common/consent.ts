@@ -1,7 +1,7 @@
 import type { RediscueError } from './errors.ts';
 
 export interface QuestionOptions {
-  /** What was changed before the question: who presses Ctrl-C reads it. */
+  /** Changes made before the question. They are reported if the user presses Ctrl-C. */
   changed?: string | undefined;
   /** The answer no longer matters: then it is null. */
   withdrawn?: AbortSignal;

@@ -1,4 +1,4 @@
-/** What every command runs in, whoever calls it: the command line, the agent or an assistant. */
+/** The context of every command, whether the command line, the agent or an assistant calls it. */
 export interface Context {
   folder: string;
   environment: Readonly<Record<string, string | undefined>>;

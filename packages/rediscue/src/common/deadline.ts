@@ -1,6 +1,6 @@
 /** A limit of time that has not passed yet. */
 export interface Deadline {
-  /** What it limits has ended in time. */
+  /** Cancels the deadline, once the work has finished in time. */
   clear(): void;
   /** It alone keeps no process alive. */
   unref(): void;

@@ -50,7 +50,8 @@ export const errors = defineErrors({
     hint: (detail: NameSuggestion & { command: string | null }) =>
       didYouMean(
         detail,
-        `rediscue ${detail.command === null ? '' : `${detail.command} `}--help lists all ${detail.command === null ? 'commands' : 'options'}.`,
+        `rediscue ${detail.command === null ? '' : `${detail.command} `}--help lists all ` +
+          `${detail.command === null ? 'commands' : 'options'}.`,
       ),
   },
   missingValue: {
@@ -140,7 +141,8 @@ export const errors = defineErrors({
       known: readonly string[];
       more: number;
     }) =>
-      `${nearest === null ? '' : `Did you mean ${nearest}? `}${known.length === 0 ? 'No settings are allowed here.' : `Allowed: ${known.join(', ')}.`}`,
+      `${nearest === null ? '' : `Did you mean ${nearest}? `}` +
+      `${known.length === 0 ? 'No settings are allowed here.' : `Allowed: ${known.join(', ')}.`}`,
   },
   configWrongValue: {
     code: 'config/wrong-value',
@@ -189,8 +191,9 @@ export const errors = defineErrors({
     when: 'You named no Redis, and no URL was found in the environment or in the project.',
     say: (_: { startCommand?: string | null }) => 'no Redis URL found in the environment or in this project',
     hint: ({ startCommand }: { startCommand?: string | null }) =>
-      'Add a URL, such as redis://127.0.0.1:6379, set REDIS_URL, or run this in your project folder. Put the ' +
-      `password in REDIS_PASSWORD.${startCommand ? ` Or see where your app connects: rediscue diagnose -- ${startCommand}` : ''}`,
+      'Add a URL, such as redis://127.0.0.1:6379, set REDIS_URL, ' +
+      'or run this in your project folder. Put the password in ' +
+      `REDIS_PASSWORD.${startCommand ? ` Or see where your app connects: rediscue diagnose -- ${startCommand}` : ''}`,
   },
   appNotSeen: {
     code: 'diagnose/app-not-seen',
@@ -358,7 +361,9 @@ export const errors = defineErrors({
   noConsent: {
     code: 'fix/no-consent',
     exit: 2,
-    when: 'The command would change files, keys, a server or backups, but there is no terminal to ask for confirmation.',
+    when:
+      'The command would change files, keys, a server or backups, ' +
+      'but there is no terminal to ask for confirmation.',
     say: ({ what }: { what: string }) => `changing ${what} needs your confirmation, but there is no terminal to ask on`,
     hint: 'Add `--yes` to confirm, or `--dry-run` to only see the changes.',
   },

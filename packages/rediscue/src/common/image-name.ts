@@ -1,5 +1,6 @@
 /**
- * What the name of a container image says: `docker.io/bitnami/redis:7.2@sha256:…`. Names are compared in small letters.
+ * Parsers for the name of a container image, such as `docker.io/bitnami/redis:7.2@sha256:…`. Names are compared in
+ * lower case.
  */
 
 /** Without tag and digest: `docker.io/bitnami/redis`. The port of a registry stays. */
@@ -21,8 +22,10 @@ const withoutDigest = (image: string): string => image.replace(/@.*$/, '');
 
 const server = /^(redis|valkey|keydb|dragonfly)(-(stack(-server)?|cluster|alpine|server|bitnami|ha))?$/;
 const sentinel = /^(redis|valkey|keydb)-?sentinel/;
-const tool =
-  /exporter|adminer|redsmin|another-redis|redis-?admin|(redis|valkey|memtier)[_-]?(benchmark|cli(?!ent)|commander|insight|stat(s|us)?$|ui)/;
+const tool = new RegExp(
+  'exporter|adminer|redsmin|another-redis|redis-?admin|' +
+    '(redis|valkey|memtier)[_-]?(benchmark|cli(?!ent)|commander|insight|stat(s|us)?$|ui)',
+);
 
 /** A server of the Redis family, as it is published under a name that is known. */
 export const isServerImage = (image: string): boolean => server.test(imageName(image));

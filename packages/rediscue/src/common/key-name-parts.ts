@@ -1,7 +1,7 @@
 const openBrace = 123;
 const closeBrace = 125;
 
-/** What separates the parts of a name: one of the first group wins over all of the second, and so on. */
+/** Separators of a key name's parts, by priority: any character of one group wins over those of later groups. */
 const [strong, ...weaker] = [':/|', '.', '_-'].map((group) => {
   const marks = new Uint8Array(256);
   for (const character of group) marks[character.charCodeAt(0)] = 1;

@@ -1,6 +1,6 @@
 /**
- * Whoever knows a session ID or a token can log in with it, and applications put them into the names of keys. Which
- * random text is such a secret can't be known, so every one that is long enough counts.
+ * A session ID or a token is enough to log in, and applications put them into key names. We can't know which random
+ * text is such a secret, so every one that is long enough counts.
  */
 
 /** Words after which shorter and less random text is a secret, too. */

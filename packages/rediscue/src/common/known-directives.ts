@@ -1,5 +1,5 @@
 /**
- * What servers know from Redis 2.8 to 8.12 and Valkey 7.2 to 9.1: enough to see a typing error, a wrong count or a value
+ * The directives of Redis 2.8 to 8.12 and Valkey 7.2 to 9.1: enough to detect a typing error, a wrong count or a value
  * that every version refuses. Kept coarse on purpose: a rule that one version does not share would be a false alarm.
  */
 export type Shape =
@@ -18,13 +18,20 @@ const add = (names: string, shape: Shape) => {
 
 add(
   `activedefrag activerehashing always-show-logo aof-disable-auto-gc aof-load-truncated aof-rewrite-incremental-fsync
-   aof-timestamp-enabled aof-use-rdb-preamble appendonly cluster-allow-pubsubshard-when-down cluster-allow-reads-when-down
-   cluster-allow-replica-migration cluster-enabled cluster-replica-no-failover cluster-slave-no-failover cluster-require-full-coverage
-   crash-log-enabled crash-memcheck-enabled daemonize disable-thp dynamic-hz jemalloc-bg-thread latency-tracking lazyfree-lazy-eviction
-   lazyfree-lazy-expire lazyfree-lazy-server-del lazyfree-lazy-user-del lazyfree-lazy-user-flush no-appendfsync-on-rewrite protected-mode
-   rdb-del-sync-files rdb-save-incremental-fsync rdbchecksum rdbcompression repl-disable-tcp-nodelay repl-diskless-sync replica-announced
-   replica-ignore-disk-write-errors replica-ignore-maxmemory slave-ignore-maxmemory replica-lazy-flush slave-lazy-flush replica-read-only
-   slave-read-only replica-serve-stale-data slave-serve-stale-data set-proc-title stop-writes-on-bgsave-error syslog-enabled tls-cluster
+   aof-timestamp-enabled aof-use-rdb-preamble appendonly cluster-allow-pubsubshard-when-down \
+cluster-allow-reads-when-down
+   cluster-allow-replica-migration cluster-enabled cluster-replica-no-failover cluster-slave-no-failover \
+cluster-require-full-coverage
+   crash-log-enabled crash-memcheck-enabled daemonize disable-thp dynamic-hz jemalloc-bg-thread latency-tracking \
+lazyfree-lazy-eviction
+   lazyfree-lazy-expire lazyfree-lazy-server-del lazyfree-lazy-user-del lazyfree-lazy-user-flush \
+no-appendfsync-on-rewrite protected-mode
+   rdb-del-sync-files rdb-save-incremental-fsync rdbchecksum rdbcompression repl-disable-tcp-nodelay \
+repl-diskless-sync replica-announced
+   replica-ignore-disk-write-errors replica-ignore-maxmemory slave-ignore-maxmemory replica-lazy-flush \
+slave-lazy-flush replica-read-only
+   slave-read-only replica-serve-stale-data slave-serve-stale-data set-proc-title stop-writes-on-bgsave-error \
+syslog-enabled tls-cluster
    tls-prefer-server-ciphers tls-replication tls-session-caching use-exit-on-panic`,
   { kind: 'boolean' },
 );
@@ -102,7 +109,8 @@ add(
 );
 add(
   'maxmemory repl-backlog-size client-query-buffer-limit proto-max-bulk-len auto-aof-rewrite-min-size ' +
-    'cluster-link-sendbuf-limit hash-max-listpack-value hash-max-ziplist-value hll-sparse-max-bytes zset-max-listpack-value zset-max-ziplist-value stream-node-max-bytes active-defrag-ignore-bytes',
+    'cluster-link-sendbuf-limit hash-max-listpack-value hash-max-ziplist-value hll-sparse-max-bytes ' +
+    'zset-max-listpack-value zset-max-ziplist-value stream-node-max-bytes active-defrag-ignore-bytes',
   { kind: 'bytes' },
 );
 add('appenddirname appendfilename dbfilename', { kind: 'file-name' });

@@ -1,4 +1,4 @@
-// What Node.js 20 lacks of the functions that the sources use everywhere. Imported first by whatever Node.js starts.
+// Polyfills for functions that Node.js 20 lacks. Every entry point imports this file first.
 
 Map.groupBy ??= <K, T>(items: Iterable<T>, keyOf: (item: T, index: number) => K): Map<K, T[]> => {
   const groups = new Map<K, T[]>();

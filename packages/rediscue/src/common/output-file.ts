@@ -5,7 +5,7 @@ import { hideSecrets } from './secrets/known-secrets.ts';
 import { isSystemError, reason } from './system-error.ts';
 import { writeWhole } from './whole-file.ts';
 
-/** Where a report goes: the file itself, or in a folder one that is named for its time. */
+/** The path for a report: the given file, or a file named after the report's time in the given folder. */
 export async function outputPath(given: string, ending: string, takenAt: string): Promise<string> {
   const isFolder =
     given.endsWith('/') ||

@@ -30,8 +30,8 @@ export function bindsLoopbackOnly(bind?: string): boolean {
 }
 
 /**
- * What listens there is reached at each address of its machine. Container engines also write it as nothing, and
- * redis.conf as `*`.
+ * A wildcard address: a server that listens on it is reachable at every address of its machine. Container engines also
+ * write it as an empty string, and redis.conf as `*`.
  */
 export const isEveryAddress = (address: string): boolean =>
   ['', '*', '::*', '0.0.0.0', '::'].includes(normalizeAddress(address));

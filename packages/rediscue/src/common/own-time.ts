@@ -21,7 +21,7 @@ export function unanswered(): Disposable & (() => number) {
   let waited = 0;
   const timer = setInterval(() => {
     const at = performance.now();
-    // What has come by now is read before this runs.
+    // Node.js reads any data that has arrived before it runs this callback.
     setImmediate(() => {
       waited = at - began;
     });

@@ -1,6 +1,6 @@
 /**
- * What the file system and the network say: errors with a code of the operating system. Our own errors have a code too,
- * but no system call.
+ * An error from the operating system, such as a file or network error. Our own errors have a code too, but no system
+ * call.
  */
 export const isSystemError = (error: unknown): error is NodeJS.ErrnoException =>
   error instanceof Error && 'syscall' in error && 'code' in error;

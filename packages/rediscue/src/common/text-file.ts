@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 
-/** What the bytes of a file mean as text. */
+/** A file's bytes, decoded as text. */
 export interface DecodedText {
   /** Without the byte order mark. If `encoding` is null, U+FFFD replaces what could not be decoded. */
   text: string;

@@ -10,8 +10,8 @@ interface WaitOptions {
 }
 
 /**
- * Calls `read` until `isDone` accepts its result, or `timeoutMs` have passed. Returns the last result. It reads at least
- * once, and never cuts a read short. An error of `read` ends the wait.
+ * Calls `read` until `isDone` accepts its result, or `timeoutMs` have passed. Returns the last result. It reads at
+ * least once, and never cuts a read short. An error of `read` ends the wait.
  */
 export async function poll<T>(
   read: () => T | Promise<T>,

@@ -9,7 +9,7 @@ const timeExamples = '"5m ago", "02:30", "yesterday 18:00" or "2026-12-21 02:15:
 /** Clocks of two machines may differ by so much. */
 const futureMs = 60_000;
 const unitMs: Record<string, number> = { ms: 1, s: 1000, m: 60_000, h: hourMs, d: dayMs, w: weekMs };
-const months = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'];
+const shortMonths = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'];
 const weekdays = ['sunday', 'monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday'];
 
 /** Year, month from 1, day. */
@@ -135,7 +135,7 @@ function dayOf(words: string, now: Date, ahead: number | null): Day | WrittenTim
 /** `21 dec 2026`, as Redis logs it; `dec 21`, as the system does: the latest one. */
 function namedMonth(words: string, here: Date): Day | WrittenTime | null {
   const match = /^(?:(\d{1,2}) ([a-z]{3,9})|([a-z]{3,9}) (\d{1,2}))(?: (\d{4}))?$/.exec(words);
-  const month = months.indexOf((match?.[2] ?? match?.[3] ?? '').slice(0, 3)) + 1;
+  const month = shortMonths.indexOf((match?.[2] ?? match?.[3] ?? '').slice(0, 3)) + 1;
   if (match === null || month === 0) return null;
   const day = Number(match[1] ?? match[4]);
   if (match[5] !== undefined) return existing([Number(match[5]), month, day]);
@@ -183,3 +183,9 @@ function localTime(day: Day, time: Clock, now: Date): WrittenTime {
   if (second === undefined || second > now) return { at: first };
   return no(`The clocks were set back, so this time came twice. Use "${zonedTime(first)}" or "${zonedTime(second)}".`);
 }
+
+/** `Intl.DateTimeFormat` would take a twentieth of a second to load its data, and the agent 8 MiB to keep it. */
+export const months = [
+  ...['January', 'February', 'March', 'April', 'May', 'June', 'July'],
+  ...['August', 'September', 'October', 'November', 'December'],
+];

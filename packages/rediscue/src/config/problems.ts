@@ -78,7 +78,7 @@ const variableNote = (value: unknown): string =>
 
 interface Problem {
   path: Path;
-  /** What is allowed there; null: there is no such key. */
+  /** The values allowed there; null if there is no such key. */
   allowed: string | null;
 }
 
@@ -100,7 +100,7 @@ const keysAt = (path: Path, value: unknown): string[] => Object.keys(nodeAt(path
 
 export const shownPath = (path: Path): string => (path.length === 0 ? 'the file' : path.map(shownStep).join('.'));
 
-/** Where a colon is missing, a key holds what was meant as its value: words after white space aren't repeated. */
+/** If a colon is missing, the key includes what was meant as its value, so text after white space isn't shown. */
 const shownStep = (step: PropertyKey): string => printable(maskSecrets(String(step).replace(/\s[\s\S]*$/, ' …')));
 
 /**

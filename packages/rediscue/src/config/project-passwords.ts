@@ -64,7 +64,7 @@ const oneLine = (text: string): string => (text.includes('\n') ? '' : text);
 
 const namesIn = (folder: string): string[] => attempt(() => readdirSync(folder)) ?? [];
 
-/** What can't be read is reported by the command that needs it. */
+/** Ignores read errors: the command that needs the value reports them. */
 function attempt<T>(read: () => T): T | undefined {
   try {
     return read();

@@ -25,7 +25,8 @@ targets:
     passwordEnv: REDIS_PASSWORD
     tls: { caFile: ca.pem, certFile: a.pem, keyFile: a.key }
   sessions: redis://sessions.internal
-  jobs: { host: jobs.internal, port: 6390, database: 2, username: worker, passwordFile: /run/secrets/jobs, use: queue, readOnly: true }
+  jobs: { host: jobs.internal, port: 6390, database: 2, username: worker, passwordFile: /run/secrets/jobs, use: \
+queue, readOnly: true }
   watched: { sentinels: ['s1:26379', s2], primary: main, sentinelPasswordEnv: SENTINEL_PASSWORD }
   parts: { nodes: ['n1:7000', '[::1]:7001'], tls: true }
   other: { urlEnv: OTHER_URL }

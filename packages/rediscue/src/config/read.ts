@@ -1,11 +1,9 @@
-// What is needed to read a rediscue.yaml: its schema with zod, and a parser of YAML. Loaded only where there is one:
-// see decision 5.
-import { type Document, LineCounter, parseDocument } from 'yaml';
+// Reads rediscue.yaml, with its zod schema and a YAML parser. Loaded only if that file exists: see decision 5.
+import { type Document, isAlias, isMap, isNode, isScalar, isSeq, LineCounter, type Node, parseDocument } from 'yaml';
 import { errors } from '../common/errors.ts';
 import { withoutEnvironment } from '../common/without-environment.ts';
 import type { FilePlace } from '../facts/index.ts';
 import { expanded, type FileContext, NotExpanded } from './as-written.ts';
-import { placeAt } from './place-at.ts';
 import { asMeant, firstProblem, shownPath } from './problems.ts';
 import { Settings } from './schema/index.ts';
 
@@ -20,6 +18,29 @@ export interface Config {
 
 const maxLength = 1024 * 1024;
 const maxDepth = 40;
+
+/** The offset of a setting in the text: of its key, or of the nearest setting that exists. */
+function placeAt(contents: unknown, path: readonly PropertyKey[]): number {
+  let node: unknown = contents;
+  let at = startOf(contents) ?? 0;
+  for (const step of path) {
+    if (isAlias(node)) return at;
+    if (isMap(node)) {
+      const pair = node.items.find(({ key }) => (isScalar(key) ? String(key.value) : String(key)) === String(step));
+      if (pair === undefined) return at;
+      at = startOf(pair.key) ?? startOf(pair.value) ?? at;
+      node = pair.value;
+    } else if (isSeq(node)) {
+      const item: unknown = node.items[Number(step)];
+      if (item === undefined) return at;
+      at = startOf(item) ?? at;
+      node = item;
+    } else return at;
+  }
+  return at;
+}
+
+const startOf = (node: unknown): number | undefined => (isNode(node) ? (node as Node).range?.[0] : undefined);
 
 /**
  * Without `context`, `~` and variables stay as they are. Throws `config/not-yaml`, `config/unknown-key`,

@@ -49,7 +49,7 @@ function cronOf(expression: string, timeZone: string | undefined): Times | null 
       fixedTimeRule: 'no-wildcard',
       ...(timeZone === undefined ? {} : { timezone: timeZone }),
     });
-    // Who waits asks for the same again and again.
+    // Caches the last result: a waiting caller asks for the same time repeatedly.
     let known = { from: 0, to: 0 };
     const times: Times = {
       next(after) {

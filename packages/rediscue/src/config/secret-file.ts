@@ -5,8 +5,7 @@ import { decodeText } from '../common/text-file.ts';
 const maxBytes = 65_536;
 
 /**
- * What a file holds that a setting names, such as `passwordFile`. The last line break is no part of it. Throws with a
- * code.
+ * Reads a file that a setting such as `passwordFile` names, without its final line break. Throws an error with a code.
  */
 export function readSecretFile(path: string, folder: string): string {
   const file = resolve(folder, path);

@@ -19,7 +19,7 @@ import type { Config } from './read.ts';
 import type { TargetSettings } from './schema/index.ts';
 import { readSecretFile } from './secret-file.ts';
 
-/** What the settings of a target may refer to. */
+/** The folder and environment against which a target's settings are resolved. */
 export interface TargetContext {
   /** The folder of the file, from which its paths count. */
   folder: string;
@@ -96,7 +96,8 @@ function placeOf(
   if (nodes !== undefined) return read(`${schemeOf('cluster', isEncrypted).name}://${nodes.join(',')}`, 'nodes');
   if (host !== undefined)
     return read(
-      `${schemeOf('server', isEncrypted).name}://${addressText({ host: host.replace(/^\[|\]$/g, ''), port: port ?? 6379 })}`,
+      `${schemeOf('server', isEncrypted).name}://` +
+        `${addressText({ host: host.replace(/^\[|\]$/g, ''), port: port ?? 6379 })}`,
       'host',
     );
   const text = urlEnv === undefined ? undefined : variable(urlEnv);
@@ -137,7 +138,8 @@ function fromVariable(name: string, place: FilePlace, part: string, { environmen
   const password = variable(name);
   if (password !== undefined && password !== '')
     return { password, problems: placed(secretLeftover(part, password, null, environment), place) };
-  const reason = `${name}, which holds the password, is set neither in the environment nor in an env file beside rediscue.yaml`;
+  const unset = 'is set neither in the environment nor in an env file beside rediscue.yaml';
+  const reason = `${name}, which holds the password, ${unset}`;
   return { password: null, problems: [problem('unset-variable', part, reason, { text: name, place })] };
 }
 

@@ -14,7 +14,7 @@ const AppContainer = z.object({
   hasImage: z.boolean().nullable(),
   exitCode: z.number().nullable(),
   oomKilled: z.boolean(),
-  /** What the engine says of a failed start; masked. */
+  /** The engine's error for a failed start; masked. */
   error: z.string().nullable(),
   restartCount: z.number(),
   startedAt: z.string().nullable(),

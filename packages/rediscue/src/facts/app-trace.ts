@@ -40,7 +40,7 @@ const ConnectionTrace = z.object({
 });
 export type ConnectionTrace = z.infer<typeof ConnectionTrace>;
 
-/** Where the project has the values that a watched app used. It has no password. Subject: this machine. */
+/** The places in the project that define the values a watched app used. It has no password. Subject: this machine. */
 export const AppTraceFact = z.object({
   connections: z.array(ConnectionTrace),
   /** Lines of source code that look as if they create a client. Searched only if no stack was seen. */

@@ -30,7 +30,7 @@ export const AppFact = z.object({
       ]),
       status: z.number().int().nullable(),
       ms: z.number(),
-      /** What the body says in a few words, masked; null where it says nothing readable. */
+      /** A short, masked summary of the body; null if it has nothing readable. */
       body: z.string().nullable(),
       /** A JSON body that describes the application's health. */
       health: z
@@ -168,7 +168,7 @@ export const AppLogFact = z.object({
       count: z.number().int(),
       /** ISO time of the last one. */
       at: z.string().nullable(),
-      /** What failed, in the log's own word: `redis`, `postgres`, `conversation-memory`. */
+      /** The dependency that failed, as the log names it: `redis`, `postgres`, `conversation-memory`. */
       dependency: z.string().nullable(),
       isRedis: z.boolean(),
       /** `host:port` as the log names it. */
@@ -177,7 +177,7 @@ export const AppLogFact = z.object({
       source: FilePlace.nullable(),
       elapsedMs: z.number().nullable(),
       text: z.string(),
-      /** What its names and numbers mean. */
+      /** Explanations of the names and numbers in the error. */
       notes: z.array(z.string()).optional(),
       usesTls: z.boolean().optional(),
       /** A later line says that it works again. */
@@ -194,7 +194,7 @@ export const LoggedAddressesFact = z.object({
     z.object({
       /** As in the event of the log. */
       address: z.string(),
-      /** What one PING without credentials got from here; null if none was sent. */
+      /** The result of one PING without credentials from this machine; null if none was sent. */
       ping: z
         .enum(['pong', 'needs-password', 'other-reply', 'closed', 'silent', 'refused', 'no-name', 'unreachable'])
         .nullable(),

@@ -3,7 +3,7 @@ import { FilePlace } from './shared.ts';
 
 const backupReference = z.object({ id: z.string(), at: z.string() }).nullable();
 
-/** What the store that rediscue.yaml names says of the project's backups. */
+/** The state of the project's backups in the store that rediscue.yaml names. */
 export const BackupsFact = z.object({
   store: z.string(),
   place: FilePlace,

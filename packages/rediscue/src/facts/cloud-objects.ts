@@ -24,7 +24,7 @@ export const cloudObjects = [
     ...plan,
     type: z.string(),
     mode: z.enum(['managed', 'data']),
-    /** What the provider knows it by. */
+    /** Its ID at the provider. */
     id: z.string().nullable(),
     region: z.string().nullable(),
     /** It takes no connection without TLS, by this attribute or its default. */
@@ -39,7 +39,7 @@ export const cloudObjects = [
   }),
   /** A managed cache of a project with a network of its own, which gets the provider's default one. */
   objectOf('cache-outside-network', {
-    /** What is missing. */
+    /** The missing attributes. */
     attributes: z.array(z.string()),
     isInDefault: z.boolean(),
     /** A security group that opens its port, and that it doesn't get. */
@@ -51,7 +51,7 @@ export const cloudObjects = [
     cache: z.string(),
     port: z.number(),
     into: z.string(),
-    /** What lets others in. */
+    /** The rule that admits other clients. */
     rule: FilePlace,
   }),
   /** The address of a managed Redis as a text has it, named after its host. */

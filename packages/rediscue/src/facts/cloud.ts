@@ -3,9 +3,9 @@ import { FilePlace, SecretShape } from './shared.ts';
 
 export const CloudProvider = z.enum(['google', 'aws', 'azure', 'railway', 'upstash', 'redis-cloud', 'other']);
 /**
- * What a provider says of a thing in its own word is in `status`; this is what it means. `changing`: it may be out of
- * use for the time being. `stopped`: it has its data, and takes no connections until its owner does something.
- * `asleep`: the next connection wakes it.
+ * The normalized state of a resource; `status` has the provider's own word. `changing`: it may be unavailable for a
+ * while. `stopped`: it has its data, and takes no connections until its owner does something. `asleep`: the next
+ * connection wakes it.
  */
 export const CloudState = z.enum([
   'ready',
@@ -23,7 +23,7 @@ export const CloudEgress = z.enum(['private-ranges', 'all']);
 /** `network`: only from the provider's or the owner's own network. */
 export const CloudReach = z.enum(['network', 'public']);
 
-/** What a plan allows, and how much of it is used: bytes for `data` and `bandwidth`, and US dollars for `budget`. */
+/** A plan's limit, and how much of it is used: bytes for `data` and `bandwidth`, and US dollars for `budget`. */
 export const CloudLimit = z.object({
   of: z.enum(['commands', 'data', 'bandwidth', 'connections', 'budget']),
   /** Null: at any time. */
@@ -47,7 +47,7 @@ const Instance = z.object({
     z.object({
       host: z.string(),
       port: z.number().int().nullable(),
-      /** Where it differs between its addresses. */
+      /** Set if the instance's addresses differ in reach. */
       reach: CloudReach.optional(),
     }),
   ),
@@ -86,7 +86,7 @@ const Instance = z.object({
   place: FilePlace,
 });
 
-/** Where a value comes from, as `${{Redis.REDIS_URL}}` on Railway. */
+/** A reference to a service's variable, such as `${{Redis.REDIS_URL}}` on Railway. */
 export const VariableReference = z.object({
   service: z.string(),
   variable: z.string(),
@@ -157,7 +157,7 @@ const Service = z.object({
   place: FilePlace,
 });
 
-/** What leads into a network: for a service, or (`peer`) from another network or a gateway between several. */
+/** A route into a network: for a service, or (`peer`) from another network or a gateway between several. */
 const Connector = z.object({
   provider: CloudProvider,
   name: z.string(),
@@ -170,7 +170,7 @@ const Connector = z.object({
   place: FilePlace,
 });
 
-/** Who may connect. Without `from`, all ports; `isOther`: also addresses that are not listed here. */
+/** The sources that may connect. Without `from`, all ports; `isOther`: also addresses that are not listed here. */
 export const FirewallRule = z.object({
   from: z.number().int().nullable(),
   to: z.number().int().nullable(),
@@ -198,7 +198,7 @@ const Secret = z.object({
   name: z.string(),
   project: text,
   state: z.enum(['present', 'disabled', 'missing', 'deleted']),
-  /** What it is kept in: a Key Vault, or a service that has secrets of its own. */
+  /** The store that holds it: a Key Vault, or a service that has secrets of its own. */
   store: z
     .object({ kind: z.enum(['vault', 'service']), name: z.string(), group: text })
     .nullable()
@@ -265,7 +265,7 @@ export const CloudFact = z.object({
   subnets: z.array(Subnet).default([]),
   refusals: z.array(Refusal),
   listings: z.array(Listing),
-  /** What a provider could not be asked, and why. */
+  /** The queries to a provider that couldn't be made, and why. */
   unasked: z.array(z.object({ what: z.string(), why: z.string() })).default([]),
 });
 export type CloudFact = z.infer<typeof CloudFact>;

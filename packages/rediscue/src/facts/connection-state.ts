@@ -24,7 +24,7 @@ export function connectionAddress(connection: ObservedConnection): string {
   return path ?? (port === null || hostFault(connection) !== null ? host : addressText({ host, port }));
 }
 
-/** Where nearly every client goes if it gets no address. */
+/** The connection goes to localhost:6379, the default of nearly every client. */
 export const isAtDefault = (connection: ObservedConnection): boolean =>
   connection.path === null && connection.port === 6379 && isLoopback(hostOf(connection));
 
@@ -58,5 +58,5 @@ export function clientFrames(connection: ObservedConnection, { clients }: Observ
 export const hadHook = ({ seenBy }: ObservedFact['run']): boolean =>
   seenBy.some((each) => each !== 'output' && each !== 'strace');
 
-/** Only a hook sees every try. System calls miss a look-up that fails before it is sent. */
+/** Only a hook sees every attempt. System calls miss a lookup that fails before it is sent. */
 export const neverConnected = ({ run, connections }: ObservedFact): boolean => hadHook(run) && connections.length === 0;

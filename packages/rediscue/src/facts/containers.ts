@@ -3,7 +3,7 @@ import { z } from 'zod';
 /** A key of a Secret or ConfigMap in a cluster. */
 export const Store = z.object({ kind: z.enum(['Secret', 'ConfigMap']), name: z.string(), key: z.string() });
 
-/** What a cluster says about a server's container that fails. Texts are masked. */
+/** The cluster's report on a failing server container. Texts are masked. */
 const PodTrouble = z
   .object({
     /** JSON pointer to the container in its workload. Each `field` is below it. */
@@ -57,7 +57,7 @@ export const ContainerEntry = z.object({
   oomKilled: z.boolean(),
   /** The kernel's log names an out-of-memory kill in this container's group; null when the log cannot be read. */
   kernelOomKill: z.boolean().nullable(),
-  /** What the runtime says of a failed start; masked. */
+  /** The runtime's error for a failed start; masked. */
   error: z.string().nullable(),
   /**
    * Its start was tried, also where it failed: the engine has written files for it (`resolv.conf`), which one that was
@@ -85,7 +85,7 @@ export const ContainerEntry = z.object({
       type: z.string(),
       source: z.string(),
       destination: z.string(),
-      /** What exists at the source on this machine; null when it wasn't checked (a volume, another host). */
+      /** The type of the source on this machine; null when it wasn't checked (a volume, another host). */
       sourceIs: z.enum(['file', 'folder', 'empty-folder', 'missing']).nullable(),
     }),
   ),
@@ -99,7 +99,7 @@ export const ContainerEntry = z.object({
   /** The compose service it was made for, and its project. */
   service: z.string().nullable(),
   project: z.string().nullable(),
-  /** Where it is in a cluster of Kubernetes; null for a container of an engine. */
+  /** The container's location in a Kubernetes cluster; null if a container engine runs it. */
   pod: z
     .object({
       context: z.string(),

@@ -72,7 +72,7 @@ export const ConfigFileFact = z.object({
       reason: z.string(),
       /** Only our reading ended there: a server may read on. */
       isOurLimit: z.literal(true).optional(),
-      /** What was most likely meant. An empty `find` is the whole line. */
+      /** The most likely correction. An empty `find` means the whole line. */
       correction: z.object({ find: z.string(), replace: z.string() }).optional(),
     }),
   ),
@@ -123,7 +123,7 @@ const FileCheck = z.object({
   bytes: z.number(),
   modifiedAt: z.string().nullable(),
   state: z.enum(['ok', 'damaged', 'truncated', 'format-too-new', 'unreadable', 'not-checked', 'missing']),
-  /** Where the damage begins. */
+  /** The offset of the first damaged byte. */
   offset: z.number().nullable(),
   /** Bytes that a cut at the damage would lose. */
   lossBytes: z.number().nullable(),
@@ -219,7 +219,7 @@ export const CgroupFact = z.object({
   oomKills: z.number().nullable(),
   /** Cores that the quota grants; null without a quota. */
   cpuQuotaCores: z.number().nullable(),
-  /** Where that quota is set: of this group, or of one above it. */
+  /** The file that sets the quota, in this group or in a parent group. */
   quotaFile: z.string().nullable().default(null),
   /** Increase over the window: periods in which the group was held back, of all periods. */
   throttledPeriods: z.number().nullable(),

@@ -126,16 +126,19 @@ const OutOfTime = z.object({
 });
 export type OutOfTime = z.infer<typeof OutOfTime>;
 
-/** What `--save-facts` writes and `--facts` reads: all that a verdict depends on. Holds no secret. */
+/** The file that `--save-facts` writes and `--facts` reads: everything that a verdict depends on. Holds no secret. */
 export const FactsFile = z.object({
   schema: z.literal(1),
   tool: z.string(),
-  /** What dates are compared with: without it nothing can be judged. */
+  /** Required, because causes compare dates with this time. */
   takenAt: z.iso.datetime({ offset: true }),
   budgetMs: z.number(),
   /** `files`: nothing was contacted, only the project's files were read. */
   look: z.enum(['live', 'files']).default('live'),
-  /** Where the facts were gathered, as Node.js names it: `linux`, `darwin`, `win32`. Fixes are written for it. */
+  /**
+   * The platform on which the facts were gathered, as Node.js names it: `linux`, `darwin`, `win32`. Fixes are written
+   * for it.
+   */
   platform: z.string().optional(),
   /** Files, or parts of them, were left out: a fault may be there. */
   isCutShort: z.boolean().optional(),

@@ -28,7 +28,7 @@ const roles = new Map<string | undefined, 'primary' | 'replica'>([
   ['slave', 'replica'],
 ]);
 
-/** What the word in the field `role` means. Upstash has no such field. */
+/** Parses INFO's `role` field. Upstash has no such field. */
 export const roleNamed = (word: string | undefined): 'primary' | 'replica' | undefined => roles.get(word);
 
 export interface DataSize {

@@ -44,7 +44,7 @@ export const KubernetesFact = z.object({
   ),
   /** Another port of these pods at which something answers, where the one that is meant is refused. */
   otherPort: z.number().nullable(),
-  /** What may be meant in its place: a Service, or labels of pods that serve Redis. */
+  /** The most likely intended match: a Service, or labels of pods that serve Redis. */
   nearest: z.string().nullable(),
   /** Network policies that let nothing through from the application's pod. A network plugin has to enforce them. */
   denials: z.array(
@@ -96,7 +96,7 @@ export const AppPodsFact = z.object({
           value: z.string().nullable(),
           /** The workload itself has its value. */
           isWritten: z.boolean(),
-          /** Where its value comes from, or the file that it names. */
+          /** The source of its value, or of the file that it names. */
           store: Store.extend({ changedAt: z.string().nullable() }).nullable(),
           /** It names a file that the volume at that path doesn't have. `paths` are the files that it has. */
           missingIn: Store.omit({ key: true })

@@ -1,6 +1,6 @@
 /**
- * What a line of a server's log can say. Causes rely on these names; the recogniser in `probes/host` maps the wording
- * of every version to them. `detail` of an event holds the named parts in brackets here; `errno` is the system's code
+ * The kinds of lines in a server's log. Causes rely on these names; the recogniser in `probes/host` maps the wording of
+ * every version to them. `detail` of an event holds the named parts in brackets here; `errno` is the system's code
  * (`ENOSPC`, `EACCES`, `ENOENT`, `EROFS`, …) wherever the line contains the system's message.
  */
 export const logKinds = [
@@ -37,7 +37,7 @@ export const logKinds = [
   'listen-nowhere', // configured to listen nowhere
   'open-files-insufficient', // ends because of too few descriptors [limit]
 
-  // What the machine grants
+  // Limits and settings of the machine
   'open-files-reduced', // maxclients was reduced to fit the descriptors [limit, maxclients]
   'overcommit-warning',
   'huge-pages-warning',

@@ -19,9 +19,9 @@ export const monitoringObjects = [
     jobs: z.array(
       z.object({
         name: z.string(),
-        /** What is really asked: where addresses are rewritten, the exporter in front. */
+        /** The addresses that Prometheus really scrapes: the exporter's, if addresses are rewritten. */
         targets: z.array(Target),
-        /** What an exporter is asked about, where the targets are a parameter of its. */
+        /** The targets that are passed to an exporter as a parameter. */
         probed: z.array(Target),
       }),
     ),
@@ -99,10 +99,10 @@ export const monitoringObjects = [
         place: FilePlace,
       }),
     ),
-    /** Where it is no JSON. */
+    /** The position of a JSON syntax error. */
     broken: FilePlace.nullable(),
   }),
-  /** Where Grafana loads dashboards from. */
+  /** A file that configures where Grafana loads dashboards from. */
   objectOf('grafana-dashboards', { file: z.string() }),
   objectOf('grafana-datasource', {
     name: z.string().nullable(),

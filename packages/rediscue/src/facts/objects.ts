@@ -10,13 +10,13 @@ const RefusedLines = z.array(
   z.object({
     place: FilePlace,
     reason: z.string(),
-    /** What the line sets, where that can be read: `maxmemory`. */
+    /** The directive on that line, if it can be parsed: `maxmemory`. */
     directive: z.string().optional(),
     correction: z.object({ find: z.string(), replace: z.string() }).optional(),
   }),
 );
 
-/** What files declare beside programs and targets: for each kind, what causes use, and nothing else. */
+/** Objects that files declare, other than programs and targets. Each kind has only the fields that causes use. */
 const DeclaredObject = z.discriminatedUnion('kind', [
   ...cloudObjects,
   ...monitoringObjects,
@@ -88,7 +88,7 @@ const DeclaredObject = z.discriminatedUnion('kind', [
   /**
    * A client that can't work where the project is deployed, named after the platform: it always connects to its own
    * machine, checks a certificate that the platform signed itself, or asks for IPv4 where names only have IPv6.
-   * `asks-ipv4`: it can't work where that is so, and only the platform knows.
+   * `asks-ipv4`: it fails if names only have IPv6, which only the platform knows.
    */
   objectOf('hosted-client', {
     fault: z.enum(['own-machine', 'own-certificate', 'ipv4-only', 'asks-ipv4']),
@@ -100,7 +100,7 @@ const DeclaredObject = z.discriminatedUnion('kind', [
   }),
   /** A client, by its library, that logs in with an empty password to a server that has none. */
   objectOf('empty-login', {
-    /** What gives it the empty text. */
+    /** The place that sets the empty password. */
     setAt: FilePlace,
     server: z.string(),
     /** The variable that the client's code reads for it. */
@@ -118,19 +118,19 @@ const DeclaredObject = z.discriminatedUnion('kind', [
    * address of its Redis.
    */
   objectOf('client-apart', {
-    /** What it reads, and nothing sets. */
+    /** The unset variable that it reads. */
     variable: z.string().nullable(),
     address: z.string(),
     /** The code names that address itself. */
     isWritten: z.boolean(),
-    /** What the other clients read, and one of them. */
+    /** The variables that the other clients read. `beside` is the place of one of those clients. */
     others: z.array(z.string()),
     beside: FilePlace,
-    /** Where the others connect to, if files show it. */
+    /** The address of the other clients, if files show it. */
     elsewhere: z.string().nullable(),
     /** To a platform or an image where no Redis runs beside the application. */
     isDeployed: z.boolean(),
-    /** What sets `others` on a platform: `add-on heroku-redis`. */
+    /** The platform's add-on that sets `others`: `add-on heroku-redis`. */
     addon: z.string().optional(),
   }),
   /** A variable that a client reads, and whose value has a form there that the client doesn't take. */
@@ -141,14 +141,14 @@ const DeclaredObject = z.discriminatedUnion('kind', [
     text: z.string().nullable(),
     /** The template that shows the value. */
     shownAt: FilePlace.nullable(),
-    /** What sets it where the project is deployed. */
+    /** The platform that sets it in a deployment. */
     platform: z.string().nullable(),
   }),
   /** A variable whose client takes a single server, where the project's only managed Redis is a cluster. */
   objectOf('single-client', {
     library: z.string(),
     client: FilePlace,
-    /** What the code reads for a cluster, and nothing sets. */
+    /** The unset variable that the code reads for a cluster. */
     reads: z.string().nullable(),
     cluster: z.object({ name: z.string(), place: FilePlace }),
   }),
@@ -156,7 +156,7 @@ const DeclaredObject = z.discriminatedUnion('kind', [
   objectOf('cluster-login', {
     /** The variable that holds it. */
     variable: z.string().nullable(),
-    /** Where the library reads the one of all nodes. */
+    /** The option from which the library reads the credentials for all nodes. */
     instead: z.string(),
   }),
   /** A client of node-redis, by its name in the code, that nothing connects. `legacy`: its user needs `legacyMode`. */
@@ -166,7 +166,7 @@ const DeclaredObject = z.discriminatedUnion('kind', [
     /** Subject of its fact. */
     program: z.string(),
     form: z.enum(['url', 'address', 'host']),
-    /** What is set in its place. */
+    /** A variable that is set instead, under a wrong name. */
     misnamed: z.object({ name: z.string(), place: FilePlace }).nullable(),
   }),
   /** A service of a platform that leads to a port of a Redis server, named after its application. */
@@ -176,7 +176,7 @@ const DeclaredObject = z.discriminatedUnion('kind', [
     variable: z.string(),
     library: z.string(),
     readAt: FilePlace,
-    /** What is missing in the list. */
+    /** The entry that is missing from the list. */
     add: z.string(),
   }),
   /** A switch that makes the application run without Redis. */
@@ -242,7 +242,7 @@ const DeclaredObject = z.discriminatedUnion('kind', [
     chart: z.string(),
     /** The place that it reads, which nothing sets. */
     instead: z.string(),
-    /** What was meant: a password, a Secret that has it, or none. */
+    /** The intended setting: a password, a Secret that has it, or none. */
     means: z.enum(['password', 'secret', 'none']),
     /** The line's text, where it holds no secret. */
     written: z.string().nullable(),
@@ -260,7 +260,7 @@ const DeclaredObject = z.discriminatedUnion('kind', [
   objectOf('chart-host', {
     /** The expression for what all names of the release's Redis begin with: `{{ .Release.Name }}-redis`. */
     written: z.string(),
-    /** What follows there, such as `-master`. */
+    /** The suffix after that expression, such as `-master`. */
     end: z.string(),
     /** The ends of the Services that there are; the first takes writes. */
     services: z.array(z.string()),
@@ -275,7 +275,7 @@ const DeclaredObject = z.discriminatedUnion('kind', [
     condition: z.string(),
     /** The variable has this value; else it is only set with it. */
     isPassedOn: z.boolean(),
-    /** Where the project switches it off, to use another Redis. */
+    /** The place where the project switches it off to use another Redis. */
     off: FilePlace.nullable(),
   }),
   /** A published chart of Redis that is installed. */

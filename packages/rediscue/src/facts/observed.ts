@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { AppLogFact } from './app.ts';
 import { FilePlace } from './shared.ts';
 
-/** Where in the app something happened. */
+/** A location in the app's code. */
 export const CallSite = z.object({
   /** The project's own frames, innermost first, relative to its folder. Empty if only libraries were on the stack. */
   frames: z.array(FilePlace),
@@ -56,7 +56,7 @@ const ObservedRefusal = z.object({
   prefix: z.string(),
   /** Its ID in the table of errors. */
   error: z.string().nullable(),
-  /** Where MOVED or ASK sends the client, as `host:port`. */
+  /** The target of a MOVED or ASK reply, as `host:port`. */
   redirect: z.string().nullable(),
   calledAt: CallSite.nullable(),
   count,
@@ -88,7 +88,7 @@ const ObservedConnection = z.object({
   result: z.enum(connectionResults),
   /** The system's or the TLS library's code: `ECONNREFUSED`, `DEPTH_ZERO_SELF_SIGNED_CERT`. */
   errorCode: z.string().nullable(),
-  /** What the server spoke, for `not-redis`. */
+  /** The protocol that the server answered with, for `not-redis`. */
   answeredWith: z.enum(['tls', 'http', 'other']).nullable(),
   /** Null if the app sent no AUTH. An empty password is a password. */
   login: z.object({ user: z.string().nullable() }).nullable(),
@@ -129,14 +129,14 @@ export type ObservedVariable = z.infer<typeof ObservedVariable>;
 export const observers = ['output', 'node', 'python', 'ruby', 'strace'] as const;
 export type Observer = (typeof observers)[number];
 
-/** What an app did while Rediscue watched it. It has no password and no value. Subject: this machine. */
+/** An app's activity while Rediscue watched it. It has no password and no value. Subject: this machine. */
 export const ObservedFact = z.object({
   run: z.object({
     /** Masked. */
     command: z.array(z.string()),
     /**
-     * What reported. `output` is always there; if it is alone, no connection could be seen. A hook counts only in a
-     * process that is the app: `npm` loads the hook of Node.js too, also when it starts a Go program.
+     * The observers that reported. `output` is always there; if it is alone, no connection could be seen. A hook counts
+     * only in a process that is the app: `npm` loads the hook of Node.js too, also when it starts a Go program.
      */
     seenBy: z.array(z.enum(observers)),
     startedAt: z.iso.datetime(),

@@ -8,7 +8,7 @@ const ShellCommand = z.object({
   line: z.string(),
   /** Its first word; null if it is known only when the step runs. */
   name: z.string().nullable(),
-  /** What ends it: `&&`, `||`, `|`, `;`, `&`, a line end, or nothing. */
+  /** Its terminator: `&&`, `||`, `|`, `;`, `&`, a line end, or nothing. */
   end: z.string(),
   /** It is in a block or function, and may never run. */
   isNested: z.boolean(),

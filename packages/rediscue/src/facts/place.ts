@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { ConnectFact, ResolveFact, SpeakFact } from './wire.ts';
 
-/** What one container of the application sees of an endpoint, without a login. */
+/** The result of probing an endpoint from one of the application's containers, without credentials. */
 const PlaceLook = z.object({
   /** Name of the application's container. */
   from: z.string(),

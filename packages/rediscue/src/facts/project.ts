@@ -12,7 +12,7 @@ const ShownValue = z.object({
   place: FilePlace,
   /** Names that it refers to and that are set nowhere. */
   unset: z.array(z.string()),
-  /** Where the value is kept if not here: `secret shop/redis`, `the value of a pipeline's secret`. */
+  /** The value's source, if it is stored elsewhere: `secret shop/redis`, `the value of a pipeline's secret`. */
   from: z.string().nullable(),
 });
 
@@ -21,7 +21,7 @@ export const ProgramFact = z.object({
   name: z.string(),
   format: z.string(),
   place: FilePlace,
-  /** What belongs together and sees each other by name. */
+  /** Programs in the same group can reach each other by name. */
   group: z.string(),
   runs: z.enum(['host', 'container', 'pod']),
   variant: z.string().nullable(),
@@ -65,7 +65,7 @@ export const ProgramFact = z.object({
       /** A claim of a pod whose owner nothing sets: no `fsGroup`, and no init container mounts it. */
       hasNoOwner: z.literal(true).optional(),
       place: FilePlace,
-      /** What exists at a bind's source; null: nothing, or it wasn't checked (`isLookedAt` false). */
+      /** The type of a bind mount's source; null: it is missing, or it wasn't checked (`isLookedAt` false). */
       sourceIs: z.enum(['file', 'folder', 'empty-folder']).nullable(),
       isLookedAt: z.boolean(),
     }),
@@ -78,8 +78,8 @@ export const ProgramFact = z.object({
   dependsOn: z.array(z.object({ name: z.string(), condition: z.string().nullable(), place: FilePlace })),
   reachedAs: z.array(z.string()),
   /**
-   * What it will be as a server: directives of its mounted configuration, its command and its image's variables, the
-   * winning one each.
+   * Its effective server settings, from its mounted configuration, its command and its image's variables. Only the
+   * winning value of each directive is listed.
    */
   server: z
     .object({
@@ -142,8 +142,9 @@ export const ConsumerFact = z.object({
       /** Its code may turn TLS on, and files don't show whether it does. */
       mayUseTls: z.literal(true).optional(),
       /**
-       * What it is given for its address and doesn't read, so that its default counts. `instead`: what it reads; `by`:
-       * the library, with its release where that matters; `variable`: the only one in its value; `edits`: the exact change.
+       * An address setting that the client ignores, so that its default applies. `instead`: the setting that it reads;
+       * `by`: the library, with its release where that matters; `variable`: the only one in its value; `edits`: the
+       * exact change.
        */
       ignored: z
         .object({
@@ -160,7 +161,7 @@ export const ConsumerFact = z.object({
     .optional(),
   /** Only code, or its own settings, give it this address, and something at `place` could undo that. */
   doubt: z.object({ kind: z.enum(['condition', 'built-in', 'later-file', 'library']), place: FilePlace }).optional(),
-  /** Where its code names a certificate authority that the target doesn't have. */
+  /** The place where its code names a certificate authority that the target doesn't have. */
   authorityAt: FilePlace.optional(),
   /** Variables of its published image that name the server. Nothing sets them, so the image's default counts. */
   unset: z.array(z.object({ name: z.string(), form: z.enum(['url', 'address', 'host']) })).default([]),

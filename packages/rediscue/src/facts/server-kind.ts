@@ -4,11 +4,11 @@ import type { InfoFields } from './info.ts';
 /** A Redis that a provider runs. It has no redis.conf, and its settings and users are changed in the provider's way. */
 export interface ManagedService {
   provider: CloudFact['instances'][number]['provider'];
-  /** Where its size, its servers and its snapshots are managed: `the Azure portal`. */
+  /** The console that manages its size, servers and snapshots: `the Azure portal`. */
   console: string;
-  /** Where settings are changed. Null: it has none. */
+  /** The place to change its settings. Null if it has none. */
   settings: string | null;
-  /** Where users and passwords are changed. */
+  /** The place to change users and passwords. */
   users: string;
   /** Each command counts towards the bill, or towards a limit of the plan. */
   countsCommands?: true;
@@ -16,7 +16,7 @@ export interface ManagedService {
   hasFreeChecks?: true;
 }
 
-/** What answers at an address, if it is not an ordinary Redis or Valkey. */
+/** A managed service or compatible product, as opposed to an ordinary Redis or Valkey. */
 export interface ServerKind {
   product: string;
   /** Null: a program that its users run themselves. */
@@ -25,7 +25,7 @@ export interface ServerKind {
   basis: 'seen' | 'guessed';
 }
 
-/** What is known of a server. Everything may be missing. */
+/** The clues to a server's kind. All are optional. */
 export interface ServerSigns {
   host?: string | undefined;
   info?: InfoFields | undefined;
@@ -141,8 +141,8 @@ const rows: readonly Row[] = [
 ];
 
 /**
- * What kind of server this is. Null: an ordinary Redis or Valkey, as far as anything shows. A service that runs one of
- * the other programs is still that service, so its host name comes before their INFO.
+ * Identifies the kind of server. Null: an ordinary Redis or Valkey, as far as anything shows. A service that runs one
+ * of the other programs is still that service, so its host name takes priority over their INFO.
  */
 export function serverKind({ host = '', info, replies = [] }: ServerSigns): ServerKind | null {
   const isNamed = ({ isNamedIn, reply }: Row) =>

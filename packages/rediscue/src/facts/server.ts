@@ -307,7 +307,7 @@ const SentinelPrimary = z.object({
   runId: z.string().nullable(),
 });
 
-/** What one Sentinel says: all primaries it monitors. */
+/** One Sentinel's report on all the primaries that it monitors. */
 export const SentinelFact = asked(
   z.object({
     myId: z.string().nullable(),
@@ -318,11 +318,11 @@ export const SentinelFact = asked(
   }),
 );
 
-/** Who named this endpoint: the target, or another server (`by`). */
+/** The source of this endpoint: the target, or another server (`by`). */
 export const LearnedFact = z.object({
   /** `name`: a further address of the name that the application uses. */
   from: z.enum(['target', 'name', 'replication', 'sentinel', 'cluster']),
   by: z.string(),
-  /** What was announced: `primary`, `replica`, `sentinel`, `node`. */
+  /** The announced role: `primary`, `replica`, `sentinel`, `node`. */
   as: z.enum(['entry', 'primary', 'replica', 'sentinel', 'node']),
 });

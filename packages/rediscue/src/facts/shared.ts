@@ -25,7 +25,7 @@ export type CommandResult<T> =
   | { state: 'failed'; why: string }
   | { state: 'not-asked'; why: string };
 
-/** What may be kept of a secret: its shape, never its text, length or hash. */
+/** The only thing that may be stored about a secret: its shape, never its text, length or hash. */
 export const SecretShape = z.object({
   set: z.boolean(),
   /** The text of a template's placeholder that it is, for example `changeme`; these are no secrets. */

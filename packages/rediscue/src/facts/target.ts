@@ -24,7 +24,7 @@ export const TargetFact = z.object({
   use: z.string().nullable(),
   /** The app only reads through it (`REDIS_READ_URL` and the like). */
   readOnly: z.boolean().default(false),
-  /** Where it was declared, the winning place first. */
+  /** The places that declare it, the winning one first. */
   sources: z.array(
     z.object({
       kind: z.enum(['argument', 'environment', 'file']),
@@ -36,15 +36,13 @@ export const TargetFact = z.object({
         .enum(['host', 'port', 'username', 'password', 'sentinelPassword', 'database', 'authority', 'certificate'])
         .optional(),
       /**
-       * What isn't written at its place. `name`: code fixes the value there, and the name only says what it means;
-       * `address`: neither is, because the client library has this default.
+       * The part that isn't written at its place. `name`: code fixes the value there, and the name only says what it
+       * means; `address`: neither is, because the client library has this default.
        */
       implicit: z.enum(['name', 'address']).optional(),
       /** Other lines that give it its host or port: `REDIS_HOST` of `redis://${REDIS_HOST}:6379`. */
       parts: z.array(z.object({ part: z.enum(['host', 'port']), name: z.string(), place: FilePlace })).optional(),
-      /**
-       * Where options follow the address (`host:6379,ssl=true`): the one for TLS as it is written; null without one.
-       */
+      /** For an address followed by options (`host:6379,ssl=true`): the TLS option as written, or null without one. */
       tlsOption: z.string().nullable().optional(),
     }),
   ),
@@ -111,7 +109,7 @@ export const RivalsFact = z.object({
       place: FilePlace.nullable(),
       /** The rule that let the other one win, as a clause for people: `the environment beats .env for REDIS_URL`. */
       rule: z.string(),
-      /** What gave the variable that won; null where both were set there, and the name decided. */
+      /** The origin of the winning variable; null if both have the same origin and the name decided. */
       by: VariableOrigin.nullable(),
     }),
   ),

@@ -9,7 +9,7 @@ const Count = z.number().nullable();
 export const TrafficClient = z.object({
   /** The same in each window and on each server. */
   id: z.string(),
-  /** What people call it: its name, or else its container or pod, its user, its library or its address. */
+  /** Its display name: the client name, or else its container or pod, its user, its library or its address. */
   label: z.string(),
   /** From CLIENT SETNAME. Numbered names are one pattern: `worker-*`. */
   name: z.string().nullable(),
@@ -24,7 +24,7 @@ export const TrafficClient = z.object({
 });
 export type TrafficClient = z.infer<typeof TrafficClient>;
 
-/** What one app did and holds. All of it is measured. */
+/** One app's activity and connections. All numbers are measured. */
 export const ClientTraffic = z.object({
   client: TrafficClient,
   /** Its connections that were used in the window. */
@@ -81,7 +81,7 @@ export const TrafficLine = z.object({
 });
 export type TrafficLine = z.infer<typeof TrafficLine>;
 
-/** What the commands of MONITOR were taken from. */
+/** The size of the MONITOR sample, and what stopped it. */
 export const SampleSize = z.object({
   commands: z.number(),
   ms: z.number(),
@@ -89,7 +89,7 @@ export const SampleSize = z.object({
 });
 export type SampleSize = z.infer<typeof SampleSize>;
 
-/** What happened on one server between two readings, without our own commands. It has no value of any key. */
+/** One server's traffic between two readings, without our own commands. It contains no values of keys. */
 export const Traffic = z.object({
   windowMs: z.number(),
   totals: z.object({

@@ -2,13 +2,13 @@ import { z } from 'zod';
 
 const inFile = <K extends string>(kind: K) => z.object({ kind: z.literal(kind), file: z.string() });
 
-/** What gives an application its variables. `originText` writes it for people; nothing reads that text again. */
+/** The source of an application's variables. `originText` formats it for people; no code parses that text. */
 export const VariableOrigin = z.discriminatedUnion('kind', [
   /** The environment of this process. */
   z.object({ kind: z.literal('environment') }),
   /**
-   * What runs has other values than its file gives it now. `what`: `container`, `pod`, or the kind of a workload, such
-   * as `Deployment`.
+   * The running workload has other values than its file now declares. `what`: `container`, `pod`, or the kind of a
+   * workload, such as `Deployment`.
    */
   z.object({ kind: z.literal('running'), what: z.string(), name: z.string() }),
   /** An entry of a file that starts a program: `environment` of the service `api`, `ENV` of a Dockerfile. */
@@ -18,7 +18,7 @@ export const VariableOrigin = z.discriminatedUnion('kind', [
   /** Fixed in code, or in an application's own settings. */
   inFile('code'),
   inFile('settings'),
-  /** What code falls back to. */
+  /** A default value in code. */
   inFile('default'),
 ]);
 export type VariableOrigin = z.infer<typeof VariableOrigin>;

@@ -7,7 +7,7 @@ export const ResolveFact = z.object({
   addresses: z.array(z.object({ address: z.string(), family: z.union([z.literal(4), z.literal(6)]) })),
   /** The resolver's own code, such as ENOTFOUND, EAI_AGAIN, SERVFAIL. */
   code: z.string().nullable(),
-  /** What the name servers said when asked directly, where that was needed to decide. */
+  /** The name servers' answers to a direct query, if one was needed to decide. */
   nameServers: z.array(
     z.object({
       server: z.string(),
@@ -96,7 +96,7 @@ export const SpeakFact = z.object({
   reply: z.string().nullable(),
   /** The error's first word: NOAUTH, DENIED, LOADING, BUSY, MASTERDOWN, MISCONF, NOPERM, ERR; null for PONG. */
   error: z.string().nullable(),
-  /** What else answers: http, postgresql, mysql, memcached, ssh, smtp, tls, unknown. */
+  /** The protocol that answered instead: http, postgresql, mysql, memcached, ssh, smtp, tls, unknown. */
   protocol: z.string().nullable(),
   /** Printable rendering of the first bytes (at most 64), null when nothing came. */
   firstBytes: z.string().nullable(),
@@ -128,7 +128,7 @@ export const AuthFact = z.object({
   ]),
   /** The default user is `nopass`: any password passes in the two-argument form. */
   acceptsAnything: z.boolean(),
-  /** What an account with rights could see of the user that was refused. */
+  /** The state of the refused user, as seen by a user with more rights. */
   userSeen: z.object({ exists: z.boolean(), enabled: z.boolean(), by: z.string() }).nullable(),
 });
 export type AuthFact = z.infer<typeof AuthFact>;

@@ -33,8 +33,9 @@ export function totalKeys(databases: readonly UsedDatabase[] | null): number | n
 
 /**
  * The databases that hold keys, in their order. INFO alone can't be trusted with this: ElastiCache Serverless has no
- * keyspace section, and Kvrocks shows `keys=0` there and in DBSIZE until it is asked to count. So what INFO doesn't list
- * is checked with DBSIZE and SCAN. An empty list means that the server confirmed it; null means that it refused to.
+ * keyspace section, and Kvrocks shows `keys=0` there and in DBSIZE until it is asked to count. So what INFO doesn't
+ * list is checked with DBSIZE and SCAN. An empty list means that the server confirmed it; null means that it refused
+ * to.
  *
  * `selected` is the database of the connection, before and afterwards.
  */
@@ -56,7 +57,7 @@ export async function findUsedDatabases(ask: Ask, selected: number): Promise<Use
       if (typeof state !== 'string') found.push({ database, keys: state.keys, expires: null });
     const all = [...states.values()];
     if (all.includes('refused')) {
-      // Where only the other databases are closed to this user, a keyspace section that was right so far decides.
+      // If this user is refused only the other databases, trust a keyspace section that has been right so far.
       isComplete = from > 0 && found.length === 0 && hasKeyspaceSection(info);
       break;
     }
@@ -101,7 +102,9 @@ const scanFrom = (cursor: string): Command => ['SCAN', cursor, 'COUNT', '100'];
 const isEmptyPage = (page: Reply): page is Reply[] =>
   Array.isArray(page) && Array.isArray(page[1]) && page[1].length === 0;
 
-/** "DB index is out of range" and "not allowed in cluster mode" end the search. A missing right or a busy server don't. */
+/**
+ * "DB index is out of range" and "not allowed in cluster mode" end the search. A missing right or a busy server don't.
+ */
 const isAbsent = (error: RedisError, database: number): boolean =>
   database > 0 && error.code === 'ERR' && !isErrorOf(error, 'quota', 'busy', 'unavailable', 'login', 'no-right');
 

@@ -56,7 +56,9 @@ export interface Eviction {
   keys: number | null;
 }
 
-/** What a server with this INFO and these settings evicts because of the changes; null if nothing. */
+/**
+ * Predicts the eviction that the changes cause on a server with this INFO and these settings; null if there is none.
+ */
 export function evictionBy(info: Settings, settings: Settings, changes: readonly Change[]): Eviction | null {
   if (!tightensEviction(info, settings, changes)) return null;
   const changed = withChanges(settings, changes);

@@ -6,7 +6,7 @@ import { noteSent } from './sent-commands.ts';
 /** MONITOR slows a server down: no sample is longer or bigger than this. */
 const maxMs = 5000;
 const maxCommands = 1000;
-/** What comes behind it are further values, or so many keys that the first ones say enough. */
+/** Longer lines are truncated. The rest is more values, or so many keys that the first ones are enough. */
 const lineBytes = 256 * 1024;
 /** A longer word is a value or a script. */
 const maxWordLength = 1024;
@@ -26,8 +26,8 @@ export interface Sample {
 }
 
 /**
- * What clients send during a moment, over a connection that is closed at the first limit. `onCommand` is called with
- * each command, for example to find out whose it is.
+ * Samples clients' commands briefly. The connection is closed as soon as a limit is reached. `onCommand` is called with
+ * each command, for example to find out which client sent it.
  */
 export async function takeSample(
   connection: Pick<Connection, 'release'>,

@@ -17,7 +17,7 @@ const questions = new Set(
 const basics = new Set(['PING', 'GET', 'EXISTS', 'TYPE', 'PTTL']);
 /** A new connection needs the last of each. */
 const settings = new Set(['AUTH', 'SELECT', 'READONLY', 'CLIENT|SETNAME']);
-/** What they begin can't be continued on another connection. */
+/** These commands start a state that can't be continued on another connection. */
 const binding = new Set(['MULTI', 'WATCH', 'SUBSCRIBE', 'PSUBSCRIBE', 'MONITOR']);
 const withSubcommands = new Set([...questions].filter((name) => name.includes('|')).map((name) => name.split('|')[0]));
 

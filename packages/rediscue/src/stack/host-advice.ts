@@ -45,8 +45,8 @@ export function readHostSettings(): HostSettings {
 const usualClients = 10_000;
 
 /**
- * What should be changed on this machine. Huge pages are none of it: servers switch them off for themselves since 6.2
- * (`disable-thp`).
+ * Recommended changes to this machine's settings. Huge pages are left out: servers switch them off for themselves since
+ * 6.2 (`disable-thp`).
  */
 export function hostAdvice(stack: Stack, host: HostSettings): HostAdvice[] {
   const usual = new Map(usualDirectives(stack, [], host).map(([name, value]) => [name, String(value)]));

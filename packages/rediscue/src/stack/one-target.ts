@@ -75,7 +75,7 @@ async function declaredTarget(
   // Uses that differ in their database alone have one server.
   const joined = new Set([first]);
   const all = stack === null ? targets : [...targets, stack.target];
-  // What is added while the set is walked through is walked through too.
+  // The loop also visits entries that are added while it runs.
   for (const one of joined) for (const other of all) if (isSame(one, other)) joined.add(other);
   if (targets.some((target) => !joined.has(target)))
     throw errors.severalTargets({ names: targets.map(({ fact }) => fact.name) });

@@ -5,7 +5,7 @@ import { refuseForeign, stackIn } from './owner.ts';
 import type { Stack } from './stack.ts';
 import { readStatus } from './status.ts';
 
-/** What `rediscue up` would do in a folder. Making this plan changes nothing. */
+/** The changes that `rediscue up` would make in a folder. Making this plan changes nothing. */
 export interface UpPlan {
   stack: Stack;
   /** In files and in running servers. */
@@ -50,7 +50,7 @@ export async function planUp(
   };
 }
 
-/** Where a file had no old value, the running server knows it. */
+/** If a file had no old value, take it from the running server. */
 function joined(inFiles: readonly Change[], inServers: readonly Change[]): Change[] {
   const isSame = (one: Change, other: Change) => one.member === other.member && one.what === other.what;
   return [

@@ -25,7 +25,9 @@ export async function stackTarget(text: string, context: Pick<Context, 'folder'>
   const credentials = `admin:${encodeURIComponent((await secretsOf(folder)).admin)}`;
   const name = topology === 'replicated' ? `/${primaryName}` : '';
   const trust = tls ? `?ssl_ca_certs=${encodeURIComponent(authority)}` : '';
-  const url = `${schemes[topology]}${tls ? 's' : ''}://${credentials}@${entryPoints.map(({ port }) => addressText({ host, port })).join(',')}${name}${trust}`;
+  const url =
+    `${schemes[topology]}${tls ? 's' : ''}://${credentials}@` +
+    `${entryPoints.map(({ port }) => addressText({ host, port })).join(',')}${name}${trust}`;
   return parseTarget(url, { kind: 'argument', name: null, place: null });
 }
 

@@ -44,8 +44,8 @@ export interface Stack {
 }
 
 /**
- * What users requested last, as stored in `wanted.json`. The supervisor carries it out, even if one of the two
- * processes dies meanwhile.
+ * The state that a user last requested, as stored in `wanted.json`. The supervisor carries it out, even if one of the
+ * two processes dies meanwhile.
  */
 export interface DesiredState {
   state: 'up' | 'down';

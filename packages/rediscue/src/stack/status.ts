@@ -45,7 +45,7 @@ export const missingData = (folder: string, held = new HeldData(layout(folder)))
 
 type FileFaults = ReadonlyMap<string, Pick<NodeFact, 'isLogDeleted' | 'unusableFile'>>;
 
-/** What is wrong with the data files of each node. */
+/** Finds faults in the data files of each node. */
 async function fileFaults({ nodes, layout: stackFiles }: Members, wanted: DesiredState | null): Promise<FileFaults> {
   const faults = nodes.map(async ({ member, answer, process, isHomeless }) => {
     const files = stackFiles.member(member);

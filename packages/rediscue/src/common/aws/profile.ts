@@ -5,7 +5,7 @@ import { loadSharedConfigFiles } from '@smithy/core/config';
 type Environment = Readonly<Record<string, string | undefined>>;
 type Section = Readonly<Record<string, string | undefined>>;
 
-/** What is wrong in the settings of `aws`: a sentence without secrets. */
+/** An error in the settings of `aws`. Its message has no secrets. */
 export class BadAwsSettings extends Error {
   constructor(why: string) {
     super(why);
@@ -34,7 +34,7 @@ export async function readProfile(environment: Environment, chosen?: string): Pr
   const inHome = (path: string) => path.replace(/^~(?=\/)/, environment.HOME || homedir());
   const configFile = inHome(environment.AWS_CONFIG_FILE || join('~', '.aws', 'config'));
   const credentialsFile = inHome(environment.AWS_SHARED_CREDENTIALS_FILE || join('~', '.aws', 'credentials'));
-  // Their paths may be masked in errors, as values of variables whose names sound secret.
+  // Their paths may be masked in errors, as values of variables whose names look like those of secrets.
   const configName = environment.AWS_CONFIG_FILE ? 'the file in AWS_CONFIG_FILE' : '~/.aws/config';
   const credentialsName = environment.AWS_SHARED_CREDENTIALS_FILE
     ? 'the file in AWS_SHARED_CREDENTIALS_FILE'

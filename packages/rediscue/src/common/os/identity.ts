@@ -8,7 +8,7 @@ export interface ProcessIdentity {
   pid: number;
   /** In clock ticks since the machine started, whatever its clock says; empty where there is no /proc. */
   started: string;
-  /** Where there is no /proc: the path of its mark. */
+  /** The path of the process's marker file, on systems without /proc. */
   mark?: string;
 }
 

@@ -13,7 +13,7 @@ import { withSystemTools } from './shell.ts';
  */
 export interface Mark {
   path: string;
-  /** What the process is, such as `node-1`. It has no dot. */
+  /** The role of the process, such as `node-1`. It contains no dot. */
   role: string;
   pid: number;
   /** In ms since 1970. */

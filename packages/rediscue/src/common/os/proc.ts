@@ -99,7 +99,7 @@ export function parseStat(text: string, boot: number | null): ProcessStat | null
 export function statOf(pid: number): ProcessStat | null {
   const text = readProc(`/proc/${pid}/stat`);
   const stat = text === null ? null : parseStat(text, bootTimeMs());
-  // Node.js 24 gives its process this name, which tells nobody what it is.
+  // Node.js 24 gives its process this name, which doesn't identify the program.
   return stat?.name === 'MainThread' ? { ...stat, name: basename(linkOf(`/proc/${pid}/exe`) ?? stat.name) } : stat;
 }
 

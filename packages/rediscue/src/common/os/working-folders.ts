@@ -69,7 +69,7 @@ function unescaped(text: string): string {
   return Buffer.from(bytes, 'latin1').toString();
 }
 
-/** What a folder is under all of its names; null where there is none, or it is not shown. */
+/** A folder's device and inode, which are the same under all its paths. Null if it is missing or can't be read. */
 const placeOf = (folder: string): Promise<string | null> =>
   stat(folder, { bigint: true }).then(
     ({ dev, ino }) => `${dev}:${ino}`,

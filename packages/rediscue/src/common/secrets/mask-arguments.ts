@@ -16,7 +16,8 @@ export const isSecretOption = (word: string): boolean => option.test(word);
  * References stay.
  */
 const assignment = new RegExp(
-  `(?<![\\w$])([A-Z][A-Z0-9_]*(?:${secretWords.toUpperCase()}|PASS|PWD|AUTH|_KEY)=)(?!["']?\\$)(?:"[^"]*"?|'[^']*'?|[^\\s"';&|)]+)+`,
+  `(?<![\\w$])([A-Z][A-Z0-9_]*(?:${secretWords.toUpperCase()}|PASS|PWD|AUTH|` +
+    '_KEY)=)(?!["\']?\\$)(?:"[^"]*"?|\'[^\']*\'?|[^\\s"\';&|)]+)+',
   'g',
 );
 

@@ -46,7 +46,7 @@ export function maskLines(text: string): string[] {
   });
 }
 
-/** Where a secret begins, and what it looks like if it has no quotes. */
+/** The offset of a secret, and the pattern that matches it if it isn't quoted. */
 interface Value {
   at: number;
   form: RegExp;

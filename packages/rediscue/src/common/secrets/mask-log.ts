@@ -3,7 +3,7 @@ import { maskSecrets } from './mask-text.ts';
 import { marks } from './random-looking.ts';
 import { isSecretName } from './secret-names.ts';
 
-/** What is replaced wherever it is, in this order. */
+/** Patterns that are masked anywhere in a log, in this order. */
 const forms: readonly (readonly [form: RegExp, shown: string])[] = [
   // A password may contain `/` and `@`. Digits before a slash are a port.
   [/:\/\/(?:[^\s/@:"']*:(?!\d+(?:[/?#]|$))(?:(?!:\/\/)[^\s"'])*|[^\s/@"']*)@/g, '://***@'],
@@ -80,7 +80,11 @@ export function maskLine(line: string): string {
       isSecret(name, quote !== undefined) ? `${name}${quote ?? ''}${sign}***` : whole,
     )
     .replace(
-      /(^|["'\s])(AUTH)((?:\s+(?!<|failed|called|without|command|error|required|is|was|to|by|with|for|string|password\b)[^\s"']+){1,2})(["']|$)/g,
+      new RegExp(
+        String.raw`(^|["'\s])(AUTH)((?:\s+(?!<|failed|called|without|command|error|required|is|` +
+          String.raw`was|to|by|with|for|string|password\b)[^\s"']+){1,2})(["']|$)`,
+        'g',
+      ),
       '$1$2 ***$4',
     );
   return withoutRandomWords(maskSecrets(shown));

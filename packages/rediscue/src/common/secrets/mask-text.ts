@@ -2,7 +2,7 @@ import { hideRestIn } from './rest-of-password.ts';
 import { secretDirectives, secretWords } from './secret-names.ts';
 
 const maxLength = 300;
-// What follows a closing quotation mark without a space belongs to the value: a torn line must not show the rest of it.
+// Text directly after a closing quote is part of the value, so that a truncated line doesn't reveal the rest of it.
 const value = `(?:"[^"]*"?|'[^']*'?)?\\S*`;
 /** Up to the last `@`: people don't escape a `/` or `@` in a password. A port is none. */
 export const urlPassword = /(:\/\/[^\s/@:]*:)((?!\d{1,5}[/?,"'])(?:(?!:\/\/)[^\s",]){1,500}|[^\s@/]*)@/g;
@@ -29,9 +29,12 @@ const option = new RegExp(`(\\s--?(?:${secretWords}|pass)[=\\s]+)${value}`, 'gi'
  * brackets.
  */
 const plainWords =
-  'a|an|the|of|or|your|my|new|old|here|password|pass|passwd|username|user|name|host|hostname|port|db|database|index|id|key|keys|value|secret|token|url|uri|address|addr|ip|' +
-  'command|arg|args|argument|option|options|file|path|number|string|seconds|milliseconds|timeout|count|prefix|pattern|channel|group|consumer|server|client|node|cluster|master|' +
-  'primary|replica|service|namespace|redis|valkey|sentinel|anonymous|module|lambda|listcomp|genexpr|stdin|function|unknown|none|null|empty|redacted|hidden|masked';
+  'a|an|the|of|or|your|my|new|old|here|password|pass|passwd|username|user|name|host|hostname|port|' +
+  'db|database|index|id|key|keys|value|secret|token|url|uri|address|addr|ip|' +
+  'command|arg|args|argument|option|options|file|path|number|string|seconds|milliseconds|timeout|' +
+  'count|prefix|pattern|channel|group|consumer|server|client|node|cluster|master|' +
+  'primary|replica|service|namespace|redis|valkey|sentinel|anonymous|module|lambda|listcomp|' +
+  'genexpr|stdin|function|unknown|none|null|empty|redacted|hidden|masked';
 const placeholder = `<(?:${plainWords})(?:[ _-](?:${plainWords})){0,5}>(?=[\\s'".,:;!?)\\]]|$)`;
 /** Passwords in ACL rules: `>new`, `<old`, `!digest`, `#digest`. */
 const aclPassword = new RegExp(`(^|[\\s'"])(?:(${placeholder})|([>!]|<(?!->\\s)|#(?=[0-9a-f]{64}))[^\\s'"]+)`, 'gi');

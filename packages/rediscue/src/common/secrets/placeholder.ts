@@ -9,12 +9,20 @@ const shapes: readonly RegExp[] = [
   /^(x{3,}|\*{3,}|\.{3,}|_{3,}|-{3,}|\?{2,}|…)$/i,
   /^(\d{1,3}|x{1,3})(\.(\d{1,3}|x{1,3})){3}$/i, // 10.x.x.x; addresses without an x are excluded below
   /^(please[-_. ]?)?change[-_. ]?(me|this|it|now|in[-_. ]?production)([-_. !]?\d{0,4}|[-_. ].*)$/i,
-  /^(to[-_. ]?do|fix[-_. ]?me|tbd|placeholder|redacted|replace[-_. ]?(me|this|with[-_. ].*)|insert[-_. ].*|fill[-_. ]?(me|in|this)([-_. ].*)?|set[-_. ]?me)$/i,
+  new RegExp(
+    '^(to[-_. ]?do|fix[-_. ]?me|tbd|placeholder|redacted|replace[-_. ]?(me|this|with[-_. ].*)|' +
+      'insert[-_. ].*|fill[-_. ]?(me|in|this)([-_. ].*)?|set[-_. ]?me)$',
+    'i',
+  ),
   /^(put|enter|add|type|paste)[-_. ]?(your|a|the)[-_. ].*$/i,
   /^(your|my)[-_. ]?(secret|strong|secure|redis|valkey)?[-_. ]?(password|passwd|pass|secret|token|key)[-_. ]?here$/i,
   /^(the[-_. ])?your[-_ ](?!server\.de$).*$/i, // your-redis-host, your_password
   /^your\.(redis|host|domain|server|valkey)\..*$/i,
-  /^your(redis|valkey)?(host|hostname|server|domain|company|password|passwd|pass|secret|username|user|database|instance|endpoint|ip)(name)?(\.(com|org|net|io|local))?$/i,
+  new RegExp(
+    '^your(redis|valkey)?(host|hostname|server|domain|company|password|passwd|pass|secret|username|' +
+      String.raw`user|database|instance|endpoint|ip)(name)?(\.(com|org|net|io|local))?$`,
+    'i',
+  ),
   /^(.+\.)?your[-_]?(domain|company|org|host)\.(com|org|net|io|local|tld)$/i,
   /^.*[-_](goes[-_])?here$/i, // password-here
   /^(.+\.)?example\.(com|net|org)$/i, // reserved for documentation, RFC 2606
@@ -76,7 +84,7 @@ export function secretVariableIn(text: string): string | null {
   return `${open}${name}${operator}${rest === '' ? '' : '***'}${close}`;
 }
 
-/** What a program writes where it had no value: `redis://undefined:6379`. */
+/** Text that a program produces from a missing value, as in `redis://undefined:6379`. */
 export function isStringifiedNothing(text: string): boolean {
   return /^(undefined|null|None|nil|NaN|\[object Object\])$/.test(text);
 }

@@ -3,8 +3,11 @@ const digits = /[a-z]\d+(?=[a-z])/gi;
 /** `hQ0`: a capital behind a small letter that begins no word. */
 const capitals = /[a-z][A-Z](?![a-z])/g;
 /** Pairs of letters that no language has, and no command of Redis. */
-const pairs =
-  /q(?=[b-dfghjkmnpvwxyz])|j(?=[bcfghjlmnqtxyz])|v(?=[bfgjkqwxz])|x(?=[bgjkqvwz])|z(?=[bdgjnqtvwx])|w(?=[jqvz])|[bcdfghk](?=x)/gi;
+const pairs = new RegExp(
+  'q(?=[b-dfghjkmnpvwxyz])|j(?=[bcfghjlmnqtxyz])|v(?=[bfgjkqwxz])|x(?=[bgjkqvwz])|' +
+    'z(?=[bdgjnqtvwx])|w(?=[jqvz])|[bcdfghk](?=x)',
+  'gi',
+);
 
 /**
  * How much in a text looks drawn by lot. Words and names such as `node-1`, `redisUrl`, `K8S_TOKEN` and `v1beta1` have

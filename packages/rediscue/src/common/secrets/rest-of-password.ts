@@ -6,7 +6,7 @@ import { secretDirectives, secretOptionNames } from './secret-names.ts';
 const directive = new RegExp(`^--(?:${secretDirectives})$`, 'i');
 const option = new RegExp(`^--?(?:${secretOptionNames})$`, 'i');
 const client = /(?:redis|valkey|keydb)-(?:cli|benchmark)$/;
-/** What ends a command in a shell. */
+/** Tokens that end a shell command. */
 const separator = /^[;|&\n]+$/;
 /** A comment, a file of settings, or what a shell or a list takes for itself. */
 const boundary = /^(?:\d?[<>]|[;|&)\]}`\n\\#]+$|\{\{|--$|$)|\.conf$|\n/i;
@@ -22,13 +22,15 @@ const plainOptions = new Set(
     'stat threads tls user verbose version'
   ).split(' '),
 );
-/** What is usually started with variables before it. */
+/** Programs that often follow variable assignments on a command line. */
 const programs = new RegExp(
   '^(?:(?:redis|valkey|keydb)-[\\w-]+|(?:ba|da|z|a)?sh|exec|env|sudo|gosu|su-exec|timeout|nohup|xargs|tini|' +
     'dumb-init|docker|podman|kubectl|make|node|npm|npx|yarn|pnpm|bun|deno|python[\\d.]*|uv|poetry|celery|gunicorn|' +
     'uvicorn|flask|pytest|ruby|bundle|rails|rake|sidekiq|php|java|mvn|gradle|dotnet|go|cargo|mix|psql|mysql)$',
 );
-/** What scripts and health checks send. Another word in the place of the command may be more of the password. */
+/**
+ * Commands that scripts and health checks send. Another word in the place of the command may be more of the password.
+ */
 const commands = new Set(
   (
     'acl append auth bgrewriteaof bgsave blpop brpop client cluster command config copy dbsize debug decr decrby del ' +

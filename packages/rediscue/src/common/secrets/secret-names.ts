@@ -6,7 +6,7 @@
 /** Directives of servers and Sentinels. Not `auth-pass`: a name is between it and its value. */
 export const secretDirectives = 'requirepass|masterauth|primaryauth|sentinel-pass|tls-(?:client-)?key-file-pass';
 
-/** Words that tell a secret in any text. Others (`auth: failed`, `pass 2 of 3`) mean something else in prose. */
+/** Words that mark a secret in any text. Others (`auth: failed`, `pass 2 of 3`) mean something else in prose. */
 export const secretWords = 'password|passwd|passphrase|secret|token|api[-_]?key';
 
 /** Options of programs, without their dashes. */
@@ -14,7 +14,8 @@ export const secretOptionNames = `${secretDirectives}|${secretWords}|pass`;
 
 const wherever = 'credential|private[-_]?key|api[-_]?key|access[-_]?key';
 const atEnd =
-  'pass(?:word|wd|phrase)?|pwd|secret(?:[-_]?(?:data|value|key|string))?|token|auth(?:[-_]?string)?|dsn|salt|webhook[-_]?url|(?:service|routing)[-_]?key';
+  'pass(?:word|wd|phrase)?|pwd|secret(?:[-_]?(?:data|value|key|string))?|token|auth(?:[-_]?string)?|' +
+  'dsn|salt|webhook[-_]?url|(?:service|routing)[-_]?key';
 const names = new RegExp(`(?:${atEnd})$|${wherever}`, 'i');
 const suspects = new RegExp(`pass|pwd|secret|token|auth(?!or)|dsn|salt|webhook|private|key$|${wherever}`, 'i');
 

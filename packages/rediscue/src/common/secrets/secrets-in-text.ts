@@ -2,14 +2,15 @@ import { listedPassword } from './mask-text.ts';
 import { isVariableName } from './placeholder.ts';
 import { isSecretName } from './secret-names.ts';
 
-/** What is before the last `@` of a URL: some passwords hold one, or a `/`, that nobody escaped. */
+/** The credentials of a URL, up to its last `@`: some passwords contain an unescaped `@` or `/`. */
 const login = /:\/\/((?:(?!:\/\/)[^\s"'`<>]|\b["'`<>]\b){1,500})@/g;
 /** `redis://:password:6379`, `redis://user:password/0`: a forgotten `@`. */
 const port = /:\/\/[^\s"'`<>@/:]{0,100}:(?!\d{1,5}(?:\D|$))([^\s"'`<>@]{6,500})/g;
 const host = /^[\w-]+(?:\.[\w-]+)+[/:]/;
 
 const keyword =
-  'pass(?:w(?:or)?d|phrase)?|pwd|secret|token|auth|credentials?|(?:api|access|private|service|routing)[-_]?key|dsn|salt';
+  'pass(?:w(?:or)?d|phrase)?|pwd|secret|token|auth|credentials?|(?:api|access|' +
+  'private|service|routing)[-_]?key|dsn|salt';
 /**
  * `password = "…"`, `--requirepass …`, `'password' => '…'`, `auth[]=…`, `<password>…`, and `name: REDIS_PASSWORD` with
  * its `value:` behind it or a line below. A quote with a letter behind it doesn't end the value.

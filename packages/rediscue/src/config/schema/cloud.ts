@@ -18,7 +18,7 @@ const services = (what: string, example: string[]) =>
       examples: [example],
     });
 
-/** Where to look, by provider. */
+/** The cloud resources to inspect, by provider. */
 export const Clouds = z
   .strictObject(
     {

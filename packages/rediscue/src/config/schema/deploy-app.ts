@@ -3,7 +3,8 @@ import { commandLine, text, variable } from './text.ts';
 
 const image = 'an image without its tag, such as ghcr.io/acme/shop';
 const name =
-  "a name of at most 40 lowercase letters, digits and hyphens that starts with a letter and doesn't end with a hyphen, such as shop";
+  'a name of at most 40 lowercase letters, ' +
+  "digits and hyphens that starts with a letter and doesn't end with a hyphen, such as shop";
 const commandText = () => commandLine('npm run test:integration');
 const port = 'a port from 1 to 65535';
 const places = 'kubernetes or compose';

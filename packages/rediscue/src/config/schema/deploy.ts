@@ -6,7 +6,8 @@ import { Postgres } from './deploy-postgres.ts';
 import { flag, text } from './text.ts';
 
 const label =
-  "a name of at most 40 lowercase letters, digits and hyphens that starts with a letter and doesn't end with a hyphen, such as shop-redis";
+  'a name of at most 40 lowercase letters, digits and hyphens that starts with a letter ' +
+  "and doesn't end with a hyphen, such as shop-redis";
 const operators = 'cert-manager or prometheus-operator';
 const size = 'a size such as 512mb or 2gb';
 const host = 'the host name or IP address of a machine';
@@ -21,7 +22,7 @@ const channel = (description: string) =>
     .meta({ description, default: 'slack' });
 const bytesText = () => text(size).regex(/^[1-9]\d*(kb|mb|gb|tb|ki|mi|gi|ti)b?$/i, { error: size });
 
-/** What a rendered stack needs to know beyond what `rediscue up` does. One key for each subject. */
+/** Settings that a rendered stack needs in addition to those of `rediscue up`. One key for each subject. */
 export const Deploy = z
   .strictObject(
     {

@@ -14,14 +14,16 @@ export const Drills = z
         .optional()
         .meta({
           description:
-            'Cuts the network between the servers in $REDISCUE_SERVERS and all others, for `rediscue drill zone --target`.',
+            'Cuts the network between the servers in $REDISCUE_SERVERS and all others, ' +
+            'for `rediscue drill zone --target`.',
           examples: ['./zone.sh cut'],
         }),
       heal: command()
         .optional()
         .meta({
           description:
-            'Restores it. This has to work at any time, also twice. It runs at the latest at the time in $REDISCUE_UNTIL.',
+            'Restores it. This has to work at any time, also twice. ' +
+            'It runs at the latest at the time in $REDISCUE_UNTIL.',
           examples: ['./zone.sh heal'],
         }),
       zones: z

@@ -87,7 +87,7 @@ export type TokenPlaceSettings = z.infer<typeof TokenPlace>;
 const origin = 'an address without a path, such as https://login.example.com';
 const span = 'a duration such as 10s';
 
-/** What users do in the app, and how they log in. */
+/** The steps of a user in the app, and the user's credentials. */
 export const browser = {
   // A misspelled step has nothing in it, and is reported as such.
   flow: Steps.refine((given) => given.some((step) => 'see' in step || Object.keys(step).length === 0), {

@@ -44,7 +44,7 @@ const Alert = z.strictObject(
   { error: 'a map of settings' },
 );
 
-/** Where metrics and alerts go. */
+/** The addresses of the services that receive metrics and alerts. */
 export const monitoring = {
   prometheus: address('http://prometheus:9090')
     .optional()

@@ -14,8 +14,8 @@ const OwnCheck = z.strictObject(
   {
     run: commandLine('python probes/redis.py').meta({
       description:
-        "A command for the shell, in the project's folder. It succeeds if all is well. Its environment is that of the " +
-        'app, with REDIS_URL.',
+        "A command for the shell, in the project's folder. It succeeds if all is well. " +
+        'Its environment is that of the app, with REDIS_URL.',
       examples: ['python probes/redis.py'],
     }),
     category: z

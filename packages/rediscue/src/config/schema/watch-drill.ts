@@ -12,7 +12,7 @@ const duration = (what: string, example: string) =>
 const number = 'a whole number, such as 0';
 const zone = 'a zone of `drills.zones`, a host or a server, or a list of them';
 
-/** What drills can do besides a restore, with the options of `rediscue drill failover|rotation|zone`. */
+/** Settings for drills other than a restore. They match the options of `rediscue drill failover|rotation|zone`. */
 export const disturbances = {
   what: z
     .enum(['restore', 'failover', 'rotation', 'zone'], { error: 'restore, failover, rotation or zone' })

@@ -58,7 +58,8 @@ export const Watch = z
         .optional()
         .meta({
           description:
-            'How often to check each server. Default: 1s, 5s where commands are billed, or 15s for more than 50 servers.',
+            'How often to check each server. Default: 1s, 5s where commands are billed, ' +
+            'or 15s for more than 50 servers.',
           examples: ['5s'],
         }),
       saveCommands: z
@@ -109,8 +110,8 @@ export const Watch = z
         .optional()
         .meta({
           description:
-            'Where your pipeline records deployments, as that of `rediscue render github-actions` does. They are then ' +
-            'shown beside the charts and incidents.',
+            'Where your pipeline records deployments, as that of `rediscue render github-actions` does. ' +
+            'They are then shown beside the charts and incidents.',
           default: 'deployments.jsonl',
         }),
       runbooks: z
@@ -119,8 +120,8 @@ export const Watch = z
         .optional()
         .meta({
           description:
-            'Runbooks that `rediscue watch` may run by itself when they fit an incident: one at a time, at most three ' +
-            'an hour, and never one that deletes data. Default: none.',
+            'Runbooks that `rediscue watch` may run by itself when they fit an incident: one at a time, ' +
+            'at most three an hour, and never one that deletes data. Default: none.',
           examples: [['raise-memory-limit']],
         }),
     },

@@ -7,7 +7,7 @@ import { planReplay } from './replay-plan.ts';
 import { lastSegment } from './segment.ts';
 import { listTimelines } from './timeline.ts';
 
-/** What a restore would refuse does not count as archived. */
+/** Data that a restore would refuse does not count as archived. */
 const refusals: readonly string[] = [archiveErrors.table.notCovered.code, archiveErrors.table.unreadable.code];
 
 /**

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { z } from 'zod';
 
-/** What a text says in the form of a schema; null where it is something else. */
+/** Parses JSON with a schema; null if the text doesn't match it. */
 export function documentIn<T>(schema: z.ZodType<T>, text: string): T | null {
   try {
     return schema.parse(JSON.parse(text));

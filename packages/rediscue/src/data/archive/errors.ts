@@ -63,8 +63,8 @@ export const archiveErrors = defineErrors({
     code: 'archive/unknown-command',
     exit: 3,
     when:
-      'The archive has a command that the temporary server lacks. It was renamed with `rename-command`, or belongs to a ' +
-      'module or a newer version.',
+      'The archive has a command that the temporary server lacks. ' +
+      'It was renamed with `rename-command`, or belongs to a module or a newer version.',
     say: ({ program, command }: { program: string; command: string }) =>
       `${program} can't replay the archive: it has no command ${command}`,
     hint:

@@ -1,7 +1,7 @@
 import { hourMs } from '../../common/duration.ts';
 import { isRediscueError } from '../../common/errors.ts';
 
-/** What the archive tries again by itself, until it works. */
+/** The operations that the archive retries until they succeed. */
 type RetrySubject = 'server' | 'store' | 'backup';
 
 /** `forMs`: since the first failed attempt. */

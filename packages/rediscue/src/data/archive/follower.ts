@@ -72,7 +72,7 @@ export class Follower {
   #replica: Replica | null = null;
   #endpoint: Endpoint | null = null;
   readonly #names: CommandNames;
-  /** What the server says of its own offset, since it is followed. */
+  /** The offsets that the server has reported since following began. */
   #history = new OffsetHistory();
   #keys = new KeyCounts();
   /** When the last bytes came: Unix time in milliseconds. */
@@ -109,7 +109,7 @@ export class Follower {
     const heardAt = Math.max(this.#readAt, latest?.lastAt ?? 0);
     // An account that may not ask hears nothing between two writes.
     const isSilent = this.#isCut || (latest !== null && Date.now() - heardAt > silentMs);
-    // What was read says exactly when it came; what was not is known by the server's word.
+    // The arrival time of received data is exact. For data not yet received, use the offsets that the server reported.
     const since = [
       this.#writer?.waitingSince ?? this.#history.moreSince(this.#stored),
       isSilent ? heardAt : null,
@@ -173,7 +173,7 @@ export class Follower {
     this.#isLost = false;
   }
 
-  /** Where the store ends: an earlier run may have kept this server's history up to there. */
+  /** Finds the end of the stored history: an earlier run may have archived this server's history up to there. */
   async #findEnd(): Promise<void> {
     const { store, target, slot, clock, signal } = this.#options;
     const { timelines } = await listTimelines(store, signal);

@@ -13,7 +13,7 @@ import { awaitNewPart } from './parts.ts';
 import { type RestorableRange, type SelfTestOptions, testRegularly } from './self-test.ts';
 import { type MissingPart, watchStore } from './store-watch.ts';
 
-/** What happens, for whoever shows it. */
+/** Progress events, for the caller to show. */
 export type ArchiveEvent =
   | { event: 'following'; server: string; replicationId: string; offset: number; isContinued: boolean }
   | TroubleEvent
@@ -43,7 +43,7 @@ export interface ArchiveRequest {
   store: BackupStore;
   /** Null: it is not encrypted. */
   encrypt: ContentTransform | null;
-  /** What is lost at most when the machine of the archive burns. */
+  /** The longest period of writes that is lost if the archive's machine fails. */
   everyMs: number;
   /** A restore begins with a backup: the older it is, the longer it takes. */
   backupEveryMs: number;
@@ -69,7 +69,7 @@ export async function keepArchive(request: ArchiveRequest): Promise<void> {
     let groups: SourceGroup[] | null = await findSources(request.target, request.signal);
     while (groups !== null) groups = await keepGroups(groups, request);
   } catch (error) {
-    // What the signal alone has hindered had not begun: it ends as it was asked to.
+    // An error that only the abort caused means that the work had not begun, so this is a normal stop.
     if (!request.signal.aborted || isRediscueError(error)) throw error;
   }
 }

@@ -16,7 +16,7 @@ interface EarlierCommands {
 }
 
 export interface LastCommand {
-  /** Where it begins, or its transaction. */
+  /** The offset of the command, or of its transaction. */
   offset: number;
   /** Unix time in milliseconds. */
   at: number;

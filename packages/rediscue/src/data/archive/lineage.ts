@@ -8,7 +8,7 @@ export interface Span {
   until: number;
 }
 
-/** What leads to a timeline, itself included, the latest first. */
+/** A timeline and its ancestors, the latest first. */
 export function lineageOf(timelines: readonly Timeline[], last: Timeline, until = Number.POSITIVE_INFINITY): Span[] {
   const spans: Span[] = [{ timeline: last, until }];
   for (let here = last; here.continues !== null; ) {

@@ -48,7 +48,7 @@ export const rehearseIfRoom = (request: RehearsalRequest): Promise<Rehearsal | s
     throw error;
   });
 
-/** What a key takes beside its contents: a rough measure, as every type has another one. */
+/** A key's overhead in memory. This is a rough value, as it differs by type. */
 const keyBytes = 100;
 /** A snapshot has compressed texts, and what was written since is added. */
 const growth = 1.5;

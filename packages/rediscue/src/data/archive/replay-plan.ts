@@ -21,7 +21,7 @@ import { lastSegment, readSegment, type StoredSegment, segmentsOf } from './segm
 import { listTimelines, type Timeline, type Timelines } from './timeline.ts';
 
 /**
- * What a restore brings back: everything up to a time, before an offset, or before the last command that begins with
+ * The end point of a restore: everything up to a time, before an offset, or before the last command that begins with
  * these words.
  */
 export type PointInTime =
@@ -96,7 +96,7 @@ export async function planReplay(
   });
 }
 
-/** What the plan of a restore says if its time came more than once. */
+/** Notes for the restore plan if the requested time occurred more than once. */
 export const occurrenceNotes = ({ occurrence }: Pick<ReplayPlan, 'occurrence'>): string[] =>
   occurrence === null
     ? []
@@ -238,7 +238,7 @@ async function endIn(timeline: Timeline, base: Manifest, search: Search): Promis
   }
   if ('beforeCommand' in point || point.at === 'latest') return end;
   const at = point.at.getTime();
-  // What came between two runs, the second of which went on where the first ended, is known from then on only.
+  // If the next run continued where this one ended, the writes between the two are only known from its start.
   if (last === null || at > last.endedAt)
     return timelines.some((next) => next.continues === timeline.id && Date.parse(next.startedAt) > at) ? end : null;
   const until = at + latestReadMs;
@@ -254,7 +254,7 @@ async function endIn(timeline: Timeline, base: Manifest, search: Search): Promis
       const { marks } = await readSegment(readable, segment, signal);
       const mark = marks.findLast((each) => each.at <= until);
       if (mark !== undefined) return mark.offset;
-      // What came before the first backup is removed. While that was made, nobody knows which of it was written when.
+      // Writes from before the first backup are removed. The times of writes during that backup are unknown.
       return segment.from > reached && at < Date.parse(base.createdAt) + base.durationMs ? null : segment.from;
     }
     reached = segment.to;

@@ -35,7 +35,7 @@ const pollMs = 20;
 /** The format of Redis 7.0. */
 const firstWithEffects = 10;
 
-/** What the archive knows of renamed commands, and then what `elsewhere` does. */
+/** Resolves renamed commands from the archive's records first, then with `elsewhere`. */
 export async function namesOf(
   readable: ReadableStore,
   { target }: Manifest,
@@ -102,7 +102,7 @@ async function replay(
       ? error
       : failed(error instanceof Error ? error.message : String(error), error);
   });
-  // What comes behind the last whole command or transaction has no effect, and is not counted.
+  // Bytes after the last complete command or transaction have no effect, and are not counted.
   const isApplied = async () => {
     if ((await server.count('slave_repl_offset')) >= offset + reader.boundary) return true;
     if (!primary.isFollowed) throw failed('it ended the connection');

@@ -65,7 +65,7 @@ export class ReplayingPrimary implements AsyncDisposable {
         if (!isKnown) socket.write('-NOAUTH Authentication required.\r\n');
         else if (name !== 'PSYNC') socket.write(name === 'PING' ? '+PONG\r\n' : '+OK\r\n');
         else {
-          // What it says from now on are acknowledgements.
+          // From now on the replica sends only acknowledgements.
           socket.off('data', onData).resume();
           this.#goOn(socket, words);
           return;

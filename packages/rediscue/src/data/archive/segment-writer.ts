@@ -19,11 +19,11 @@ export interface WriterOptions {
   timeline: string;
   /** Null: segments are not encrypted. */
   encrypt: ContentTransform | null;
-  /** Where the timeline begins. */
+  /** The offset at which the timeline begins. */
   offset: number;
   /** A segment is in the store so long after its first byte came, where the store is fast enough. */
   everyMs: number;
-  /** What the server says of its own offset. */
+  /** The offsets that the server has reported. */
   history: () => OffsetHistory;
   keys: KeyCounts;
   /** Called when a segment is in the store: everything up to that offset is. */
@@ -103,7 +103,7 @@ export class SegmentWriter {
     if (this.#failure !== null) throw this.#failure.error;
   }
 
-  /** What comes soon after a mark belongs to it: a restore to its time brings back a little more, and nothing less. */
+  /** Writes shortly after a mark belong to it, so a restore to its time may include a little more, but never less. */
   #mark(offset: number, since: number): void {
     // A clock that is set back a little must not turn the order round.
     const at = Math.max(this.#at, since);
@@ -118,7 +118,7 @@ export class SegmentWriter {
   }
 
   #goOn(): void {
-    // Where the store is slow, segments become larger and not more.
+    // With a slow store, segments get larger instead of more numerous.
     if ((this.#isDue && this.#underWay === 0) || (this.#isFull && this.#underWay < maxInFlight)) this.#seal();
   }
 

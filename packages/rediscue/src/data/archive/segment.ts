@@ -149,7 +149,7 @@ export async function* segmentsOf(
   }
 }
 
-/** What the folders of these days begin with. Whole years and months are one each: a clock may be wrong by decades. */
+/** The folder prefixes of these days. A whole year or month takes one prefix: a clock may be wrong by decades. */
 function* prefixesOf(since: number, until: number): Generator<string> {
   const end = dayOf(until + dayMs);
   let day = since - (since % dayMs);

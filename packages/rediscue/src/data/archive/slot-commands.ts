@@ -45,8 +45,8 @@ export const slotCommands: ReadonlySet<string> = new Set(['CLUSTER', 'TRIMSLOTS'
 const element = (text: string): string => `$${Buffer.byteLength(text)}\r\n${text}\r\n`;
 
 /**
- * What replaces the name of such a command with `count` arguments. Its length was sent already, so that becomes a
- * command without an effect, and the arguments go to a second one.
+ * The bytes that replace the name of such a command with `count` arguments. Its length was sent already, so that
+ * becomes a command without an effect, and the arguments go to a second one.
  */
 export const slotScriptFor = (count: number): Buffer =>
   Buffer.from(

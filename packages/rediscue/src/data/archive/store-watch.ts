@@ -3,7 +3,7 @@ import type { BackupStore } from '../backup/stores/index.ts';
 import type { Bases } from './bases.ts';
 import type { Follower } from './follower.ts';
 
-/** What is missing in the store, though the archive needs it. */
+/** A part that the archive needs and that is missing from the store. */
 export type MissingPart = 'archive' | 'backup';
 
 interface StoreWatchOptions {
@@ -16,7 +16,7 @@ interface StoreWatchOptions {
 
 /** Listing names in a bucket costs money. */
 const everyMs = ({ address }: BackupStore): number => (address.includes('://') ? 60_000 : 2000);
-/** What is missing twice was not only being replaced, or read too early. */
+/** A part that is still missing after this delay was not just being replaced or read too early. */
 const recheckDelayMs = 500;
 
 /**

@@ -18,7 +18,7 @@ export interface TimedBytes {
 export const timeAt = (marks: readonly Mark[], offset: number): number =>
   (marks.find((mark) => mark.offset > offset) ?? marks.at(-1))?.at ?? 0;
 
-/** What a server wrote between its snapshot and a point in time. Throws `archive/unreadable`. */
+/** Streams a server's writes between its snapshot and a point in time. Throws `archive/unreadable`. */
 export async function* streamOf(readable: ReadableStore, route: Route, signal: AbortSignal): AsyncGenerator<Buffer> {
   for await (const { bytes } of timedStreamOf(readable, route, signal)) yield bytes;
 }

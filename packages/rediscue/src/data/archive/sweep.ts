@@ -14,7 +14,7 @@ export async function sweepArchive(store: BackupStore, before: Date, signal: Abo
   // In this order: a backup that is made meanwhile needs only younger segments.
   const { timelines } = await listTimelines(store, signal);
   const { backups, damaged } = await listBackups(store, signal);
-  // What a backup that cannot be read needs is not known.
+  // We can't know which segments an unreadable backup needs.
   if (damaged.length > 0) return 0;
   // Backups for incidents are kept for ever, but nobody replays the stream behind them.
   const shards = backups.flatMap(({ manifest }) => (manifest.incident ? [] : manifest.shards));

@@ -9,10 +9,10 @@ import { digestOf, documentIn, whole } from './document.ts';
 import { removeRenamed } from './renamed-commands.ts';
 
 /**
- * What one run of the archive wrote of one server's history, without a gap: one replication id, and continuous offsets.
- * A run that continues another one, or continues under the id of a new primary, begins a timeline of its own and names
- * the earlier one. So no two runs write into the same timeline. Another one also begins when the clock is set back, so
- * times never go back within a timeline.
+ * The gapless part of one server's history that one run of the archive wrote: one replication id, and continuous
+ * offsets. A run that continues another one, or continues under the id of a new primary, begins a timeline of its own
+ * and names the earlier one. So no two runs write into the same timeline. Another one also begins when the clock is set
+ * back, so times never go back within a timeline.
  */
 const Timeline = z.object({
   schema: z.literal(1),
@@ -22,7 +22,7 @@ const Timeline = z.object({
   /** The first slot of a cluster's part; null outside of one. */
   slot: z.number().int().nonnegative().nullable(),
   replicationId: z.string(),
-  /** Where it begins. */
+  /** The offset at which it begins. */
   offset: z.number().int().nonnegative(),
   startedAt: z.iso.datetime(),
   /** The timeline whose bytes up to `offset` come before these; null: there is none. */

@@ -3,8 +3,8 @@ import { slotCommands, slotScriptFor } from './slot-commands.ts';
 
 export interface Translation {
   /**
-   * What the server that replays the stream calls a command; null if it is the same. Each name is asked for once.
-   * Throws if that server has no such command.
+   * A command's name on the server that replays the stream; null if it is the same. Each name is asked for once. Throws
+   * if that server has no such command.
    */
   nameFor: (name: string) => Promise<string | null>;
 }

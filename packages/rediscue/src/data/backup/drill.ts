@@ -4,7 +4,7 @@ import { jsonContent } from './objects.ts';
 import type { BackupStore } from './stores/index.ts';
 import { type VerifyRequest, verifyBackup } from './verify.ts';
 
-/** What a drill measured, as it is kept in the store below `verify/drills/`. */
+/** The measurements of a drill, as stored under `verify/drills/`. */
 export interface DrillRecord {
   schema: 1;
   drilledAt: string;
@@ -16,8 +16,8 @@ export interface DrillRecord {
   /** From the first byte out of the store until a server answered with all of it; null when it never did. */
   recoveryMs: number | null;
   /**
-   * What was written in that time before the drill would have been lost: since the end of the archive, or else since
-   * the backup.
+   * The period of writes before the drill that would have been lost: since the end of the archive, or else since the
+   * backup.
    */
   lossMs: number;
   /** When the last byte came that the archive holds behind the backup; null where it holds none. */

@@ -8,7 +8,7 @@ interface ShardSummary
   damage: string | null;
 }
 
-/** What a snapshot holds, learned while it passes by. */
+/** Collects statistics about a snapshot while it is streamed. */
 export class Examination {
   readonly #reader: SnapshotReader;
   /** Keys by type, for each database. */

@@ -24,7 +24,7 @@ export function timeOf(id: string): Date | null {
 /** The random end of an ID. */
 export const shortId = (id: string): string => id.slice(-endLength);
 
-/** What a person may type for each of these IDs: its end, unless another one has the same. */
+/** The short form of each ID: its end, unless another ID has the same end. */
 export function shortIds(ids: readonly string[]): Map<string, string> {
   const byEnd = Map.groupBy(ids, shortId);
   return new Map(ids.map((id) => [id, byEnd.get(shortId(id))?.length === 1 ? shortId(id) : id]));

@@ -5,7 +5,7 @@ import { digestOf } from './manifest-digest.ts';
 const sha256 = z.string().regex(/^[0-9a-f]{64}$/);
 const count = z.number().int().nonnegative();
 
-/** What a database holds. */
+/** The key counts of a database. */
 const Database = z.object({
   database: count,
   keys: count,
@@ -20,7 +20,7 @@ const StoredFile = z.object({ file: z.string(), bytes: count, sha256 });
 
 /** The snapshot of one server. A cluster's backup has one of each primary's. */
 const Shard = StoredFile.extend({
-  /** Where it came from: `host:port`, and what that server was. */
+  /** The source server's `host:port` and role. */
   source: z.object({ server: z.string(), role: z.enum(['primary', 'replica']) }),
   /** Its place in the history of the server's writes. */
   replicationId: z.string(),
@@ -33,8 +33,8 @@ const Shard = StoredFile.extend({
   functions: count,
   databases: z.array(Database),
   /**
-   * Where data begins that is newer than the version of Rediscue that saved it, which saved all of it, but counted only
-   * what comes before, and what the server announced.
+   * Set if the snapshot has data in a format newer than the Rediscue that saved it. All data was saved, but the counts
+   * only cover the data before this point and the totals that the server announced.
    */
   notAnalysed: z.object({ from: count, why: z.string() }).optional(),
   /** Slots of a cluster that it held, as ranges that include both ends. */
@@ -44,7 +44,7 @@ const Shard = StoredFile.extend({
 });
 export type Shard = z.infer<typeof Shard>;
 
-/** What is saved beside the data, each in a file of its own. */
+/** A file that is saved in addition to the data. */
 const Extra = StoredFile.extend({
   what: z.enum(['acl', 'configuration', 'sentinel']),
   /** The part of the backup that it belongs to, counted from 0; null for what is of all of them. */
@@ -52,7 +52,7 @@ const Extra = StoredFile.extend({
 });
 export type Extra = z.infer<typeof Extra>;
 
-/** What a backup says of itself. It is written last: files without a manifest are no backup. */
+/** A backup's metadata. It is written last: files without a manifest are not a backup. */
 export const Manifest = z.object({
   schema: z.literal(1),
   id: z.string(),
@@ -69,7 +69,7 @@ export const Manifest = z.object({
   encryption: z.literal('age').nullable(),
   shards: z.array(Shard).min(1),
   extras: z.array(Extra),
-  /** What could not be had, and why. */
+  /** The parts that couldn't be saved, and why. */
   notSaved: z.array(z.object({ what: z.string(), why: z.string() })),
 });
 export type Manifest = z.infer<typeof Manifest>;

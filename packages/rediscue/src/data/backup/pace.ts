@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** What was not used may be caught up for so long: timers are late, and disks stall. */
+/** Unused allowance carries over for this long, because timers are late and disks stall. */
 const creditMs = 200;
 
 /** Keeps all transfers together below a rate. Reading more slowly slows down the server that sends. */

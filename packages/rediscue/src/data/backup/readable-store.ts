@@ -3,7 +3,7 @@ import type { Manifest } from './manifest.ts';
 import type { ReadableStore } from './shard-content.ts';
 import type { BackupStore } from './stores/index.ts';
 
-/** Where backups are read, with the keys that were named. Throws where this one needs a key, and there is none. */
+/** Prepares a store for reading a backup with the given keys. Throws if the backup needs a key and none was given. */
 export async function readableStore(
   store: BackupStore,
   { encryption }: Pick<Manifest, 'encryption'>,

@@ -4,7 +4,7 @@ import type { Context } from '../../common/context.ts';
 import { loadConfig } from '../../config/load.ts';
 import { findServerProgram } from '../../stack/files/server-program.ts';
 
-/** Where backups are loaded for a test. */
+/** The choice of a server into which backups are loaded for a test. */
 export interface ScratchChoice {
   /** The redis-server or valkey-server. Default: that of the stack in rediscue.yaml, or what is installed. */
   server?: string | undefined;

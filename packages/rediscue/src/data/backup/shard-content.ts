@@ -9,7 +9,7 @@ import { Examination } from './examination.ts';
 import type { Manifest, Shard } from './manifest.ts';
 import type { BackupStore } from './stores/index.ts';
 
-/** Where backups are read. */
+/** A store, and the decryption needed to read its backups. */
 export interface ReadableStore {
   store: BackupStore;
   /** Opens what is encrypted; null where no key was given. */

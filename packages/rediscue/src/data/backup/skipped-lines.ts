@@ -3,7 +3,7 @@ import { plural } from '../../common/plural.ts';
 import type { FoundBackup } from './catalogue.ts';
 import { shortId } from './identity.ts';
 
-/** What `latest` has passed over: damaged backups, those dated in the future, and those of other servers. */
+/** The backups that `latest` skipped: damaged ones, those dated in the future, and those of other servers. */
 export const skippedLines = (backup: FoundBackup): string[] => [
   ...damagedLines(backup),
   ...clockLines(backup),

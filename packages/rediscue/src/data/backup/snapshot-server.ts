@@ -1,10 +1,9 @@
-import { rename, stat, unlink } from 'node:fs/promises';
+import { readdir, realpath, rename, stat, unlink } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { type Command, ConnectionLost, parseInfo, parseKeyspace, RedisError, type Reply } from '../../redis/index.ts';
 import { moduleWith } from '../../redis/rdb/index.ts';
 import { ScratchServer } from '../../redis/scratch-server.ts';
 import { backupErrors } from './errors.ts';
-import { modulesBeside } from './modules-beside.ts';
 import { whyOtherSnapshot } from './other-format.ts';
 
 const snapshotName = 'dump.rdb';
@@ -31,6 +30,26 @@ const answerMs = 10_000;
 const slowestBytesPerMs = 1024;
 const limitFor = (bytes: number): number => answerMs + bytes / slowestBytesPerMs;
 
+/** Folders beside that of the program, and their files that are modules. */
+const places = [
+  // Redis 8: /usr/bin and /usr/lib/redis/modules, also below /usr/local.
+  { folder: '../lib/redis/modules', isModule: /\.so$/ },
+  // Redis Stack: /opt/redis-stack/bin and /opt/redis-stack/lib, which has libraries of its modules, too.
+  { folder: '../lib', isModule: /^re(dis|json)\w*\.so$/ },
+] as const;
+
+/** The modules that were installed with a server. Its program alone does not load them: a start script does. */
+async function modulesBeside(program: string): Promise<string[]> {
+  const real = await realpath(program).catch(() => program);
+  for (const from of new Set([dirname(program), dirname(real)]))
+    for (const { folder, isModule } of places) {
+      const path = join(from, folder);
+      const files = (await readdir(path).catch(() => [])).filter((name) => isModule.test(name)).toSorted();
+      if (files.length > 0) return files.map((name) => join(path, name));
+    }
+  return [];
+}
+
 /** A scratch server that holds what a snapshot does. Its end takes the files along. */
 export class SnapshotServer implements AsyncDisposable {
   readonly #program: string;
@@ -49,7 +68,7 @@ export class SnapshotServer implements AsyncDisposable {
     return new SnapshotServer(program, await ScratchServer.prepare(program, parent, signal), signal);
   }
 
-  /** Where the snapshot has to be written before the start. */
+  /** The path to which the snapshot must be written before the server starts. */
   get snapshotFile(): string {
     return join(this.folder, snapshotName);
   }

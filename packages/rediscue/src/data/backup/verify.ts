@@ -15,7 +15,7 @@ import { assertSame, extractShard, type ReadableStore, shardContent } from './sh
 import { SnapshotServer } from './snapshot-server.ts';
 import { storeErrors } from './stores/errors.ts';
 
-/** What says that the backup itself is not as it was, and not that this machine cannot read it. */
+/** Errors that mean the backup itself is damaged, not just that this machine can't read it. */
 const disproofs: readonly string[] = [
   backupErrors.table.unreadable,
   backupErrors.table.different,

@@ -25,7 +25,7 @@ export interface StoppedArchive {
   /** The address of the store. */
   store: string;
   hasBegun: boolean;
-  /** What can be restored. Null: nothing, as the store has no backup. Undefined: it wasn't checked. */
+  /** The period that can be restored. Null: nothing, as the store has no backup. Undefined: it wasn't checked. */
   covered?: Awaited<ReturnType<typeof coverageOf>> | undefined;
 }
 

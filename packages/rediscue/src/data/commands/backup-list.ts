@@ -45,7 +45,7 @@ export async function backupList(request: ListRequest, context: Context) {
         ...{ id, createdAt, incident, target, server, keys, bytes: stored, sourceBytes: source },
         ...{ verifiedAt: verified?.verifiedAt ?? null, encryption },
         /** The last one before it that holds far more; null if it did not shrink. */
-        fullerBefore: fullerBefore(backup, targets.get(target) ?? []),
+        fullerBefore: fullerOlderBackup(backup, targets.get(target) ?? []),
       };
     }),
     damaged: damaged.map(({ id }) => id),
@@ -63,7 +63,7 @@ export async function showBackup(request: ListRequest & { backup: string }, cont
 /** Those for incidents hold what a restore replaced. */
 const isRegular = ({ manifest }: KeptBackup): boolean => !manifest.incident;
 
-function fullerBefore({ manifest }: KeptBackup, all: readonly KeptBackup[]): { id: string; keys: number } | null {
+function fullerOlderBackup({ manifest }: KeptBackup, all: readonly KeptBackup[]): { id: string; keys: number } | null {
   const older = all.filter(({ manifest: other }) => other.createdAt < manifest.createdAt);
   const found = manifest.incident
     ? null

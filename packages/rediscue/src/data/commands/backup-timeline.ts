@@ -43,7 +43,7 @@ export interface TimelineView {
   keys?: string | null;
 }
 
-/** What may have taken certain keys away. Nobody knows what was written in a gap. */
+/** Events that may have removed particular keys. The writes during a gap are unknown. */
 const deleting: ReadonlySet<string> = new Set(['deleted', 'flushall', 'flushdb', 'swapdb', 'restore', 'gap']);
 
 /** `rediscue backup timeline` */

@@ -25,7 +25,7 @@ export interface KeysRequest extends Partial<DecryptionKeys>, Progress {
   pace?: Pace;
   viaReplication?: boolean;
   onlyPrimary?: boolean;
-  /** Where backups are. */
+  /** The backup store. */
   store?: string | undefined;
 }
 

@@ -48,15 +48,17 @@ export const keysErrors = defineErrors({
     when: '`keys load` runs commands, but the file is a snapshot.',
     say: ({ file }: { file: string }) => `${file} is a snapshot, not a file of commands`,
     hint:
-      '`rediscue keys FILE` shows what is in a snapshot. `rediscue backup restore FILE --to …` restores it to a running ' +
-      "server. Add --keys '*' to keep what the server has.",
+      '`rediscue keys FILE` shows what is in a snapshot. `rediscue backup restore FILE --to …` ' +
+      "restores it to a running server. Add --keys '*' to keep what the server has.",
   },
   cut: {
     code: 'keys/load-cut',
     exit: 3,
     when: 'The connection was lost while commands were being sent.',
     say: ({ server, why }: { server: string; why: string }) => `lost the connection to ${server}: ${why}`,
-    hint: 'Up to 500 of the last commands may or may not have run. If the file only sets values, you can load it again.',
+    hint:
+      'Up to 500 of the last commands may or may not have run. ' +
+      'If the file only sets values, you can load it again.',
   },
   interrupted: {
     code: 'keys/interrupted',

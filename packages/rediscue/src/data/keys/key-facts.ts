@@ -16,6 +16,6 @@ export interface KeyFacts {
   expiresAt: number | null;
   /** Items, members, fields or entries; null: not counted. */
   elements: number | null;
-  /** What it takes in the server's memory. */
+  /** The key's size in the server's memory. */
   memoryBytes: number;
 }

@@ -30,8 +30,8 @@ const knownNames = new Set<string>([...attackNames, ...suspectNames]);
 const maxKnownNameLength = Math.max(...[...knownNames].map((name) => name.length));
 
 /**
- * What a keyspace holds: fed with one key after the other, and small whatever comes. `at` is the moment as of which
- * lifetimes count, in Unix milliseconds.
+ * Statistics of a keyspace. Keys are added one by one, and memory use stays small. `at` is the time from which TTLs
+ * count, in Unix milliseconds.
  */
 export class Keyspace {
   readonly at: number;

@@ -2,7 +2,7 @@
 export interface Check<Subject, Proof> {
   /** Unique, and never renamed: programs read it. */
   name: string;
-  /** What is true if it passes: `Your app can log in.` */
+  /** The statement that is true if the check passes: `Your app can log in.` */
   what: string;
   /** Returns what was seen. Throws CheckFailed, also if a requirement is missing, and CheckLeftOut. */
   run(subject: Subject): Promise<Proof>;

@@ -19,7 +19,7 @@ export interface RowMatch {
 export interface TextMatch {
   /** The row that explains the text comes first. */
   rows: RowMatch[];
-  /** What the text is as a line of a server's log, also if it is no error. */
+  /** The kind of server log line that the text is, even if it isn't an error. */
   logKind: LogKind | null;
 }
 

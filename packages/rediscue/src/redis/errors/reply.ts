@@ -24,7 +24,7 @@ export function replyRow(reply: string): ErrorRow | null {
   return fitting.find(({ level }) => level !== 'vague') ?? fitting[0] ?? null;
 }
 
-/** What a server's error reply means for whoever sent the command; null if that is unknown. */
+/** Classifies a server's error reply; null if the reply is unknown. */
 export const replyClass = (reply: string): ReplyClass | null =>
   // Its text goes on with names of keys, which may be anything.
   reply.startsWith('NOPERM') ? 'no-right' : (replyRow(reply)?.class ?? null);

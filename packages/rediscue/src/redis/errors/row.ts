@@ -1,10 +1,13 @@
 import type { AppLogEvent } from '../../facts/app.ts';
 import type { LogKind } from '../../facts/log-kinds.ts';
 
-/** Who words the error. `app`: an application's own words for a failure, such as a readiness check that gave up. */
+/**
+ * The source of the error's text. `app`: an application's own words for a failure, such as a readiness check that gave
+ * up.
+ */
 export type ErrorOrigin = 'reply' | 'connection' | 'client' | 'server-log' | 'app';
 
-/** What an error reply means for whoever sent the command. */
+/** The meaning of an error reply for the client that sent the command. */
 export type ReplyClass =
   /** The credentials are missing or wrong, or this client may not connect at all. */
   | 'login'
@@ -25,7 +28,7 @@ export type ReplyClass =
   /** The command doesn't fit the data, or is wrong in itself. */
   | 'bad-request';
 
-/** What one error says beside its wording. */
+/** Details extracted from one error message. */
 interface Clues {
   /** The error, its causes and its first frames. It may hold secrets: repeat only numbers and names of commands. */
   text: string;
@@ -36,7 +39,7 @@ interface Clues {
 /** A sentence about what these very names or numbers mean, or nothing. */
 export type Hint = (clues: Clues) => string | null | undefined | false;
 
-/** The command that tells the causes apart. `{url}` is the server's URL, `{cli}` is redis-cli with its address. */
+/** A command that distinguishes the causes. `{url}` is the server's URL, `{cli}` is redis-cli with its address. */
 export interface Check {
   what: string;
   command: string;
@@ -56,7 +59,7 @@ export interface ErrorRow {
   logKinds?: readonly LogKind[];
   /** A later line of one of these kinds shows that the fault is over. */
   overAt?: readonly LogKind[];
-  /** What the text must also have. */
+  /** An additional condition that the text must meet. */
   when?: { test(text: string): boolean };
   /**
    * `vague`: it wraps or follows another error, which says more. `warning`: the app may work all the same. Without a

@@ -8,7 +8,7 @@ import { type ByteWindow, once, repeat, starved, type Walk } from './window.ts';
 export interface LoggedCommand {
   /** The name, then the arguments. */
   arguments: readonly Buffer[];
-  /** Where it begins, and where the next one does. */
+  /** The offsets of this command and of the next one. */
   offset: number;
   end: number;
   /** Unix time in seconds of the latest `#TS:` line before it; null without one. */
@@ -20,7 +20,7 @@ export interface LoggedCommand {
   transaction: number | null;
 }
 
-/** What a walk over commands has learned; valid also when it ends in damage. */
+/** The results of reading the commands; also valid if reading stopped at damage. */
 export interface Commands {
   commands: number;
   /** Offset at which the latest command begins. */

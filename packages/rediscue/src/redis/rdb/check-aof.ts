@@ -220,10 +220,12 @@ function newerThan(snapshot: Snapshot, loadable: Loadable | null | undefined): s
 
 const refusesToStart = 'a server does not start with it';
 
-/** A check's `reason` without the end that says that a server refuses the file. Saved facts have only the whole text. */
+/**
+ * A check's `reason` without the end that says that a server refuses the file. Saved facts have only the whole text.
+ */
 export const damageIn = (reason: string): string => reason.split(`; ${refusesToStart}`)[0] ?? reason;
 
-/** What a server does when it starts on such a file. */
+/** Describes how a server behaves when it starts with such a file. */
 function behaviour(isCut: boolean, inSnapshot: boolean, isLast: boolean, loadTruncated: boolean | null): string {
   if (inSnapshot) return 'a server does not start with a broken snapshot in its log';
   if (!isCut) return refusesToStart;

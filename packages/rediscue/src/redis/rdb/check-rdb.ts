@@ -15,7 +15,7 @@ export const openFlags = constants.O_RDONLY | constants.O_NONBLOCK;
 const highestVersion = { redis: 40, valkey: 120 };
 
 export interface RdbOptions extends CheckOptions {
-  /** What the server that must load it can read, when that is known. */
+  /** The formats that the destination server can load, if known. */
   loadable?: Loadable | null | undefined;
 }
 

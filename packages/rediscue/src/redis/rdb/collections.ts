@@ -242,7 +242,7 @@ export class ArrayCells extends Collection {
   override begin(): number {
     this.#slice = -1;
     const count = super.begin();
-    // Where the next insertion goes, if there was one.
+    // The next insertion index, if one is stored.
     if (readNumber(this.from) === 1) readNumber(this.from);
     return 2 * count;
   }

@@ -27,7 +27,7 @@ export class CommandReader {
     return this.#progress.boundary;
   }
 
-  /** Where the bytes stopped being commands; null as long as they are. */
+  /** The first position at which the bytes aren't valid commands; null while all are valid. */
   get damage(): SnapshotDamage | null {
     const { damage } = this.#walker;
     return damage && { kind: damage.kind, offset: damage.offset, reason: damage.message };

@@ -40,7 +40,10 @@ const stepBytes = 4096;
 const blockBytes = lanes.length * laneBytes;
 
 interface Blocks extends Crc64Lanes {
-  /** What the length of a lane makes of a checksum, for each value of each of its eight bytes: halves of 64 bits. */
+  /**
+   * A table that advances a checksum by one lane's length, for each value of each of its eight bytes. The 64-bit
+   * entries are split into low and high halves.
+   */
   low: Int32Array;
   high: Int32Array;
 }

@@ -48,7 +48,7 @@ const footerBytes = 10;
  */
 export class DumpReader {
   readonly #reader: SnapshotReader;
-  /** What was pushed and may still be needed, and the offset of its first byte. */
+  /** Pushed chunks that may still be needed, and the offset of their first byte. */
   #kept: Buffer[] = [];
   #base = 0;
   #needed = 0;

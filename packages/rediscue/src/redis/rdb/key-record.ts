@@ -23,7 +23,7 @@ export type Encoding =
 /** The name that a module gave its data type, as `TYPE` prints it: `vectorset`. */
 export type ModuleType = string & { readonly isModuleType: true };
 
-/** What is known of one key. The object is used again for the next one: copy what you keep. */
+/** The details of one key. The object is reused for the next key: copy what you keep. */
 export class KeyRecord {
   db = 0;
   type: ValueType = 'string';
@@ -48,7 +48,7 @@ export class KeyRecord {
   /** Estimate of what `MEMORY USAGE key SAMPLES 0` says on a 64-bit server with jemalloc. */
   memoryBytes = 0;
 
-  /** Where the key's bytes lie; valid as long as the call that was given this record. */
+  /** The buffer with the key's bytes; valid only during the call that receives this record. */
   keyBuffer: Buffer = Buffer.alloc(0);
   keyStart = 0;
   keyEnd = 0;

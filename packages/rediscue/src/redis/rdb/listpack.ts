@@ -12,7 +12,7 @@ function backLengthBytes(length: number): number {
   return length < 268435455 ? 4 : 5;
 }
 
-/** What Redis 7 packs small values in; streams have had it since Redis 5. */
+/** The encoding of small values since Redis 7, and of streams since Redis 5. */
 export class Listpack extends PackedCursor {
   #counted = 0;
   #head = 0;

@@ -3,15 +3,15 @@ export const maxRunLength = 264;
 /** The longest instruction: 32 literal bytes behind their control byte. */
 export const maxInstructionLength = 33;
 
-/** Where the latest unpacking ended: the first instruction that was not taken, and how far the output is filled. */
+/** The position at which the last decompression stopped: the next instruction, and the number of bytes written. */
 export const unpacked = { at: 0, made: 0 };
 
 /**
  * Unpacks LZF data. The format: a control byte below 32 announces that many plus one literal bytes; otherwise its upper
  * three bits are a length (7: one more byte adds to it) and the rest with the next byte a distance back.
  *
- * Takes instructions that are whole until `made` has reached `enough`; so the last one may go beyond it. It may refer to
- * earlier output. Returns false where an instruction refers to what is not there.
+ * Takes instructions that are whole until `made` has reached `enough`; so the last one may go beyond it. It may refer
+ * to earlier output. Returns false where an instruction refers to what is not there.
  */
 export function unpackLzf(
   input: Buffer,

@@ -1,7 +1,6 @@
 /**
- * What values take in a server's memory: sizes of its structures on 64 bits, each allocation rounded up as jemalloc
- * does. Source: `objectComputeSize` in Redis 7's `object.c`, `sds.h`, and the size classes of jemalloc as Redis builds
- * it.
+ * Estimates of a server's memory use: the sizes of its 64-bit structures, each allocation rounded up as jemalloc does.
+ * Source: `objectComputeSize` in Redis 7's `object.c`, `sds.h`, and the size classes of jemalloc as Redis builds it.
  */
 
 /** Bytes that an allocation takes: steps of 8 up to 64, then four classes for each doubling. */
@@ -63,7 +62,10 @@ export const arrayStringMemory = (bytes: number): number => (bytes <= 7 ? 0 : al
 export const arraySliceCells = 4096;
 const slicesOfBlock = 2048;
 
-/** What a cell in `slice` adds after one in `before`: the slice, and pointers to slices, which come in blocks. */
+/**
+ * The memory that a cell in `slice` adds after one in `before`: the slice, and pointers to slices, which are allocated
+ * in blocks.
+ */
 export function arraySliceMemory(before: number, slice: number): number {
   if (slice === before) return 0;
   if (slice < slicesOfBlock) return 56 + 8 * Math.max(0, slice - before);

@@ -1,15 +1,13 @@
 import type { Contents } from './contents.ts';
 import { Damage } from './damage.ts';
-import { readUint32 } from './integers.ts';
-import { Intset } from './intset.ts';
+import { readInt32, readUint32 } from './integers.ts';
 import type { KeyRecord } from './key-record.ts';
 import { Listpack } from './listpack.ts';
-import { type PackedCursor, uncounted } from './packed-cursor.ts';
+import { endMark, PackedCursor, uncounted } from './packed-cursor.ts';
 import type { StringReader } from './string-reader.ts';
 import type { StringHead } from './strings.ts';
 import { type Templates, templateOf } from './templates.ts';
 import { Ziplist } from './ziplist.ts';
-import { Zipmap } from './zipmap.ts';
 
 type PackedForm = 'listpack' | 'ziplist' | 'intset' | 'zipmap';
 
@@ -29,6 +27,67 @@ function entriesPerElement({ type, encoding }: KeyRecord): number {
 export function scoreOf(text: string): number {
   if (text === 'inf' || text === '+inf') return Number.POSITIVE_INFINITY;
   return text === '-inf' ? Number.NEGATIVE_INFINITY : Number(text);
+}
+
+/** Small sets of whole numbers. */
+class Intset extends PackedCursor {
+  #width = 0;
+
+  protected begin(start: number, end: number): void {
+    if (end - start < 8) throw this.broken(start, 'integer set shorter than its header');
+    const width = readUint32(this.blob, start);
+    if (width !== 2 && width !== 4 && width !== 8) throw this.broken(start, `integer set of numbers of ${width} bytes`);
+    if (readUint32(this.blob, start + 4) * width + 8 !== end - start)
+      throw this.broken(start + 4, 'integer set with another size than its header says');
+    this.#width = width;
+    this.at = start + 8;
+    this.limit = end;
+  }
+
+  next(): boolean {
+    if (this.at >= this.limit) return false;
+    if (this.#width === 2) this.number(this.blob.readInt16LE(this.at));
+    else if (this.#width === 4) this.number(readInt32(this.blob, this.at));
+    else this.number64(this.at);
+    this.at += this.#width;
+    this.taken++;
+    return true;
+  }
+}
+
+/** Hashes of Redis before 2.6, which newer ones still read. */
+class Zipmap extends PackedCursor {
+  protected begin(start: number, end: number): void {
+    if (end - start < 2) throw this.broken(start, 'zipmap shorter than its header');
+    this.at = start + 1;
+    this.limit = end;
+  }
+
+  next(): boolean {
+    const { blob, limit } = this;
+    const begin = this.at;
+    const isValue = this.taken % 2 === 1;
+    if (begin >= limit) throw this.broken(limit - 1, 'zipmap without its end mark');
+    const first = blob[begin] as number;
+    if (first === endMark) {
+      if (begin + 1 !== limit || isValue) throw this.broken(begin, 'zipmap that ends too early');
+      return false;
+    }
+    let at = begin + 1;
+    let length = first;
+    if (first === 254) {
+      if (at + 4 > limit) throw this.broken(begin, 'zipmap entry beyond the end');
+      length = readUint32(blob, at);
+      at += 4;
+    }
+    // The length of a value is followed by the number of unused bytes behind it.
+    const free = isValue ? (blob[at++] ?? 0) : 0;
+    if (at + length + free >= limit) throw this.broken(begin, 'zipmap entry beyond the end');
+    this.text(at, length);
+    this.at = at + length + free;
+    this.taken++;
+    return true;
+  }
 }
 
 /** Values, and nodes of lists, that are stored as one packed string. */

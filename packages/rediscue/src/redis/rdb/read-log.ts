@@ -23,7 +23,7 @@ interface LogPart {
   boundary: number;
 }
 
-/** What was read of an append-only log. */
+/** The result of reading an append-only log. */
 interface LogReport {
   /** The parts that were read, in the order in which a server loads them. None: there is no log. */
   parts: LogPart[];

@@ -19,8 +19,8 @@ export interface SnapshotDamage {
 }
 
 /**
- * What was read. With damage everything before `boundary` is whole and was given to the sinks; with a wrong checksum
- * nothing is sure.
+ * The result of reading a snapshot. If it is damaged, everything before `boundary` is intact and was passed to the
+ * sinks. If the checksum is wrong, nothing can be trusted.
  */
 export interface SnapshotReport extends Snapshot {
   /** Bytes that came, those behind the end included; of a file its length. */
@@ -46,7 +46,7 @@ export interface SnapshotOptions extends SnapshotSinks {
  * valid until the next one was written.
  */
 export class SnapshotReader {
-  /** What is known so far. */
+  /** The snapshot's details as read so far. */
   readonly snapshot: Readonly<Snapshot>;
   readonly #snapshot: Snapshot = newSnapshot();
   readonly #window: ByteWindow;

@@ -9,7 +9,7 @@ import { newSnapshot, type Snapshot } from './snapshot-walk.ts';
 import { isBeyondReader } from './versions.ts';
 import { ByteWindow } from './window.ts';
 
-/** What can be read of a damaged file, from its beginning. */
+/** The readable beginning of a damaged file. */
 export interface ReadablePart {
   /** Nothing is wrong. */
   isWhole: boolean;

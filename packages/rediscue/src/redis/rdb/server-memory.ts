@@ -11,7 +11,7 @@ import {
 } from './memory.ts';
 import { streamMemory } from './stream-memory.ts';
 
-/** What a snapshot says of the server that wrote it. */
+/** The server that wrote a snapshot, as the snapshot describes it. */
 export interface Writer {
   version: number | null;
   valkey: boolean;
@@ -30,7 +30,10 @@ function besideValue({ keyBytes, expiresAt, encoding, contentBytes }: KeyRecord)
 /** Seven elements share a bucket. Buckets that are full have others behind them. */
 const bucketsMemory = (elements: number): number => 81 * 2 ** Math.max(0, Math.ceil(Math.log2(elements / 7)));
 
-/** What each server counts less for a key than `memory.ts` does. Measured with Valkey 9.0 and Redis 8.6. */
+/**
+ * The bytes per key by which each server's count is below the estimate of `memory.ts`. Measured with Valkey 9.0 and
+ * Redis 8.6.
+ */
 const less: Readonly<Record<keyof typeof streamMemory, ((record: KeyRecord) => number) | null>> = {
   redis6: null,
   usual: null,

@@ -18,14 +18,14 @@ interface DatabaseCounts {
   expiring: number;
 }
 
-/** What a walk over a snapshot has learned so far; it stays valid when the walk ends in damage. */
+/** The details read from a snapshot so far. They stay valid if reading stops at damage. */
 export interface Snapshot {
   /** Format version; null before the header was read. */
   version: number | null;
   /** `VALKEY` in the header: types from 22 up are Valkey's own. */
   valkey: boolean;
   /**
-   * What the server says of itself and of the moment: `redis-ver`, `ctime`, `used-mem`, `repl-id`, `repl-offset` and
+   * The server's metadata at the time of the snapshot: `redis-ver`, `ctime`, `used-mem`, `repl-id`, `repl-offset` and
    * others.
    */
   auxiliary: Map<string, string>;
@@ -231,7 +231,7 @@ export function* walkSnapshot(
     const indexes = yield* skipModuleData(strings);
     snapshot.searchIndexes += indexes;
   }
-  /** What belongs to no key. */
+  /** Reads data that belongs to no key. */
   function* beside(walk: Walk): Walk {
     yield* walk;
     yield* once(from, () => from.arrive());

@@ -1,6 +1,6 @@
 import { allocated } from './memory.ts';
 
-/** What a server counts for the parts of a stream that it has loaded from a file, beside its key. */
+/** The memory that a server counts for the parts of a stream loaded from a file, excluding its key. */
 export interface StreamMemory {
   /** The stream itself, with the tree of its nodes. */
   stream(nodes: number): number;

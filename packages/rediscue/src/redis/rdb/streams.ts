@@ -121,7 +121,7 @@ function* readGroup(strings: StringReader, record: KeyRecord, generation: number
   });
 }
 
-/** What producers have sent already, so that nothing is added twice. */
+/** Skips the records with which a stream detects duplicate messages from producers. */
 function* skipProducers(from: ByteWindow, sink: Contents | null): Walk {
   const producers = yield* once(from, () => {
     readNumber(from);

@@ -5,7 +5,7 @@ import type { ByteWindow } from './window.ts';
 
 const beyond = (offset: number) => new Damage('cut', offset, 'a length points beyond the end of the file');
 
-/** What a length says that announces a special encoding: integers of 1, 2 and 4 bytes, compressed data. */
+/** The length values that mark a special encoding: integers of 1, 2 and 4 bytes, and compressed data. */
 const special = { int8: -1, int16: -2, int32: -3, lzf: -4 } as const;
 
 /** Reads a length, or one of `special`. 64-bit values beyond 2^53 are rounded. */

@@ -10,17 +10,39 @@ import {
 } from './collections.ts';
 import type { Contents } from './contents.ts';
 import type { KeyRecord } from './key-record.ts';
-import { embeddedBytes, integerMemory, keyMemory, packedMemory, valueStringMemory } from './memory.ts';
+import { embeddedBytes, integerMemory, keyMemory, packedMemory, stringMemory, valueStringMemory } from './memory.ts';
 import { readModuleKey } from './module-values.ts';
 import { PackedValues } from './packed-values.ts';
-import { readPathHash } from './path-hash.ts';
 import { serverMemory, type Writer } from './server-memory.ts';
 import { readStream } from './streams.ts';
 import type { StringReader } from './string-reader.ts';
-import { readString, readStringHead, readTime } from './strings.ts';
+import { readCount, readString, readStringHead, readTime } from './strings.ts';
 import type { Templates } from './templates.ts';
 import type { Form, RdbType } from './value-types.ts';
-import type { ByteWindow, Walk } from './window.ts';
+import { type ByteWindow, once, repeat, type Walk } from './window.ts';
+
+/** Hashes of Valkey 9.2 with fields under paths. An element is the path, the field and the value. */
+function* readPathHash(strings: StringReader, record: KeyRecord): Walk {
+  const { from } = strings;
+  for (let paths = yield* once(from, () => readCount(from)); paths > 0; paths--) {
+    let path = Buffer.alloc(0);
+    const fields = yield* once(from, () => {
+      path = Buffer.from(readString(from));
+      return readCount(from);
+    });
+    record.elements += fields;
+    record.memoryBytes += stringMemory(path.length);
+    yield* repeat(from, 3 * fields, (index) => {
+      if (index % 3 === 0) {
+        strings.sink?.text(path, 0, path.length, true);
+        return;
+      }
+      const bytes = strings.read(index % 3 === 2);
+      record.contentBytes += bytes;
+      record.memoryBytes += stringMemory(bytes);
+    });
+  }
+}
 
 /**
  * Reads keys with their values into one record, and gives contents to a sink that wants them. A key is begun, then gone

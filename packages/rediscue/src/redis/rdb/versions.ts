@@ -5,8 +5,8 @@ export interface Loadable {
 }
 
 /**
- * First version of a server and the RDB version that it brought, newest first. Sources: `rdb.h` of each release; from 8.6
- * on, other programs that read its files.
+ * First version of a server and the RDB version that it brought, newest first. Sources: `rdb.h` of each release; from
+ * 8.6 on, other programs that read its files.
  */
 const redisVersions: readonly (readonly [major: number, minor: number, rdb: number])[] = [
   [8, 12, 17],
@@ -33,7 +33,7 @@ const isFrom = (major: number, minor: number, [own, ownMinor]: readonly [number,
 export const isBeyondReader = ({ version, valkey }: { version: number | null; valkey: boolean }): boolean =>
   version !== null && version > (valkey ? 80 : 14);
 
-/** What a server of that name and version can load; null when it is not known. */
+/** The formats that a server of this name and version can load; null if unknown. */
 export function loadableBy(name: 'redis' | 'valkey', version: string): Loadable | null {
   const match = /^(\d+)\.(\d+)/.exec(version);
   if (!match) return null;

@@ -28,7 +28,7 @@ export class ByteWindow {
   at = 0;
   end = 0;
   isFinished = false;
-  /** Where a starved read begins again. */
+  /** The position at which a read restarts after it runs out of data. */
   #mark = 0;
   /** Offset in the source of the buffer's first byte. */
   #base = 0;
@@ -95,7 +95,7 @@ export class ByteWindow {
     this.isFinished = true;
   }
 
-  /** What was read up to here will not be read again. */
+  /** Marks the current position: earlier bytes will not be read again. */
   mark(): void {
     this.#mark = this.at;
   }

@@ -11,7 +11,7 @@ function headerBytes(first: number): number {
   return integerBytes[first] ?? (first >= 0xf1 && first <= 0xfd ? 1 : 0);
 }
 
-/** What listpacks were before Redis 7. */
+/** The predecessor of listpacks, used before Redis 7. */
 export class Ziplist extends PackedCursor {
   #counted = 0;
   #head = 0;

@@ -81,8 +81,8 @@ export class Replica implements Disposable {
   }
 
   /**
-   * What clients wrote since, as commands in the server's own order, without end. Read it after the snapshot. Chunks
-   * end anywhere, also within a command. Throws `replication/cut`: another connection may continue from the last
+   * The endless stream of writes since the snapshot, as commands in the server's order. Read it after the snapshot.
+   * Chunks end anywhere, also within a command. Throws `replication/cut`: another connection may continue from the last
    * offset.
    */
   async *stream(): AsyncGenerator<StreamChunk, never, undefined> {

@@ -3,7 +3,7 @@ import { clipped, fields, list, number, portOf } from './shape.ts';
 
 interface ShardNode {
   id: string;
-  /** What clients should use: the preferred endpoint of the server; null when it says that it does not know. */
+  /** The server's preferred endpoint, which clients should use; null if the server reports it as unknown. */
   endpoint: string | null;
   ip: string;
   hostname: string | null;

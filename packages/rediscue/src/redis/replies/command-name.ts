@@ -108,7 +108,9 @@ const counted: Readonly<Record<string, number>> = {
   BZMPOP: 2,
 }; // prettier-ignore
 
-/** What may be shown of a command: its name, its first key, the number of arguments. Values are not kept. */
+/**
+ * The parts of a command that are safe to show: its name, its first key, the number of arguments. Values are not kept.
+ */
 export function nameCommand(words: readonly string[]): NamedCommand {
   const first = (words[0] ?? '').toUpperCase();
   const second = (words[1] ?? '').toUpperCase();

@@ -6,7 +6,7 @@ export interface CommandEntry {
   /** The number of words, the name too; -2 means at least 2. */
   arity: number;
   flags: readonly string[];
-  /** Where the keys are among the words; a negative last one counts from the end. 0: there are none. */
+  /** The positions of the keys among the arguments; a negative last position counts from the end. 0: there are none. */
   firstKey: number;
   lastKey: number;
   step: number;

@@ -94,7 +94,10 @@ export function parseLatencyStats(info: ReadonlyMap<string, string>): Percentile
   return found;
 }
 
-/** What the server is: `server_name` and `valkey_version` of Valkey, else Redis and what speaks its version. */
+/**
+ * The server's product and version: from `server_name` and `valkey_version` for Valkey, otherwise Redis or a server
+ * that reports a Redis version.
+ */
 export function parseVersion(
   info: ReadonlyMap<string, string>,
 ): { flavour: 'redis' | 'valkey'; version: string } | undefined {

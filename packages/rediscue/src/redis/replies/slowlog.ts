@@ -12,7 +12,7 @@ export interface SlowlogLine extends NamedCommand {
   script?: LoggedScript;
 }
 
-/** What tells one script from another. Its text may hold values, so only the names of its commands are kept. */
+/** Identifies a script. Its text may hold values, so only the names of its commands are kept. */
 interface LoggedScript {
   /** The SHA or the name of the function; null if its text was sent. */
   name: string | null;

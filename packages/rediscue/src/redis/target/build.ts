@@ -8,7 +8,7 @@ import type { Credentials, Target, TlsFiles } from './types.ts';
 export type Problem = TargetFact['problems'][number];
 export type Source = TargetFact['sources'][number];
 
-/** What was read of a declaration, whatever its form: the one way to a Target. */
+/** The parsed parts of a declaration in any form. Every Target is built from these. */
 export interface Parts {
   scheme: Scheme;
   addresses: Address[];

@@ -5,7 +5,7 @@ import { percentDecoded } from './login.ts';
 import { defaultPort, type Scheme } from './schemes.ts';
 import type { Split } from './split.ts';
 
-/** What a target points to: its servers or its socket, and what the path behind them names. */
+/** A target's servers or socket, and the primary name and database that its path names. */
 export interface TargetLocation {
   addresses: Address[];
   path: string | null;

@@ -6,8 +6,8 @@ import { defaultPort, schemeOf } from './schemes.ts';
 import { type Piece, split } from './split.ts';
 
 /**
- * What StackExchange.Redis, FreeRedis and CSRedis know behind an address, in `host:6379,password=…,ssl=true`. Case
- * doesn't count.
+ * The options that StackExchange.Redis, FreeRedis and CSRedis accept after an address, as in
+ * `host:6379,password=…,ssl=true`. Case is ignored.
  */
 const names =
   'abortConnect allowAdmin asyncPipeline asyncTimeout autoDispose channelPrefix checkCertificateRevocation ' +
@@ -20,7 +20,7 @@ const known = new Map(
   [...names.split(' '), 'max pool size', 'min pool size'].map((name) => [name.toLowerCase(), name]),
 );
 
-/** What people write for them, in lower case. */
+/** Common wrong names for these options, in lower case. */
 const meant: Readonly<Record<string, string>> = {
   db: 'defaultDatabase',
   database: 'defaultDatabase',

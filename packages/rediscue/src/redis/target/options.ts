@@ -1,6 +1,6 @@
 import type { Credentials, TlsFiles } from './types.ts';
 
-/** What a URL's query says, in the spellings of widespread clients. Unknown options are the client's own affair. */
+/** The options in a URL's query, as popular clients spell them. Unknown options are left to the client. */
 export interface Options {
   tls: Partial<TlsFiles>;
   database: string | null;
@@ -41,9 +41,7 @@ const insecureBy: Readonly<Record<string, RegExp>> = {
   rejectunauthorized: /^(false|0|no)$/i,
 };
 
-/**
- * What the query of a URL says, under the names that clients give their options; case, `-`, `_` and `.` do not count.
- */
+/** Reads the options in a URL's query under the names that clients use. Case, `-`, `_` and `.` are ignored. */
 export function readOptions(query: string | null): Options {
   const values = new Map<string, string>();
   for (const [name, value] of new URLSearchParams(query ?? ''))

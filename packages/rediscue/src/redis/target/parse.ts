@@ -11,8 +11,8 @@ import { type Split, split } from './split.ts';
 import type { Target } from './types.ts';
 
 /**
- * Reads a target of any form. Never throws: what is wrong is in `fact.problems`, with the position in the raw text,
- * and the target holds what was most likely meant. `environment` only tells of an unexpanded `${NAME}` whether NAME has
+ * Reads a target of any form. Never throws: what is wrong is in `fact.problems`, with the position in the raw text, and
+ * the target holds what was most likely meant. `environment` is only used to check whether an unexpanded `${NAME}` has
  * a value.
  */
 export function parseTarget(raw: string, source: Source, environment: Environment = {}): Target {
@@ -99,7 +99,8 @@ function unwrapped(raw: string, source: Source, problems: Problem[]): { text: st
       problem(
         'invalid-url',
         'url',
-        'it is in typographic quotes, as a chat or a text processor makes them, and they are part of the value; write `"`',
+        'it is in typographic quotes, as a chat or a text processor makes them, ' +
+          'and they are part of the value; write `"`',
         { position: offset, text: text[0] ?? null },
       ),
     );

@@ -7,7 +7,7 @@ export interface Piece {
 }
 
 export interface Split {
-  /** What is before `@`; null without one. */
+  /** The text before `@`; null if there is no `@`. */
   userinfo: Piece | null;
   hosts: Piece;
   /** Path after the hosts with its slash; empty without one. */
@@ -68,7 +68,7 @@ function misplacedAt(shadow: string, end: number): number | null {
   const query = tail.indexOf('?');
   const before = query === -1 ? tail : tail.slice(0, query);
   const authority = shadow.slice(shadow.lastIndexOf('@', end - 1) + 1, end);
-  // `redis://host:6379/0?name=me@place` is well formed: the sign belongs to an option's value.
+  // `redis://host:6379/0?name=me@place` is valid: the `@` belongs to an option's value.
   const isOption = query !== -1 && /^[\w.-]+=[^@]*(@[^@:/?#]*)*$/.test(tail.slice(query + 1));
   if (!before.includes('@') && hostList.test(authority) && isOption) return null;
   // A query may hold the sign too: the last one that a host follows ends the password.

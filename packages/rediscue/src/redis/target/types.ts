@@ -100,8 +100,8 @@ export interface Endpoint extends Address {
   /** Which containers may serve it, by the project's files; undefined if no file shows it. */
   declaredServer?: DeclaredServer;
   /**
-   * Where it is checked from here, when its name and port only mean something in the application's own network: the
-   * container's address, or the port of this machine at which it is published.
+   * The address at which it is checked from this machine, if its name and port only mean something in the application's
+   * own network: the container's address, or the port of this machine at which it is published.
    */
   via?: {
     address: string;

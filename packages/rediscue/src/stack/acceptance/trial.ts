@@ -27,7 +27,7 @@ export interface RunningStack {
   signal: AbortSignal;
 }
 
-/** What all checks of one run share. */
+/** The state that all checks of one run share. */
 export class Trial {
   readonly stack: Stack;
   readonly folder: string;

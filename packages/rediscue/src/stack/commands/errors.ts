@@ -2,7 +2,7 @@ import { defineErrors } from '../../common/errors.ts';
 import { plural } from '../../common/text/layout.ts';
 import { again } from '../again.ts';
 
-interface At {
+interface StackFolder {
   /** The stack's folder, as a person names it. */
   folder: string;
 }
@@ -13,7 +13,7 @@ export const stackCommandErrors = defineErrors({
     code: 'stack/none',
     exit: 2,
     when: 'There is no stack in the folder.',
-    say: ({ folder }: At) => `there is no Redis stack in ${folder}`,
+    say: ({ folder }: StackFolder) => `there is no Redis stack in ${folder}`,
     hint: 'Start one with `rediscue up`, or choose another folder with --dir.',
   },
   stopped: {
@@ -21,28 +21,28 @@ export const stackCommandErrors = defineErrors({
     exit: 3,
     when: 'The command needs your local stack, but `rediscue down` has stopped it.',
     say: () => 'your stack is stopped',
-    hint: ({ folder }: At) => `Start it: ${again('up', folder)}`,
+    hint: ({ folder }: StackFolder) => `Start it: ${again('up', folder)}`,
   },
   noProxy: {
     code: 'stack/no-proxy',
     exit: 3,
     when: 'An earlier version made the stack. It has no address yet that always leads to the primary.',
     say: () => 'your stack has no address for REDIS_URL yet',
-    hint: ({ folder }: At) => `Add it, without a restart: ${again('up --detach', folder)}`,
+    hint: ({ folder }: StackFolder) => `Add it, without a restart: ${again('up --detach', folder)}`,
   },
   proxyDown: {
     code: 'stack/proxy-down',
     exit: 3,
     when: "The stack's proxy doesn't run, or another program uses its port.",
-    say: ({ port }: At & { port: number }) => `the proxy of your stack isn't listening on port ${port}`,
-    hint: ({ folder }: At & { port: number }) => `Find out why: ${again('status', folder)}`,
+    say: ({ port }: StackFolder & { port: number }) => `the proxy of your stack isn't listening on port ${port}`,
+    hint: ({ folder }: StackFolder & { port: number }) => `Find out why: ${again('status', folder)}`,
   },
   noPrimary: {
     code: 'stack/no-primary',
     exit: 3,
     when: 'The command needs the primary, but no server is one now.',
     say: () => 'your stack has no primary now',
-    hint: ({ folder }: At) => `Find out why: ${again('status', folder)}`,
+    hint: ({ folder }: StackFolder) => `Find out why: ${again('status', folder)}`,
   },
   noCli: {
     code: 'stack/no-redis-cli',
@@ -69,8 +69,8 @@ export const stackCommandErrors = defineErrors({
     code: 'stack/not-up',
     exit: 3,
     when: "Some servers weren't ready in time, or one of them keeps crashing.",
-    say: ({ why }: At & { why: string; goesOn: boolean }) => `Redis isn't ready: ${why}`,
-    hint: (detail: At & { why: string; goesOn: boolean }) =>
+    say: ({ why }: StackFolder & { why: string; goesOn: boolean }) => `Redis isn't ready: ${why}`,
+    hint: (detail: StackFolder & { why: string; goesOn: boolean }) =>
       detail.goesOn
         ? `The supervisor keeps trying. \`${again('status', detail.folder)}\` shows its progress, ` +
           `\`${again('down', detail.folder)}\` stops it.`
@@ -80,9 +80,9 @@ export const stackCommandErrors = defineErrors({
     code: 'stack/up-interrupted',
     exit: 130,
     when: 'You pressed Ctrl-C before Redis was ready.',
-    say: ({ goesOn }: At & { goesOn: boolean }) =>
+    say: ({ goesOn }: StackFolder & { goesOn: boolean }) =>
       `interrupted before Redis was ready${goesOn ? '' : '; all servers were stopped'}`,
-    hint: (detail: At & { goesOn: boolean }) =>
+    hint: (detail: StackFolder & { goesOn: boolean }) =>
       detail.goesOn
         ? `Redis was already running, and keeps running. Check it: ${again('status', detail.folder)}`
         : `Your data is kept. Try again: ${again('up', detail.folder)}`,

@@ -1,7 +1,7 @@
 import { layout } from '../layout.ts';
 import type { Member, Stack } from '../stack.ts';
 
-/** What a client needs to connect to a stack. Holds no secret: those are in the environment file. */
+/** The settings that a client needs to connect to a stack. Holds no secret: those are in the environment file. */
 export interface Access extends Pick<Stack, 'topology' | 'host' | 'tls' | 'proxy'> {
   /** The addresses to connect to first: the Sentinels, the nodes of a cluster, or the one server. */
   entryPoints: readonly Member[];

@@ -26,11 +26,10 @@ export function cliScript({ topology, host, tls, entryPoints }: Access): string 
       'done',
     ],
   };
+  const server = topology === 'replicated' ? "this stack's primary, whichever node that is now" : 'this stack';
   return `${[
     '#!/bin/sh',
-    '# ' +
-      `redis-cli${topology === 'replicated' ? " at this stack's primary, whichever node that is now" : ' at this stack'}. ` +
-      'Written by `rediscue up`.',
+    `# redis-cli at ${server}. Written by \`rediscue up\`.`,
     'set -a',
     '. "$(dirname "$0")/connect.env"',
     'cli=$(command -v redis-cli || command -v valkey-cli) || { echo "redis-cli is not installed" >&2; exit 127; }',

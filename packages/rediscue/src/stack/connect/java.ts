@@ -36,7 +36,8 @@ export const java: ClientRecipe = {
       `var client = ${client}.create(uri);`,
       tls && 'var authority = new File(System.getenv("REDIS_TLS_CA_FILE"));',
       tls &&
-        `client.setOptions(${options}.builder().sslOptions(SslOptions.builder().trustManager(authority).build()).build());`,
+        `client.setOptions(${options}` +
+          '.builder().sslOptions(SslOptions.builder().trustManager(authority).build()).build());',
       'var redis = client.connect().sync();',
     );
   },

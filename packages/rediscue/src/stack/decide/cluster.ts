@@ -14,7 +14,7 @@ export interface ClusterEntry {
   slots: number;
 }
 
-/** What a node knows about the cluster. */
+/** One node's view of the cluster. */
 export interface ClusterTable {
   self: ClusterEntry;
   others: readonly ClusterEntry[];

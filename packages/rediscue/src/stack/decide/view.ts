@@ -54,7 +54,7 @@ export interface SentinelView {
   /** It has answered, even if it knows no primary. */
   hasAnswered: boolean;
   /**
-   * What it answers when clients ask for the primary, whether it can reach that server, and how many other Sentinels it
+   * Its answer when clients ask for the primary, whether it can reach that server, and how many other Sentinels it
    * knows. Null until it answers.
    */
   answer: { port: number; epoch: number; isFailingOver: boolean; isInDoubt: boolean; others: number } | null;

@@ -27,9 +27,10 @@ export async function toChanges(edits: readonly Edit[], stack: Stack, signal?: A
 /** Stack directives that `ACL SETUSER`, `SENTINEL SET` or `CONFIG SET` can change. */
 const appliesLive = (what: string): boolean =>
   /\/tls\/[\w.]+$/.test(what) ||
-  /^(user |master(user|auth)$|tls-cert-file$|sentinel (monitor|down-after-milliseconds|failover-timeout|auth-user|auth-pass) )/.test(
-    what,
-  );
+  new RegExp(
+    '^(user |master(user|auth)$|tls-cert-file$|' +
+      'sentinel (monitor|down-after-milliseconds|failover-timeout|auth-user|auth-pass) )',
+  ).test(what);
 
 /** Those of these directives that the running server accepts, by its own answer. */
 async function takenLive(

@@ -1,8 +1,8 @@
 import type { Directive } from './directives.ts';
 
 /**
- * Where a member listens: in plain text, or only with TLS. With TLS it also uses TLS to
- * connect to the other members, with the same certificate.
+ * The directives for a server's port: in plain text, or only with TLS. With TLS it also uses TLS to connect to the
+ * other members, with the same certificate.
  */
 export const listening = (port: number, tls: boolean): Directive[] =>
   tls

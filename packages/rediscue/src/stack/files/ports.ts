@@ -24,7 +24,7 @@ const step = 10;
 export interface PortBlock {
   nodes: number[];
   sentinels: number[];
-  /** What uses the default ports; null when they were free. */
+  /** Set if another program uses the default ports; null if they were free. */
   moved: { port: number; holder: string | null } | null;
 }
 

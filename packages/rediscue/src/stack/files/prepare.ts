@@ -1,6 +1,6 @@
 import { chmod, mkdir, readdir, readFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { ignoresAll } from '../../common/ignores-all.ts';
+import { ignoresAll } from '../../common/hide-from-git.ts';
 import { jsonText } from '../../common/json-text.ts';
 import { writeWhole } from '../../common/whole-file.ts';
 import { certificatesFor } from '../certificates/index.ts';

@@ -22,7 +22,7 @@ interface Refusal {
   setting: string;
   isWrong: boolean;
   why: string;
-  /** What to set instead. */
+  /** The value to set instead. */
   right: string;
 }
 

@@ -7,8 +7,9 @@ import { isSince } from './server-program.ts';
 type Rules = (version: readonly number[], topology: Topology) => string;
 
 /**
- * What applications need. They cannot see other connections, change the server or delete all data. Clients ask for
- * INFO, ROLE and the cluster's map when they connect. Redis counts SORT as dangerous only because it may take long.
+ * The rights that applications need. They cannot see other connections, change the server or delete all data. Clients
+ * ask for INFO, ROLE and the cluster's map when they connect. Redis counts SORT as dangerous only because it may take
+ * long.
  */
 const app: Rules = (version) =>
   [
@@ -32,8 +33,8 @@ const goneWith7 = ['+client|setinfo', '+client|maint_notifications'];
  * 9.0 on, and only its Sentinels send FAILOVER.
  */
 const sentinel: Rules = (version) =>
-  'resetkeys &* -@all +multi +slaveof +replicaof +ping +exec +subscribe +config|rewrite +role +publish +info ' +
-  `+client|setname +client|kill +script|kill${isSince(version, '9.0') ? ' +failover +client|pause +client|unpause' : ''}`;
+  'resetkeys &* -@all +multi +slaveof +replicaof +ping +exec +subscribe +config|rewrite +role +publish +info +client|' +
+  `setname +client|kill +script|kill${isSince(version, '9.0') ? ' +failover +client|pause +client|unpause' : ''}`;
 
 /**
  * `CLUSTER MIGRATESLOTS` of Valkey 9 logs in as the replication user, and sends the keys and writes of the slots as
@@ -63,7 +64,8 @@ const onNodes: Readonly<Record<UserName, Rules>> = {
 const onSentinels: Readonly<Record<UserName, Rules | null>> = {
   // Clients ask for the primary, and subscribe to its changes.
   app: () =>
-    `resetkeys &* -@all +ping +hello +info +role +subscribe +psubscribe +unsubscribe +punsubscribe +client|setname +client|getname +client|id ${[
+    `resetkeys &* -@all +ping +hello +info +role +subscribe +psubscribe +unsubscribe +punsubscribe +client|setname \
++client|getname +client|id ${[
       'get-master-addr-by-name',
       'master',
       'masters',
@@ -124,7 +126,7 @@ const grantedIn = (words: readonly string[]): string =>
     .toSorted()
     .join(' ');
 
-/** What is too little for Valkey 9: stacks of earlier versions gave it there, too. */
+/** Rights that are insufficient on Valkey 9. Stacks of earlier versions granted them there, too. */
 const before9 = new Set([replication, sentinel].map((rules) => grantedIn(rules([8, 0], 'replicated').split(' '))));
 
 /**

@@ -7,8 +7,8 @@ import type { NodeAnswer } from '../supervisor/questions.ts';
 import { goesOn, type Persistence, persistenceOf } from './on-disk.ts';
 
 /**
- * What is wrong with the append-only file of a running server, which goes on writing to files that are deleted. Null:
- * nothing, or it has none.
+ * Detects damage to the append-only file of a running server, which keeps writing even to deleted files. Null if there
+ * is no damage or no such file.
  */
 export async function logFault(
   data: string,
@@ -61,7 +61,7 @@ export async function unusableFile(files: { configuration: string; data: string 
     if (code === 'ENOENT' && file.startsWith(`${persistence.logFolder}/`))
       return `${file} is missing. \`rediscue diagnose\` shows how to start with the data that is left`;
     const [own, folder] = await Promise.all([file, files.data].map((each) => stat(each).catch(() => null)));
-    // Only the stack's user can tell what the server may do.
+    // The server's access can only be checked as the stack's user.
     if (code !== 'EACCES' || !own || folder?.uid !== process.getuid?.()) continue;
     const [owner, user] = [own.uid, process.getuid?.() ?? 0].map((uid) => userName(uid) ?? String(uid));
     const chown = owner === user ? '' : `sudo chown -R ${quoted(user ?? '')} ${quoted(file)} && `;

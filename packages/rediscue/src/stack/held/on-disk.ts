@@ -6,7 +6,7 @@ import type { Layout } from '../layout.ts';
 
 type MemberFiles = Pick<ReturnType<Layout['member']>, 'configuration' | 'data'>;
 
-/** What a server writes to disk, by its redis.conf. */
+/** A server's persistence settings, from its redis.conf. */
 export interface Persistence {
   /** A log of all writes, occasional snapshots, or nothing. */
   keeps: 'log' | 'snapshot' | 'nothing';

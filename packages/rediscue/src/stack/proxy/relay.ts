@@ -78,7 +78,7 @@ function join(client: Socket, server: Socket): void {
   if (client.destroyed) return void server.destroy();
   client.pipe(server);
   server.pipe(client);
-  // What was received before still arrives.
+  // Data that was already received is still delivered.
   client.once('close', () => server.destroySoon());
   server.once('close', () => client.destroySoon());
 }

@@ -38,7 +38,7 @@ export interface Deployment {
   postgres: { database: string; keepDays: number } | null;
   /** Operators that the Kubernetes cluster has. */
   operators: readonly ('cert-manager' | 'prometheus-operator')[];
-  /** Where applications expose metrics: `shop.internal:9464`. */
+  /** The applications' metrics addresses: `shop.internal:9464`. */
   applications: readonly string[];
   alerts: Readonly<Record<'page' | 'ticket', AlertChannel>>;
   /** The user's own directives. */

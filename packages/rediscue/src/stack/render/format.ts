@@ -24,7 +24,7 @@ export type SecretReader = (path: string) => string | null;
 
 export interface RenderResult {
   files: readonly RenderedFile[];
-  /** What the user has to set before it works, one sentence each. */
+  /** The steps that the user must take before it works, one sentence each. */
   byHand: readonly string[];
   /**
    * The commands that start or check it, with real names. The format's usual `folder` is replaced by the actual one.
@@ -42,8 +42,8 @@ export interface Format {
   /** The default output folder, relative to the project. */
   folder: string;
   /**
-   * Pure, except for new passwords and the `existing` files in the output folder. Throws `render/…` for what this format
-   * cannot do.
+   * Pure, except for new passwords and the `existing` files in the output folder. Throws `render/…` for what this
+   * format cannot do.
    */
   render(deployment: Deployment, existing?: SecretReader): RenderResult;
   /** Certificates, which need the existing files: they are renewed before they expire. */
@@ -54,13 +54,13 @@ export interface Format {
 
 /** How a stack that was rendered in this format is changed. */
 export interface StackFormat {
-  /** Where the start scripts are, relative to the output folder. */
+  /** The folder of the start scripts, relative to the output folder. */
   serverFolder: string;
   /** The stack in the output folder; null when it has none. */
   earlier(existing: SecretReader, deployment: Deployment): EarlierStack | null;
   /** The commands that stop all servers and Sentinels, and keep their data. */
   stop(deployment: Deployment): string[];
-  /** What the user has to know to change a running stack, one sentence each. */
+  /** Instructions for changing a running stack, one sentence each. */
   rollingSteps?(deployment: Deployment, earlier: EarlierStack): string[];
 }
 

@@ -1,6 +1,7 @@
+import { connect } from 'node:net';
+import { deadline } from '../../common/deadline.ts';
 import type { StackEvent } from '../contract.ts';
 import type { Action } from '../decide/view.ts';
-import { answersAt } from './answers-at.ts';
 import { handOver } from './hand-over.ts';
 import { write } from './journal.ts';
 import type { Leadership } from './leadership.ts';
@@ -12,6 +13,24 @@ const answerMs = 500;
 
 const primaryText = ({ node, why }: { node: string; why: string | null }): string =>
   why === null ? `${node} is the primary` : `${why}. ${node} is the new primary`;
+
+/** On one machine a connection opens at once or not at all. */
+const patienceMs = 250;
+
+/** Whether a port accepts connections, as clients and Sentinels open them. Sends nothing. */
+function answersAt(host: string, port: number): Promise<boolean> {
+  const socket = connect({ host, port });
+  return new Promise((resolve) => {
+    const end = (does: boolean) => {
+      limit.clear();
+      socket.destroy();
+      resolve(does);
+    };
+    const limit = deadline(patienceMs, () => end(false));
+    socket.once('connect', () => end(true));
+    socket.once('error', () => end(false));
+  });
+}
 
 /** Carries out a decision. Throws Refused when a member refuses: the next check decides again. */
 export async function act(action: Action, members: Members, leadership: Leadership): Promise<void> {

@@ -9,7 +9,7 @@ import type { ClusterEntry, ClusterTable } from '../decide/cluster.ts';
  */
 const busAbove = 10_000;
 
-/** What cluster nodes are asked for, beside replication. */
+/** The commands sent to cluster nodes, in addition to those about replication. */
 export const tableQuestions: readonly Command[] = [
   ['CLUSTER', 'NODES'],
   ['CLUSTER', 'INFO'],

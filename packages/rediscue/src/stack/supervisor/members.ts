@@ -1,3 +1,4 @@
+import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import type { NodeView, SentinelView, View } from '../decide/view.ts';
 import { restoreFiles, versionOf } from '../files/index.ts';
 import { HeldData } from '../held/held-data.ts';
@@ -6,7 +7,7 @@ import type { Layout } from '../layout.ts';
 import { findServers } from '../processes/find.ts';
 import { startServer } from '../processes/start.ts';
 import { profiles } from '../profiles.ts';
-import type { DesiredState, Member, Stack } from '../stack.ts';
+import { type DesiredState, type Member, primaryName, type Stack } from '../stack.ts';
 import { isOutdated } from '../wanted.ts';
 import { tableQuestions } from './cluster-table.ts';
 import { write } from './journal.ts';
@@ -20,9 +21,42 @@ import {
   type SentinelAnswer,
   sentinelQuestions,
 } from './questions.ts';
-import { writeRole } from './role-line.ts';
-import { savedSentinel } from './saved-sentinel.ts';
 import { Watch } from './watch.ts';
+
+/**
+ * Sets the line of a redis.conf that says which primary the node replicates; null: none. Only for a stopped node,
+ * because a running one has already read its file. The rest of the file stays.
+ */
+function writeRole(file: string, of: { host: string; port: number } | null): void {
+  const lines = readFileSync(file, 'utf8')
+    .split('\n')
+    .filter((line) => !/^\s*(replicaof|slaveof)\s/i.test(line));
+  const text = [...(of === null ? [] : [`replicaof ${of.host} ${of.port}`]), ...lines].join('\n');
+  const draft = `${file}.${process.pid}`;
+  writeFileSync(draft, text, { mode: 0o600 });
+  renameSync(draft, file);
+}
+
+/** The last decision in a Sentinel's file; null when there was none, because a new Sentinel names the first node. */
+function savedSentinel(configuration: string): SentinelAnswer | null {
+  const text = textOf(configuration);
+  const after = (words: string) => new RegExp(`^sentinel ${words} (.*)$`, 'm').exec(text)?.[1]?.split(' ') ?? [];
+  const [id = ''] = after('myid');
+  const [, port] = after(`monitor ${primaryName}`);
+  const epoch = Number(after(`config-epoch ${primaryName}`)[0] ?? 0);
+  return port === undefined || epoch === 0
+    ? null
+    : { id, port: Number(port), epoch, isFailingOver: false, isInDoubt: false, others: 0 };
+}
+
+function textOf(file: string): string {
+  try {
+    return readFileSync(file, 'utf8');
+  } catch {
+    // The file was removed. It is written again before the Sentinel starts, and the other Sentinels know as much.
+    return '';
+  }
+}
 
 /** All members of the stack, as they are now. */
 export class Members {
@@ -95,7 +129,10 @@ export class Members {
     return this.proxy?.check() ? [...ended, this.proxy] : ended;
   }
 
-  /** Where a pause (SIGSTOP) can't be seen, a member that stays silent is resumed. That does nothing to one that runs. */
+  /**
+   * On systems where a pause (SIGSTOP) can't be detected, a server that stays silent is resumed. That does nothing to
+   * one that runs.
+   */
   wakeSilent(): void {
     // Late enough for a failover to come first, as with a pause that is seen.
     const afterMs = 2 * profiles[this.stack.profile].silentMs;

@@ -1,5 +1,5 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { primaryName } from '../stack.ts';
-import { catchUp } from './catch-up.ts';
 import type { Leadership } from './leadership.ts';
 import type { Members } from './members.ts';
 import type { NodeAnswer, SentinelAnswer } from './questions.ts';
@@ -47,6 +47,38 @@ export async function follow(node: Watch<NodeAnswer>, leader: Watch<NodeAnswer>,
 /** Higher than the Sentinels' epoch, so that their decision is older. */
 const epochOver = ({ sentinels }: Members, { current }: Leadership): number =>
   1 + Math.max(current?.epoch ?? 0, ...sentinels.map(({ last }) => last?.epoch ?? 0));
+
+/**
+ * Longer than a Sentinel waits between two rounds of its timer: at most 100 ms. Source: sentinel.c, `sentinelTimer`.
+ */
+const roundMs = 110;
+
+/**
+ * Makes a Sentinel that has just learnt of a new primary run its timer before it answers clients. Until then it calls
+ * the new primary `disconnected`, which node-redis takes for "no primary": it then waits a second before it asks again.
+ *
+ * This stops the process and resumes it. A resumed process first runs its due timers, and only then reads its sockets,
+ * because the stop interrupts its wait. Source: signal(7), "Interruption of system calls and library functions by stop
+ * signals".
+ */
+async function catchUp({ pid, process: state }: Watch<SentinelAnswer>): Promise<void> {
+  if (pid === null || state !== 'running') return;
+  signal(pid, 'SIGSTOP');
+  try {
+    await sleep(roundMs);
+  } finally {
+    signal(pid, 'SIGCONT');
+  }
+}
+
+function signal(pid: number, name: NodeJS.Signals): void {
+  try {
+    process.kill(pid, name);
+  } catch (error) {
+    // It has just exited, and will be started again.
+    if ((error as NodeJS.ErrnoException).code !== 'ESRCH') throw error;
+  }
+}
 
 /**
  * Informs the Sentinels about the primary, with the hello message that they send each other, and a higher epoch. They

@@ -98,7 +98,7 @@ const overdueMs = 1350;
 
 export interface SentinelAnswer {
   id: string;
-  /** What it answers when clients ask for the primary. */
+  /** The port that it gives clients that ask for the primary. */
   port: number;
   epoch: number;
   isFailingOver: boolean;

@@ -1,5 +1,5 @@
 import { dayMs, duration, hourMs } from '../../common/duration.ts';
-import { months } from '../../common/months.ts';
+import { months } from '../../common/written-time.ts';
 
 function dayOf(at: number): { short: string; long: string } {
   const date = new Date(at);

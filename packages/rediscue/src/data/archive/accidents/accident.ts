@@ -27,7 +27,7 @@ export interface Accident {
   database: number | null;
   /** Only for `swapdb`: the two databases. */
   swapped?: [number, number];
-  /** What the names of the deleted keys have in common: `user:*`. */
+  /** The pattern that the deleted keys' names share: `user:*`. */
   pattern: string | null;
   /** How many commands did it. */
   commands: number;

@@ -20,7 +20,7 @@ export interface Accidents {
 /** Of so many, the smaller half is dropped: an archive may hold years. */
 const maxAccidents = 2000;
 
-/** What the archive holds that a person may want to undo. One segment at a time is in memory. */
+/** Finds the writes in the archive that a user may want to undo. Only one segment is in memory at a time. */
 export async function findAccidents(request: AccidentsRequest): Promise<Accidents> {
   const { readable, target, since, until, signal } = request;
   const renamed = await readRenamed(readable, target, signal);
@@ -70,7 +70,7 @@ function counted({ accident, first, last }: PlacedAccident): Accident {
 export const byWeight = (one: Accident, other: Accident): number =>
   weightOf(other) - weightOf(one) || other.at - one.at;
 
-/** What was lost at once weighs more than what was deleted all day long. */
+/** A sudden loss ranks higher than deletions spread over the day. */
 function weightOf({ kind, at, until, named, keysBefore, keysAfter }: Accident): number {
   if (kind === 'flushall' || kind === 'flushdb') return 1e12 + Math.max(0, (keysBefore ?? 0) - (keysAfter ?? 0));
   if (kind === 'failover' || kind === 'gap' || kind === 'swapdb') return 1e9;

@@ -18,7 +18,7 @@ interface Count {
   index: number;
 }
 
-/** Where a command is among the counts. */
+/** A command's position relative to the key counts. */
 export interface CommandPosition {
   /** How many keys there were just before it; null: not known. */
   before: number | null;

@@ -8,7 +8,6 @@ import { readSegment, type SegmentContent, segmentsOf } from '../segment.ts';
 import { timeAt } from '../stream.ts';
 import type { Timeline } from '../timeline.ts';
 import { type Accident, marginMs } from './accident.ts';
-import { allKeys, changedKeys } from './changed-keys.ts';
 import { Deletions } from './deletions.ts';
 import { Levels, type PlacedAccident } from './levels.ts';
 
@@ -62,6 +61,23 @@ interface ShardRequest extends ReadRequest {
   isAlone: boolean;
   /** The usual name of a command. */
   usual: (name: string) => string;
+}
+
+/** No server has more keys. */
+const allKeys = 1e10;
+
+/** These neither add nor remove a key. A TTL that is over already is replicated as DEL. */
+const unchanging: ReadonlySet<string> = new Set([
+  ...['PING', 'SELECT', 'MULTI', 'EXEC', 'REPLCONF', 'PUBLISH', 'SPUBLISH'],
+  ...['EXPIRE', 'PEXPIRE', 'EXPIREAT', 'PEXPIREAT', 'PERSIST'],
+]);
+/** Servers before 7.0 may replicate scripts as they were called. They can do anything. */
+const scripts: ReadonlySet<string> = new Set(['EVAL', 'EVALSHA']);
+
+/** How many keys a replicated command adds or removes at most, unless it names several. */
+function changedKeys(name: string): number {
+  if (unchanging.has(name)) return 0;
+  return scripts.has(name) ? allKeys : 1;
 }
 
 /** Finds what one server lost. */

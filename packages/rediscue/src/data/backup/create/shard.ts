@@ -27,7 +27,7 @@ export interface ShardOptions {
 
 export interface SavedShard {
   shard: Shard;
-  /** What wrote the snapshot, as it says there. */
+  /** The software that wrote the snapshot, according to the snapshot. */
   server: { software: 'redis' | 'valkey'; version: string | null };
   notSaved: Manifest['notSaved'];
 }

@@ -27,8 +27,8 @@ export interface DecryptionKeys {
 }
 
 /**
- * What makes the `age` format of a content (https://age-encryption.org/v1), so that `age -d` opens it without us; null
- * without a key. Throws `encryption/…` for keys that cannot be used.
+ * Creates a transform that encrypts in the `age` format (https://age-encryption.org/v1), so that `age -d` opens it
+ * without us; null without a key. Throws `encryption/…` for keys that cannot be used.
  */
 export async function createEncryption({
   recipients,
@@ -69,7 +69,7 @@ export async function createEncryptionLike({
 }
 
 /**
- * What opens encrypted content; with wrong keys or a changed bit it throws `encryption/wrong-key` and
+ * Creates a transform that decrypts content. With wrong keys or a changed bit it throws `encryption/wrong-key` and
  * `encryption/damaged` while it is read.
  */
 export async function createDecryption({ identityFiles, passphraseFile }: DecryptionKeys): Promise<ContentTransform> {

@@ -1,13 +1,20 @@
 import { isRediscueError } from '../../../common/errors.ts';
 import { type OpenedServer, openAny, openServer } from '../../../diagnose/probes/open-server.ts';
 import { withoutArguments } from '../../../redis/errors/reply.ts';
-import { type Command, type ConnectionLost, RedisError, type Reply } from '../../../redis/index.ts';
+import {
+  type Command,
+  type ConnectionLost,
+  namedFields,
+  parseSentinelPeers,
+  parseSentinelReplicas,
+  RedisError,
+  type Reply,
+  text,
+} from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import type { Extra } from '../manifest.ts';
 import type { SourceGroup } from '../sources/find.ts';
 import { configurationText } from './configuration.ts';
-import { sentinelText } from './sentinel-view.ts';
-import { usersText } from './users.ts';
 
 const answerMs = 5000;
 
@@ -24,6 +31,42 @@ interface ServerAnswer {
 }
 
 type Answer = Reply | ConnectionLost | Error;
+
+/** The settings in a reply to SENTINEL MASTER that a sentinel.conf has. */
+const settings = ['down-after-milliseconds', 'failover-timeout', 'parallel-syncs'];
+
+/**
+ * Formats a Sentinel's replies to MASTER, SLAVES and SENTINELS for a name as lines of a sentinel.conf, without the
+ * password; null if it refused.
+ */
+function sentinelText(name: string, [primary, replicas, others]: readonly Reply[]): Buffer | null {
+  const named = namedFields(primary);
+  const value = (field: string) => text(named?.get(field));
+  if (value('ip') === undefined || value('quorum') === undefined) return null;
+  const lines = [
+    `sentinel monitor ${name} ${value('ip')} ${value('port')} ${value('quorum')}`,
+    ...settings.flatMap((setting) =>
+      value(setting) === undefined ? [] : [`sentinel ${setting} ${name} ${value(setting)}`],
+    ),
+    ...(parseSentinelReplicas(replicas ?? null) ?? []).map(
+      ({ host, port }) => `sentinel known-replica ${name} ${host} ${port}`,
+    ),
+    ...(parseSentinelPeers(others ?? null) ?? []).map(
+      ({ host, port, runId }) => `sentinel known-sentinel ${name} ${host} ${port} ${runId}`,
+    ),
+  ];
+  return Buffer.from(`${lines.join('\n')}\n`);
+}
+
+/** ACL LIST as an ACL file, with hashes for passwords; null for another reply. Key patterns may hold any bytes. */
+function usersText(reply: Reply): Buffer | null {
+  if (!Array.isArray(reply) || reply.length === 0) return null;
+  return Buffer.concat(
+    reply.flatMap((line) =>
+      Buffer.isBuffer(line) || typeof line === 'string' ? [Buffer.from(line as string), Buffer.from('\n')] : [],
+    ),
+  );
+}
 
 /** Asks for what a server needs beside its data. That an account may not see it is an answer too. */
 export async function gatherExtras(

@@ -7,7 +7,7 @@ import type { SourceGroup } from '../sources/find.ts';
 import type { BackupStore } from '../stores/index.ts';
 import { gatherExtras } from './gather.ts';
 
-/** What each is, in words, and as servers usually call its file. */
+/** The description and the usual file name of each kind. */
 export const extraKinds: Readonly<Record<Extra['what'], { words: string; file: string }>> = {
   acl: { words: 'users', file: 'users.acl' },
   configuration: { words: 'configuration', file: 'redis.conf' },

@@ -3,7 +3,7 @@ import { matchOf } from '../../../common/command-match.ts';
 import { restoreCommandNames } from '../../../common/restore-commands.ts';
 import { readLog } from '../../../redis/rdb/index.ts';
 
-/** Where an append-only file is cut: everything in the files before it counts, and its own bytes up to the offset. */
+/** The cut in an append-only log: all earlier files are kept, and this file's bytes up to the offset. */
 export interface LogCut {
   /** Which of the files, counted from 0. */
   file: number;

@@ -10,7 +10,10 @@ export type DataFiles =
 const manifestEnding = '.manifest';
 const headBytes = 8;
 
-/** What a path names: `dump.rdb`, `appendonly.aof`, `appendonlydir`, or a data folder. Null if it is none of these. */
+/**
+ * Finds the data files at a path: `dump.rdb`, `appendonly.aof`, `appendonlydir`, or a data folder. Null if it is none
+ * of these.
+ */
 export async function dataFilesAt(path: string): Promise<DataFiles | null> {
   const found = await stat(path).catch(() => null);
   if (found === null) return null;

@@ -3,7 +3,7 @@ import { stat } from 'node:fs/promises';
 import { readSnapshot } from '../../../redis/rdb/index.ts';
 import type { DataFiles } from './data-files.ts';
 
-/** What a server says of itself is at the beginning of its snapshot. */
+/** A snapshot begins with the server's metadata. */
 const headBytes = 4096;
 
 /** The time of the data. A snapshot says when it was saved: the time of its file may be that of a copy. */

@@ -3,7 +3,7 @@ import { type Ask, parseInfo, totalKeys } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { askPrimaries } from '../sources/ask-primaries.ts';
 
-/** What a restore replaces. */
+/** The data that a restore replaces. */
 export interface CurrentData {
   /** Null if the server doesn't say. 0 only if it has confirmed that it is empty. */
   keys: number | null;
@@ -11,7 +11,7 @@ export interface CurrentData {
   libraries: number;
 }
 
-/** What the servers of a target hold now. */
+/** Counts the keys and libraries that a target's servers hold now. */
 export async function readCurrentData(target: Target, signal: AbortSignal): Promise<CurrentData> {
   const present: CurrentData = { keys: 0, libraries: 0 };
   for await (const { replies, ask, usedDatabases } of askPrimaries(target, [['INFO']], signal)) {

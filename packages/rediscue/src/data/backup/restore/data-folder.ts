@@ -28,13 +28,13 @@ export const defaultNames: DataNames = {
 };
 
 export interface ReplacedFiles {
-  /** Where the earlier files were put; null: there were none. */
+  /** The folder to which the earlier files were moved; null if there were none. */
   aside: string | null;
   /** An append-only log was made of the backup too: the server loads it, or may do so. */
   usesLog: boolean;
 }
 
-/** Where the earlier files of a restore at this time are. */
+/** The folder for the files that a restore at this time replaces. */
 export const asideIn = (folder: string, at: Date): string =>
   join(folder, `before-restore-${at.toISOString().replace(/[:.]/g, '-')}`);
 

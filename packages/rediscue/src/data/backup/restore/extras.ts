@@ -31,7 +31,7 @@ export async function extraContent(readable: ReadableStore, extra: Extra, signal
   return Buffer.concat(pieces);
 }
 
-/** Where each of them goes, unless a file of that name is there. */
+/** The destination of each extra file, unless a file of that name exists. */
 export function placesOf(
   manifest: Manifest,
   folder: string,

@@ -28,7 +28,7 @@ export async function previewTransfer(
   }
 }
 
-/** What the plan of a whole restore says about the values. */
+/** The effects of a full restore on the values, for its plan. */
 export interface Preview {
   losses: Loss[];
   /** Keys that are written with ordinary commands. */

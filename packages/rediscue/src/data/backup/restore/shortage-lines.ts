@@ -1,7 +1,7 @@
 import { bytes } from '../../../common/bytes.ts';
 import type { Shortage } from './shortage.ts';
 
-/** What will happen in a server whose memory is too small for a backup. No lines if it isn't. */
+/** Describes the effects on a server whose memory is too small for a backup. Empty if there is enough memory. */
 export function shortageLines(name: string, shortage: Shortage | null): string[] {
   if (shortage === null) return [];
   const { limit, policy, bytes: available, usedBytes } = shortage;

@@ -12,15 +12,15 @@ import { askPrimaries } from '../sources/ask-primaries.ts';
 /** The memory that the servers of a target have for keys, once they are empty. */
 interface Room {
   bytes: number;
-  /** What limits it: the setting, or the memory of the machine. */
+  /** The source of the limit: the setting, or the machine's memory. */
   limit: 'maxmemory' | 'machine';
-  /** What a full server does: `noeviction`, `allkeys-lru` and others. */
+  /** The eviction policy: `noeviction`, `allkeys-lru` and others. */
   policy: string;
 }
 
 /** There is less memory than the keys of a backup need. */
 export interface Shortage extends Room {
-  /** What the server of the backup used for everything; null if the backup doesn't say. */
+  /** The total memory use of the backup's source server; null if the backup doesn't record it. */
   usedBytes: number | null;
 }
 
@@ -93,7 +93,7 @@ async function shortageIn(
   return { ...smallest, bytes: Math.max(0, bytes), usedBytes };
 }
 
-/** What a server uses without any key. */
+/** A server's memory use without any keys. */
 const usedWhenEmpty = (info: ReadonlyMap<string, string>): number =>
   sumOfReported(info, 'used_memory_startup', 'mem_replication_backlog', 'mem_clients_normal');
 /** The same for a server that does not run yet: 0.9 MiB, measured on 7.0.15. */

@@ -13,7 +13,7 @@ export interface RestoredFolder extends ReplacedFiles {
   folder: string;
 }
 
-/** Where the parts of a backup go: into the folder, or for a cluster into one below it for each of them. */
+/** The destination folders: the folder itself, or for a cluster one subfolder for each shard. */
 export const foldersOf = ({ shards }: Manifest, folder: string): string[] =>
   shards.map((_, index) => (shards.length === 1 ? folder : join(folder, `shard-${index + 1}`)));
 

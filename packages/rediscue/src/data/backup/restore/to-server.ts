@@ -31,22 +31,22 @@ export interface RestoreToServerRequest {
   signal: AbortSignal;
 }
 
-/** What the servers hold afterwards. */
+/** The servers' contents after the restore. */
 export interface RestoredData {
   /** By their own count. */
   keys: number;
   /** Keys of the backup that had expired since it was made. */
   expired: number;
   /**
-   * Null if the data is that of the backup. Else other programs wrote meanwhile, and so many keys of the backup are gone
-   * again.
+   * Null if the data is that of the backup. Else other programs wrote meanwhile, and so many keys of the backup are
+   * gone again.
    */
   missing: number | null;
   /** False if values of a module could not be compared. Their names and TTLs were. */
   isCompared?: boolean;
   /** Nothing was compared, because the server doesn't give its data out. */
   isUnreadable?: true;
-  /** What the server couldn't store. */
+  /** The data that the server couldn't store. */
   losses?: Loss[];
   strayKeys?: StrayKeys;
 }
@@ -85,7 +85,7 @@ export async function restoreToServer({
       await clear(connection, target.fact.name, signal);
       isCleared = true;
       await hasRoom(connection, signal);
-      // Where this is refused, the comparison finds the libraries that are left.
+      // If this is refused, the comparison finds the remaining libraries.
       await connection.call(['FUNCTION', 'FLUSH'], { timeoutMs: answerMs, signal });
     }
     if (transfer.isUntried) transfer = await planTransfer(planned);
@@ -173,7 +173,7 @@ export async function assertWritable(
     else (await openDestination(group, target, [last], signal)).connection.close();
 }
 
-/** Where another took over meanwhile, it has what was there before, and the others copy that. */
+/** Checks that no failover happened meanwhile: a new primary has the old data, and the other servers would copy it. */
 async function assertLead(destinations: readonly Destination[], target: Target, signal: AbortSignal): Promise<void> {
   for (const group of await findSources(target, signal)) {
     const { subject } = primaryOf(group, target);

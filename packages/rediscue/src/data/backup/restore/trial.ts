@@ -24,7 +24,7 @@ export const kindOf = ({ type, encoding, rdbType }: KeyRecord): string =>
 
 export const dumpBytesOf = ({ valueBytes }: KeyRecord): number => valueBytes + frameBytes;
 
-/** What a server must take, so that all keys come back. `wants` and `onDump` belong to a reader of dumps. */
+/** Samples that a server must accept for all keys to be restored. `wants` and `onDump` belong to a reader of dumps. */
 export class Samples {
   /** The smallest value of each kind. */
   readonly kinds = new Map<string, { type: ValueType; dump: Buffer }>();
@@ -100,7 +100,7 @@ const commandsFor = (key: Buffer) =>
   }) satisfies Record<string, Command[]>;
 type Purpose = keyof ReturnType<typeof commandsFor>;
 
-/** What the primaries of a target refuse: all that one of them does. */
+/** The dumps and commands that at least one primary of a target refuses. */
 export interface Refusals {
   /** Kinds of values whose dumps they refuse, with the reason: `it lacks the module RediSearch`. */
   dumps: Map<string, string>;

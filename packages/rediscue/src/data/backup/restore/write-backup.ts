@@ -24,7 +24,7 @@ export function destinationOf(destinations: readonly Destination[], key: Buffer)
 interface WriteRequest extends BackupToRead {
   destinations: readonly Destination[];
   transfer: Transfer;
-  /** Where a key goes; null if it isn't wanted. */
+  /** The key's destination; null to skip it. */
   place: (key: KeyRecord) => Placement | null;
   onProgress: () => void;
 }

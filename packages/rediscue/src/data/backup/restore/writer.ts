@@ -17,7 +17,7 @@ const answerMs = 120_000;
 /** A draft that an interrupted restore leaves behind expires after a day. */
 const draftMs = String(dayMs);
 
-/** Where a key is written. */
+/** The destination of a key. */
 export interface Placement {
   name: Buffer;
   database: number;
@@ -40,7 +40,7 @@ export class KeyWriter {
   written = 0;
   /** Keys that were there already, and were not to be overwritten. */
   left = 0;
-  /** Commands that the server's statistics can't tell from the writes of other programs. */
+  /** Commands that the server's statistics can't distinguish from the writes of other programs. */
   ordinaryWrites = 0;
 
   constructor(connection: Connection, server: string, signal: AbortSignal) {

@@ -2,7 +2,7 @@ import { dayMs } from '../../../common/duration.ts';
 import { isInFuture } from '../../../common/is-in-future.ts';
 import { type Contents, canReplaceEachDatabase } from '../contents.ts';
 
-/** Where no backup was proven for longer, something is wrong, and nothing old may go. */
+/** If no backup was verified for longer, something is wrong, so no old backup may be deleted. */
 const minProofDays = 7;
 
 /** How long backups stay. Days, weeks, months and years are those of UTC. */
@@ -51,7 +51,7 @@ export interface Decision {
   keptAs: Reason | null;
 }
 
-/** What stays and what may go, the newest first. */
+/** Decides which backups to keep and which to delete, the newest first. */
 export function planRetention(backups: readonly Candidate[], rules: RetentionRules, now: Date): Decision[] {
   const newestFirst = backups.toSorted(
     (one, other) => other.createdAt.getTime() - one.createdAt.getTime() || (one.id < other.id ? 1 : -1),

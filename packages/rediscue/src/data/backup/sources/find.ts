@@ -19,8 +19,8 @@ export type { Candidate, SourceGroup } from './source-group.ts';
 const answerMs = 5000;
 
 /**
- * What has to be saved so that nothing of a target is left out. Throws `server/unusable` and `backup/no-primary`.
- * `onLost` accepts that slots of a cluster are left out, as long as others are there.
+ * Finds the groups of servers to back up so that all of a target's data is covered. Throws `server/unusable` and
+ * `backup/no-primary`. `onLost` accepts that slots of a cluster are left out, as long as others are there.
  */
 export async function findSources(
   target: Target,

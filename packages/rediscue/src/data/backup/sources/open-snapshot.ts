@@ -37,7 +37,7 @@ export async function openSnapshot(
       const scanned = await scanServer(group, target, signal);
       return { ...scanned, notSaved: () => lacksOf(scanned, error.message) };
     } catch (second) {
-      // Where replication exists, its refusal says best what is in the way.
+      // If the server supports replication, that refusal explains the problem best.
       const isRefusedToo = isRediscueError(second) && second.code === backupErrors.table.notScanned.code;
       throw isRefusedToo && kind !== 'unknown-command' ? error : second;
     }

@@ -37,7 +37,7 @@ export async function assertNoneLost(
       if (info.get('aof_enabled') === '1' && !hasSaved && !isDiskless) endangered ??= endpoint.subject;
     }
   } catch (error) {
-    // Where a primary does not answer, its replicas may still be saved.
+    // If a primary does not answer, its replicas may still be backed up.
     if (signal.aborted || !(isRediscueError(error) || error instanceof ConnectionLost)) throw error;
     return;
   }

@@ -176,7 +176,7 @@ async function makeFolder(folder: string, mayMakeAbove = true): Promise<void> {
     await makeFolder(dirname(folder));
     return makeFolder(folder, false);
   }
-  // A new folder is only as lasting as the entry in the one above.
+  // A new folder is only durable once its parent's entry is synced.
   await syncFolder(dirname(folder));
 }
 

@@ -3,7 +3,7 @@ import { storeErrors } from './errors.ts';
 const part = '[A-Za-z0-9_=+-][A-Za-z0-9._=+-]*';
 const wholeName = new RegExp(`^${part}(/${part})*$`);
 const namePrefix = new RegExp(`^(${part}/)*(${part})?$`);
-/** What object stores allow for a key, less room for their own prefix. */
+/** The maximum key length of object stores, minus room for the store's prefix. */
 const maxCharacters = 800;
 
 /** Whether it can be the name of one of our objects. Others in the store are ignored. */

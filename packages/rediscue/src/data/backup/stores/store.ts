@@ -1,11 +1,11 @@
-/** What a store says about an object without reading it. */
+/** An object's metadata, available without reading it. */
 export interface StoredObject {
   name: string;
   bytes: number;
   modifiedAt: Date;
 }
 
-/** What was stored, counted and hashed as it was written. */
+/** The size and hash of the stored bytes, computed while they were written. */
 export interface PutResult {
   bytes: number;
   /** Of the content, in lower-case hexadecimal digits. */
@@ -35,8 +35,8 @@ export interface GetOptions {
 }
 
 /**
- * Where backups lie. Names are relative paths of letters, digits and `._=+-`, parted by `/`; no part begins with a dot.
- * Every method throws `store/…` errors, and the signal's reason when it is aborted.
+ * A place that stores backups. Names are relative paths of letters, digits and `._=+-`, separated by `/`; no part
+ * begins with a dot. Every method throws `store/…` errors, and the signal's reason when it is aborted.
  */
 export interface BackupStore {
   /** As a person names it, without any secret: `/var/backups/redis`, `s3://bucket/prefix`. */

@@ -4,7 +4,6 @@ import { type Command, isAtLeast, RedisError, type Reply, text } from '../../../
 import { keysErrors } from '../errors.ts';
 import type { LiveServer } from '../live/server.ts';
 import type { Ask } from './pages.ts';
-import { piecesOf, type SizedKey } from './pieces.ts';
 import { restoring } from './restoring.ts';
 
 /**
@@ -25,8 +24,29 @@ interface NotCopied {
   onRefused(reply: RedisError): void;
 }
 
-/** What `copiesOf` wants to know of each key. Of a collection a few elements are measured, however many it has. */
+/** The command that measures a key for `copiesOf`. It samples only a few elements of a collection of any size. */
 export const sizeOf = (key: Buffer): Command => ['MEMORY', 'USAGE', key];
+
+interface SizedKey {
+  key: Buffer;
+  bytes: number;
+}
+
+/** Keys in their order, as many at a time as have `most` bytes together; at least one. */
+function* piecesOf(keys: readonly SizedKey[], most: number): Generator<Buffer[]> {
+  let piece: Buffer[] = [];
+  let sum = 0;
+  for (const { key, bytes } of keys) {
+    if (piece.length > 0 && sum + bytes > most) {
+      yield piece;
+      piece = [];
+      sum = 0;
+    }
+    piece.push(key);
+    sum += bytes;
+  }
+  if (piece.length > 0) yield piece;
+}
 
 /**
  * Copies keys without a stall. `sizes` answers `sizeOf` each; keys that are gone are passed over. Throws `keys/refused`
@@ -52,7 +72,7 @@ export async function* copiesOf(
   const rough = sizes.some(isUnknownCommand) ? await estimatedSizes(ask, keys) : sizes;
   const roughOf = new Map(keys.map((key, index) => [key, rough[index] ?? null]));
   for (const some of piecesOf(small(keys, rough), pieceBytes)) {
-    // What seems to be small has few enough elements to measure them all: one of them may be big.
+    // A key that seems small has few enough elements to measure them all, and one of them may be big.
     const measured = rough === sizes ? await ask(some.map((key) => [...sizeOf(key), 'SAMPLES', '0'])) : [];
     // Kvrocks knows no SAMPLES.
     const exact = some.map((key, index) => {

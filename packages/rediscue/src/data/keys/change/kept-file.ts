@@ -6,7 +6,7 @@ import { hideFromGit } from '../../../common/hide-from-git.ts';
 /** The folder of files with deleted keys, unless one is named. */
 const usualFolder = 'deleted-keys';
 
-/** Where deleted keys go: to the file that was named, or to one with the time in its name. */
+/** The file that saves deleted keys: the given one, or one with the time in its name. */
 export const keptName = (given: string | undefined): string =>
   given ?? `${usualFolder}/${new Date().toISOString().replace(/[-:]|\.\d+/g, '')}.resp`;
 

@@ -10,11 +10,11 @@ import { UseMeter } from '../live/use-meter.ts';
 export type Ask = (commands: readonly Command[]) => Promise<Reply[]>;
 
 export interface PageWork {
-  /** What is asked about each key with the page, before anything is done. */
+  /** The commands that query each key of a page before any change. */
   ask?: (key: Buffer) => Command[];
   /**
-   * What is done to the keys of a page; `replies` to what was asked, in its order. Gives the commands, each of which
-   * may be repeated, all at once or by and by. What it needs to know before, it asks with `ask`.
+   * Returns the commands that change a page's keys, all at once or in batches. Each must be safe to repeat. `replies`
+   * answers the queries, in their order. Use `ask` for further queries.
    */
   change(keys: readonly Buffer[], replies: readonly Reply[], ask: Ask): Iterable<Command[]> | AsyncIterable<Command[]>;
   /** Replies to the commands that were given together, in their order. */

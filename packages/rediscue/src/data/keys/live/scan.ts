@@ -34,7 +34,7 @@ const measuredEvery = 8;
 /** To pass over a key costs a server much less than to measure it. */
 const matchedCount = 300;
 
-/** What a scan could not learn of keys that it saw. */
+/** The details that a scan could not read for keys that it found. */
 export interface Unseen {
   /** Keys that the account may not read. */
   hidden: number;

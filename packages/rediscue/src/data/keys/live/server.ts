@@ -142,7 +142,7 @@ export class LiveServer {
     this.#connection.close();
   }
 
-  /** What a connection needs before keys can be read: a cluster's replica answers only after READONLY. */
+  /** Prepares a connection for reading keys: a cluster's replica answers only after READONLY. */
   async #prepare(connection: Connection): Promise<void> {
     const commands = [
       ...(this.#isCluster && this.role === 'replica' ? [['READONLY']] : []),

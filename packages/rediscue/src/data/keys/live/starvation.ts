@@ -5,12 +5,12 @@ export interface SpareTime {
 }
 
 /** Of one processor. */
-const leastSpareShare = 1 / 4;
+const minSpareShare = 1 / 4;
 /** A machine is often busy for this long. */
-const leastPatienceMs = 2000;
+const minWaitMs = 2000;
 
 export const hasSpare = (before: SpareTime, now: SpareTime): boolean =>
-  now.spareMs - before.spareMs >= (now.atMs - before.atMs) * leastSpareShare;
+  now.spareMs - before.spareMs >= (now.atMs - before.atMs) * minSpareShare;
 
 /**
  * Decides when work in the idle class starts again outside of it. That loses what was done, so it happens once the work
@@ -35,6 +35,6 @@ export class Starvation {
     if (this.isWaiting) this.#waitedMs += passedMs;
     else this.#ranMs += passedMs;
     this.#last = now;
-    return this.#waitedMs >= Math.max(leastPatienceMs, this.#ranMs);
+    return this.#waitedMs >= Math.max(minWaitMs, this.#ranMs);
   }
 }

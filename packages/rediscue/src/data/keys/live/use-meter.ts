@@ -4,7 +4,7 @@ import type { Governor } from './governor.ts';
 import type { LiveServer } from './server.ts';
 
 const everyMs = 250;
-/** What a command costs that comes alone, as most do: ours come many at a time, and take less. */
+/** The cost of a single command, which is how most arrive. Ours are pipelined and cost less. */
 const minCommandMs = 0.005;
 
 interface Measurement {

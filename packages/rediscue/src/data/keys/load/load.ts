@@ -1,8 +1,6 @@
-import { type Command, slotOf } from '../../../redis/index.ts';
+import { type Command, RedisError, type Reply, slotOf } from '../../../redis/index.ts';
 import type { LiveServer } from '../live/server.ts';
 import { type FileCommand, nameOf, readCommands } from './commands.ts';
-import { locksOut } from './lockout.ts';
-import { type Failure, Transaction } from './transaction.ts';
 
 export interface LoadResult {
   commands: number;
@@ -15,6 +13,38 @@ export interface LoadResult {
 export interface LoadTarget {
   server: LiveServer;
   slots: readonly (readonly [number, number])[] | null;
+}
+
+interface Failure {
+  command: FileCommand;
+  why: string;
+}
+
+/**
+ * Commands between MULTI and EXEC on one server: each is only queued at first, and its result is in the reply to EXEC.
+ */
+class Transaction {
+  #queued: FileCommand[] = [];
+
+  /** Handles the reply to a command; returns the failures that it shows. */
+  onReply(command: FileCommand, reply: Reply): Failure[] {
+    const name = nameOf(command.words);
+    if (reply === 'QUEUED') this.#queued.push(command);
+    else if (reply instanceof RedisError) return [{ command, why: reply.text }, ...(name === 'EXEC' ? this.end() : [])];
+    else if (name === 'DISCARD') this.#queued = [];
+    else if (name === 'EXEC' && Array.isArray(reply)) {
+      const queued = this.#queued.splice(0);
+      return reply.flatMap((each, index) =>
+        each instanceof RedisError ? { command: queued[index] ?? command, why: each.text } : [],
+      );
+    } else if (name === 'EXEC') return this.end();
+    return [];
+  }
+
+  /** Commands that are still queued will not run. */
+  end(): Failure[] {
+    return this.#queued.splice(0).map((command) => ({ command, why: 'its transaction was aborted' }));
+  }
 }
 
 interface Part extends LoadTarget {
@@ -54,6 +84,35 @@ const unfit = new Set([
   'WAIT',
   'WAITAOF',
 ]);
+
+/** Settings that decide who gets in, and whether writes are accepted. */
+const accessSettings = /^(requirepass|bind|port|protected-mode|maxclients|min-(replicas|slaves)-to-write|tls-.*)$/i;
+/** ACL rules that only allow more. */
+const addingRules = /^([+~&%(]|(on|allkeys|allchannels|allcommands|nopass)$)/i;
+
+/**
+ * Whether a command of a file may keep clients from logging in or writing. `users`: those that exist; null
+ * if the server doesn't say.
+ */
+function locksOut(words: Command, users: readonly string[] | null): boolean {
+  const name = nameOf(words);
+  if (name === 'FAILOVER') return true;
+  if (!['ACL', 'CONFIG', 'REPLICAOF', 'SLAVEOF'].includes(name)) return false;
+  const [subcommand = '', first = '', ...rest] = words.slice(1).map(String);
+  const exists = (user: string) => users?.includes(user) ?? true;
+  switch (`${name} ${subcommand.toUpperCase()}`) {
+    case 'ACL SETUSER':
+      return exists(first) && !rest.every((rule) => addingRules.test(rule));
+    case 'ACL DELUSER':
+      return [first, ...rest].some(exists);
+    case 'ACL LOAD':
+      return true;
+    case 'CONFIG SET':
+      return [first, ...rest].some((word, index) => index % 2 === 0 && accessSettings.test(word));
+    default:
+      return name.endsWith('OF') && subcommand.toUpperCase() !== 'NO';
+  }
+}
 
 /** Why a command cannot be loaded; null: it can. */
 function faultOf({ fault, words }: FileCommand, lockout: Lockout): string | null {
@@ -124,7 +183,7 @@ export async function loadCommands(
     }
   await sendBatch();
   for (const { transaction } of parts) transaction.end().forEach(fail);
-  // What is not sent at all is known before the replies are.
+  // Commands that are never sent fail before the replies arrive, so restore the order.
   done.failures.sort((one, other) => one.number - other.number);
   return done;
 }
@@ -137,7 +196,7 @@ export function partOf<Part extends LoadTarget>(words: Command, parts: readonly 
   return parts.find(({ slots }) => slots?.some(([from, to]) => slot >= from && slot <= to)) ?? first;
 }
 
-/** What a file would do: its commands by name, the most frequent first, and how many cannot be loaded. */
+/** Previews a file: its commands by name, the most frequent first, and how many cannot be loaded. */
 export async function planOf(
   content: AsyncIterable<Buffer>,
   signal: AbortSignal,

@@ -1,6 +1,6 @@
 import { biggerOf, type LargeKey } from '../largest.ts';
 
-/** What keys that are named alike have together. In a tree that is still fed, a node holds only what ends at it. */
+/** Totals for keys with similar names. While the tree is being filled, a node counts only the keys that end at it. */
 export class PrefixNode {
   keys = 0;
   bytes = 0;

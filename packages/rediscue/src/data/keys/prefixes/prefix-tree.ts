@@ -1,13 +1,49 @@
 import { NameParts } from '../../../common/key-name-parts.ts';
 import type { KeyFacts } from '../key-facts.ts';
 import { toLargeKey } from '../largest.ts';
-import { NameForms } from './name-forms.ts';
 import { PrefixNode } from './prefix-node.ts';
 
 /** One of so many new parts is kept apart where there are too many: a heavy one comes again. */
 const newcomerShare = 8;
 /** Databases beyond this number are counted together. */
 const maxDatabases = 64;
+
+/**
+ * The nodes of forms that were met lately: most names are one of a few forms, and need no strings to find their place.
+ */
+class NameForms {
+  readonly #mask: number;
+  readonly #hashes: Int32Array;
+  readonly #databases: Int32Array;
+  readonly #nodes: (PrefixNode | undefined)[];
+
+  /** `places` is a power of two. */
+  constructor(places: number) {
+    this.#mask = places - 1;
+    this.#hashes = new Int32Array(2 * places);
+    this.#databases = new Int32Array(places);
+    this.#nodes = Array.from({ length: places });
+  }
+
+  get({ hash, secondHash }: NameParts, db: number): PrefixNode | undefined {
+    const at = (hash ^ (hash >>> 15)) & this.#mask;
+    return this.#hashes[2 * at] === hash && this.#hashes[2 * at + 1] === secondHash && this.#databases[at] === db
+      ? this.#nodes[at]
+      : undefined;
+  }
+
+  set({ hash, secondHash }: NameParts, db: number, node: PrefixNode): void {
+    const at = (hash ^ (hash >>> 15)) & this.#mask;
+    this.#hashes[2 * at] = hash;
+    this.#hashes[2 * at + 1] = secondHash;
+    this.#databases[at] = db;
+    this.#nodes[at] = node;
+  }
+
+  clear(): void {
+    this.#nodes.fill(undefined);
+  }
+}
 
 /**
  * Keys by the parts of their names. Parts that number things are one (`*`) from the beginning; where others become too
@@ -58,7 +94,7 @@ export class PrefixTree {
       isApart &&= name === part;
       node = known ?? this.#childOf(node, name);
     }
-    // What was put under `*` may be kept apart when it comes again.
+    // A name that was grouped under `*` may get its own node when it occurs again.
     if (isApart) this.#forms.set(this.#name, db, node);
     return node;
   }

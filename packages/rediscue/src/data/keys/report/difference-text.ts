@@ -11,7 +11,7 @@ const signed = (count: number, show: (count: number) => string): string =>
 
 const signedKeys = (count: number): string => signed(count, (keys) => plural(keys, 'key'));
 
-/** What changed, the greatest change first. */
+/** Formats the changes, the largest first. */
 export function differenceText(
   { before, after, prefixes, notChecked }: KeysDifference,
   screen: Screen,

@@ -11,7 +11,7 @@ export interface PrefixRow {
   withoutExpiry: number;
   longestTtlSeconds: number | null;
   biggest: ReportKey | null;
-  /** What it could be split into. */
+  /** The prefixes that it can be split into. */
   children: readonly ReportPrefix[];
 }
 

@@ -13,7 +13,7 @@ const minNameWidth = 16;
 /** Every key has a size, so a sum of 0 means that the server gave none. */
 export const hasSizes = ({ keys, bytes }: Pick<KeysReport, 'keys' | 'bytes'>): boolean => keys === 0 || bytes > 0;
 
-/** What uses the memory: a line for each prefix, and one for everything else. */
+/** The table of memory use: a line for each prefix, and one for everything else. */
 export function prefixTable(report: KeysReport, screen: Screen, most: number): string[] {
   const rows = tableRows(report, most);
   if (rows.length === 0) return [];

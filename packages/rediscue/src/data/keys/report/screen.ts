@@ -1,6 +1,6 @@
 import type { Paint } from '../../../common/text/paint.ts';
 
-/** What the terminal can show. */
+/** The terminal's capabilities. */
 export interface Screen {
   colour: boolean;
   unicode: boolean;

@@ -1,4 +1,4 @@
-import { months } from '../../../common/months.ts';
+import { months } from '../../../common/written-time.ts';
 import { serverKind } from '../../../facts/server-kind.ts';
 /**
  * The last day on which a version gets fixes from its authors. As of 2026-12-20. Only certain dates are listed: other

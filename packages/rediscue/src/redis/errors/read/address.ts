@@ -1,4 +1,4 @@
-/** Where an error says that the client went. A failed lookup has no port, and a Unix socket only a path. */
+/** The address that an error message names. A failed lookup has no port, and a Unix socket only a path. */
 export type ErrorAddress = { host: string; port: number | null } | { path: string };
 
 const name = String.raw`[a-z0-9](?:[\w.-]{0,252}[a-z0-9])?`;
@@ -39,15 +39,18 @@ const forms = [
   String.raw`(?:${before})[=:]?[\s'"]{0,3}(?:Unspecified)?/?(?:${host})${resolved}${port}`,
   String.raw`\b(?:host|address)['"]?[=:] ?['"]?(?:${host})['"]?,\s{0,20}['"]?port['"]?[=:] ?(?<port>\d{1,5})\b`,
   String.raw`(?:\('|for ")(?:${host})(?:', |" port )(?<port>\d{1,5})\b`,
-  String.raw`(?<![\w.:-])(?:\[(?<bracketed>${ipv6})\]|(?<host>(?![\w.-]{1,250}\.(?:[cm]?[jt]s|py|rb|go|php|java|cs|exs?|rs|c):)${name}))${resolved}:(?<port>2?63[78]\d)\b`,
+  String.raw`(?<![\w.:-])(?:\[(?<bracketed>${ipv6})\]|` +
+    String.raw`(?<host>(?![\w.-]{1,250}\.(?:[cm]?[jt]s|py|rb|go|php|java|cs|exs?|rs|c):)${name}))` +
+    String.raw`${resolved}:(?<port>2?63[78]\d)\b`,
   String.raw`(?<![\w.:-])(?<host>${ipv4}|localhost):(?<port>[12]?\d{2,4})\b`,
-  String.raw`(?:ENOTFOUND|EAI_AGAIN|UnknownHostException:(?! (?:failed|no such|unable))|getaddrinfo for|resolve(?: the address of)? (?=')|host name (?=\x60)) ?['\x60]?(?:${host})(?![\w:/-])`,
+  '(?:ENOTFOUND|EAI_AGAIN|UnknownHostException:(?! (?:failed|no such|unable))|getaddrinfo for|' +
+    String.raw`resolve(?: the address of)? (?=')|host name (?=\x60)) ?['\x60]?(?:${host})(?![\w:/-])`,
 ];
 /** The first forms are those of a path. */
 const pathForms = 2;
 const patterns: RegExp[] = [];
 
-/** What comes before an `@` is a login, whatever it looks like. */
+/** Removes everything before an `@` in an address: it may be credentials, whatever it looks like. */
 const withoutLogins = (text: string): string =>
   text.includes('@') ? text.replace(/:\/\/[^\s"']{0,500}@/g, '://').replace(/(?<=\s)[^\s@/]{1,500}@/g, '') : text;
 

@@ -33,12 +33,12 @@ const serverPrefix =
   /^\s*(?:\d{1,8}:[MSCX] |\[\d{1,8}\] )(\d{1,2} \w{3}(?: \d{4})? [\d:.]{8,12}|[\dT:.+Z-]{12,35}) [#*.-] /;
 const fatalConfig = /FATAL CONFIG FILE ERROR|^Reading the configuration file, at line/;
 
-/** Where a line is from. A collector's time counts more than the app's own, which often has no zone. */
+/** A line's origin. A collector's timestamp is preferred to the app's own, which often has no zone. */
 type Origin = Pick<Entry, 'index' | 'isCut' | 'writer'> & { time: string | null };
 
 /**
- * Splits a log into entries: JSON lines, a server's own lines, or text with stack traces. An entry is passed on when the
- * next one begins.
+ * Splits a log into entries: JSON lines, a server's own lines, or text with stack traces. An entry is passed on when
+ * the next one begins.
  */
 export class EntrySplitter {
   /** The hosting platform whose client printed the log, if its form shows it. */
@@ -50,7 +50,10 @@ export class EntrySplitter {
   readonly #onEntry: (entry: Entry) => void;
   #open: Entry | null = null;
   #indent = 0;
-  /** What the open entry waits for: the exception that ends a Python trace, or the reason of a configuration error. */
+  /**
+   * The line that the open entry still needs: the exception that ends a Python trace, or the reason of a configuration
+   * error.
+   */
   #awaits: 'exception' | 'trace' | 'reason' | null = null;
 
   constructor(onEntry: (entry: Entry) => void) {

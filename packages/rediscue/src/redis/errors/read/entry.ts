@@ -42,15 +42,17 @@ export const newEntry = (index: number, message: string): Entry => ({
 
 /** A stack frame of Node.js, Java, .NET, Python, Ruby, PHP, Go, Rust or Elixir. */
 export const isFrame = (line: string): boolean =>
-  /^\s*(?:at \S|File "|from \S{1,300}(?::\d| \(\d)|\.\.\. \d+ (?:more|common)|#\d+ [/{[A-Z]|--- End of |\S{1,300}\.(?:rb:\d+:in |go:\d+(?: \+0x|$))|\(\w+(?: [\d.]+)?\) \S{1,300}:\d+: )/.test(
-    line,
-  );
+  new RegExp(
+    String.raw`^\s*(?:at \S|File "|from \S{1,300}(?::\d| \(\d)|\.\.\. \d+ (?:more|common)|#\d+ [/{[A-Z]|` +
+      String.raw`--- End of |\S{1,300}\.(?:rb:\d+:in |go:\d+(?: \+0x|$))|\(\w+(?: [\d.]+)?\) \S{1,300}:\d+: )`,
+  ).test(line);
 
 /** The line of an exception, or of its cause. */
 export const isException = (line: string): boolean =>
-  /^\s*(?:Caused by: |---> )|^(?:[\w$]{1,60}\.){0,12}[A-Z][\w$]{0,80}(?:Error|Exception|Timeout|Refused|Exhausted)\b/.test(
-    line,
-  );
+  new RegExp(
+    String.raw`^\s*(?:Caused by: |---> )|` +
+      String.raw`^(?:[\w$]{1,60}\.){0,12}[A-Z][\w$]{0,80}(?:Error|Exception|Timeout|Refused|Exhausted)\b`,
+  ).test(line);
 
 /** Keeps the first causes and the last ones: Python has the decisive one at the end, and Java too. */
 export function addCause(entry: Entry, line: string): void {

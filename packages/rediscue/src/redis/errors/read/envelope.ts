@@ -1,6 +1,6 @@
 import { type Fields, isFields } from './json-entry.ts';
 
-/** What an app wrote, out of the object in which a platform keeps it. */
+/** An app's log output, unwrapped from a platform's log record. */
 export interface Envelope {
   /** One line or several, or the fields of a line of JSON. */
   content: string | Fields;

@@ -8,7 +8,6 @@ import { addressIn, type ErrorAddress, errorAddressText } from './address.ts';
 import { EntrySplitter } from './entries.ts';
 import { type Entry, fullMessage } from './entry.ts';
 import { overlap } from './lines.ts';
-import { LogOrder } from './order.ts';
 import { type Recovery, recoveryIn } from './recovery.ts';
 import { namesRedis, type Service, serviceOf } from './service.ts';
 import { dependencyIn, moduleOf, sourceIn, sourceOf } from './source.ts';
@@ -27,14 +26,14 @@ export interface ErrorMatch {
   wrappers: ErrorRow[];
   /** Null: many programs have this error, and nothing says whose it is. */
   service: Service | null;
-  /** What failed, in the log's own word: `redis`, `postgres`, `conversation-memory`. */
+  /** The dependency that failed, as the log names it: `redis`, `postgres`, `conversation-memory`. */
   dependency: string | null;
   address: ErrorAddress | null;
   /** The text has a rediss:// or tls:// URL, or the error is one of TLS. */
   usesTls: boolean;
   /** The line with the error. */
   text: string;
-  /** What its names and numbers mean, from the row's hints. */
+  /** Explanations of the names and numbers in the error, from the row's hints. */
   notes: string[];
   count: number;
   /** Of the first and the last entry; null if the number of the first line is unknown. */
@@ -99,6 +98,33 @@ const shownLength = 240;
 /** Of an entry, only so much is searched for an address and for names. */
 const searchedLength = 6000;
 const looksLikeError = /error|exception|fatal|panic|fail|\bERR\b|cannot|can't|unable/i;
+
+/** Finds out whether a log has its newest entry first, as those of `gcloud logging read` and `vercel logs` do. */
+class LogOrder {
+  #last: Entry['time'] = null;
+  #forward = 0;
+  #backward = 0;
+
+  /** Only times of one form are compared, and these sort as they are written. */
+  take(time: Entry['time']): void {
+    if (time === null) return;
+    const last = this.#last;
+    this.#last = time;
+    if (last === null || last === time || String(last).length !== String(time).length) return;
+    if (typeof time === 'string' && !/^\d{4}/.test(time)) return;
+    if (time > last) this.#forward += 1;
+    else this.#backward += 1;
+  }
+
+  get mayBeNewestFirst(): boolean {
+    return this.#forward === 0;
+  }
+
+  /** Compose prints one container after the other, so time may also go back in other logs. */
+  get isNewestFirst(): boolean {
+    return this.#backward > 0 && this.mayBeNewestFirst;
+  }
+}
 
 /** Finds the errors in a log of any size, in bounded memory. */
 export class ErrorReader {

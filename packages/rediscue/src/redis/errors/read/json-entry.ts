@@ -3,10 +3,12 @@ import { elapsedIn } from './time.ts';
 
 export type Fields = Readonly<Record<string, unknown>>;
 
-/** Fields with an error or a message, in the words of pino, winston, zap, structlog, logback, Serilog and collectors. */
+/**
+ * Fields with an error or a message, in the words of pino, winston, zap, structlog, logback, Serilog and collectors.
+ */
 const aboutErrors =
   /err|exc|stack|trace(?:back)?$|cause|reason|detail|message|msg|payload|throwable|^(?:@[mx]t?|code)$/i;
-/** What a client sent, or a user. */
+/** Fields that hold data from a client or a user, not the app's own message. */
 const notOwn = /^(?:args|req|request|headers|query|params|body|command)$/i;
 const maxDepth = 6;
 

@@ -1,4 +1,4 @@
-/** What a container engine, a process manager or a platform writes before each line of an app. */
+/** The prefix that a container engine, a process manager or a platform adds to each line of an app. */
 export interface Prefix {
   length: number;
   /** The container or process. */

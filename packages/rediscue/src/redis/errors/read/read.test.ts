@@ -104,7 +104,8 @@ describe('a wrapped error is one match, with its innermost reason', () => {
       '.NET',
       lines(
         'fail: Shop.Cart[0]',
-        '      StackExchange.Redis.RedisConnectionException: No connection is active/available to service this operation',
+        '      StackExchange.Redis.RedisConnectionException: ' +
+          'No connection is active/available to service this operation',
         '       ---> System.Net.Sockets.SocketException (111): Connection refused',
         '         at Shop.Cart.Load() in /src/Cart.cs:line 12',
       ),

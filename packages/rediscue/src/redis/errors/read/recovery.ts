@@ -14,11 +14,14 @@ export interface Recovery {
 
 const started =
   /startup complete|started in \d{1,6}(?:\.\d+)? seconds|server (?:is )?(?:listening|started)|listening (?:on|at)\b/i;
-const works =
-  /\b(?:re)?connected\b|connection (?:re-?)?(?:established|restored|is ready|ok)|\bready to accept\b|\b(?:redis|valkey)\b.{0,20}\b(?:ready|up|healthy|ok|available|online)\b/i;
+const works = new RegExp(
+  String.raw`\b(?:re)?connected\b|connection (?:re-?)?(?:established|restored|is ready|ok)|\bready to accept\b|` +
+    String.raw`\b(?:redis|valkey)\b.{0,20}\b(?:ready|up|healthy|ok|available|online)\b`,
+  'i',
+);
 const fails = /not |n't |fail|error|unable|lost|refused|timed? ?out|waiting|trying|retry|disconnect|closed/i;
 
-/** What an app's entry says about earlier errors of Redis, or of the dependency with this name. */
+/** Checks whether a log entry reports a recovery of Redis, or of the named dependency. */
 export function recoveryIn({
   message,
   module,

@@ -21,10 +21,16 @@ const others: readonly (readonly [Service, RegExp])[] = [
   ['kafka', /kafka|:9092\b/i],
   ['elasticsearch', /elasticsearch|opensearch|:9200\b/i],
 ];
-const http =
-  /:(?:80|443)\b|https?:\/\/|HTTPS?Connection|Net::(?:HTTP|Open|Read)|Faraday|axios|fetch failed|urllib|httpx|fastcgi|uwsgi:/i;
-const redisClient =
-  /ioredis|redis\.exceptions|lettuce|jedis|redisson|predis|Redis(?:Client)?::|RedisException|StackExchange\.Redis|Redix/i;
+const http = new RegExp(
+  String.raw`:(?:80|443)\b|https?://|HTTPS?Connection|Net::(?:HTTP|Open|Read)|Faraday|` +
+    'axios|fetch failed|urllib|httpx|fastcgi|uwsgi:',
+  'i',
+);
+const redisClient = new RegExp(
+  String.raw`ioredis|redis\.exceptions|lettuce|jedis|redisson|predis|Redis(?:Client)?::|` +
+    String.raw`RedisException|StackExchange\.Redis|Redix`,
+  'i',
+);
 const redisName = /redis(?!tribut|cover|play|patch)|valkey|jedis|lettuce|redix|upstash|\.cache\.amazonaws\.com/i;
 
 /** It names Redis, one of its clients, or a queue that usually runs on it. */

@@ -2,10 +2,14 @@ import type { FilePlace } from '../../../facts/index.ts';
 import type { Entry } from './entry.ts';
 
 /** Paths of packages and of the language itself. We want the application's own line. */
-const foreign =
-  /node_modules|node:|internal\/|site-packages|dist-packages|lib\/python|<frozen|\/usr\/(lib|local\/go)|\/pkg\/mod\/|(?:^|\/)vendor\/|\/gems\/|lib\/ruby|runtime\//;
-const foreignJava =
-  /^(java|javax|jakarta|sun|jdk|kotlin|scala|reactor|io\.(lettuce|netty|micrometer)|redis\.clients|org\.(redisson|springframework|apache|hibernate|postgresql)|com\.(zaxxer|lambdaworks))\./;
+const foreign = new RegExp(
+  'node_modules|node:|internal/|site-packages|dist-packages|lib/python|<frozen|/usr/(lib|local/go)|' +
+    '/pkg/mod/|(?:^|/)vendor/|/gems/|lib/ruby|runtime/',
+);
+const foreignJava = new RegExp(
+  String.raw`^(java|javax|jakarta|sun|jdk|kotlin|scala|reactor|io\.(lettuce|netty|micrometer)|redis\.clients|` +
+    String.raw`org\.(redisson|springframework|apache|hibernate|postgresql)|com\.(zaxxer|lambdaworks))\.`,
+);
 
 /** The application's own stack frame: its innermost one, or else the innermost of all. */
 export function sourceOf(lines: readonly string[]): { source: FilePlace | null; module: string | null } {
@@ -13,10 +17,10 @@ export function sourceOf(lines: readonly string[]): { source: FilePlace | null; 
   let isPython = false;
   for (const line of lines) {
     const python = /^\s*File "([^"]+)", line (\d+)(?:, in (\S+))?/.exec(line);
-    const node =
-      /^\s*at (?:async )?(?:(.+?) \()?(?:file:\/\/)?((?:\/|[A-Za-z]:\\|\.{0,2}\/|[\w.-]+\/|node:)?[^():\s][^():]*):(\d+):\d+\)?$/.exec(
-        line,
-      );
+    const node = new RegExp(
+      String.raw`^\s*at (?:async )?(?:(.+?) \()?(?:file://)?` +
+        String.raw`((?:/|[A-Za-z]:\\|\.{0,2}/|[\w.-]+/|node:)?[^():\s][^():]*):(\d+):\d+\)?$`,
+    ).exec(line);
     const java =
       /^\s*at (?:[\w.@-]+\/)*((?:[\w$]+\.)+[\w$<>]+)\.[\w$<>]+\(([\w$]+\.(?:java|kt|scala|groovy)):(\d+)\)/.exec(line);
     const go = /^\s*(\/\S+\.go|[\w./-]+\.go):(\d+)(?: \+0x[0-9a-f]+)?\s*$/.exec(line);
@@ -57,21 +61,27 @@ export function sourceIn(text: string): FilePlace | null {
 
 /** `dependency "conversation-memory" failed`, `dependencies failed: redis, postgres`. */
 export const dependencyIn = (text: string): string | null =>
-  /\b(?:dependenc(?:y|ies)|health ?check|component|service)\b[^\w"'`]{0,3}(?:failed|check|unavailable|not ready)?[:\s=]{0,4}["'`[]?((?!failed|check|not|is|was|for|unavailable|timed?|at|on|to|error|this)[a-z][\w.-]{1,40})/i.exec(
-    text,
-  )?.[1] ?? null;
+  new RegExp(
+    '\\b(?:dependenc(?:y|ies)|health ?check|component|service)\\b[^\\w"\'`]{0,3}' +
+      '(?:failed|check|unavailable|not ready)?[:\\s=]{0,4}["\'`[]?' +
+      '((?!failed|check|not|is|was|for|unavailable|timed?|at|on|to|error|this)[a-z][\\w.-]{1,40})',
+    'i',
+  ).exec(text)?.[1] ?? null;
 
 const isLibrary = (module: string): boolean =>
-  /^(?:ioredis|redis|valkey|lettuce|jedis|bullmq|bull|celery)\b|^(?:io\.lettuce|redis\.clients|org\.springframework)/i.test(
-    module,
-  );
+  new RegExp(
+    String.raw`^(?:ioredis|redis|valkey|lettuce|jedis|bullmq|bull|celery)\b|` +
+      String.raw`^(?:io\.lettuce|redis\.clients|org\.springframework)`,
+    'i',
+  ).test(module);
 
 /** `[app.cache]`, `INFO app.cache:`, `ERROR app.main - `. */
 function loggerIn(line: string): string | null {
   const match =
-    /\b(?:TRACE|DEBUG|INFO|NOTICE|WARN(?:ING)?|ERROR|CRITICAL|FATAL|SEVERE)\]?[\s:|-]+(?:\d+ --- )?(?:\[[^\]]*\]\s+)*([A-Za-z_][\w$]*(?:[./][\w$-]+)+|[a-z_][\w-]*(?=\s*(?::|-|\|)\s))/.exec(
-      line,
-    ) ?? /\[([a-z_][\w-]*(?:[./][\w$-]+)*)\]\s/i.exec(line);
+    new RegExp(
+      String.raw`\b(?:TRACE|DEBUG|INFO|NOTICE|WARN(?:ING)?|ERROR|CRITICAL|FATAL|SEVERE)\]?[\s:|-]+(?:\d+ --- )?` +
+        String.raw`(?:\[[^\]]*\]\s+)*([A-Za-z_][\w$]*(?:[./][\w$-]+)+|[a-z_][\w-]*(?=\s*(?::|-|\|)\s))`,
+    ).exec(line) ?? /\[([a-z_][\w-]*(?:[./][\w$-]+)*)\]\s/i.exec(line);
   const name = match?.[1] ?? null;
   return name === null ||
     /^(?:TRACE|DEBUG|INFO|NOTICE|WARN(?:ING)?|ERROR|CRITICAL|FATAL|SEVERE|main|https?)$/i.test(name)

@@ -29,9 +29,11 @@ export function isoTime(value: string | number | null): string | null {
 /** `after 60s`, `elapsed=30.01 s`, `within 30000ms`, `(waited 60 seconds)`. */
 export function elapsedIn(text: string): number | null {
   const [, amount, unit = ''] =
-    /\b(?:after|elapsed\w{0,8}|within|in|waited|waiting|took|of|for|timeout)\b[\s=:(]{0,4}(\d{1,12}(?:\.\d{1,9})?)\s?(ms|milliseconds?|s|secs?|seconds?|m|mins?|minutes?)\b/i.exec(
-      text,
-    ) ?? [];
+    new RegExp(
+      String.raw`\b(?:after|elapsed\w{0,8}|within|in|waited|waiting|took|of|for|timeout)\b[\s=:(]{0,4}` +
+        String.raw`(\d{1,12}(?:\.\d{1,9})?)\s?(ms|milliseconds?|s|secs?|seconds?|m|mins?|minutes?)\b`,
+      'i',
+    ).exec(text) ?? [];
   if (amount === undefined) return null;
   if (/^(?:ms|milli)/i.test(unit)) return Math.round(Number(amount));
   return Math.round(Number(amount) * (/^m/i.test(unit) ? 60_000 : 1000));

@@ -29,7 +29,10 @@ export const replicationRules: readonly Rule[] = [
   rule(
     'replica-timeout',
     'imeout',
-    /(?<reason>Timeout connecting to the (?:MASTER|PRIMARY).*|Timeout receiving bulk data.*?(?=\.\.\.)|(?:MASTER|PRIMARY) timeout: .*)/,
+    new RegExp(
+      '(?<reason>Timeout connecting to the (?:MASTER|PRIMARY).*|' +
+        String.raw`Timeout receiving bulk data.*?(?=\.\.\.)|(?:MASTER|PRIMARY) timeout: .*)`,
+    ),
   ),
   rule('replica-link-lost', 'Connection with', /Connection with (?:master|primary) lost/i),
   rule('replica-full-sync', 'Full resync from', /Full resync from (?:master|primary)/i),

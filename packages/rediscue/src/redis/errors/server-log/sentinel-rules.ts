@@ -1,7 +1,9 @@
 import { type Rule, rule } from './rule.ts';
 
 /** `TYPE NAME HOST PORT [@ PRIMARY PHOST PPORT]`: how Sentinels name a server. */
-const instance = String.raw`(?<type>master|slave|sentinel) (?<name>\S+) (?<host>\S+) (?<port>\d+)(?: @ (?<primary>\S+))?`;
+const instance =
+  String.raw`(?<type>master|slave|sentinel) (?<name>\S+) (?<host>\S+) (?<port>\d+)` +
+  String.raw`(?: @ (?<primary>\S+))?`;
 const event = (name: string) => new RegExp(`${name} ${instance}`);
 
 export const sentinelRules: readonly Rule[] = [

@@ -1,7 +1,13 @@
 import { checks, rowsOf } from '../row.ts';
 
-const waiting =
-  /(?:readiness|not ready|start-?up|starting|initiali[sz]\w{0,6}|bootstrap\w{0,4}|waiting for|wait(?:ed)? for|gave up|giving up|to be(?:come)? (?:ready|available)|did not become|never became)[^\n]{0,160}(?:time-?d?[- ]?out|exceeded|gave up|giving up|after \d|within \d|failed|aborted|not ready|unavailable|redis|valkey)|time-?d?[- ]?out[^\n]{0,40}(?:waiting for|readiness|start-?up)|(?:redis|valkey)[^\n]{0,40}(?:not ready|unavailable)[^\n]{0,20}(?:after|within) \d/i;
+const waiting = new RegExp(
+  String.raw`(?:readiness|not ready|start-?up|starting|initiali[sz]\w{0,6}|bootstrap\w{0,4}|waiting for|` +
+    'wait(?:ed)? for|gave up|giving up|to be(?:come)? (?:ready|available)|did not become|never became)' +
+    String.raw`[^\n]{0,160}(?:time-?d?[- ]?out|exceeded|gave up|giving up|after \d|within \d|failed|aborted|` +
+    String.raw`not ready|unavailable|redis|valkey)|time-?d?[- ]?out[^\n]{0,40}(?:waiting for|readiness|start-?up)|` +
+    String.raw`(?:redis|valkey)[^\n]{0,40}(?:not ready|unavailable)[^\n]{0,20}(?:after|within) \d`,
+  'i',
+);
 
 /** A message about a limit, another attempt or a success doesn't mean that the app gave up. */
 function hasGivenUp(text: string): boolean {
@@ -22,7 +28,11 @@ export const appRows = rowsOf('app', [
   {
     id: 'app-log/websocket-closed',
     shared: ['1011'],
-    when: /(?:web-?socket|\bws\b|clos(?:e|ed|ing)|disconnect)[^\n]{0,80}\b1011\b|\b1011\b[^\n]{0,60}(?:internal|clos|web-?socket|unexpected)/i,
+    when: new RegExp(
+      String.raw`(?:web-?socket|\bws\b|clos(?:e|ed|ing)|disconnect)[^\n]{0,80}\b1011\b|` +
+        String.raw`\b1011\b[^\n]{0,60}(?:internal|clos|web-?socket|unexpected)`,
+      'i',
+    ),
     level: 'vague',
     title: 'The app closed a WebSocket because of an error',
     meaning: "Code 1011 means an error in the app. An earlier line of the app's log should have it.",
@@ -70,7 +80,11 @@ export const appRows = rowsOf('app', [
   {
     id: 'app-log/http-5xx',
     shared: ['HTTP/', 'status', 'Internal Server Error', 'Service Unavailable', 'Bad Gateway', 'responded with 5'],
-    when: /\bHTTP\/[\d.]{1,4}"?\s{1,4}5\d\d\b|\bstatus(?:[_ ]?code)?["']?\s{0,4}[=:]?\s{0,4}5\d\d\b|\b5\d\d (?:Internal Server Error|Service Unavailable|Bad Gateway)|responded with 5\d\d/i,
+    when: new RegExp(
+      String.raw`\bHTTP/[\d.]{1,4}"?\s{1,4}5\d\d\b|\bstatus(?:[_ ]?code)?["']?\s{0,4}[=:]?\s{0,4}5\d\d\b|` +
+        String.raw`\b5\d\d (?:Internal Server Error|Service Unavailable|Bad Gateway)|responded with 5\d\d`,
+      'i',
+    ),
     level: 'vague',
     title: 'The app answered a request with an error',
     meaning: "This text doesn't say why. An earlier line of the app's log should.",

@@ -57,7 +57,7 @@ const hasTimeout = (text: string): boolean =>
 
 const isSocketFile = /\.sock(?:et)?\b|unix(?::| socket| \/)|(?:ENOENT|EACCES) \//i;
 
-/** What operating systems and resolvers say, in the words of each runtime. */
+/** Errors from operating systems and resolvers, as each runtime words them. */
 export const networkRows = rowsOf('connection', [
   {
     id: 'connection/socket-missing',
@@ -522,7 +522,8 @@ export const networkRows = rowsOf('connection', [
     meaning: 'The server or something in between closed it, without an error reply.',
     causes: [
       'If it never works: the server needs TLS. Use rediss:// (Predis: tls://).',
-      "If it comes after a pause: the server's `timeout`, a proxy or the client's read timeout closes idle connections.",
+      "If it comes after a pause: the server's `timeout`, " +
+        "a proxy or the client's read timeout closes idle connections.",
       'The server has restarted or failed over.',
       "The client read too slowly, and went over the server's `client-output-buffer-limit`.",
     ],
@@ -580,7 +581,8 @@ export const networkRows = rowsOf('connection', [
     hints: [
       ifText(
         /springframework.{0,2000}(?:localhost|127\.0\.0\.1)/s,
-        'Spring Boot 3 reads `spring.data.redis.host`, and version 2 `spring.redis.host`. Without it, it uses localhost.',
+        'Spring Boot 3 reads `spring.data.redis.host`, and version 2 `spring.redis.host`. ' +
+          'Without it, it uses localhost.',
       ),
       ifText(/AuthenticationFailure|authentication failure/, 'The client reports a failed login or TLS handshake.'),
     ],

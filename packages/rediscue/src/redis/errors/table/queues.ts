@@ -115,7 +115,8 @@ export const queueRows = rowsOf('client', [
     meaning: 'The broker may be Redis or another one. The last line of the traceback says why. Tasks may run twice.',
     causes: [
       'The broker has restarted or failed over.',
-      "The server's `timeout` or a proxy closes idle connections. Set `health_check_interval` in the transport options.",
+      "The server's `timeout` or a proxy closes idle connections. " +
+        'Set `health_check_interval` in the transport options.',
     ],
     check: checks.project,
     related: ['network/idle-disconnect', 'process/not-running'],

@@ -21,8 +21,8 @@ export const replyRows = rowsOf('reply', [
     hints: [
       ifText(
         /sentinel|MasterNotFound/i,
-        'Sentinels have a password of their own. If yours have none, give the client none for them (`sentinel_kwargs`, ' +
-          '`sentinelPassword`).',
+        'Sentinels have a password of their own. If yours have none, ' +
+          'give the client none for them (`sentinel_kwargs`, `sentinelPassword`).',
       ),
     ],
     check: checks.project,
@@ -232,7 +232,8 @@ export const replyRows = rowsOf('reply', [
     title: 'The client sent the name of a Ruby method as a command',
     meaning: 'No Redis command ends in `?` or `!`. The server is not at fault.',
     causes: [
-      'The gem `redis` or `redis-namespace` is too old for the code that calls it, and passes the method on. Upgrade it.',
+      'The gem `redis` or `redis-namespace` is too old for the code that calls it, ' +
+        'and passes the method on. Upgrade it.',
     ],
     check: { what: 'To see the versions of your gems:', command: 'bundle list' },
     examples: ["Redis::CommandError: ERR unknown command 'exists?'"],
@@ -863,7 +864,8 @@ export const replyRows = rowsOf('reply', [
     ],
     check: checks.files,
     examples: [
-      "ERR Can't execute 'get': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context",
+      "ERR Can't execute 'get': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / " +
+        'QUIT / RESET are allowed in this context',
     ],
   },
   {

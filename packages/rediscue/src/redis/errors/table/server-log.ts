@@ -21,7 +21,10 @@ export const serverLogRows = rowsOf('server-log', [
   {
     id: 'server-log/break-in',
     logKinds: ['save-open-failed'],
-    when: /RDB file (?:crontab|root|authorized_keys|\S{1,80}\.(?:php|so)) |root dir \/(?:etc(?:\)|\/cron)|var\/spool\/cron|\S{0,80}\.ssh)/,
+    when: new RegExp(
+      String.raw`RDB file (?:crontab|root|authorized_keys|\S{1,80}\.(?:php|so)) |` +
+        String.raw`root dir /(?:etc(?:\)|/cron)|var/spool/cron|\S{0,80}\.ssh)`,
+    ),
     title: 'Somebody attacks this server',
     meaning: 'A client has changed `dir` or `dbfilename`, to write a cron job, an SSH key or a program.',
     causes: [

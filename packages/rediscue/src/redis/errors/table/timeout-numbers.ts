@@ -39,5 +39,5 @@ const processor: Hint = ({ text }) => {
   return percent >= 90 && `The app's machine was at ${percent} % CPU.`;
 };
 
-/** What the counters in a timeout of StackExchange.Redis say. */
+/** Hints that explain the counters in a timeout of StackExchange.Redis. */
 export const stackExchangeHints: readonly Hint[] = [threads, processor, unread, waiting, unsent];

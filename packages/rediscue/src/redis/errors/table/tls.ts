@@ -2,7 +2,7 @@ import { type Check, ifHost, ifText, rowsOf } from '../row.ts';
 
 const check: Check = { what: 'To test the handshake and see the certificate:', command: 'rediscue diagnose {tlsUrl}' };
 
-/** What OpenSSL, Node.js, Go, Java, .NET, rustls and Erlang say about TLS. */
+/** TLS errors of OpenSSL, Node.js, Go, Java, .NET, rustls and Erlang. */
 export const tlsRows = rowsOf('connection', [
   {
     id: 'connection/tls-to-plaintext',

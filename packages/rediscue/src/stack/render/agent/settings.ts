@@ -5,7 +5,7 @@ import { yamlText } from '../yaml.ts';
 /** The agent's project folder in a container. It has its settings, its history, and the backups. */
 export const agentFolder = '/var/lib/rediscue';
 
-/** What the stack is called in the agent's commands: `rediscue backup restore latest --to stack`. */
+/** The stack's name in the agent's commands: `rediscue backup restore latest --to stack`. */
 const targetName = 'stack';
 
 export const watchCommand = ['rediscue', 'watch'] as const;
@@ -34,8 +34,8 @@ export function stackUrl({ topology, tls }: Deployment, addresses: readonly stri
 }
 
 /**
- * The agent's rediscue.yaml. The address of the stack is in REDISCUE_STACK_URL, because a chart only knows it when it is
- * installed. A restore replaces all data, so the user is `admin`.
+ * The agent's rediscue.yaml. The address of the stack is in REDISCUE_STACK_URL, because a chart only knows it when it
+ * is installed. A restore replaces all data, so the user is `admin`.
  */
 export function agentSettings(
   { tls, cache }: Deployment,
@@ -54,7 +54,7 @@ export function agentSettings(
   );
 }
 
-/** What the user has to know. `run` is what comes before `rediscue` to run it as the agent does. */
+/** Instructions for the user. `run` is the prefix for `rediscue` to run it as the agent does. */
 export function agentByHand({ agent, cache, replicas }: Deployment, run: string, variables: string): string[] {
   if (agent === null) return [];
   const backups = [

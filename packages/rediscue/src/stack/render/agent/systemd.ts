@@ -13,7 +13,8 @@ export const agentInSystemdByHand = (deployment: Deployment): string[] =>
   deployment.agent === null
     ? []
     : [
-        `Install Node.js and Rediscue on ${agentHost(deployment)}, so that \`rediscue\` is in /usr/local/bin or /usr/bin.`,
+        `Install Node.js and Rediscue on ${agentHost(deployment)}, ` +
+          'so that `rediscue` is in /usr/local/bin or /usr/bin.',
         ...agentByHand(deployment, `sudo -iu ${userOf(deployment)}`, 'secrets/agent-aws'),
       ];
 

@@ -1,8 +1,8 @@
+import type { AlertChannel } from '../../../config/schema/index.ts';
 import { alertName, alertRules, subjectLabels } from '../../../diagnose/causes/alerts/index.ts';
 import type { Deployment } from '../deployment.ts';
 import type { Format, RenderedFile } from '../format.ts';
 import { yamlText } from '../yaml.ts';
-import { channels } from './channels.ts';
 
 const kinds = ['page', 'ticket'] as const;
 
@@ -18,6 +18,42 @@ export const alertmanager: Format = {
     byHand: receiversByHand(deployment),
     next: ['amtool check-config alertmanager/alertmanager.yml'],
   }),
+};
+
+/** The source of a channel's address or key. */
+type Settings = (file: string) => Record<string, unknown>;
+
+const title = '{{ template "rediscue.title" . }}';
+const text = '{{ template "rediscue.text" . }}';
+
+/**
+ * The receiver of each channel. Addresses contain keys, so they are in files. Mattermost accepts the format of Slack.
+ */
+const channels: Readonly<Record<AlertChannel, { settings: Settings; needs: string }>> = {
+  slack: {
+    settings: (file) => ({ slack_configs: [{ api_url_file: file, send_resolved: true, title, text }] }),
+    needs: 'the URL of an incoming webhook of Slack',
+  },
+  mattermost: {
+    settings: (file) => ({ slack_configs: [{ api_url_file: file, send_resolved: true, title, text }] }),
+    needs: 'the URL of an incoming webhook of Mattermost',
+  },
+  discord: {
+    settings: (file) => ({ discord_configs: [{ webhook_url_file: file, send_resolved: true, title, message: text }] }),
+    needs: 'the URL of a webhook of Discord',
+  },
+  teams: {
+    settings: (file) => ({ msteamsv2_configs: [{ webhook_url_file: file, send_resolved: true, title, text }] }),
+    needs: 'the URL of a workflow of Teams that posts webhook alerts to a channel',
+  },
+  pagerduty: {
+    settings: (file) => ({ pagerduty_configs: [{ routing_key_file: file, send_resolved: true, description: title }] }),
+    needs: 'an integration key of PagerDuty (Events API v2)',
+  },
+  webhook: {
+    settings: (file) => ({ webhook_configs: [{ url_file: file, send_resolved: true }] }),
+    needs: 'the URL that alerts are posted to',
+  },
 };
 
 export const receiversByHand = ({ alerts }: Deployment): string[] =>
@@ -97,13 +133,14 @@ function configuration({ alerts }: Deployment): string {
   );
 }
 
-/** What is wrong, and what to do next. The service adds times and links. */
+/** The message states the problem and the next step. The service adds times and links. */
 const message = `{{ define "rediscue.title" }}{{ if eq .Status "resolved" }}Resolved: {{ end }}\
 {{ with index .Alerts 0 }}{{ .Annotations.summary }}{{ end }}\
 {{ if gt (len .Alerts) 1 }} ({{ len .Alerts }} alerts){{ end }}{{ end }}
 
 {{ define "rediscue.text" }}{{ range .Alerts }}{{ .Annotations.summary }}
-{{ with .Annotations.limit }}Limit: {{ . }}. {{ end }}Cause: {{ .Annotations.cause }}. Since {{ .StartsAt.UTC.Format "2006-01-02 15:04:05" }} UTC.
+{{ with .Annotations.limit }}Limit: {{ . }}. {{ end }}Cause: {{ .Annotations.cause }}. Since {{ .StartsAt.UTC.Format \
+"2006-01-02 15:04:05" }} UTC.
 Next: {{ .Annotations.next }}
 {{ end }}{{ end }}
 `;

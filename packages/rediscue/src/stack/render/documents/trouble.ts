@@ -68,16 +68,15 @@ function production({ name, image, tls, sentinels, topology, cloud, app }: Deplo
     ]
       .filter((each) => each !== '')
       .join('\n\n');
+  const inSentinel = `kubectl --namespace ${name} exec ${watcher}-0 --`;
+  const findPrimary = `${inSentinel} ${ask} -p 26379 sentinel get-master-addr-by-name primary'`;
   return [
     commands(
       `rediscue diagnose --context production --namespace ${name}`,
       `kubectl --namespace ${name} get pods`,
       `kubectl --namespace ${name} logs ${name}-0 --tail 50`,
     ),
-    sentinels > 0 && topology === 'replicated'
-      ? 'Which server is the primary:\n\n' +
-        `${commands(`kubectl --namespace ${name} exec ${watcher}-0 -- ${ask} -p 26379 sentinel get-master-addr-by-name primary'`)}`
-      : '',
+    sentinels > 0 && topology === 'replicated' ? `Which server is the primary:\n\n${commands(findPrimary)}` : '',
   ]
     .filter((each) => each !== '')
     .join('\n\n');

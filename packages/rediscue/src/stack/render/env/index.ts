@@ -3,9 +3,42 @@ import type { Deployment } from '../deployment.ts';
 import type { Format } from '../format.ts';
 import { inDevelopment, inProduction } from '../reach.ts';
 import { applicationFile, secretsFile } from './application.ts';
-import { observed } from './observed.ts';
 import { passwordIn } from './password.ts';
-import { postgresVariables } from './postgres.ts';
+
+interface Observed {
+  lines: string[];
+  /** Names of variables whose values must not be in git. */
+  secrets: string[];
+}
+
+/** The variables for sending traces and metrics, and the places to view them. */
+function observed({ monitoring, app }: Deployment): Observed {
+  const isBeside = monitoring && app.runsOn === 'compose';
+  return {
+    lines: [
+      '# Metrics of your application, for Prometheus to read.',
+      'METRICS_PORT=9464',
+      '# Where traces and metrics are sent, and the dashboard: fill in those that you use.',
+      isBeside ? 'OTEL_EXPORTER_OTLP_ENDPOINT=http://jaeger:4318' : '# OTEL_EXPORTER_OTLP_ENDPOINT=',
+      '# PROMETHEUS_REMOTE_WRITE_URL=',
+      isBeside ? 'GRAFANA_URL=http://grafana:3000' : '# GRAFANA_URL=',
+    ],
+    secrets: ['OTEL_EXPORTER_OTLP_HEADERS', 'PROMETHEUS_REMOTE_WRITE_TOKEN', 'GRAFANA_TOKEN'],
+  };
+}
+
+/** How an application connects to the PostgreSQL of the compose project. Every client knows these variables. */
+function postgresVariables({ name, postgres, app }: Deployment): Record<'development' | 'production', string[]> {
+  if (postgres === null) return { development: [], production: [] };
+  const at = (host: string) => [`PGHOST=${host}`, 'PGUSER=app', `PGDATABASE=${postgres.database}`];
+  return {
+    development: [
+      `# PostgreSQL: docker compose --project-directory deploy/compose up --detach --wait ${name}-postgres`,
+      ...at('127.0.0.1'),
+    ],
+    production: app.runsOn === 'compose' ? at(`${name}-postgres`) : [],
+  };
+}
 
 /**
  * Environment files for development and production, from one description. Both can be in git, because they hold no

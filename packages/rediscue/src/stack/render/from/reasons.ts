@@ -2,13 +2,20 @@
 const reasons: readonly [RegExp, string][] = [
   [/(^|\.)tls\./, 'You provide the certificate, or cert-manager does: `stack.deploy.operators`.'],
   [
-    /(^|\.)(password|existingSecret|usersExistingSecret|existingSecretPasswordKey|passwordKey|aclUsers|aclConfig|acl)(\.|$)/i,
+    new RegExp(
+      String.raw`(^|\.)(password|existingSecret|usersExistingSecret|existingSecretPasswordKey|` +
+        String.raw`passwordKey|aclUsers|aclConfig|acl)(\.|$)`,
+      'i',
+    ),
     'Users get new passwords. To keep the old one, put it into `secrets/app`.',
   ],
   [/(^|\.)auth\./, 'Each role has a user with a password.'],
   [/(masterSet|masterName|primarySet|primaryName)$/, 'The Sentinels call it `primary`: change that in your clients.'],
   [
-    /sentinel\.(downAfterMilliseconds|failoverTimeout|parallelSyncs|getMasterTimeout|automateClusterRecovery|.*[tT]imeout.*)$/,
+    new RegExp(
+      String.raw`sentinel\.(downAfterMilliseconds|failoverTimeout|parallelSyncs|` +
+        'getMasterTimeout|automateClusterRecovery|.*[tT]imeout.*)$',
+    ),
     '`stack.profile` decides how soon a failover starts.',
   ],
   [

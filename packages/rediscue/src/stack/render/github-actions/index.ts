@@ -1,10 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { connectionVariables } from '../../connect/environment.ts';
+import { compose } from '../compose/index.ts';
 import type { Deployment } from '../deployment.ts';
 import { renderErrors } from '../errors.ts';
 import type { Format, RenderedFile } from '../format.ts';
+import { inProduction } from '../reach.ts';
+import { serverContainers } from '../server/containers.ts';
 import { commandsOf } from './commands.ts';
-import { redisForTests } from './redis-for-tests.ts';
 import { workflowText } from './workflow.ts';
 
 /** Beside this file in a checkout, and beside the program in the published package. */
@@ -13,6 +16,29 @@ const script = (name: string, path: string): RenderedFile => ({
   text: readFileSync(join(import.meta.dirname, name), 'utf8'),
   executable: true,
 });
+
+/** The same stack on the machine that runs the tests. Its passwords are created there, for that run only. */
+function redisForTests(deployment: Deployment): RenderedFile[] {
+  const here = asSeen(deployment);
+  const reach = inProduction(here);
+  const lines = (all: readonly string[]) => `${all.join('\n')}\n`;
+  return [
+    ...compose.render(here).files.filter(({ secret, path }) => !secret && path !== 'restart.sh'),
+    // Servers announce the names of their containers, so these have to resolve.
+    { path: 'hosts', text: lines(serverContainers(here).map(({ name }) => `127.0.0.1 ${name}`)) },
+    { path: 'variables', text: lines(reach === null ? [] : connectionVariables(reach)) },
+  ];
+}
+
+/** A cloud provider has one address for clients, and always TLS. */
+function asSeen(deployment: Deployment): Deployment {
+  const onCompose = { ...deployment, monitoring: false, app: { ...deployment.app, runsOn: 'compose' as const } };
+  if (deployment.cloud === null) return onCompose;
+  const managed = { ...onCompose, cloud: null, tls: true };
+  return deployment.topology === 'cluster'
+    ? managed
+    : { ...managed, topology: 'standalone', replicas: 0, sentinels: 0, quorum: 0 };
+}
 
 export const githubActions: Format = {
   name: 'github-actions',

@@ -1,7 +1,7 @@
 import type { Deployment } from '../deployment.ts';
 import { rolloutSeconds } from '../server/times.ts';
 import { yamlText } from '../yaml.ts';
-import { use, withVersions } from './actions.ts';
+import facts from './actions.json' with { type: 'json' };
 import type { Commands } from './commands.ts';
 
 /** The machine of all jobs, with its version, because `ubuntu-latest` changes without notice. */
@@ -11,6 +11,19 @@ const isPullRequest = "github.event_name == 'pull_request'";
 const isPushed = "github.event_name != 'pull_request'";
 
 type Step = Record<string, unknown>;
+
+type Action = keyof typeof facts;
+
+/** Pinned by commit, which nobody can move, with the version as a comment. */
+const use = (action: Action): string => `${action}@${facts[action].commit}`;
+
+/** For people who update the pins. */
+const withVersions = (text: string): string =>
+  Object.entries(facts).reduce(
+    (all, [action, { commit, version }]) => all.replaceAll(`${action}@${commit}`, `$& # ${version}`),
+    text,
+  );
+
 const checkout: Step = { uses: use('actions/checkout'), with: { 'persist-credentials': false } };
 
 /** The pipeline: test, build, try, deploy, and roll back when that fails. */

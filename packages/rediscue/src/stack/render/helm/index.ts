@@ -7,10 +7,10 @@ import { hostNames, rendersCertificate, servedFiles } from '../kubernetes/certif
 import { inCluster } from '../kubernetes/changes.ts';
 import { clientLabel, namesOf } from '../kubernetes/names.ts';
 import { partsOf } from '../kubernetes/parts.ts';
+import { quantity } from '../kubernetes/quantity.ts';
 import { passwordFiles } from '../passwords.ts';
 import { serverFiles } from '../server/index.ts';
 import { yamlText } from '../yaml.ts';
-import { checksText, helpersText } from './helpers.ts';
 import { configurationFiles, templateText } from './template.ts';
 import { usesReleaseName, valuesSchema, valuesText } from './values.ts';
 import { withValues } from './workloads.ts';
@@ -52,7 +52,8 @@ export const helm: Format = {
         `kubectl create namespace ${name}`,
         create(passwords, 'secrets'),
         ...(rendersCertificate(deployment) ? [create(certificate, ...servedFiles.map(besideSecrets))] : []),
-        `helm ${existing?.('chart/Chart.yaml') ? 'upgrade --install' : 'install'} ${name} ${folder}/chart --namespace ${name}`,
+        `helm ${existing?.('chart/Chart.yaml') ? 'upgrade --install' : 'install'} ` +
+          `${name} ${folder}/chart --namespace ${name}`,
       ],
     };
   },
@@ -80,6 +81,41 @@ const chartText = ({ name, image }: Deployment): string =>
     version: '1.0.0',
     appVersion: image.slice(image.lastIndexOf(':') + 1),
   });
+
+/**
+ * The name of all objects. A dependency adds its own name to that of the release, which belongs to the app. Another
+ * name would mean other, empty volumes, so servers that run under the name of the release keep it. 43 letters leave
+ * room for the longest suffix in the name of a StatefulSet.
+ */
+const helpersText = `\
+{{- define "rediscue.name" -}}
+{{- if .Values.fullnameOverride -}}
+{{- .Values.fullnameOverride -}}
+{{- else if or .Values.useReleaseName (not (contains "/charts/" .Template.BasePath)) -}}
+{{- .Release.Name -}}
+{{- else -}}
+{{- $own := printf "%s-%s" .Release.Name .Chart.Name | lower | trunc 43 | trimSuffix "-" -}}
+{{- $plain := lookup "apps/v1" "StatefulSet" .Release.Namespace .Release.Name -}}
+{{- $isOurs := contains "/etc/rediscue/start-node.sh" (toJson $plain) -}}
+{{- $isNew := not (lookup "apps/v1" "StatefulSet" .Release.Namespace $own) -}}
+{{- ternary .Release.Name $own (and $isOurs $isNew) -}}
+{{- end -}}
+{{- end -}}
+`;
+
+/**
+ * `maxmemory` is in the rendered redis.conf. With a lower limit, the kernel would kill a server that is getting full.
+ */
+const checksText = ({ memoryBytes }: Deployment): string => `\
+{{- $limit := dig "limits" "memory" "${quantity(memoryBytes)}" (.Values.resources | default (dict)) | toString -}}
+{{- $mebibytes := mul (regexFind "^[0-9]+" $limit | atoi) (ternary 1024 1 (hasSuffix "Gi" $limit)) -}}
+{{- if lt $mebibytes ${Math.floor(memoryBytes / 1024 ** 2)} -}}
+{{- fail "resources.limits.memory is too low: maxmemory is set for ${quantity(memoryBytes)}. Lower \
+stack.deploy.memory in rediscue.yaml, and render again." -}}
+{{- end -}}
+Redis runs as {{ include "rediscue.name" . }}. Give the pods of your app the label {{ include "rediscue.name" . \
+}}-client: "true".
+`;
 
 function templates(deployment: Deployment): RenderedFile[] {
   const placed = { ...deployment, name: 'RELEASE_NAME_', namespace: 'RELEASE_NAMESPACE_' };

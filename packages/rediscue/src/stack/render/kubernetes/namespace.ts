@@ -25,13 +25,13 @@ const release = (namespace: string): string[] => [
   `kubectl label namespace ${namespace} applyset.kubernetes.io/part-of-`,
 ];
 
-/** What the user has to know and do about the namespace, by what the output folder holds before rendering. */
+/** Instructions about the namespace. They depend on the files in the output folder before rendering. */
 export function namespaceSteps({ namespace }: ClusterDeployment, existing: SecretReader): Omit<RenderResult, 'files'> {
   if (existing(namespaceFile) !== null)
     return {
       byHand: [
-        `These manifests contain the namespace ${namespace}, so \`kubectl delete -k\` would delete all data. To take it ` +
-          `out, apply them once more, delete ${namespaceFile}, and render again.`,
+        `These manifests contain the namespace ${namespace}, so \`kubectl delete -k\` would delete all data. ` +
+          `To take it out, apply them once more, delete ${namespaceFile}, and render again.`,
       ],
       next: [],
     };

@@ -66,7 +66,10 @@ const usual = { group: 'shop', host: 'one', instance: 'redis://redis-1:6379', jo
 function labelled(series: string): string {
   const [, name, own = ''] = /^([\w:]+)(?:\{(.*)\})?$/.exec(series) ?? [];
   const missing = Object.entries(usual).filter(([label]) => !new RegExp(`(^|,)${label}=`).test(own));
-  return `${name}{${[own, ...missing.map(([label, value]) => `${label}="${value}"`)].filter((each) => each !== '').join(',')}}`;
+  return (
+    `${name}{` +
+    `${[own, ...missing.map(([label, value]) => `${label}="${value}"`)].filter((each) => each !== '').join(',')}}`
+  );
 }
 
 const valuesOf = (value: Example[string], count: number): string =>

@@ -61,7 +61,8 @@ StartLimitIntervalSec=0
 Type=exec
 ExecStart=/bin/sh ${home}/server/${script}
 EnvironmentFile=${home}/%i.env
-Environment=REDISCUE_CONFIG=${home}/server REDISCUE_SECRETS=%d REDISCUE_TLS=${tls ? '%d' : ''} REDISCUE_DATA=/var/lib/rediscue/${name}/%i
+Environment=REDISCUE_CONFIG=${home}/server REDISCUE_SECRETS=%d REDISCUE_TLS=${tls ? '%d' : ''} \
+REDISCUE_DATA=/var/lib/rediscue/${name}/%i
 StateDirectory=rediscue/${name}/%i
 ${credentials.map((each) => `LoadCredential=${each}:${home}/secrets/${each}`).join('\n')}
 MemoryMax=${Math.floor(memoryBytes / 1024 ** 2)}M

@@ -6,8 +6,9 @@ import { renderErrors } from '../errors.ts';
 import type { RenderedFile } from '../format.ts';
 
 /**
- * What rendering would do to a file. `new`: it doesn't exist. `same`: nothing. `update`: it is unchanged since it was
- * last rendered. `edited`: a person has written or changed it. `kept`: it holds secrets, which are only written once.
+ * The change that rendering would make to a file. `new`: it doesn't exist. `same`: nothing. `update`: it is unchanged
+ * since it was last rendered. `edited`: a person has written or changed it. `kept`: it holds secrets, which are only
+ * written once.
  */
 type State = 'new' | 'same' | 'update' | 'edited' | 'kept';
 

@@ -1,6 +1,6 @@
 import { ignoredContents, readDump } from '../../../../redis/rdb/index.ts';
 
-/** What a value has that not every server can store. */
+/** Features of a value that not every server can store. */
 export interface ValueRequirements {
   /** Fields of a hash that expire after `now`. */
   fieldTtls: number;

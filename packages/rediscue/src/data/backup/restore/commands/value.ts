@@ -3,7 +3,7 @@ import { ignoredContents, readDump, type ValueType } from '../../../../redis/rdb
 import { streamCommands } from './stream.ts';
 import { Texts } from './texts.ts';
 
-/** What differs between the servers that values are written to. */
+/** The features in which destination servers differ. */
 export interface Dialect {
   /** Redis 7.4 and Valkey 9 have HPEXPIREAT. */
   hasFieldTtls: boolean;

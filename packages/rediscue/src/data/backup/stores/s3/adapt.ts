@@ -1,6 +1,6 @@
 import type { S3Client } from '@aws-sdk/client-s3';
 
-/** What a service says when it wants a request in another form. */
+/** An error with which a service asks for a request in another form. */
 interface Refusal {
   name?: string;
   code?: string;

@@ -2,7 +2,7 @@ import { isEndpoint } from '../../../../common/aws/profile.ts';
 import { storeErrors } from '../errors.ts';
 import { isName } from '../object-name.ts';
 
-/** What a text says of a bucket; what it leaves out comes from the environment and the files of the usual clients. */
+/** A parsed bucket address. Missing parts come from the environment and from the files of the usual clients. */
 export interface BucketAddress {
   bucket: string;
   /** Empty, or ends in `/`. */

@@ -1,6 +1,6 @@
 /**
- * What went wrong, in words; an answer that is not known here by its name and status, never with its text, which
- * repeats requests. `right` is what the account needs.
+ * Describes an error. An unknown reply is described by its name and status, never by its text, which repeats requests.
+ * `right` is the permission that the account needs.
  */
 export function describeS3Error(error: unknown, right: string): string {
   if (!(error instanceof Error)) return 'an unknown error';

@@ -16,7 +16,7 @@ import { removeUploads } from './unfinished.ts';
 import { upload } from './upload.ts';
 import { uploadNew } from './upload-new.ts';
 
-/** What an account needs for it, as policies name it. */
+/** The permission that each operation needs, as policies name it. */
 const rights = {
   'writing to': 's3:PutObject',
   reading: 's3:GetObject',

@@ -1,4 +1,4 @@
-/** What the SDK says about a failed request. */
+/** The SDK's error for a failed request. */
 interface Failure {
   name?: string;
   $metadata?: { httpStatusCode?: number };

@@ -21,7 +21,7 @@ const patienceMs = 45_000;
 const pauseMs = 1000;
 
 export interface UploadOptions {
-  /** What the object is recognized by. */
+  /** An ID that identifies the object. */
   id: string;
   /**
    * Fail with `PreconditionFailed` if there is an object of that name. Services that don't know this condition replace

@@ -59,8 +59,8 @@ function markup(box: Box, parentBytes: number, total: number): string {
   const below = [...box.parts, ...restOf(box, total)].map((part) => markup(part, box.bytes, total)).join('');
   return (
     `<div class="box ${classOf(box)}" data-width="${width}" data-bytes="${box.bytes}" data-name="${escaped(name)}" ` +
-    `style="width:${width}"><button title="${escaped(title)}"><b>${escaped(label)}</b> <span>${bytes(box.bytes)}</span>` +
-    `</button>${below && `<div class="row">${below}</div>`}</div>`
+    `style="width:${width}"><button title="${escaped(title)}"><b>${escaped(label)}</b> ` +
+    `<span>${bytes(box.bytes)}</span></button>${below && `<div class="row">${below}</div>`}</div>`
   );
 }
 

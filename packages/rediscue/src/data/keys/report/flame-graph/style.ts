@@ -16,7 +16,8 @@ code, pre, .box, tbody th { font-family: ui-monospace, monospace; font-size: .87
 input, #all { font: inherit; padding: .3rem .6rem; border: 1px solid var(--dim); border-radius: 4px; color: inherit;
   background: var(--page) }
 .row { display: flex } .box { flex: none; min-width: 0; container-type: inline-size }
-.box > button { all: unset; box-sizing: border-box; width: 100%; height: 2.9rem; padding: .25rem .4rem; overflow: hidden;
+.box > button { all: unset; box-sizing: border-box; width: 100%; height: 2.9rem; padding: .25rem .4rem; overflow: \
+hidden;
   cursor: pointer; background: var(--fill); border: solid var(--page); border-width: 0 1px 1px 0; line-height: 1.2 }
 .box b, .box span { display: block; overflow: hidden; white-space: nowrap; text-overflow: ellipsis }
 .box b { font-weight: 600 } .box > button:hover { filter: brightness(1.08) }
@@ -26,7 +27,8 @@ input, #all { font: inherit; padding: .3rem .6rem; border: 1px solid var(--dim);
 output { display: block; min-height: 3em; margin-top: .5rem; overflow-wrap: anywhere }
 table { width: 100%; border-collapse: collapse; margin-top: .5rem }
 th, td { padding: .35rem .8rem .35rem 0; border-top: 1px solid var(--line); text-align: right; white-space: nowrap;
-  font-variant-numeric: tabular-nums } thead th { border: 0; color: var(--dim); font-weight: 400 } thead td { border: 0 }
+  font-variant-numeric: tabular-nums } thead th { border: 0; color: var(--dim); font-weight: 400 } thead td { border: \
+0 }
 th:first-child { text-align: left; white-space: normal; overflow-wrap: anywhere } tbody th { font-weight: 400 }
 .expiry { text-align: left; padding: 0 } .bar { width: 22% }
 .bar i { display: block; min-width: 2px; height: .8rem; background: var(--fill); border-radius: 2px }

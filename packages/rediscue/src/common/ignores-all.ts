@@ -1,2 +1,0 @@
-/** The contents of a `.gitignore` that keeps its whole folder out of `git add`. */
-export const ignoresAll = '*\n';
