@@ -41,7 +41,7 @@ import type { DiagnoseRequest } from './request.ts';
 import { thisMachine } from './subjects.ts';
 import type { ChosenTargets } from './targets.ts';
 
-/** What the person named. `compose`: the services of `docker compose up`, which may be none. */
+/** The service or container that the user named. `compose`: the services of `docker compose up`, which may be none. */
 export type ContainerChoice = { service: string } | { container: string } | { compose: readonly string[] };
 
 /** An application in a container, with what its environment and the project's files say. */

@@ -12,7 +12,7 @@ import { isOfWatchedApp } from './seen-wins.ts';
 /** Findings that the application's own URL or log shows. `loggedErrors` has the rest. */
 const symptoms: readonly string[] = ['app/endpoint-failing', 'app/readiness-timeout', 'app/pool-exhausted'];
 
-/** What was seen of the application itself, and the error that a report begins with. */
+/** The observed state of the application, and the error that a report begins with. */
 export function appState(
   project: ProjectView,
   findings: readonly { finding: JudgedFinding }[],
@@ -39,7 +39,7 @@ export function appState(
 const emptyWhy = ({ file }: AppLogFact): string =>
   file === '-' ? 'nothing came through the pipe. If its command is slow, add `--budget 60s`' : 'it is empty';
 
-/** What a given log has, or lacks, that no finding is about. */
+/** Notes on a given log's contents, or their absence, that no finding covers. */
 export function unclearInLog(project: ProjectView): NotChecked[] {
   const log = logOf(project);
   if (log === undefined || !isGiven(log) || loggedErrors(project).some(isFailure)) return [];

@@ -9,7 +9,7 @@ import { attemptsOf, isInCode, observedOf } from './causes/app/watched/attempts.
 import { placeText } from './causes/declared/places.ts';
 import type { ProjectView } from './causes/view.ts';
 
-/** What watching an app didn't show, and what would show it. `isUnknown`: it neither worked nor failed. */
+/** The things that watching an app didn't show, and how to check them. `isUnknown`: it neither worked nor failed. */
 export function unseenOfApp(project: ProjectView, isUnknown: boolean): NotChecked[] {
   const observed = observedOf(project);
   if (observed === undefined) return [];

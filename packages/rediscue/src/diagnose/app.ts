@@ -12,8 +12,8 @@ import type { ProjectModel } from './files/project/index.ts';
 import type { DiagnoseRequest } from './request.ts';
 
 /**
- * What to check of the application itself: its URLs, its log, its other servers. Null where nothing names any.
- * `strongest` beats all other settings; `podLogs` are read where no log is named.
+ * The settings for checking the application: its URLs, its log and its other servers. Null if none are set. `strongest`
+ * beats all other settings; `podLogs` are read where no log is named.
  */
 export async function settingsOf(
   strongest: readonly SettingsLayer[],

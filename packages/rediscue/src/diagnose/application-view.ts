@@ -19,7 +19,7 @@ export function consumersOf(declared: DeclaredTarget | null, model: ProjectModel
   });
 }
 
-/** What this machine saw of the server. */
+/** The result of checking the server from this machine. */
 interface OwnView {
   reaches: boolean;
   /** A connection came about. */

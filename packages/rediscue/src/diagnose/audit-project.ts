@@ -37,7 +37,7 @@ export async function auditProject(request: AuditRequest, context: Context): Pro
     request.baseline === undefined
       ? settings.baseline && resolve(project, settings.baseline)
       : resolve(context.folder, request.baseline);
-  // What the file names is written first, and then read.
+  // The baseline is written first, and then read.
   const isFirst = request.writeBaseline !== undefined && request.baseline === undefined;
   const acceptedBy = baseline === undefined || isFirst ? () => new Set<string>() : await readBaseline(baseline);
   const isIgnored = ignoredBy(settings.ignore ?? []);

@@ -36,7 +36,7 @@ export function withDoubt(answer: CauseAnswer<Finding>, { targets }: ProjectView
   if (doubt === null || !['critical', 'error'].includes(says.severity ?? cause.severity)) return answer;
   if (doubt.kind === 'authority' && (isRead || cause.code !== 'tls/untrusted-issuer')) return answer;
   const summary = `${says.summary} But ${doubtText(doubt)}.`;
-  // What a probe saw stays a fact: only whether it hurts the application is open.
+  // A probe's observation stays a fact. The only doubt is whether it affects the application.
   const isGuess = doubt.kind === 'authority' || isOnlyRead(says);
   return { ...answer, says: { ...says, severity: 'warning', summary, ...(isGuess && { basis: 'inferred' }) } };
 }

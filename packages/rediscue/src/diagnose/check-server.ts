@@ -22,7 +22,7 @@ const notReached: ReachedServer = {
   localAddress: null,
 };
 
-/** Where a server runs, as far as it is known before anything is asked. */
+/** A server's location, as far as it is known before any probe. */
 interface Whereabouts {
   /** No container of it runs, and its name means nothing here. */
   isAbsent: boolean;
@@ -121,7 +121,7 @@ async function inspect(
   }
 }
 
-/** What the application's own containers see of a server that the application connects to. */
+/** Probes a server from the containers of the application that connects to it. */
 async function seenByApplication(
   endpoint: Endpoint,
   target: Target,
@@ -131,7 +131,7 @@ async function seenByApplication(
 ) {
   const as = context.get('learned', endpoint.subject, target.fact.name)?.as;
   if (as === 'replica' || as === 'sentinel' || consumers?.length === 0) return [];
-  // Where a person names a server and it works, nobody asks which containers use it.
+  // If the user names a server and it works, there is no need to find the containers that use it.
   if (consumers === null && reached.connection !== null) return [];
   const { probeFromContainers } = await import('./probes/machine.ts');
   return probeFromContainers(endpoint, target, consumers, context);

@@ -33,7 +33,7 @@ export async function checkTarget(
   const notContacted = { target: fact.name, subject: null };
   run.unanswered.add(notContacted);
   const inCluster = cluster === null ? null : await clusterRoutes(cluster, target, declared, entries, context);
-  // What runs in a cluster has no container on this machine.
+  // A server in a cluster has no container on this machine.
   const consumers = inCluster === null ? consumersOf(declared, model, context.options.project) : [];
   const known = inCluster?.whole ?? (declared === null ? 'here' : await routeTo(declared, entries, context));
   const isReachedInPlace = known === 'in-place' ? await checkInPlace(entries, target, consumers, context) : null;

@@ -11,8 +11,8 @@ import type { Answer } from './cloud/facts/index.ts';
 const maxBytes = 64 * 1024 * 1024;
 
 /**
- * What the providers say in all these files; `-` is standard input. With answers of the providers themselves, these
- * count where both speak of the same. Throws `cloud/facts-unreadable`, `cloud/facts-invalid`.
+ * Reads providers' documents from these files; `-` is standard input. The providers' live answers win where both
+ * describe the same resource. Throws `cloud/facts-unreadable`, `cloud/facts-invalid`.
  */
 export async function readCloud(files: readonly string[], folder: string): Promise<JoinAnswers> {
   const { readCloudFacts } = await import('./cloud/facts/index.ts');

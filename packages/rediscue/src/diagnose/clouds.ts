@@ -23,15 +23,15 @@ interface CloudCall {
 }
 
 /**
- * What the providers say: in files, and when they are asked. Without any, nothing. Throws `cloud/facts-unreadable`,
- * `cloud/facts-invalid`.
+ * Collects cloud facts from files and from providers' APIs. Empty if there are neither. Throws
+ * `cloud/facts-unreadable`, `cloud/facts-invalid`.
  */
 export async function cloudsOf(call: CloudCall, context: Context): Promise<Pick<DiagnoseRequest, 'cloud'>> {
   const files = filesOf(call);
   const scopes = scopesOf(call);
   if (files.length === 0 && scopes.size === 0) return {};
   const join = await readCloud(files, context.folder);
-  // What is wrong in a file is said at once, before anybody is asked.
+  // Report errors in a file at once, before any provider is queried.
   const written = join([]);
   if (scopes.size === 0) return { cloud: written };
   const { askClouds } = await import('./cloud/index.ts');

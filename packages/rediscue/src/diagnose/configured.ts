@@ -32,7 +32,7 @@ export function configuredTargets(
       { name, target, declared: twin && { ...twin, target, isLoginUnknown: twin.isLoginUnknown && !hasLogin(target) } },
     ];
   });
-  // Names are how reports tell targets apart.
+  // Reports identify targets by name, so names must be unique.
   const taken = new Set<string>();
   for (const { name, target } of found) {
     if (taken.has(target.fact.name)) target.fact.name += ` (${name})`;
@@ -49,7 +49,7 @@ export function modelWith(
 ): ProjectModel {
   const targets = found.flatMap(({ declared }) => declared ?? []);
   if (isWhole) return { ...model, targets };
-  // Who names one target asks of it alone.
+  // A user who names one target wants only that one checked.
   const concerned = new Set(
     targets.flatMap(({ consumers }) => consumers.flatMap(({ program, server }) => [program, server?.program ?? null])),
   );
@@ -62,7 +62,7 @@ export function modelWith(
   };
 }
 
-/** What the file says of the application itself. */
+/** The application's settings in rediscue.yaml. */
 export function configuredApp(config: Config | null | undefined): SettingsLayer[] {
   const app = config?.settings.app;
   if (!config || app === undefined) return [];
@@ -113,7 +113,7 @@ const setsTls = (name: string, { settings }: Config): boolean => {
   return typeof given === 'object' && given.tls !== undefined;
 };
 
-/** What the file leaves open is as it is declared for the very same server. */
+/** Fills the settings that the file omits from another declaration of the same server. */
 function completedBy(twin: Target, target: Target, hasTls: boolean): Target {
   const parts = partsOfTarget(target);
   const login = hasLogin(target) ? {} : { username: twin.credentials.username, password: twin.credentials.password };

@@ -105,8 +105,8 @@ function joined(checked: Finding, ofApp: Finding, cause: Cause): Finding {
 }
 
 /**
- * What only files say is a warning at most in files for tests, and beside a server that was checked, but for what they
- * prove alone.
+ * A finding based only on files is at most a warning if they are test files, or if the server was checked, unless the
+ * files alone prove it.
  */
 function asRead(
   cause: Cause,

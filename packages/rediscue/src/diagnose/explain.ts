@@ -36,7 +36,7 @@ const isRepeatedMistake = (deep: JudgedFinding, shallow: JudgedFinding): boolean
   shallow.isEntry &&
   ofConnection.test(shallow.cause.code);
 
-/** What is read in a file that its own program refuses may only seem to be so. */
+/** A finding in a file that its own program rejects may only be a side effect of that fault. */
 export const isOfItsFile = (deep: JudgedFinding, shallow: JudgedFinding): boolean =>
   deep.cause.explainsFile === true &&
   shallow.cause.code !== deep.cause.code &&

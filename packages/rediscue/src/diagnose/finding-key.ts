@@ -4,8 +4,8 @@ import type { CauseAnswer } from './detect.ts';
 type KeyedFinding = CauseAnswer<Finding> & { key: string };
 
 /**
- * Gives each finding the key by which reports, baselines and incidents know it again: its code, what it is about, and
- * what tells it from others of its cause. What is found twice is left out.
+ * Gives each finding the key by which reports, baselines and incidents recognize it: its code, its subject, and what
+ * distinguishes it from other findings of its cause. Duplicates are dropped.
  */
 export function withKeys(findings: readonly CauseAnswer<Finding>[]): KeyedFinding[] {
   const keyBySentence = new Map<string, string>();
@@ -57,13 +57,15 @@ function keyOf({ cause, says, target, endpoint, isRead }: CauseAnswer<Finding>):
 /** The key of a finding about a server, for who expects it: code, server, and which of its things. */
 export const keyText = (...parts: readonly (string | undefined)[]): string => parts.filter(Boolean).join(' | ');
 
-/** What it names itself, or else the first program that it cites, or its file; and the target that this leads to. */
+/**
+ * The finding's own subject, or else the first program that it cites, or its file; and the target that this leads to.
+ */
 function subjectsInFiles({ subject, where, evidence, target }: Finding): (string | undefined)[] {
   const program = evidence.flatMap((one) => (typeof one === 'object' && one.probe === 'program' ? one.subject : []))[0];
   return [subject ?? program ?? where?.[0]?.file, target];
 }
 
-/** What nothing tells apart is counted, in the order of the files. */
+/** Findings with the same key are numbered in the order of the files. */
 function numbered(key: string, known: ReadonlyMap<string, unknown>): string {
   let unique = key;
   for (let count = 2; known.has(unique); count += 1) unique = `${key} | ${count}`;

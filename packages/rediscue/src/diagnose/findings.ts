@@ -92,7 +92,7 @@ function subjectsOf({ says, target, endpoint }: CauseAnswer<Finding>, project: P
 
 const atMostWarning = (severity: Severity): Severity => (severity === 'info' ? 'info' : 'warning');
 
-/** Where an application is configured to run without Redis, faults of the connection are warnings. */
+/** If an application is configured to run without Redis, connection faults are warnings. */
 function sparedBySwitch({
   targets,
 }: ProjectView): (cause: Cause, target: string | null, subjects: ReadonlySet<string>) => boolean {

@@ -65,7 +65,7 @@ export async function factsFor(request: DiagnoseRequest, signal: AbortSignal, gi
     const declared = isElsewhere ? model.targets.map(({ target }) => target) : chosen.targets;
     const piped = request.log && !cluster ? (await import('./platform-log.ts')).platformLog(request, declared) : null;
     const targets = piped?.targets ?? declared;
-    // What the providers say is judged even if nothing can be contacted.
+    // Cloud facts are judged even if no server can be contacted.
     const isStopped = model !== null && (model.objects.some(stopsProject) || lacksEnvFile(model));
     const hasMore = request.cloud !== undefined || request.log !== undefined || isWatched;
     const hasNothing = targets.length === 0 && !hasMore && !isStopped && !chosen.isCutShort;

@@ -21,7 +21,7 @@ export function isJudged(project: ProjectView): boolean {
   if (project.look === 'files') return isAboutRedis(project);
   if (project.machine.get('observed')?.connections.some(gotGoodReply)) return true;
   const { instances, listings } = project.cloud;
-  // Who describes one instance means it. The only one of a whole account may be somebody else's.
+  // A single described instance is the intended one. The only instance in an account's listing may be somebody else's.
   const isMeant = instances.length === 1 && !listings.some(({ kind }) => kind === 'instance');
   return (
     project.targets.some((target) => wasLookedAt(target) || isSwitchedOff(target)) ||
@@ -35,7 +35,7 @@ const isAboutRedis = ({ targets, programs, objects }: ProjectView): boolean =>
   programs.some(({ kind }) => kind === 'redis' || kind === 'sentinel') ||
   aboutRedis.some((kind) => objects(kind).length > 0);
 
-/** What to do if no file mentions a Redis. */
+/** Advice for a project in which no file mentions Redis. */
 export const nothingDeclared = (project: ProjectView, filesRead: number | undefined): NotChecked[] =>
   project.look === 'live' || isAboutRedis(project) || project.objects('refused-file').some(stopsProject)
     ? []

@@ -4,7 +4,7 @@ import { buildTarget, partsOfTarget, type Target } from '../redis/target/index.t
 import { isSame, isServerAt } from './configured.ts';
 import type { ProjectModel } from './files/project/index.ts';
 
-/** What `rediscue up` keeps in the project's folder. */
+/** The stack that `rediscue up` keeps in the project's folder. */
 export interface OwnStack {
   /** As applications read it in `connect.env`, with the credentials of an administrator. */
   target: Target;
@@ -35,7 +35,7 @@ export function withStackOf(own: OwnStack | null, model: ProjectModel): ProjectM
 
 /**
  * A target that names the stack's proxy, with the primary's own address. The proxy has just answered. Its process has
- * nothing else to tell, and the primary would be checked twice, because its replicas name it.
+ * nothing else to report, and the primary would be checked twice, because its replicas name it.
  */
 export function behindProxy(own: OwnStack | null, target: Target): Target {
   const { at, primary } = own?.proxy ?? {};

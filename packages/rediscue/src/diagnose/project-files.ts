@@ -19,7 +19,7 @@ const engineShare = 0.1;
 
 export interface ProjectFiles {
   model: ProjectModel;
-  /** What the project's env files say of the application itself. */
+  /** The application's settings in the project's env files. */
   layers: SettingsLayer[];
   notChecked: NotChecked[];
   opened: Pick<ProbeOptions, 'engines'>;

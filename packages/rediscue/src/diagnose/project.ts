@@ -1,5 +1,4 @@
-// What is needed to read a project's files: the readers with their parsers. Loaded only where no target was named: see
-// decision 5.
+// Reads a project's files, with all readers and their parsers. Loaded only if no target was named: see decision 5.
 
 import { addressText } from '../common/address.ts';
 import { version } from '../common/version.ts';
@@ -52,7 +51,7 @@ export function factsOfModel(model: ProjectModel, files: Files): Facts {
   };
 }
 
-/** What could not be read, with what was left out; of a file that was, its own reason says all. */
+/** Merges unreadable and skipped files. A skipped file is listed only with the reason for skipping it. */
 export const withLeftOut = (unread: readonly NotChecked[], { leftOut }: FoundFiles): NotChecked[] => [
   ...unread.filter(({ what }) => !leftOut.some((one) => one.what === what)),
   ...leftOut,
@@ -64,7 +63,7 @@ export const withoutTemplates = (model: ProjectModel): ProjectModel => ({
   targets: model.targets.filter(({ variant }) => variant !== templateVariant),
 });
 
-/** What the environment and the env files set, also where the code doesn't seem to read it. */
+/** The targets that the environment and the env files set, even if the code doesn't seem to read them. */
 export const targetsOfVariables = (files: Files): Target[] =>
   withoutTemplates(projectModel(files, [dotenvReader]))
     .targets.filter(isLive)
@@ -72,7 +71,7 @@ export const targetsOfVariables = (files: Files): Target[] =>
 
 const development = /^(?:dev|devel|develop|development|local)$/i;
 
-/** Where nothing else is declared for this machine, as in a fresh clone, the setup for development is meant. */
+/** If nothing else is declared for this machine, as in a fresh clone, use the development setup. */
 export function withDevelopment(model: ProjectModel, { environment }: Files): ProjectModel {
   const mode = modeOf(environment);
   if (model.targets.some(isLive) || (mode !== null && !development.test(mode))) return model;

@@ -41,9 +41,9 @@ export interface DiagnoseRequest {
   isAppKnown?: boolean;
   /** Whether an address that only a log names may get a PING: only if a person has started this run. */
   mayPingLogged?: boolean;
-  /** What the providers say of instances, services and secrets. */
+  /** The providers' facts about instances, services and secrets. */
   cloud?: CloudFact | AskClouds;
-  /** What the store of the project's backups says; it is read meanwhile, and ends by itself in time. */
+  /** The state of the project's backup store. It is read concurrently, with its own timeout. */
   backups?: Promise<BackupsFact>;
   /** The same for its other stores. */
   otherStores?: Promise<OtherStoresFact | undefined>;

@@ -12,7 +12,7 @@ import type { ProbeContext } from './probes/context.ts';
  */
 export type Route = 'here' | 'absent' | 'refused' | 'in-place' | 'not' | NonNullable<Endpoint['via']>;
 
-/** What facts say of a route. */
+/** A route's name in facts. */
 export function lookedBy(route: Route): ConsumerFact['looked'] {
   if (typeof route === 'object') return `by-${route.by}`;
   return route === 'refused' ? 'by-port-forward' : route;
@@ -76,7 +76,7 @@ export async function isOthers(entry: Endpoint | undefined, context: ProbeContex
   return (await import('./probes/machine.ts')).isHeldByOthers(entry, entry.declaredServer, context);
 }
 
-/** Where the application runs that is not started here, and how to check its Redis. */
+/** Explains where an application runs that isn't started here, and how to check its Redis. */
 const whereElse = ({ variant, runs, format, consumers }: DeclaredTarget): string => {
   if (variant !== null) return `only ${variant} uses it. To check it from here, run \`rediscue diagnose\` with its URL`;
   if (runs === 'pod' || format === 'kubernetes')

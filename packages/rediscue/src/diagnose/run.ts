@@ -3,7 +3,7 @@ import type { ProjectModel } from './files/project/index.ts';
 import type { ProbeContext } from './probes/context.ts';
 import type { Cluster } from './probes/kubernetes/cluster.ts';
 
-/** What all checks of one run share. */
+/** The state that all checks of one run share. */
 export interface Run {
   model: ProjectModel | null;
   context: ProbeContext;

@@ -28,7 +28,7 @@ const isOpaque = (attempts: readonly Attempt[]): boolean =>
 
 export const isOfWatchedApp = ({ found }: JudgedFinding): boolean => found.evidence.includes('observed');
 
-/** What was seen of the app wins over guesses from its code, and over a check that connects otherwise than it does. */
+/** Observations of the app override guesses from its code, and checks that connect differently from the app. */
 export function withoutContradicted(findings: readonly JudgedFinding[], project: ProjectView): JudgedFinding[] {
   const wasSeen = attemptsOf(project).length > 0;
   if (!wasSeen && !reportsRedisWorks(project)) return [...findings];

@@ -13,7 +13,7 @@ import { type ProjectFiles, readProjectFiles } from './project-files.ts';
 import type { DiagnoseRequest } from './request.ts';
 import { withToken } from './with-token.ts';
 
-/** What is to be checked, and what the files say beside it. */
+/** The targets to check, and the other facts from the project's files. */
 export interface ChosenTargets extends Omit<ProjectFiles, 'model' | 'opened'>, Partial<Pick<ProjectFiles, 'opened'>> {
   targets: Target[];
   /** Null: no file was read. */
@@ -31,7 +31,7 @@ export async function targetsOf(
 ): Promise<ChosenTargets> {
   const tunnel = activeTunnel();
   const chosen = await chooseTargets(request, cluster ?? tunnel?.cluster ?? null, signal);
-  // Who names a context must not change, or back up, a server of this machine instead.
+  // A user who names a Kubernetes context must not change or back up a local server by mistake.
   const local = chosen.targets.find(
     ({ fact }) => fact.path !== null || fact.addresses.some(({ host }) => isOwnMachine(host)),
   );
@@ -52,7 +52,7 @@ async function chooseTargets(
 ): Promise<ChosenTargets> {
   const { targets: named, environment, config, ownStack = null } = request;
   const configured = Object.keys(config?.settings.targets ?? {});
-  // What a person types is meant: nothing that is declared contradicts it.
+  // A target that the user typed takes priority over all declarations.
   const typed = named
     .filter((text) => !configured.includes(text))
     .map((text) =>
@@ -107,7 +107,9 @@ async function configuredIn(
   };
 }
 
-/** What the project declares for this machine, with its own stack, or for the cluster that was asked for. */
+/**
+ * The targets that the project declares for this machine, with its own stack, or for the cluster that was asked for.
+ */
 function declaredIn(files: ProjectFiles, cluster: Cluster | null, ownStack: OwnStack | null): ChosenTargets {
   const { targets } = files.model;
   const live = targets.filter(isLive);

@@ -23,7 +23,7 @@ export interface TopRequest {
   /** Whether a short sample may be taken with MONITOR. */
   sample: boolean;
   environment: Readonly<Record<string, string | undefined>>;
-  /** Where to look for the pods of clients. Without it, they are looked for among the containers of this machine. */
+  /** The cluster in which to find clients' pods. Without it, clients are matched with this machine's containers. */
   kubernetes?: ClusterRequest | null;
 }
 
@@ -32,7 +32,7 @@ export interface TopLine extends TrafficLine {
   servers: string[];
 }
 
-/** What `rediscue top --json` prints. */
+/** The output of `rediscue top --json`. */
 export interface TopDocument {
   schema: 1;
   target: string;

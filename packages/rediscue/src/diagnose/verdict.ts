@@ -1,4 +1,4 @@
-// What is needed once the facts are there. Loaded while a server's rates are measured: see decision 5.
+// The code that judges the gathered facts. Loaded while a server's rates are measured: see decision 5.
 
 import type { Facts } from '../facts/index.ts';
 import type { Cause } from './causes/define.ts';

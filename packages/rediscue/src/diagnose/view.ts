@@ -47,13 +47,13 @@ function endpointView(subject: string, target: TargetView, get: Getter): Endpoin
   };
 }
 
-/** What counts of a server that this machine can't reach: only what was declared. */
+/** For a server that this machine can't reach, only the declared facts count. */
 const declaredProbes = new Set<ProbeName>(['target', 'rivals', 'learned', 'consumers']);
 
 const dataOf = <K extends ProbeName>(facts: Facts, probe: K) =>
   facts.facts.filter((fact): fact is Fact<K> => fact.probe === probe);
 
-/** What all files of a run say of the cloud. */
+/** Merges all cloud facts of a run. */
 function cloudOf(facts: Facts): CloudFact {
   const all = dataOf(facts, 'cloud').map(({ data }) => data);
   const joined = <K extends keyof CloudFact>(key: K) =>

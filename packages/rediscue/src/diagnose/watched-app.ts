@@ -111,7 +111,7 @@ export function outputAsLog({ said, run }: ObservedFact, project: string): AppLo
   return { ...said, events, file: '-', from: 'argument', written: { fromMs, untilMs: fromMs + run.durationMs } };
 }
 
-/** What is set for an app on this machine. A client's default is only a prediction, and no setting. */
+/** The targets that are set for an app on this machine. A client's default is only a prediction, not a setting. */
 const declaredHere = ({ targets, model }: ChosenTargets): Target[] =>
   targets.filter(
     (target) =>

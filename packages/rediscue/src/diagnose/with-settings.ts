@@ -10,7 +10,7 @@ const inInfo: Readonly<Record<string, string>> = {
   maxclients: 'maxclients',
 };
 
-/** What would be known if servers had other settings: causes then say what would be wrong. */
+/** A copy of the facts as if servers had other settings, so that causes can predict the faults. */
 export const withSettings = (facts: Facts, settings: SettingsOfServers): Facts => ({
   ...facts,
   facts: facts.facts.map((fact) => {

@@ -26,7 +26,7 @@ export async function readBaseline(file: string): Promise<Baseline> {
 }
 
 function matchKeys(written: ReadonlySet<string>, present: readonly Finding[]): ReadonlySet<string> {
-  // What is written has no secrets, so a key that holds one is compared without it.
+  // A baseline file has no secrets, so a key that contains one is compared in its masked form.
   const all = present.map(({ key }) => ({ key, shown: hideSecrets(key) }));
   const accepted = new Set(all.flatMap(({ key, shown }) => (written.has(shown) ? key : [])));
   const shownNow = new Set(all.map(({ shown }) => shown));

@@ -1,6 +1,6 @@
 import type { Finding } from '../report/contract.ts';
 
-/** What baselines of schema 1 hold of a finding. */
+/** A finding in a baseline of schema 1. */
 export interface OldEntry {
   code: string;
   file?: string | null;

@@ -80,7 +80,7 @@ export async function startApp({ command, environment }: Launch, options: StartO
 }
 
 /**
- * What Node.js calls pipes are sockets. On Linux, an app can't open /dev/stdout if that is a socket, and many write
+ * The pipes of Node.js are really sockets. On Linux, an app can't open /dev/stdout if that is a socket, and many write
  * their log there. So it gets real pipes.
  */
 function outputPipes(folder: string): { read: Socket; write: number }[] | null {

@@ -4,7 +4,7 @@ import type { Stack } from './events.ts';
 
 const maxOwnFrames = 8;
 
-/** Where package managers put packages. The first group is the package's name. */
+/** The folders in which package managers install packages. The first group is the package's name. */
 const packageFolders = [
   /^(?:.*\/)?node_modules\/((?:@[^/]+\/)?[^/]+)/,
   /(?:^|\/)(?:site|dist)-packages\/([^/.]+)/,

@@ -70,7 +70,7 @@ export class Collector {
     };
   }
 
-  /** What the app does while it is stopped doesn't count. Its passwords are still reported. */
+  /** Ignores the app's activity during its shutdown. Its passwords are still reported. */
   stop(): void {
     this.#isStopped = true;
   }

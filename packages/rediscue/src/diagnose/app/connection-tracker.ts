@@ -28,7 +28,7 @@ export interface TrackerOptions {
   isRedisSetting?(value: string, files: Iterable<string>): boolean;
 }
 
-/** What decides when the app is stopped. Times count from its start. */
+/** The state that decides when to stop the app. Times count from its start. */
 export interface Progress {
   hasConnections: boolean;
   /** When the oldest failure began that has not healed. */
@@ -53,7 +53,7 @@ export interface OpenConnection {
   connection: Connection;
   needsLogin: boolean;
   isWorking: boolean;
-  /** What its client's `serverReply` was before it began to work. */
+  /** Its client's `serverReply` before it began to work. */
   earlierServerReply: number;
 }
 

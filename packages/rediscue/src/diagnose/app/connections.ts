@@ -4,7 +4,7 @@ import type { HealedBy } from './refusals.ts';
 /** Events are numbered as they arrive, because many have the same time. 0: never. */
 type Order = number;
 
-/** What has worked for one client object, or at one address. Each is the last time. */
+/** The latest success of each kind, for one client object or one address. */
 export class Successes {
   reply: Order = 0;
   /** The first good reply of a connection, or the first after a refused login. */

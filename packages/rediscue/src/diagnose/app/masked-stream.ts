@@ -39,7 +39,7 @@ export class Secrets {
     return maskLine(this.hide(line));
   }
 
-  /** Where the text ends in the beginning of a password; its length if it doesn't. */
+  /** The offset at which a password may begin that the text's end cuts off; the text's length if there is none. */
   startOfUnfinished(text: string): number {
     let start = text.length;
     for (const form of this.#forms)

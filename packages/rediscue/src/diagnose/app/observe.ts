@@ -231,7 +231,7 @@ async function watch(watched: WatchedApp, { keep = false, mayStop, signal }: Wat
     if (await hasExited()) return 'exit';
     if (isKept) continue;
     const progress = collector.progress();
-    // What was seen on the wire outranks the app's words: it may not print that an error is over.
+    // Observed traffic takes priority over the app's output: an app may not print that an error is over.
     const failingSinceMs = progress.failingSinceMs ?? (progress.hasConnections ? null : said.failingSinceMs(now()));
     const reason = reasonToStop({ ...progress, failingSinceMs }, now(), times);
     if (reason === null) continue;

@@ -21,7 +21,7 @@ export function isRedisSetting(text: string, value: string): boolean {
 }
 
 /**
- * Without a hook, nothing on the wire says what a failed connection was for. This tells whether one of the files that
+ * Without a hook, nothing on the wire says what a failed connection was for. This checks whether one of the files that
  * the app opened has its port, or its host, as a setting for Redis.
  */
 export function redisSettingsIn(project: string): (value: string, files: Iterable<string>) => boolean {

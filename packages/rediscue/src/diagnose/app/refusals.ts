@@ -2,7 +2,7 @@ import type { ObservedRefusal } from '../../facts/observed.ts';
 import { replyRow } from '../../redis/errors/reply.ts';
 
 /**
- * What shows that an error is over. `login`: any good reply after a new login. `command`: a good reply to the same
+ * The evidence that an error is over. `login`: any good reply after a new login. `command`: a good reply to the same
  * command. `redirect`: the same, from another server. `nothing`: the error depends on the command's arguments, so it
  * says nothing that the command works with other ones.
  */

@@ -10,9 +10,9 @@ import type { Observation } from './observe.ts';
 import type { ProjectSearch } from './project-search.ts';
 import { asUnused, freeName, hasAddress, isUsedAsDeclared, targetOfConnection } from './seen-targets.ts';
 
-/** What to check after an app was watched. */
+/** The targets to check after an app was watched. */
 export interface TracedTargets {
-  /** What the app used. A declared target is the same object as before. */
+  /** The targets that the app used. A declared target is the same object as before. */
   used: Target[];
   /** For each declared target that the app didn't use, its copy that only shows whether it works. */
   unused: Map<Target, Target>;

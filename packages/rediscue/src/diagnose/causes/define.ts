@@ -5,7 +5,7 @@ import type { ExampleFacts } from './examples.ts';
 import { withAppSymptoms } from './symptoms.ts';
 import type { EndpointView, ProjectView, TargetView } from './view.ts';
 
-// What every cause needs is imported from here.
+// Causes import their common types from here.
 export type { FilePlace } from '../../facts/index.ts';
 export { deadEnds, failedStart, lostServer, refusedLogins, staleReplicas, wrongTls } from './symptoms.ts';
 export type * from './view.ts';
@@ -15,12 +15,12 @@ export type Severity = 'critical' | 'error' | 'warning' | 'info';
 /** `inferred`: what source code will probably do. `seen`: a server's answer, a log, or a file's content. */
 export type Basis = 'seen' | 'inferred';
 
-/** What only a person can answer. It is no remedy: no option says yes to it. */
+/** A question that only the user can answer. It is not a fix: no option confirms it. */
 export interface Question {
   text: string;
   /** The port that a yes chooses; null where there are several. */
   port: number | null;
-  /** What a yes changes in files; empty where that is not known exactly. */
+  /** The edits that a yes makes; empty if they aren't known exactly. */
   edits: Edit[];
   /** A yes also sends the declared password there. */
   sendsPassword: boolean;
@@ -43,7 +43,7 @@ export type Citation = ProbeName | { probe: ProbeName; subject: string };
 export const cite = (probe: ProbeName, ...of: readonly (EndpointView | undefined)[]): Citation[] =>
   of.flatMap((at) => (at ? [{ probe, subject: at.subject }] : []));
 
-/** What a cause found. */
+/** A problem that a cause found. */
 export interface Finding {
   /** One sentence that a tired person understands, with the real names and numbers. */
   summary: string;
@@ -52,9 +52,10 @@ export interface Finding {
   /** The facts that prove it. At least one. */
   evidence: readonly Citation[];
   /**
-   * Names that tell it from others of this cause about the same server, target or file: a user, a variable, a service.
-   * A fault in the settings of one application, and not in the server, also names its target. These names are a part of
-   * the finding's key, so they must last: nothing measured, no line, nothing that changes at a restart.
+   * Names that distinguish it from other findings of this cause about the same server, target or file: a user, a
+   * variable, a service. A fault in the settings of one application, and not in the server, also names its target.
+   * These names are a part of the finding's key, so they must be stable: nothing measured, no line, nothing that
+   * changes at a restart.
    */
   which?: string | readonly string[];
   /** The file, where one finding is about several programs. By default it is about the first program that it cites. */
@@ -81,7 +82,7 @@ export interface Finding {
    * repeats the app's connection.
    */
   isAppsOwn?: boolean;
-  /** What may be behind it, the most likely first. None of it is proven. */
+  /** Possible causes, the most likely first. None of them is proven. */
   likely?: readonly string[];
   remedies?: Action[];
   question?: Question;
@@ -100,11 +101,11 @@ type Conditional<T> = { [K in keyof T]: T[K] | null | undefined | false };
 /** Something that could be the case but that the evidence does not decide. */
 export interface Undecided {
   undecided: string;
-  /** What would decide it. */
+  /** The evidence that would decide it. */
   needs: string;
 }
 
-/** What a cause may answer: nothing, one or several findings, or that the evidence doesn't decide it. */
+/** A cause's result: nothing, one or several findings, or that the evidence doesn't decide it. */
 export type Verdict = Some<CauseFinding | Undecided>;
 
 interface Scopes {
@@ -124,13 +125,13 @@ export interface CauseFile<S extends Scope> {
   scope?: S;
   /** A short heading for the manual and for lists. */
   title: string;
-  /** What it means to the application, two or three sentences: the manual's page. */
+  /** Its effect on the application, in two or three sentences, for the manual's page. */
   meaning: string;
   /** How it is detected, and how it differs from similar causes: the manual's page. */
   detection: string;
-  /** What to do in general: the manual's page. `remedies` of a finding hold the exact commands. */
+  /** General advice for the manual's page. A finding's `remedies` have the exact commands. */
   advice: string;
-  /** Where a fact about Redis comes from: the manual, a measured version. */
+  /** The source of a fact about Redis: the manual, or a measured version. */
   source?: string;
   /** Facts without which it cannot be judged; the engine says in `notChecked` when they are refused. */
   needs?: readonly ProbeName[];
@@ -154,7 +155,7 @@ export interface CauseFile<S extends Scope> {
   inCloud?: (project: ProjectView) => Verdict;
   /** Files alone prove it: its findings in files keep their severity. */
   isProvedByFiles?: true;
-  /** What it finds and what it doesn't: its tests, and its page in the manual. */
+  /** Examples that it does and doesn't detect. They are its tests, and appear on its page in the manual. */
   examples: { bad: Example[]; good: Example[] };
 }
 
@@ -169,9 +170,9 @@ export interface Cause<S extends Scope = Scope> extends CauseFile<S> {
 interface Situation {
   /** A few words: `primary asks for a password, masterauth is empty`. */
   name: string;
-  /** Words of a bad example's summary that tell it from the others. */
+  /** Words of a bad example's summary that distinguish it from the others. */
   says?: string;
-  /** Where it comes from when no real server shows it here: documentation, version. */
+  /** The example's source if no real server produces it here: documentation, version. */
   recordedFrom?: string;
 }
 

@@ -1,7 +1,7 @@
 import type { FactData } from '../../facts/index.ts';
 import type { EndpointExample } from './examples.ts';
 
-/** What is missing when a server could be logged in to but not asked. */
+/** The facts that are missing if a server accepted the credentials but couldn't be queried. */
 const asked = {
   info: null,
   rates: null,
@@ -76,7 +76,7 @@ export function loginRefused(outcome: FactData<'auth'>['outcome'], reply = wrong
 }
 
 type Problem = FactData<'target'>['problems'][number];
-/** What is wrong with a declaration. */
+/** Builds a problem with a declaration. */
 export const problem = (kind: Problem['kind'], part: string, reason: string, over: Partial<Problem> = {}): Problem => ({
   kind,
   part,
@@ -154,7 +154,7 @@ export function certificate(over: Partial<Certificate> = {}): Certificate {
   };
 }
 
-/** What the application's container sees; it reaches the server unless `over` says otherwise. */
+/** A probe from the application's container; it reaches the server unless `over` says otherwise. */
 export function lookedFrom(
   over: Partial<FactData<'place'>['looks'][number]> = {},
   difference: FactData<'place'>['difference'] = over.reaches === false ? 'only-this-machine' : 'none',
@@ -321,7 +321,7 @@ export const application = (over: Partial<Container> = {}): Container =>
     ...over,
   });
 
-/** What the runtime knows of them. */
+/** The runtime's fact about these containers. */
 export const containers = (...list: Container[]): Containers => ({
   runtime: 'docker (/var/run/docker.sock)',
   containers: list,

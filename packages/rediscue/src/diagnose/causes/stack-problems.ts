@@ -1,6 +1,6 @@
 import type { NodeFact, SentinelFact, StackFact } from '../../facts/stack.ts';
 
-/** What keeps a stack of `rediscue up` from being healthy, each a sentence. */
+/** The problems of a stack of `rediscue up`, one sentence each. */
 export function stackProblems(stack: StackFact): string[] {
   const { nodes, sentinels } = stack;
   const lead = nodes.find(({ name }) => name === stack.lead) ?? null;

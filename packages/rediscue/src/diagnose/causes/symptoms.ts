@@ -1,7 +1,7 @@
 import { type CauseCode, catalogue } from './catalogue.ts';
 import { families, familyOf } from './families.ts';
 
-/** What an address ends in that is not the server's. */
+/** Symptoms of an address that doesn't lead to the server. */
 export const deadEnds = [
   'network/name-not-found',
   'network/resolver-unreachable',
@@ -23,7 +23,7 @@ export const refusedLogins = [
 /** One side uses TLS, and the other doesn't. */
 export const wrongTls = ['tls/server-is-plaintext', 'tls/server-expects-tls'] as const satisfies readonly CauseCode[];
 
-/** What a server leaves that could not start. */
+/** Symptoms of a server that could not start. */
 export const failedStart = [
   'network/nothing-listening',
   'process/not-running',
@@ -31,7 +31,7 @@ export const failedStart = [
   'container/restart-loop',
 ] as const satisfies readonly CauseCode[];
 
-/** What replicas show of a primary that they can't use. */
+/** Symptoms of replicas that can't use their primary. */
 export const staleReplicas = [
   'replication/link-down',
   'replication/stale-refused',
@@ -39,7 +39,7 @@ export const staleReplicas = [
   'replication/not-enough-replicas',
 ] as const satisfies readonly CauseCode[];
 
-/** What is seen of a server that is gone. */
+/** Symptoms of a server that is gone. */
 export const lostServer = [
   'network/nothing-listening',
   'network/filtered',
@@ -48,7 +48,7 @@ export const lostServer = [
   'process/not-running',
 ] as const satisfies readonly CauseCode[];
 
-/** What an application shows of a Redis that it cannot use. */
+/** Symptoms of an application that cannot use Redis. */
 const appSymptoms = ['app/endpoint-failing', 'app/readiness-timeout'] as const satisfies readonly CauseCode[];
 
 /** Others after which an application fails although its Redis answers. */
@@ -75,7 +75,7 @@ const further: readonly CauseCode[] = [
 export const stopsApplications = (code: CauseCode): boolean =>
   (catalogue[code] === 'critical' && families[familyOf(code)].stopsApplications) || further.includes(code);
 
-/** What a cause explains, with the symptoms of the application that every such cause has. */
+/** Adds the application's symptoms to those that a cause explains, if the cause stops applications. */
 export function withAppSymptoms<P extends string>(code: CauseCode, explains: readonly P[]): readonly (P | CauseCode)[] {
   return stopsApplications(code)
     ? [...explains, ...appSymptoms.filter((symptom) => !explains.some((one) => one === symptom))]

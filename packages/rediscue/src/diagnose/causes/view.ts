@@ -1,6 +1,6 @@
 import type { Answer, AskedProbe, CloudFact, FactData, ObjectKind, ObjectOf, ProbeName } from '../../facts/index.ts';
 
-/** What a cause sees of one endpoint. Everything may be missing: `undefined` means unknown, never zero. */
+/** A cause's view of one endpoint. Everything may be missing: `undefined` means unknown, never zero. */
 export interface EndpointView {
   /** `host:port` or the path of a socket. */
   readonly subject: string;
@@ -42,7 +42,7 @@ export interface Outside {
   isDenied: boolean;
 }
 
-/** What a cause sees of one target: the declaration and every endpoint behind it. */
+/** A cause's view of one target: the declaration and every endpoint behind it. */
 export interface TargetView {
   /** As in the report; without secrets. */
   readonly name: string;
@@ -62,7 +62,7 @@ export interface TargetView {
   readonly machine: EndpointView['machine'];
 }
 
-/** What a file of the project starts. */
+/** A program that a file of the project starts. */
 export interface ProgramView extends FactData<'program'> {
   /** `redis in docker-compose.yml`: the subject of its fact. */
   readonly subject: string;
@@ -83,7 +83,7 @@ export interface ProjectView {
   readonly dangling: readonly FactData<'dangling'>['names'][number][];
   /** Other things that files declare, of one kind. */
   objects<K extends ObjectKind>(kind: K): readonly ObjectOf<K>[];
-  /** What the providers say; all of it empty where nothing was given. */
+  /** The providers' facts; all empty if none were given. */
   readonly cloud: CloudFact;
   readonly nowMs: number;
   readonly machine: EndpointView['machine'];

@@ -172,7 +172,7 @@ const sentinelLogins: Readonly<Record<string, string>> = {
 export const sentinelLoginOf = (library: string): string | null =>
   Object.hasOwn(sentinelLogins, library) ? (sentinelLogins[library] ?? null) : null;
 
-/** What fits a library; `file`: where code uses it, which shows its language. Null where that is unknown. */
+/** The advice for a library, or null if it is unknown. `file` is a file that uses it, which shows the language. */
 export function adviceFor(library: string, file: string): ClientAdvice | null {
   const language = languages.find(({ files }) => files.test(file));
   const own = Object.hasOwn(libraries, library) ? libraries[library] : undefined;

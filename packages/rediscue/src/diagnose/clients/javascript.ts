@@ -3,7 +3,7 @@ import type { ClientLibrary, Takes } from './types.ts';
 const called = (names: string, takes: Takes): Record<string, Takes> =>
   Object.fromEntries(names.split(' ').map((name) => [name, takes]));
 const login = { username: 'username', password: 'password', db: 'db', tls: 'tls' };
-/** What ioredis takes. Other names, such as `url`, it ignores. */
+/** The options of ioredis. It ignores other names, such as `url`. */
 const ioredis = {
   ...login,
   host: 'host',
@@ -15,7 +15,7 @@ const ioredis = {
   sentinelpassword: 'sentinel_password',
   redisoptions: 'inner',
 };
-/** What node-redis takes; before version 4, host and port had no table of their own. */
+/** The options of node-redis. Before version 4, host and port were not in a nested object. */
 const nodeRedis = {
   ...login,
   url: 'url',
@@ -41,7 +41,7 @@ const unread = called(
   'url uri address addr endpoint connectionstring redisurl hostname server redis connection client redisclient',
   'ignored',
 );
-/** What node-redis takes from version 4 on. */
+/** The options of node-redis 4 and later. */
 const nodeRedis4 = {
   ...unread,
   uri: 'ignored url',
@@ -154,7 +154,7 @@ export const javascriptLibraries: readonly ClientLibrary[] = [
     use: 'QUEUE',
     alone: here,
     from: /^(?:bullmq|@taskforcesh\/bullmq-pro)$/,
-    // What a worker does comes before its settings.
+    // A worker's processor comes before its settings in the arguments.
     calls: { ...queues('-'), ...called('Worker WorkerPro', '- -') },
     options: { ...onlyWithin('connection'), connection: 'settings', client: 'ignored connection' },
     nested: { ...ioredisAlone, url: 'url' },

@@ -1,4 +1,4 @@
-/** What a setting of a client says: the end of the variable that would say the same. */
+/** The meaning of a client's setting, written as the suffix of the equivalent variable. */
 export type ClientSetting =
   | 'URL'
   | 'HOST'
@@ -60,7 +60,7 @@ export interface ClientLibrary {
   nested?: Readonly<Record<string, Takes>>;
   /** An option that must name Redis: others are for something else. */
   marked?: string;
-  /** What is assigned: `Resque.redis = …`. Within the block of a call: `Sidekiq.configure_server.redis`. */
+  /** Settings made by assignment: `Resque.redis = …`. Within the block of a call: `Sidekiq.configure_server.redis`. */
   given?: Readonly<Record<string, Takes>>;
   /** Settings that name a driver and then what that takes: `cache_store redis_cache_store`. */
   drivers?: Readonly<Record<string, Takes>>;

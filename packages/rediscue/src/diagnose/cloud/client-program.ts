@@ -5,8 +5,8 @@ import type { CloudContext } from './provider.ts';
 const limitMs = 8_000;
 
 /**
- * What the provider's own client prints as JSON, such as the token of its login. Null if it isn't installed, and a
- * sentence of the client if it fails.
+ * Returns the JSON output of the provider's own client, such as its access token. Null if it isn't installed, and the
+ * client's error message if it fails.
  */
 export async function readClientJson(
   program: string,

@@ -20,7 +20,7 @@ export const cloudNames = Object.keys(clouds) as CloudName[];
 
 export const cloudNamed = (name: CloudName): Promise<Cloud> => clouds[name]();
 
-/** What could not be asked, and why. */
+/** A query that couldn't be made, and why. */
 interface Unasked {
   what: string;
   why: string;
@@ -53,7 +53,7 @@ export async function askClouds(
       };
       const done = cloud
         .lookUp({ ...context, scope, signal }, listener)
-        // A fault of one look-up must not end the diagnosis of the servers.
+        // One failed lookup must not stop the diagnosis of the servers.
         .catch((error: unknown) => listener.miss(cloud.title, error instanceof Error ? error.message : String(error)))
         .then(() => true);
       const isWhole = await Promise.race([done, ended.then(() => false)]);

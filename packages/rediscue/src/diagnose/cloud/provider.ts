@@ -2,7 +2,7 @@ import type { Answer } from './facts/index.ts';
 import type { HostedLog } from './hosted-log.ts';
 
 /**
- * Where to look, as `cloud` in rediscue.yaml says. What is missing comes from the settings of the provider's client.
+ * The scope to inspect, from `cloud` in rediscue.yaml. Missing values come from the settings of the provider's client.
  */
 export interface Scope {
   /** Of Google or Railway. */
@@ -10,7 +10,7 @@ export interface Scope {
   region?: string | undefined;
   /** Of `~/.aws/config`. */
   profile?: string | undefined;
-  /** What runs the app, where its addresses don't show it: `api`, or at AWS `cluster/api`. */
+  /** The services that run the app, if its addresses don't identify them: `api`, or at AWS `cluster/api`. */
   services?: readonly string[] | undefined;
   /** Of Azure. */
   subscription?: string | undefined;
@@ -20,15 +20,15 @@ export interface Scope {
   environment?: string | undefined;
 }
 
-/** What a login of this machine is used for. */
+/** The context for querying a provider with this machine's credentials. */
 export interface CloudContext {
   environment: Readonly<Record<string, string | undefined>>;
   scope: Scope;
   /** The app's folder: some clients remember what belongs to it. */
   folder: string;
-  /** Hosts of the app's Redis: their names may tell the region. */
+  /** Hosts of the app's Redis: their names may reveal the region. */
   hosts: readonly string[];
-  /** Ends everything. What was told until then counts. */
+  /** Aborts all queries. Results reported until then still count. */
   signal: AbortSignal;
 }
 

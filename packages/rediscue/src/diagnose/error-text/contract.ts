@@ -29,7 +29,7 @@ const ExplainedError = z.object({
 });
 export type ExplainedError = z.infer<typeof ExplainedError>;
 
-/** What `rediscue explain --json` prints for an error message or a log. */
+/** The output of `rediscue explain --json` for an error message or a log. */
 export const Explanation = z.object({
   schema: z.literal(1),
   lines: z.int(),

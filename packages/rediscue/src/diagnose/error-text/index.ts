@@ -6,7 +6,7 @@ import type { ExplainedError, Explanation } from './contract.ts';
 /** Up to this length, a text is one pasted error, and its reader believes that it is about Redis. */
 const pastedLines = 60;
 
-/** What the errors of a text mean, the one that matters most first. Pure. */
+/** Explains the errors in a text, the most important first. Pure. */
 export function explainErrors({ lines, matches, leftOut, unknown }: LogErrors): Explanation {
   const counted = matches.filter(({ row, service }) => {
     if (service === 'redis') return true;

@@ -39,7 +39,7 @@ function indented(text: string, line: string, rest: string): string {
     : `${own}${text}`;
 }
 
-/** Where a line begins, counted from 1; null where there are not so many. */
+/** The offset of a line, counted from 1; null if there are fewer lines. */
 function startOf(units: string, line: number): number | null {
   let at = 0;
   for (let count = 1; count < line; count += 1) {

@@ -48,7 +48,7 @@ function needsOfStep(step: Step): Need[] {
       const [program = ''] = step.argv;
       if (/^(gcloud|aws|az|railway|upstash|terraform|tofu|gh)$/.test(program)) return ['cloud'];
       if (program === 'kubectl') return ['cluster'];
-      // What `xargs` runs is a program too.
+      // The command that `xargs` runs counts as a program too.
       const calls = [step.argv, ...(step.into ?? []).map((argv) => (argv[0] === 'xargs' ? argv.slice(1) : argv))];
       return calls.some(([name = '', ...rest]) => isRoots(name, rest)) ? ['root'] : [];
     }

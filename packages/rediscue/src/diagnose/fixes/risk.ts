@@ -7,7 +7,7 @@ const order: readonly Effect[] = ['none', 'safe', 'disruptive', 'destructive'];
 const worst = (effects: readonly Effect[]): Effect =>
   order[Math.max(0, ...effects.map((effect) => order.indexOf(effect)))] ?? 'none';
 
-/** What an action changes at worst. */
+/** The worst effect that an action can have. */
 export function riskOf({
   save = [],
   steps,
@@ -29,7 +29,7 @@ export function riskOf({
   return keepsData && effect === 'destructive' ? 'disruptive' : effect;
 }
 
-/** What a step changes. What is not known counts as destructive: nothing becomes harmless by being new. */
+/** The effect of a step. Unknown steps count as destructive, so a new kind of step is never taken for harmless. */
 export function effectOf(step: Step): Effect {
   switch (step.do) {
     case 'command':
@@ -306,7 +306,7 @@ function effectOfProgram(argv: readonly string[]): Effect {
   const name = program.slice(program.lastIndexOf('/') + 1);
   if (name === 'xargs' || (name === 'sudo' && rest[0] !== '-u')) return effectOfProgram(rest);
   if (name === 'runuser' || name === 'sudo') return effectOfProgram(rest.slice(rest.indexOf('--') + 1));
-  // What runs inside of something is judged as if it ran here.
+  // A wrapped command is judged as if it ran directly.
   if (name === 'timeout') return effectOfProgram(rest.slice(1));
   if (name === 'nsenter') return effectOfProgram(rest.slice(rest.indexOf('-n') + 1));
   if (/^(docker|podman)$/.test(name) && rest[0] === 'exec') return effectOfProgram(rest.slice(2));

@@ -36,7 +36,7 @@ export interface ProbeOptions {
   environment: Readonly<Record<string, string | undefined>>;
   /** The environment that somebody named, such as `staging`: what its own env file says is meant. */
   named?: string;
-  /** What the user said about the application: its URLs, its log, its other servers. */
+  /** The user's settings for the application: its URLs, its log, its other servers. */
   app?: AppSettings | null;
   /** The errors in the output of an app that was watched. */
   said?: AppLogFact;
@@ -56,7 +56,7 @@ export interface ProbeOptions {
   onWindow?: () => void;
 }
 
-/** What every probe gets: its time limits, and where to record facts. */
+/** The context of every probe: its time limits, and the list of facts. */
 export class ProbeContext {
   readonly options: ProbeOptions;
   readonly signal: AbortSignal;

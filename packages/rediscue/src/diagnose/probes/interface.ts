@@ -3,13 +3,13 @@ import type { ClientLine, Connection } from '../../redis/index.ts';
 import type { Endpoint, Target } from '../../redis/target/types.ts';
 import type { ProbeContext } from './context.ts';
 
-/** What the connection stages pass on to later probes. */
+/** The results that the connection stages pass on to later probes. */
 export interface ReachedServer {
   /** Logged in, with the database selected. Null when a stage failed. */
   connection: Connection | null;
   /** A second connection with the admin credential, if there is one and it works. */
   adminConnection: Connection | null;
-  /** What answered: a data server, a Sentinel, or nothing that can be asked. */
+  /** The kind of server that answered: a data server, a Sentinel, or nothing that can be asked. */
   speaks: 'data' | 'sentinel' | 'nothing';
   /** The server's IP address, as soon as a connection was tried. */
   remoteAddress: string | null;
@@ -23,7 +23,7 @@ interface Reading {
   clients: readonly ClientLine[] | null;
 }
 
-/** Who did what between two readings, without our own share. Null if they can't be compared. */
+/** Attributes the traffic between two readings to clients, without our own. Null if the readings can't be compared. */
 export type CompareReadings = (
   before: Reading,
   after: Reading,

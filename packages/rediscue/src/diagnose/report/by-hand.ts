@@ -5,7 +5,7 @@ type ReportedFix = RootCause['remedies'][number];
 const at = ({ file, line }: { file: string; line?: number | undefined }): string =>
   line === undefined ? file : `${file}, line ${line}`;
 
-/** What is changed in files, exactly where that is known; then what has to be at hand for the commands. */
+/** Instructions for editing files: the exact change if it is known, otherwise the place. */
 export function byHand({ places, edits = [] }: ReportedFix): string[] {
   if (edits.length === 0) return places.map((place) => `Edit ${at(place)}`);
   return edits.map((edit) =>

@@ -6,7 +6,7 @@ import { observedIn } from './text-watched.ts';
 
 type Source = FactData<'target'>['sources'][number];
 
-/** Where a target's address is set, the winning place first. */
+/** The places that set a target's address, the winning one first. */
 export const sourcesOf = (report: Report, target: string | null): Source[] => factOf(report, target)?.sources ?? [];
 
 const factOf = ({ evidence }: Report, target: string | null): Partial<FactData<'target'>> | undefined =>
@@ -54,7 +54,7 @@ export function setIn(report: Report, root: RootCause): string | null {
   return `In ${inWords(first)}${more.length === 0 ? '' : `, and ${plural(more.length, 'more place')}`}`;
 }
 
-/** What code fixes has no name: `: localhost:6379`. */
+/** A value that is hard-coded has no name: `: localhost:6379`. */
 function fixedText({ part }: Source, { addresses = [] }: Partial<FactData<'target'>> = {}): string {
   const [address, ...more] = addresses;
   if (!address || more.length > 0) return '';

@@ -1,6 +1,6 @@
 import type { Report } from './contract.ts';
 
-/** What the reader's screen can show and how much of it is wanted. Only the text renderer uses most of it. */
+/** The screen's capabilities and the wanted level of detail. Most options apply only to the text renderer. */
 export interface RenderOptions {
   colour: boolean;
   /** Symbols and dashes beyond ASCII. */
@@ -22,9 +22,9 @@ export interface RenderOptions {
   canFix?: boolean;
   /** The project's folder, if the reader is in another one: runbooks run in the project. */
   elsewhere?: string;
-  /** Where the project is in its repository, with `/` at its end: code hosts look for files from the root on. */
+  /** The project's path in its repository, ending in `/`: code hosts resolve files from the repository's root. */
   within?: string;
-  /** What the manual says of a code, for formats that carry it along. */
+  /** The manual's entry for a code, for formats that include it. */
   manual?: (code: string) => ManualEntry | null;
 }
 

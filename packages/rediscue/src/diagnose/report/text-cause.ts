@@ -13,7 +13,7 @@ import { likelyCauses } from './text-app.ts';
 /** More commands than this push the cause off the screen. */
 const maxCommands = 6;
 
-/** What is wrong, where it is set, and one fix. */
+/** Formats a cause: the problem, where it is set, and one fix. */
 export function cause(
   report: Report,
   { root, others }: CauseItem,
@@ -42,7 +42,7 @@ function onTarget({ targets, evidence }: Report, { target, summary, evidence: id
   return targets.length > 1 && target !== null && where.length === 0 && !isNamed ? `Target: ${target}` : null;
 }
 
-/** What only a person can answer, and the command that asks. */
+/** Formats a question that only the user can answer, and the command that asks it. */
 function question({ question: asked }: RootCause, options: RenderOptions, paint: Paint): string[] {
   if (asked === undefined) return [];
   const files = [...new Set(asked.edits.map(({ file }) => file))].join(', ');

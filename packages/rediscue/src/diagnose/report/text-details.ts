@@ -30,7 +30,7 @@ function areasOf(at: ReturnType<typeof endpointsOf>[number], { width }: RenderOp
   ];
 }
 
-/** What is known, and the names of what is not. */
+/** Formats the known measurements, and names the unknown ones. */
 function inShort(figures: readonly Measurement[]): string {
   const missing = figures.filter(({ text }) => text === unknown).map(({ name }) => name);
   const known = figures.filter(({ text }) => text !== unknown).map(({ name, text }) => `${name} ${clean(text)}`);

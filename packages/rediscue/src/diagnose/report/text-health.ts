@@ -13,7 +13,7 @@ import type { RenderOptions } from './options.ts';
 
 type Row = readonly [label: string, text: string];
 
-/** What was checked, with its main numbers: a list for one target, a line each for several. */
+/** The checked targets with their main numbers: a list for one target, a line each for several. */
 export function health(report: Report, { width }: RenderOptions): string[] {
   if (report.look === 'files') return report.status === 'unknown' ? [] : read(report, width);
   if (report.status !== 'healthy') return [];
@@ -26,7 +26,7 @@ export function health(report: Report, { width }: RenderOptions): string[] {
   );
 }
 
-/** What was read, where nothing was contacted. */
+/** Summarizes the files that were read, if no server was contacted. */
 function read({ evidence, targets }: Report, width: number): string[] {
   const programs = evidence.filter(({ probe }) => probe === 'program').length;
   const found =

@@ -6,7 +6,7 @@ import type { ConnectionResult, ObservedConnection, ObservedFact } from '../../f
 import type { Report } from './contract.ts';
 import type { RenderOptions } from './options.ts';
 
-/** What was seen of the app, if one was watched. */
+/** The observations of the app, if one was watched. */
 export const observedIn = ({ evidence }: Report): ObservedFact | undefined =>
   evidence.find(({ probe }) => probe === 'observed')?.data as ObservedFact | undefined;
 

@@ -62,7 +62,7 @@ function brief(report: Report, options: RenderOptions, paint: Paint): string[][]
     report,
     report.rootCauses.filter((root) => !isSerious(root) && !folded.includes(root)),
   );
-  // Where no cause is known, what could not be checked is the answer.
+  // If no cause is known, the list of things that couldn't be checked is the answer.
   const isAnswer = report.status === 'unknown' || isUnexplained(report);
   const reasons = isAnswer ? reasonsOf(report).slice(0, maxReasons) : [];
   // Standing advice, however serious, doesn't hide what is happening now.

@@ -40,7 +40,7 @@ function ofContainer(report: Report): string | null {
   return `Your app's container ${worst.code === 'container/restart-loop' ? 'keeps restarting' : "isn't running"}`;
 }
 
-/** What a log shows comes before what was checked or read. */
+/** An error in a log takes priority over the results of checks and files. */
 function ofLog(report: Report): string | null {
   const { loggedError, status, rootCauses } = report;
   if (loggedError === undefined || status === 'healthy') return null;
@@ -61,7 +61,7 @@ const refusesOnlyWrites = ({ code }: { code: string }): boolean =>
     code,
   );
 
-/** What the app can't do because of these causes. */
+/** The verb for what the app can't do because of these causes. */
 function lostBy(fatal: readonly RootCause[]): string {
   if (fatal.length === 0) return 'use';
   if (fatal.every(refusesOnlyWrites)) return 'write to';

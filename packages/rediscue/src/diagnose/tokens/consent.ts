@@ -14,7 +14,7 @@ export const providerTitles: Readonly<Record<TokenProvider, string>> = {
 const visible = (text: string): string =>
   text.replace(/[\p{Cc}\p{Cf}]/gu, (sign) => `\\u{${sign.codePointAt(0)?.toString(16)}}`);
 
-/** What the user agrees to, as a verb phrase. */
+/** The action that the user agrees to, as a verb phrase. */
 export const consentText = ({ from, server }: TokenSource): string =>
   'command' in from
     ? `run \`${visible(from.command)}\`, and send its output to ${server}`

@@ -1,4 +1,4 @@
-/** What a token says about itself. Nothing here is verified: that is the server's job. */
+/** A token's claims. Nothing here is verified: that is the server's job. */
 export interface TokenContents {
   /** In ms since 1970; null if it doesn't say. */
   expiresAt: number | null;

@@ -6,7 +6,7 @@ import { appId, namePattern } from '../probes/server/client-groups.ts';
 import { isApplication } from '../probes/server/own-traces.ts';
 import { commandName, type Reading } from './reading.ts';
 
-/** What one app did in a window. */
+/** One app's activity in a window. */
 export interface App extends ClientTraffic {
   /** The last commands of its active connections, weighted by calls where the server counts them. */
   lastCommands: Map<string, number>;
@@ -27,7 +27,7 @@ export interface Apps {
 
 const maxHosts = 5;
 
-/** What each app did between two readings of CLIENT LIST. */
+/** Each app's activity between two readings of CLIENT LIST. */
 export function appsBetween(before: Reading, after: Reading, windowMs: number, options: AppOptions): Apps {
   const earlier = new Map((before.clients ?? []).map((line) => [connectionId(line), line]));
   const later = new Map((after.clients ?? []).map((line) => [connectionId(line), line]));

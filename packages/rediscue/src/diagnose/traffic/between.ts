@@ -8,7 +8,7 @@ import { commandsBetween, increase, type Reading, wasReset, windowMsOf } from '.
 import type { Sightings } from './sightings.ts';
 
 export interface TrafficOptions extends AppOptions {
-  /** What we sent ourselves between the readings: calls by command (`GET`, `CLIENT LIST`), and bytes. */
+  /** Our own traffic between the readings: calls by command (`GET`, `CLIENT LIST`), and bytes. */
   ownCalls?: ReadonlyMap<string, number>;
   ownBytes?: { sent: number; received: number };
   /** Single commands that were seen. They add keys, and make the division among clients better. */
@@ -19,8 +19,8 @@ const maxLines = 50;
 const maxClients = 50;
 
 /**
- * Who did what between two readings of one server, ranked by cost. Null if the readings can't be compared, because the
- * server restarted or its counters were reset.
+ * The traffic by client and command between two readings of one server, ranked by cost. Null if the readings can't be
+ * compared, because the server restarted or its counters were reset.
  */
 export function trafficBetween(before: Reading, after: Reading, options: TrafficOptions = {}): Traffic | null {
   const windowMs = windowMsOf(before, after);

@@ -16,7 +16,7 @@ const smallReply =
   /SET(?:EX|NX)?$|ADD|PUSH|INCR|DECR|^H?DEL|UNLINK|REM|EXPIRE|TTL|EXISTS|LEN|CARD|ACK|PING|MULTI|SELECT/;
 const smallBytes = 8;
 const addsData = /SET(?:EX|NX|RANGE|BIT)?$|ADD|PUSH|INCR|APPEND|INSERT|RESTORE|STORE$|COPY/;
-/** What a server needs for a new key or member, besides its bytes. */
+/** A server's overhead for a new key or member. */
 const overheadBytes = 100;
 
 /**
@@ -53,7 +53,7 @@ function divideBytes(
     const sizeOf = ({ each, line }: Draft) =>
       each[field] ?? (field === 'bytesOut' && smallReply.test(line.command) ? smallBytes : null);
     const expected = sum(drafts, (draft) => (sizeOf(draft) ?? 0) * draft.line.calls);
-    // What lines of a known size leave over belongs to the others, by their time.
+    // The bytes that lines of known size don't account for are shared among the other lines, by their time.
     const workOf = ({ line }: Draft) => (line.micros ?? 0) + line.calls;
     const unknownWork = sum(
       drafts.filter((draft) => sizeOf(draft) === null),
@@ -87,6 +87,6 @@ function addGrowth(drafts: readonly Draft[], growthBytes: number | null): void {
 /** Copying a kilobyte from or to a socket takes a server about a microsecond, which INFO commandstats leaves out. */
 const bytesPerMicro = 1000;
 
-/** What lines are ranked by, in microseconds. Where time is unknown, each call counts as one. */
+/** The cost by which lines are ranked, in microseconds. If the time is unknown, each call counts as one. */
 export const costOf = (line: TrafficLine): number =>
   (line.micros ?? line.calls) + ((line.bytesIn ?? 0) + (line.bytesOut ?? 0)) / bytesPerMicro;

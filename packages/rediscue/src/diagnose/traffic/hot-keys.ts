@@ -7,7 +7,9 @@ import type { ServerTraffic } from '../../facts/traffic.ts';
 import { parseHotKeys } from '../../redis/index.ts';
 import type { Session } from './session.ts';
 
-/** One command in 97 costs the server nothing that can be measured, and an odd ratio tells our runs from others. */
+/**
+ * One command in 97 costs the server nothing that can be measured, and an odd ratio distinguishes our runs from others.
+ */
 const hotKeysRatio = 97;
 /** Somebody may still want to read the results of their run of HOTKEYS. */
 const othersResultsMs = 10 * minuteMs;

@@ -40,7 +40,7 @@ export function linesOf(
   return drafts.map(({ line }) => line);
 }
 
-/** Who sends which command. */
+/** Attributes commands to the clients that send them. */
 class Senders {
   readonly sampled: readonly ClientSighting[];
   readonly logged: readonly ClientSighting[];
@@ -97,7 +97,7 @@ class Senders {
         }),
       ),
       ...others.map(({ client, lastCommands }): Part => {
-        // Who wasn't in the sample has sent less than those who were.
+        // A client that wasn't in the sample sent less than those that were.
         const weight = isCounted || seen.size === 0 ? (lastCommands.get(command) ?? 0) : 0.5;
         return { client, from: 'last-command', weight, sightings: [] };
       }),
@@ -182,7 +182,7 @@ function fromCommands(commands: readonly CommandTraffic[], senders: Senders, isR
   return drafts;
 }
 
-/** Where the server has no INFO commandstats. */
+/** The fallback for servers without INFO commandstats. */
 const fromSampleAlone = (senders: Senders, scale: number): Draft[] =>
   [...Map.groupBy(senders.sampled, ({ command }) => command)].flatMap(([command, { length }]) =>
     divide(

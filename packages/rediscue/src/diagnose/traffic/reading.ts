@@ -3,7 +3,7 @@ import type { CommandTraffic } from '../../facts/traffic.ts';
 import { type ClientLine, infoParts, numberOf } from '../../redis/index.ts';
 import { isOwnQuestion } from '../probes/server/own-traces.ts';
 
-/** What a server said at one point in time. */
+/** A server's counters at one point in time. */
 export interface Reading {
   /** On any steady clock. The server's own clock is used where INFO has it. */
   atMs: number;

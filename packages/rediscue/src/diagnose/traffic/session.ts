@@ -21,7 +21,7 @@ export interface SessionOptions {
 
 const answerMs = 15_000;
 
-/** What is missing without each command. */
+/** The information that is missing if a command is refused. */
 const sources = {
   'CLIENT LIST': 'the names of clients',
   MONITOR: 'the keys of commands',
@@ -76,7 +76,7 @@ export class Session implements Disposable {
     return this.#refused.has(command);
   }
 
-  /** What is missing because of refusals. */
+  /** The information that is missing because commands were refused. */
   notChecked(): NotChecked[] {
     return Object.entries(sources).flatMap(([command, what]) =>
       this.isRefused(command) ? { what, why: `${command} is refused: ${this.#refused.get(command)}` } : [],
@@ -111,7 +111,7 @@ export class Session implements Disposable {
     this.#ownBytes = { sent: this.#ownBytes.sent + sent, received: this.#ownBytes.received + received };
   }
 
-  /** What we sent since the last call. */
+  /** Our own traffic since the last call. */
   takeOwn(): { ownCalls: Map<string, number>; ownBytes: { sent: number; received: number } } {
     const own = { ownCalls: this.#ownCalls, ownBytes: this.#ownBytes };
     this.#ownCalls = new Map();

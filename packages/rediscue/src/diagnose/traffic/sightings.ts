@@ -16,7 +16,7 @@ export interface Sighting {
   /** The name that its connection was seen to take. */
   clientName: string | null;
   script: string | null;
-  /** What a script called, and how often. */
+  /** The commands that a script called, with their counts. */
   inner: Map<string, number>;
   bytesIn: number | null;
   /** The key whose whole value is the reply. */
@@ -27,7 +27,7 @@ export interface Sighting {
   micros: number | null;
 }
 
-/** What was seen of single commands in a window. */
+/** The individual commands observed in a window. */
 export interface Sightings {
   sample: (SampleSize & { sightings: Sighting[] }) | null;
   /** From the slow log and the log of large replies. */
@@ -69,7 +69,7 @@ export function sightingsOf(commands: readonly SampledCommand[]): Sighting[] {
   return sightings;
 }
 
-/** What is shown instead of a key. */
+/** The subject to show for a command without a key. */
 function subjectOf(command: string, words: readonly string[]): string | undefined {
   if (/^(?:S?PUBLISH|[PS]?SUBSCRIBE)$/.test(command)) return words[1];
   const before = command === 'SCAN' ? 'MATCH' : /^XREAD(?:GROUP)?$/.test(command) && 'STREAMS';

@@ -4,7 +4,7 @@ import { realFolder } from '../../../redis/target/compose-origin.ts';
 import type { InspectedContainer } from '../../probes/runtime/inspect.ts';
 import { inProject, packageOf } from '../call-site.ts';
 
-/** Where images have the files of the system and of a language. */
+/** The folders of an image that hold system and language files. */
 const ofSystem = /^\/(?:usr\/(?:local\/)?(?:lib|bin|share)|lib|bin|etc|root\/\.|\.rediscue)/;
 const maxFoldersAbove = 4;
 

@@ -102,7 +102,7 @@ export class Conversation {
     this.#send = send;
   }
 
-  /** What the app waits for, if nothing has come back yet. */
+  /** The kind of response that the app is waiting for, if none has arrived yet. */
   get unanswered(): 'tls' | 'use' | null {
     if (this.#hasAnswer) return null;
     if (this.#protocol === 'tls') return 'tls';

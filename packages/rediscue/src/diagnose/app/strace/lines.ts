@@ -2,13 +2,13 @@
 export interface SystemCall {
   thread: number;
   name: string;
-  /** What stands between the brackets. */
+  /** The text between the brackets. */
   args: string;
   /** Null while the call has not returned. */
   result: number | null;
   /** `ECONNREFUSED`. */
   errno: string | null;
-  /** What a returned descriptor refers to: a path, or `socket:[123]`. */
+  /** The target of a returned descriptor: a path, or `socket:[123]`. */
   returned: string | null;
 }
 
@@ -65,7 +65,7 @@ const bytesOf = (hex: string) => Buffer.from(hex.replaceAll('\\x', ''), 'hex');
 /** Older versions print paths without escapes. */
 const unescaped = (text: string): string => (text.startsWith('\\x') ? bytesOf(text).toString() : text);
 
-/** What the descriptors among the arguments refer to. */
+/** The targets of the descriptors among the arguments. */
 export const descriptorsOf = (args: string, count = 1): string[] =>
   args
     .split(', ', count)

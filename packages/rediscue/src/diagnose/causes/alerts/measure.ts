@@ -56,6 +56,6 @@ export const increase = (metric: MetricName, seconds: number, narrowed: Selectio
 export const ratio = (part: Measure, whole: Measure): Measure => ({ kind: 'ratio', part, whole });
 export const sum = (one: Measure, other: Measure): Measure => ({ kind: 'sum', of: [one, other] });
 
-/** What a rule says of a metric that must not be 0. */
+/** The part of a rule that alerts when a metric is 0. */
 export const isZero = (metric: MetricName, narrowed: SelectionFilter = {}) =>
   ({ measure: value(metric, narrowed), unit: 'state', bad: 'below' }) as const;

@@ -1,4 +1,4 @@
-/** Who exposes a metric. */
+/** The component that exposes a metric. */
 export type Source =
   | 'scrape'
   | 'probe'
@@ -8,7 +8,7 @@ export type Source =
   | 'certificate'
   | 'application'
   | 'agent'
-  /** What only the agent knows, and no Prometheus: its diagnoses find it. */
+  /** Only the agent knows these metrics, from its diagnoses. Prometheus doesn't have them. */
   | 'diagnosis'
   | 'alertmanager';
 

@@ -148,7 +148,7 @@ function ofLooks(project: ProjectView): (CauseFinding | Undecided)[] {
   });
 }
 
-/** What the log says about failures that happen now. They are a symptom only of a Redis that can't be used. */
+/** Findings for ongoing failures in the log. They count as a symptom only of a Redis that can't be used. */
 function ofLog(project: ProjectView): CauseFinding[] {
   const log = logOf(project);
   if (log === undefined) return [];

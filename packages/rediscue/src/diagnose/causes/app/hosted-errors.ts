@@ -82,7 +82,7 @@ function mayBe(set: string, address: string): boolean {
 }
 
 const notDeployed = 'cloud/change-not-deployed';
-/** What a provider shows that makes an app send the wrong password, or none. */
+/** Cloud causes that make an app send the wrong password, or none. */
 const ofCredentials = ['cloud/secret-invalid', 'cloud/secret-missing', 'cloud/keys-disabled', 'cloud/wrong-variable'];
 
 function causesOf({ row, app, isOtherAddress }: HostedError): string[] {

@@ -17,9 +17,9 @@ export interface LoggedError {
   event: AppLogEvent;
   row: ErrorRow;
   severity: Severity;
-  /** Where the client went, if the error says so. */
+  /** The address that the client connected to, if the error names it. */
   address: string | null;
-  /** What a PING and a search of the project found for an address that no target has. */
+  /** The results of a PING and of a search of the project, for an address that no target has. */
   looked: LoggedAddress | undefined;
   /** The targets that it may be about: those with its address, or all if it names none. */
   targets: TargetView[];
@@ -254,5 +254,5 @@ function isSameAddress(a: string | null, b: string | null): boolean {
   );
 }
 
-/** Names that tell one error of a log from the others. */
+/** Names that distinguish one error of a log from the others. */
 export const namesOf = ({ row, address }: LoggedError): string[] => [row.id, ...(address === null ? [] : [address])];

@@ -78,7 +78,7 @@ function whatElse({ row, address }: LoggedError, { declared, entries: [at] }: Ta
   return row.origin === 'client' ? ', so the fault is in your app' : '';
 }
 
-/** What its names and numbers say comes before the usual causes. */
+/** Hints from the error's own names and numbers come before the usual causes. */
 export const likelyOf = ({ event, row }: LoggedError): string[] => [...(event.notes ?? []), ...row.causes];
 
 /** Why a client uses its default, although an address is set. */

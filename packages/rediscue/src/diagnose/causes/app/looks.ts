@@ -62,7 +62,7 @@ export function stateOf(target: TargetView): 'healthy' | 'failing' | 'unknown' {
   return problems.some(({ kind, tolerated }) => !tolerated && kind !== 'tls-conflict') ? 'failing' : 'unknown';
 }
 
-/** Where the data is: with Sentinels, the primary that they report. */
+/** The servers that hold the data: with Sentinels, the primary that they report. */
 function servedOf(target: TargetView): readonly EndpointView[] {
   if (target.declared?.kind !== 'sentinel') return target.entries;
   const primaries = target.endpoints.filter((at) => at.get('learned')?.as === 'primary');
@@ -123,7 +123,7 @@ export function isOld({ at }: AppLogEvent, nowMs: number, afterMs = dayMs): bool
   return at !== null && nowMs - Date.parse(at) > afterMs;
 }
 
-/** Who gives a log says that the application fails, so its errors count whatever their dates. */
+/** A user who passes a log says that the application fails, so its errors count whatever their dates. */
 export const isGiven = ({ from }: AppLogFact): boolean => from === 'argument';
 
 /** The container is still running and Redis works, so the logged failure may be over although no line says so. */

@@ -40,7 +40,7 @@ function describeMismatch(
   { project }: TargetView,
 ): string {
   const image = project.programs.find(({ subject }) => subject === program)?.image?.place;
-  // What a published image reads is known by its name: there is no code to show.
+  // A published image's variables are known from its name, so there is no code to show.
   const isImage = image !== undefined && placeText(image) === placeText(instead.place);
   const inPackage = instead.place.file.endsWith('package.json') ? 'A package' : 'The code';
   const reader = isImage ? 'The image' : inPackage;
@@ -50,7 +50,7 @@ function describeMismatch(
   );
 }
 
-/** Where the files show that the login works as it is, another name for it harms nobody. */
+/** A misnamed variable is harmless if the files show that the connection works without it. */
 const mayMatter = ({ instead }: Unread, { server }: Consumer): boolean =>
   !/_(TLS|ENABLED|DB)$/.test(instead.means) &&
   (!/_(PASSWORD|USERNAME|PASSWORD_FILE)$/.test(instead.means) || server === null || server.password === 'none-given');

@@ -58,7 +58,7 @@ function refusal(at: EndpointView, command: readonly string[]): string | null {
   return write && ['OOM', 'MISCONF', 'NOREPLICAS', 'CLUSTERDOWN'].includes(write) ? write : null;
 }
 
-/** Where the files of the project say how the container is checked. */
+/** The place in the project's files that defines the container's health check. */
 function checkPlace(at: EndpointView, { service }: Container): Step | undefined {
   const program = composeService(at.target.project, service);
   return program && edit(program.healthCheck?.place ?? program.place);

@@ -12,7 +12,7 @@ export interface LoggedCommand {
   text: string;
 }
 
-/** What the log says in each case: the user, where it is named, and the command. */
+/** The logged reply for each case. It captures the command, and the user if one is named. */
 const replies = {
   denied: /(?:\bUser (?<user>\S+)|this user) has no permissions to run the '(?<command>[^']+)' command/i,
   'unknown-command': /unknown command [`'"]?(?<command>[\w.|-]+)/i,

@@ -35,7 +35,7 @@ function ofService(service: CloudService, project: ProjectView): Verdict {
   const whole = listOf(project, provider, (each) => each !== null && each === region);
   const led = variables.find(({ host }) => host !== null && isPrivate(host));
   if (!whole || !led || instanceFor(project.cloud, service) !== null) return null;
-  // Whoever lists all regions also asks whether a server of one's own has the address.
+  // A listing of all regions also checks whether a self-hosted server has the address.
   const isNobodys = whole.region === allRegions ? isNotFound(project, 'address', led.host) : around.some(isAddressed);
   if (!isNobodys || around.some(({ endpoints }) => endpoints.length === 0)) return null;
   if (targetsFor(project, service).some(isSeenWorking)) return null;

@@ -23,7 +23,7 @@ const cloud = (over: Partial<CloudFact> = {}): CloudFact => ({
   ...over,
 });
 
-/** What the provider says, beside a target in its network that this machine does not reach. */
+/** Cloud facts, with a target in the provider's network that this machine can't reach. */
 export const outside = (over: Partial<CloudFact>) => ({
   endpoints: { '10.0.0.3:6379': unconnected('timed-out') },
   machine: { cloud: cloud(over) },

@@ -155,7 +155,7 @@ export function hasName({ entries }: TargetView): boolean | null {
 /** Rediscue can use it from here. */
 export const isSeenWorking = (target: TargetView): boolean => target.entries.some(isUsable);
 
-/** What a finding of the cloud says it is about. */
+/** The subjects that a cloud finding concerns. */
 export const concerning = (targets: readonly TargetView[], services: readonly { name: string }[] = []) => ({
   concerns: [
     ...targets.flatMap(({ endpoints }) => endpoints.map(({ subject }) => subject)),

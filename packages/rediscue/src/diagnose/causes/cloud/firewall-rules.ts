@@ -14,7 +14,7 @@ export const closedByRules = (project: ProjectView): Verdict =>
 
 const defaultPort = 6379;
 
-/** What is between a service and its instance, where both sides are known. */
+/** Checks for firewall rules between a service and its instance, if both sides are known. */
 function closed(service: CloudService, project: ProjectView): Verdict {
   const led = instanceFor(project.cloud, service);
   if (led === null) return null;

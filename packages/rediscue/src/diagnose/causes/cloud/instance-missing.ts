@@ -38,7 +38,7 @@ const placeText = ({ project, region }: Pick<Refusal, 'project' | 'region'>): st
     region === null ? null : `${project === null ? ' in' : ','} ${region}`,
   ].join('');
 
-/** Where the project's files declare the instance. */
+/** The instance's declaration in the project's files. */
 const declaredAs = (name: string | null, project: ProjectView) =>
   project.objects('managed-redis').find(({ data }) => name !== null && data.id === name) ?? null;
 

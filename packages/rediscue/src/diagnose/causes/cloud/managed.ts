@@ -38,7 +38,7 @@ export function mayLeadTo(provider: CloudInstance['provider'], target: TargetVie
   return provider === 'other' || (managedBy(target)?.provider ?? provider) === provider;
 }
 
-/** Where an application can get its password, if the provider told of its database. */
+/** Says where an application can get its password, if the provider reported its database. */
 export function seePassword(target: TargetView): Action | null {
   const instance = instanceOf(target);
   if (instance?.iamOnly)
@@ -63,7 +63,7 @@ export function changeSetting(target: TargetView, managed: ManagedServer, settin
   return allOf(clientOf(managed).set({ ...managed, name }, setting, value));
 }
 
-/** Where a person changes a setting of this service, as a sentence without its full stop. */
+/** Says where the user changes a setting of this service, as a sentence without its full stop. */
 export function wayOf({ product, service }: ManagedServer, setting: string): string {
   if (isSize(setting)) return `Choose a larger size or plan in ${service.console}`;
   if (isLogin(setting)) return `Change users and passwords in ${service.users}`;
@@ -93,7 +93,7 @@ function settingIn(step: Step): [name: string, value: string | undefined] | null
   return `${command} ${verb}`.toUpperCase() === 'CONFIG SET' && name !== undefined ? [name, value] : null;
 }
 
-/** What a person does in place of a refused step that the provider has no command for. */
+/** The manual alternative to a refused step for which the provider has no command. */
 function wayInstead(step: Step, managed: ManagedServer): string {
   const setting = settingIn(step);
   if (setting !== null) return wayOf(managed, setting[0]);

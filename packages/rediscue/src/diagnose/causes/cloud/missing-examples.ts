@@ -40,7 +40,7 @@ const unresolved = (subject: string, over: Parameters<typeof aside>[1]): Example
   },
 });
 
-/** What providers say of instances that an application needs, and that do not exist. */
+/** Examples of providers' replies about instances that an application needs and that do not exist. */
 export const missingInstances = [
   {
     name: 'Memorystore: NOT_FOUND, and the address does not answer',

@@ -85,7 +85,7 @@ export default defineCause({
   source: 'cloud.google.com, "Configure secrets"; docs.aws.amazon.com, ECS: "ResourceInitializationError"',
   explains: ['cloud/change-not-deployed'],
   detect: (project) => {
-    // What a firewall refuses is no permission of an account.
+    // A firewall's refusal is not a missing permission.
     const denied = project.cloud.refusals.filter(({ is, kind }) => is === 'denied' && kind !== 'address');
     // The same refusal from several conditions or attempts is reported once.
     const distinct = new Map(

@@ -10,7 +10,7 @@ type Secret = SecretAt & { provider: CloudService['provider'] };
 /** Why nobody can read it. `empty`: it has no value that could be used. */
 export type SecretFault = 'missing' | 'deleted' | 'disabled' | 'empty';
 
-/** Where a secret is: in the account and region of the service that reads it, unless its own description says more. */
+/** A secret's location: the account and region of the service that reads it, unless its own description says more. */
 export function secretAt(service: CloudService, name: string, { secrets }: CloudFact): Secret {
   const { provider, region, project } = service;
   const own = secrets.find((each) => each.provider === provider && each.name === name);

@@ -230,7 +230,7 @@ function wrongWith(
   return isReported || isShared ? null : `is still a placeholder (${shape.placeholder})`;
 }
 
-/** What is wrong with a secret's value. */
+/** Describes the problem with a secret's value. */
 function wrongShape({ placeholder, variable, padded }: SecretShape): string | null {
   if (placeholder) return `is still a placeholder (${placeholder})`;
   if (variable) return `contains the literal text ${variable}, because variables are not replaced there`;

@@ -129,7 +129,7 @@ interface Wrong {
   says: string;
 }
 
-/** What is wrong with a version of an existing secret; null if nothing is known to be. */
+/** The problem with a version of an existing secret; null if none is known. */
 function wrongWith({ provider, state, versions, isWhole }: Secret, version: string | null): Wrong | null {
   if (state === 'deleted') return { fault: 'deleted', says: 'is deleted, or will be soon' };
   if (state === 'missing') return { fault: 'missing', says: 'does not exist' };

@@ -2,7 +2,7 @@ import type { CauseFinding, ProjectView } from '../define.ts';
 import { allOf } from '../define.ts';
 import { type CloudRefusal, type CloudService, concerning, describeService, targetsFor } from './cloud.ts';
 
-/** What a provider's facts show of a service: with it, its place, and the targets that it uses. */
+/** Builds a finding about a cloud service, with its place and the targets that it uses. */
 export const faultOfService = (
   project: ProjectView,
   service: CloudService,

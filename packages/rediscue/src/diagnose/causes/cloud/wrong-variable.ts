@@ -162,7 +162,7 @@ function redisIn({ cloud }: ProjectView, { provider, region }: CloudService): Cl
   return own.length === 1 ? (own[0] ?? null) : null;
 }
 
-/** What is wrong with the address in a variable; null if nothing shows it. */
+/** The problem with the address in a variable; null if there is no evidence of one. */
 export function whyWrong(service: CloudService, variable: Variable, project: ProjectView): string | null {
   const { host, refersTo } = variable;
   const { region } = service;

@@ -17,8 +17,8 @@ export const clusterViews = (target: TargetView): { at: EndpointView; view: Clus
     });
 
 /**
- * Where clients are sent for a node: its name when it announces one. A node that knows no address of its own means the
- * one it was asked at.
+ * The address to which clients are sent for a node: its name when it announces one. A node that knows no address of its
+ * own means the one it was asked at.
  */
 export const announcedBy = (node: ClusterNode, askedAt: EndpointView): Address => ({
   host: node.hostname || node.host || hostOf(askedAt),

@@ -27,7 +27,7 @@ const nouns: Record<(typeof kinds)[number], string> = {
 interface Refusal {
   what: string;
   reason: string;
-  /** What has to be corrected. Null: only the log has it, which is no file to edit. */
+  /** The place to correct. Null if only the log shows the error, so there is no file to edit. */
   place: FilePlace | null;
   /** The server whose command has it. */
   flagOf?: ProgramView;
@@ -35,7 +35,7 @@ interface Refusal {
   evidence: Citation;
 }
 
-/** What the server printed when it exited. */
+/** Finds the error in the output of the server's exit. */
 function bySaying(at: EndpointView): Refusal | null {
   const log = at.get('log');
   const event = lastEvent(at, ...kinds);
@@ -59,7 +59,9 @@ function bySaying(at: EndpointView): Refusal | null {
   };
 }
 
-/** What the file itself shows if the server's output was lost: the error goes to stderr, which is rarely kept. */
+/**
+ * Finds the error in the file itself, if the server's output was lost: the error goes to stderr, which is rarely kept.
+ */
 function byReading(at: EndpointView): Refusal | null {
   const file = at.get('configFile');
   const problem = file?.problems.find(({ isOurLimit }) => !isOurLimit);
@@ -72,7 +74,7 @@ function byReading(at: EndpointView): Refusal | null {
   return { what: 'configuration', reason: problem.reason, place: problem.place, evidence: 'configFile' };
 }
 
-/** What the project mounts into the server's container, where no container engine says how that ended. */
+/** Finds the error in the file that the project mounts into the server's container, if no engine reports the exit. */
 function byMounting(at: EndpointView): Refusal | null {
   const server = declaredStart(at);
   if (server?.runs !== 'container' || connectFailure(at) !== 'refused' || at.get('containers')) return null;

@@ -31,7 +31,7 @@ function isHarmless(problem: Problem, target: TargetView): boolean {
   );
 }
 
-/** What a program whose code isn't here makes of its variables isn't known: its `REDIS_HOST` may take a URL. */
+/** We can't know how a program uses its variables if its code isn't here: its `REDIS_HOST` may take a URL. */
 const isForUnknownCode = (target: TargetView): boolean =>
   isOnlyRead(target) &&
   target.consumers.length > 0 &&
@@ -53,7 +53,7 @@ function inCode({ client }: Problem, target: TargetView): Action | null {
   return fix(title, edit(client.place), edits.length > 0 ? { edits } : {});
 }
 
-/** Where the value is, and the code that has to change. A variable of the environment has no place. */
+/** The place of the value, and of the code that has to change. A variable of the environment has no place. */
 function placesOf({ client, part, place }: Problem, target: TargetView): CauseFinding['where'] {
   if (client?.mayChange !== false) return place ?? placeOf(target);
   return [place ?? sourceOfPart(target, part === 'url' ? undefined : part)?.place, client.place];

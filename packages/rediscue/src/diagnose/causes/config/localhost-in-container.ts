@@ -99,7 +99,7 @@ export default defineCause({
       const name = server.reachedAs[0] ?? server.name;
       const isApart = program.format === 'docker-run' && !meets(program, server);
       const place = consumer.unset.length > 0 ? program.place : placeOf(target, 'host');
-      // What a command sets for its own container is meant for it.
+      // A value that a command sets for its own container is intended for that container.
       const isGivenByHand = program.format === 'docker-run' && place?.file === program.place.file;
       const unset = consumer.unset.map((variable) => variable.name);
       const variables =

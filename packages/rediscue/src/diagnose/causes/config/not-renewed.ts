@@ -4,7 +4,7 @@ import { composeUp, edit, fix, kubectlStep, objectAt } from '../fixes/index.ts';
 import { engine, hurt, isUsable } from '../live/index.ts';
 import { type RunningOrigin, workingRivals } from './rivals.ts';
 
-/** What runs works, and the manifest says something else: the next time it is applied, that counts. */
+/** The running workload works, but its manifest differs, and takes effect the next time it is applied. */
 function driftedFromManifest(at: EndpointView): CauseFinding | null {
   const rival = at
     .get('rivals')
@@ -24,7 +24,7 @@ function driftedFromManifest(at: EndpointView): CauseFinding | null {
   };
 }
 
-/** What the cluster runs differs from its manifest: it was changed there, or the manifest was not applied since. */
+/** The running workload differs from its manifest: it was changed there, or the manifest was not applied since. */
 function liveNotRenewed(
   at: EndpointView,
   { what, name }: RunningOrigin,

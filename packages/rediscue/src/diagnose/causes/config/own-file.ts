@@ -43,7 +43,7 @@ const today = (name: string): string =>
 
 export interface Difference {
   name: string;
-  /** What the file says and what the server runs on; secrets as words. */
+  /** The values in the file and in the running server. Secrets are described, not shown. */
   file: string;
   live: string;
   place: FilePlace | null;
@@ -99,7 +99,7 @@ export function wasNeverSet(at: EndpointView): boolean {
   );
 }
 
-/** What the command line of a server sets: it beats the file. */
+/** The settings on a server's command line, which override the file. */
 const setByCommand = (at: EndpointView): ReadonlySet<string> =>
   new Set(
     (at.get('process')?.arguments ?? [])

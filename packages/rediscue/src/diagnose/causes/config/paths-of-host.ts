@@ -16,7 +16,7 @@ const opened: Readonly<Record<string, { noun: string; folderOf: (user: string) =
 /** Folders in which only root creates files. */
 const ofRoot = /^\/(?:$|(?:var\/)?run$|var$|var\/(?:log|lib)$|(?:etc|usr|root|bin|sbin|boot)(?:\/|$))/;
 
-/** What packages of Debian, Ubuntu, Fedora and others configure, who run the server as a user of its own. */
+/** Paths that the packages of Debian, Ubuntu, Fedora and others configure. They run the server as its own user. */
 const ofPackage = /^\/(?:var\/)?(?:run|log|lib)\/(redis|valkey)(?:\/|$)/;
 
 const settingOf = ({ server }: ProgramView, name: string): Setting | undefined =>

@@ -28,7 +28,7 @@ interface BeatenRival {
   rival: FactData<'rivals'>['overridden'][number];
   /** The declaration that lost, and that works. */
   other: TargetView;
-  /** What the winning one does, as a clause. */
+  /** The outcome of the winning value, as a clause. */
   does: string;
   /** The winner is what this was started with, and the loser its file of now. */
   outdated: RunningOrigin | null;

@@ -11,7 +11,7 @@ import { edit, fix } from '../fixes/index.ts';
 
 const variableOf = ({ target }: DeclaredConnection): string | null => sourceOfPart(target, 'host')?.name ?? null;
 
-/** What its code takes where nothing sets the variable: its own container, and no server is in its stack. */
+/** Nothing sets the variable, so its code defaults to its own container, and its stack has no server. */
 const isAlone = ({ program, target, address }: DeclaredConnection, project: ProjectView): boolean =>
   program?.format === 'compose' &&
   !program.hostNetwork &&

@@ -30,7 +30,7 @@ const words: Readonly<Record<string, string>> = {
   unclosed: 'has a quote or bracket that is never closed',
   unquoted: 'has a value that needs quotes',
 };
-/** What follows from how the whole file is saved. */
+/** Messages for problems with the encoding of the whole file. */
 const encodings: Readonly<Record<string, (by: string, line: number) => string>> = {
   'byte-order-mark': (by) =>
     `begins with a byte-order mark, so ${by} can't read its first line. Save it as UTF-8 without one.`,

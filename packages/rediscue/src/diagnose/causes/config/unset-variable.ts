@@ -70,7 +70,7 @@ export default defineCause({
           problem.text === null
             ? `the ${problem.part} refers to a variable that is not set`
             : `${problem.text} has no value`,
-        // What follows a `$` in a password is set nowhere, whatever is deployed.
+        // The text after a `$` in a password is never a real variable, in any deployment.
         severity: isOnlyRead(target) && problem.text !== null && !hasEnvFile(target) && 'warning',
         evidence: ['target', aboutLogin && 'auth'],
         where: problem.place ?? placeOf(target),

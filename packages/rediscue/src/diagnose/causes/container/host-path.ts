@@ -1,6 +1,6 @@
 import type { Container } from '../live/index.ts';
 
-/** Where a path of a container is on its host; null if no folder or file of the host is mounted there. */
+/** The host's path for a path in a container; null if no folder or file of the host is mounted there. */
 export function hostPathOf({ mounts }: Container, path: string): string | null {
   const [mount] = mounts
     .filter(({ destination }) => path === destination || path.startsWith(`${destination.replace(/\/$/, '')}/`))

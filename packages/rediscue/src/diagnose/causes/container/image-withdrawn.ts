@@ -5,7 +5,7 @@ import { isForTrial } from '../declared/purpose.ts';
 import { defineFileCause } from '../define.ts';
 import { backUpFirst } from '../fixes/index.ts';
 
-/** What happened to the image; null if it is still published. */
+/** Describes how the image was withdrawn; null if it is still published. */
 function lossOf(image: string): string | null {
   const [, publisher, tag = 'latest'] =
     /^(?:docker\.io\/|registry-1\.docker\.io\/)?(bitnami|bitnamilegacy)\/[\w.-]+(?::([\w.-]+))?/.exec(image) ?? [];

@@ -89,7 +89,7 @@ export const isFromTemplate = ({ madeFrom }: Name): boolean => madeFrom !== null
 export const mayBeMadeInCluster = ({ kind, name }: Name, by: ProgramView): boolean =>
   by.format === 'kubernetes' && (kind === 'secret' || kind === 'config-map') && !name.includes('/');
 
-/** What was meant: a declared name, or a key of the declared Secret, that is nearly the same. */
+/** The likely intended name: a declared name, or a key of the declared Secret, that is nearly the same. */
 export function meantName({ kind, name }: Name, by: ProgramView, project: ProjectView): string | null {
   if (by.format !== 'kubernetes' || kind !== 'secret') return null;
   const secrets = project.objects('kubernetes-secret');

@@ -119,7 +119,7 @@ export const lostReleaseHosts = (project: ProjectView): CauseFinding[] =>
   project.targets.flatMap((target) => {
     const [address] = target.declared?.addresses ?? [];
     const consumer = target.consumers.find(({ runs }) => runs === 'pod');
-    // Where the server was checked, the DNS server has answered.
+    // If the server was checked, DNS has already given the answer.
     if (!address || !consumer || (project.look === 'live' && consumer.looked !== 'not')) return [];
     const host = address.host.split('.')[0] ?? '';
     const releases = project.objects('chart-services');

@@ -11,7 +11,7 @@ export interface DeclaredConnection {
   server: ProgramView | null;
   /** How the files connect the address with that server; null if they don't. */
   link: Consumer['server'];
-  /** Where the application connects to; of several the first. */
+  /** The address that the application connects to; the first one if there are several. */
   address: Address | undefined;
   /** The port inside the server's container to which that leads. */
   inside: number | undefined;

@@ -26,7 +26,7 @@ export const endpointsOf = (project: ProjectView, server: ProgramView): string[]
     .filter(({ consumers }) => consumers.some((consumer) => consumer.server?.program === server.subject))
     .flatMap(({ endpoints }) => endpoints.map(({ subject }) => subject));
 
-/** What a finding about a target's declaration says of it: its name, its endpoints, and its fact to cite. */
+/** The fields that tie a finding to a target's declaration: its name and its endpoints. */
 export const about = (target: TargetView) => ({
   target: target.name,
   concerns: target.endpoints.map(({ subject }) => subject),

@@ -7,7 +7,7 @@ import { placeText } from './places.ts';
 type HostedClient = ObjectOf<'hosted-client'>;
 type Fault = Exclude<HostedClient['data']['fault'], 'asks-ipv4'>;
 
-/** What each fault is to a person, and what corrects it. */
+/** The description and the fix of each fault. */
 const faultTexts: Readonly<Record<Fault, (client: HostedClient) => { summary: string; why: string; remedy: string }>> =
   {
     'own-machine': ({ name, place, data: { variable, library } }) => ({

@@ -67,7 +67,7 @@ function ignoredVariable(server: ProgramView): IgnoredPassword | null {
 const serverOf = ({ image }: ProgramView): string =>
   image?.value.includes('valkey') ? 'valkey-server' : 'redis-server';
 
-/** What the server is started with now, where it needs no quotes. */
+/** The server's current start arguments, if they need no quotes. */
 function argumentsOf({ command }: ProgramView): string[] {
   const [first = '', ...more] = command?.value ?? [];
   return /^(redis|valkey)-server$/.test(first) && more.every((word) => /^[\w./:=,@%+-]+$/.test(word)) ? more : [];

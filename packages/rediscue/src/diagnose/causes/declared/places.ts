@@ -13,7 +13,7 @@ export type Problem = TargetFact['problems'][number];
 export const isSetting = (place?: FilePlace | null): boolean =>
   !place || /(^|\/)(\.env[^/]*|[^/]*\.env|Procfile[^/]*)$|\.(conf|ya?ml|toml|properties|ini|service)$/.test(place.file);
 
-/** Where the target was written down, the winning place first. */
+/** The places that declare the target, the winning one first. */
 export function places(target: TargetView): FilePlace[] {
   return (target.declared?.sources ?? []).flatMap(({ place }) => (place ? [place] : []));
 }
@@ -38,7 +38,7 @@ type Source = TargetFact['sources'][number];
 export const isPartAlone = ({ part, name }: Source, which = ''): boolean =>
   part === which || (partNames[which]?.test(name ?? '') ?? false);
 
-/** Where a part of the target was written down, when it has a place of its own; otherwise where the target was. */
+/** The source of one part of the target, if it has its own; otherwise the target's source. */
 export function sourceOfPart(target: TargetView, part?: string): Source | undefined {
   const sources = target.declared?.sources ?? [];
   const found =
@@ -104,7 +104,7 @@ export function editDeclared(target: TargetView, part?: string): Step | null {
   return place ? edit(place) : null;
 }
 
-/** What a finding says where the settings of one application are wrong, and not its server. */
+/** The fields of a finding about one application's settings, as opposed to its server. */
 export const inSettings = (at: EndpointView, part?: string) => ({
   ...hurt(at, 'critical'),
   which: at.target.name,

@@ -35,7 +35,7 @@ export function dataFolder(server: ProgramView): string | null {
   return family === null ? null : startFolder(server, '/data');
 }
 
-/** Where its command starts: as the file says, or else as the image does. */
+/** Its working folder: from the file, or else from the image. */
 const startFolder = ({ workingFolder }: ProgramView, ofImage: string): string | null =>
   workingFolder === undefined ? ofImage : (/^\/[^$*{]*$/.exec(workingFolder)?.[0] ?? null);
 

@@ -210,7 +210,7 @@ function mayTakeBack(step: PipelineStep): boolean {
     ...Object.entries(step.with).map(([name, value]) => `${name}: ${value}`),
     (step.run?.text ?? '').replaceAll(/^[ \t]*#.*$/gm, ''),
   ];
-  // What another shell's script does, and what a script does when something failed, cannot be seen.
+  // We can't analyze a script for another shell, or a script's error handling.
   const isUnseen = step.run !== null && step.commands === null;
   const isOnFailure =
     /failure\(\)|!\s*success\(\)|always\(\)|'failure'/.test(step.if ?? '') &&

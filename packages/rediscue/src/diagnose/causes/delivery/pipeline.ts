@@ -32,7 +32,7 @@ const deploying =
   /^kubectl\b.*\s(apply|set image|rollout restart|replace)\b|^helm\b.*\s(upgrade|install)\b|^(terraform|tofu)\b.*\sapply\b|^docker stack deploy\b|^docker service update\b|^gcloud\b.*\s(run (deploy|services (update|replace))|app deploy)\b|^aws\b.*\s(ecs update-service|lambda update-function-code)\b|^(fly|flyctl)\b.*\sdeploy\b|^heroku\b.*\scontainer:release\b/;
 const rehearsal = /--dry-run\b(?!=none)|--help\b|\s(-h|--server-dry-run)\b|\shttps?:\/\/|-f\s*https?:\/\//;
 
-/** What a command deploys with, in its own first words; null where it does not deploy. */
+/** The first words of a command that deploys; null if it does not deploy. */
 export function deployIn(line: string): string | null {
   if (rehearsal.test(line)) return null;
   const bare = line.replace(/^sudo /, '');

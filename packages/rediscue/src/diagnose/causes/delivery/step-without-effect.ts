@@ -138,7 +138,7 @@ function workflow(job: string, ...steps: [string, string][]): string {
   return `jobs:\n  ${job}:\n    steps:\n${lines.join('')}`;
 }
 
-/** What a name promises. */
+/** Words in a step's name that promise an effect. */
 const promise =
   /\b(deploy(ing|ment)?|roll(ing)?[\s-]?back|notify(ing)?|notifications?|alert|(smoke |unit |e2e |integration |load )?tests?|testing|health[\s-]?checks?|back[\s-]?ups?|migrat(e|ing|ions?)|restore)\b/i;
 const notice = /^\W*(notify|send|alert)\b/i;

@@ -1,4 +1,4 @@
-/** What can be set in a resource, by the published schema of its provider. */
+/** A resource's settable attributes, from its provider's published schema. */
 export interface AttributeTable {
   /** The newest version that was checked, and its release date. */
   upTo: string;

@@ -14,7 +14,7 @@ import {
   words,
 } from './steps.ts';
 
-/** What can be done with a container, in the words of who runs it. */
+/** The operations on a container, as commands for the tool that runs it. */
 interface ContainerSteps {
   logs: Extract<Step, { do: 'run' }>;
   state: Step;

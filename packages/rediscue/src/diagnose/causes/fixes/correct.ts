@@ -7,7 +7,7 @@ import { type Action, type Edit, edit, fix, objectAt, run, type Step } from './s
 interface Correction {
   /** `host`, `port`, `username`, `password`, `database`; left out: the whole declaration. */
   part?: string;
-  /** Where the text is, if not where the part is declared. */
+  /** The place of the text, if it differs from the place that declares the part. */
   place?: FilePlace | null | undefined;
   /** The text now, and the right one, where both are known. Never a secret. */
   from?: string | number | null | undefined;

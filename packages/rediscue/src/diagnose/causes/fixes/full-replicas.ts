@@ -22,7 +22,7 @@ const fullReplicaOf = (primary: EndpointView): EndpointView | undefined =>
     })
     .toSorted((one, other) => offsetOf(other) - offsetOf(one))[0];
 
-/** What a server that is down has after its next start, compared with what it had. */
+/** How much of its data a stopped server has after its next start. */
 function dataAtStart(at: EndpointView): 'all' | 'none' | 'unknown' {
   const data = at.get('data');
   const declared = declaredStart(at);

@@ -28,8 +28,8 @@ const isOnlyCache = (at: EndpointView): boolean =>
   (at.value('keys')?.lasting ?? []).length === 0;
 
 /**
- * What the running server loses by this stop, and why: `loses all 500 keys, because Redis saves nothing`. Null: the
- * facts show no loss. `isSaved`: the fix turns persistence on before.
+ * The data that the running server loses by this stop, and why: `loses all 500 keys, because Redis saves nothing`.
+ * Null: the facts show no loss. `isSaved`: the fix turns persistence on before.
  */
 export function lossBy(at: EndpointView, stop: Stop, isSaved = false): string | null {
   const keys = keyCounts(at)?.keys;

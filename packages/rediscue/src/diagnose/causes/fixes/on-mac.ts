@@ -62,7 +62,7 @@ const serverCommands: Readonly<Record<string, (words: Words) => Pipeline | undef
   grep: (words) => (words.includes('/proc/mounts') ? [['mount']] : undefined),
 };
 
-/** What macOS doesn't have, and what no command above replaces. */
+/** Programs that macOS lacks, and that no command above replaces. */
 const linuxPrograms = /^(systemctl|journalctl|sysctl|prlimit|swapoff|swapon|findmnt|nsenter|dmesg|timeout)$/;
 const linuxWords = /^(\/proc\/|\/sys\/|\/etc\/(systemd|sysctl\.d)\/|--pid=)/;
 

@@ -109,7 +109,7 @@ export const denyCommand = (at: EndpointView, user: string | null | undefined, c
         { runbook: 'deny-command', given: { command, user } },
       );
 
-/** What a title says of the password that is asked for. */
+/** The wording for a new password in a fix's title. */
 export const newPassword = 'a new random password (`openssl rand -hex 32`)';
 
 /** Gives a user one more password: the old one stays valid. `rules` come before it. */

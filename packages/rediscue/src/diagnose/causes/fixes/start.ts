@@ -87,7 +87,7 @@ export function serverUser(at: EndpointView): string | null {
   const inside = serverContainer(at)?.user || null;
   // A container that is just being started is still root's.
   if (seen !== null && (seen !== 'root' || inside === null)) return seen;
-  // What belongs to root may do so by mistake.
+  // Ownership by root may be a mistake.
   return inside ?? (owner === 'root' ? null : owner);
 }
 

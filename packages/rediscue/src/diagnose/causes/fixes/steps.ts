@@ -172,7 +172,7 @@ export const administer = (at: EndpointView, ...words: string[]): Extract<Step, 
   words,
 });
 
-/** What the project's files start as this server. */
+/** The program in the project's files that starts this server. */
 export function declaredStart(at: EndpointView): ProgramView | null {
   const { programs } = at.target.project;
   const subjects = at.target.consumers.flatMap(({ server }) => server?.program ?? []);

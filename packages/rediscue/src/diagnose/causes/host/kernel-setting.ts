@@ -10,7 +10,7 @@ interface Setting {
   value: number;
   wanted: string;
   why: string;
-  /** What to set it to, and how. */
+  /** The value to set, and the steps that set it. */
   now: { value: number; steps: Step[] };
 }
 

@@ -10,10 +10,12 @@ export const refusesFork = (overcommit: number, heldBytes: number, totalBytes: n
 /** The kernel cuts the queue of connections that wait to be accepted. */
 export const cutsQueue = (somaxconn: number, backlog: number): boolean => somaxconn < backlog;
 
-/** What a server opens beside its clients. Source: CONFIG_MIN_RESERVED_FDS in server.h. */
+/**
+ * The file descriptors that a server reserves in addition to its clients. Source: CONFIG_MIN_RESERVED_FDS in server.h.
+ */
 export const reservedFiles = 32;
 
-/** What to set a kernel setting to: now, and for each start of the machine. */
+/** The steps that set a kernel setting, now and for every boot. */
 const setting = (name: string, value: number, file: string): { value: number; steps: Step[] } => ({
   value,
   steps: [run('sysctl', '-w', `${name}=${value}`), { do: 'write', file, text: `${name} = ${value}` }],

@@ -1,4 +1,4 @@
-/** What to use in the place of commands that work on everything at once. */
+/** Alternatives to commands that process everything at once. */
 const better: Readonly<Record<string, string>> = {
   keys: 'SCAN with MATCH and COUNT',
   smembers: 'SSCAN, or SRANDMEMBER with a count',

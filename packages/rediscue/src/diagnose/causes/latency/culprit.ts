@@ -90,7 +90,7 @@ export function reasonText(at: EndpointView, culprit: Culprit | null): string {
   return ` ${others} ${plural(calm.maxPerSecond, 'command')} a second.`;
 }
 
-/** What helps against this very command. */
+/** The fix for this particular command. */
 export function culpritFix(at: EndpointView, culprit: Culprit | null): Action {
   if (culprit !== null && patternsBehind(at, culprit))
     return fix('Subscribe to exact channels with SUBSCRIBE, or let the subscribers share a few patterns');

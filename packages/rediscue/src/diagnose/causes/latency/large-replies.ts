@@ -48,7 +48,7 @@ export default defineCause({
     const earlierKib = at.infoNumber('instantaneous_output_kbps');
     const isShort = (at.value('rates')?.windowMs ?? 0) < 1000;
     if (isShort && earlierKib !== undefined && earlierKib * 1024 < bytesPerSecond / 4) return null;
-    // Where a collection is read whole, the command says more than the size of its replies.
+    // If a collection is read whole, the command explains more than the size of its replies.
     const culprit = culpritOf(at);
     if (culprit !== null && !/^M?GET/.test(culprit.command) && culprit.micros / 1000 >= culprit.windowMs * 0.3)
       return null;

@@ -136,7 +136,7 @@ export function hurt(at: EndpointView, usual: Severity): { severity: Severity } 
     : atMost('info');
 }
 
-/** What the application's own containers saw of it. */
+/** The results of probes from the application's own containers. */
 export const looksFrom = (at: EndpointView): readonly PlaceLook[] => at.get('place')?.looks ?? [];
 
 /** A container of the application that does not get there, whatever this machine does. */

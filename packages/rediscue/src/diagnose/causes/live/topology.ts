@@ -8,13 +8,13 @@ import { lastEvent } from './server.ts';
 
 export type MonitoredPrimary = Answer<'sentinel'>['primaries'][number];
 
-/** What a server is, by its own word. Undefined: it did not say. */
+/** The role that a server reports. Undefined if it reported none. */
 export function roleOf(at: EndpointView): 'primary' | 'replica' | 'sentinel' | undefined {
   if (isSentinel(at)) return 'sentinel';
   return at.value('role')?.role ?? roleNamed(at.info('role'));
 }
 
-/** Where a replica copies from, by its own word. */
+/** The primary that a replica reports. */
 export function sourceOf(at: EndpointView): Address | undefined {
   const role = at.value('role');
   if (role?.role === 'replica') return { host: role.primaryHost, port: role.primaryPort };
@@ -81,7 +81,7 @@ export const isFlaggedDown = ({ flags }: { flags: readonly string[] }): boolean 
 export const hasNoQuorum = ({ quorumCheck }: MonitoredPrimary): boolean =>
   quorumCheck?.replace(/^-|^\(error\) /, '').startsWith('NOQUORUM') ?? false;
 
-/** Where Sentinel sends the application. */
+/** The address that Sentinel gives the application. */
 export const answeredBy = ({ answered, host, port }: MonitoredPrimary): Address => answered ?? { host, port };
 
 /** Nothing that could be a Redis was reached there. Undefined: it was not tried, or the name server is silent. */

@@ -3,8 +3,8 @@ import type { Queue } from '../../../facts/queues.ts';
 import { isQueueName } from './key-names.ts';
 
 /**
- * What to do about a big key. Its elements may be work that is not done yet, so nothing here deletes any. `queues`:
- * those of its server, if they were read.
+ * Advice for a big key. Its elements may be work that is not done yet, so nothing here deletes any. `queues`: those of
+ * its server, if they were read.
  */
 export function bigKeyAdvice({ key, type }: { key: string; type: string }, queues: readonly Queue[] = []): string {
   const own = queues.filter((queue) => queue.key === key);

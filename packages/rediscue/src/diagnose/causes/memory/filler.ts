@@ -5,7 +5,7 @@ import { largestOutsideKeys } from './outside-keys.ts';
 
 const shareText = (share: number): string => (share >= 0.95 ? 'nearly all' : `${Math.round(share * 100)} %`);
 
-/** What fills the memory, as a sentence after a space; empty if nothing stands out. */
+/** Names the largest use of memory, as a sentence after a space; empty if nothing stands out. */
 export function fillerText(at: EndpointView): string {
   const used = at.infoNumber('used_memory');
   const outside = used === undefined ? null : largestOutsideKeys([{ get: at.info }], used / 3);

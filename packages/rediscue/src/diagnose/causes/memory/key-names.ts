@@ -12,7 +12,7 @@ const queues = isCalled(
 export const isQueueName = (name: string): boolean =>
   queues.test(name.replace(/[{}]/g, '')) || /^([^:]+:)?(schedule|retry)$/.test(name);
 
-/** What comes first decides: `cache:jobs:` is a cache, and `bull:cache-warming:` is a queue. */
+/** The first part decides: `cache:jobs:` is a cache, and `bull:cache-warming:` is a queue. */
 function isFirst(kind: RegExp, prefix: string): boolean {
   const at = prefix.search(kind);
   return at !== -1 && !isQueueName(prefix.slice(0, at));

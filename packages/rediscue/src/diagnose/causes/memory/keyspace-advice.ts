@@ -16,7 +16,7 @@ interface Prefix {
   children: readonly Prefix[];
 }
 
-/** What `rediscue keys` has measured. */
+/** The measurements of `rediscue keys`. */
 interface Keyspace {
   bytes: number;
   databases: readonly { database: number; prefixes: readonly Prefix[] }[];
@@ -29,7 +29,7 @@ interface Advice {
   what: string;
   why: string;
   savesBytes: number | null;
-  /** What the commands do; null if there are none. */
+  /** A description of the commands; null if there are none. */
   step: string | null;
   commands: string[];
 }
@@ -37,7 +37,7 @@ interface Advice {
 /** The words that name the measured server in a command, for one of its databases; none where it is the usual one. */
 type ServerWords = (database: number) => string;
 
-/** What a report's memory could be spared. Shares below this are not worth a change. */
+/** Savings below this share of a report's memory are not worth a change. */
 const worthShare = 0.01;
 
 /**
@@ -50,7 +50,8 @@ const smallKeyBytes = 160;
 const manyKeys = 10_000;
 
 /**
- * What an element of a hash table takes more than one of a listpack: entry, place in the table, headers of two strings.
+ * The extra bytes of a hash table's element compared with a listpack's: entry, place in the table, headers of two
+ * strings.
  */
 const tableElementBytes = 50;
 

@@ -10,7 +10,10 @@ import { change, changeSettings, fix, showKeys } from '../fixes/index.ts';
 import { serverContainer } from '../live/index.ts';
 import { fitsBelow } from './room.ts';
 
-/** What the server may take at most before the kernel steps in, and what sets it; null where nothing near does. */
+/**
+ * The most memory that the server can use before the kernel intervenes, and the source of that limit; null if no limit
+ * is near.
+ */
 function bound(at: EndpointView): { limit: number; what: string; probe: 'cgroup' | 'containers' | 'info' } | null {
   const total = at.machine.get('kernel')?.memoryTotalBytes ?? at.infoNumber('total_system_memory') ?? null;
   const group = at.get('cgroup')?.memoryLimitBytes ?? null;

@@ -1,7 +1,7 @@
 import { bytes } from '../../../common/bytes.ts';
 import { dataSizeIn, type InfoFields, sumOfReported } from '../../../facts/info.ts';
 
-/** What a server says of its memory: fields of INFO, in bytes. */
+/** A server's memory fields from INFO, in bytes. */
 export interface ServerMemory {
   name: string;
   info: ReadonlyMap<string, string>;

@@ -187,8 +187,8 @@ interface DurableData {
 }
 
 /**
- * What must stay of all that a consumer keeps there: by the use that it declares, or by a queue's library where it has
- * only this Redis.
+ * The data of a consumer that must not be evicted, judged by its declared use, or by a queue library if it has only
+ * this Redis.
  */
 function keeps(project: ProjectView, connection: DeclaredConnection): DurableData[] {
   const { target, consumer, program } = connection;

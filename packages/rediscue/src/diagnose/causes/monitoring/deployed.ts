@@ -32,7 +32,7 @@ export function insideOf(program: ProgramView, path: string): string | null {
 }
 
 /**
- * What a path inside a program is in the project: a path of it, `outside` for a volume or what lies beyond the project,
+ * Maps a path inside a program to the project: a project path, `outside` for a volume or what lies beyond the project,
  * `image` where nothing is mounted there.
  */
 export function projectPath(

@@ -88,7 +88,7 @@ export default defineFileCause({
 const fault = (which: string, summary: string, place: FilePlace, ...also: FilePlace[]): CauseFinding =>
   faultInFile({ which, summary, fix: 'Give the alerts an address that somebody reads', places: [place, ...also] });
 
-/** What keeps alerts in Alertmanager. */
+/** Finds the reason why Alertmanager delivers no alerts. */
 function undelivered({ data: { receivers, routed }, place }: ObjectOf<'alertmanager-config'>): Verdict {
   const unknown = routed.find(({ receiver }) => !receivers.some(({ name }) => name === receiver));
   if (unknown)

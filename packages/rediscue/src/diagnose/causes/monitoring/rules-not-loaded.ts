@@ -102,7 +102,7 @@ function unmatched({ data: { file, ruleFiles } }: Config, project: ProjectView):
   return ruleFiles.map(({ pattern, beside, named, place }): Verdict => {
     const isAbsolute = pattern.startsWith('/');
     if (!scraper) {
-      // Who runs it is not known: only a name that no file of the project has is certain.
+      // We don't know which program runs it, so only a name that matches no file of the project is certain.
       const isCertain = !isAbsolute && beside.length === 0 && named.length === 0 && !/(^|\/)\*[^/]*$/.test(pattern);
       return isCertain
         ? fault(pattern, `\`rule_files\` has ${pattern}, but no file matches that: no rule is loaded.`, place)

@@ -15,7 +15,7 @@ function leakRate(
   isHalfFull: boolean,
 ): number | null {
   if (openings < (isHalfFull ? 3 : 20)) return null;
-  // Where connections are also closed, most are young and few are old.
+  // If connections are also being closed, most are young and few are old.
   if (ages.median < ages.oldest / 4) return null;
   const ofLate = count / 10 / (ages.tenth + 1);
   const hasStopped = ages.newest > Math.max(5, (10 * ages.oldest) / count);

@@ -3,7 +3,7 @@ import { answered, notSpoken, serverProcess } from '../example-parts.ts';
 import { changeSettings, fix, type Step, through } from '../fixes/index.ts';
 import { directive, hurt, portOf } from '../live/index.ts';
 
-/** Who holds the most connections, as far as any account could see it. */
+/** Names the clients with the most connections, as far as our credentials can see them. */
 function holders(at: EndpointView): string {
   const clients = at.value('clients');
   const topAddresses = clients?.byAddress.toSorted((a, b) => b.count - a.count).slice(0, 3) ?? [];

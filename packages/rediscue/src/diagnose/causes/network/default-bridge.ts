@@ -6,7 +6,7 @@ import type { CauseFinding, EndpointView, ProgramView } from '../define.ts';
 import { type Action, change, fix, run } from '../fixes/index.ts';
 import { type Container, engine, hostOf } from '../live/index.ts';
 
-/** It is only in the network that containers get by themselves, where Docker tells nobody's name. */
+/** The container is only on the default network, where Docker doesn't resolve container names. */
 export const isOnBridge = ({ format, networks }: ProgramView): boolean =>
   format === 'docker-run' && networks.length > 0 && networks.every(({ name }) => name.startsWith('bridge ('));
 
@@ -41,7 +41,7 @@ export const namesOnBridge = inConnections(({ target, program, server, link, add
   };
 });
 
-/** What Docker and Podman call that network. */
+/** The name of the default network in Docker and Podman. */
 const isDefaultNetwork = (name: string): boolean => name === 'bridge' || name === 'podman';
 
 /** The name was seen not to resolve in the app's container, which shares only the default network with Redis. */

@@ -76,7 +76,7 @@ export default defineCause({
     hostsInScripts,
     shortNames,
     inConnections(({ target, program, consumer }, project) => {
-      // Where the server was checked, the DNS server has answered.
+      // If the server was checked, DNS has already given the answer.
       if (project.look === 'live' && consumer.looked !== 'not') return null;
       const host = target.declared?.addresses[0]?.host;
       const meant = host === undefined || program === null ? null : meantHost(host, program, project);

@@ -41,7 +41,7 @@ function hangsUp(at: EndpointView): boolean {
     : tls?.asked === true && tls.state !== 'ok' && tls.plainAnswer === 'closed';
 }
 
-/** What answers instead of Redis, as a noun; null when it may be Redis. */
+/** The program that answers instead of Redis, as a noun; null when it may be Redis. */
 function other(at: EndpointView): string | null {
   const speak = at.get('speak');
   const tls = at.get('tls');

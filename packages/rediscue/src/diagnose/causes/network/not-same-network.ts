@@ -50,7 +50,7 @@ function shutOut(
   return box && { name: box.name, service: box.service, networks: box.networks.map(({ name }) => name) };
 }
 
-/** Where the application's networks are set. */
+/** The place that sets the application's networks. */
 function networksOf(at: EndpointView, service: string | null): Step | undefined {
   const program = composeService(at.target.project, service);
   return program && edit(program.networks[0]?.place ?? program.place);
@@ -60,7 +60,7 @@ function networksOf(at: EndpointView, service: string | null): Step | undefined 
 const isInDefault = ({ networks: [first, ...others], place }: ProgramView): boolean =>
   first?.name === 'default' && others.length === 0 && first.place.line === place.line;
 
-/** Who has no networks of its own joins those of the other one, and keeps the one that everybody has. */
+/** The service without networks of its own joins the other one's, and stays on the default network. */
 function join(program: ProgramView, server: ProgramView): Action {
   const [one, other] = isInDefault(server) ? [server, program] : [program, server];
   const network = other.networks[0]?.name ?? 'default';

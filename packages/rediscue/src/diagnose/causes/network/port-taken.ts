@@ -3,7 +3,7 @@ import { logOf, notSpoken, serverProcess, unconnected } from '../example-parts.t
 import { fix, run, type Step, start } from '../fixes/index.ts';
 import { isUsable, lastEvent, lineOf, portOf } from '../live/index.ts';
 
-/** Who listens on the port now, as far as this machine shows it. */
+/** The program that listens on the port now, as far as this machine shows it. */
 function holder(at: EndpointView): string | null {
   const process = at.get('process');
   if (process?.tiedBy === 'listener') return `${process.name} (pid ${process.pid})`;

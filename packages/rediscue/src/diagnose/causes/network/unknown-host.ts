@@ -100,7 +100,7 @@ function similar(host: string, known: readonly (readonly [ProgramView, readonly 
   const names = known.flatMap(([, own]) => own);
   const plain = (name: string) => name.toLowerCase().replaceAll('_', '-');
   const isPart = (one: string, other: string) => one !== other && `-${one}-`.includes(`-${other}-`);
-  // What `redis-sessions` lacks in `redis` is its use: it is another server.
+  // A name such as `redis-sessions` adds a role to `redis`, so it means another server.
   const isRole = (name: string) => roles.test(plain(name));
   const near =
     names.find((name) => plain(name) === plain(host)) ??

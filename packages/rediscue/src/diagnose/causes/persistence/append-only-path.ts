@@ -3,8 +3,8 @@ import { type Action, cutInPod, dataDirectory, fix, isRootsData, run, start, thr
 import { directive } from '../live/index.ts';
 
 /**
- * What to give to redis-check-aof, and what to copy before. Since 7.0 the log is a folder, and the tool wants its
- * manifest; before, it was one file.
+ * The path to pass to redis-check-aof, and the path to copy first. Since 7.0 the log is a folder, and the tool wants
+ * its manifest; before, it was one file.
  */
 export function appendOnlyPath(at: EndpointView, part: string | undefined): { repair: string; copy: string } {
   const log = at.get('data')?.appendOnly;

@@ -1,16 +1,14 @@
 import type { CauseCode } from '../catalogue.ts';
 import { failedStart } from '../define.ts';
 
-/**
- * What follows when it cannot read its data: some damage ends it with a bug report, some only after it began to load.
- */
+/** Symptoms of unreadable data: some damage crashes the server with a bug report, some only after it began to load. */
 export const explainedByUnreadableData = [
   ...failedStart,
   'process/crashed',
   'process/loading',
 ] as const satisfies CauseCode[];
 
-/** What follows when it cannot write its data. */
+/** Symptoms of a server that cannot write its data. */
 export const explainedByFailedSave = [
   'persistence/writes-blocked',
   'persistence/stale',

@@ -39,7 +39,7 @@ function stateOf(at: EndpointView): string {
     : 'was deleted and made again, and the server still uses the deleted one';
 }
 
-/** What to do first: a new folder would hide a volume that is only not mounted. */
+/** The first step. Creating the folder could hide a volume that is just not mounted. */
 function titleOf(directory: string, isDown: boolean, isMadeAgain: boolean): string {
   if (isMadeAgain) return `Save the data to the new ${directory}. Data files that are already there are copied first`;
   const then = isDown ? 'start the server' : 'save the data there';
@@ -66,7 +66,7 @@ function backIntoIt(at: EndpointView, directory: string): Step[] | null {
   return restart && [...keep, ...copyTo(at, directory), ...restart];
 }
 
-/** What saves the data of a running server whose way to start isn't known. */
+/** A fix that saves the data of a running server whose start command is unknown. */
 function rescue(at: EndpointView, directory: string, isHere: boolean, create: Step): Action {
   return isHere
     ? fix(`Copy the data to ${directory}. Then ${restartOnSnapshot(at)}${afterCopy(at)}`, [

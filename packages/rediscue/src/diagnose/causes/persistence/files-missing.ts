@@ -23,7 +23,7 @@ function everything(at: EndpointView): string {
   return keys === 1 ? 'its key' : `all ${plural(keys, 'key')}`;
 }
 
-/** What the next start would do without the files that are missing. Null: they are there, or it isn't known. */
+/** Describes the effect of missing files on the next start. Null if none is missing, or it is unknown. */
 function missingLog(
   at: EndpointView,
   log: NonNullable<DataFact['appendOnly']>,

@@ -11,7 +11,7 @@ import { loadFault } from './load-fault.ts';
 /** The first format that only Valkey has; Redis' own are far below. */
 const firstOfValkey = 80;
 
-/** Who wrote the format, and what loads it. */
+/** The servers that write this format, and those that can load it. */
 function readersOf(version: number | null, isValkey: boolean): { writer: string; reader: string } {
   if (isValkey) {
     const isKnown = version === null || version <= firstOfValkey;

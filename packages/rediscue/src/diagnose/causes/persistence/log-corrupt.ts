@@ -22,7 +22,7 @@ const damagedLog = (fault: Partial<typeof part>) =>
     },
   });
 
-/** What is wrong with the file: `is damaged at byte 4711`. */
+/** Describes the file's damage: `is damaged at byte 4711`. */
 function stateOf(fault: LoadFault, isGone: boolean, zeros: number): string {
   if (isGone) return 'is missing, but the manifest names it';
   return zeros > 0 ? `ends in ${bytes(zeros)} of zeros, as after a power cut` : `is damaged${damage(fault)}`;

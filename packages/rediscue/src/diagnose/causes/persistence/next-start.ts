@@ -12,15 +12,12 @@ export interface OtherStart {
   file: string;
   /** The setting as the file has it: `dir /mnt/new`. */
   setting: string;
-  /** What the running server uses instead: `/var/lib/redis`. */
+  /** The value that the running server uses instead: `/var/lib/redis`. */
   live: string;
   place: FilePlace | null;
 }
 
-/**
- * What the file or the command of a server changes about the data that its next start reads. Null: nothing, or it
- * isn't known.
- */
+/** Detects that a server's file or command makes its next start read other data. Null if not, or if it is unknown. */
 export function otherStart(at: EndpointView): OtherStart | null {
   return roleOf(at) === 'primary' ? (startByFile(at) ?? startWithoutLog(at)) : null;
 }

@@ -190,7 +190,7 @@ export default defineCause({
   },
 });
 
-/** What says in files that the data should last. An anonymous volume was not asked for. */
+/** Evidence in files that the data should persist. An anonymous volume doesn't count: nobody asked for it. */
 function declaredToLast(server: ProgramView, project: ProjectView): { words: string; place: FilePlace | null } | null {
   const queue = declaredConnections(project).find(
     (each) => each.server?.subject === server.subject && each.target.declared?.use === 'queue',

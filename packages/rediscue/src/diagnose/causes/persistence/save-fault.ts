@@ -8,10 +8,10 @@ type SaveReason = 'space' | 'permission' | 'directory' | 'fork' | 'unknown';
 /** Why the server cannot write its data: one reason, so that the causes of it never overlap. */
 export interface SaveFault {
   reason: SaveReason;
-  /** What it does to the application; `threat`: nothing failed yet, the next save will. */
+  /** The effect on the application; `threat`: nothing failed yet, the next save will. */
   effect: 'down' | 'writes-refused' | 'save-failed' | 'threat';
   event?: LogEvent;
-  /** What failed, for a sentence: `writes are refused`, `the last snapshot failed`. */
+  /** The failure, as a clause: `writes are refused`, `the last snapshot failed`. */
   words: string;
   /** The severity where it differs from the catalogue's. */
   severity: { severity?: Severity };
@@ -98,7 +98,7 @@ export function failure(at: EndpointView): Pick<SaveFault, 'effect' | 'words'> |
   if (at.get('write')?.error === 'MISCONF') return { effect: 'writes-refused', words: 'writes are refused' };
   const bad = (field: string) => at.info(field) === 'err';
   if (bad('rdb_last_bgsave_status')) {
-    // What the server itself does then, when no write was tried (`--no-write`, a replica).
+    // Predicts from the settings whether the server refuses writes, if none was tried (`--no-write`, a replica).
     const refuses =
       at.get('write')?.state !== 'ok' &&
       at.info('role') === 'master' &&

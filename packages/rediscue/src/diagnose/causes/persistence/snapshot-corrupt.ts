@@ -8,7 +8,7 @@ import { damage, hasRepeatedKey, type LoadFault, loadFault } from './load-fault.
 import { mergeRepeated, restoreBackup } from './recover.ts';
 import { unusedLog } from './unused-log.ts';
 
-/** What is wrong with the file: `is damaged at byte 4096`. */
+/** Describes the file's damage: `is damaged at byte 4096`. */
 function stateOf(fault: LoadFault): string {
   const { event, file } = fault;
   if (hasRepeatedKey(fault))

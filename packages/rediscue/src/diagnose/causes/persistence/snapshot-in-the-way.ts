@@ -9,7 +9,7 @@ import { type LogEvent, lastEvent, serverContainer } from '../live/index.ts';
 interface LoggedReason {
   words: string;
   event: LogEvent;
-  /** What has to be done before another save can work; null where the log doesn't show that. */
+  /** The fix that another save needs first; null if the log doesn't show one. */
   remedy: Action | null;
 }
 

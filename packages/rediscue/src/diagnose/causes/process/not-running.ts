@@ -5,7 +5,7 @@ import { declaredStart, fix, isOfStoppedStack, run, start, stoppedStack } from '
 import { ago, hurt, isDown, isSocket, portOf, replicationNeighbours } from '../live/index.ts';
 import { travisWithoutServer } from './on-travis.ts';
 
-/** What the log's last word says about how it ended: a sentence, or nothing. */
+/** A sentence on how the server stopped, from the end of its log; empty if unknown. */
 function lastWord(at: EndpointView): string {
   const log = at.get('log');
   if (log === undefined) return '';

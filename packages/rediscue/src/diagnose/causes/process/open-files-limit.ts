@@ -15,13 +15,16 @@ import {
 import { reservedFiles } from '../host/machine-settings.ts';
 import { directive, lastEvent, logPlace, persists, serverContainer } from '../live/index.ts';
 
-/** What the configuration asks for, or the server's default. */
+/** The configured `maxclients`, or the server's default. */
 function wanted(at: EndpointView): number {
   const written = Number(directive(at, 'maxclients') ?? Number.NaN);
   return Number.isFinite(written) && written > 0 ? written : 10000;
 }
 
-/** Where it is started, and so by a restart; one that saves nothing would lose its data by that. */
+/**
+ * The limit is raised where the server is started, which needs a restart. A server that saves nothing would lose its
+ * data.
+ */
 function raise(at: EndpointView, files: number): Action[] {
   const title = `Let the server open ${files} files`;
   const unit = unitOf(at);

@@ -36,7 +36,7 @@ function lacksCpu(at: EndpointView, state: string): boolean {
 /** On a busy machine, a server that works all the time may get no turn for a shorter time than this. */
 const starvedMs = 1_000;
 
-/** What the state of its process says, and what helps. */
+/** Describes the state of its process, with the fixes for it. */
 function seen(at: EndpointView): { words: string; remedies: Some<Action> } | null {
   const process = at.get('process');
   if (process === undefined || !process.isServer) return null;

@@ -7,7 +7,7 @@ import type { Queue, Queues } from '../../../facts/queues.ts';
 
 export type QueueCode = 'queue/no-worker' | 'queue/backlog' | 'queue/unacknowledged' | 'queue/jobs-pile-up';
 
-/** What is wrong with one queue, for `diagnose`, `top` and `watch`. */
+/** A problem with one queue, for `diagnose`, `top` and `watch`. */
 export interface QueueProblem {
   code: QueueCode;
   queue: Queue;
@@ -16,7 +16,7 @@ export interface QueueProblem {
   headline: string;
   /** The headline, and the numbers behind it. */
   summary: string;
-  /** What to do, without a full stop. It never deletes a job that has not run. */
+  /** The advice, without a full stop. It never deletes a job that has not run. */
   advice: string;
   /** Null: it does not grow, there is no limit, or that is more than a week away. */
   fullInMs: number | null;

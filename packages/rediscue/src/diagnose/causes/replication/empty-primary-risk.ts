@@ -156,7 +156,7 @@ export default defineCause({
   },
 });
 
-/** What brings the server back without being asked, as the subject of a sentence. */
+/** The supervisor that restarts the server automatically, as the subject of a sentence. */
 function restartedBy(at: EndpointView): string | null {
   const box = containersOf(at).find(
     ({ part, state, tiedBy }) =>

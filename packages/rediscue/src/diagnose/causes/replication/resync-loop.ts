@@ -238,8 +238,7 @@ function onPrimary(at: EndpointView): CauseFinding | null {
       ({ kind, detail }) =>
         kind === 'output-buffer-exceeded' && detail.type === 'replica' && !detail.client?.includes(' name=rediscue '),
     ).length > 0;
-  // Who took copies and stays away wanted no more than that: backups are taken so. A replica in a loop is back within a
-  // second.
+  // A client that takes a copy and doesn't come back is probably a backup. A replica in a loop is back within a second.
   if (!isUnderWay && replicas.length === 0 && !overflows) return null;
   const backlog = at.infoNumber('repl_backlog_size') ?? at.configNumber('repl-backlog-size');
   const larger = Math.ceil(Math.max(64 * mebibyte, 4 * (backlog ?? 0)) / mebibyte);

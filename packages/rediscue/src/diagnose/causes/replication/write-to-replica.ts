@@ -39,7 +39,7 @@ export default defineCause({
     const isAlive = primary && isUsable(primary);
     const state = to === undefined ? '' : ` Its primary ${to} ${isAlive ? 'works' : "doesn't answer"}.`;
     const link = at.info('master_link_status');
-    // On one machine, the port alone tells the servers apart.
+    // On one machine, only the port distinguishes the servers.
     const part = source && source.host === hostOf(at) ? 'port' : undefined;
     const isLost = isAlive === false && link !== 'up';
     const toPrimary =

@@ -3,7 +3,7 @@ import { isPrivateIpv4 } from '../../../common/own-machine.ts';
 import type { EndpointView } from '../define.ts';
 import { sourceOf } from '../live/index.ts';
 
-/** What known attacks leave on a server. */
+/** The traces that known attacks leave on a server. */
 export interface AttackTraces {
   keys: readonly { key: string; sign: string }[];
   /** The data directory, if a file there would be run or would let somebody log in. */

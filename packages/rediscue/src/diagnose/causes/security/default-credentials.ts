@@ -91,7 +91,7 @@ export default defineCause({
         where: written ?? port.place,
         remedies: fix(
           `Set ${login.setting} from a secret${isLocal ? '' : ', and publish the port on loopback'}`,
-          // What is not written yet belongs under the service.
+          // A setting that doesn't exist yet is added under the service.
           [edit(written ?? neighbour.place), !isLocal && edit(port.place)],
           { verify: run('rediscue', 'audit') },
         ),

@@ -8,7 +8,7 @@ export const usedAddress = (at: EndpointView): string | undefined => at.get('con
 /** A name without a dot that is not this machine: a service of compose or Kubernetes, inside a network of its own. */
 const isServiceName = (host: string): boolean => /^[a-z][\w-]*$/i.test(host) && host.toLowerCase() !== 'localhost';
 
-/** What is said goes over a network between machines. Undefined: not connected. */
+/** Whether the traffic crosses a network between machines. Undefined if there was no connection. */
 export function crossesHosts(at: EndpointView): boolean | undefined {
   const used = usedAddress(at);
   if (used === undefined) return undefined;

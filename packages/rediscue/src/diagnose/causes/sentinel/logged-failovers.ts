@@ -5,7 +5,7 @@ import { endpointAt, type LogEvent, watchersOf } from '../live/index.ts';
 export const windowMs = 10 * 60 * 1000;
 /** A failover that has begun goes on for some seconds when the primary answers again. */
 const endingMs = 10_000;
-/** What Sentinel waits by default until a server counts as dead. */
+/** Sentinel's default delay before it considers a server down. */
 const defaultDownAfterMs = 30_000;
 /** INFO, which says how long a server is up, is asked some seconds after the time that counts as now. */
 const askedMs = 10_000;

@@ -48,7 +48,7 @@ function recentFailovers(target: TargetView): FailoverHistory | null {
     : null;
 }
 
-/** What else the logs say of that time. */
+/** A pause that the logs show at that time. */
 function pauseOf(target: TargetView): string | null {
   const has = (kind: LogEvent['kind']) =>
     target.endpoints.some((at) =>

@@ -18,7 +18,7 @@ import { directive, hostOf } from '../live/index.ts';
 /** The library that is given the address, and where code gives it. */
 const clientOf = ({ consumers }: TargetView) => consumers.find(({ client }) => client != null)?.client ?? null;
 
-/** What fits that library. */
+/** The advice for the target's client library. */
 function adviceOf(target: TargetView): ClientAdvice | null {
   const client = clientOf(target);
   return client && adviceFor(client.library, client.place.file);
@@ -90,7 +90,7 @@ function after(steps: readonly Step[], action: Action): Action {
   return { ...rest, steps: [...steps, ...(changes.length > 0 ? changes : action.steps)] };
 }
 
-/** What means something in a pattern of sed stays text. */
+/** Escapes the characters that are special in a sed pattern. */
 const escaped = (text: string): string => text.replace(/[\\.*[\]^$|]/g, '\\$&');
 
 /** Gives the application the authority that signed the certificate, as its client library expects it. */

@@ -119,7 +119,7 @@ function cacheIn(key: string, command: string, document: Json): Cache[] {
   return instance === undefined ? [] : [{ command, says, instance }];
 }
 
-/** What a document of AWS says, as it will be judged. */
+/** Converts an AWS document into the facts that causes judge. */
 export function partsOf(document: Json) {
   const all = nothingCollected();
   aws(document, new Keeper(all, { file: '' }));

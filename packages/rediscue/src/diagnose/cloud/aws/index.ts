@@ -36,7 +36,7 @@ async function lookUp(context: CloudContext, listener: Listener): Promise<void> 
   );
   const names = new Set(found.flat().flatMap(({ name, cluster }) => [name, `${cluster}/${name}`]));
   const absent = context.scope.services?.filter((name) => !names.has(name)) ?? [];
-  // What could not be asked explains it otherwise.
+  // A failed API call already explains the missing service.
   if (absent.length > 0 && told.size === 0)
     listener.miss(
       `the services ${absent.join(', ')}`,

@@ -5,7 +5,7 @@ import type { Part } from '../facts/schema.ts';
 
 type Variable = Part<'revisions'>['variables'][number];
 
-/** What runs an app: a service of ECS, or a function of Lambda. */
+/** An ECS service or Lambda function that runs an app. */
 export interface Runner {
   name: string;
   kind: 'ecs' | 'lambda';

@@ -18,7 +18,7 @@ export interface ReadSecret {
   name: string;
   /** Null: it has none, or you may not read it. */
   value: string | null;
-  /** Tells what was found. */
+  /** Reports what was found. */
   report: () => void;
 }
 
@@ -31,7 +31,7 @@ export const readSecrets = (inquiry: Inquiry, references: readonly Reference[]):
     return { name: reference.name, value, report };
   });
 
-/** What is secret in a value: reports still have to name hosts, which may be in a secret, too. */
+/** The secret parts of a value. Reports still have to name hosts, which may be stored in a secret, too. */
 function partsOf(value: string): string[] {
   let parts: unknown[] = [value];
   try {
@@ -44,7 +44,7 @@ function partsOf(value: string): string[] {
   return parts.flatMap((part) => (typeof part === 'string' && !isHost.test(part.trim()) ? part : []));
 }
 
-/** It has no `Name` in the answer that would tell which one. */
+/** The reply has no `Name` that would identify the secret. */
 const missing =
   (inquiry: Inquiry, { name }: Reference, command: string) =>
   (fault: Fault) => {
@@ -56,7 +56,7 @@ const missing =
 
 async function readSecret(inquiry: Inquiry, reference: Reference): Promise<string | null> {
   const { client } = inquiry;
-  // What follows its ARN is a key and a version.
+  // A key and a version follow the ARN.
   const id = reference.from.split(':').slice(0, 7).join(':');
   const command = `secretsmanager describe-secret --secret-id ${reference.name}`;
   const judge = missing(inquiry, reference, command);

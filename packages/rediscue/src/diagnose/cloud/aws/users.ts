@@ -38,7 +38,7 @@ export async function usersOf(
 ): Promise<User[]> {
   const known = new Set(caches.flatMap(({ instance }) => instance.endpoints.map(({ host }) => host.toLowerCase())));
   const isOwn = (hosts: ReadonlySet<string>) => [...hosts].some((host) => app.hosts.has(host));
-  // Where the project uses a Redis elsewhere, such as one on this machine, any service may be its own.
+  // If the project uses a Redis outside AWS, such as a local one, any service may belong to it.
   const isHere = [...app.hosts].some((host) => /\.amazonaws\.com/.test(host));
   const mayBeOwn = (hosts: ReadonlySet<string>) => app.isNamed || !isHere || hosts.size === 0 || isOwn(hosts);
   const open = all

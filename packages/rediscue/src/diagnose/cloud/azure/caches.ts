@@ -38,7 +38,7 @@ export function hostOf(cache: Json): string {
   return (text(cache, 'properties', 'hostName') ?? `${text(cache, 'name')}.${coming}`).toLowerCase();
 }
 
-/** Tells of an instance that the project uses, with its firewall, or its database. */
+/** Reports an instance that the project uses, with its firewall, or its database. */
 export async function reportCache(cache: Json, { resources, subscription }: Place, listener: Listener): Promise<void> {
   const [id, name] = [text(cache, 'id') ?? '', text(cache, 'name') ?? ''];
   const { version, command } = kinds[isManaged(cache) ? 1 : 0];

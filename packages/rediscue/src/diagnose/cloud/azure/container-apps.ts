@@ -100,7 +100,10 @@ function changed(containers: readonly Json[], changes: Changes): Json[] {
   });
 }
 
-/** What sends the requests to the new revision; null: it gets them anyway. Throws where a person has split them. */
+/**
+ * The traffic rules that send requests to the new revision; null if it gets them anyway. Throws if the user has split
+ * the traffic.
+ */
 function trafficTo(app: Json): Json[] | null {
   if (text(app, 'properties', 'configuration', 'activeRevisionsMode')?.toLowerCase() !== 'multiple') return null;
   const traffic = list(app, 'properties', 'configuration', 'ingress', 'traffic').filter(

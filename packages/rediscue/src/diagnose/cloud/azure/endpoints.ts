@@ -12,7 +12,7 @@ export interface Endpoints {
 
 export type Audience = 'resources' | 'vaults' | 'redis';
 
-/** What one kind of login knows. */
+/** The endpoints, subscription and tokens of one kind of credentials. */
 export interface Source extends Endpoints {
   subscription: string | null;
   ask(audience: Audience): Promise<string | null>;
@@ -47,7 +47,7 @@ export async function endpointsOfClient(context: CloudContext): Promise<Endpoint
   };
 }
 
-/** What a token is asked for. */
+/** The audience for which a token is requested. */
 export const audienceOf = (audience: Audience, { resourceManager, vaultSuffix }: Endpoints): string =>
   ({
     resources: resourceManager,

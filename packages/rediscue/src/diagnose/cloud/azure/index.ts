@@ -34,7 +34,7 @@ export const azure: Cloud = {
   services: containerApps,
 };
 
-/** Tells of an app and its secrets. Returns what its variables of Redis are set to, with values of secrets. */
+/** Reports an app and its secrets. Returns the values of its Redis variables, with secrets resolved. */
 async function reportApp(
   app: Json,
   known: readonly string[],
@@ -99,7 +99,7 @@ async function ownSecrets(
   }
 }
 
-/** Tells of the instances that the project uses. Those of other teams have no part in what is wrong here. */
+/** Reports the instances that the project uses. Other teams' instances are irrelevant to the fault. */
 async function reportCaches(
   { all, isWhole }: Caches,
   texts: readonly string[],

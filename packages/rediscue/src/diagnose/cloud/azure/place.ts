@@ -4,7 +4,7 @@ import type { CloudContext } from '../provider.ts';
 import { type Login, logIn } from './login.ts';
 import { Resources } from './resources.ts';
 
-/** Where to look, and with which login. */
+/** The subscription to inspect, and the credentials for it. */
 export interface Place {
   login: Login;
   resources: Resources;

@@ -28,7 +28,7 @@ interface Principal {
   tenant: string;
   client: string;
   proof(): Promise<Record<string, string>>;
-  /** What else to check if it is refused. */
+  /** Further things to check if it is refused. */
   hint: string;
 }
 

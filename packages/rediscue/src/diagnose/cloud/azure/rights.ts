@@ -7,7 +7,7 @@ import type { Reference } from './vaults.ts';
 
 const readsSecrets = 'Microsoft.KeyVault/vaults/secrets/getSecret/action';
 
-/** Tells if the identity of an app may not read a secret that one of its variables needs. */
+/** Reports if the identity of an app may not read a secret that one of its variables needs. */
 export async function reportRights(
   app: Json,
   /** `system`, or the id of an identity that the app has beside its own. */

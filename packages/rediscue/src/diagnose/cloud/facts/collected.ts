@@ -33,7 +33,7 @@ export class Keeper {
     this.place = place;
   }
 
-  /** What is not said of a thing stays unknown. */
+  /** Fields that aren't given stay unknown. */
   keep<K extends Kind>(kind: K, given: z.input<(typeof parts)[K]>): true {
     (this.all[kind] as unknown[]).push({ ...parts[kind].parse(given), place: this.place });
     return true;

@@ -1,7 +1,7 @@
 /** A document of a file, or the lines of text between two: what a client wrote to stderr. */
 export type Piece = { line: number; value: unknown } | { line: number; text: string };
 
-/** What is wrong in a file, with its line from 1. */
+/** An error in a file, with its line number, counted from 1. */
 export class NotUnderstood extends Error {
   readonly line: number;
   constructor(line: number, why: string) {

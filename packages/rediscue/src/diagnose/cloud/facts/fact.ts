@@ -74,7 +74,7 @@ function withoutNodes(all: CollectedFacts['instances']): CollectedFacts['instanc
 const networkBehind = (ids: readonly string[], { firewalls }: CollectedFacts): string | null =>
   firewalls.find(({ id, network }) => ids.includes(id) && network !== null)?.network ?? null;
 
-/** Where a service runs, as its subnets and firewalls show it. */
+/** A service's network, derived from its subnets and firewalls. */
 function networkOf({ network, subnets, firewalls }: Part<'services'>, from: CollectedFacts) {
   const own = from.subnets.filter(({ id }) => subnets.includes(id));
   const ranges = own.flatMap(({ range }) => range ?? []);
@@ -85,7 +85,7 @@ function networkOf({ network, subnets, firewalls }: Part<'services'>, from: Coll
   };
 }
 
-/** What a later document says of the same thing counts. */
+/** If several documents describe the same resource, the last one wins. */
 const latestOf = <T>(all: readonly T[], key: (one: T) => string): T[] =>
   [...new Map(all.map((one) => [key(one), one])).values()].slice(0, maxEntries);
 
@@ -103,7 +103,7 @@ export function addressIn(value: string, name: string): { host: string; port: nu
   if (!url && !/(HOST|HOSTNAME|ADDR|ADDRESS|ENDPOINT|SERVER|URL|URI|NODES?)$/i.test(name)) return null;
   const [rest = ''] = url ? ((url[1] ?? '').split('@').at(-1) ?? '').split(/[/?#]/) : [value.trim()];
   const parts = /^(\[[0-9a-f:.]+\]|[\w.-]+)(?::(\d{1,5}))?$/i.exec(rest);
-  // What looks like no name of a host may be anything.
+  // A value that doesn't look like a host name may be anything.
   const isHost = url || /^\[|\./.test(parts?.[1] ?? '') || /^[a-z][a-z0-9-]{0,30}$/.test(parts?.[1] ?? '');
   return parts && isHost
     ? { host: plain(parts[1] ?? ''), port: parts[2] === undefined ? null : Number(parts[2]) }
@@ -116,7 +116,7 @@ function shown({ name, value, secret, refersTo }: RawVariable, { secrets }: Coll
     secrets.findLast((each) => secret !== null && each.name === secret.name && each.value !== null)?.value ?? null;
   const stored = whole === null || secret?.key == null ? whole : partOf(whole, secret.key);
   const address = value === null ? addressIn(stored ?? '', secret?.key == null ? '' : name) : addressIn(value, name);
-  // What a secret holds is judged with the secret, but for a part of it.
+  // A secret's value is judged with the secret, unless the variable uses only a part of it.
   const own = value ?? (whole !== null && secret?.key != null ? stored : null);
   // Host and port may have a variable each.
   const port = /PORT$/i.test(name) && /^\d{1,5}$/.test(value ?? '') ? Number(value) : null;
@@ -155,7 +155,7 @@ const numberOf = (taskDefinition: string): { family: string; number: number } | 
   return parts ? { family: parts[1] ?? '', number: Number(parts[2]) } : null;
 };
 
-/** What the latest template tells of Redis, and what of it the serving revisions do not have. */
+/** The Redis settings of the latest template, and those that the serving revisions lack. */
 function templatesOf(
   service: Omit<Part<'services'>, 'subnets'>,
   { revisions, services }: CollectedFacts,

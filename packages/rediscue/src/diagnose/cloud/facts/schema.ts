@@ -11,8 +11,8 @@ import {
 } from '../../../facts/cloud.ts';
 
 /**
- * What `--cloud-facts` takes beside the providers' own documents, and what those are read as. Values may be secrets: it
- * lives in memory only, and facts keep shapes (`fact.ts`).
+ * Our own format for `--cloud-facts`, into which providers' documents are also converted. Values may be secrets: they
+ * live in memory only, and facts keep shapes (`fact.ts`).
  */
 const text = (what: string) => z.string().nullable().default(null).meta({ description: what });
 const provider = CloudProvider.meta({ description: 'Whose it is.' });

@@ -15,7 +15,7 @@ export interface Service extends Omit<CollectedFacts['services'][number], 'place
   document: Json;
 }
 
-/** What a document says, by the same rules as when it comes from a file. */
+/** Parses a document by the same rules as one from a file. */
 export function understood(document: Json): CollectedFacts {
   const all = nothingCollected();
   google(document, new Keeper(all, { file: '' }));

@@ -6,7 +6,7 @@ import type { Inquiry } from './inquiry.ts';
 
 type Instance = CollectedFacts['instances'][number];
 
-/** Tells which services the firewall of the network keeps from their instance. */
+/** Reports the services that the network's firewall blocks from their instance. */
 export async function askForFirewalls(
   services: readonly Service[],
   instances: readonly Instance[],

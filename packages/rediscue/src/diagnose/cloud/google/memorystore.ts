@@ -38,9 +38,7 @@ const products: readonly Product[] = [
   },
 ];
 
-/**
- * Tells of the instances of all regions, because one in the wrong region explains why it isn't found. Returns them.
- */
+/** Reports the instances of all regions, because one in the wrong region explains why it isn't found. Returns them. */
 export async function askForInstances(inquiry: Inquiry): Promise<CollectedFacts['instances']> {
   const { api, listener } = inquiry;
   const { project } = api;

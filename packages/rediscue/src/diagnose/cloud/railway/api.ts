@@ -46,6 +46,6 @@ export const nodesOf = (value: unknown, ...path: string[]): Json[] =>
     return typeof node === 'object' && node !== null ? [node as Json] : [];
   });
 
-/** Where the next page begins; null after the last one. */
+/** The cursor of the next page; null after the last one. */
 export const nextOf = (value: unknown, ...path: string[]): string | null =>
   at(value, ...path, 'pageInfo', 'hasNextPage') === true ? text(value, ...path, 'pageInfo', 'endCursor') : null;

@@ -2,7 +2,7 @@ import type { Listener } from '../provider.ts';
 import type { Login } from './login.ts';
 import type { Place } from './place.ts';
 
-/** What every question of a look-up needs. */
+/** The context of all queries of a lookup. */
 export interface RailwayContext {
   login: Login;
   place: Place;
@@ -12,7 +12,7 @@ export interface RailwayContext {
 
 export const product = 'Railway service';
 
-/** Where facts are of. The client's commands name a project only where the folder doesn't say it. */
+/** The scope of the facts. The client's commands name a project only if the folder isn't linked to it. */
 export const scopeOf = ({ isLinked, project, environment }: Place) => ({
   provider: 'railway' as const,
   project: isLinked ? null : project.id,

@@ -30,7 +30,7 @@ const variableOf = ({ variables }: Environment, service: string | null, name: st
 
 type ResolvedReference = { service: string; variable: string; is: 'there' | 'no-service' | 'no-variable' };
 
-/** Where a value comes from: the first reference that leads nowhere, or else the first one to another service. */
+/** A value's source: the first broken reference, or else the first one to another service. */
 export function refersTo(
   written: string,
   rendered: string | undefined,

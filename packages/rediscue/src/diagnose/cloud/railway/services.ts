@@ -13,7 +13,7 @@ interface RailwayService {
   sealed: readonly string[];
 }
 
-/** Whoever waits for a deployment asks often, and an account has few requests. */
+/** A cache: waiting for a deployment polls often, and an account's rate limit is low. */
 const places = new WeakMap<CloudContext['environment'], Map<string, Place>>();
 
 async function placeIn(login: Login, context: CloudContext): Promise<Place> {

@@ -1,7 +1,7 @@
 import type { Part } from '../facts/schema.ts';
 import type { Service } from './environment.ts';
 
-/** What a deployment's status means: https://docs.railway.com/deployments/reference */
+/** The state for each deployment status: https://docs.railway.com/deployments/reference */
 const states: Readonly<Record<string, Part<'instances'>['state']>> = {
   SUCCESS: 'ready',
   SLEEPING: 'asleep',

@@ -42,7 +42,7 @@ function savedIn(environment: CloudContext['environment']): string[] {
   ];
 }
 
-/** What is missing or broken holds no login, as for the client. */
+/** A missing or broken file has no credentials, as with the provider's client. */
 async function contentOf(file: string, parse: (content: string) => unknown): Promise<unknown> {
   try {
     return parse(await readFile(file, 'utf8'));

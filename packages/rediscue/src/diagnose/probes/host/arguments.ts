@@ -1,6 +1,6 @@
 import { isSecretOption } from '../../../common/secrets/index.ts';
 
-/** What a server's arguments say: its file, and options that override the file. Secret values are left out. */
+/** A server's parsed arguments: its file, and options that override the file. Secret values are left out. */
 export interface ServerArguments {
   file: string | null;
   options: ReadonlyMap<string, string>;

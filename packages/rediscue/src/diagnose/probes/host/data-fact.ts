@@ -134,7 +134,7 @@ const isDenied = (folder: string): Promise<boolean> =>
     (error: NodeJS.ErrnoException) => error.code === 'EACCES',
   );
 
-/** What the kernel says of the working folder of a running server. */
+/** Checks with the kernel whether a running server's working folder was deleted. */
 async function deletedFolder({ directory, root, pid }: DataSearch): Promise<Pick<DataFact, 'deleted'>> {
   if (pid === null || !directory.endsWith(deletedMark)) return {};
   const [used, other] = await Promise.all(
@@ -246,7 +246,7 @@ async function appendOnly(
   };
 }
 
-/** What a running server does with its log; null when it has none, or doesn't run. */
+/** The state of a running server's append-only log; null if it has none, or isn't running. */
 async function logInUse({ pid, appendOnly: isOn, ...search }: DataSearch, whole: string, { parts }: AofCheck) {
   const startedAtMs = pid === null ? null : statOf(pid)?.startedAtMs;
   if (pid === null || startedAtMs == null || isOn !== true) return null;

@@ -25,7 +25,7 @@ function readKernel(): FactData<'kernel'> {
     transparentHugePages: pages === 'always' || pages === 'madvise' || pages === 'never' ? pages : null,
     somaxconn: settingOf(procPath('sys/net/core/somaxconn')),
     memoryTotalBytes: bytes('MemTotal') ?? totalmem(),
-    // What Node.js calls free on macOS leaves out the caches, which a server would get.
+    // On macOS, the free memory of Node.js excludes caches, which a server could use.
     memoryAvailableBytes: bytes('MemAvailable') ?? (platform() === 'win32' ? freemem() : null),
     swapTotalBytes: bytes('SwapTotal'),
     cores: cpus().length,

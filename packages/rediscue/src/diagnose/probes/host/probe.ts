@@ -68,7 +68,7 @@ async function probeProcessOf(
   await Promise.all([process.done, probeFiles(endpoint, target, context, process.fact)]);
 }
 
-/** What is visible of another network namespace: the sockets of the server there. */
+/** The listening sockets of a server in another network namespace. */
 function listenersElsewhere({ pid, name, listeners }: ServerProcess, endpoint: Endpoint) {
   const servers = listeners.map(({ address, port }) => ({ address, port, pid, name }));
   return { onPort: servers.filter(({ port }) => port === reachedPort(endpoint)), servers };

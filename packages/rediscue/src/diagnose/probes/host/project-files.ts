@@ -76,7 +76,7 @@ function listFor(name: string): keyof ProjectFiles | null {
   return /\.service$/.test(name) ? 'units' : null;
 }
 
-/** Where packages install a server's configuration. */
+/** The folders in which packages install a server's configuration. */
 const commonPlaces = [
   '/etc/redis',
   '/etc/valkey',

@@ -1,4 +1,4 @@
-/** What a host means to a pod: a Service with its namespace, or one pod of a StatefulSet behind it. */
+/** A host name as a pod resolves it: a Service with its namespace, or one pod of a StatefulSet behind it. */
 export interface ClusterName {
   service: string;
   /** Null: the pod's own namespace. */

@@ -7,7 +7,7 @@ import { namesOf } from './own.ts';
 
 type Entry = FactData<'containers'>['containers'][number];
 
-/** What is known about the endpoint, to match containers with it. */
+/** The endpoint's details, for matching containers with it. */
 export interface EndpointView {
   endpoint: Endpoint;
   target: Target;

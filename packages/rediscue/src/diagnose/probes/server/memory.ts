@@ -1,7 +1,7 @@
 import { parseMemoryStats } from '../../../redis/index.ts';
 import { answer, defineServerProbe } from './question.ts';
 
-/** Where the memory goes. */
+/** The breakdown of the server's memory use. */
 export const memory = defineServerProbe({
   id: 'memory',
   since: '4.0',

@@ -25,7 +25,7 @@ export interface Question<K extends ProbeName = ProbeName> {
   since: string | null;
   /** Rights that the user needs, as ACL rules. */
   permission: string;
-  /** What it costs the server, with an upper limit. */
+  /** Its cost to the server, with an upper limit. */
   cost: string;
   /** Servers that this question has a meaning for; missing: all. Others get no fact. */
   isFor?(server: ServerView): boolean;

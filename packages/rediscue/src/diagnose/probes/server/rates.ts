@@ -39,8 +39,8 @@ export const secondInfo = (server: ServerView): string[] =>
   server.isAtLeast('7.0') ? ['INFO', ...sections] : ['INFO', 'all'];
 
 /**
- * What our own commands added to the counters between the two INFO replies. An INFO does not count itself or the bytes
- * of its reply, but it does count its own request.
+ * The amounts that our own commands added to the counters between the two INFO replies. An INFO does not count itself
+ * or the bytes of its reply, but it does count its own request.
  */
 export function ownCost(
   atStart: ProbeCost,

@@ -17,8 +17,8 @@ import type { ServerView } from './server-view.ts';
 const maxPrimaries = 4;
 
 /**
- * What one Sentinel reports about all its primaries. Permission: +sentinel. Cost: O(primaries, and the servers of four
- * of them).
+ * Queries one Sentinel about all its primaries. Permission: +sentinel. Cost: O(primaries, and the servers of four of
+ * them).
  */
 export async function askSentinel(asker: Asker, server: ServerView): Promise<FactData<'sentinel'>> {
   const [listed, myId, hostnames] = await asker.ask([

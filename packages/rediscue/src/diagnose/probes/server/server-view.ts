@@ -3,7 +3,7 @@ import { type ClientLine, isAtLeast, numberOf, parseVersion } from '../../../red
 import type { Target } from '../../../redis/target/types.ts';
 import type { ProbeContext } from '../context.ts';
 
-/** What is known about a server while it is being asked. Missing means unknown. */
+/** The facts known so far about a server that is being probed. Missing means unknown. */
 export class ServerView {
   readonly target: Target;
   readonly context: ProbeContext;

@@ -44,14 +44,14 @@ export interface LoggedIn {
 
 const unseen = { acceptsAnything: false, userSeen: null };
 
-/** What is known without sending a password: none is needed, one is missing, or this server may not get it. */
+/** The result if no password has to be sent: none is needed, one is missing, or this server may not get it. */
 export function withoutLogin(open: boolean, credentials: Credentials, maySend: boolean): AuthFact | null {
   const given = credentials.password !== null;
   if (!given) return { ...unseen, openWithoutLogin: open, tries: [], outcome: open ? 'not-needed' : 'missing' };
   return maySend ? null : { ...unseen, openWithoutLogin: open, tries: [], outcome: 'not-judged' };
 }
 
-/** What the first answer alone says about a server that does not get the password. An open one needs none. */
+/** The result for a server that isn't sent the password, based on its first reply alone. An open server needs none. */
 export const withheldLogin = (open: boolean): AuthFact => ({
   ...unseen,
   openWithoutLogin: open,

@@ -55,7 +55,7 @@ export function judgeCertificate(
   };
 }
 
-/** What the server presented, unchecked. */
+/** The certificate that the server presented, unverified. */
 export function certificateOfPeer(socket: TLSSocket): Certificate | null {
   const peer = socket.getPeerCertificate(true);
   return Object.keys(peer).length === 0 ? null : certificateFact(peer);

@@ -44,11 +44,11 @@ async function ask(
   return heard;
 }
 
-/** What the port answers to PING without TLS, on a separate connection. */
+/** Sends PING without TLS, on a separate connection. */
 export const askPlain = (peer: Peer, timeoutMs: number, signal: AbortSignal): Promise<SocketResponse | undefined> =>
   ask(peer, ping, timeoutMs, signal);
 
-/** What the port sends by itself: a refusal or a greeting that a reset would have hidden. */
+/** Reads what the port sends unprompted: a refusal or a greeting that a reset would have hidden. */
 export const askGreeting = (peer: Peer, timeoutMs: number, signal: AbortSignal): Promise<SocketResponse | undefined> =>
   ask(peer, null, timeoutMs, signal);
 

@@ -2,9 +2,7 @@ import type { Socket } from 'node:net';
 import { deadline } from '../../../common/deadline.ts';
 import { ProtocolError, Push, type Reply, RespDecoder } from '../../../redis/index.ts';
 
-/**
- * What a socket returned: a complete RESP reply, or the data until the server closed the connection or time was over.
- */
+/** A socket's response: a complete RESP reply, or the data until the server closed the connection or time was over. */
 export interface SocketResponse {
   end: 'reply' | 'not-resp' | 'silent' | 'dribble' | 'closed' | 'reset';
   reply: Reply | undefined;

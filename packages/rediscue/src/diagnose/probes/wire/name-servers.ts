@@ -17,7 +17,7 @@ export interface AskedServer {
 const maxServers = 3;
 
 /**
- * Asks each name server directly, once and all at the same time. So a name that does not exist can be told from a
+ * Asks each name server directly, once and all at the same time. This distinguishes a name that does not exist from a
  * resolver that is down. Uses this process's name servers unless others are given. Never rejects.
  */
 export function askNameServers(

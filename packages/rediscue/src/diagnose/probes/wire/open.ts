@@ -2,7 +2,7 @@ import { createConnection, type Socket } from 'node:net';
 import { deadline } from '../../../common/deadline.ts';
 import { type Endpoint, reachedPort } from '../../../redis/target/index.ts';
 
-/** Where to connect: an IP address with its port, or a unix socket. */
+/** The address to connect to: an IP address with its port, or a unix socket. */
 export interface Peer {
   address: string;
   port: number;

@@ -11,7 +11,7 @@ export const answerMs = 900;
 /** The longest limit of a stage on a slow network. */
 const slowestMs = 2500;
 
-/** What every stage after the connection needs. */
+/** The context of every stage after connecting. */
 export interface Stage {
   endpoint: Endpoint;
   target: Target;

@@ -19,7 +19,7 @@ export interface TlsResult {
   /** The application's own client would trust this server. Only then may it get a password. */
   accepted: boolean;
   own: OwnTls | null;
-  /** What the port is instead, if plain text revealed it. */
+  /** The protocol that the port speaks instead, if a plain-text attempt revealed it. */
   speak: SpeakFact | null;
 }
 
@@ -83,7 +83,7 @@ export async function secure(socket: Socket, stage: Stage): Promise<TlsResult> {
   return { ...nothing, own, ...(await explained(failed, heard, stage)) };
 }
 
-/** What plain text reveals about a port where TLS failed. */
+/** Uses a plain-text response to explain why TLS failed on a port. */
 async function explained(
   failed: TlsFact,
   heard: SocketResponse | undefined,

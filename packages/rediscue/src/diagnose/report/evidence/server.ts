@@ -84,7 +84,7 @@ function infoLine(value: Readonly<Record<string, string>>, family: string): stri
   );
 }
 
-/** What a server says of itself. */
+/** Evidence that a server reports about itself. */
 export const server = {
   info: (data, family) => answered<'info'>(data, (value) => infoLine(value, family)),
   rates: (data) =>

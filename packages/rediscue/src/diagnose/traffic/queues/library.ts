@@ -4,7 +4,7 @@ import { type ClientLine, numberOf, text } from '../../../redis/index.ts';
 import { numberIn } from '../../probes/server/keys/rows.ts';
 import type { Lookup } from './lookup.ts';
 
-/** Where a queue is. `prefix` is what the app has put before the library's own names of keys. */
+/** A queue's location. `prefix` is the app's own prefix before the library's key names. */
 export interface Address {
   prefix: string;
   name: string;
@@ -36,7 +36,7 @@ export interface State
 
 export type Client = Pick<ClientLine, 'name' | 'command' | 'flags'>;
 
-/** What a library reads its queues with. */
+/** The context in which a library's queues are read. */
 export interface Source {
   lookup: Lookup;
   /** The server's clock. */

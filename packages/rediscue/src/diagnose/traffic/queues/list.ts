@@ -1,7 +1,7 @@
 import { type Library, readList } from './library.ts';
 
 const queueName = /(?:^|[:._-])queues?(?:[:._-]|$)/i;
-/** What was done already, or is kept beside a queue. */
+/** Names of lists that hold processed jobs or a queue's auxiliary data, not waiting jobs. */
 const notWaiting =
   /[:._-](?:notify|intermediate|processing|active|done|completed|finished|failed|errors?|dead|dlq|logs?|history)(?:[:._-]|$)/i;
 

@@ -13,7 +13,7 @@ import { isInSlots, listClients } from './lookup.ts';
 import { withEarlierReading } from './rates.ts';
 import { QueueReader } from './reader.ts';
 
-/** What a healthy server gets if it refuses scripts. */
+/** The number of single commands that a healthy server gets if it refuses scripts. */
 const singleCommands = 3;
 
 /** Jobs come in bursts, so a shorter window says little about a queue. */

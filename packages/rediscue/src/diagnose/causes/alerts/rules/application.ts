@@ -17,7 +17,7 @@ const served = (path: string, secondsPerRequest: number, more = '') => ({
   [`${requests}{http_route="${path}"${more}}`]: { perSecond: 10 },
 });
 
-/** What the application itself measures, by the names of OpenTelemetry where it has some. */
+/** Rules on the application's own metrics, with OpenTelemetry's names if it defines them. */
 export const application = defineRules([
   {
     id: 'app-connections-fail',

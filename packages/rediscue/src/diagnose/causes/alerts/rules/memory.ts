@@ -5,12 +5,12 @@ import { type Measure, rate, ratio, sum, value } from '../measure.ts';
 import { refusing } from './refusing.ts';
 
 /**
- * Where keys are evicted, a full memory is how a cache works. If none of them expires, a `volatile-` policy evicts
- * nothing: then writes are refused, which has a rule of its own.
+ * With eviction, full memory is normal for a cache. If none of them expires, a `volatile-` policy evicts nothing: then
+ * writes are refused, which has a rule of its own.
  */
 const isCache = value('redis_instance_info', { where: { maxmemory_policy: '(allkeys|volatile)-.+' } });
 
-/** What Redis compares with the limit: buffers for replicas and the append-only file don't count. */
+/** The memory that Redis compares with the limit: buffers for replicas and the append-only file don't count. */
 const counted: Measure = {
   kind: 'difference',
   of: [value('redis_memory_used_bytes'), value('redis_mem_not_counted_for_eviction_bytes')],

@@ -27,7 +27,7 @@ const hostFaults = {
   unset: ['a variable that was never filled in', 'Set the variable that the host comes from'],
 } as const;
 
-/** What the app gave as a host is no host name. */
+/** The host that the app used is not a valid host name. */
 export function noAddress(attempt: Attempt): AppFinding | null {
   const { connection, address, lines, hasFailed } = attempt;
   const fault = hostFault(connection);

@@ -76,11 +76,11 @@ export function isInCode(target: TargetView): boolean {
   return isSourceCode(file) || dependencyList.test(file);
 }
 
-/** Where its client is created. */
+/** The places where its client is created. */
 export const clientPlaces = ({ frames, guessedClient }: Attempt): FilePlace[] =>
   guessedClient ? [guessedClient] : frames;
 
-/** Where its address comes from: the setting, or a line that has it, and then its client. */
+/** The source of its address: the setting, or a line that has it, and then its client. */
 export function addressPlaces(attempt: Attempt): FilePlace[] {
   const { trace, target, lines } = attempt;
   const setting = trace?.isDeclared && target ? placeOf(target, 'host') : undefined;
@@ -95,7 +95,7 @@ export const clientText = ({ frames: [made] }: Attempt): string =>
 export const guessedClientText = ({ guessedClient }: Attempt): string | undefined =>
   guessedClient && `The client is probably created in ${placeText(guessedClient)}.`;
 
-/** What all findings about an attempt have in common. */
+/** The fields that all findings about an attempt share. */
 export function about({ address, target, frames }: Attempt) {
   return {
     which: [address, ...frames.slice(0, 1).map(({ file }) => file)],

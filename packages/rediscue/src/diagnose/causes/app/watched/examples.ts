@@ -44,7 +44,7 @@ export const connection = (over: Partial<ObservedConnection> = {}): ObservedConn
   ...over,
 });
 
-/** What differs in a connection that got no reply. */
+/** The fields that differ for a connection that got no reply. */
 export const noReply = (result: ObservedConnection['result'], errorCode: string | null = null) =>
   ({ result, errorCode, hasSent: false, goodReplies: 0, stillOpen: 0 }) satisfies Partial<ObservedConnection>;
 

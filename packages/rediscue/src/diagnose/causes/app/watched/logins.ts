@@ -43,7 +43,7 @@ export function noPassword(attempt: Attempt): AppFinding | null {
 
 const quoteIt = 'Put the password in single quotes';
 
-/** What the app sends, what has happened to the password, and the fix. */
+/** For each kind of change: what the app sends, the explanation, and the fix. */
 const changes = {
   'cut-at-comment': ['only the start of', 'The rest is taken for a comment.', quoteIt],
   cut: ['only the start of', null, `${quoteIt}. In a URL, percent-encode its special characters`],

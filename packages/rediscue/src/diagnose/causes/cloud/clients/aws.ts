@@ -36,7 +36,7 @@ const update = (service: Service, ...options: string[]): Step => {
 const restart = (service: Service): Step | null =>
   service.product === 'ECS service' ? update(service, '--force-new-deployment') : null;
 
-/** What ECS fills into a task definition, and doesn't take back. */
+/** Fields that ECS adds to a task definition, and doesn't accept as input. */
 const filledIn =
   'del(.taskDefinitionArn, .revision, .status, .requiresAttributes, .compatibilities, .registeredAt, .registeredBy)';
 

@@ -9,7 +9,7 @@ export type Refusal = CloudFact['refusals'][number];
 export type Limit = Instance['limits'][number];
 type Firewall = CloudFact['firewalls'][number];
 
-/** Where a provider has something, as far as it is known. */
+/** A resource's location at its provider, as far as it is known. */
 export interface CloudLocation {
   region?: string | null | undefined;
   /** A project, account or subscription. */
@@ -50,13 +50,13 @@ interface FirewallOpening {
 }
 
 /**
- * What the client of a provider can do, as commands that a person pastes. Null: it can't, or the facts lack what the
+ * The operations of a provider's client, as commands for the user to paste. Null: it can't, or the facts lack what the
  * command needs.
  */
 export interface ProviderClient {
-  /** What a person has to know before `set`. */
+  /** A warning to show before `set`. */
   settingWarning: string | null;
-  /** What Terraform calls an instance of its own Redis. */
+  /** Terraform's resource type for this provider's Redis. */
   terraformType: string | null;
   /** How to choose another account. */
   otherAccount: string;
@@ -136,7 +136,7 @@ export interface ProviderClient {
 
 const cannot = (): null => null;
 
-/** What providers take over, and then say what they can do. */
+/** Defaults for a client that can do nothing. Each provider overrides what it supports. */
 export const unable: ProviderClient = {
   settingWarning: null,
   terraformType: null,

@@ -1,7 +1,7 @@
 import type { Query } from './parse.ts';
 
 interface Measure {
-  /** What a rising number means. */
+  /** Whether a rising number is good or bad. */
   direction: 'good' | 'bad';
   /** `switch`: 1 is healthy and 0 is not; `share`: of 1, or of `scale`; `count`: of something that should not be. */
   kind: 'switch' | 'share' | 'count';
@@ -24,7 +24,7 @@ const faults =
 const hitRate = { direction: 'good', kind: 'share', scale: 1, what: 'the hit rate' } as const;
 const missRate = { direction: 'bad', kind: 'share', scale: 1, what: 'the miss rate' } as const;
 
-/** What is bad the more of it is used: the part, the whole, and its name. */
+/** Resources with a limit: the metric of their use, the metric of their limit, and their name. */
 const limited: readonly [RegExp, RegExp, string][] = [
   [/^redis_memory_used(_rss|_dataset)?_bytes$/, /^redis_(memory_max_bytes|config_maxmemory)$/, 'memory in use'],
   [/^redis_connected_clients$/, /^redis_config_maxclients$/, 'clients of the limit'],

@@ -3,7 +3,7 @@ import { type Json, text } from '../json.ts';
 /** `West Europe` and `westeurope` are one. */
 const region = (location: string | null): string | null => location?.toLowerCase().replace(/\s+/g, '') ?? null;
 
-/** Where a resource of Azure is. */
+/** The location of an Azure resource. */
 export function resource(document: Json) {
   const id = text(document, 'id') ?? '';
   return {

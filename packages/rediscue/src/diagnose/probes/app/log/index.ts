@@ -63,7 +63,7 @@ function isOver({ recovery, lastLine }: ErrorMatch, all: readonly ErrorMatch[], 
   );
 }
 
-/** What an application's users notice counts, even if nothing says which dependency has failed. */
+/** Errors that users notice count even if the failed dependency is unknown. */
 const ofAnyDependency = new Set<AppLogEvent['kind']>(['websocket-closed', 'http-5xx', 'pool-exhausted']);
 
 /** That the application gave up matters more than how its connection failed. */

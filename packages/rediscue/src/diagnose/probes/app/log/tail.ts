@@ -95,7 +95,7 @@ export async function readStream(
 export const markOf = (beginning: Buffer): Buffer =>
   decodeText(beginning.subarray(0, 2)).encoding?.startsWith('utf-16') ? beginning.subarray(0, 2) : Buffer.alloc(0);
 
-/** Where the character begins that an offset is in: in UTF-16, each has two bytes or four. */
+/** Aligns an offset to a character boundary: in UTF-16, each character has two or four bytes. */
 export const fromCharacter = (offset: number, mark: Buffer): number =>
   mark.length > 0 ? offset + (offset % 2) : offset;
 

@@ -25,7 +25,7 @@ export const suspectNames = [
 
 export interface NamedRow {
   key: string;
-  /** What the value looks like: `cron`, `ssh` or `ssh-padded`; empty for anything else, and when it was not read. */
+  /** The kind of value: `cron`, `ssh` or `ssh-padded`; empty for anything else, and when it was not read. */
   sign: string;
 }
 

@@ -32,9 +32,8 @@ export const sampleCommand = (server: ServerView): string[] => [
 ];
 
 /**
- * What kinds of keys there are, from a limited sample of the application's database. A server that seems healthy gets
- * at most ten more commands. The whole sample is only measured when those few keys, or the size of the data, give a
- * reason.
+ * Finds the kinds of keys in a limited sample of the application's database. A server that seems healthy gets at most
+ * ten more commands. The whole sample is only measured when those few keys, or the size of the data, give a reason.
  */
 export async function readKeys(
   outcome: Outcome | undefined,
