@@ -19,7 +19,7 @@ export function wrap(text: string, width: number, indent = '', first = indent): 
   return lines.map((line, index) => `${index === 0 ? first : indent}${line}`.trimEnd());
 }
 
-/** Makes text from servers and files safe for a terminal: control characters could move the cursor or hide text. */
+/** What servers and files say, fit for a terminal: control characters could move the cursor or hide text. */
 export const clean = (text: string): string =>
   text
     .trim()
