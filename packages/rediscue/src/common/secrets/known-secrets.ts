@@ -12,7 +12,7 @@ interface KnownSecrets {
   values: Set<string>;
   /** Read, and not looked through yet: most runs have little to print. */
   texts: string[];
-  /** All their pieces of `shortest` characters, in lower case. */
+  /** All their pieces of `minSecretLength` characters, in lower case. */
   pieces: Set<string>;
   /** 1 for how each of them begins: nearly all of a text is passed without searching the set. */
   beginnings: Uint8Array;
