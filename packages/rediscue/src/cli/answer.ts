@@ -1,4 +1,4 @@
-import { errors, type RediscueError } from '../common/errors.ts';
+import { errors, isRediscueError, type RediscueError } from '../common/errors.ts';
 import { similarWords } from '../common/nearest-word.ts';
 import { refuseOnWindows } from '../common/os/windows.ts';
 import { printable } from '../common/printable.ts';
@@ -97,18 +97,31 @@ async function call(command: Command, given: readonly string[], around: World): 
   const { words: rest, world } = withoutAllowOption(given, around);
   const read = readCall(command, rest);
   if (read === 'help') return { status: 0, stdout: commandHelp(command, await world.commands(), world.stdout) };
-  if (stackCommands.has(command.name)) refuseOnWindows(`\`rediscue ${command.name}\``);
+  if (stackCommands.has(command.name)) refuseForStack(command, read);
   // Some commands define `--quiet` themselves.
-  if (!read.options.quiet || command.options.quiet !== undefined) return start(command, read, world);
-  const outcome = await start(command, read, { ...world, progress: () => ({ [Symbol.dispose]: () => undefined }) });
+  if (!read.options.quiet || command.options.quiet !== undefined) return start(command, read, rest, world);
+  const quiet = { ...world, progress: () => ({ [Symbol.dispose]: () => undefined }) };
+  const outcome = await start(command, read, rest, quiet);
   return outcome.status === 0 && !read.options.json ? { status: 0, stdout: '' } : outcome;
 }
 
-async function start(command: Command, read: Call, world: World): Promise<Outcome> {
+async function start(command: Command, read: Call, words: readonly string[], world: World): Promise<Outcome> {
+  const startIn = (own: World) =>
+    startHere(command, read, own).catch(async (error: unknown) => {
+      if (!isRediscueError(error) || error.code !== 'stack/none') throw error;
+      return (await import('./any-redis/index.ts')).withoutStack(error, { command, call: read, words }, own);
+    });
   const { project, json } = read.options;
-  if (typeof project !== 'string' || command.options.project !== undefined) return startHere(command, read, world);
+  if (typeof project !== 'string' || command.options.project !== undefined) return startIn(world);
   const { inProject } = await import('./in-project.ts');
-  return inProject({ project, json: Boolean(json) }, world, (own) => startHere(command, read, own));
+  return inProject({ project, json: Boolean(json) }, world, startIn);
+}
+
+/** With `--target`, the command uses no stack. */
+function refuseForStack({ name, options: specs }: Command, { options }: Call): void {
+  if (options.target === undefined) refuseOnWindows(`\`rediscue ${name}\``);
+  else if (options.dir !== specs.dir?.default)
+    throw errors.conflictingOptions({ options: '--dir and --target', why: 'Each of them chooses the Redis.' });
 }
 
 /** Applies the options that many commands share: `--budget`, `--context`, and `--target` in printed next steps. */
@@ -119,7 +132,8 @@ async function startHere(command: Command, read: Call, given: World): Promise<Ou
     const { withContext } = await import('./with-context.ts');
     return withContext(command, read, world, () => command.run(read, world));
   }
-  if (typeof target !== 'string' || !/^(run|config|acl|undo)\b/.test(command.name)) return command.run(read, world);
+  if (typeof target !== 'string' || !/^(run|config|acl|undo|failover|status)\b/.test(command.name))
+    return command.run(read, world);
   const { keepingTarget } = await import('./next-steps.ts');
   return keepingTarget({ target, json: Boolean(json) }, world, (own) => command.run(read, own));
 }

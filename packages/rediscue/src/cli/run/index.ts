@@ -3,6 +3,7 @@ export { runAclApply, runAclPlan, runAclRollback } from './acl/apply.ts';
 export { runAclDrift } from './acl/drift.ts';
 export { runAclPropose } from './acl/propose.ts';
 export { runConfirm, runResume, runStop, runUndo, runUndoChange } from './continue.ts';
+export { runTargetFailover } from './failover.ts';
 export { runHistory } from './history.ts';
 export { runLint } from './lint.ts';
 export { runRehearse } from './rehearse.ts';

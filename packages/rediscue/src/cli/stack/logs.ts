@@ -9,19 +9,14 @@ import { followLogs, logNames, openLogs, readLogs } from '../../stack/logs/index
 import { openStack } from '../../stack/open-stack.ts';
 import type { Call, Outcome, World } from '../command.ts';
 import { logLine } from '../log-line.ts';
-import { timeSince } from '../time-since.ts';
+import { chosenLines } from './log-options.ts';
 import type { logsOptions } from './options.ts';
-
-/** Enough to see what happened last. */
-const usualLines = 100;
 
 export async function runLogs({ arguments: words, options }: Call<typeof logsOptions>, world: World): Promise<Outcome> {
   const { folder, stack } = openStack(options.dir, world);
   const known = logNames(stack);
   const names = words.length === 0 ? known : [...new Set(words.flatMap((word) => chosenBy(word, known)))];
-  const since = options.since === undefined ? Number.NEGATIVE_INFINITY : timeSince(options.since);
-  const usual = options.since === undefined ? usualLines : Infinity;
-  const tail = options.tail === undefined ? usual : count(options.tail);
+  const { since, tail } = chosenLines(options);
   // A server that refuses a line of its configuration quotes it, password and all.
   for (const secret of Object.values(await secretsOf(folder).catch(() => ({})))) rememberSecret(secret);
   const width = Math.max(...names.map((name) => name.length));
@@ -51,11 +46,4 @@ function chosenBy(word: string, known: readonly string[]): string[] {
     value: printable(word),
     right: `${near === undefined ? '' : `Did you mean ${near}? `}Use one of ${known.join(', ')}.`,
   });
-}
-
-/** Throws `cli/bad-value`. */
-function count(text: string): number {
-  if (text === 'all') return Infinity;
-  if (/^\d{1,9}$/.test(text)) return Number(text);
-  throw errors.badValue({ option: '--tail', value: printable(text), right: 'Use a number of lines, or all.' });
 }

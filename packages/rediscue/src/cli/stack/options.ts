@@ -9,6 +9,11 @@ const dir = {
   default: '.rediscue',
   what: 'The folder of the stack, with its settings, passwords and data.',
 } as const;
+const target = {
+  type: 'string',
+  value: 'TARGET',
+  what: 'Any other Redis: a URL, or a name in rediscue.yaml. Default: the local stack.',
+} as const;
 const json = { type: 'boolean', what: 'Print JSON.' } as const;
 const yes = { type: 'boolean', short: 'y', what: "Don't ask for confirmation." } as const;
 const dryRun = { type: 'boolean', what: 'Show what would be done, but do nothing.' } as const;
@@ -50,6 +55,7 @@ export const upOptions = {
 
 export const statusOptions = {
   dir,
+  target,
   watch: { type: 'boolean', short: 'w', what: 'Keep showing the current state, with the load, until Ctrl-C.' },
   json: { type: 'boolean', what: 'Print JSON. With --watch, one document a line, each second.' },
 } as const satisfies Options;
@@ -62,15 +68,17 @@ export const downOptions = {
   json,
 } as const satisfies Options;
 
-export const failoverOptions = { dir, budget, 'dry-run': dryRun, yes, json } as const satisfies Options;
+export const failoverOptions = { dir, target, budget, 'dry-run': dryRun, yes, json } as const satisfies Options;
 
 export const cliOptions = {
   dir,
+  target,
   admin: { type: 'boolean', what: 'Log in as the administrator, who may run every command.' },
 } as const satisfies Options;
 
 export const logsOptions = {
   dir,
+  target,
   follow: { type: 'boolean', short: 'f', what: 'Keep showing new lines, until Ctrl-C.' },
   tail: {
     type: 'string',

@@ -55,8 +55,19 @@ export const stackCommandErrors = defineErrors({
     code: 'stack/other-server',
     exit: 2,
     when: '`rediscue cli` got an option of redis-cli that chooses another server or user.',
-    say: ({ option }: { option: string }) => `rediscue cli only connects to your stack, so it has no ${option}`,
-    hint: 'For another server, run redis-cli. To log in as the administrator, add --admin.',
+    say: ({ option }: { option: string }) => `rediscue cli chooses the server and the user, so it has no ${option}`,
+    hint: 'For another server, add --target with its URL. To log in as the administrator, add --admin.',
+  },
+  noLog: {
+    code: 'stack/no-log',
+    exit: 3,
+    when: '`rediscue logs --target` found no log of these servers that this user can read on this machine.',
+    say: ({ servers }: { servers: readonly string[] }) =>
+      `no log of ${servers.join(', ') || 'this Redis'} can be read from here`,
+    hint:
+      "Redis doesn't send its log over the network. Run this on the server's machine, as a user who may read the " +
+      'log. A managed Redis has it in the console of its provider. `rediscue logs search` has what ' +
+      '`rediscue watch` has collected.',
   },
   noConsent: {
     code: 'stack/no-consent',

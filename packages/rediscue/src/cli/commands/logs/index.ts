@@ -3,9 +3,11 @@ import { logsOptions } from '../../stack/options.ts';
 
 export default defineCommand({
   name: 'logs',
-  what: 'Show the logs of all servers of the local stack, in one list.',
+  what: 'Show the logs of all servers, in one list.',
   details: [
-    'Events of the supervisor are in it, too: failovers, crashes and restarts. It also works after a stop.',
+    'In the local stack, it has the failovers, crashes and restarts that the supervisor saw. It also works after a stop.',
+    'With --target, it shows the starts, stops and problems in the logs that can be read on this machine, and where ' +
+      'each log is. NAME is then an address.',
     '`rediscue logs search` searches the logs of all watched servers and your apps.',
   ],
   arguments: [
@@ -17,5 +19,8 @@ export default defineCommand({
     { command: 'rediscue logs node-1 --since 10m', what: 'Show what node-1 wrote in the last 10 minutes.' },
   ],
   tidiesUp: true,
-  run: async (call, world) => (await import('../../stack/index.ts')).runLogs(call, world),
+  run: async (call, world) =>
+    call.options.target === undefined
+      ? (await import('../../stack/index.ts')).runLogs(call, world)
+      : (await import('../../any-redis/index.ts')).runTargetLogs(call, world),
 });

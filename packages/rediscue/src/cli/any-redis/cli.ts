@@ -1,0 +1,85 @@
+import { isIP } from 'node:net';
+import { detailOf, errors, isRediscueError } from '../../common/errors.ts';
+import { probeErrors } from '../../diagnose/probes/errors.ts';
+import { endpointsOf, openAny, openServer } from '../../diagnose/probes/open-server.ts';
+import { withheldBecause } from '../../diagnose/probes/wire/entitled.ts';
+import { dataServersOf } from '../../diagnose/traffic/servers.ts';
+import type { Credentials, Endpoint, Target } from '../../redis/target/index.ts';
+import { oneTarget } from '../../stack/one-target.ts';
+import type { Outcome, World } from '../command.ts';
+import { findCli, refuseOtherServer, runRedisCli } from '../redis-cli.ts';
+
+interface TargetCliCall {
+  arguments: readonly string[];
+  options: { target: string | undefined; admin: boolean };
+}
+
+const noLogin: Credentials = { username: null, password: null };
+
+export async function runTargetCli({ arguments: words, options }: TargetCliCall, world: World): Promise<Outcome> {
+  refuseOtherServer(words);
+  const program = await findCli(null, world.environment.PATH);
+  const target = await oneTarget(options.target, world);
+  if (options.admin && target.admin === null)
+    throw errors.conflictingOptions({
+      options: '--admin and --target',
+      why: 'This Redis has no administrator here. Set REDIS_ADMIN_URL, or leave out --admin.',
+    });
+  const endpoint = await serverOf(target, world.signal);
+  const why = withheldBecause(endpoint, target);
+  if (why !== null) throw probeErrors.unusable({ server: endpoint.subject, target: target.fact.name, why });
+  const { username, password } = (options.admin && target.admin) || (await loginOf(target, endpoint, world.signal));
+  const { kind, database } = target.fact;
+  const args = [
+    ...(endpoint.path === null ? ['-h', endpoint.host, '-p', String(endpoint.port)] : ['-s', endpoint.path]),
+    // It only matters if a cluster answers, which a plain URL may name, too.
+    '-c',
+    ...(database && kind !== 'cluster' ? ['-n', String(database)] : []),
+    ...(username === null ? [] : ['--user', username]),
+    ...tlsOptions(target, endpoint),
+  ];
+  // A user without a password still has to log in.
+  return runRedisCli({ program, args, words, password: password ?? (username === null ? null : '') }, world);
+}
+
+/** The current primary of a Sentinel group, a node of a cluster that answers, or the one server. */
+async function serverOf(target: Target, signal: AbortSignal): Promise<Endpoint> {
+  const [named] = endpointsOf(target);
+  // A server that is busy with a script fails our checks, and is just where people need redis-cli.
+  const isSingle = target.fact.kind === 'server' || target.fact.kind === 'unix';
+  if (named !== undefined && isSingle && target.tls === null) return named;
+  const [primary] = target.fact.kind === 'sentinel' ? (await dataServersOf(target, signal)).endpoints : [];
+  if (primary !== undefined && target.tls === null) return primary;
+  // redis-cli doesn't check the name in a certificate, so that is done here before it gets the password.
+  const opened = primary
+    ? { endpoint: primary, ...(await openServer(primary, target, signal)) }
+    : await openAny(target, signal);
+  opened.connection.close();
+  return opened.endpoint;
+}
+
+/** A password that wasn't given for this very server only goes to one that asks for it. */
+async function loginOf(target: Target, endpoint: Endpoint, signal: AbortSignal): Promise<Credentials> {
+  if (!target.logsInIfAsked) return target.credentials;
+  try {
+    (await openServer(endpoint, { ...target, credentials: noLogin, admin: null }, signal)).connection.close();
+    return noLogin;
+  } catch (error) {
+    if (!isRediscueError(error)) throw error;
+    if (detailOf(error, probeErrors.table.unusable)?.needsCredentials) return target.credentials;
+    throw error;
+  }
+}
+
+function tlsOptions({ tls }: Target, { host }: Endpoint): string[] {
+  if (tls === null) return [];
+  const option = (name: string, value: string | null) => (value === null ? [] : [name, value]);
+  return [
+    '--tls',
+    ...option('--sni', tls.serverName ?? (isIP(host) === 0 ? host : null)),
+    ...option('--cacert', tls.authorityFile ?? tls.extraAuthorityFile),
+    ...option('--cert', tls.certificateFile),
+    ...option('--key', tls.keyFile),
+    ...(tls.insecure ? ['--insecure'] : []),
+  ];
+}

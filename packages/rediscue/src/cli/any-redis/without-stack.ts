@@ -1,0 +1,76 @@
+import { isRediscueError, type RediscueError } from '../../common/errors.ts';
+import { quoted } from '../../common/quoted.ts';
+import { maskArguments } from '../../common/secrets/index.ts';
+import { clean } from '../../common/text/layout.ts';
+import { findTargets } from '../../run/diagnose/find-targets.ts';
+import type { Call, Command, Outcome, World } from '../command.ts';
+import { runTargetCli } from './cli.ts';
+import { statusWithoutStack } from './status.ts';
+
+interface TypedCall {
+  command: Command;
+  call: Call;
+  /** What followed the name of the command. */
+  words: readonly string[];
+}
+
+/**
+ * Answers a command that found no stack, if the project has another Redis. It never succeeds for a script: one that was
+ * written for a local stack must not reach production. Only a person at a terminal gets a shell there.
+ */
+export async function withoutStack(failure: RediscueError, typed: TypedCall, world: World): Promise<Outcome> {
+  const { command, call } = typed;
+  const targets = await targetNames(world);
+  const [only] = targets;
+  if (only === undefined) throw failure;
+  const isShell = command.name === 'cli' && call.arguments.length === 0 && world.stdin?.() === null;
+  if (isShell && world.stdout.isTerminal && targets.length === 1) {
+    world.note(`Connecting to ${clean(only)}\n`);
+    return runTargetCli({ arguments: [], options: { target: only, admin: Boolean(call.options.admin) } }, world);
+  }
+  Object.assign(failure, { hint: hintFor(typed, targets) });
+  if (command.name !== 'status' || world.isUnattended) throw failure;
+  return statusWithoutStack(failure, Boolean(call.options.json), world);
+}
+
+/** What a person types to mean each Redis of the project. */
+async function targetNames({ folder, environment }: World): Promise<string[]> {
+  try {
+    const found = await findTargets({ folder, environment, targets: [] }, { mayLackToken: true });
+    return [...new Set(found.map(({ argument, target }) => argument ?? target.fact.name))];
+  } catch (error) {
+    // The command needed no file of the project, so its own error stands.
+    if (isRediscueError(error)) return [];
+    throw error;
+  }
+}
+
+function hintFor({ command, call, words }: TypedCall, targets: readonly string[]): string {
+  if (command.options.target === undefined)
+    return `\`rediscue ${command.name}\` is only for a stack. This project has another Redis: rediscue status`;
+  // The words for redis-cli come last, and may be anything.
+  const passedOn = command.runsProgram ? call.arguments : [];
+  const own = withoutStackOptions(words.slice(0, words.length - passedOn.length), command);
+  // With the name of the program, the password of AUTH is hidden, too.
+  const rest = maskArguments(['redis-cli', ...own, ...passedOn]).shown.slice(1);
+  const lines = targets.map((target) =>
+    clean(['rediscue', command.name, ...['--target', target, ...rest].map(quoted)].join(' ')),
+  );
+  const lead =
+    command.name === 'status'
+      ? "There is no local stack, so the exit status is 2. For one that says how this project's Redis is:"
+      : "To use this project's Redis, name it:";
+  return [lead, ...lines.map((line) => `  ${line}`)].join('\n');
+}
+
+/** These options can't be combined with `--target`. */
+function withoutStackOptions(words: readonly string[], { name }: Command): string[] {
+  const withValue = ['--dir', '--fault'];
+  const flags = name === 'status' ? ['--watch', '-w'] : ['--follow', '-f'];
+  return words.filter(
+    (word, index) =>
+      !flags.includes(word) &&
+      !withValue.includes(word.split('=', 1)[0] ?? '') &&
+      !withValue.includes(words[index - 1] ?? ''),
+  );
+}
