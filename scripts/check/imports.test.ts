@@ -57,8 +57,8 @@ const cliWithSystemAccess = [
   'cli/drills/stack-zone.ts',
   'cli/ending.ts',
   'cli/in-repository.ts',
+  'cli/redis-cli.ts',
   'cli/run-program.ts',
-  'cli/stack/cli.ts',
   'cli/stack/follow.ts',
   'cli/stack/with-problems.ts',
 ];

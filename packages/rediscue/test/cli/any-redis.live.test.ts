@@ -53,7 +53,7 @@ test('a project with its own server: commands name it, and reach it only with --
 
   expect(await run(['cli', '--target', target, 'SET', 'a', 'b'])).toMatchObject({ status: 0, stdout: 'OK\n' });
   expect(String(await server.call('INFO', 'keyspace'))).toContain('db2:keys=1');
-  expect((await run(['cli', '--target', target, '-h', 'localhost', 'PING'])).status).toBe(2);
+  expect((await run(['cli', '--target', target, '--user', 'other', 'PING'])).status).toBe(2);
 
   const spy = join(world.folder, 'redis-cli');
   writeFileSync(spy, '#!/bin/sh\necho "$@" > "$0.args"\necho "$REDISCLI_AUTH" > "$0.auth"\n', { mode: 0o755 });

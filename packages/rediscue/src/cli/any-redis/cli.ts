@@ -1,4 +1,3 @@
-import { isIP } from 'node:net';
 import { detailOf, errors, isRediscueError } from '../../common/errors.ts';
 import { probeErrors } from '../../diagnose/probes/errors.ts';
 import { endpointsOf, openAny, openServer } from '../../diagnose/probes/open-server.ts';
@@ -73,10 +72,12 @@ async function loginOf(target: Target, endpoint: Endpoint, signal: AbortSignal):
 
 function tlsOptions({ tls }: Target, { host }: Endpoint): string[] {
   if (tls === null) return [];
+  // TLS has no server name for an IP address.
+  const isAddress = /^[\d.]+$|:/.test(host);
   const option = (name: string, value: string | null) => (value === null ? [] : [name, value]);
   return [
     '--tls',
-    ...option('--sni', tls.serverName ?? (isIP(host) === 0 ? host : null)),
+    ...option('--sni', tls.serverName ?? (isAddress ? null : host)),
     ...option('--cacert', tls.authorityFile ?? tls.extraAuthorityFile),
     ...option('--cert', tls.certificateFile),
     ...option('--key', tls.keyFile),
