@@ -1,9 +1,11 @@
 import { existsSync } from 'node:fs';
 import { copyFile, cp, mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
-import { basename, dirname, join } from 'node:path';
+import { basename, join } from 'node:path';
 import { buildClient, clientDist } from './build/client.mjs';
 import { buildDashboard } from './build/dashboard.mjs';
 import { buildProgram } from './build/program.mjs';
+import { packedReadme } from './build/readme.mjs';
+import { writeThirdParty } from './build/third-party.mjs';
 
 // Builds both published packages. Node.js runs them without any dependency.
 const root = join(import.meta.dirname, '..');
@@ -27,35 +29,7 @@ if (failed !== undefined) {
 }
 const results = builds.map(({ value }) => value);
 
-/** Who has the copyright of packages whose licence is only in their repository. MIT texts differ in nothing else. */
-const holders = { '@redis/client': '2022-2023, Redis, inc.' };
-
-/** The licences of all bundled packages. */
-const packages = new Set(
-  results
-    .flatMap(({ metafile }) => Object.keys(metafile.inputs))
-    .flatMap((file) => /^(.*node_modules\/(?:@[^/]+\/)?[^/]+)\//.exec(file)?.[1] ?? []),
-);
-const licences = await Promise.all(
-  [...packages].toSorted().map(async (from) => {
-    const { name, version, license } = JSON.parse(await readFile(join(root, from, 'package.json'), 'utf8'));
-    return `${name} ${version}\n\n${(await licenceOf(join(root, from), license)).trim()}\n`;
-  }),
-);
-/** The name of the licence file varies. */
-async function licenceOf(folder, license) {
-  const name = (await readdir(folder)).find((each) => /^licen[cs]e/i.test(each));
-  // Some packages have no licence file. Ours has the same text.
-  if (name === undefined && license === 'Apache-2.0') return readFile(join(root, 'LICENSE'), 'utf8');
-  const holder = holders[`${basename(dirname(folder))}/${basename(folder)}`];
-  if (name === undefined && license === 'MIT' && holder !== undefined) {
-    const text = await readFile(join(root, 'node_modules/zod/LICENSE'), 'utf8');
-    return text.replace(/^Copyright .*$/m, `Copyright (c) ${holder}`);
-  }
-  if (name === undefined) throw new Error(`${folder}: no licence was found`);
-  return readFile(join(folder, name), 'utf8');
-}
-await writeFile(join(draft, 'third-party-licences.txt'), licences.join(`\n${'-'.repeat(80)}\n\n`));
+await writeThirdParty(root, results, draft);
 
 // For editors, which read it from the published package.
 await copyFile(join(root, 'docs/reference/rediscue.schema.json'), join(draft, 'rediscue.schema.json'));
@@ -77,9 +51,8 @@ await rm(dist, { recursive: true, force: true });
 await rename(draft, dist);
 
 // The package's page and its licence are the repository's.
-for (const file of ['LICENSE', 'README.md'])
-  await copyFile(join(root, file), join(dirname(dist), file)).catch((error) => {
-    if (error.code !== 'ENOENT') throw error;
-  });
+await copyFile(join(root, 'LICENSE'), join(home, 'LICENSE'));
+const manifest = JSON.parse(await readFile(join(home, 'package.json'), 'utf8'));
+await writeFile(join(home, 'README.md'), packedReadme(await readFile(join(root, 'README.md'), 'utf8'), manifest));
 
 await buildClient();

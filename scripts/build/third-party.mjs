@@ -1,0 +1,62 @@
+import { readdir, readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+
+/** Who has the copyright of packages whose licence is only in their repository. MIT texts differ in nothing else. */
+const holders = { '@redis/client': '2022-2023, Redis, inc.' };
+
+const readJson = async (file) => JSON.parse(await readFile(file, 'utf8'));
+
+/** Writes the licences and the list (SBOM) of the packages that have code in the results of esbuild. */
+export async function writeThirdParty(root, results, folder) {
+  const packages = await bundledPackages(root, results);
+  const licences = await Promise.all(
+    packages.map(async (each) => `${each.name} ${each.version}\n\n${(await licenceOf(root, each)).trim()}\n`),
+  );
+  await writeFile(join(folder, 'third-party-licences.txt'), licences.join(`\n${'-'.repeat(80)}\n\n`));
+  const own = await readJson(join(root, 'packages/rediscue/package.json'));
+  await writeFile(join(folder, 'sbom.cdx.json'), `${JSON.stringify(sbomOf(own, packages), null, 2)}\n`);
+}
+
+/** The inputs of the outputs, because esbuild also reads packages of which it keeps nothing. */
+async function bundledPackages(root, results) {
+  const paths = results
+    .flatMap(({ metafile }) => Object.values(metafile.outputs))
+    .flatMap(({ inputs }) => Object.entries(inputs))
+    .filter(([, { bytesInOutput }]) => bytesInOutput > 0)
+    .flatMap(([file]) => /^(.*node_modules\/(?:@[^/]+\/)?[^/]+)\//.exec(file)?.[1] ?? []);
+  const packages = new Map();
+  for (const path of [...new Set(paths)].toSorted()) {
+    const { name, version, license } = await readJson(join(root, path, 'package.json'));
+    packages.set(`${name}@${version}`, { name, version, license, folder: join(root, path) });
+  }
+  return [...packages.values()];
+}
+
+async function licenceOf(root, { name, license, folder }) {
+  const file = (await readdir(folder)).find((each) => /^licen[cs]e/i.test(each));
+  if (file !== undefined) return readFile(join(folder, file), 'utf8');
+  // Some packages have no licence file. Ours has the same text.
+  if (license === 'Apache-2.0') return readFile(join(root, 'LICENSE'), 'utf8');
+  if (license !== 'MIT' || holders[name] === undefined) throw new Error(`${folder}: no licence was found`);
+  const text = await readFile(join(root, 'node_modules/zod/LICENSE'), 'utf8');
+  return text.replace(/^Copyright .*$/m, `Copyright (c) ${holders[name]}`);
+}
+
+/** CycloneDX 1.6. It has no time and no serial number, so that the same sources give the same file. */
+function sbomOf(own, packages) {
+  const component = ({ name, version, license }, type) => {
+    if (typeof license !== 'string') throw new Error(`${name}: its package.json names no licence`);
+    const purl = `pkg:npm/${name.replace('@', '%40')}@${version}`;
+    return { type, 'bom-ref': purl, name, version, purl, licenses: [{ expression: license }] };
+  };
+  const program = component(own, 'application');
+  const components = packages.map((each) => component(each, 'library'));
+  return {
+    bomFormat: 'CycloneDX',
+    specVersion: '1.6',
+    version: 1,
+    metadata: { component: program },
+    components,
+    dependencies: [{ ref: program.purl, dependsOn: components.map(({ purl }) => purl) }],
+  };
+}
