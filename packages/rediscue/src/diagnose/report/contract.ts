@@ -170,7 +170,7 @@ const LoggedError = z
 export const Report = z
   .object({
     schema: z.literal(1),
-    tool: z.string().meta({ description: 'Name and version of what made the report: `rediscue 0.1.0`.' }),
+    tool: z.string().meta({ description: 'Name and version of what made the report: `rediscue 0.2.0`.' }),
     takenAt: z.iso.datetime().meta({ description: 'When gathering began.' }),
     status: Status,
     app: z
