@@ -33,7 +33,6 @@ export class RediscueError extends Error {
   }
 }
 
-/** By brand and not by class: each part of the published program has its own copy of the class. */
 export const isRediscueError = (thrown: unknown): thrown is RediscueError => thrown instanceof Error && brand in thrown;
 
 /** The fields that an error's message was written from; null for any other error. Read these, never the message. */

@@ -1,8 +1,9 @@
-/** One for the whole process: each part of the published program has its own copy of this module. */
-const mark = Symbol.for('rediscue.shared-process');
+let isShared = false;
 
 /** From now on, this process runs one command after another. */
-export const shareProcess = (): void => void Object.assign(globalThis, { [mark]: true });
+export function shareProcess(): void {
+  isShared = true;
+}
 
 /** Whether later commands keep what is changed about this process, such as its priority. */
-export const isProcessShared = (): boolean => mark in globalThis;
+export const isProcessShared = (): boolean => isShared;

@@ -1,8 +1,9 @@
-/** One for the whole process: each part of the published program has its own copy of this module. */
-const mark = Symbol.for('rediscue.test-key');
+let isNoted = false;
 
 /** Call this before a test key is written. */
-export const noteTestKey = (): void => void Object.assign(globalThis, { [mark]: true });
+export function noteTestKey(): void {
+  isNoted = true;
+}
 
 /** Whether this process may have written a test key. */
-export const hasWrittenTestKey = (): boolean => mark in globalThis;
+export const hasWrittenTestKey = (): boolean => isNoted;

@@ -13,11 +13,7 @@ interface KnownPasswords {
   hasUnmaskable: boolean;
 }
 
-/** One for the whole process: each part of the published program has its own copy of this module. */
-const registry = Symbol.for('rediscue.passwords');
-const shared = globalThis as { [registry]?: KnownPasswords };
-shared[registry] ??= { values: new Set(), pattern: null, hasUnmaskable: false };
-const known = shared[registry];
+const known: KnownPasswords = { values: new Set(), pattern: null, hasUnmaskable: false };
 
 /** `isCommonWord`: such as `password` or `postgres`. Masking it would garble logs, and give it away. */
 export function addKnownPassword(value: string, isCommonWord = false): void {

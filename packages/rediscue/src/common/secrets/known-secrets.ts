@@ -18,11 +18,7 @@ interface KnownSecrets {
   beginnings: Uint8Array;
 }
 
-/** One for the whole process: each part of the published program has its own copy of this module. */
-const registry = Symbol.for('rediscue.secrets');
-const shared = globalThis as { [registry]?: KnownSecrets };
-shared[registry] ??= { values: new Set(), texts: [], pieces: new Set(), beginnings: new Uint8Array(2 ** 16) };
-const known = shared[registry];
+const known: KnownSecrets = { values: new Set(), texts: [], pieces: new Set(), beginnings: new Uint8Array(2 ** 16) };
 
 /**
  * From now on no part of it is printed or saved, unless it looks like words: these are in ordinary sentences, too.

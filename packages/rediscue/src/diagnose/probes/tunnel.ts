@@ -10,18 +10,16 @@ export interface Tunnel {
   allowsLocal: boolean;
 }
 
-/** Each part of the built program has its own copy of this module. */
-const registry = Symbol.for('rediscue.tunnel');
-const shared = globalThis as { [registry]?: AsyncLocalStorage<Tunnel> };
+let tunnels: AsyncLocalStorage<Tunnel> | undefined;
 
 /** Null unless the running command has `--context`. */
-export const activeTunnel = (): Tunnel | null => shared[registry]?.getStore() ?? null;
+export const activeTunnel = (): Tunnel | null => tunnels?.getStore() ?? null;
 
 /** Only `work` uses the tunnel: one process may run several commands at once. */
 export async function inTunnel<T>(tunnel: Tunnel, work: () => Promise<T>): Promise<T> {
   const hooks = await import('node:async_hooks');
-  shared[registry] ??= new hooks.AsyncLocalStorage();
-  return shared[registry].run(tunnel, work);
+  tunnels ??= new hooks.AsyncLocalStorage();
+  return tunnels.run(tunnel, work);
 }
 
 /** With a forwarded port, if the endpoint is in the command's cluster. Throws `server/unusable`. */

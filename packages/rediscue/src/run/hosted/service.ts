@@ -109,7 +109,6 @@ export class ServiceHost {
   }
 }
 
-/** Each part of the published program has its own copy of the class. */
 const isCallFailed = (error: unknown): error is CallFailed => error instanceof Error && error.name === 'CallFailed';
 
 const failureOf = (error: unknown): CallFailed | null =>

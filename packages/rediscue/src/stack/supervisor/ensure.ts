@@ -11,7 +11,7 @@ import { findSupervisors } from '../processes/find.ts';
 import { markOwn, startMarked } from '../processes/marked.ts';
 import { resume } from '../processes/process-info.ts';
 
-/** In a checkout it is beside this file; in the published package it is a separate bundle. */
+/** In a checkout it is beside this file; in the published package it is a file in `dist/`. */
 const program = fileURLToPath(
   new URL(import.meta.url.endsWith('.ts') ? './main.ts' : './supervisor.mjs', import.meta.url),
 );

@@ -23,7 +23,7 @@ export async function removeCopy(address: EngineAddress, name: string): Promise<
   return status < 300 ? 'removed' : 'failed';
 }
 
-/** In a checkout it is the TypeScript file; in the published package it is a separate bundle. */
+/** In a checkout it is the TypeScript file; in the published package it is a file in `dist/`. */
 const guardProgram = fileURLToPath(
   new URL(import.meta.url.endsWith('.ts') ? './guard.ts' : './copy-guard.mjs', import.meta.url),
 );

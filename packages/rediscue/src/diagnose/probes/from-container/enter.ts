@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { linkOf, procPath, readProc, statOf } from '../../../common/os/proc.ts';
 import type { ContainerAnswer, Question } from './question.ts';
 
-/** In a checkout it is the TypeScript file; in the published package it is a separate bundle. */
+/** In a checkout it is the TypeScript file; in the published package it is a file in `dist/`. */
 const program = fileURLToPath(
   new URL(import.meta.url.endsWith('.ts') ? './inside.ts' : './from-container.mjs', import.meta.url),
 );

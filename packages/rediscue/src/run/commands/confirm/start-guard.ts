@@ -6,7 +6,7 @@ import { runErrors } from '../../errors.ts';
 import { runsOf } from '../../records.ts';
 import type { RunContext } from '../contract.ts';
 
-/** In a checkout it is beside this file; in the published package it is a separate bundle. */
+/** In a checkout it is beside this file; in the published package it is a file in `dist/`. */
 const program = fileURLToPath(new URL(import.meta.url.endsWith('.ts') ? './guard.ts' : './guard.mjs', import.meta.url));
 
 /** What the guard reads from standard input. */

@@ -6,7 +6,7 @@ import type { ClientWait } from '../../../stack/contract.ts';
 import { environmentOfPrograms } from '../../../stack/processes/environment.ts';
 import type { AppSetup } from './client.ts';
 
-/** In a checkout it is beside this file; in the published package it is a separate bundle. */
+/** In a checkout it is beside this file; in the published package it is a file in `dist/`. */
 const program = fileURLToPath(new URL(import.meta.url.endsWith('.ts') ? './main.ts' : './app.mjs', import.meta.url));
 /** For starting a process on a busy machine. The app itself gives up sooner. */
 const startMs = 30_000;

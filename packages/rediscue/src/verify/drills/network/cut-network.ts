@@ -6,7 +6,7 @@ import { quoted } from '../../../common/quoted.ts';
 import { drillErrors } from '../errors.ts';
 import { type CutPlan, type GuardMessage, heartbeatMs, leftover, restore } from './cut-plan.ts';
 
-/** In a checkout it is beside this file; in the published package it is a separate bundle. */
+/** In a checkout it is beside this file; in the published package it is a file in `dist/`. */
 const program = fileURLToPath(
   new URL(import.meta.url.endsWith('.ts') ? './guard.ts' : './network-guard.mjs', import.meta.url),
 );
