@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { freePort, nodeOf, projectFolder, startServer, World } from '../../../testbed/index.ts';
+import { openStore } from '../src/watch/store/index.ts';
 import { rediscue, runCommand } from './run.ts';
 
 /** The oldest that package.json allows, and the one that everything else is tested with. */
@@ -100,6 +101,17 @@ for (const { version, node } of versions)
 
     // The same programs from this checkout do it with this Node.js in other tests.
     if (node === process.execPath) return;
+
+    it('says that it needs a newer Node.js beside an agent that has one', async () => {
+      await using world = new World();
+      const store = await openStore(join(world.folder, '.rediscue/watch'));
+      try {
+        const { status, stderr } = await rediscue(world, ['alerts'], { program: [node ?? '', installed] });
+        expect({ status, stderr }).toEqual({ status: 3, stderr: expect.stringContaining('(watch/older-node)') });
+      } finally {
+        await store.close();
+      }
+    });
 
     it('starts a stack and stops it', async () => {
       const { world, run } = start();

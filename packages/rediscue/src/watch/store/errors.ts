@@ -9,6 +9,14 @@ export const storeErrors = defineErrors({
       `another \`rediscue watch\`${pid === null ? '' : ` (process ${pid})`} is using ${folder}`,
     hint: 'Stop it first, or use another folder for this one.',
   },
+  olderNode: {
+    code: 'watch/older-node',
+    exit: 3,
+    when: '`rediscue watch` runs on Node.js 22.13 or later, and this command on an older one.',
+    say: ({ version }: { version: string }) =>
+      `\`rediscue watch\` runs on a newer Node.js, and Node.js ${version} can't read its data meanwhile`,
+    hint: 'Run this command with Node.js 22.13 or later.',
+  },
   notWritable: {
     code: 'watch/folder-not-writable',
     exit: 3,

@@ -28,6 +28,8 @@ export async function readStore(folder: string): Promise<StoreReader> {
     throw storeErrors.notReadable({ file, why: reason(error) }, { cause: error });
   }
   const owner = ownerOf(folder);
+  if (owner?.engine === 'built-in' && ownEngine !== 'built-in')
+    throw storeErrors.olderNode({ version: process.versions.node });
   const open = await loadSqlite(owner?.engine ?? ownEngine);
   const database = readable(file, () => open(file, () => ownerOf(folder) === null));
   try {
