@@ -62,7 +62,7 @@ function neededBy(part, chunkOf, polyfills) {
 }
 
 /** The folder of the package that a file belongs to; null for our own files. */
-export const packageOf = (file) => /^(.*node_modules\/(?:@[^/]+\/)?[^/]+)\//.exec(file)?.[1] ?? null;
+const packageOf = (file) => /^(.*node_modules\/(?:@[^/]+\/)?[^/]+)\//.exec(file)?.[1] ?? null;
 
 /**
  * The chunks in the order in which Node.js would run their sources. esbuild's own order ignores that some files, such
