@@ -48,8 +48,6 @@ const cliWithSystemAccess = [
   'cli/commands/diagnose/app-command.ts',
   'cli/commands/explain/run-text.ts',
   'cli/commands/init/run.ts',
-  'cli/commands/render/from.ts',
-  'cli/commands/render/run.ts',
   'cli/commands/watch/run-notify.ts',
   'cli/commands/watch/run-unit.ts',
   'cli/commands/watch/stack-logs.ts',

@@ -6,6 +6,7 @@ import { overwrite, projectFolder, runFolders, type Server, startServer } from '
 import { World } from '../../../../../testbed/world.ts';
 import { Schedule } from '../../../src/config/schema/watch-schedule.ts';
 import { readHistory } from '../../../src/verify/drills/history.ts';
+import { callInProcess } from '../../../src/watch/calls/call.ts';
 import type { Notice } from '../../../src/watch/notices/notice.ts';
 import { scheduleOf } from '../../../src/watch/schedule/index.ts';
 import { runTask } from '../../../src/watch/schedule/run-task.ts';
@@ -134,6 +135,15 @@ describe('says why', () => {
     const result = await run(folder, { audit: '02:00' });
     expect(result).toMatchObject({ ok: false, isFinal: true, cause: expect.stringMatching(/^[a-z]+\//) });
   });
+});
+
+it("the dashboard's pages get a sample of keys, and the stored backups", async () => {
+  const folder = project(servers[0]);
+  const options = { folder, environment, ...commands, signal: never, timeoutMs: hour };
+  const sample = await callInProcess('keys', { source: 'cache', sample: 1_000 }, options);
+  expect(sample).toMatchObject({ kind: 'done', document: { keys: 10 } });
+  const listed = await callInProcess('backup list', {}, options);
+  expect(listed).toMatchObject({ kind: 'failed', error: { code: 'store/missing' } });
 });
 
 it.each(['verify', 'prune'])('%s has nothing to do before the first backup', async (kind) => {

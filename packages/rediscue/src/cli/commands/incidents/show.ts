@@ -59,12 +59,6 @@ export function unwatchedText(servers: readonly { instance: string; why: string 
     .join('');
 }
 
-/** A fault that is no incident yet. */
-export const foundDocument = ({ headline, since, next, rootCause }: Wrong) => ({
-  ...{ headline, next, since: new Date(since).toISOString() },
-  ...{ cause: rootCause?.code ?? null, severity: rootCause?.severity ?? null, target: rootCause?.target ?? null },
-});
-
 /** One line of the list. */
 export function incidentLine({ id, opened, resolved, acknowledged, headline }: Incident): string {
   const ongoing = acknowledged === null ? 'open' : 'acknowledged';

@@ -1,16 +1,7 @@
-import { jsonText } from '../../../common/json-text.ts';
+import { unifiedDiff } from '../../../common/text/diff.ts';
 import { plural, wrap } from '../../../common/text/layout.ts';
-import type { ConvertedValues, Format, PlannedFile, RenderResult } from '../../../stack/render/index.ts';
-import type { Outcome } from '../../command.ts';
-
-/** A format with what rendering does to the files of its folder. */
-export interface Planned {
-  format: Format;
-  rendered: RenderResult;
-  /** As a person names it from where they are. */
-  folder: string;
-  files: readonly PlannedFile[];
-}
+import { type ConvertedValues, type PlannedFile, yamlText } from '../../../stack/render/index.ts';
+import type { Planned } from '../../../stack/render/render-project.ts';
 
 /** All files but those with passwords, which are never printed. */
 export function printed(all: readonly Pick<Planned, 'format' | 'rendered'>[]): string {
@@ -58,16 +49,18 @@ export function summary({ format, folder, files, rendered }: Planned, isDone: bo
   ].join('\n');
 }
 
-export function asJson(planned: readonly Planned[], written: boolean, from: ConvertedValues | null): Outcome {
-  const formats = planned.map(({ format, folder, files, rendered }) => ({
-    format: format.name,
-    folder,
-    files: files.filter(({ unlisted }) => !unlisted).map(({ path, state }) => ({ path, state })),
-    byHand: rendered.byHand,
-    next: rendered.next,
-  }));
-  return {
-    status: 0,
-    stdout: jsonText({ schema: 1, written, formats, ...(from === null ? {} : { from }) }),
-  };
+export const diffsOf = (edited: readonly PlannedFile[]): string =>
+  edited.map(({ path, before, text }) => unifiedDiff({ file: path, before: before ?? '', after: text })).join('\n');
+
+/** Nothing is dropped silently. */
+export function takenOver({ settings, leftOut }: ConvertedValues): string {
+  const keep = yamlText({ stack: settings }).trimEnd();
+  return [
+    'Your values as a stack. To keep it, put this into rediscue.yaml:',
+    ...keep.split('\n').map((line) => `  ${line}`),
+    ...(leftOut.length === 0
+      ? []
+      : ['', 'Left out:', ...leftOut.map(({ where, path, why }) => `  ${path} (${where}): ${why}`)]),
+    '',
+  ].join('\n');
 }

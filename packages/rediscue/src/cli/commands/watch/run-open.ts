@@ -1,10 +1,10 @@
 import { resolve } from 'node:path';
 import { homeOf } from '../../../watch/agent/home.ts';
+import { notWritable } from '../../../watch/commands/project.ts';
 import { watchErrors } from '../../../watch/errors.ts';
 import { addressOf, loginLink, saveCode } from '../../../watch/server/saved-links.ts';
 import { ownerOf } from '../../../watch/store/owner.ts';
 import type { Call, Outcome, World } from '../../command.ts';
-import { notWritable } from '../pause/run.ts';
 import type { openOptions } from './options.ts';
 
 export async function runOpen({ options }: Call<typeof openOptions>, world: World): Promise<Outcome> {

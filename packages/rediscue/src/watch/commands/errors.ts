@@ -1,4 +1,4 @@
-import { defineErrors } from '../../../common/errors.ts';
+import { defineErrors } from '../../common/errors.ts';
 
 export const incidentErrors = defineErrors({
   unknown: {
@@ -52,5 +52,26 @@ export const incidentErrors = defineErrors({
       `${tokenName} is not for ${server}`,
     hint: ({ serverName, server }: { tokenName: string; serverName: string; server: string }) =>
       `If it is, set ${serverName}=https://${server}.`,
+  },
+});
+
+export const pauseErrors = defineErrors({
+  unknown: {
+    code: 'pause/unknown-target',
+    exit: 2,
+    when: "`rediscue watch` doesn't monitor this target.",
+    say: ({ name }: { name: string; known: readonly string[] }) => `\`rediscue watch\` doesn't watch ${name}`,
+    hint: ({ known }: { name: string; known: readonly string[] }) =>
+      known.length === 0 ? 'Start `rediscue watch` first.' : `It watches ${known.slice(0, 10).join(', ')}.`,
+  },
+});
+
+export const silenceErrors = defineErrors({
+  unknown: {
+    code: 'silence/unknown',
+    exit: 2,
+    when: 'No silence has the given ID now. It may be over already.',
+    say: ({ id }: { id: string }) => `there is no silence ${id}`,
+    hint: '`rediscue silence` shows all. Those of rediscue.yaml end there.',
   },
 });

@@ -1,9 +1,9 @@
 import { userInfo } from 'node:os';
-import { clean } from '../common/text/layout.ts';
-import type { World } from './command.ts';
+import type { Context } from './context.ts';
+import { clean } from './text/layout.ts';
 
 /** As root by `sudo`, it is still the same person. In a container, a user may have a number only. */
-export function ownName({ environment }: Pick<World, 'environment'>): string {
+export function ownName({ environment }: Pick<Context, 'environment'>): string {
   if (environment.SUDO_USER) return clean(environment.SUDO_USER);
   try {
     return clean(userInfo().username);

@@ -1,0 +1,133 @@
+import { readFileSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { join, relative, resolve } from 'node:path';
+import { hasConsent, type Questions } from '../../common/consent.ts';
+import type { Context } from '../../common/context.ts';
+import { decodeText } from '../../common/text-file.ts';
+import { loadConfig } from '../../config/load.ts';
+import type { StackSettings } from '../../config/schema/index.ts';
+import {
+  type ConvertedValues,
+  type Deployment,
+  deploymentOf,
+  type Format,
+  type PlannedFile,
+  planFiles,
+  projectIn,
+  type RenderResult,
+  renderChange,
+  renderErrors,
+  stackFromValues,
+  writeFiles,
+} from './index.ts';
+
+interface DeploymentRequest {
+  /** Default: the current folder. */
+  project?: string | undefined;
+  /** The values file of a Helm chart, for what rediscue.yaml doesn't say. */
+  from?: string | undefined;
+}
+
+/** It asks before it overwrites files that a person has edited. */
+interface RenderRequest extends DeploymentRequest, Questions<readonly PlannedFile[]> {
+  formats: readonly Format[];
+  /** Default: each format's own folder in the project. */
+  out?: string | undefined;
+  /** The servers that the files describe are stopped. */
+  isStopped?: boolean;
+  dryRun?: boolean;
+  yes?: boolean;
+}
+
+/** A format with what rendering does to the files of its folder. */
+export interface Planned {
+  format: Format;
+  rendered: RenderResult;
+  /** As a person names it from where they are. */
+  folder: string;
+  files: readonly PlannedFile[];
+}
+
+export async function projectDeployment(request: DeploymentRequest, context: Context) {
+  const project = resolve(context.folder, request.project ?? '.');
+  const config = await loadConfig(project);
+  const from = request.from === undefined ? null : await readValues(context.folder, request.from);
+  const deployment = deploymentOf(overlaid(from?.settings ?? {}, config?.settings.stack ?? {}), projectIn(project));
+  return { project, from, deployment };
+}
+
+/** `rediscue render` */
+export async function renderProject(request: RenderRequest, context: Context) {
+  const { formats: chosen, out, isStopped = false } = request;
+  const { project, from, deployment } = await projectDeployment(request, context);
+  const folderOf = (format: Format): string => {
+    if (out === undefined) return join(project, format.folder);
+    // Formats have files of the same name.
+    return resolve(context.folder, out, chosen.length > 1 ? format.name : '.');
+  };
+  const planned = await Promise.all(
+    chosen.map((format) => plan(format, deployment, folderOf(format), context.folder, isStopped)),
+  );
+  const edited = planned.flatMap(({ folder, files }) =>
+    files.filter(({ state }) => state === 'edited').map((file) => ({ ...file, path: join(folder, file.path) })),
+  );
+  const refusal = renderErrors.edited({ files: edited.map(({ path }) => path) });
+  const written = !request.dryRun && (edited.length === 0 || (await hasConsent(edited, request, refusal, request)));
+  if (written) for (const { folder, files } of planned) await writeFiles(resolve(context.folder, folder), files);
+  const formats = planned.map(({ format, folder, files, rendered }) => ({
+    format: format.name,
+    folder,
+    files: files.filter(({ unlisted }) => !unlisted).map(({ path, state }) => ({ path, state })),
+    byHand: rendered.byHand,
+    next: rendered.next,
+  }));
+  return { document: { schema: 1, written, formats, ...(from !== null && { from }) }, planned, edited };
+}
+
+async function plan(
+  format: Format,
+  deployment: Deployment,
+  folder: string,
+  from: string,
+  isStopped: boolean,
+): Promise<Planned> {
+  const existing = (path: string) => textOf(join(folder, path));
+  const rendered = renderChange(format, deployment, existing, { isStopped });
+  const certificates = (await format.certificates?.(deployment, existing)) ?? [];
+  const shown = relative(from, folder) || '.';
+  const next =
+    format.folder === '.' ? rendered.next : rendered.next.map((command) => command.replaceAll(format.folder, shown));
+  return {
+    format,
+    rendered: { ...rendered, next },
+    folder: shown,
+    files: await planFiles(folder, [...rendered.files, ...certificates]),
+  };
+}
+
+/** Null where it can't be read: the plan says why. */
+function textOf(file: string): string | null {
+  try {
+    return readFileSync(file, 'utf8');
+  } catch {
+    return null;
+  }
+}
+
+async function readValues(folder: string, file: string): Promise<ConvertedValues> {
+  const content = await readFile(resolve(folder, file)).catch((error: NodeJS.ErrnoException) => {
+    throw renderErrors.unreadable(
+      { file, why: error.code === 'ENOENT' ? "the file doesn't exist" : (error.code ?? 'unknown reason') },
+      { cause: error },
+    );
+  });
+  return stackFromValues(file, decodeText(content).text);
+}
+
+/** What a person has described wins, setting by setting. */
+const overlaid = (from: StackSettings, own: StackSettings): StackSettings => ({
+  ...from,
+  ...own,
+  ...(from.directives === undefined ? {} : { directives: { ...from.directives, ...own.directives } }),
+  ...(from.deploy === undefined ? {} : { deploy: { ...from.deploy, ...own.deploy } }),
+});
