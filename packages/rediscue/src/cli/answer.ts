@@ -74,7 +74,7 @@ async function run(argv: readonly string[], world: World, onCommand: (command: C
     if (argv.includes('--version') || argv.includes('-V')) return { status: 0, stdout: `rediscue ${version}\n` };
     return { status: 0, stdout: startScreen(world.stdout) };
   }
-  const called = splitCall(argv, commandNames, early);
+  const called = await commandIn(argv, world);
   const command = await loadCommand(called.name);
   if (command === null) throw errors.unknownCommand({ name: printable(name), nearest: suggestion(name) });
   if (command.isGroup && called.next !== null) {
@@ -88,6 +88,17 @@ async function run(argv: readonly string[], world: World, onCommand: (command: C
   const { rest } = called;
   onCommand(command);
   return askingToAllow(() => call(command, rest, world), world);
+}
+
+/** Their first word also takes a target. Scripts that name a target such as `open` must keep working. */
+const yieldToTargets = new Set(['watch open', 'watch notify', 'pause end']);
+
+async function commandIn(argv: readonly string[], { folder }: World): Promise<ReturnType<typeof splitCall>> {
+  const called = splitCall(argv, commandNames, early);
+  if (!yieldToTargets.has(called.name)) return called;
+  const [first = '', second = ''] = called.name.split(' ');
+  const { hasTargetNamed } = await import('./named-target.ts');
+  return (await hasTargetNamed(second, called.rest, folder)) ? splitCall(argv, [first], early) : called;
 }
 
 /** They start or use the local stack, which Windows can't run. */

@@ -18,6 +18,9 @@ const spot = ({ file, line }: FileLine): string => (line === undefined ? file : 
 const further = (more: number): string =>
   more === 0 ? '' : `; ${more} more ${more === 1 ? 'line is' : 'lines are'} wrong`;
 
+/** `masked`: a target as reports print it, with `***` for its password. */
+type NoTarget = { startCommand?: string | null; masked?: string };
+
 /** Errors of every command. */
 export const errors = defineErrors({
   unknownCommand: {
@@ -189,11 +192,16 @@ export const errors = defineErrors({
     code: 'diagnose/no-target',
     exit: 2,
     when: 'You named no Redis, and no URL was found in the environment or in the project.',
-    say: (_: { startCommand?: string | null }) => 'no Redis URL found in the environment or in this project',
-    hint: ({ startCommand }: { startCommand?: string | null }) =>
-      'Add a URL, such as redis://127.0.0.1:6379, set REDIS_URL, ' +
-      'or run this in your project folder. Put the password in ' +
-      `REDIS_PASSWORD.${startCommand ? ` Or see where your app connects: rediscue diagnose -- ${startCommand}` : ''}`,
+    say: ({ masked }: NoTarget) =>
+      masked
+        ? `${masked} hides its password, and neither the environment nor this project has that URL`
+        : 'no Redis URL found in the environment or in this project',
+    hint: ({ masked, startCommand }: NoTarget) =>
+      masked
+        ? 'Run this in the folder of the project that uses it. Or leave `***` out, and set REDIS_PASSWORD.'
+        : 'Add a URL, such as redis://127.0.0.1:6379, set REDIS_URL, or run this in your project folder. ' +
+          'Put the password in REDIS_PASSWORD.' +
+          (startCommand ? ` Or see where your app connects: rediscue diagnose -- ${startCommand}` : ''),
   },
   appNotSeen: {
     code: 'diagnose/app-not-seen',

@@ -1,6 +1,7 @@
 import { type Address, addressText } from '../common/address.ts';
 import type { Context } from '../common/context.ts';
 import { errors, isRediscueError } from '../common/errors.ts';
+import { printable } from '../common/printable.ts';
 import { loadConfig } from '../config/load.ts';
 import { refuseNearMiss } from '../config/refuse-near-miss.ts';
 import { isServerAt } from '../diagnose/configured.ts';
@@ -66,7 +67,7 @@ async function declaredTarget(
   };
   const own = found.targets.find(({ fact }) => fact.name === reported);
   if (own !== undefined) return meant(own);
-  if (reported !== null) throw errors.noTarget({});
+  if (reported !== null) throw errors.noTarget({ masked: printable(reported) });
   const targets = found.targets.map((target) =>
     stack?.proxy && isServerAt(target, stack.proxy) ? stack.target : target,
   );

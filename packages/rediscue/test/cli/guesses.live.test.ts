@@ -43,6 +43,26 @@ test('a target with the name of a guess is watched', async () => {
   expect((await run('pause 30m')).stderr).toContain('rediscue pause --for 30m');
 });
 
+test('a target with the name of a subcommand wins', async () => {
+  await using world = new World();
+  const { port } = await startServer(world);
+  const url = `'redis://127.0.0.1:${port}'`;
+  projectFolder(world, { 'rediscue.yaml': `targets: { open: ${url}, end: ${url} }\n` }, 'shop');
+  const run = runIn(world, world.folder);
+  expect((await run('watch open --once --json --project shop')).stdout).toContain(`127.0.0.1:${port}`);
+  expect((await run('pause end --for 5m --project=shop')).stderr).not.toContain('cli/unknown-option');
+  expect((await run('pause end')).stdout).toContain('Nothing is paused');
+});
+
+test('a masked target that the project lacks is named', async () => {
+  await using world = new World();
+  const folder = projectFolder(world, { '.env': 'REDIS_URL=redis://127.0.0.1:1\n' });
+  for (const command of ['status --target', 'backup create']) {
+    const { status, stderr } = await runIn(world, folder)(`${command} redis://:***@127.0.0.1:2`);
+    expect([status, stderr]).toEqual([2, expect.stringContaining('***@127.0.0.1:2 hides its password')]);
+  }
+});
+
 test('pause --rule silences only that rule, and pause end says that it stays silent', async () => {
   await using world = new World();
   const run = runIn(world, world.folder);

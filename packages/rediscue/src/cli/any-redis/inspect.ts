@@ -1,4 +1,5 @@
 import { errors } from '../../common/errors.ts';
+import { printable } from '../../common/printable.ts';
 import { diagnose, factsFor } from '../../diagnose/index.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import { targetsOf } from '../../diagnose/targets.ts';
@@ -27,7 +28,7 @@ async function inspectReported(name: string, world: World): Promise<Inspection> 
   const request = await requestOf({ noWrite: true }, world);
   const chosen = await targetsOf(request, null, world.signal);
   const targets = chosen.targets.filter(({ fact }) => fact.name === name);
-  if (targets.length === 0) throw errors.noTarget({});
+  if (targets.length === 0) throw errors.noTarget({ masked: printable(name) });
   const facts = await factsFor(request, world.signal, { ...chosen, targets });
   return diagnose({ ...request, facts }, world.signal);
 }
