@@ -20,6 +20,8 @@ interface TypedCall {
  */
 export async function withoutStack(failure: RediscueError, typed: TypedCall, world: World): Promise<Outcome> {
   const { command, call } = typed;
+  // With `--dir`, a command that only works on stacks was meant for that folder, whatever else the project has.
+  if (command.options.target === undefined && call.options.dir !== command.options.dir?.default) throw failure;
   const targets = await targetNames(world);
   const [only] = targets;
   if (only === undefined) throw failure;
