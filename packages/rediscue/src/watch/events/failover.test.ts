@@ -211,3 +211,16 @@ test('in a cluster, a shard that dies with its replica is one page, until one of
   replica.restart();
   expect(await group.run(60)).toEqual([`resolved page: ${headline}`]);
 });
+
+test('a restart gets its own message while an earlier interruption is still open', async () => {
+  const group = new MadeUpGroup();
+  const server = group.add('10.0.0.1');
+  await group.run(3);
+  server.fault = 'no-answer';
+  await group.run(3);
+  server.fault = null;
+  server.set({ cmdstat_keys: calls(1, 3.5) });
+  expect(await group.run(8)).toEqual([expect.stringMatching(/^opened ticket: .* and works again/)]);
+  server.restart();
+  expect(await group.run(8)).toEqual([expect.stringMatching(/^opened ticket: .* restarted with its data/)]);
+});

@@ -89,7 +89,12 @@ export class Group {
       if (events.lostKeys !== null) this.#lose(server, events.lostKeys, before, waitedMs);
       else if (wasPrimary && server.isPrimary && isNoticed && !this.#isInBlackout(instance)) {
         const mode = events.hasRestarted || ended === null ? 'restarted' : ended.mode;
-        this.#replace((story) => story.kind === 'interruption' && story.server === instance, {
+        // A restart is news, even if the server was slow just before.
+        const isSame = (story: Story) =>
+          story.kind === 'interruption' &&
+          story.server === instance &&
+          (story.mode === 'restarted') === (mode === 'restarted');
+        this.#replace(isSame, {
           ...{ kind: 'interruption', group: this.name, since: ended?.from ?? reading.at, server: instance, mode },
           ...{ command: ended?.command ?? null, backAt: now, waitedMs, keys: keysIn(reading) },
         });
