@@ -34,6 +34,7 @@ export function terminalPicture(lines: readonly string[]): string {
   );
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" xml:space="preserve">`,
+    '<title>A terminal with the output of Rediscue</title>',
     `<style>${style}\n</style>`,
     '<rect width="100%" height="100%" rx="8" fill="#0d1117"/>',
     ...rows,

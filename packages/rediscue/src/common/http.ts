@@ -97,7 +97,9 @@ export async function readBody(
 type Sent = Required<Pick<HttpRequest, 'method' | 'headers' | 'body' | 'signal'>>;
 
 async function byFetch(url: URL, { body, ...options }: Sent): Promise<Head> {
-  const response = await fetch(url, { ...options, ...(body !== undefined && { body }), redirect: 'manual' });
+  // With the types of the DOM, `fetch` takes no bytes that might be shared memory. Ours never are.
+  const content = body === undefined ? {} : { body: body as string | Uint8Array<ArrayBuffer> };
+  const response = await fetch(url, { ...options, ...content, redirect: 'manual' });
   const { status, headers, body: chunks } = response;
   return { status, headers, chunks, discard: () => chunks?.cancel() };
 }

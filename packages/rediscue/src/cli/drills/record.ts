@@ -20,7 +20,7 @@ export async function recorded(
   drill: () => Promise<{ outcome: Outcome; found: Found }>,
 ): Promise<Outcome> {
   const at = new Date().toISOString();
-  const by = world.isUnattended ? 'schedule' : 'person';
+  const by = world.environment.REDISCUE_SCHEDULED ? 'schedule' : 'person';
   const save = (passed: boolean, found: Found) => {
     const measured = { recoveryMs: null, lostWrites: null, lossMs: null, ...found };
     try {

@@ -5,7 +5,9 @@ import { answerUnattended } from '../answer-unattended.ts';
 
 /** Runs a drill for the agent's schedule. Drills have no typed functions, so this goes through their command line. */
 export async function scheduledDrill({ words }: RequestOf<'drill'>, context: Context): Promise<DocumentOf<'drill'>> {
-  const { status, stdout } = await answerUnattended(['drill', ...words, '--json'], context);
+  // The history says who started a drill, and not every unattended caller is the schedule.
+  const environment = { ...context.environment, REDISCUE_SCHEDULED: '1' };
+  const { status, stdout } = await answerUnattended(['drill', ...words, '--json'], { ...context, environment });
   const document: DocumentOf<'drill'>['measured'] | { error: SentError } = JSON.parse(stdout);
   if ('error' in document) throw errorOf(document.error);
   return { passed: status === 0, measured: document };
