@@ -20,6 +20,8 @@ const Input = z.object({
 
 /** A first copy of much data takes long; the link is up before it is finished only if the data is small. */
 const linkMs = 60_000;
+/** After a failover, the old primary drops its replicas. No server lists them until they have connected again. */
+const rejoinMs = 5_000;
 
 /** Changes which primary a server copies, or makes it a primary. */
 export const replicate = defineOperation('replicate', Input, {
@@ -35,7 +37,7 @@ export const replicate = defineOperation('replicate', Input, {
     seconds: to === null ? 1 : 3,
   }),
   observe: async ({ server, from, to }, tools) => {
-    const now = await primaryOf(await tools.server(server));
+    const now = await primaryOf(await tools.server(server, rejoinMs));
     if (now === to) return { is: 'after' };
     return now === from ? { is: 'before' } : { is: 'changed', what: `${server} is ${roleText(now)} now` };
   },
@@ -69,7 +71,7 @@ async function saveWritten(name: string, tools: Tools): Promise<string> {
 }
 
 async function change(name: string, to: string | null, tools: Tools): Promise<string> {
-  const server = await tools.server(name);
+  const server = await tools.server(name, rejoinMs);
   const now = await primaryOf(server);
   const connected = now === null && to !== null ? await demote(server, to) : '';
   if (now !== to && now !== null) await server.call('REPLICAOF', ...words(to));

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { eventually, linkUp, type Server, startReplicated, World } from '../../../../../../testbed/index.ts';
+import { linkUp, type Server, startReplicated, World } from '../../../../../../testbed/index.ts';
 import { crashEverywhere, doAndUndo, targetAt } from '../../crashes.fixture.ts';
 import { failOver } from './fail-over.ts';
 import { replicate } from './replicate.ts';
@@ -37,14 +37,6 @@ async function setRoles(wanted: readonly (number | null)[]): Promise<void> {
         ...(primary === null ? ['NO', 'ONE'] : ['127.0.0.1', String(servers[primary]?.port)]),
       );
   for (const [index, primary] of wanted.entries()) if (primary !== null) await linkUp(servers[index] as Server);
-  // A replica may still report its link as up when its primary has just dropped it. Runs ask the primary.
-  for (const [index, primary] of wanted.entries())
-    if (primary !== null)
-      await eventually('the primary lists its replica', async () =>
-        String(await servers[primary]?.call('INFO', 'replication')).includes(
-          `port=${servers[index]?.port},state=online`,
-        ),
-      );
 }
 
 test('a primary and its replica exchange roles, or have their own again, after a kill at any line', async () => {
