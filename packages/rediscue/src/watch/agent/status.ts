@@ -98,10 +98,11 @@ export function foundBy({ diagnosis, members, startOf }: Pick<Seen, 'diagnosis' 
   });
 }
 
-/** The message about a lost server already says that no replica, or too few Sentinels, are left. */
+/** The message about a lost server already says what is missing: a replica, enough Sentinels, or a shard. */
 function isImplied({ group, rootCause: { code } }: Found, incident: Incident): boolean {
   const story = storyIn(incident);
   if (story === null || story.group !== group) return false;
+  if (story.kind === 'blackout') return code === 'cluster/slots-uncovered';
   if (story.kind === 'sentinels') return code === 'sentinel/quorum-unreachable';
   return (story.kind === 'failover' || story.kind === 'replicas') && code === 'sentinel/no-replica-to-promote';
 }

@@ -140,4 +140,6 @@ test('a failover that was seen is not shown as unexplained, nor a second time as
   };
   expect(shown('sentinel/no-replica-to-promote')).toMatchObject({ chain: [], others: [] });
   expect(shown('memory/full-noeviction').others).toHaveLength(1);
+  Object.assign(story, { kind: 'blackout', servers: ['a:6379'] });
+  expect(shown('cluster/slots-uncovered').others).toEqual([]);
 });
