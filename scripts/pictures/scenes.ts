@@ -29,7 +29,8 @@ export async function diagnoseScene(world: World): Promise<string> {
       "import dotenv from 'dotenv';",
       "import { cache } from './cache.js';\n",
       'dotenv.config({ quiet: true });',
-      "cache.on('error', () => undefined).once('error', (error) => console.error(String(error.errors?.at(-1) ?? error)));",
+      "cache.on('error', () => undefined);",
+      "cache.once('error', (error) => console.error(String(error.errors?.at(-1) ?? error)));",
       "await cache.get('greeting');\n",
     ].join('\n'),
   });
