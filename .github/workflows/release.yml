@@ -29,7 +29,6 @@ jobs:
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
           node-version: 24
-          registry-url: https://registry.npmjs.org
           package-manager-cache: false
       - run: npm ci --ignore-scripts --no-audit --no-fund
       # npm refuses a provenance unless `repository` names this repository. The README's links lead there too.
@@ -48,6 +47,8 @@ jobs:
       # A version can be published only once, so a repeated run leaves out what is already there.
       - name: Publish
         run: |
+          registry=$(npm config get registry)
+          npm config set "${registry#https:}:_authToken" "\${NODE_AUTH_TOKEN}"
           for name in @rediscue/client rediscue; do
             if [ -z "$(npm view "$name@${GITHUB_REF_NAME#v}" version 2> /dev/null)" ]; then
               npm publish --workspace "$name" --provenance --access public --ignore-scripts
