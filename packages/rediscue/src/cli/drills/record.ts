@@ -68,6 +68,3 @@ const sentenceOf = (text: string): string => `${upperFirst(text)}${/[.!?]$/.test
 /** Limits as the history has them: those that were given. */
 export const limitsOf = (options: Readonly<Record<string, string | undefined>>): Record<string, string> =>
   Object.fromEntries(Object.entries(options).flatMap(([name, value]) => (value === undefined ? [] : [[name, value]])));
-
-/** How the history names a stack. */
-export const stackName = (shown: string): string => (shown === '.rediscue' ? 'local stack' : `local stack in ${shown}`);

@@ -8,12 +8,12 @@ import { openStack } from '../../stack/open-stack.ts';
 import { stackTarget } from '../../stack/stack-target.ts';
 import { readStatus } from '../../stack/status.ts';
 import { drillErrors } from '../../verify/drills/errors.ts';
+import { stackName } from '../../verify/drills/history.ts';
 import { firewallFor, insideAddress, localRules } from '../../verify/drills/network/local-rules.ts';
 import { drillServerOf, groupOfStack } from '../../verify/drills/stack-group.ts';
 import type { World } from '../command.ts';
 import { primaryOf } from '../stack/drill.ts';
 import type { Zone, ZoneCall } from './cut-zone.ts';
-import { stackName } from './record.ts';
 
 const healedWithinMs = 60_000;
 

@@ -10,9 +10,8 @@ import { lastKeyCount } from '../../stack/held/held-data.ts';
 import { layout } from '../../stack/layout.ts';
 import { type OpenedStack, openStack } from '../../stack/open-stack.ts';
 import { findMembers } from '../../stack/processes/members.ts';
-import { forgetDrills } from '../../verify/drills/history.ts';
+import { forgetDrills, stackName } from '../../verify/drills/history.ts';
 import type { Call, Outcome, World } from '../command.ts';
-import { stackName } from '../drills/record.ts';
 import { sentences } from '../sentences.ts';
 import type { downOptions } from './options.ts';
 

@@ -11,14 +11,15 @@ import { secretsOf } from '../../stack/files/index.ts';
 import { openStack } from '../../stack/open-stack.ts';
 import { stackTarget } from '../../stack/stack-target.ts';
 import { readStatus } from '../../stack/status.ts';
+import { waitedFor } from '../../stack/waited-for.ts';
+import { stackName } from '../../verify/drills/history.ts';
 import { drillFailover } from '../../verify/drills/stack-failover.ts';
 import type { Call, Outcome, World } from '../command.ts';
 import { failuresOf, foundOf } from '../drills/disturbance.ts';
-import { limitsOf, recordedWithGuard, stackName } from '../drills/record.ts';
+import { limitsOf, recordedWithGuard } from '../drills/record.ts';
 import { sentences } from '../sentences.ts';
 import type { failoverDrillOptions } from './options.ts';
 import { waitLines } from './wait-text.ts';
-import { waitedFor } from './waited-for.ts';
 
 const happens = {
   kill: 'killed (SIGKILL)',

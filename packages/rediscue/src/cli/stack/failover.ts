@@ -17,6 +17,7 @@ import { openStack } from '../../stack/open-stack.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { stackTarget } from '../../stack/stack-target.ts';
 import { readStatus } from '../../stack/status.ts';
+import { waitedFor } from '../../stack/waited-for.ts';
 import { Apps } from '../../verify/drills/apps/index.ts';
 import { appsOfStack } from '../../verify/drills/apps/of-stack.ts';
 import type { Call, Outcome, World } from '../command.ts';
@@ -26,7 +27,6 @@ import type { failoverOptions } from './options.ts';
 import { proofs } from './proofs.ts';
 import { sentence } from './sentence.ts';
 import { waitLines } from './wait-text.ts';
-import { waitedFor } from './waited-for.ts';
 
 /** The old primary follows the new one within this time, or something is wrong with it. `--budget` can allow more. */
 const usualMs = 60_000;

@@ -5,12 +5,12 @@ import { lastEvents } from '../../stack/events.ts';
 import { layout } from '../../stack/layout.ts';
 import type { OpenedStack } from '../../stack/open-stack.ts';
 import { readStatus } from '../../stack/status.ts';
+import { running } from '../../stack/waited-for.ts';
 import { readWanted } from '../../stack/wanted.ts';
 import type { Terminal, World } from '../command.ts';
 import { glance, stopped } from './glance.ts';
 import { withMissingData } from './missing-data.ts';
 import { newsOf } from './news.ts';
-import { running } from './waited-for.ts';
 import { withFullDisk, withProblems } from './with-problems.ts';
 
 const shownEvents = 8;

@@ -15,6 +15,7 @@ import { secretsOf } from '../../stack/files/index.ts';
 import { locate, type OpenedStack } from '../../stack/open-stack.ts';
 import { planUp } from '../../stack/plan-up.ts';
 import type { Stack } from '../../stack/stack.ts';
+import { waitedFor } from '../../stack/waited-for.ts';
 import { acceptLoss } from '../../stack/wanted.ts';
 import type { Call, Outcome, World } from '../command.ts';
 import { sentences } from '../sentences.ts';
@@ -23,7 +24,6 @@ import { withMissingData } from './missing-data.ts';
 import type { upOptions } from './options.ts';
 import { planText } from './plan-text.ts';
 import { type StartedStack, upResult } from './up-result.ts';
-import { waitedFor } from './waited-for.ts';
 import { withFullDisk } from './with-problems.ts';
 
 type UpOptions = Call<typeof upOptions>['options'];

@@ -75,3 +75,6 @@ function median(values: readonly number[]): number | null {
   const middle = sorted.slice(Math.ceil(half) - 1, Math.floor(half) + 1);
   return middle.length === 0 ? null : middle.reduce((sum, each) => sum + each, 0) / middle.length;
 }
+
+/** How the history names a stack. */
+export const stackName = (shown: string): string => (shown === '.rediscue' ? 'local stack' : `local stack in ${shown}`);

@@ -1,8 +1,10 @@
 import { resolve } from 'node:path';
+import type { Context } from '../../common/context.ts';
 import { hideSecrets, rememberSecret, rememberSecretUrl } from '../../common/secrets/known-secrets.ts';
 import { channelNames } from '../../config/channel-names.ts';
 import type { HeartbeatSettings, NotifySettings } from '../../config/schema/watch-notify.ts';
 import { readSecretFile } from '../../config/secret-file.ts';
+import { variablesOf } from '../../config/variables.ts';
 import type { Wake } from '../../diagnose/causes/alerts/index.ts';
 import { services } from './generated/services.ts';
 import type { Service } from './service.ts';
@@ -26,6 +28,12 @@ export interface Around {
   folder: string;
   /** Value of a variable, in the environment or in an env file. */
   variable(name: string): string | undefined;
+}
+
+/** Variables come from the environment, then from the env files beside rediscue.yaml. */
+export function aroundOf(folder: string, { environment }: Pick<Context, 'environment'>): Around {
+  const variables = variablesOf(folder, environment);
+  return { folder, variable: (name) => variables[name] };
 }
 
 /** The channels of `watch.notify`. One that lacks its secret is among them, with its problem: the others report it. */

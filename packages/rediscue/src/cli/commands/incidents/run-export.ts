@@ -4,9 +4,9 @@ import { jsonText } from '../../../common/json-text.ts';
 import { printable } from '../../../common/printable.ts';
 import { clean } from '../../../common/text/layout.ts';
 import { exportIncident } from '../../../watch/commands/export.ts';
+import { aroundOf } from '../../../watch/notices/channels.ts';
 import { codeHosts, projectIn } from '../../../watch/reports/export/index.ts';
 import type { Call, Outcome, World } from '../../command.ts';
-import { aroundOf } from '../watch/channels.ts';
 import type { exportOptions } from './options.ts';
 
 const right = 'Use github:OWNER/REPO or gitlab:GROUP/PROJECT, or https://HOST/… after the colon for your own server.';

@@ -11,9 +11,8 @@ import { reachTargets } from '../../../diagnose/reach.ts';
 import { type DiagnoseOptions, requestOf } from '../../../run/diagnose/request.ts';
 import type { AppAddresses, Subject } from '../../../verify/subject.ts';
 import { UsedRedis } from '../../../verify/used-redis.ts';
-import { channelsOf } from '../../../watch/notices/channels.ts';
+import { aroundOf, channelsOf } from '../../../watch/notices/channels.ts';
 import type { World } from '../../command.ts';
-import { aroundOf } from '../watch/channels.ts';
 import type { SmokeCall } from './options.ts';
 
 /** Finds the app's Redis in the named environment, and diagnoses it. Throws `diagnose/no-target`. */

@@ -15,10 +15,9 @@ import { entryText, withChannel } from '../../../config/with-channel.ts';
 import { homeOf, prepareHome } from '../../../watch/agent/home.ts';
 import { watchErrors } from '../../../watch/errors.ts';
 import { channelOfUrl, type NewChannel, urlServices } from '../../../watch/notices/channel-of-url.ts';
-import { type Channel, channelsOf } from '../../../watch/notices/channels.ts';
+import { aroundOf, type Channel, channelsOf } from '../../../watch/notices/channels.ts';
 import { ownerOf } from '../../../watch/store/owner.ts';
 import type { Call, Outcome, World } from '../../command.ts';
-import { aroundOf } from './channels.ts';
 import type { notifyOptions } from './options.ts';
 import { testChannels } from './run-test-alert.ts';
 

@@ -4,10 +4,9 @@ import { jsonText } from '../../../common/json-text.ts';
 import { printable } from '../../../common/printable.ts';
 import { shownOn } from '../../../common/text/layout.ts';
 import { loadConfig } from '../../../config/load.ts';
-import { type Channel, channelsOf, wakeWarnings } from '../../../watch/notices/channels.ts';
+import { aroundOf, type Channel, channelsOf, wakeWarnings } from '../../../watch/notices/channels.ts';
 import { resolveTestAlert, sendTestAlert } from '../../../watch/notices/test-alert.ts';
 import type { Call, Outcome, World } from '../../command.ts';
-import { aroundOf } from './channels.ts';
 import type { testAlertOptions } from './options.ts';
 
 interface Tested {

@@ -1,4 +1,4 @@
-import type { StackStatus } from '../../stack/contract.ts';
+import type { StackStatus } from './contract.ts';
 
 /** What is still to come, in a few words. */
 export function waitedFor({ nodes, sentinels, problems }: StackStatus): string {
