@@ -42,6 +42,11 @@ test('a diagnosis does not load zod, which takes longer than the rest of its cod
   expect(parts.filter((part) => codeOf(part).includes('$ZodObject'))).toEqual([]);
 });
 
+test('a diagnosis of a project without a stack does not load the reader of snapshots', () => {
+  expect(codeOf('run/diagnose/own-stack.ts')).toContain('walkSnapshot');
+  expect(codeOf('cli/commands/diagnose/run.ts')).not.toContain('walkSnapshot');
+});
+
 test('every part that is imported can be loaded', () => {
   const programs = globSync(join(loader, '../*.mjs')).map((file) => readFileSync(file, 'utf8'));
   const parts = Object.keys(table.parts).filter((part) => !programs.some((text) => text.includes(`'${part}'`)));

@@ -80,7 +80,8 @@ export async function factsFor(request: DiagnoseRequest, signal: AbortSignal, gi
         ? logAlone(targets, request)
         : settingsOf(configuredApp(request.config), layers, targets, request, model, podLogs);
     const app = isWatched ? null : await appSettings();
-    const onWindow = () => void import('./verdict.ts');
+    // Not at once: the probes of this machine must start their measurement in time to share the server's window.
+    const onWindow = () => void setTimeout(() => import('./verdict.ts'), request.windowMs / 2).unref();
     const options = {
       ...request,
       ...opened,

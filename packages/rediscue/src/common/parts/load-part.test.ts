@@ -16,10 +16,10 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-/** Installs a program whose parts `a` and `b` share a counter. `both` imports them. */
+/** Installs a program whose parts `a` and `b` share a counter, in a chunk that is large enough to be kept. */
 function install(first = 0): PartLoader {
   const chunks = [
-    `function(){return[{count:${first}}]},`,
+    `function(){return[{count:${first}}]${' '.repeat(10_000)}},`,
     'function(chunks){return{a:++chunks[0][0].count}},',
     'function(chunks){return{b:++chunks[0][0].count}},',
     'async function(chunks,meta,load){return{all:await Promise.all([load("a"),load("b"),load("a")])}},',

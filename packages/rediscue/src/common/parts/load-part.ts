@@ -16,6 +16,9 @@ export interface PartTable {
 type Meta = Pick<ImportMeta, 'url' | 'dirname' | 'filename'>;
 type Chunk = (exported: unknown[], meta: Meta, load: (name: string) => Promise<unknown>) => unknown;
 
+/** Less is compiled faster than its saved code is found and checked. */
+const minCachedBytes = 8_000;
+
 /** Runs the published program. It reads and compiles only the chunks that are imported, and runs each once. */
 export class PartLoader {
   readonly #table: PartTable;
@@ -83,8 +86,9 @@ export class PartLoader {
     if (missing.size === 0) return;
     const ids = [...missing];
     const name = names[0] as string;
-    const script = compile(`rediscue:${name}`, `"use strict";[${this.#read(ids)}]`, this.#cacheFor(name, ids));
-    const chunks = script.runInThisContext() as Chunk[];
+    const text = `"use strict";[${this.#read(ids)}]`;
+    const cache = text.length < minCachedBytes ? null : this.#cacheFor(name, ids);
+    const chunks = compile(`rediscue:${name}`, text, cache).runInThisContext() as Chunk[];
     for (let at = 0; at < ids.length; at++) this.#chunks[ids[at] as number] = chunks[at];
   }
 

@@ -16,7 +16,6 @@ import type { LogTail } from '../../diagnose/files/app/index.ts';
 import type { LostReplica } from '../../diagnose/probes/lost-replica.ts';
 import type { DiagnoseRequest } from '../../diagnose/request.ts';
 import type { KnownQueues } from '../../facts/queues.ts';
-import { diagnosedStack } from './own-stack.ts';
 
 /** The options of `rediscue diagnose`. What is left out comes from rediscue.yaml, or has its default. */
 export interface DiagnoseOptions extends CloudSources, ClusterNames {
@@ -71,7 +70,7 @@ export async function requestOf(options: DiagnoseOptions, context: Context): Pro
     write: write && config?.settings.diagnose?.write !== false,
     environment,
     config,
-    ownStack: await diagnosedStack(project, context),
+    ownStack: await stackOf(project, context),
     ...(options.log !== undefined && read && { log: { file: options.log, read, from: 'argument' } }),
     mayPingLogged: !context.isUnattended,
     ...cloud,
@@ -82,6 +81,12 @@ export async function requestOf(options: DiagnoseOptions, context: Context): Pro
     ...(knownQueues && { knownQueues }),
     ...(kubernetes && { kubernetes }),
   };
+}
+
+/** Most projects have no stack, and needn't load its code. */
+async function stackOf(project: string, context: Context): Promise<DiagnoseRequest['ownStack']> {
+  if (!existsSync(join(project, '.rediscue'))) return null;
+  return (await import('./own-stack.ts')).diagnosedStack(project, context);
 }
 
 /** Saved facts are judged as they are, and hold all that was known when they were saved. */
