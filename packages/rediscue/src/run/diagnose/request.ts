@@ -13,6 +13,7 @@ import { type CloudSources, cloudsOf } from '../../diagnose/clouds.ts';
 import { type ClusterNames, kubernetesOf } from '../../diagnose/cluster-request.ts';
 import { readFacts } from '../../diagnose/facts-file.ts';
 import type { LogTail } from '../../diagnose/files/app/index.ts';
+import type { OwnStack } from '../../diagnose/own-stack.ts';
 import type { LostReplica } from '../../diagnose/probes/lost-replica.ts';
 import type { DiagnoseRequest } from '../../diagnose/request.ts';
 import type { KnownQueues } from '../../facts/queues.ts';
@@ -84,7 +85,7 @@ export async function requestOf(options: DiagnoseOptions, context: Context): Pro
 }
 
 /** Most projects have no stack, and needn't load its code. */
-async function stackOf(project: string, context: Context): Promise<DiagnoseRequest['ownStack']> {
+async function stackOf(project: string, context: Context): Promise<OwnStack | null> {
   if (!existsSync(join(project, '.rediscue'))) return null;
   return (await import('./own-stack.ts')).diagnosedStack(project, context);
 }
