@@ -55,10 +55,7 @@ const cliWithSystemAccess = [
   'cli/drills/stack-zone.ts',
   'cli/ending.ts',
   'cli/in-repository.ts',
-  'cli/redis-cli.ts',
   'cli/run-program.ts',
-  'cli/stack/follow.ts',
-  'cli/stack/with-problems.ts',
 ];
 
 /** What a command's work needs, and printing doesn't. */

@@ -158,6 +158,7 @@ export const StatusDocument = StackStatus.extend({
   ...kind,
   events: z.array(StackEvent).meta({ description: 'The last events, oldest first.' }),
 });
+export type StatusDocument = z.infer<typeof StatusDocument>;
 
 export const UpDocument = StackStatus.extend({
   schema: z.literal(1),
@@ -172,6 +173,7 @@ export const UpDocument = StackStatus.extend({
     .object({ environment: z.string(), cli: z.string() })
     .meta({ description: 'Files: the environment of a program, and redis-cli as a user with a password.' }),
 });
+export type UpDocument = z.infer<typeof UpDocument>;
 
 export const ClientWait = z.object({
   by: z.enum(['url', 'sentinels', 'cluster']).meta({
@@ -197,6 +199,7 @@ export const FailoverDocument = StackStatus.extend({
   clients,
   proved: z.array(CheckResult),
 });
+export type FailoverDocument = z.infer<typeof FailoverDocument>;
 
 const ms = z.number().nonnegative();
 export const FailoverDrill = z.object({

@@ -47,3 +47,6 @@ export const layout = (folder: string) => ({
 });
 
 export type Layout = ReturnType<typeof layout>;
+
+/** The folder of a project's stack, unless `--dir` names another. */
+export const defaultDir = '.rediscue';

@@ -5,6 +5,11 @@ import { stackCommandErrors } from './commands/errors.ts';
 import { stackIn } from './owner.ts';
 import type { Stack } from './stack.ts';
 
+export interface StackRequest {
+  /** The folder of the stack, relative to that of the context. */
+  dir: string;
+}
+
 /** The folder of a stack, which may not exist yet. */
 export interface StackLocation {
   folder: string;

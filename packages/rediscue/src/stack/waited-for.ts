@@ -6,7 +6,3 @@ export function waitedFor({ nodes, sentinels, problems }: StackStatus): string {
   if (missing.length > 0) return `waiting for ${missing.join(', ')}`;
   return problems[0] ?? 'all servers are ready';
 }
-
-/** Names of the members that have a process. */
-export const running = ({ nodes, sentinels }: Pick<StackStatus, 'nodes' | 'sentinels'>): string[] =>
-  [...nodes, ...sentinels].filter(({ pid }) => pid !== null).map(({ name }) => name);

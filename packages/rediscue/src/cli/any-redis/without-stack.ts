@@ -4,7 +4,6 @@ import { maskArguments } from '../../common/secrets/index.ts';
 import { clean } from '../../common/text/layout.ts';
 import { findTargets } from '../../run/diagnose/find-targets.ts';
 import type { Call, Command, Outcome, World } from '../command.ts';
-import { runTargetCli } from './cli.ts';
 import { statusWithoutStack } from './status.ts';
 
 interface TypedCall {
@@ -28,7 +27,7 @@ export async function withoutStack(failure: RediscueError, typed: TypedCall, wor
   const isShell = command.name === 'cli' && call.arguments.length === 0 && world.stdin?.() === null;
   if (isShell && world.stdout.isTerminal && targets.length === 1) {
     world.note(`Connecting to ${clean(only)}\n`);
-    return runTargetCli({ arguments: [], options: { target: only, admin: Boolean(call.options.admin) } }, world);
+    return command.run({ ...call, options: { ...call.options, target: only } }, world);
   }
   Object.assign(failure, { hint: hintFor(typed, targets) });
   if (command.name !== 'status' || world.isUnattended) throw failure;

@@ -22,8 +22,5 @@ export default defineCommand({
     { command: "rediscue cli --scan --pattern 'session:*'", what: 'Use an option of redis-cli.' },
   ],
   runsProgram: 'with-its-options',
-  run: async (call, world) =>
-    call.options.target === undefined
-      ? (await import('../stack/index.ts')).runCli(call, world)
-      : (await import('../any-redis/index.ts')).runTargetCli(call, world),
+  run: async (call, world) => (await import('../stack/index.ts')).runCli(call, world),
 });

@@ -1,8 +1,7 @@
-// What the commands of a stack do, in one part of the published program: each of them needs most of it.
-export { runCli } from './cli.ts';
+// The commands of a stack are one part of the published program, because each of them needs most of it.
 export { runConnect } from './connect.ts';
 export { runDown } from './down.ts';
-export { runExec } from './exec.ts';
 export { runLogs } from './logs.ts';
+export { runCli, runExec } from './programs.ts';
 export { runStatus } from './status.ts';
 export { runUp } from './up.ts';

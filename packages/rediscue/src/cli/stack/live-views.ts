@@ -1,54 +1,48 @@
 import { clockTime } from '../../common/local-time.ts';
-import type { NodeLoad } from '../../stack/contract.ts';
+import type { LiveStatus } from '../../run/commands/stack/status.ts';
 import type { World } from '../command.ts';
 import { Screen } from '../screen.ts';
-import { headline } from './glance.ts';
-import { type SeenStatus, statusDocument, statusLines } from './seen-status.ts';
 import { sentence } from './sentence.ts';
 import { Sparkline } from './sparkline.ts';
+import { headline, statusLines } from './status-text.ts';
 
-interface LiveStatus extends SeenStatus {
-  load: readonly NodeLoad[];
-}
-
-export interface LiveView extends Disposable {
+export interface LiveView {
   show(live: LiveStatus): void;
+  close?(): void;
 }
-
-const nothing = { [Symbol.dispose]: () => undefined };
 
 export const jsonLines = ({ print }: World): LiveView => ({
-  ...nothing,
-  show: (live) => print(`${JSON.stringify({ ...statusDocument(live), load: live.load })}\n`),
+  show: ({ document }) => print(`${JSON.stringify(document)}\n`),
 });
 
 /** The state at first, and then each event and each change of the state. */
 export function changeLines({ print }: World): LiveView {
   let last = '';
   let seenAt = '';
-  const show = ({ status, events }: LiveStatus) => {
+  const show = ({ document, events }: LiveStatus) => {
     const say = (at: number, text: string) => print(`${clockTime(at)}  ${text}\n`);
     const isFirst = last === '';
     for (const { at, text } of events.filter((event) => event.at > seenAt)) {
       if (!isFirst) say(Date.parse(at), sentence(text));
       seenAt = at;
     }
-    const state = [headline(status), ...status.problems].map(sentence).join(' ');
+    const state = [headline(document), ...document.problems].map(sentence).join(' ');
     if (state !== last) say(Date.now(), state);
     last = state;
   };
-  return { ...nothing, show };
+  return { show };
 }
 
-/** Fills the terminal, and has the last events in the room that is left. */
+/** Fills the terminal. The last events take the rows that are left. */
 export function liveScreen({ print, stdout: terminal }: World): LiveView {
   const screen = new Screen(print);
   const line = new Sparkline(terminal);
   const show = (live: LiveStatus) => {
-    const primaries = live.status.nodes.filter(({ role }) => role === 'primary').map(({ name }) => name);
-    const ops = live.load.filter(({ name }) => primaries.includes(name)).map(({ opsPerSecond }) => opsPerSecond);
+    const { nodes, load } = live.document;
+    const primaries = nodes.filter(({ role }) => role === 'primary').map(({ name }) => name);
+    const ops = load.filter(({ name }) => primaries.includes(name)).map(({ opsPerSecond }) => opsPerSecond);
     line.add(ops.length === 0 || ops.includes(null) ? null : ops.reduce<number>((sum, each) => sum + (each ?? 0), 0));
-    const head = statusLines({ ...live, events: [] }, terminal, live.load);
+    const head = statusLines({ ...live, events: [] }, terminal);
     const end = ['', `  ${line}`, '', '  Ctrl-C closes this view. Redis keeps running.'];
     // The last line stays empty, and one is above the events.
     const room = screen.rows - head.length - end.length - 2;
@@ -56,5 +50,5 @@ export function liveScreen({ print, stdout: terminal }: World): LiveView {
     const happened = events.map(({ at, text }) => `  ${clockTime(Date.parse(at))}  ${sentence(text)}`);
     screen.show([...head, ...(events.length === 0 ? [] : ['', ...happened]), ...end]);
   };
-  return { show, [Symbol.dispose]: () => screen[Symbol.dispose]() };
+  return { show, close: () => screen[Symbol.dispose]() };
 }

@@ -1,5 +1,6 @@
 import { addressText } from '../../common/address.ts';
 import { plural } from '../../common/text/layout.ts';
+import type { UpPlan } from '../../run/commands/stack/up.ts';
 import type { Change } from '../../stack/contract.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { columns } from './columns.ts';
@@ -7,7 +8,7 @@ import { columns } from './columns.ts';
 const when = { new: 'new', live: 'immediately', restart: 'after a restart of the node' } as const;
 
 /** What `up` will make or change: servers, settings, files. */
-export function planText(stack: Stack, changes: readonly Change[], shown: string): string[] {
+export function planText({ stack, changes, shown }: UpPlan): string {
   const altered = changes.filter(({ how }) => how !== 'new');
   const newFiles = changes.length - altered.length;
   const members = [
@@ -25,7 +26,7 @@ export function planText(stack: Stack, changes: readonly Change[], shown: string
   if (altered.length > 0) lines.push('Changes', ...columns(altered.map(changeCells)));
   if (newFiles > 0) lines.push(`${plural(newFiles, 'new file')}. Only you can read them.`);
   if (changes.length === 0) lines.push('No file needs to change.');
-  return lines;
+  return lines.join('\n');
 }
 
 function roleOf({ topology }: Stack, index: number): string {

@@ -1,14 +1,31 @@
-import { openStack } from '../../stack/open-stack.ts';
+import { jsonText } from '../../common/json-text.ts';
+import { stackStatus, watchStackStatus } from '../../run/commands/stack/status.ts';
 import type { Call, Outcome, World } from '../command.ts';
+import { changeLines, jsonLines, type LiveView, liveScreen } from './live-views.ts';
 import type { statusOptions } from './options.ts';
-import { currentStatus, readEvents, statusDocument, statusLines } from './seen-status.ts';
-import { watchStatus } from './watch-status.ts';
+import { statusLines } from './status-text.ts';
 
 export async function runStatus({ options }: Call<typeof statusOptions>, world: World): Promise<Outcome> {
-  if (options.watch) return watchStatus(options.dir, options.json, world);
-  const seen = await currentStatus(openStack(options.dir, world), world, readEvents);
-  const text = options.json
-    ? JSON.stringify(statusDocument(seen), null, 2)
-    : statusLines(seen, world.stdout).join('\n');
-  return { status: seen.status.status === 'healthy' ? 0 : 1, stdout: `${text}\n` };
+  if (options.watch) return watchStatus(options, world);
+  const result = await stackStatus(options, world);
+  const stdout = options.json ? jsonText(result.document) : `${statusLines(result, world.stdout).join('\n')}\n`;
+  return { status: result.document.status === 'healthy' ? 0 : 1, stdout };
+}
+
+/** Shows the status until Ctrl-C: on a terminal in place, elsewhere a line for each change, or JSON. */
+async function watchStatus({ dir, json }: { dir: string; json: boolean }, world: World): Promise<Outcome> {
+  const forPeople = world.stdout.isTerminal ? liveScreen : changeLines;
+  // It opens with the first status, so that a folder without a stack leaves the terminal as it is.
+  let view: LiveView | undefined;
+  // After Ctrl-C, the terminal is restored before anything else happens.
+  using _ = world.onInterrupt(() => view?.close?.());
+  try {
+    for await (const live of watchStackStatus({ dir }, world)) {
+      view ??= (json ? jsonLines : forPeople)(world);
+      view.show(live);
+    }
+  } finally {
+    view?.close?.();
+  }
+  return { status: 0, stdout: '' };
 }

@@ -1,6 +1,6 @@
 import { defineErrors } from '../../common/errors.ts';
 import { plural } from '../../common/text/layout.ts';
-import { again } from '../again.ts';
+import { stackCommand } from '../command-text.ts';
 
 interface StackFolder {
   /** The stack's folder, as a person names it. */
@@ -21,28 +21,28 @@ export const stackCommandErrors = defineErrors({
     exit: 3,
     when: 'The command needs your local stack, but `rediscue down` has stopped it.',
     say: () => 'your stack is stopped',
-    hint: ({ folder }: StackFolder) => `Start it: ${again('up', folder)}`,
+    hint: ({ folder }: StackFolder) => `Start it: ${stackCommand('up', folder)}`,
   },
   noProxy: {
     code: 'stack/no-proxy',
     exit: 3,
     when: 'An earlier version made the stack. It has no address yet that always leads to the primary.',
     say: () => 'your stack has no address for REDIS_URL yet',
-    hint: ({ folder }: StackFolder) => `Add it, without a restart: ${again('up --detach', folder)}`,
+    hint: ({ folder }: StackFolder) => `Add it, without a restart: ${stackCommand('up --detach', folder)}`,
   },
   proxyDown: {
     code: 'stack/proxy-down',
     exit: 3,
     when: "The stack's proxy doesn't run, or another program uses its port.",
     say: ({ port }: StackFolder & { port: number }) => `the proxy of your stack isn't listening on port ${port}`,
-    hint: ({ folder }: StackFolder & { port: number }) => `Find out why: ${again('status', folder)}`,
+    hint: ({ folder }: StackFolder & { port: number }) => `Find out why: ${stackCommand('status', folder)}`,
   },
   noPrimary: {
     code: 'stack/no-primary',
     exit: 3,
     when: 'The command needs the primary, but no server is one now.',
     say: () => 'your stack has no primary now',
-    hint: ({ folder }: StackFolder) => `Find out why: ${again('status', folder)}`,
+    hint: ({ folder }: StackFolder) => `Find out why: ${stackCommand('status', folder)}`,
   },
   noCli: {
     code: 'stack/no-redis-cli',
@@ -83,8 +83,8 @@ export const stackCommandErrors = defineErrors({
     say: ({ why }: StackFolder & { why: string; goesOn: boolean }) => `Redis isn't ready: ${why}`,
     hint: (detail: StackFolder & { why: string; goesOn: boolean }) =>
       detail.goesOn
-        ? `The supervisor keeps trying. \`${again('status', detail.folder)}\` shows its progress, ` +
-          `\`${again('down', detail.folder)}\` stops it.`
+        ? `The supervisor keeps trying. \`${stackCommand('status', detail.folder)}\` shows its progress, ` +
+          `\`${stackCommand('down', detail.folder)}\` stops it.`
         : 'All servers were stopped. Your data is kept.',
   },
   interruptedUp: {
@@ -95,8 +95,8 @@ export const stackCommandErrors = defineErrors({
       `interrupted before Redis was ready${goesOn ? '' : '; all servers were stopped'}`,
     hint: (detail: StackFolder & { goesOn: boolean }) =>
       detail.goesOn
-        ? `Redis was already running, and keeps running. Check it: ${again('status', detail.folder)}`
-        : `Your data is kept. Try again: ${again('up', detail.folder)}`,
+        ? `Redis was already running, and keeps running. Check it: ${stackCommand('status', detail.folder)}`
+        : `Your data is kept. Try again: ${stackCommand('up', detail.folder)}`,
   },
   notDown: {
     code: 'stack/not-down',

@@ -1,16 +1,9 @@
 import { z } from 'zod';
 import { Report } from '../../../diagnose/report/contract.ts';
 import { StatusDocument } from '../../../stack/contract.ts';
-import type { Incident } from '../../../watch/server/api/contract.ts';
+import { defaultDir } from '../../../stack/layout.ts';
 import { defineTool } from '../tool.ts';
 import { data, evidence, ifThere, ListedIncident, listed, more } from './parts.ts';
-
-interface Alerts {
-  isWatching: boolean;
-  /** Null: an agent of an earlier release wrote it. */
-  status: Report['status'] | null;
-  incidents: Incident[];
-}
 
 const Server = StatusDocument.shape.nodes.element.pick({ role: true, state: true, lagBytes: true });
 
@@ -31,10 +24,13 @@ export default defineTool({
     next: z.string().optional(),
     more,
   }),
-  run: async (_, { call }) => {
+  run: async (_, { kept, context }) => {
+    const { stackStatus } = await import('../../../run/commands/stack/status.ts');
+    const { openAlerts } = await import('../../../watch/commands/incidents.ts');
+    const keep = <Document>({ document }: { document: Document }) => kept(document);
     const [stack, alerts] = await Promise.all([
-      ifThere(call<z.infer<typeof StatusDocument>>('status'), 'stack/none'),
-      ifThere(call<Alerts>('alerts'), 'watch/no-data'),
+      ifThere(stackStatus({ dir: defaultDir }, context).then(keep), 'stack/none'),
+      ifThere(openAlerts({}, context).then(keep), 'watch/no-data'),
     ]);
     const { isWatching = false, status = null } = alerts?.document ?? {};
     return {
@@ -49,7 +45,7 @@ export default defineTool({
   },
 });
 
-function stackOf({ status, nodes, problems, events }: z.infer<typeof StatusDocument>, id: string) {
+function stackOf({ status, nodes, problems, events }: StatusDocument, id: string) {
   const servers = nodes.map(({ role, state, lagBytes, name, host, port }) => ({
     ...{ role, state, lagBytes },
     data: `${name} ${host}:${port}`,

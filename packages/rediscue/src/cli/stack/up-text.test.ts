@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { CheckResult, StackStatus } from '../../stack/contract.ts';
+import type { CheckResult, StackStatus, UpDocument } from '../../stack/contract.ts';
 import type { Stack } from '../../stack/stack.ts';
-import { upResult } from './up-result.ts';
+import { upText } from './up-text.ts';
 
 const stack: Stack = {
   schema: 1,
@@ -41,13 +41,13 @@ test.each([
   ['passed', '✔ Redis is ready (1.5 s)', '  1 primary. 1 check passed. TLS is off.'],
   ['failed', '! Redis is running, but 1 check failed', '  ✖ Writes work: node-1 answers: READONLY'],
 ] as const)('a check that %s decides the first line', (outcome, first, line) => {
-  const started = { folder: '/a/.rediscue', shown: '.rediscue', stack, status, proved: [check(outcome)] };
+  const document: UpDocument = {
+    ...status,
+    ...{ schema: 1, folder: '/a/.rediscue', topology: 'standalone', profile: 'balanced', tls: false },
+    ...{ durationMs: 1500, changes: [], proved: [check(outcome)], host: [], connect: { environment: '', cli: '' } },
+  };
   const terminal = { isTerminal: true, colour: false, unicode: true, width: 80 };
-  const text = upResult(
-    { ...started, changes: [], durationMs: 1500, wasHealthy: false },
-    { json: false, detach: true },
-    terminal,
-  );
+  const text = upText({ shown: '.rediscue', stack, document, problems: [], wasHealthy: false }, terminal);
   expect(text.split('\n')[0]).toBe(first);
   expect(text.split('\n')).toContain(line);
 });

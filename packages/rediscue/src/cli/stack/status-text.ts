@@ -2,10 +2,13 @@ import { addressText } from '../../common/address.ts';
 import { bytes } from '../../common/bytes.ts';
 import { age, clean, wrap } from '../../common/text/layout.ts';
 import { painter } from '../../common/text/paint.ts';
-import { again } from '../../stack/again.ts';
+import type { StackProblem } from '../../run/commands/stack/problems.ts';
+import { type StatusResult, shownEvents } from '../../run/commands/stack/status.ts';
+import { stackCommand } from '../../stack/command-text.ts';
 import type { MemberState, NodeLoad, NodeStatus, StackEvent, StackStatus } from '../../stack/contract.ts';
 import type { Terminal } from '../command.ts';
 import { columns } from './columns.ts';
+import { newsOf } from './news.ts';
 import { sentence } from './sentence.ts';
 
 const marks = {
@@ -23,21 +26,28 @@ const states: Readonly<Record<MemberState, string>> = {
   ended: 'not running',
 };
 
-interface Glance {
-  status: StackStatus;
-  /** For a live view: shown in place of the processes. */
-  load?: readonly NodeLoad[] | undefined;
-  /** The last events, the oldest first. */
-  events: readonly StackEvent[];
-  /** Ms since the epoch. */
-  now: number;
+/** What `status` prints: an overview or the fact that the stack was stopped, and the last events. */
+export function statusLines({ document, problems, shown, events }: StatusResult, terminal: Terminal): string[] {
+  const { wanted, nodes, sentinels, load } = document;
+  const isStopped = wanted === 'down' && [...nodes, ...sentinels].every(({ pid }) => pid === null);
+  return [
+    ...(isStopped ? stoppedLines(shown, terminal) : overviewLines({ status: document, problems, load }, terminal)),
+    ...eventLines(newsOf(events).slice(-shownEvents)),
+  ];
 }
 
-/** One screen: the state, the problems, all servers, and the last events. */
-export function glance({ status, events, now, load }: Glance, terminal: Terminal): string[] {
+interface Overview {
+  status: StackStatus;
+  problems: readonly StackProblem[];
+  /** In a live view, it is shown in place of the process IDs. */
+  load?: readonly NodeLoad[] | undefined;
+}
+
+/** The state, the problems and all servers. */
+export function overviewLines({ status, problems, load }: Overview, terminal: Terminal): string[] {
   const paint = painter(terminal);
   const [symbol, plainSymbol, colour] = marks[status.status];
-  const bad = (text: string, isHealthy: boolean) =>
+  const highlight = (text: string, isHealthy: boolean) =>
     isHealthy ? text : paint(colour === 'green' ? 'yellow' : colour, text);
   const nodes = status.nodes.toSorted((a, b) => Number(b.role === 'primary') - Number(a.role === 'primary'));
   const all = [
@@ -56,15 +66,14 @@ export function glance({ status, events, now, load }: Glance, terminal: Terminal
   const [heading = '', ...lines] = columns([['NAME', 'ROLE', 'ADDRESS', ...measured, 'STATE'], ...rows]);
   return [
     `${paint([colour, 'bold'], terminal.unicode ? symbol : plainSymbol)} ${paint('bold', headline(status))}`,
-    ...status.problems.flatMap((problem) => problemLines(clean(problem), terminal.width - 4)),
+    ...problems.flatMap((problem) => problemLines(problem, terminal.width - 4)),
     '',
     paint('dim', heading),
-    ...lines.map((line, index) => bad(line, all[index]?.state === 'running')),
-    ...recently({ events, now }),
+    ...lines.map((line, index) => highlight(line, all[index]?.state === 'running')),
   ];
 }
 
-/** Each as wide as its heading. */
+/** Each cell is as wide as its heading. */
 const loadCells = (load: NodeLoad | undefined): string[] =>
   [load?.opsPerSecond?.toLocaleString('en-US'), load && bytes(load.memoryBytes), load && String(load.clients)].map(
     (cell = '') => cell.padStart(7),
@@ -77,25 +86,20 @@ export function headline({ status, nodes, sentinels }: StackStatus): string {
   return count === 1 ? 'Redis is healthy' : `All ${count} servers are healthy`;
 }
 
-/** Puts the command at the end of a problem on a line of its own, so that people can copy it. */
-function problemLines(problem: string, width: number): string[] {
-  const [text = '', command] = problem.split(/(?<=:) (?=rediscue )/);
-  return [...wrap(`- ${text}`, width, '    ', '  '), ...(command === undefined ? [] : [`      ${command}`])];
-}
+/** The command gets a line of its own, so that people can copy it. */
+const problemLines = ({ text, command }: StackProblem, width: number): string[] => [
+  ...wrap(`- ${clean(text)}`, width, '    ', '  '),
+  ...(command === undefined ? [] : [`      ${clean(command)}`]),
+];
 
-/** For a stack that a person has stopped. */
-export function stopped(
-  { shown, events, now }: Pick<Glance, 'events' | 'now'> & { shown: string },
-  terminal: Terminal,
-): string[] {
-  const head = `${terminal.unicode ? '■' : '[-]'} Redis is stopped`;
-  const next = `  Your data is safe in ${clean(shown)}. Start again: ${again('up', shown)}`;
-  return [painter(terminal)('bold', head), next, ...recently({ events, now })];
-}
+const stoppedLines = (shown: string, terminal: Terminal): string[] => [
+  painter(terminal)('bold', `${terminal.unicode ? '■' : '[-]'} Redis is stopped`),
+  `  Your data is safe in ${clean(shown)}. Start again: ${stackCommand('up', shown)}`,
+];
 
-function recently({ events, now }: Pick<Glance, 'events' | 'now'>): string[] {
+function eventLines(events: readonly StackEvent[]): string[] {
   if (events.length === 0) return [];
-  const rows = events.map(({ at, text }) => [`${age((now - Date.parse(at)) / 1000)} ago`, sentence(text)]);
+  const rows = events.map(({ at, text }) => [`${age((Date.now() - Date.parse(at)) / 1000)} ago`, sentence(text)]);
   return ['', ...columns(rows)];
 }
 

@@ -1,33 +1,32 @@
+import type { Context } from '../../common/context.ts';
 import { detailOf, errors, isRediscueError } from '../../common/errors.ts';
 import { probeErrors } from '../../diagnose/probes/errors.ts';
 import { endpointsOf, openAny, openServer } from '../../diagnose/probes/open-server.ts';
 import { withheldBecause } from '../../diagnose/probes/wire/entitled.ts';
 import { dataServersOf } from '../../diagnose/traffic/servers.ts';
 import type { Credentials, Endpoint, Target } from '../../redis/target/index.ts';
-import { oneTarget } from '../../stack/one-target.ts';
-import type { Outcome, World } from '../command.ts';
-import { findCli, refuseOtherServer, runRedisCli } from '../redis-cli.ts';
-
-interface TargetCliCall {
-  arguments: readonly string[];
-  options: { target: string | undefined; admin: boolean };
-}
+import { oneTarget } from '../one-target.ts';
+import { type CliInvocation, type CliRequest, findCli, invocationOf, refuseOtherServer } from './redis-cli.ts';
 
 const noLogin: Credentials = { username: null, password: null };
 
-export async function runTargetCli({ arguments: words, options }: TargetCliCall, world: World): Promise<Outcome> {
+/** `rediscue cli --target` */
+export async function targetCli(
+  { target: named, words, admin }: CliRequest & { target: string },
+  context: Context,
+): Promise<CliInvocation> {
   refuseOtherServer(words);
-  const program = await findCli(null, world.environment.PATH);
-  const target = await oneTarget(options.target, world);
-  if (options.admin && target.admin === null)
+  const program = await findCli(null, context.environment.PATH);
+  const target = await oneTarget(named, context);
+  if (admin && target.admin === null)
     throw errors.conflictingOptions({
       options: '--admin and --target',
       why: 'This Redis has no administrator here. Set REDIS_ADMIN_URL, or leave out --admin.',
     });
-  const endpoint = await serverOf(target, world.signal);
+  const endpoint = await serverOf(target, context.signal);
   const why = withheldBecause(endpoint, target);
   if (why !== null) throw probeErrors.unusable({ server: endpoint.subject, target: target.fact.name, why });
-  const { username, password } = (options.admin && target.admin) || (await loginOf(target, endpoint, world.signal));
+  const { username, password } = (admin && target.admin) || (await loginOf(target, endpoint, context.signal));
   const { kind, database } = target.fact;
   const args = [
     ...(endpoint.path === null ? ['-h', endpoint.host, '-p', String(endpoint.port)] : ['-s', endpoint.path]),
@@ -38,7 +37,7 @@ export async function runTargetCli({ arguments: words, options }: TargetCliCall,
     ...tlsOptions(target, endpoint),
   ];
   // A user without a password still has to log in.
-  return runRedisCli({ program, args, words, password: password ?? (username === null ? null : '') }, world);
+  return invocationOf({ program, args, words, password: password ?? (username === null ? null : '') }, context);
 }
 
 /** The current primary of a Sentinel group, a node of a cluster that answers, or the one server. */

@@ -1,0 +1,61 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Context } from '../../../common/context.ts';
+import type { NodeLoad, StackEvent, StatusDocument } from '../../../stack/contract.ts';
+import { lastEvents } from '../../../stack/events.ts';
+import { secretsOf } from '../../../stack/files/index.ts';
+import { layout } from '../../../stack/layout.ts';
+import { LoadMeter } from '../../../stack/load-meter.ts';
+import { type OpenedStack, openStack, type StackRequest } from '../../../stack/open-stack.ts';
+import { readStatus } from '../../../stack/status.ts';
+import { readWanted } from '../../../stack/wanted.ts';
+import { type StackProblem, withAllProblems } from './problems.ts';
+
+export interface StatusResult extends OpenedStack {
+  document: StatusDocument;
+  problems: StackProblem[];
+  /** More events than the document has, the oldest first. The text leaves some kinds out. */
+  events: StackEvent[];
+}
+
+export interface LiveStatus extends StatusResult {
+  document: StatusDocument & { load: NodeLoad[] };
+}
+
+export const shownEvents = 8;
+const readEvents = 200;
+
+/** `rediscue status`. Throws `stack/none`. */
+export async function stackStatus({ dir }: StackRequest, context: Context): Promise<StatusResult> {
+  const opened = openStack(dir, context);
+  const { folder, stack } = opened;
+  const { status, problems } = await withAllProblems(await readStatus(folder, stack, context.signal), opened, context);
+  const wanted = readWanted(folder)?.state === 'down' ? 'down' : 'up';
+  const events = await lastEvents(folder, readEvents);
+  const { topology, profile, tls } = stack;
+  return {
+    ...opened,
+    document: { schema: 1, ...status, wanted, folder, topology, profile, tls, events: events.slice(-shownEvents) },
+    problems,
+    events,
+  };
+}
+
+const everyMs = 1000;
+/** A rate needs two readings, so the second one comes soon. */
+const firstDelayMs = 250;
+
+/** `rediscue status --watch`: yields the status each second, until the signal aborts. Throws `stack/none`. */
+export async function* watchStackStatus(request: StackRequest, context: Context): AsyncGenerator<LiveStatus> {
+  const { folder } = openStack(request.dir, context);
+  using meter = new LoadMeter((await secretsOf(folder)).supervisor);
+  try {
+    for (let delayMs = firstDelayMs; ; delayMs = everyMs) {
+      const result = await stackStatus(request, context);
+      const load = (await meter.read(result.stack, layout(folder))).filter((each) => each !== null);
+      yield { ...result, document: { ...result.document, load } };
+      await sleep(delayMs, undefined, { signal: context.signal });
+    }
+  } catch (error) {
+    if (!context.signal.aborted) throw error;
+  }
+}

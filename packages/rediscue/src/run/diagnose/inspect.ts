@@ -1,0 +1,50 @@
+import type { Context, Progress } from '../../common/context.ts';
+import { errors } from '../../common/errors.ts';
+import { printable } from '../../common/printable.ts';
+import type { EndpointView } from '../../diagnose/causes/define.ts';
+import { diagnose, factsFor } from '../../diagnose/index.ts';
+import type { Report } from '../../diagnose/report/contract.ts';
+import { targetsOf } from '../../diagnose/targets.ts';
+import { projectView } from '../../diagnose/view.ts';
+import type { Facts } from '../../facts/index.ts';
+import { diagnoseTargets } from './diagnose-project.ts';
+import { requestOf } from './request.ts';
+
+export interface InspectRequest extends Progress {
+  /** Default: all targets of the project. */
+  target?: string | undefined;
+}
+
+export interface InspectedServer {
+  /** The name of its target, without secrets. */
+  target: string;
+  endpoint: EndpointView;
+}
+
+/** A diagnosis that writes nothing, and the servers that it contacted. */
+export async function inspect(
+  { target, progress }: InspectRequest,
+  context: Context,
+): Promise<{ report: Report; servers: InspectedServer[] }> {
+  using _ = progress?.(() => 'Checking Redis');
+  const targets = target === undefined ? [] : [target];
+  const { report, facts } = await (target?.includes('***')
+    ? diagnoseMasked(target, context)
+    : diagnoseTargets(await requestOf({ targets, noWrite: true }, context), context));
+  if (context.signal.aborted) throw errors.interrupted({});
+  const names = new Set(report.targets.map(({ name }) => name));
+  const servers = projectView(facts)
+    .targets.filter(({ name }) => names.has(name))
+    .flatMap(({ name, endpoints }) => endpoints.map((endpoint) => ({ target: name, endpoint })));
+  return { report, servers };
+}
+
+/** Reports hide passwords. The project knows the one of a target that they name with `***`. */
+async function diagnoseMasked(name: string, context: Context): Promise<{ report: Report; facts: Facts }> {
+  const request = await requestOf({ noWrite: true }, context);
+  const chosen = await targetsOf(request, null, context.signal);
+  const targets = chosen.targets.filter(({ fact }) => fact.name === name);
+  if (targets.length === 0) throw errors.noTarget({ masked: printable(name) });
+  const facts = await factsFor(request, context.signal, { ...chosen, targets });
+  return diagnose({ ...request, facts }, context.signal);
+}
