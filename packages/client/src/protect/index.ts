@@ -10,8 +10,8 @@ export type { ProtectOptions } from './protection.ts';
 const named = new Map<string, WeakRef<Breaker>>();
 
 /**
- * Returns the same client. From now on its commands have a deadline, survive a failover, and fail at once while Redis is
- * away, with the cause.
+ * Returns the same client. From now on its commands have a deadline, survive a failover, and fail at once while Redis
+ * is away, with the cause.
  */
 export function protect<Client extends RedisClient>(client: Client, options: ProtectOptions = {}): Client {
   const breaker = breakerFor(client);

@@ -4,8 +4,8 @@ import { connect, type Socket } from 'node:net';
 const answersWithinMs = 30_000;
 
 /**
- * Sends commands to a test server. Its connection stays open while the server accepts no others. It is for commands that
- * can be repeated, and whose reply is a single value.
+ * Sends commands to a test server. Its connection stays open while the server accepts no others. It is for commands
+ * that can be repeated, and whose reply is a single value.
  */
 export class Control {
   readonly #port: number;

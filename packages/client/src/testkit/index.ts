@@ -124,8 +124,8 @@ class TestRedis implements AsyncDisposable {
   }
 
   /**
-   * A replica becomes the primary, and the old primary its replica. Clients that stay there get READONLY; with Sentinels,
-   * they are disconnected and find the new one.
+   * A replica becomes the primary, and the old primary its replica. Clients that stay there get READONLY; with
+   * Sentinels, they are disconnected and find the new one.
    */
   async failover(): Promise<void> {
     if (this.#servers.length === 1) await this.#addReplica();

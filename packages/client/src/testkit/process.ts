@@ -10,8 +10,8 @@ const startsWithinMs = 30_000;
 export type Config = Record<string, string | number>;
 
 /**
- * Runs the server ("$@") until the test process closes the pipe, which also happens when that is killed. Then nothing is
- * left: neither the server, frozen or not, nor its folder.
+ * Runs the server ("$@") until the test process closes the pipe, which also happens when that is killed. Then nothing
+ * is left: neither the server, frozen or not, nor its folder.
  */
 const keeper = `
 trap '' INT TERM HUP
@@ -137,7 +137,7 @@ export function findServer(path = process.env.PATH ?? ''): string {
       }
     }
   throw new Error(
-    "There is no redis-server or valkey-server on PATH. Install one: 'apt-get install redis-server' (Debian, Ubuntu), " +
-      "'dnf install valkey' (Fedora), 'apk add valkey' (Alpine) or 'brew install redis' (macOS).",
+    "There is no redis-server or valkey-server on PATH. Install one: 'apt-get install redis-server' (Debian, " +
+      "Ubuntu), 'dnf install valkey' (Fedora), 'apk add valkey' (Alpine) or 'brew install redis' (macOS).",
   );
 }

@@ -15,6 +15,7 @@ export function Lost() {
   const host = last?.agent.host ?? location.hostname;
   const { headline, says, command } = advice[useBrokenLink()](host, last?.agent.command ?? 'rediscue watch');
   const ageMs = now.value - heardAt.value;
+  const heardText = (ageMs < hourMs ? second : time)(heardAt.value);
   return (
     <section class="band is-unknown lost" aria-label="No live data">
       <div class="wrap">
@@ -26,7 +27,7 @@ export function Lost() {
           <p>
             {last !== null && (
               <>
-                This is the state of <b>{(ageMs < hourMs ? second : time)(heardAt.value)}</b>, {duration(ageMs)} ago.{' '}
+                This is the state of <b>{heardText}</b>, {duration(ageMs)} ago.{' '}
               </>
             )}
             Redis itself may be fine. {says}

@@ -64,5 +64,8 @@ function limitsOf({ run, connections }: ObservedFact, platform: string | undefin
     platform === 'linux'
       ? 'For other languages, install strace, and run this again'
       : 'For other languages, run this on Linux, with strace installed';
-  return `only the app's output was seen. Connections are seen in ${hooked}, unless the command drops its environment, as sudo does. ${more}`;
+  return (
+    `only the app's output was seen. Connections are seen in ${hooked}, ` +
+    `unless the command drops its environment, as sudo does. ${more}`
+  );
 }

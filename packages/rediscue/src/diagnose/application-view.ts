@@ -79,7 +79,8 @@ function differenceOf(
     // Both fail. This machine used another address than the containers, so its failure says less about the server.
     return via === undefined && !here.connected ? 'only-this-machine' : 'none';
   }
-  // Once connected, this machine sees more: the certificate, and whether the credentials work. A published port may lead to another server.
+  // Once connected, this machine sees more: the certificate, and whether the credentials work. A published port may
+  // lead to another server.
   const isOther = via?.by === 'published-port' && !fact.tls;
   return !here.reaches && (!here.connected || isOther) ? 'only-the-application' : 'none';
 }

@@ -111,7 +111,8 @@ export function chainTo(root: JudgedFinding, by: Explanations): JudgedFinding[] 
 const ofApp = (finding: JudgedFinding): boolean => finding.cause.code.startsWith('app/');
 
 /**
- * Better: what the application itself shows, then a symptom at the entry, then one that hurts more, then a longer chain.
+ * Better: what the application itself shows, then a symptom at the entry, then one that hurts more, then a longer
+ * chain.
  */
 function isBetter(path: JudgedFinding[], best: JudgedFinding[]): boolean {
   const [symptom, other] = [path.at(-1), best.at(-1)];

@@ -57,7 +57,9 @@ export async function gather(
   for (const subject of run.unfinished)
     facts.notChecked.push({
       what: subject,
-      why: `the check took longer than ${Math.round(options.budgetMs / 10) / 100} s; use \`--budget\` to allow more time`,
+      why:
+        `the check took longer than ${Math.round(options.budgetMs / 10) / 100} s; ` +
+        'use `--budget` to allow more time',
     });
   stop.abort();
   all.catch(() => undefined);
@@ -122,7 +124,9 @@ async function checkApplication(targets: readonly Target[], { context, unfinishe
   unfinished.delete(theApp);
 }
 
-/** Comes last: only then is it known which addresses the targets have, and searching files would delay their answers. */
+/**
+ * Comes last: only then is it known which addresses the targets have, and searching files would delay their answers.
+ */
 async function followLog({ context, unfinished }: Run): Promise<void> {
   const log = context.get('appLog', thisMachine, null);
   if (log === undefined || log.events.length === 0) return;

@@ -43,8 +43,9 @@ export const nothingDeclared = (project: ProjectView, filesRead: number | undefi
         {
           what: 'the connection to Redis',
           why:
-            `${noneOf(filesRead)} the Redis that the application uses. Set REDIS_URL in .env, or run \`rediscue init\` ` +
-            'and list it in rediscue.yaml. To check a server now, run `rediscue diagnose redis://127.0.0.1:6379`',
+            `${noneOf(filesRead)} the Redis that the application uses. ` +
+            'Set REDIS_URL in .env, or run `rediscue init` and list it in rediscue.yaml. ' +
+            'To check a server now, run `rediscue diagnose redis://127.0.0.1:6379`',
         },
       ];
 

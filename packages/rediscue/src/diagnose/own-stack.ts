@@ -9,7 +9,9 @@ export interface OwnStack {
   /** As applications read it in `connect.env`, with the credentials of an administrator. */
   target: Target;
   fact: OwnStackFact;
-  /** The address that leads to the primary, and the server that answered there; null if that was not tried, or failed. */
+  /**
+   * The address that leads to the primary, and the server that answered there; null if that was not tried, or failed.
+   */
   proxy: { at: Address; primary: Address | null } | null;
 }
 

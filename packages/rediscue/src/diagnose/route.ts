@@ -80,7 +80,10 @@ export async function isOthers(entry: Endpoint | undefined, context: ProbeContex
 const whereElse = ({ variant, runs, format, consumers }: DeclaredTarget): string => {
   if (variant !== null) return `only ${variant} uses it. To check it from here, run \`rediscue diagnose\` with its URL`;
   if (runs === 'pod' || format === 'kubernetes')
-    return 'it belongs to a Kubernetes cluster. Run `rediscue diagnose --context NAME` with a context of your kubeconfig';
+    return (
+      'it belongs to a Kubernetes cluster. ' +
+      'Run `rediscue diagnose --context NAME` with a context of your kubeconfig'
+    );
   return (
     `${consumers[0]?.name ?? 'the application'} uses it, and does not run here. To check it from here, run ` +
     '`rediscue diagnose` with its URL'

@@ -1,3 +1,4 @@
+import { anyPattern } from '../common/any-pattern.ts';
 import { gotGoodReply } from '../facts/connection-state.ts';
 import type { NotChecked } from '../facts/index.ts';
 import { reportsRedisWorks } from './causes/app/looks.ts';
@@ -10,8 +11,10 @@ import type { JudgedFinding } from './findings.ts';
 const aboutUse = /^(?:config|network|tls|auth|process|app|cluster|sentinel|replication)\/|^container\/never-created$/;
 
 /** These say that the app can't connect, log in or use this kind of server. */
-const keepsAppOut =
-  /^(?:config|network|tls|auth|container)\/(?!connection-limit)|^process\/not-running$|^cluster\/client-not-cluster-aware$|^replication\/write-to-replica$|^sentinel\/asked-as-redis$/;
+const keepsAppOut = anyPattern(
+  /^(?:config|network|tls|auth|container)\/(?!connection-limit)|^process\/not-running$/,
+  /^cluster\/client-not-cluster-aware$|^replication\/write-to-replica$|^sentinel\/asked-as-redis$/,
+);
 /** These depend on credentials and certificates that only the app has. */
 const needsAppsSettings = /^auth\/|^tls\/(?:untrusted-issuer|name-mismatch|client-certificate-required)$/;
 

@@ -20,7 +20,9 @@ export const watchErrors = defineErrors({
     exit: 2,
     when: "`rediscue watch notify` can't use the URL.",
     say: ({ why }: { why: string }) => `This is not the URL of a channel: ${why}.`,
-    hint: "Give a webhook (https://hooks.slack.com/…), or a mail server: 'smtp://USER:PASSWORD@HOST?to=ops@example.com'",
+    hint:
+      'Give a webhook (https://hooks.slack.com/…), or a mail server: ' +
+      "'smtp://USER:PASSWORD@HOST?to=ops@example.com'",
   },
   channelNotAdded: {
     code: 'watch/channel-not-added',

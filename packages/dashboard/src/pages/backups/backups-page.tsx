@@ -123,7 +123,10 @@ const Row = ({ id, createdAt, target, restoreTo, keys, size, state, says, more }
       {state !== 'broken' && (
         <a
           class="btn small"
-          href={`/runbooks/restore-backup?${new URLSearchParams({ backup: id, ...(restoreTo && { target: restoreTo }) })}`}
+          href={`/runbooks/restore-backup?${new URLSearchParams({
+            backup: id,
+            ...(restoreTo && { target: restoreTo }),
+          })}`}
         >
           Restore<span class="sr"> {id}</span>
         </a>

@@ -37,7 +37,9 @@ const id = z.number().int();
  */
 const stack = z.array(z.tuple([z.string(), z.number().int()]));
 export type Stack = z.infer<typeof stack>;
-/** In upper case. Commands that have subcommands come with theirs: `CLIENT SETINFO`, `CONFIG GET`, `SENTINEL MASTERS`. */
+/**
+ * In upper case. Commands that have subcommands come with theirs: `CLIENT SETINFO`, `CONFIG GET`, `SENTINEL MASTERS`.
+ */
 const command = z.string().regex(/^[A-Z][\w.-]{0,39}(?: [A-Z][\w-]{0,39})?$/);
 
 const event = <Name extends string, Shape extends z.ZodRawShape>(name: Name, shape: Shape) =>
@@ -106,7 +108,9 @@ export const HookEvent = z.discriminatedUnion('event', [
    * says it to its other commands.
    */
   event('refused', { connection: id, command: command.optional(), reply: z.string(), stack: stack.optional() }),
-  /** The answer to a RESP command is not RESP. `tls`: its first byte is 0x15 or 0x16. `http`: it starts with `HTTP/`. */
+  /**
+   * The answer to a RESP command is not RESP. `tls`: its first byte is 0x15 or 0x16. `http`: it starts with `HTTP/`.
+   */
   event('not-resp', { connection: id, looksLike: z.enum(['tls', 'http', 'other']) }),
 
   /**

@@ -49,7 +49,10 @@ export class Secrets {
   }
 }
 
-/** Masks one stream of the app line by line, however it is cut into chunks. Colours are removed: they could split a secret. */
+/**
+ * Masks one stream of the app line by line, however it is cut into chunks. Colours are removed: they could split a
+ * secret.
+ */
 export class MaskedStream {
   readonly #secrets: Secrets;
   /** The line that has begun, and what was shown of it. */
@@ -74,7 +77,9 @@ export class MaskedStream {
     return shown;
   }
 
-  /** For a line that stays unfinished, such as a question. Its last word may be the start of a secret, so that waits. */
+  /**
+   * For a line that stays unfinished, such as a question. Its last word may be the start of a secret, so that waits.
+   */
   peek(): string {
     if (this.#line.length > maxPiece) return '';
     const withoutUnfinishedColour = this.#line.replace(/\x1b[[\d;]*$/, '');

@@ -1,3 +1,4 @@
+import { anyPattern } from '../../common/any-pattern.ts';
 import { isSourceCode } from '../../common/source-code.ts';
 import type { ConnectionTrace } from '../../facts/app-trace.ts';
 import { connectionAddress, hostFault, isAtDefault } from '../../facts/connection-state.ts';
@@ -12,8 +13,11 @@ const maxLength = 500;
 const comment = /^\s*(?:#|\/\/|\/?\*|;)/;
 const settingsFile = /(?:^|\/)\.env(?:\.local)?$|\.(?:json|ya?ml|toml|ini|conf|cfg|properties|env)$/;
 /** How the usual clients of languages without hooks are created. */
-const createsClient =
-  /\bnew \\?(?:Predis\\Client|Redis|RedisCluster|Jedis\w*)\(|\b(?:redis|valkey|rueidis)\.(?:New\w*Client|Dial\w*)\(|\bRedisClient\.create\(|\bRedisson\.create\(|\bConnectionMultiplexer\.Connect|\bClient::open\(|\bRedix\.start_link\(/;
+const createsClient = anyPattern(
+  /\bnew \\?(?:Predis\\Client|Redis|RedisCluster|Jedis\w*)\(/,
+  /\b(?:redis|valkey|rueidis)\.(?:New\w*Client|Dial\w*)\(|\bRedisClient\.create\(/,
+  /\bRedisson\.create\(|\bConnectionMultiplexer\.Connect|\bClient::open\(|\bRedix\.start_link\(/,
+);
 
 /** Finds the lines of a project that have what a watched app used. Files that the app opened come first. */
 export class ProjectSearch {
@@ -45,10 +49,9 @@ export class ProjectSearch {
   }
 
   withDatabase(database: number): FilePlace | null {
-    const number = new RegExp(
-      String.raw`(?:db|database)\w*["']?\s*(?:=>|[=:])\s*["']?${database}\b|(?:redis|valkey)s?://[^\s"']*/${database}\b`,
-      'i',
-    );
+    const asSetting = String.raw`(?:db|database)\w*["']?\s*(?:=>|[=:])\s*["']?${database}\b`;
+    const inUrl = String.raw`(?:redis|valkey)s?://[^\s"']*/${database}\b`;
+    const number = new RegExp(`${asSetting}|${inUrl}`, 'i');
     return this.#matching(this.#paths, (line) => number.test(line))[0] ?? null;
   }
 

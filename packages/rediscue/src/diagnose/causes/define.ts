@@ -211,6 +211,8 @@ type JudgedInFiles = Omit<CauseFile<'project'>, 'scope' | 'detect'> & Required<P
 export const defineFileCause = (cause: JudgedInFiles): Cause<'project'> =>
   defineCause({ scope: 'project', detect: () => null, ...cause });
 
-/** A cause that only a watched app shows. Its rules are in `app/watched/`, with those that other causes have for one. */
+/**
+ * A cause that only a watched app shows. Its rules are in `app/watched/`, with those that other causes have for one.
+ */
 export const defineWatchedCause = (cause: Omit<CauseFile<'project'>, 'scope' | 'detect'>): Cause<'project'> =>
   defineCause({ scope: 'project', detect: () => null, ...cause });

@@ -179,7 +179,9 @@ export function adviceFor(library: string, file: string): ClientAdvice | null {
   return language ? { ...language, ...own } : null;
 }
 
-/** How code gives a client the URL in a variable: `new Redis(process.env.REDIS_URL)`. Null: the library takes no URL. */
+/**
+ * How code gives a client the URL in a variable: `new Redis(process.env.REDIS_URL)`. Null: the library takes no URL.
+ */
 export function urlFrom(variable: string | null, library: string, file: string): string | null {
   const advice = adviceFor(library, file);
   if (!advice?.url || !/ur[il]/i.test(variable ?? '')) return advice?.url ?? null;

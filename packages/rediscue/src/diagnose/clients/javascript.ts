@@ -1,3 +1,4 @@
+import { anyPattern } from '../../common/any-pattern.ts';
 import type { ClientLibrary, Takes } from './types.ts';
 
 const called = (names: string, takes: Takes): Record<string, Takes> =>
@@ -111,7 +112,10 @@ const redisLike = { ...called('default Redis Valkey IORedis createClient', 'port
 
 const clients = { ...called('createClient createClientPool', 'port_host'), createCluster: '-', createSentinel: '-' };
 
-/** The first that fits. `tcp`: node-redis' table of a host, a port and TLS. `from`: the name of a package as it is imported. */
+/**
+ * The first that fits. `tcp`: node-redis' table of a host, a port and TLS. `from`: the name of a package as it is
+ * imported.
+ */
 export const javascriptLibraries: readonly ClientLibrary[] = [
   { id: 'ioredis', alone: here, from: /^ioredis$/, calls: redisLike, options: ioredisAlone },
   { id: 'iovalkey', alone: here, from: /^iovalkey$/, calls: redisLike, options: ioredisAlone },
@@ -188,7 +192,10 @@ export const javascriptLibraries: readonly ClientLibrary[] = [
   {
     id: 'rate-limit-redis',
     use: 'RATE_LIMIT',
-    from: /^(?:rate-limit-redis|rate-limiter-flexible|@nest-lab\/throttler-storage-redis|nestjs-throttler-storage-redis)$/,
+    from: anyPattern(
+      /^(?:rate-limit-redis|rate-limiter-flexible)$/,
+      /^(?:@nest-lab\/throttler-storage-redis|nestjs-throttler-storage-redis)$/,
+    ),
     calls: called('default RedisStore RateLimiterRedis ThrottlerStorageRedisService', 'url'),
     options: anyOptions,
   },
@@ -284,11 +291,13 @@ export const javascriptLibraries: readonly ClientLibrary[] = [
 ];
 
 /**
- * Packages that connect to no server of the application's own, though their names say Redis: web services, stand-ins for
- * tests, tools.
+ * Packages that connect to no server of the application's own, though their names say Redis: web services, stand-ins
+ * for tests, tools.
  */
-const foreign =
-  /upstash|vercel|mock|memory-server|testcontainers|redis-(?:info|commands|parser|errors|commander)|@types\/|fake|opentelemetry|instrumentation|^node:/i;
+const foreign = anyPattern(
+  /upstash|vercel|mock|memory-server|testcontainers|redis-(?:info|commands|parser|errors|commander)/i,
+  /@types\/|fake|opentelemetry|instrumentation|^node:/i,
+);
 
 /** The library that a package is; null for none that is known or that speaks of Redis. */
 export const libraryOfPackage = (name: string): ClientLibrary | null =>

@@ -17,7 +17,8 @@ export type ClientSetting =
 /**
  * What arguments mean, in their order: names of settings in lower case, or
  * - `-`: none of them
- * - `addr`, `uri`: an address that has no scheme, or needs one; `url`: either; for `uri` also a host and a port in a list
+ * - `addr`, `uri`: an address that has no scheme, or needs one; `url`: either; for `uri` also a host and a port in a
+ * list
  * - `endpoint`: a host, perhaps with a port and options, and no scheme
  * - `verify`, `skip_verify`: whether the certificate is checked; `tls_params`: a table with such settings
  * - `client`: a client, or a pool of them, that is made elsewhere
@@ -42,7 +43,9 @@ export interface ClientLibrary {
   since?: number;
   /** `QUEUE`, `CACHE`, …; none for a plain client. */
   use?: string | null;
-  /** What counts where code names no server: variables that the library reads, one behind the other, then an address. */
+  /**
+   * What counts where code names no server: variables that the library reads, one behind the other, then an address.
+   */
   alone?: { variable?: string; address: string };
   /** It logs in even with an empty password, which a server without one refuses. */
   sendsEmpty?: true;

@@ -1,4 +1,6 @@
-/** The brace that closes the one at `open`, whatever is between them, as in `${LIMITS:-{"a":1}}`; -1 where none does. */
+/**
+ * The brace that closes the one at `open`, whatever is between them, as in `${LIMITS:-{"a":1}}`; -1 where none does.
+ */
 export function closingBrace(text: string, open: number): number {
   let depth = 0;
   for (let at = open; at < text.length; at += 1) {

@@ -21,9 +21,11 @@ const below = (names: string): RegExp => new RegExp(`(?:^|/)(?:${names})/`, 'i')
 
 /** Sources of others, and data that only examples and tests look at. */
 const foreign = below(
-  'node_modules|bower_components|jspm_packages|vendor|vendored|_vendor|third[-_]party|site-packages|dist-packages|\\.?venv|virtualenv|\\.terraform|' +
+  'node_modules|bower_components|jspm_packages|vendor|vendored|_vendor|third[-_]party|' +
+    'site-packages|dist-packages|\\.?venv|virtualenv|\\.terraform|' +
     // How to deploy the project itself is meant to be run.
-    'examples?(?!/deploy(?:ment)?s?/)|samples?|fixtures?|test[-_]?data|test-fixtures|__(?:tests?|mocks?|fixtures?|snapshots?)__',
+    'examples?(?!/deploy(?:ment)?s?/)|samples?|fixtures?|test[-_]?data|test-fixtures|' +
+    '__(?:tests?|mocks?|fixtures?|snapshots?)__',
 );
 const templates = below('templates?');
 const tests = below(
@@ -32,7 +34,8 @@ const tests = below(
 /** Source sets of Gradle and Maven beside the application's. */
 const testSets = /(^|\/)src\/((?!main\/)\w*(test|it|fixtures|jmh)\w*|it)\//i;
 const written = below(
-  'docs?|documentation|doctests?|dist|build|out|target/(?:classes|test-classes|generated-sources)|bin/(?:main|test)|coverage|generated|gen|generated-sources',
+  'docs?|documentation|doctests?|dist|build|out|target/(?:classes|test-classes|generated-sources)|' +
+    'bin/(?:main|test)|coverage|generated|gen|generated-sources',
 );
 const showcases = below('demos?|tutorials?|snippets?|notebooks?|playgrounds?|boilerplates?|scaffolds?|stories');
 

@@ -1,3 +1,4 @@
+import { anyPattern } from '../../common/any-pattern.ts';
 import type { Action, Step } from './action.ts';
 
 /** `none`: it only shows something. The others are those of the report. */
@@ -137,13 +138,14 @@ function effectOfSetting(name: string, value: string): Effect {
   return sharpSettings.has(name) ? 'disruptive' : 'safe';
 }
 
+const safeRule = anyPattern(
+  /^(on|\+(?!@)[\w|-]+|>.*|#.*)$/i,
+  /^\+@(read|fast|connection|pubsub|write|stream|hash|list|set|sortedset|string|bitmap|geo|hyperloglog)$/i,
+  /^((%RW?|%W)?~.*[^~*].*|&.*[^&*].*)$/i,
+);
+
 /** Rights that are granted one by one are safe. Whole classes of them, and what takes rights away, are not. */
-const effectOfRule = (rule: string): Effect =>
-  /^(on|\+(?!@)[\w|-]+|\+@(read|fast|connection|pubsub|write|stream|hash|list|set|sortedset|string|bitmap|geo|hyperloglog)|(%RW?|%W)?~.*[^~*].*|&.*[^&*].*|>.*|#.*)$/i.test(
-    rule,
-  )
-    ? 'safe'
-    : 'disruptive';
+const effectOfRule = (rule: string): Effect => (safeRule.test(rule) ? 'safe' : 'disruptive');
 
 /** Programs that only show something. */
 const readers = new Set(
@@ -246,10 +248,8 @@ const programs: Readonly<Record<string, readonly (readonly [RegExp, Effect])[]>>
     ],
   ],
   rediscue: [
-    [
-      /^(diagnose|audit|explain|status|top|connect|keys( (?!delete|expire|rename)|$)|backup (list|verify|show)|render|logs)/,
-      'none',
-    ],
+    [/^(diagnose|audit|explain|status|top|connect|render|logs)/, 'none'],
+    [/^(keys( (?!delete|expire|rename)|$)|backup (list|verify|show))/, 'none'],
     [/(^| )--dry-run( |$)/, 'none'],
     [/^(up|backup create|archive|drill restore)/, 'safe'],
     [/^(failover|down|backup prune|drill|run enable-redis)/, 'disruptive'],
@@ -290,10 +290,8 @@ const programs: Readonly<Record<string, readonly (readonly [RegExp, Effect])[]>>
 
 function containers(): readonly (readonly [RegExp, Effect])[] {
   return [
-    [
-      /^(ps|inspect|logs|top|stats|port|images|version|info|network (ls|inspect)|volume (ls|inspect)|compose .*\b(ps|logs|config|port)\b)/,
-      'none',
-    ],
+    [/^(ps|inspect|logs|top|stats|port|images|version|info)/, 'none'],
+    [/^(network (ls|inspect)|volume (ls|inspect)|compose .*\b(ps|logs|config|port)\b)/, 'none'],
     [/^(start|unpause|pull|run|create|network (create|connect)|volume create)( |$)/, 'safe'],
     [/^compose (?!.*--force-recreate).*\b(up|start|create|pull|unpause)\b/, 'safe'],
     [/^(rm|volume (rm|prune)|system prune|compose .*\bdown\b.* (-v|--volumes))/, 'destructive'],

@@ -49,10 +49,8 @@ export function shellLine(step: Step): string | null {
       const { variable, change } = step;
       if ('copyOf' in change) return `export ${variable}="$${change.copyOf}"`;
       if ('printedBy' in change) return `export ${variable}="$(${change.printedBy.map(quoted).join(' ')})"`;
-      return (
-        'export ' +
-        `${variable}=${'value' in change ? quoted(change.value) : `"\${${variable}/${pattern(change.find)}/${pattern(change.replace)}}"`}`
-      );
+      if ('value' in change) return `export ${variable}=${quoted(change.value)}`;
+      return `export ${variable}="\${${variable}/${pattern(change.find)}/${pattern(change.replace)}}"`;
     }
     case 'unset':
       return `unset ${step.variable}`;

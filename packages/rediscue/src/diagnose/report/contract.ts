@@ -178,8 +178,9 @@ export const Report = z
       .optional()
       .meta({
         description:
-          'What was seen of the app itself. works: it got a good reply while it was watched, or its health URL says ' +
-          'that it can use Redis. fails: its connections, its log or its URL show a failure, and `status` is never healthy. not-seen: `status` is about Redis alone.',
+          'What was seen of the app itself. works: it got a good reply while it was watched, ' +
+          'or its health URL says that it can use Redis. fails: its connections, its log or its URL show a failure, ' +
+          'and `status` is never healthy. not-seen: `status` is about Redis alone.',
       }),
     loggedError: LoggedError.optional(),
     durationMs: z.number().nonnegative(),

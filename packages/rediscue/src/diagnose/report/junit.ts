@@ -9,8 +9,8 @@ import type { Render } from './options.ts';
 import { isSerious } from './verdict-line.ts';
 
 /**
- * For build servers: one suite for each target. A cause is a failed test; a warning, and what could not be checked, is a
- * skipped one with its text. A target without a cause has one passed test.
+ * For build servers: one suite for each target. A cause is a failed test; a warning, and what could not be checked, is
+ * a skipped one with its text. A target without a cause has one passed test.
  */
 export const renderJunit: Render = (report, { within = '' }) => {
   const { look, targets, rootCauses, notChecked, durationMs, takenAt: timestamp } = report;

@@ -30,7 +30,10 @@ export function itemsOf(report: Report, roots: readonly RootCause[]): CauseItem[
 
 const withoutAddress = (title = ''): string => title.replace(/\S+:\d+/g, '');
 
-/** What distinguishes a cause from the same one elsewhere: the server that its sentence names, or else its place in a file. */
+/**
+ * What distinguishes a cause from the same one elsewhere: the server that its sentence names, or else its place in a
+ * file.
+ */
 function nameOf({ evidence }: Report, { evidence: ids, summary, where: [first], target }: RootCause): string | null {
   const cited = evidence.filter(({ id }) => ids.includes(id)).map(({ subject }) => subject);
   return cited.find((subject) => summary.includes(subject)) ?? (first ? place(first) : target);

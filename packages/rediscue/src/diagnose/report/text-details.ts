@@ -63,7 +63,8 @@ function evidence(report: Report, { width }: RenderOptions, paint: Paint): strin
     ...report.evidence.flatMap((entry) => {
       const line = evidenceLine(entry);
       const began = `+${Math.max(0, Date.parse(entry.at) - start)} ms`;
-      const head = `  ${entry.id.padEnd(idWidth)}  ${began.padStart(8)}  ${milliseconds(entry.durationMs).padStart(8)}  `;
+      const took = milliseconds(entry.durationMs);
+      const head = `  ${entry.id.padEnd(idWidth)}  ${began.padStart(8)}  ${took.padStart(8)}  `;
       const indent = ' '.repeat(idWidth + 4);
       return wrap(
         `${entry.probe} ${clean(entry.subject)}${line === null ? '' : `: ${clean(line)}`}`,

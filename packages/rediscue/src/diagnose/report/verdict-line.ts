@@ -57,9 +57,12 @@ const leavesRedisUsable = ({ code }: { code: string }): boolean =>
 
 /** Reads still work. */
 const refusesOnlyWrites = ({ code }: { code: string }): boolean =>
-  /^(?:memory\/full-noeviction|persistence\/writes-blocked|replication\/(?:write-to-replica|not-enough-replicas))$/.test(
-    code,
-  );
+  [
+    'memory/full-noeviction',
+    'persistence/writes-blocked',
+    'replication/write-to-replica',
+    'replication/not-enough-replicas',
+  ].includes(code);
 
 /** The verb for what the app can't do because of these causes. */
 function lostBy(fatal: readonly RootCause[]): string {
@@ -100,7 +103,10 @@ function ofTargets(report: Report): string {
     case 'healthy':
       if (off > 0 && off === count) return 'Your app is configured to run without Redis';
       if (off > 0 && checked === 0)
-        return `${off} of ${count} Redis targets ${off === 1 ? 'is' : 'are'} switched off. The rest could not be checked`;
+        return (
+          `${off} of ${count} Redis targets ${off === 1 ? 'is' : 'are'} switched off. ` +
+          'The rest could not be checked'
+        );
       if (checked === 0) return 'The provider reports that Redis is healthy. It was not checked from here';
       if (checked < count) {
         const rest = [
@@ -123,7 +129,10 @@ function ofTargets(report: Report): string {
           ? 'Your Redis has a critical security problem'
           : 'Your data is at risk';
       const hurt = new Set(fatal.flatMap(({ target }) => target ?? []));
-      return `Your app can't ${lostBy(fatal)} ${count > 1 && hurt.size > 0 ? `${hurt.size} of ${count} Redis targets` : 'Redis'}`;
+      return (
+        `Your app can't ${lostBy(fatal)} ` +
+        `${count > 1 && hurt.size > 0 ? `${hurt.size} of ${count} Redis targets` : 'Redis'}`
+      );
     }
   }
 }

@@ -20,8 +20,8 @@ export const isScript = (command: string): boolean => /^(?:EVAL|EVALSHA|FCALL)(?
 
 const upkeep = new Set(
   (
-    'info client client|setname client|setinfo auth hello role replconf psync monitor command command|info hotkeys|get ' +
-    'hotkeys|start hotkeys|stop hotkeys|reset cluster cluster|info cluster|nodes cluster|slot-stats ping'
+    'info client client|setname client|setinfo auth hello role replconf psync monitor command command|info ' +
+    'hotkeys|get hotkeys|start hotkeys|stop hotkeys|reset cluster cluster|info cluster|nodes cluster|slot-stats ping'
   ).split(' '),
 );
 

@@ -252,7 +252,7 @@ export class Agent {
     this.#judge();
   }
 
-  /** Only a server that answers gets credentials, and one that bills commands is measured only if that is configured. */
+  /** Only a server that answers gets credentials. One that bills commands is measured only if that is configured. */
   #measure(server: Planned, onAnswer: () => void): Promise<Traffic | null> | null {
     const { samples, savesCommands, network: reached } = this.#options;
     const last = this.#members.of(server.subject.instance)?.last;

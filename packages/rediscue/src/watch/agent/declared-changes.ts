@@ -9,8 +9,8 @@ interface Declared {
 }
 
 /**
- * Notices when the project's files name another Redis or login. Secrets are compared here, and stored nowhere. The first
- * time, it only learns how they are.
+ * Notices when the project's files name another Redis or login. Secrets are compared here, and stored nowhere. The
+ * first time, it only learns how they are.
  */
 export class DeclaredChanges {
   #before: ReadonlyMap<string, Declared> = new Map();

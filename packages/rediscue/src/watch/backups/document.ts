@@ -122,9 +122,13 @@ function headline(
     return { state: 'unknown', sentence: 'There are no backups', lead: 'What is lost now can not be brought back.' };
   const shrunk = newestOf(listed.backups).find(({ fullerBefore }) => fullerBefore !== null);
   if (shrunk?.fullerBefore) {
-    const sentence = `The newest backup of ${names.get(shrunk.target) ?? shrunk.target} has only ${plural(shrunk.keys, 'key')}`;
-    const lead = `The one before it has ${numberText(shrunk.fullerBefore.keys)}. If keys are missing, restore that one.`;
-    return { state: 'risk', sentence, lead };
+    const name = names.get(shrunk.target) ?? shrunk.target;
+    const keysBefore = numberText(shrunk.fullerBefore.keys);
+    return {
+      state: 'risk',
+      sentence: `The newest backup of ${name} has only ${plural(shrunk.keys, 'key')}`,
+      lead: `The one before it has ${keysBefore}. If keys are missing, restore that one.`,
+    };
   }
   const [least = { target: newest.target, createdAt: newest.createdAt, span: undefined }, ...others] = leastFirst(
     listed,

@@ -15,7 +15,9 @@ export function stateOf(incident: Incident): 'broken' | 'risk' | 'healthy' {
   return isOutage(incident) && incident.severity === 'critical' ? 'broken' : 'risk';
 }
 
-/** Whole days without an outage before this one, as far as is known; null if it was no outage, or soon after another. */
+/**
+ * Whole days without an outage before this one, as far as is known; null if it was no outage, or soon after another.
+ */
 export function calmDaysBefore(incident: Incident, all: readonly Incident[]): number | null {
   const before = all.filter(({ id, opened }) => id !== incident.id && opened <= incident.opened);
   if (!isOutage(incident) || before.length === 0) return null;

@@ -55,8 +55,8 @@ export function wakeWarnings(entries: NotifySettings): string[] {
   const names = channelNames(entries);
   return entries.flatMap(({ service, wake }, index) =>
     wake === undefined && (services[service] as Service).pages
-      ? `${names[index]} also gets warnings, and may wake people for them. Set \`wake: page\` for it in rediscue.yaml, ` +
-        'or `wake: [page, ticket]` to keep them.'
+      ? `${names[index]} also gets warnings, and may wake people for them. ` +
+        'Set `wake: page` for it in rediscue.yaml, or `wake: [page, ticket]` to keep them.'
       : [],
   );
 }

@@ -33,7 +33,10 @@ export class AcknowledgeLinks {
   /** Services that repeat a message get the same link for an hour. */
   make(person: string, incident: string, now: number): string {
     const end = Math.ceil((now + livesMs) / hourMs).toString(36);
-    return `${this.#options.site}${linkPath}/${incident}.${end}.${this.#sign(person, incident, end).toString('base64url')}`;
+    return (
+      `${this.#options.site}${linkPath}/${incident}.${end}.` +
+      `${this.#sign(person, incident, end).toString('base64url')}`
+    );
   }
 
   /** Null: nobody got such a link. */

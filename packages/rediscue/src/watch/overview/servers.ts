@@ -11,7 +11,9 @@ const most = 8;
 const order: readonly State[] = ['broken', 'risk', 'unknown', 'healthy'];
 const roles = ['primary', 'replica'];
 
-/** Every server in a few words, those in trouble first. Sentinels are one line: people only need to know if they agree. */
+/**
+ * Every server in a few words, those in trouble first. Sentinels are one line: people only need to know if they agree.
+ */
 export function serversOf(members: readonly Member[]): Server[] {
   const isSentinel = ({ planned, last }: Member) => planned.subject.kind === 'sentinel' || last?.role === 'sentinel';
   const servers = members

@@ -175,9 +175,9 @@ async function logIn(connection: Connection, target: Target, steps: OpenSteps): 
 }
 
 /**
- * The application's own credentials come first: a server that refuses them is down for the application. The admin's come
- * next, because they may read more. A Sentinel that needs a password, and has none declared, gets the credentials of its
- * servers, as clients do it.
+ * The application's own credentials come first: a server that refuses them is down for the application. The admin's
+ * come next, because they may read more. A Sentinel that needs a password, and has none declared, gets the credentials
+ * of its servers, as clients do it.
  */
 async function credentialsFor(
   connection: Connection,

@@ -8,7 +8,10 @@ type Asked = 'name' | 'ping' | 'info' | 'key';
 /** A command that was refused is sent again after this: rights change. */
 export const refusedMs = hourMs;
 
-/** What this account may not do, or the server doesn't have. It is not tried again with each probe: servers count refusals. */
+/**
+ * What this account may not do, or the server doesn't have. It is not tried again with each probe: servers count
+ * refusals.
+ */
 export class Rights {
   /** By the monotonic clock, in ms. */
   readonly #refusedAt = new Map<Asked, number>();

@@ -93,7 +93,8 @@ function readyNotice(
     ...{ symptom: null, subject: names.join(', '), group: null, cause: null, rule: null, value: null, limit: null },
     next:
       others.length > 0
-        ? `Ask first whether ${others.join(' and ')} work${others.length === 1 ? 's' : ''}: it was told at the same time.`
+        ? `Ask first whether ${others.join(' and ')} work${others.length === 1 ? 's' : ''}: ` +
+          'it was told at the same time.'
         : `Check that ${name} works. If it doesn't, restart it, so that it connects again.`,
     ...{ link: link(incident), affected: [] },
     details: [

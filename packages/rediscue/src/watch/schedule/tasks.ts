@@ -60,7 +60,9 @@ export function tasksOf(settings: ScheduleSettings, project: Project, folder: st
       return targetsFor(kind, target, project).map((name) => ({
         name: [kind, options.what, name, options.store].filter((part) => part != null).join(' '),
         kind,
-        what: `${options.what === undefined ? words[kind] : `${options.what} drill`}${name === null ? '' : ` of ${name}`}`,
+        what:
+          `${options.what === undefined ? words[kind] : `${options.what} drill`}` +
+          `${name === null ? '' : ` of ${name}`}`,
         times,
         schedule: scheduleText(at, zone),
         lane: kind === 'audit' ? kind : storeId,

@@ -8,8 +8,10 @@ import type { Route, RouteRequest } from './route.ts';
 const escaped = (text: string): string => text.replace(/[&<>"']/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
 const style =
-  'body{font:1.1rem/1.5 system-ui,sans-serif;max-width:34rem;margin:10vh auto;padding:0 1.2rem;color-scheme:light dark}' +
-  'h1{font-size:1.5rem;line-height:1.3;overflow-wrap:anywhere}p{overflow-wrap:anywhere}' +
+  'body{font:1.1rem/1.5 system-ui,sans-serif;max-width:34rem;margin:10vh auto;padding:0 1.2rem;' +
+  'color-scheme:light dark}' +
+  'h1{font-size:1.5rem;line-height:1.3;overflow-wrap:anywhere}' +
+  'p{overflow-wrap:anywhere}' +
   'button{font:inherit;font-weight:600;width:100%;padding:1rem;margin-top:1rem}';
 
 const pageOf = ({ status, title, texts, hasButton }: LinkPage): Answer =>

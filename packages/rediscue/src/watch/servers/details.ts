@@ -54,7 +54,8 @@ function firstLimit(limits: readonly Judged[], now: number): { sentence: string;
   const [nearest] = limits;
   if (nearest === undefined || nearest.share === null) return null;
   if (until.length === 0) {
-    const lead = `${nearest.name}: ${nearest.percent ?? nearest.used}. When it will be full is known after an hour of data.`;
+    const usage = nearest.percent ?? nearest.used;
+    const lead = `${nearest.name}: ${usage}. When it will be full is known after an hour of data.`;
     return { sentence: 'This server is within its limits', lead };
   }
   return { sentence: `No limit will be reached in the next ${spanText(Math.min(...until) - now)}`, lead: null };

@@ -85,6 +85,7 @@ function memoryFrom(report: KeysReport): Memory {
   const note =
     sample === null
       ? `All ${all} were measured.`
-      : `Estimated from ${numberText(sample.keys)} of ${all}, so a big key may be missing. \`rediscue keys\` reads all.`;
+      : `Estimated from ${numberText(sample.keys)} of ${all}, so a big key may be missing. ` +
+        '`rediscue keys` reads all.';
   return { at: source.at, missing: null, note: keys === 0 ? 'There are no keys.' : note, rows };
 }

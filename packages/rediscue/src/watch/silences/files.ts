@@ -45,5 +45,6 @@ const isSilence = (object: object): object is Silence => {
 /** `memory-near-limit of cache` */
 export function silenceText({ group, subject, rule, cause }: Pick<SilenceSettings, (typeof matchers)[number]>): string {
   const about = [subject, group].filter((name) => name !== undefined).join(' in ');
-  return `${[rule, cause].filter((name) => name !== undefined).join(' and ') || 'Everything'}${about && ` of ${about}`}`;
+  const what = [rule, cause].filter((name) => name !== undefined).join(' and ') || 'Everything';
+  return about === '' ? what : `${what} of ${about}`;
 }

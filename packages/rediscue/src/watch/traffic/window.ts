@@ -46,7 +46,9 @@ export const shortName = (name: string): string => {
 
 const rounded = (value: number | null): number | null => (value === null ? null : Math.round(value));
 
-/** The agent's own diagnoses send a few commands each minute, and their connections are gone when clients are listed. */
+/**
+ * The agent's own diagnoses send a few commands each minute, and their connections are gone when clients are listed.
+ */
 const isNoise = ({ client, calls, micros }: TrafficLine, windowMs: number): boolean =>
   client === null && calls < windowMs / 100 && (micros ?? 0) < windowMs * 10;
 

@@ -78,7 +78,10 @@ function describeResponse(look: AppLook): string {
       `${look.close.code}${look.close.reason === null ? '' : `: ${quoted(brief(look.close.reason))}`}`
     );
   if (look.state === 'answered') return `answers ${look.status}${said}`;
-  return `${states[look.state] ?? 'cannot be checked'}${look.state === 'timed-out' ? ` within ${Math.round(look.ms)} ms` : ''}`;
+  return (
+    `${states[look.state] ?? 'cannot be checked'}` +
+    `${look.state === 'timed-out' ? ` within ${Math.round(look.ms)} ms` : ''}`
+  );
 }
 
 /**
@@ -123,7 +126,8 @@ function ofLooks(project: ProjectView): (CauseFinding | Undecided)[] {
     const beside = neighbours
       .map(({ address, state }) => `PostgreSQL at ${address} is ${state === 'timed-out' ? 'silent' : state}`)
       .slice(0, 2);
-    const summary = `${worst.url} (${name}) ${describeResponse(worst)}${beside.length > 0 ? `; ${beside.join(', ')}` : ''}.`;
+    const alsoFailing = beside.length > 0 ? `; ${beside.join(', ')}` : '';
+    const summary = `${worst.url} (${name}) ${describeResponse(worst)}${alsoFailing}.`;
     return [
       {
         which: name,
@@ -137,8 +141,8 @@ function ofLooks(project: ProjectView): (CauseFinding | Undecided)[] {
           // If the application answers, its log says why it fails. If it does not, it has to be started.
           worst.state === 'answered' || worst.close !== null
             ? fix(
-                'Fix what makes the application ' +
-                  `fail${isRedisNamed ? '' : '. To find it, run `rediscue diagnose --log` with the log of the application'}`,
+                'Fix what makes the application fail' +
+                  (isRedisNamed ? '' : '. To find it, run `rediscue diagnose --log` with the log of the application'),
               )
             : fix('Start the application. If it stops again, run `rediscue diagnose --log` with its log'),
           !worst.url.startsWith('ws') && fix('See what it answers', run('curl', '-isS', '--max-time', '5', worst.url)),
@@ -199,12 +203,12 @@ export default defineCause({
     'The application answers with a server error, closes its web socket with an error, or does not answer at ' +
     'all. This is what its users see. The cause is usually somewhere else.',
   detection:
-    'Rediscue requests `APP_URL`, `HEALTHCHECK_URL` and `HEALTH_URL` once each. If the base URL answers, it also ' +
-    'requests `/health`, `/ready` and `/api/health` there. These count as failures: a status of 500 or more, a ' +
-    'close code from 1011 to 1014, and no answer within two seconds. So does an answer that names Redis as failed while ' +
-    'Redis is healthy: the client of the application has lost it, or its circuit breaker is open. If Redis cannot be used, that explains the ' +
-    'failure, unless the answer names only other servers. Without a URL, Rediscue reads the log of the ' +
-    'application or of its container.',
+    'Rediscue requests `APP_URL`, `HEALTHCHECK_URL` and `HEALTH_URL` once each. If the base URL answers, ' +
+    'it also requests `/health`, `/ready` and `/api/health` there. These count as failures: a status of 500 or more, ' +
+    'a close code from 1011 to 1014, and no answer within two seconds. So does an answer that names Redis as ' +
+    'failed while Redis is healthy: the client of the application has lost it, or its circuit breaker is open. ' +
+    'If Redis cannot be used, that explains the failure, unless the answer names only other servers. ' +
+    'Without a URL, Rediscue reads the log of the application or of its container.',
   advice:
     'Fix the root cause in the report. If there is none, the log of the application says why it fails (`--log FILE`).',
   detect: (project) => {

@@ -16,8 +16,8 @@ export default defineCause({
   scope: 'project',
   title: 'The application still works without Redis',
   meaning:
-    'In an emergency, `rediscue run disable-redis` switched Redis off in the application. Since then it works without ' +
-    'cache, sessions or queues, and nobody has switched Redis on again.',
+    'In an emergency, `rediscue run disable-redis` switched Redis off in the application. ' +
+    'Since then it works without cache, sessions or queues, and nobody has switched Redis on again.',
   detection:
     'The last run of `disable-redis` ended more than an hour ago, and was neither undone nor followed by ' +
     '`enable-redis`.',

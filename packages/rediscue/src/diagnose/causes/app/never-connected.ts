@@ -13,10 +13,11 @@ export default defineFileCause({
   code: 'app/never-connected',
   title: 'The application never connects its Redis client',
   meaning:
-    'Since version 4, a client of node-redis connects only when the code calls `connect()`. Until then, every command ' +
-    'fails with `ClientClosedError: The client is closed`.',
+    'Since version 4, a client of node-redis connects only when the code calls `connect()`. ' +
+    'Until then, every command fails with `ClientClosedError: The client is closed`.',
   detection:
-    'The code makes a client with `createClient` of node-redis 4 or later, and no code of the project calls `connect()`.',
+    'The code makes a client with `createClient` of node-redis 4 or later, ' +
+    'and no code of the project calls `connect()`.',
   advice: 'Call `connect()` once, where the client is made.',
   source: 'redis/node-redis: docs/v3-to-v4.md',
   inFiles: (project) =>
@@ -47,7 +48,8 @@ export default defineFileCause({
           ...project('5.1.0', "require('./store').mongoClient.connect();\n"),
           'store.ts':
             "import { createClient } from 'redis';\nimport { MongoClient } from 'mongodb';\n" +
-            'export const mongoClient = new MongoClient(process.env.MONGO_URL);\nexport const sessions = createClient();\n',
+            'export const mongoClient = new MongoClient(process.env.MONGO_URL);\n' +
+            'export const sessions = createClient();\n',
         },
         at: 'store.ts:4',
       },

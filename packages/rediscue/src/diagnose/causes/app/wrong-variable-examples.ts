@@ -31,7 +31,8 @@ const springFiles = (version: string) => ({
 });
 const djangoWithCache = {
   'settings.py':
-    'from environ import Env\n\nenv = Env(CACHE_URL=(str, "redis://redis:6379/1"))\nCACHES = {"default": env.cache()}\n' +
+    'from environ import Env\n\nenv = Env(CACHE_URL=(str, "redis://redis:6379/1"))\n' +
+    'CACHES = {"default": env.cache()}\n' +
     'CELERY_BROKER_URL = f"redis://{env(\'QUEUE_REDIS\')}/0"\n',
 };
 const directus = '{"dependencies":{"directus":"11.3.1"}}';
@@ -199,7 +200,8 @@ export const examples: Cause['examples'] = {
       files: {
         'manifest.yml': 'applications:\n  - name: shop\n    services:\n      - shop-redis\n',
         'cache.js':
-          "const Redis = require('ioredis');\nconst bound = JSON.parse(process.env.VCAP_SERVICES || '{}').redis?.[0];\n" +
+          "const Redis = require('ioredis');\n" +
+          "const bound = JSON.parse(process.env.VCAP_SERVICES || '{}').redis?.[0];\n" +
           'module.exports = new Redis(bound?.credentials.uri ?? process.env.REDIS_URL);\n',
       },
     },

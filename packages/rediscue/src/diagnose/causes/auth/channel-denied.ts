@@ -11,9 +11,9 @@ export default defineCause({
     'Redis answers PUBLISH or SUBSCRIBE with `-NOPERM`. Since Redis 7.0, a new user may use no channel by ' +
     'default, so this often starts after an upgrade.',
   detection:
-    "The server's ACL LOG shows that it denied channels to the application's user within the last hour. The user " +
-    'still may not use them. In files: the rules of the user allow no channel, the server is Redis 7 or later, and the ' +
-    'code uses Pub/Sub.',
+    "The server's ACL LOG shows that it denied channels to the application's user within the last hour. " +
+    'The user still may not use them. In files: the rules of the user allow no channel, ' +
+    'the server is Redis 7 or later, and the code uses Pub/Sub.',
   advice: 'Allow the channel pattern for the user on every node, and save the ACL.',
   source: 'redis.conf: acl-pubsub-default',
   needs: ['acl'],

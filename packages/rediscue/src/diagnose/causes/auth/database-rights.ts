@@ -22,7 +22,8 @@ export function allowDatabase(at: EndpointView, database: number): Action {
   const present = self?.state === 'ok' ? self.value.databases : undefined;
   if (present === undefined)
     return fix(
-      `Add database ${database} to those of ${userOf(at)}: ACL SETUSER with \`db=\` and all of them, separated by commas`,
+      `Add database ${database} to those of ${userOf(at)}: ACL SETUSER with \`db=\` and all of them, ` +
+        'separated by commas',
       administer(at, 'ACL', 'GETUSER', userOf(at)),
     );
   const all = [...new Set([...(present.match(/\d+/g) ?? []).map(Number), database])].toSorted((a, b) => a - b);

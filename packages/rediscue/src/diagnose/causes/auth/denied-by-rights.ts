@@ -79,7 +79,9 @@ export function deniedByRights(at: EndpointView): CauseFinding | null {
     acl:
       `User ${user} may not run these commands on ${at.subject}: ` +
       `${denialsText(refused)}.${isOnce ? ' If a person typed this, nothing is wrong.' : ''}`,
-    appLog: `User ${user} may not run ${commands.join(', ')} on ${at.subject}, but the application does: ${logged[0]?.text}.`,
+    appLog:
+      `User ${user} may not run ${commands.join(', ')} on ${at.subject}, ` +
+      `but the application does: ${logged[0]?.text}.`,
     write: `User ${user} may read but not write on ${at.subject}: ${quoted(at.get('write')?.reply)}.`,
   };
   const unlisted = logged.length > 0 ? 'appLog' : 'write';

@@ -136,7 +136,8 @@ export default defineCause({
         name: 'compose: a command ends within the password',
         files: {
           'compose.yaml':
-            'services:\n  app:\n    image: shop:1\n    environment:\n      REDIS_HOST: cache\n      REDIS_PASSWORD: ${KEY}\n' +
+            'services:\n  app:\n    image: shop:1\n    environment:\n      REDIS_HOST: cache\n' +
+            '      REDIS_PASSWORD: ${KEY}\n' +
             '  cache:\n    image: valkey/valkey:8\n    command: valkey-server --requirepass ${KEY}\n',
           '.env': 'KEY=u8Zr2K&q0pLw5\n',
         },

@@ -107,7 +107,9 @@ export default defineCause({
     return {
       summary:
         `The replica ${at.subject} cannot log in to ${where}: ` +
-        `${unset ? 'the primary needs a password, but masterauth is empty' : `the primary refuses its credentials${reason ? ` (${reason})` : ''}`}.`,
+        (unset
+          ? 'the primary needs a password, but masterauth is empty.'
+          : `the primary refuses its credentials${reason ? ` (${reason})` : ''}.`),
       why: `${at.subject} has no valid credentials for ${where}`,
       evidence,
       concerns: primary && [primary.subject],

@@ -104,7 +104,9 @@ export default defineCause({
       return {
         which: primary.name,
         summary:
-          `${by.length === 1 ? `The Sentinel ${first} reports` : `${by.length} Sentinels (${names.join(', ')}) report`} ` +
+          (by.length === 1
+            ? `The Sentinel ${first} reports `
+            : `${by.length} Sentinels (${names.join(', ')}) report `) +
           `the primary ${primary.name} (${addressText(primary)}) as down, but it is running: it needs a password ` +
           'that Sentinel does not send.',
         why: `Sentinel sends no valid password to ${primary.name}`,

@@ -51,8 +51,9 @@ const emptyLogins = (project: ProjectView): CauseFinding[] =>
     ...faultInFile({
       which: [name, place.file],
       summary:
-        `${name === 'laravel' ? 'Predis' : name} logs in with an empty password (${placeText(setAt)}), and ` +
-        `\`${project.programs.find(({ subject }) => subject === server)?.name ?? 'the server'}\` has none, so it refuses the login.`,
+        `${name === 'laravel' ? 'Predis' : name} logs in with an empty password (${placeText(setAt)}), ` +
+        `and \`${project.programs.find(({ subject }) => subject === server)?.name ?? 'the server'}\` has none, ` +
+        'so it refuses the login.',
       ...(name === 'laravel'
         ? { fix: `Write ${variable}=null, which Laravel takes for none, or update Predis`, places: [setAt, place] }
         : { fix: `Give the client a password only where ${variable ?? 'one'} is set`, places: [place, setAt] }),
@@ -80,7 +81,8 @@ function openSentinel({ subject, target }: EndpointView): CauseFinding | null {
     where: placeOf(target, 'sentinelPassword'),
     remedies: [
       fix(
-        "Give every Sentinel the application's Sentinel password: `requirepass` in its `sentinel.conf`, then restart it",
+        "Give every Sentinel the application's Sentinel password: " +
+          '`requirepass` in its `sentinel.conf`, then restart it',
       ),
       correct(target, 'Or remove the Sentinel password from the application', { part: 'sentinelPassword' }),
     ],
@@ -177,8 +179,9 @@ export default defineCause({
       if (isContainer(server) && !isKnown(server)) return null;
       const ignored = ignoredPassword(server, programs);
       const place = ignored?.edit ?? server.command?.place ?? server.place;
+      const why = ignored ? ` ${ignored.why}.` : '';
       return {
-        summary: `${from} has a password, but \`${server.name}\` starts without one.${ignored ? ` ${ignored.why}.` : ''}`,
+        summary: `${from} has a password, but \`${server.name}\` starts without one.${why}`,
         remedies: change(startWith(server, ignored), place, ignored?.edit),
       };
     }),

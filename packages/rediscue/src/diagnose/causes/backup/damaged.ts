@@ -38,7 +38,9 @@ export default defineCause({
     if (first === undefined) return null;
     const more = others.length === 0 ? '' : `, and ${others.length} more`;
     return {
-      summary: `The backup ${first.id} in ${first.in.store} is damaged${more} (found ${agedText(ageOf(first.at, nowMs))} ago).`,
+      summary:
+        `The backup ${first.id} in ${first.in.store} is damaged${more} (found ` +
+        `${agedText(ageOf(first.at, nowMs))} ago).`,
       evidence: first.in === own ? 'backups' : 'otherStores',
       where: first.in === own ? own.place : { file: `${first.in.store}/${first.id}` },
       remedies: affected.flatMap((each) => {

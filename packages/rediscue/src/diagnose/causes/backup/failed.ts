@@ -12,7 +12,9 @@ export default defineBackupCause({
     failure && {
       summary:
         `The last backup failed ${agedText(ageOf(failure.at, nowMs))} ago: ${failure.why} (${failure.code}). ` +
-        `${newest === null ? 'There is no older backup.' : `The newest backup is ${agedText(ageOf(newest.at, nowMs))} old.`}`,
+        (newest === null
+          ? 'There is no older backup.'
+          : `The newest backup is ${agedText(ageOf(newest.at, nowMs))} old.`),
       remedies: makeOne,
     },
   examples: {

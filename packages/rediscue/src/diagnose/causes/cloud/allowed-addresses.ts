@@ -39,9 +39,10 @@ function fromHere(target: TargetView): Verdict {
   if (instance.tls === true && target.declared?.tls !== true) return null;
   if (target.entries.length === 0 || !target.entries.every(isShutOut)) return null;
   const added = allOf(clientOf(instance).letIn(instance, 'rediscue', []));
+  const allowed = listed(instance.allowed);
   return {
     which: [target.name, instance.name],
-    summary: `${titleOf(instance)} accepts connections only from ${listed(instance.allowed)}, and not from this machine.`,
+    summary: `${titleOf(instance)} accepts connections only from ${allowed}, and not from this machine.`,
     why: `${instance.name} does not accept connections from this machine`,
     evidence: ['cloud'],
     where: instance.place,

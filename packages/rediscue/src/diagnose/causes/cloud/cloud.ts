@@ -36,9 +36,12 @@ const hasHost = ({ endpoints }: CloudInstance, hosts: readonly string[]): boolea
 const reachOf = ({ endpoints, reach }: CloudInstance, hosts: readonly string[]): CloudInstance['reach'] =>
   endpoints.find(({ host }) => hosts.includes(plain(host)))?.reach ?? reach;
 
+const awsDomain = String.raw`.*\.(?:cache|memorydb)\.[a-z0-9-]*\.?amazonaws\.com(?:\.cn)?`;
+const azureDomain = String.raw`redis\.cache\.windows\.net|[a-z0-9-]+\.redis\.azure\.net`;
 /** The first label of a provider's name for a cache is its name, or begins with it. */
-const labels =
-  /^(?:(?:clustercfg|master|replica)\.)?([a-z0-9-]+?)(?:-ro)?\.(?:.*\.(?:cache|memorydb)\.[a-z0-9-]*\.?amazonaws\.com(?:\.cn)?|redis\.cache\.windows\.net|[a-z0-9-]+\.redis\.azure\.net)$/;
+const labels = new RegExp(
+  String.raw`^(?:(?:clustercfg|master|replica)\.)?([a-z0-9-]+?)(?:-ro)?\.(?:${awsDomain}|${azureDomain})$`,
+);
 
 /**
  * The name of the instance that a provider's host name holds; null for other hosts. That of a serverless cache has six

@@ -188,8 +188,8 @@ const notInList = (project: ProjectView): CauseFinding[] =>
     ...faultInFile({
       which: name,
       summary:
-        `${name} creates no Redis for this application: ${lineOf(place)} lists none. So nothing sets ${variable}, which ` +
-        `${library} needs (${lineOf(readAt)}).`,
+        `${name} creates no Redis for this application: ${lineOf(place)} lists none. ` +
+        `So nothing sets ${variable}, which ${library} needs (${lineOf(readAt)}).`,
       fix: `Add ${add} to the list, or set ${variable}`,
       places: [place, readAt],
     }),
@@ -204,11 +204,11 @@ export default defineCause({
     'The application is configured to use a managed Redis that does not exist in this project and region. It was ' +
     'never created, was deleted, or is in another project or region.',
   detection:
-    'Cloud facts (`--cloud-facts`): the provider answers that no instance has this name, or the complete list ' +
-    'for the region does not contain the instance that the configured host name belongs to. An instance that ' +
-    'answers Rediscue exists, whatever the list of another region says. If only an instance with another name is ' +
-    'missing, this is listed under "not checked". In files: a platform such as Heroku or Render creates the databases ' +
-    'of a list, and the Redis that the code needs is not in it.',
+    'Cloud facts (`--cloud-facts`): the provider answers that no instance has this name, ' +
+    'or the complete list for the region does not contain the instance that the configured host name belongs to. ' +
+    'An instance that answers Rediscue exists, whatever the list of another region says. ' +
+    'If only an instance with another name is missing, this is listed under "not checked". In files: a platform ' +
+    'such as Heroku or Render creates the databases of a list, and the Redis that the code needs is not in it.',
   advice:
     "Compare the name, region and project with the provider's list. Then create the instance, or correct the " +
     "application's settings.",

@@ -87,8 +87,8 @@ export default defineCause({
         severity: isUsed && 'info',
         which: instance.name,
         summary:
-          `${titleOf(instance)} is ` +
-          `${status ?? state}${isUsed ? ', but it still answers' : `: ${stateTexts[state]}`}${message === null ? '' : ` (${message.slice(0, 150).replace(/\.$/, '')})`}.`,
+          `${titleOf(instance)} is ${status ?? state}${isUsed ? ', but it still answers' : `: ${stateTexts[state]}`}` +
+          `${message === null ? '' : ` (${message.slice(0, 150).replace(/\.$/, '')})`}.`,
         why: `${titleOf(instance)} is ${status ?? state}`,
         evidence: ['cloud'],
         where: instance.place,

@@ -98,7 +98,10 @@ function wayInstead(step: Step, managed: ManagedServer): string {
   const setting = settingIn(step);
   if (setting !== null) return wayOf(managed, setting[0]);
   const isForUsers = step.do === 'command' && step.words[0]?.toUpperCase() === 'ACL';
-  return `${managed.product} allows this only in ${isForUsers ? managed.service.users : `${managed.service.console}, if at all`}`;
+  return (
+    `${managed.product} allows this only in ` +
+    `${isForUsers ? managed.service.users : `${managed.service.console}, if at all`}`
+  );
 }
 
 /** A fix as the provider lets it be done, where it needs a command or a file that a managed service doesn't offer. */

@@ -83,7 +83,10 @@ export default defineCause({
         files: {
           'main.tf':
             'variable "region" {}\n' +
-            `${at('europe-west1', 'europe-west1', 'europe-west1').replace('  region         = "europe-west1"', '  region         = var.region')}`,
+            at('europe-west1', 'europe-west1', 'europe-west1').replace(
+              '  region         = "europe-west1"',
+              '  region         = var.region',
+            ),
         },
       },
     ],

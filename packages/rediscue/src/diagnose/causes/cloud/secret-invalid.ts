@@ -184,7 +184,9 @@ function inManifest({ name, data, place }: KubernetesSecret, project: ProjectVie
     const { targets } = user;
     return {
       which: [name, key.name],
-      summary: `${variable.name} of \`${user.name}\` comes from the key ${key.name} of the Secret ${name}, which ${wrong}.`,
+      summary:
+        `${variable.name} of \`${user.name}\` comes from the key ${key.name} of ` +
+        `the Secret ${name}, which ${wrong}.`,
       why: `the Secret ${name} gives \`${user.name}\` an invalid value`,
       evidence: [{ probe: 'objects', subject: place.file }, programs(user)],
       where: [key.place, variable.place],

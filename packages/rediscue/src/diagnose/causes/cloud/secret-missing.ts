@@ -172,7 +172,9 @@ function referred(project: ProjectView): Verdict {
       return {
         ...unusable(secretAt(service, ref.name, cloud), wrong.fault, [service], project),
         which: [service.name, name],
-        summary: `${name} of ${service.name} reads the secret ${ref.name}, which ${wrong.says}. New revisions cannot start.`,
+        summary:
+          `${name} of ${service.name} reads the secret ${ref.name}, which ${wrong.says}. ` +
+          'New revisions cannot start.',
         where: secret?.place ?? service.place,
       };
     }),

@@ -45,7 +45,9 @@ export default defineCause({
     const url = `cluster://${(nodes.length > 0 ? nodes : [at.subject]).join(',')}`;
     const place = placeOf(at.target);
     return {
-      summary: `${at.subject} is a cluster node${share}. A client without cluster mode gets MOVED errors for all other keys.`,
+      summary:
+        `${at.subject} is a cluster node${share}. ` +
+        'A client without cluster mode gets MOVED errors for all other keys.',
       why: moved ? `Rediscue's test key got "${moved}"` : `the cluster has ${view?.size} primaries`,
       evidence: ['write', 'info', 'cluster'],
       where: place,
@@ -61,8 +63,9 @@ export default defineCause({
     project.objects('single-client').map(({ name, place, data: { library, client, reads, cluster } }) => ({
       which: [name, client.file],
       summary:
-        `The client in ${placeText(client)} (${library}) takes ${name} for a single server, but the project's Redis is ` +
-        `a cluster (${placeText(cluster.place)}).${reads === null ? '' : ` For a cluster, the code reads ${reads}.`}`,
+        `The client in ${placeText(client)} (${library}) takes ${name} for a single server, ` +
+        "but the project's Redis is a cluster " +
+        `(${placeText(cluster.place)}).${reads === null ? '' : ` For a cluster, the code reads ${reads}.`}`,
       why: `${cluster.name} is a cluster`,
       evidence: [place, cluster.place].map(({ file }) => ({ probe: 'objects', subject: file }) as const),
       where: [place, client, cluster.place],

@@ -84,10 +84,10 @@ export default defineCause({
     const isPartial = judged.some((each) => each.missing === 0 && each.view.state === 'ok');
     const verify = diagnoseTarget(target);
     const owners = gone.map((node) => addressText(announcedBy(node, at)));
+    const withoutOwner =
+      unassigned === allSlots ? 'no slot was ever assigned' : `${numberText(unassigned)} slots are not assigned`;
     const reason = [
-      unassigned > 0
-        ? `${unassigned === allSlots ? 'no slot was ever assigned' : `${numberText(unassigned)} slots are not assigned`}`
-        : null,
+      unassigned > 0 ? withoutOwner : null,
       owners.length > 0
         ? `${owners.join(', ')} ${owners.length === 1 ? 'is' : 'are'} down, and no replica took over`
         : null,
@@ -98,11 +98,13 @@ export default defineCause({
     );
     const replicated = gone.find(({ id }) => id === replicas[0]?.primaryId);
     const isNew = unassigned === allSlots && view.knownNodes === 1;
+    const symptom =
+      missing > 0
+        ? `${numberText(missing)} of ${numberText(allSlots)} cluster slots have no working node`
+        : 'The cluster is down';
     return {
       severity: isPartial && 'error',
-      summary:
-        `${missing > 0 ? `${numberText(missing)} of ${numberText(allSlots)} cluster slots have no working node` : 'The cluster is down'}: ` +
-        `${reason.join('; ')}.`,
+      summary: `${symptom}: ${reason.join('; ')}.`,
       evidence: [
         { probe: 'cluster', subject: at.subject },
         gone.flatMap((node) =>

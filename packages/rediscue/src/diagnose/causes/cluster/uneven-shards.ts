@@ -31,11 +31,11 @@ export default defineCause({
     'All keys with the same hash tag, the part of the name in `{}`, are in one slot and so on one shard. That shard ' +
     'refuses writes or evicts keys while the cluster as a whole is nearly empty. More shards do not help.',
   detection:
-    'A primary is more than 80 % full, and uses at least twice the memory of every other primary. A hash tag is named ' +
-    'if half of its sampled keys have it.',
+    'A primary is more than 80 % full, and uses at least twice the memory of every other primary. ' +
+    'A hash tag is named if half of its sampled keys have it.',
   advice:
-    'Use a hash tag only for keys that one command needs together, such as those of one user. Split a big key. If the ' +
-    'shard has too many slots, rebalance the cluster.',
+    'Use a hash tag only for keys that one command needs together, such as those of one user. ' +
+    'Split a big key. If the shard has too many slots, rebalance the cluster.',
   source: 'redis.io, "Redis cluster specification", hash tags',
   explains: ['memory/full-noeviction', 'memory/near-limit', 'memory/eviction-churn'],
   detect: (at) => {
@@ -57,8 +57,8 @@ export default defineCause({
     if (hasMoreSlots) why = ` It has ${Math.round(slots * 100)} % of the slots.`;
     return {
       summary:
-        `The shard ${at.subject} is ${Math.round((used / limit) * 100)} % full (${bytes(used)}), while no other shard ` +
-        `uses more than ${bytes(largestOther)}.${why}`,
+        `The shard ${at.subject} is ${Math.round((used / limit) * 100)} % full (${bytes(used)}), ` +
+        `while no other shard uses more than ${bytes(largestOther)}.${why}`,
       evidence: ['info', 'keys', 'cluster'],
       remedies: [
         isTag && fix(`Remove {${tag.tag}} from the names, or use a tag with many values, such as the ID of a user`),

@@ -168,8 +168,8 @@ export default defineCause({
           harmful.length === 0
             ? withEviction(at, different, restart(at))
             : fix(
-                `Before Redis restarts, write ${harmful.map(({ name, live }) => `\`${name} ${live}\``).join(' and ')} ` +
-                  `to ${file.file}`,
+                'Before Redis restarts, ' +
+                  `write ${harmful.map(({ name, live }) => `\`${name} ${live}\``).join(' and ')} to ${file.file}`,
                 edit(harmful[0]?.place ?? { file: file.file }),
               ),
         ],

@@ -315,7 +315,9 @@ export default defineCause({
       {
         name: 'compose: a volume for the log, and a command that keeps the server in the foreground',
         files: {
-          'compose.yaml': `${withConf.replace('redis.conf\n', 'redis.conf --daemonize no\n')}      - logs:/var/log/redis\nvolumes: { logs: {} }\n`,
+          'compose.yaml':
+            `${withConf.replace('redis.conf\n', 'redis.conf --daemonize no\n')}      - logs:/var/log/redis\n` +
+            'volumes: { logs: {} }\n',
           'redis.conf': 'daemonize yes\nlogfile /var/log/redis/redis-server.log\n',
         },
       },

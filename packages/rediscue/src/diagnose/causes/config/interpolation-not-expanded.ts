@@ -153,7 +153,9 @@ export default defineCause({
             summary:
               `\`${directive}\` in ${place.file}:${place.line} is the literal text ${text}. ` +
               `${sentinel ? 'Sentinel' : 'Redis'} does not replace variables in its configuration file.`,
-            fix: 'Write the value itself to a file that is not committed, or fill it in when the server starts (envsubst)',
+            fix:
+              'Write the value itself to a file that is not committed, ' +
+              'or fill it in when the server starts (envsubst)',
             places: [place],
           }),
         ),

@@ -122,7 +122,8 @@ const goClient = (code: string): string =>
 const machinery = (broker: string) => ({
   'go.mod': 'module shop\n\nrequire github.com/RichardKnop/machinery v1.10.6\n',
   'jobs.go':
-    'package shop\n\nimport (\n\t"os"\n\t"github.com/RichardKnop/machinery/v1"\n\t"github.com/RichardKnop/machinery/v1/config"\n)\n' +
+    'package shop\n\nimport (\n\t"os"\n\t"github.com/RichardKnop/machinery/v1"\n' +
+    '\t"github.com/RichardKnop/machinery/v1/config"\n)\n' +
     `var jobs, _ = machinery.NewServer(&config.Config{\n\tBroker: "${broker}",\n})\n`,
 });
 const celery =
@@ -151,7 +152,8 @@ const urlsOfServices = (project: ProjectView): CauseFinding[] =>
   }));
 
 const service =
-  '---\napiVersion: v1\nkind: Service\nmetadata: { name: redis }\nspec: { selector: { app: redis }, ports: [{ port: 6379 }] }\n';
+  '---\napiVersion: v1\nkind: Service\nmetadata: { name: redis }\n' +
+  'spec: { selector: { app: redis }, ports: [{ port: 6379 }] }\n';
 const pod = (image: string, more = ''): Record<string, string> => ({
   'app.yaml':
     'apiVersion: apps/v1\nkind: Deployment\nmetadata: { name: app }\nspec:\n  template:\n    spec:\n' +

@@ -62,7 +62,8 @@ export function lostPassword(server: ProgramView, project: ProjectView): Omit<Ca
     summary:
       emptyOption === undefined
         ? `The password of \`${server.name}\` in ${placeText(place)} is empty: ${unset}`
-        : `\`${server.name}\` can't start, because its option \`${emptyOption}\` (${placeText(place)}) has no value: ${unset}`,
+        : `\`${server.name}\` can't start, because its option \`${emptyOption}\` ` +
+          `(${placeText(place)}) has no value: ${unset}`,
     remedies:
       template === undefined
         ? change(`Set a value for ${name}`, place)

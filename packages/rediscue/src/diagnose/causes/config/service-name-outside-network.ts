@@ -258,7 +258,8 @@ export default defineCause({
         files: {
           '.github/workflows/ci.yml':
             'on: push\njobs:\n  test:\n    runs-on: ubuntu-latest\n' +
-            '    services:\n      redis:\n        image: redis:7\n        ports: ["6379:6379"]\n    env:\n      REDIS_URL: redis://redis:6379/0\n    steps:\n      - run: npm test\n',
+            '    services:\n      redis:\n        image: redis:7\n        ports: ["6379:6379"]\n    env:\n' +
+            '      REDIS_URL: redis://redis:6379/0\n    steps:\n      - run: npm test\n',
         },
         at: '.github/workflows/ci.yml:10',
       },
@@ -333,7 +334,8 @@ export default defineCause({
         files: {
           '.github/workflows/ci.yml':
             'on: push\njobs:\n  test:\n    runs-on: ubuntu-latest\n    container: node:22\n' +
-            '    services:\n      redis:\n        image: redis:7\n        ports: ["6379:6379"]\n    env:\n      REDIS_URL: redis://redis:6379/0\n    steps:\n      - run: npm test\n',
+            '    services:\n      redis:\n        image: redis:7\n        ports: ["6379:6379"]\n    env:\n' +
+            '      REDIS_URL: redis://redis:6379/0\n    steps:\n      - run: npm test\n',
         },
       },
       {

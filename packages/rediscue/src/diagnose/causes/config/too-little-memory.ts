@@ -20,5 +20,6 @@ export function withTooLittleMemory(at: EndpointView, different: readonly Differ
 export const tooLittleMemoryText = (at: EndpointView, harmful: readonly Difference[]): string => {
   const used = at.infoNumber('used_memory');
   if (harmful.length === 0 || used === undefined) return '';
-  return ` Redis uses ${bytes(used)}, too much for ${harmful.map(({ name, file }) => `${name} ${file}`).join(' and ')}.`;
+  const settings = harmful.map(({ name, file }) => `${name} ${file}`).join(' and ');
+  return ` Redis uses ${bytes(used)}, too much for ${settings}.`;
 };

@@ -162,7 +162,8 @@ export default defineFileCause({
         name: 'a password with quotes around it in a command',
         files: {
           'compose.yaml':
-            "services:\n  cache:\n    image: valkey/valkey:8\n    command: valkey-server --requirepass '${CACHE_KEY}'\n",
+            'services:\n  cache:\n    image: valkey/valkey:8\n' +
+            "    command: valkey-server --requirepass '${CACHE_KEY}'\n",
           '.env': 'CACHE_KEY=u8Zr(2Kq0pLw5\n',
         },
       },

@@ -225,8 +225,8 @@ function lackingServices(project: ProjectView): CauseFinding[] {
         severity: (!needsIt || isConditional) && 'warning',
         which: [program.name, name],
         summary:
-          `\`${program.name}\` lacks ${name}, which its code reads (${placeText(readAt)}). \`${givenTo.name}\` has it ` +
-          `(${placeText(givenTo.place)}).${isConditional ? ' But the code may work without it.' : ''}`,
+          `\`${program.name}\` lacks ${name}, which its code reads (${placeText(readAt)}). \`${givenTo.name}\` ` +
+          `has it (${placeText(givenTo.place)}).${isConditional ? ' But the code may work without it.' : ''}`,
         why: `${name} is not set for \`${program.name}\``,
         evidence: programs(program),
         where: [place, readAt],

@@ -30,8 +30,8 @@ export default defineCause({
   code: 'container/duplicate',
   title: 'Two containers use the same port or name',
   meaning:
-    'Only one container can use a port. If two share a name in one network, the container engine answers with either. ' +
-    'The application may be working with the data of the wrong one.',
+    'Only one container can use a port. If two share a name in one network, ' +
+    'the container engine answers with either. The application may be working with the data of the wrong one.',
   detection:
     'Two containers are configured for the same host port. It is critical if the other container has taken the ' +
     'port, so that the right one cannot start: the container engine says so, or the right one is newer and ' +

@@ -1,3 +1,4 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import { compose } from '../compose-examples.ts';
 import { serversAndSentinels } from '../declared/connections.ts';
 import { inServers } from '../declared/faults.ts';
@@ -7,8 +8,11 @@ import { changeStart, containerSteps, fix, run } from '../fixes/index.ts';
 import { answersRedis, engine, servingContainers } from '../live/index.ts';
 
 /** How container engines and registries say that an image is not available. */
-const wording =
-  /no such image|image not known|unable to find image|manifest (for .{1,200} )?(unknown|not found)|pull access denied|repository does not exist|invalid reference format|failed to resolve reference|reading manifest|error pulling image|no matching manifest|toomanyrequests|(errimagepull|imagepullbackoff)/i;
+const wording = anyPattern(
+  /no such image|image not known|unable to find image|manifest (for .{1,200} )?(unknown|not found)/i,
+  /pull access denied|repository does not exist|invalid reference format|failed to resolve reference/i,
+  /reading manifest|error pulling image|no matching manifest|toomanyrequests|(errimagepull|imagepullbackoff)/i,
+);
 
 const dead = unconnected('refused', ['127.0.0.1']);
 const refused = (error: string) => ({

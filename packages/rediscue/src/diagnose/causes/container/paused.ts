@@ -25,7 +25,9 @@ export default defineCause({
     const box = servingContainers(at).find(({ state }) => state === 'paused');
     if (!box) return null;
     return {
-      summary: `The container ${box.name}, which serves ${at.subject}, is paused. It accepts connections but does not answer.`,
+      summary:
+        `The container ${box.name}, which serves ${at.subject}, is paused. ` +
+        'It accepts connections but does not answer.',
       evidence: ['containers', 'speak'],
       remedies: fix('Unpause the container', run(engine(at), 'unpause', box.name)),
     };

@@ -39,12 +39,12 @@ export default defineCause({
     'Compose refuses the whole file because of one unknown name, so none of its services starts. Kubernetes ' +
     'starts the other pods, but this one waits for what does not exist.',
   detection:
-    'The container could not start, because a network, secret or config that it needs does not exist. In a ' +
-    'cluster: the selector of the Service matches no pod. In files: a service that uses Redis, or another one in ' +
-    'the same compose project, refers to a network, volume, secret, config, service or env file that no file of ' +
-    'the project declares. A missing env file that has a template is only reported by `diagnose`, and is a warning if ' +
-    '`.gitignore` excludes it and only files are checked. It is also a warning if the name is declared for ' +
-    'another variant, or if everything works on the running system.',
+    'The container could not start, because a network, secret or config that it needs does not exist. ' +
+    'In a cluster: the selector of the Service matches no pod. In files: a service that uses Redis, ' +
+    'or another one in the same compose project, refers to a network, volume, secret, config, ' +
+    'service or env file that no file of the project declares. A missing env file that has a template is ' +
+    'only reported by `diagnose`, and is a warning if `.gitignore` excludes it and only files are checked. ' +
+    'It is also a warning if the name is declared for another variant, or if everything works on the running system.',
   advice:
     'Declare the name at the top level of the file, with `external: true` if it is created elsewhere. Or correct ' +
     'its spelling.',
@@ -134,7 +134,9 @@ export default defineCause({
           summary:
             `${listed(users.map((user) => `\`${user}\``))} in ${name.place.file} ` +
             `${users.length === 1 ? 'uses' : 'use'} ${kindWords[name.kind]} \`${name.name}\`, which ${lacks}. ` +
-            `${isCompose ? 'Compose refuses the whole file and starts nothing' : `\`${by.name}\` cannot start without it`}.`,
+            (isCompose
+              ? 'Compose refuses the whole file and starts nothing.'
+              : `\`${by.name}\` cannot start without it.`),
           why: `\`${name.name}\` ${isFile ? 'does not exist' : 'is not declared'}`,
           evidence: [{ probe: 'dangling', subject: name.place.file }, programs(by)],
           where: uses.map(({ name: { place } }) => place).slice(0, 8),

@@ -35,9 +35,12 @@ export const chartSwitches = (project: ProjectView): CauseFinding[] =>
       summary:
         `\`${condition}\` says whether the chart installs a Redis of its own, but ` +
         `${isPassedOn ? `the application also gets it as \`${name}\`` : `\`${name}\` is only set with it`}. ` +
-        `${off ? `${placeText(off)} switches it off, so the application uses` : 'With another Redis, the application uses'} none.`,
+        (off
+          ? `${placeText(off)} switches it off, so the application uses none.`
+          : 'With another Redis, the application uses none.'),
       fix: isPassedOn
-        ? `Switch \`${name}\` on with another Redis, too: \`{{ or .Values.${condition} … }}\` with the value that names its host`
+        ? `Switch \`${name}\` on with another Redis, too: ` +
+          `\`{{ or .Values.${condition} … }}\` with the value that names its host`
         : `Set \`${name}\` also where \`${condition}\` is false and another Redis is named`,
       places: off ? [place, off] : [place],
     }),
@@ -74,11 +77,12 @@ export const lostChartHosts = (project: ProjectView): CauseFinding[] =>
     .filter(({ data }) => !data.services.includes(data.end))
     .map(({ name, place, data: { written, end, services } }) => {
       const right = services[0] ?? '';
+      const [used, actual] = [`${name}${end}`, `${name}${right}`];
       return {
         ...faultInFile({
-          which: `${name}${end}`,
-          summary: `The chart connects to \`${name}${end}\`, but the Service of its Redis is called \`${name}${right}\`.`,
-          fix: `Use the name ${name}${right}`,
+          which: used,
+          summary: `The chart connects to \`${used}\`, but the Service of its Redis is called \`${actual}\`.`,
+          fix: `Use the name ${actual}`,
           places: [place],
           exact: { find: `${written}${end}`, replace: `${written}${right}` },
         }),

@@ -49,7 +49,9 @@ export const hasUnknownNeighbours = ({ name, group, networks }: ProgramView, pro
     ) ||
   project.objects('compose-shared-network').some((shared) => shared.data.group === group && shared.name === name);
 
-/** Two containers with one network see each other on `localhost`. Whose network an unknown container has is not known. */
+/**
+ * Two containers with one network see each other on `localhost`. Whose network an unknown container has is not known.
+ */
 export function sharesLoopback(one: ProgramView, other: ProgramView, project: ProjectView): boolean {
   const owner = (program: ProgramView, depth = 0): string => {
     const of = project

@@ -1,3 +1,4 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import type { ProgramView, ProjectView } from '../define.ts';
 import { isUsable } from '../live/reach.ts';
 import { declaredSentinels, declaredServers } from './connections.ts';
@@ -21,14 +22,18 @@ export function passedLiveCheck({ look, targets }: ProjectView, subjects: readon
 }
 
 /** Variables by which an environment says which one it is. */
-const modes =
-  /^(NODE_ENV|APP_ENV|RAILS_ENV|RACK_ENV|DJANGO_ENV|FLASK_ENV|GO_ENV|GIN_MODE|ENVIRONMENT|DEPLOY_ENV|SPRING_PROFILES_ACTIVE|ASPNETCORE_ENVIRONMENT)$/;
+const modes = anyPattern(
+  /^(NODE_ENV|APP_ENV|RAILS_ENV|RACK_ENV|DJANGO_ENV|FLASK_ENV|GO_ENV|GIN_MODE)$/,
+  /^(ENVIRONMENT|DEPLOY_ENV|SPRING_PROFILES_ACTIVE|ASPNETCORE_ENVIRONMENT)$/,
+);
 
 /** Formats that start something to stay; a pipeline and a package's scripts start it for a while. */
 const standing = /^(compose|kubernetes|systemd|procfile|redis-conf)$/;
 
-const trial =
-  /(^|[^a-z])(tests?|testing|ci|e2e|dev|devel|development|local|examples?|samples?|demo|bench\w*|sandbox|debug)([^a-z]|$)/i;
+const trial = anyPattern(
+  /(^|[^a-z])(tests?|testing|ci|e2e|dev|devel|development|local)([^a-z]|$)/i,
+  /(^|[^a-z])(examples?|samples?|demo|bench\w*|sandbox|debug)([^a-z]|$)/i,
+);
 
 export const isTrialVariant = (variant: string | null): boolean => variant !== null && trial.test(variant);
 

@@ -1,3 +1,4 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import { faultInFile } from '../declared/faults.ts';
 import { defineFileCause, type Verdict } from '../define.ts';
 import { deployIn, isIdle, jobsOf, type PipelineJob, type PipelineStep } from './pipeline.ts';
@@ -111,16 +112,23 @@ function workflow(steps: string): string {
 }
 
 /** Words for everything that rolls a release back, or sends it requests only when it is healthy. */
-const takesBack =
-  /roll(ed|s|ing|out)?[\s_-]*(back|undo)|--atomic|--rollback-on-failure|\brevert|previous|last[\s_-]?(known|good|stable|successful)|blue.{0,3}green|canary|--to-(revisions|tags|latest)|--no-traffic|wait-for-service-stability: (?!'?"?false)|rollbackon|argo|flagger|codedeploy|appspec/i;
+const takesBack = anyPattern(
+  /roll(ed|s|ing|out)?[\s_-]*(back|undo)|--atomic|--rollback-on-failure|\brevert|previous/i,
+  /last[\s_-]?(known|good|stable|successful)|blue.{0,3}green|canary|--to-(revisions|tags|latest)/i,
+  /--no-traffic|wait-for-service-stability: (?!'?"?false)|rollbackon|argo|flagger|codedeploy|appspec/i,
+);
 /** Clusters that live as long as the job. */
 const passing = /\b(kind|minikube|k3d|k3s|microk8s|kwok|localstack|ephemeral)\b/i;
 /** Places where a bad release hurts nobody. */
-const forTrial =
-  /\b(tests?|e2e|integration|smoke|preview|review|pr|pull[\s-]?requests?|dev(elopment)?|sandbox|ephemeral|demo|playground|nightly|bench(mark)?s?|cleanup|teardown|destroy|bootstrap|github-pages)\b/i;
+const forTrial = anyPattern(
+  /\b(tests?|e2e|integration|smoke|preview|review|pr|pull[\s-]?requests?|dev(elopment)?|sandbox|ephemeral)\b/i,
+  /\b(demo|playground|nightly|bench(mark)?s?|cleanup|teardown|destroy|bootstrap|github-pages)\b/i,
+);
 const forRelease = /deploy|release|roll-?out|\bcd\b|prod|staging/i;
-const script =
-  /(^|[\s"'])(\.{0,2}\/)?[\w./-]+\.(sh|bash|py|js|mjs|ts|rb)\b|^(make|task|just|npm|pnpm|yarn|bun|npx|node|python3?|ansible(-playbook)?|cap|bundle)\b/;
+const script = anyPattern(
+  /(^|[\s"'])(\.{0,2}\/)?[\w./-]+\.(sh|bash|py|js|mjs|ts|rb)\b/,
+  /^(make|task|just|npm|pnpm|yarn|bun|npx|node|python3?|ansible(-playbook)?|cap|bundle)\b/,
+);
 
 function withoutRollback(job: PipelineJob, jobs: readonly PipelineJob[]): Verdict {
   const deploy = isForTrial(job) ? null : deployOf(job);
@@ -141,8 +149,10 @@ function withoutRollback(job: PipelineJob, jobs: readonly PipelineJob[]): Verdic
 const placeOf = ({ run, place }: PipelineStep): PipelineStep['place'] => run?.place ?? place;
 
 /** Actions that deploy. */
-const actions =
-  /^(google-github-actions\/deploy-(cloudrun|appengine)|aws-actions\/amazon-ecs-deploy-task-definition|azure\/(k8s-deploy|webapps-deploy|container-apps-deploy-action)|akhileshns\/heroku-deploy)$/i;
+const actions = anyPattern(
+  /^(google-github-actions\/deploy-(cloudrun|appengine)|aws-actions\/amazon-ecs-deploy-task-definition)$/i,
+  /^(azure\/(k8s-deploy|webapps-deploy|container-apps-deploy-action)|akhileshns\/heroku-deploy)$/i,
+);
 
 /** The first step that deploys for certain, with what. */
 function deployOf({ steps }: PipelineJob): { step: PipelineStep; by: string } | null {

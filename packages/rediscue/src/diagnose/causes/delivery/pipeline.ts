@@ -1,3 +1,4 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import type { ObjectOf } from '../../../facts/index.ts';
 import type { FilePlace, ProjectView } from '../define.ts';
 
@@ -28,8 +29,21 @@ export function jobsOf(project: ProjectView): PipelineJob[] {
 export const isIdle = ({ commands }: PipelineStep): boolean => commands?.every(({ onlyPrints }) => onlyPrints) ?? false;
 
 /** Commands that certainly deploy a release. */
-const deploying =
-  /^kubectl\b.*\s(apply|set image|rollout restart|replace)\b|^helm\b.*\s(upgrade|install)\b|^(terraform|tofu)\b.*\sapply\b|^docker stack deploy\b|^docker service update\b|^gcloud\b.*\s(run (deploy|services (update|replace))|app deploy)\b|^aws\b.*\s(ecs update-service|lambda update-function-code)\b|^(fly|flyctl)\b.*\sdeploy\b|^heroku\b.*\scontainer:release\b/;
+const deploying = anyPattern(
+  /^kubectl\b.*\s(apply|set image|rollout restart|replace)\b/,
+  /^helm\b.*\s(upgrade|install)\b/,
+  /^(terraform|tofu)\b.*\sapply\b/,
+  /^docker stack deploy\b|^docker service update\b/,
+  /^gcloud\b.*\s(run (deploy|services (update|replace))|app deploy)\b/,
+  /^aws\b.*\s(ecs update-service|lambda update-function-code)\b/,
+  /^(fly|flyctl)\b.*\sdeploy\b/,
+  /^heroku\b.*\scontainer:release\b/,
+);
+const deployVerb = anyPattern(
+  /(apply|set image|rollout restart|replace|upgrade|install|stack deploy|service update)$/,
+  /(run deploy|services update|services replace|app deploy)$/,
+  /(ecs update-service|lambda update-function-code|container:release|deploy)$/,
+);
 const rehearsal = /--dry-run\b(?!=none)|--help\b|\s(-h|--server-dry-run)\b|\shttps?:\/\/|-f\s*https?:\/\//;
 
 /** The first words of a command that deploys; null if it does not deploy. */
@@ -39,9 +53,5 @@ export function deployIn(line: string): string | null {
   const [found] = deploying.exec(bare) ?? [];
   if (found === undefined) return null;
   const [tool = ''] = bare.split(' ');
-  const verb =
-    /(apply|set image|rollout restart|replace|upgrade|install|stack deploy|service update|run deploy|services update|services replace|app deploy|ecs update-service|lambda update-function-code|container:release|deploy)$/.exec(
-      found,
-    )?.[1] ?? '';
-  return `${tool} ${verb}`;
+  return `${tool} ${deployVerb.exec(found)?.[0] ?? ''}`;
 }

@@ -1,3 +1,4 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import { upperFirst } from '../../../common/text/letter-case.ts';
 import { faultInFile } from '../declared/faults.ts';
 import { type CauseFinding, defineFileCause } from '../define.ts';
@@ -21,15 +22,16 @@ export default defineFileCause({
     ...jobsOf(project).flatMap((job) => job.steps.flatMap((step) => idle(step, job) ?? swallowed(step) ?? [])),
     ...project.dangling
       .filter(({ kind, place }) => kind === 'script' && /(^|\/)\.github\/workflows\//.test(place.file))
-      .map(
-        ({ name, by, place }): CauseFinding => ({
-          summary: `${upperFirst(by)} in ${place.file} runs the script \`${name}\`, but no package.json has that script.`,
+      .map(({ name, by, place }): CauseFinding => {
+        const step = `${upperFirst(by)} in ${place.file}`;
+        return {
+          summary: `${step} runs the script \`${name}\`, but no package.json has that script.`,
           evidence: [{ probe: 'dangling', subject: place.file }],
           where: place,
           concerns: [],
           remedies: change(`Use a script that exists, or add \`${name}\` to package.json`, place),
-        }),
-      ),
+        };
+      }),
   ],
   examples: {
     bad: [
@@ -139,14 +141,23 @@ function workflow(job: string, ...steps: [string, string][]): string {
 }
 
 /** Words in a step's name that promise an effect. */
-const promise =
-  /\b(deploy(ing|ment)?|roll(ing)?[\s-]?back|notify(ing)?|notifications?|alert|(smoke |unit |e2e |integration |load )?tests?|testing|health[\s-]?checks?|back[\s-]?ups?|migrat(e|ing|ions?)|restore)\b/i;
+const promise = anyPattern(
+  /\b(deploy(ing|ment)?|roll(ing)?[\s-]?back|notify(ing)?|notifications?|alert)\b/i,
+  /\b((smoke |unit |e2e |integration |load )?tests?|testing)\b/i,
+  /\b(health[\s-]?checks?|back[\s-]?ups?|migrat(e|ing|ions?)|restore)\b/i,
+);
 const notice = /^\W*(notify|send|alert)\b/i;
 /** A name that only promises to report something. */
-const reportingName =
-  /\b(summary|reports?|results?|status|info(rmation)?|urls?|links?|versions?|variables?|env vars?|outputs?|print|show|display|log|list|debug|echo|dump|skip(ped|ping)?|no|not|if|whether|determine|set|get|compute|matrix|pass(ed)?|success(ful(ly)?)?|complete[d]?|finished|done|gate|required|dry[- ]?run|instructions?|manual(ly)?|wait|announce|message|start(ed|ing)?|begin|mark|approv(e|al|ed))\b/i;
-const nothingToDo =
-  /\bskip|\bno (\S+ ){0,3}(needed|required|necessary|changes?|to\b)|\bnothing to\b|\bnot (needed|required|necessary|configured|enabled|set|available)\b|\bwould\b/i;
+const reportingName = anyPattern(
+  /\b(summary|reports?|results?|status|info(rmation)?|urls?|links?|versions?|variables?|env vars?|outputs?|print)\b/i,
+  /\b(show|display|log|list|debug|echo|dump|skip(ped|ping)?|no|not|if|whether|determine|set|get|compute|matrix)\b/i,
+  /\b(pass(ed)?|success(ful(ly)?)?|complete[d]?|finished|done|gate|required|dry[- ]?run|instructions?)\b/i,
+  /\b(manual(ly)?|wait|announce|message|start(ed|ing)?|begin|mark|approv(e|al|ed))\b/i,
+);
+const nothingToDo = anyPattern(
+  /\bskip|\bno (\S+ ){0,3}(needed|required|necessary|changes?|to\b)|\bnothing to\b/i,
+  /\bnot (needed|required|necessary|configured|enabled|set|available)\b|\bwould\b/i,
+);
 
 const is = (pattern: RegExp, ...texts: (string | null)[]): boolean =>
   texts.some((text) => text !== null && pattern.test(text.replaceAll('_', ' ')));
@@ -178,9 +189,15 @@ function isAlone(step: PipelineStep, job: PipelineJob, text: string): boolean {
   return others.every(isIdle) && promises && !isGate && is(promise, text);
 }
 
+const testCommand = anyPattern(
+  /(npm|pnpm|yarn|bun)( run)? (test|t)\b|(jest|vitest|mocha|ava)\b|playwright test\b|cypress run\b/,
+  /(python3? -m )?(pytest|unittest)\b|(go|cargo|dotnet|deno|swift) test\b/,
+  /mvnw?\b.*\s(test|verify)\b|(\.\/)?(gradlew|mvnw)\b.*\s(test|check|verify)\b|gradle\b.*\s(test|check)\b/,
+  /(vendor\/bin\/|\.\/vendor\/bin\/)?(phpunit|pest)\b|(bundle exec )?(rspec|(rake|rails) test)\b/,
+  /make (test|check)\b|tox\b|ctest\b/,
+);
 /** Commands that run a project's tests. */
-const testing =
-  /^((poetry|uv|pipenv|pdm|hatch) run )?((npm|pnpm|yarn|bun)( run)? (test|t)\b|(jest|vitest|mocha|ava)\b|playwright test\b|cypress run\b|(python3? -m )?(pytest|unittest)\b|(go|cargo|dotnet|deno|swift) test\b|mvnw?\b.*\s(test|verify)\b|(\.\/)?(gradlew|mvnw)\b.*\s(test|check|verify)\b|gradle\b.*\s(test|check)\b|(vendor\/bin\/|\.\/vendor\/bin\/)?(phpunit|pest)\b|(bundle exec )?(rspec|(rake|rails) test)\b|make (test|check)\b|tox\b|ctest\b)/;
+const testing = new RegExp(`^((poetry|uv|pipenv|pdm|hatch) run )?(${testCommand.source})`);
 
 /** `npm test || true`. */
 function swallowed(step: PipelineStep): CauseFinding | null {

@@ -10,8 +10,8 @@ import { type Action, edit, fix } from './steps.ts';
 type Variable = NonNullable<TargetView['consumers'][number]['given']>[number];
 
 /**
- * Points a client to another server. `given`: a variable of its program with that address, which code that fixes another
- * one could read.
+ * Points a client to another server. `given`: a variable of its program with that address, which code that fixes
+ * another one could read.
  */
 export function giveAddress(target: TargetView, from: Address, to: Address, given: Variable | null): Action {
   const { place, implicit } = sourceOfPart(target, 'host') ?? {};

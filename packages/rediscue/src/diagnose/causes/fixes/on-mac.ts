@@ -70,9 +70,9 @@ const linuxWords = /^(\/proc\/|\/sys\/|\/etc\/(systemd|sysctl\.d)\/|--pid=)/;
 export const lookUpOnMac = (host: string): string[] => ['dscacheutil', '-q', 'host', '-a', 'name', host];
 
 /**
- * Fixes as a user of macOS can run them. Commands for a server's machine stay those of Linux unless all `servers` run on
- * this Mac. A command that has no counterpart is left out if it only shows something; otherwise, the fix keeps only its
- * title, because half of its steps could do harm.
+ * Fixes as a user of macOS can run them. Commands for a server's machine stay those of Linux unless all `servers` run
+ * on this Mac. A command that has no counterpart is left out if it only shows something; otherwise, the fix keeps only
+ * its title, because half of its steps could do harm.
  */
 export function forMac(fixes: readonly Action[], servers: readonly EndpointView[]): Action[] {
   const isServerHere = servers.length > 0 && servers.every(runsOnThisMac);

@@ -99,7 +99,9 @@ export const changeUser = (at: EndpointView, user: string, rules: readonly strin
   ...keepUsers(at),
 ];
 
-/** Protects the other apps from one command. Null where the app has no user of its own: all of them would be refused. */
+/**
+ * Protects the other apps from one command. Null where the app has no user of its own: all of them would be refused.
+ */
 export const denyCommand = (at: EndpointView, user: string | null | undefined, command: string): Action | null =>
   !user || user === 'default'
     ? null

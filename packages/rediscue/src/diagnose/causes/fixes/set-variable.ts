@@ -18,7 +18,8 @@ export function setVariables(
     item: all.map(({ name, value }) => `- ${name}=${value}`),
     pair: all.map(({ name, value }) => `${name}: ${value}`),
     none: [
-      `  ${program.format === 'gitlab-ci' ? 'variables' : 'environment'}: { ${all.map(({ name, value }) => `${name}: "${value}"`).join(', ')} }`,
+      `  ${program.format === 'gitlab-ci' ? 'variables' : 'environment'}: ` +
+        `{ ${all.map(({ name, value }) => `${name}: "${value}"`).join(', ')} }`,
     ],
   };
   // A URL needs the server's password, which is shown nowhere.

@@ -1,8 +1,8 @@
 import { run, type Step } from '../fixes/index.ts';
 
 /**
- * The kernel counts the copy that a fork could need, and refuses it once the server holds a good part of the memory; far
- * earlier under strict accounting.
+ * The kernel counts the copy that a fork could need, and refuses it once the server holds a good part of the memory.
+ * Under strict accounting it refuses far earlier.
  */
 export const refusesFork = (overcommit: number, heldBytes: number, totalBytes: number): boolean =>
   overcommit !== 1 && heldBytes >= totalBytes * (overcommit === 2 ? 0.1 : 0.25);

@@ -34,7 +34,8 @@ export function afterFlush(at: EndpointView, command: string): Action[] {
   return [
     fix(
       "If this was a mistake, restore the keys from the append-only file before Redis rewrites it. On the server's " +
-        `machine, as a user who may read that file, run \`rediscue backup restore\` with \`--before-command ${command}\`` +
+        'machine, as a user who may read that file, ' +
+        `run \`rediscue backup restore\` with \`--before-command ${command}\`` +
         (command === 'FLUSHALL' ? '' : ' and `--db`'),
       restore,
     ),

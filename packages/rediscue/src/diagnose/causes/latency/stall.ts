@@ -41,8 +41,9 @@ export default defineCause({
     // latency/slow-command reports it.
     if (logged && recent(at)?.includes(logged)) return null;
     const command = logged ? ` Its slow log has ${logged.command}, with ${milliseconds(logged.micros / 1000)}.` : '';
+    const waited = milliseconds(stall.waitedMs);
     return {
-      summary: `${at.subject} stopped answering for at least ${milliseconds(stall.waitedMs)} during the check.${command}`,
+      summary: `${at.subject} stopped answering for at least ${waited} during the check.${command}`,
       evidence: ['stall', 'ping', logged && 'slowlog'],
       ...hurt(at, isSentinel(at) ? 'warning' : 'error'),
       remedies: [

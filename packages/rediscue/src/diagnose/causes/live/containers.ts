@@ -1,3 +1,4 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import type { FactData } from '../../../facts/index.ts';
 import type { EndpointView } from '../define.ts';
 
@@ -66,8 +67,10 @@ export const restartingContainer = (at: EndpointView): Container | undefined =>
   );
 
 /** Linux cuts the name of a process after 15 characters. */
-const engineProcess =
-  /^(podman|conmon|crun|runc|rootlessport.*|rootlesskit.*|slirp4netns|(pasta|passt)(\.avx2)?|gvproxy|docker-proxy|dockerd|com\.docker\..*|vpnkit.*|containerd.*|nerdctl|crio)$/;
+const engineProcess = anyPattern(
+  /^(podman|conmon|crun|runc|rootlessport.*|rootlesskit.*|slirp4netns|(pasta|passt)(\.avx2)?)$/,
+  /^(gvproxy|docker-proxy|dockerd|com\.docker\..*|vpnkit.*|containerd.*|nerdctl|crio)$/,
+);
 
 /** A process of a container engine: it holds a published port for a container, also while no server runs in it. */
 export const isEngineProcess = ({ name }: { name: string }): boolean => engineProcess.test(name);

@@ -41,5 +41,6 @@ function streamAdvice(key: string, groups: readonly Queue[]): string {
   return finished >= entries / 2
     ? `Each group has handled at least ${numberText(finished)} of the ${numberText(entries)} entries of ${key}. ` +
         '`rediscue run trim-stream` removes only what all of them have acknowledged, and can undo it'
-    : `Check the consumers of the group ${group}: it has not handled ${numberText(entries - finished)} entries of ${key}`;
+    : `Check the consumers of the group ${group}: ` +
+        `it has not handled ${numberText(entries - finished)} entries of ${key}`;
 }

@@ -48,8 +48,9 @@ export default defineCause({
     "A command that reads, deletes or migrates this key blocks all other clients, and a cluster can't spread " +
     'it over several nodes.',
   detection:
-    'One of the sampled keys takes at least 8 MiB and a quarter of the data, or 256 MiB. A sample can miss a big ' +
-    'key, but never reports one that does not exist. A command that is slow on it right now is `latency/slow-command`. ' +
+    'One of the sampled keys takes at least 8 MiB and a quarter of the data, or 256 MiB. ' +
+    'A sample can miss a big key, but never reports one that does not exist. ' +
+    'A command that is slow on it right now is `latency/slow-command`. ' +
     'A hash, set or sorted set below 256 MiB that never expires and is only read in parts is `info`.',
   advice:
     'A queue needs workers that keep up, and a stream needs consumers that do: their elements are work, so keep ' +

@@ -38,8 +38,8 @@ export default defineCause({
     return {
       summary:
         `${at.subject} evicts ${numberText(Math.round(perSecond))} keys a ` +
-        `second${keys ? ` of ${numberText(keys)}` : ''}, and only ${Math.round((hits / reads) * 100)} % ` +
-        `of the reads find their key: the data does not fit into ${limit ? bytes(limit) : 'its memory'}.${fillerText(at)}`,
+        `second${keys ? ` of ${numberText(keys)}` : ''}, and only ${Math.round((hits / reads) * 100)} % of the reads ` +
+        `find their key: the data does not fit into ${limit ? bytes(limit) : 'its memory'}.${fillerText(at)}`,
       evidence: ['rates', 'info'],
       remedies: [
         ...(more === null

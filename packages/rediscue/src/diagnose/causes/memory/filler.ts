@@ -48,6 +48,7 @@ export function growthOf(at: EndpointView, used: number, limit: number): Growth 
   const perSecond = (grown / traffic.windowMs) * 1000;
   const fullInSeconds = (limit - used - grown) / perSecond;
   if (fullInSeconds <= 0) return null;
-  const text = ` The data grows by ${bytes(perSecond)} a second, which fills it in about ${duration(fullInSeconds * 1000)}.`;
+  const timeLeft = duration(fullInSeconds * 1000);
+  const text = ` The data grows by ${bytes(perSecond)} a second, which fills it in about ${timeLeft}.`;
   return { bytes: grown, fullInSeconds, text };
 }

@@ -152,9 +152,10 @@ function smallStrings(prefix: Prefix): Advice[] {
     {
       what: `Store ${withoutTokens(prefix.prefix)} as fields of hashes`,
       why:
-        `${plural(prefix.keys, 'small string')} in ${withoutTokens(patternOf(prefix))} take ` +
-        `${Math.round(prefix.bytes / prefix.keys)} bytes each. About ${ownKeyBytes} of these are overhead of the key, ` +
-        `which a hash with a hundred fields has only once. About ${bytes(prefix.keys * ownKeyBytes)} could be saved.`,
+        `${plural(prefix.keys, 'small string')} in ${withoutTokens(patternOf(prefix))} ` +
+        `take ${Math.round(prefix.bytes / prefix.keys)} bytes each. ` +
+        `About ${ownKeyBytes} of these are overhead of the key, which a hash with a hundred fields has only once. ` +
+        `About ${bytes(prefix.keys * ownKeyBytes)} could be saved.`,
       savesBytes: prefix.keys * ownKeyBytes,
       step: null,
       commands: [],

@@ -17,9 +17,9 @@ export default defineCause({
   meaning: 'With a little more data, or a burst of client buffers, writes are refused or keys are evicted.',
   detection:
     'INFO: `used_memory` is above 80 % of `maxmemory` (at Upstash: `total_data_size` of `max_data_size`). ' +
-    'If every key may be evicted, a full memory is normal for a cache and only `info`. Whether it hurts is `memory/eviction-churn`. ' +
-    'With a `--window` of 2 s or more, it says when the memory will be full, and also reports data that will fill it ' +
-    'within 15 minutes.',
+    'If every key may be evicted, a full memory is normal for a cache and only `info`. ' +
+    'Whether it hurts is `memory/eviction-churn`. With a `--window` of 2 s or more, ' +
+    'it says when the memory will be full, and also reports data that will fill it within 15 minutes.',
   advice: 'Raise the limit in time, let keys expire, or remove what uses the most memory.',
   source: 'redis.io, "Key eviction"',
   needs: ['info'],

@@ -35,9 +35,9 @@ export default defineCause({
     'Redis keeps every script that it has run. An application that writes values into the text of a script leaves a ' +
     'new one with each call. Scripts count towards `maxmemory`, so keys are evicted or writes are refused.',
   detection:
-    'INFO: 1,000 or more cached scripts take at least 8 MiB and a quarter of the used memory. Below half of the limit ' +
-    'it is a `warning`. Redis 7.4 and Valkey 8 keep only 500 scripts of EVAL. If they drop ten a second, that costs ' +
-    'only time, and is `info`.',
+    'INFO: 1,000 or more cached scripts take at least 8 MiB and a quarter of the used memory. ' +
+    'Below half of the limit it is a `warning`. Redis 7.4 and Valkey 8 keep only 500 scripts of EVAL. ' +
+    'If they drop ten a second, that costs only time, and is `info`.',
   advice: 'Pass values as KEYS and ARGV. `SCRIPT FLUSH` frees the memory; clients then load their scripts again.',
   source: 'redis.io, "Scripting with Lua", script parameterization',
   explains: ['memory/full-noeviction', 'memory/near-limit', 'memory/eviction-churn', 'memory/eviction-burst'],
@@ -60,7 +60,8 @@ export default defineCause({
         severity: (!limit || used < limit / 2) && 'warning',
         remedies: [
           fix(
-            'Remove the cached scripts. Clients that call EVALSHA get NOSCRIPT once, and most then load their script again',
+            'Remove the cached scripts. Clients that call EVALSHA get NOSCRIPT once, ' +
+              'and most then load their script again',
             administer(at, 'SCRIPT', 'FLUSH'),
             { runbook: 'flush-scripts' },
           ),

@@ -12,8 +12,7 @@ export default defineCause({
   detection:
     'The kernel reports that at least 16 MiB and a tenth of the process are in swap (`VmSwap`). A few idle pages ' +
     'there are harmless. For a remote server, the only hint is a process that takes much less memory than Redis uses.',
-  advice:
-    'Give the machine more memory or store less, then bring the pages back from swap. ' + 'Keep `vm.swappiness` low.',
+  advice: 'Give the machine more memory or store less, then bring the pages back from swap. Keep `vm.swappiness` low.',
   source: 'redis.io, "Diagnosing latency issues", latency induced by swapping',
   needs: ['info'],
   explains: ['latency/stall', 'latency/slow-command', 'network/slow-path', 'latency/fork'],

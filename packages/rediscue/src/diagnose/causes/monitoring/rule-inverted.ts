@@ -1,3 +1,4 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import { faultInFile } from '../declared/faults.ts';
 import { defineFileCause, type ProjectView, type Verdict } from '../define.ts';
 import { whyInverted } from './promql/inverted.ts';
@@ -46,8 +47,10 @@ export default defineFileCause({
 });
 
 /** Alerts that are meant to fire while all is healthy. */
-const intended =
-  /watchdog|dead_?man|heartbeat|always|recover|resolved|restored|back_?(up|online)|(is|has_?come)_?up$|_?healthy$|^\w*up$|test/i;
+const intended = anyPattern(
+  /watchdog|dead_?man|heartbeat|always|recover|resolved|restored/i,
+  /back_?(up|online)|(is|has_?come)_?up$|_?healthy$|^\w*up$|test/i,
+);
 const quiet = /^(none|info|informational|debug|ok|page_none|heartbeat)$/i;
 
 /** Only what the expression shows for certain. */

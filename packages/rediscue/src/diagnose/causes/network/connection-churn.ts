@@ -48,7 +48,9 @@ export default defineCause({
     bad: [
       {
         name: 'a connection for each page',
-        says: '750 new connections a second, one for every 2 commands, and they are closed again. The newest came from 192.0.2.7',
+        says:
+          '750 new connections a second, one for every 2 commands, and they are closed again. ' +
+          'The newest came from 192.0.2.7',
         facts: {
           ...inFiveSeconds(
             { total_connections_received: 3750, total_commands_processed: 7000 },

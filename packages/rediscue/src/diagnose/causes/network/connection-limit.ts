@@ -73,7 +73,8 @@ export default defineCause({
       ...hurt(at, 'critical'),
       summary:
         `${at.subject} accepts no more connections: ` +
-        `${starved && !refused ? 'it has no file descriptors left' : 'its limit is reached'}${numbers.length > 0 ? ` (${numbers.join(', ')})` : ''}.${holders(at)}`,
+        `${starved && !refused ? 'it has no file descriptors left' : 'its limit is reached'}` +
+        `${numbers.length > 0 ? ` (${numbers.join(', ')})` : ''}.${holders(at)}`,
       why: `the limit of connections of ${at.subject} is reached`,
       evidence: ['speak', 'rates', 'clients', starved && 'process'],
       remedies: [

@@ -21,8 +21,8 @@ export const namesOnBridge = inConnections(({ target, program, server, link, add
   return {
     which: host,
     summary:
-      `\`${program.name}\` connects to \`${host}\`, but in Docker's default network, containers can't find each other ` +
-      'by name.',
+      `\`${program.name}\` connects to \`${host}\`, but in Docker's default network, ` +
+      "containers can't find each other by name.",
     why: `the container has no network in which ${host} is a name`,
     evidence: ['target', programs(program, ...(meant ? [meant] : []))],
     where: [program.place, placeOf(target, 'host')],
@@ -34,7 +34,8 @@ export const namesOnBridge = inConnections(({ target, program, server, link, add
             program.place,
           )
         : change(
-            `Start \`${name}\` first, and add \`--link ${name}:${host}\`. Or start both with \`--network\` and one network`,
+            `Start \`${name}\` first, and add \`--link ${name}:${host}\`. ` +
+              'Or start both with `--network` and one network',
             program.place,
             { find: 'docker run ', replace: `docker run --link ${name}:${host} ` },
           ),

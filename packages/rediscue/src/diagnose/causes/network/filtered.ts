@@ -63,7 +63,8 @@ const closed = (from: string): Record<string, string> => {
     'k8s/shop.yaml':
       pod('shop', '{name: shop, image: "shop:1", env: [{name: REDIS_HOST, value: cache}]}') +
       pod('cache', '{name: cache, image: "valkey/valkey:8"}') +
-      'apiVersion: v1\nkind: Service\nmetadata:\n  name: cache\nspec:\n  selector: {app: cache}\n  ports: [{port: 6379}]\n',
+      'apiVersion: v1\nkind: Service\nmetadata:\n  name: cache\nspec:\n' +
+      '  selector: {app: cache}\n  ports: [{port: 6379}]\n',
     'k8s/policy.yaml':
       'apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata:\n  name: cache\nspec:\n' +
       '  podSelector:\n    matchLabels: {app: cache}\n  ingress:\n' +
@@ -75,7 +76,8 @@ const lambda = (from: string): Record<string, string> => ({
   'main.tf':
     'resource "aws_security_group" "app" {\n  name = "app"\n}\n' +
     'resource "aws_security_group" "ops" {\n  name = "ops"\n}\n' +
-    'resource "aws_security_group" "redis" {\n  name = "redis"\n  ingress {\n    from_port = 6379\n    to_port = 6379\n' +
+    'resource "aws_security_group" "redis" {\n  name = "redis"\n  ingress {\n' +
+    '    from_port = 6379\n    to_port = 6379\n' +
     `    protocol = "tcp"\n    ${from}\n  }\n}\n` +
     'resource "aws_elasticache_replication_group" "cache" {\n  replication_group_id = "cache"\n' +
     '  subnet_group_name = "shop"\n  security_group_ids = [aws_security_group.redis.id]\n}\n' +
@@ -187,7 +189,8 @@ export default defineCause({
         files: {
           'main.tf':
             'data "aws_vpc" "default" {\n  default = true\n}\n' +
-            'data "aws_subnets" "all" {\n  filter {\n    name = "vpc-id"\n    values = [data.aws_vpc.default.id]\n  }\n}\n' +
+            'data "aws_subnets" "all" {\n  filter {\n    name = "vpc-id"\n' +
+            '    values = [data.aws_vpc.default.id]\n  }\n}\n' +
             'resource "aws_db_subnet_group" "db" {\n  subnet_ids = data.aws_subnets.all.ids\n}\n' +
             'resource "aws_elasticache_replication_group" "cache" {\n  engine = "redis"\n}\n',
         },

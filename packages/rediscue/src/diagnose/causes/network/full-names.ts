@@ -28,9 +28,10 @@ export const shortNames = inConnections(({ target, program, address, consumer },
   const place = placeOf(target, 'host');
   const isTemplate = /(?:^|\/)templates\//.test(place?.file ?? '');
   const namespace = space ?? (isTemplate ? '{{ .Release.Namespace }}' : groupName(program.group));
+  const reason = 'nginx looks names up without the search domains of the pod';
   return {
     which: host,
-    summary: `\`${program.name}\` can't resolve \`${host}\`: nginx looks names up without the search domains of the pod.`,
+    summary: `\`${program.name}\` can't resolve \`${host}\`: ${reason}.`,
     why: 'nginx needs the full name of a Service',
     evidence: ['target', programs(program)],
     where: place,

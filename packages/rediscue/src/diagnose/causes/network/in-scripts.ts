@@ -11,7 +11,9 @@ export const hostsInScripts = (project: ProjectView): CauseFinding[] =>
     return {
       ...faultInFile({
         which: [place.file, host],
-        summary: `\`${program.name}\` starts with a script that connects to \`${host}\`, but the service is called \`${meant.name}\`.`,
+        summary:
+          `\`${program.name}\` starts with a script that connects to \`${host}\`, ` +
+          `but the service is called \`${meant.name}\`.`,
         fix: `Use the name ${meant.name}`,
         places: [place],
         exact: { find: host, replace: meant.name },

@@ -24,9 +24,10 @@ export default defineCause({
   meaning:
     'The DNS server answered that this name does not exist. The application fails before it sends anything to Redis.',
   detection:
-    'The DNS server answers NXDOMAIN (ENOTFOUND) at once. If it is silent or fails, that is ' +
-    'network/resolver-unreachable instead. In files: nothing around the application has the name, but a Redis has a ' +
-    'similar one, or is the only one. In Kubernetes, a Service of the name may be in another namespace, or no Service leads to the server.',
+    'The DNS server answers NXDOMAIN (ENOTFOUND) at once. ' +
+    'If it is silent or fails, that is network/resolver-unreachable instead. ' +
+    'In files: nothing around the application has the name, but a Redis has a similar one, or is the only one. ' +
+    'In Kubernetes, a Service of the name may be in another namespace, or no Service leads to the server.',
   advice:
     'Correct the name where it is set, or create the DNS record. The name of a container service works only ' +
     'inside its network.',
@@ -88,10 +89,10 @@ export default defineCause({
       const [unset] = consumer.unset;
       const called = name === 'localhost' ? 'its service is at `localhost`' : `the ${kind} is called \`${name}\``;
       const but = namespace === null ? called : `that Service is in the namespace \`${namespace}\``;
+      const unless = unset ? ` unless ${unset.name} is set` : '';
       return {
         which: host,
-        summary:
-          `\`${program.name}\` connects to \`${host}\`${unset ? ` unless ${unset.name} is set` : ''}, ` + `but ${but}.`,
+        summary: `\`${program.name}\` connects to \`${host}\`${unless}, but ${but}.`,
         why: `no ${kind} is called ${host}${namespace === null ? '' : ' there'}`,
         evidence: ['target', programs(program, server)],
         where: place,

@@ -1,3 +1,4 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import { sourceText } from '../declared/places.ts';
 import { defineCause, type EndpointView } from '../define.ts';
 import { noHandshake, notSpoken, serverProcess } from '../example-parts.ts';
@@ -19,8 +20,10 @@ const names: Record<string, string> = {
 };
 
 /** Programs that forward connections, as container engines do: the server behind them may be Redis. */
-const passesOn =
-  /^(haproxy|envoy|nginx|traefik|stunnel4?|ghostunnel|ssh|sshd|autossh|socat|kubectl|twemproxy|nutcracker|predixy|cloud_sql_proxy|tailscaled|systemd|xinetd|inetd)$/;
+const passesOn = anyPattern(
+  /^(haproxy|envoy|nginx|traefik|stunnel4?|ghostunnel|ssh|sshd|autossh|socat|kubectl)$/,
+  /^(twemproxy|nutcracker|predixy|cloud_sql_proxy|tailscaled|systemd|xinetd|inetd)$/,
+);
 
 /** The name of the process that listens, when it is known to be no Redis and to pass nothing on. */
 function stranger(at: EndpointView): string | null {

@@ -1,4 +1,5 @@
 import { addressText } from '../../../common/address.ts';
+import { anyPattern } from '../../../common/any-pattern.ts';
 import { isOwnMachine } from '../../../common/own-machine.ts';
 import { isAboutTests } from '../../../common/pipelines.ts';
 import type { DeclaredConnection } from '../declared/connections.ts';
@@ -8,8 +9,10 @@ import type { CauseFinding, ProgramView, ProjectView } from '../define.ts';
 import { change, useAddress } from '../fixes/index.ts';
 
 /** Commands that may give the runner a server, a tunnel or a name of its own, also by a line for its hosts file. */
-const preparing =
-  /\/etc\/hosts|\b127\.0\.0\.1\s+[a-z]|\b(docker|podman|nerdctl|kubectl|minikube|redis-server|valkey-server|memurai|socat|iptables|ssh)\b/;
+const preparing = anyPattern(
+  /\/etc\/hosts|\b127\.0\.0\.1\s+[a-z]/,
+  /\b(docker|podman|nerdctl|kubectl|minikube|redis-server|valkey-server|memurai|socat|iptables|ssh)\b/,
+);
 
 /** A job of GitHub Actions that runs on the runner itself, with its service containers. */
 interface RunnerJob {
@@ -50,8 +53,8 @@ export function serviceNameOnRunner(connection: DeclaredConnection, project: Pro
     ...mildly(project),
     which: at.job.name,
     summary:
-      `The job \`${at.job.name}\` runs on the runner itself, where the name \`${at.host}\` does not exist. There, the ` +
-      `service is at ${addressText(right)}${isPublished ? '' : ', once it has `ports: ["6379:6379"]`'}.`,
+      `The job \`${at.job.name}\` runs on the runner itself, where the name \`${at.host}\` does not exist. ` +
+      `There, the service is at ${addressText(right)}${isPublished ? '' : ', once it has `ports: ["6379:6379"]`'}.`,
     why: `only jobs in a container know the name ${at.host}`,
     evidence: ['target', programs(at.job, service)],
     where: placeOf(target, 'host'),

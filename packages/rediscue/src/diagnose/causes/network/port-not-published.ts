@@ -150,7 +150,9 @@ export default defineCause({
       why: `port ${port} of ${meant.name} is not published`,
       evidence: ['target', programs(meant)],
       where: [meant.place, place],
-      fix: `Publish the port on loopback: add \`${isByHand ? `-p 127.0.0.1:${port}:${port}` : `ports: ["127.0.0.1:${port}:${port}"]`}\` to ${meant.name}`,
+      fix:
+        'Publish the port on loopback: add ' +
+        `\`${isByHand ? `-p 127.0.0.1:${port}:${port}` : `ports: ["127.0.0.1:${port}:${port}"]`}\` to ${meant.name}`,
       exact: publishing(meant, port),
     };
   }),
@@ -194,7 +196,8 @@ export default defineCause({
         files: {
           '.github/workflows/ci.yml':
             'on: push\njobs:\n  test:\n    runs-on: ubuntu-latest\n' +
-            '    services:\n      redis:\n        image: redis:7\n    env:\n      REDIS_URL: redis://localhost:6379/0\n    steps:\n      - run: npm test\n',
+            '    services:\n      redis:\n        image: redis:7\n    env:\n' +
+            '      REDIS_URL: redis://localhost:6379/0\n    steps:\n      - run: npm test\n',
         },
         at: '.github/workflows/ci.yml:7',
       },
@@ -245,7 +248,8 @@ export default defineCause({
         files: {
           '.github/workflows/ci.yml':
             'on: push\njobs:\n  test:\n    runs-on: ubuntu-latest\n' +
-            '    services:\n      redis:\n        image: redis:7\n        ports: ["6379:6379"]\n    env:\n      REDIS_URL: redis://localhost:6379/0\n    steps:\n      - run: npm test\n',
+            '    services:\n      redis:\n        image: redis:7\n        ports: ["6379:6379"]\n    env:\n' +
+            '      REDIS_URL: redis://localhost:6379/0\n    steps:\n      - run: npm test\n',
         },
       },
       {

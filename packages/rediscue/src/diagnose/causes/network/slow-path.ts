@@ -61,7 +61,8 @@ export default defineCause({
     return {
       summary:
         `The network to ${at.subject} is slow: a PING takes ${Math.round(median)} ` +
-        `ms${attempt.ms < slowMs ? '' : ` and connecting ${Math.round(attempt.ms)} ms`}.${isQuick ? ' The server itself needs almost none of that.' : ''}`,
+        `ms${attempt.ms < slowMs ? '' : ` and connecting ${Math.round(attempt.ms)} ms`}.` +
+        `${isQuick ? ' The server itself needs almost none of that.' : ''}`,
       evidence: ['ping', 'connect', 'latency', 'rates'],
       remedies: [
         fix('Run the application closer to its Redis, or send its commands in pipelines'),

@@ -26,7 +26,8 @@ export function startWithDataLeft(at: EndpointView, folder: string): Action | nu
     // The other parts have writes that the snapshot may have, too.
     const emptied = parts.filter((part) => part !== base).map(({ file }) => run('cp', '/dev/null', file));
     return fix(
-      `${lead} the ${plural(snapshot.keys ?? 0, 'key')} of ${snapshot.file}, saved at ${savedAt}. Later writes are lost`,
+      `${lead} the ${plural(snapshot.keys ?? 0, 'key')} of ${snapshot.file}, saved at ${savedAt}. ` +
+        'Later writes are lost',
       [run('cp', '-p', snapshot.file, base.file), emptied, ...finish],
       more,
     );

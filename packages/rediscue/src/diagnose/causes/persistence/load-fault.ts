@@ -179,5 +179,8 @@ export function damage({ event, file }: LoadFault): string {
   const offset = file?.offset ?? (event?.detail.offset === undefined ? null : Number(event.detail.offset));
   const reason = event?.detail.reason ?? (file?.reason == null ? event?.detail.how : damageIn(file.reason));
   const size = file === undefined || file.bytes <= 0 ? '' : ` of ${numberText(file.bytes)}`;
-  return `${offset === null || Number.isNaN(offset) ? '' : ` at byte ${numberText(offset)}${size}`}${reason ? ` (${reason})` : ''}`;
+  return (
+    `${offset === null || Number.isNaN(offset) ? '' : ` at byte ${numberText(offset)}${size}`}` +
+    `${reason ? ` (${reason})` : ''}`
+  );
 }

@@ -82,7 +82,9 @@ export default defineCause({
     const reason = declaredToLast(server, project);
     if (reason === null) return null;
     return {
-      summary: `${server.name} saves nothing (save "", appendonly no) although ${reason.words}: a restart loses everything.`,
+      summary:
+        `${server.name} saves nothing (save "", appendonly no) although ${reason.words}: ` +
+        'a restart loses everything.',
       where: [placeOfSetting(server, 'save'), reason.place && reason.place],
       fix: `Turn on the append-only file of ${server.name}: \`appendonly yes\`. ${backUpFirst}`,
     };

@@ -1,13 +1,16 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import type { EndpointView } from '../define.ts';
 import { type Action, administer, edit, fix, run, serverUser } from '../fixes/index.ts';
 import { appendOnlyOn, atLeast, portOf } from '../live/index.ts';
 import { afterCopy, copyTo, keepFilesIn } from './recover.ts';
 
+const systemFolder = anyPattern(
+  /^\/(?:(?:home|media|mnt|opt|run|srv|tmp|var(?:\/(?:lib|log|run|www))?)\/?)?$/,
+  /^\/(?:bin|boot|dev|etc|lib\w*|proc|root|sbin|sys|usr)(?:\/|$)/,
+);
+
 /** Folders of the system. A server that is started there by hand, without `dir`, would keep its data in them. */
-export const isOfSystem = (directory: string): boolean =>
-  /^\/(?:(?:home|media|mnt|opt|run|srv|tmp|var(?:\/(?:lib|log|run|www))?)\/?)?$|^\/(?:bin|boot|dev|etc|lib\w*|proc|root|sbin|sys|usr)(?:\/|$)/.test(
-    directory,
-  );
+export const isOfSystem = (directory: string): boolean => systemFolder.test(directory);
 
 /** Accounts of people begin here; those below, and the last one, only run services. */
 const firstPerson = 1000;

@@ -64,8 +64,8 @@ export default defineCause({
       remedies: [
         !isModule && stop,
         fix(
-          `${isModule ? 'Stop' : 'If the answer is UNKILLABLE, the script has already written: wait for it, or stop'} ` +
-            'the server without saving. Writes since the last save are lost' +
+          (isModule ? 'Stop' : 'If the answer is UNKILLABLE, the script has already written: wait for it, or stop') +
+            ' the server without saving. Writes since the last save are lost' +
             (persists(at) === true ? '' : ': all data, if it saves nothing'),
           [administer(at, 'SHUTDOWN', 'NOSAVE'), start(at)],
         ),

@@ -18,8 +18,8 @@ export function travisWithoutServer(project: ProjectView): CauseFinding[] {
           severity: project.look === 'live' ? 'warning' : 'error',
           summary: hasService
             ? `Travis CI starts its service for Redis only on Linux. On ${names}, no Redis is running.`
-            : `The tests on Travis CI have no Redis: ${user ? placeText(user) : 'a client'} ${address ? 'names' : 'connects to'} ` +
-              'the machine of the build, where none is started.',
+            : `The tests on Travis CI have no Redis: ${user ? placeText(user) : 'a client'} ` +
+              `${address ? 'names' : 'connects to'} the machine of the build, where none is started.`,
           why: 'Travis CI starts no Redis there',
           evidence: { probe: 'objects', subject: place.file },
           where: hasService ? [...systems.map((each) => each.place), place] : [place, user],

@@ -106,7 +106,9 @@ export default defineCause({
           config: { value: { values: { maxclients: '992' } } },
           log: logOf('ready', {
             kind: 'open-files-reduced',
-            text: 'Current maximum open files is 1024. maxclients has been reduced to 992 to compensate for low ulimit.',
+            text:
+              'Current maximum open files is 1024. ' +
+              'maxclients has been reduced to 992 to compensate for low ulimit.',
             detail: { limit: '1024', maxclients: '992' },
           }),
         },

@@ -79,7 +79,8 @@ function seen(at: EndpointView): { words: string; remedies: Some<Action> } | nul
         };
       const busy = state === 'R' || (at.get('cpu')?.mainThreadShare ?? 0) > 0.8;
       const words = busy
-        ? `${who} is busy with ${isWaiting ? 'commands, or waits for its turn on the CPU' : 'one long command or script, or with many'}`
+        ? `${who} is busy with ` +
+          `${isWaiting ? 'commands, or waits for its turn on the CPU' : 'one long command or script, or with many'}`
         : `${who} is in state ${state} and does not answer its clients`;
       return {
         words,
@@ -121,10 +122,10 @@ export default defineCause({
     'The kernel accepts connections for the process, but the process does not read them: it is stopped, stuck or ' +
     'busy. Clients hang until their own time-out, if they have one.',
   detection:
-    'The connection opens, but neither plain text nor TLS gets an answer in time, and the connection stays open. Or ' +
-    'the server falls silent after its first answer. Or it answers another connection while a write waits (paused). The ' +
-    'state of the process shows why, if it can be seen. A silent program that is known not to be Redis is ' +
-    '`network/not-redis`. A server that answers only with TLS, or only without, has a TLS code.',
+    'The connection opens, but neither plain text nor TLS gets an answer in time, and the connection stays open. ' +
+    'Or the server falls silent after its first answer. Or it answers another connection while a write waits ' +
+    '(paused). The state of the process shows why, if it can be seen. A silent program that is known not to be ' +
+    'Redis is `network/not-redis`. A server that answers only with TLS, or only without, has a TLS code.',
   advice: 'Continue a stopped process. Find out what a stuck one waits for, and restart it only after that.',
   needs: ['connect', 'speak'],
   explains: ['latency/stall', ...staleReplicas, 'container/unhealthy'],

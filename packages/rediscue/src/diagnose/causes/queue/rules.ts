@@ -141,8 +141,8 @@ function unacknowledged(queue: Queue, all: Queues): QueueMessage | null {
       gone >= 1000 ? `At least ${numberText(gone)} were deleted from the stream, which leaves them pending.` : '',
     ],
     advice:
-      'Let the consumers send XACK for each entry that they have handled. XAUTOCLAIM hands the old ones to a consumer ' +
-      'again, and since Redis 7.0 forgets those that were deleted',
+      'Let the consumers send XACK for each entry that they have handled. ' +
+      'XAUTOCLAIM hands the old ones to a consumer again, and since Redis 7.0 forgets those that were deleted',
   };
 }
 

@@ -119,7 +119,9 @@ function unheard(at: EndpointView): CauseFinding | null {
   if (at.info('master_link_status') !== 'up' || silent === undefined || silent < Math.max(25, 2.5 * period))
     return null;
   return {
-    summary: `The replica ${at.subject} has heard nothing from its primary for ${silent} s, although the link counts as up.`,
+    summary:
+      `The replica ${at.subject} has heard nothing from its primary for ${silent} s, ` +
+      'although the link counts as up.',
     evidence: ['info'],
     remedies: fix('Check the link to the primary', call(at, 'INFO', 'replication')),
   };

@@ -34,15 +34,15 @@ export default defineCause({
     const isUndone =
       role === 'primary' || (role === 'replica' && source !== undefined && addressText(source) !== addressText(pin));
     const hasFile = (at.info('config_file') ?? '') !== '';
+    const roleNow =
+      role === 'primary' ? 'the primary' : `a replica of ${source ? addressText(source) : 'another server'}`;
     return {
       severity: !isUndone && !hasFile && 'warning',
       summary:
-        `The start command of ${at.subject}${by} has --replicaof ` +
-        `${addressText(pin)}${
-          isUndone
-            ? `, but it is ${role === 'primary' ? 'the primary' : `a replica of ${source ? addressText(source) : 'another server'}`} now: its next restart undoes the failover`
-            : ': a restart after a failover would undo it'
-        }.`,
+        `The start command of ${at.subject}${by} has --replicaof ${addressText(pin)}` +
+        (isUndone
+          ? `, but it is ${roleNow} now: its next restart undoes the failover.`
+          : ': a restart after a failover would undo it.'),
       evidence: [probe, 'info', 'role'],
       where: where,
       remedies: fix(

@@ -242,10 +242,13 @@ function onPrimary(at: EndpointView): CauseFinding | null {
   if (!isUnderWay && replicas.length === 0 && !overflows) return null;
   const backlog = at.infoNumber('repl_backlog_size') ?? at.configNumber('repl-backlog-size');
   const larger = Math.ceil(Math.max(64 * mebibyte, 4 * (backlog ?? 0)) / mebibyte);
+  const backlogSize = backlog === undefined ? '' : ` of ${bytes(backlog)}`;
   return {
     summary:
       `${at.subject} sends full copies to its replicas again and again (${full ?? logged.length} so far): ` +
-      `${overflows ? "the replicas' output buffer limit is too small" : `the backlog${backlog === undefined ? '' : ` of ${bytes(backlog)}`} or the replicas' output buffer limit is too small for the writes`}.`,
+      (overflows
+        ? "the replicas' output buffer limit is too small."
+        : `the backlog${backlogSize} or the replicas' output buffer limit is too small for the writes.`),
     evidence: ['info', 'log', 'rates', 'config'],
     concerns: at.target.endpoints.filter((each) => copiesFrom(each, at)).map(({ subject }) => subject),
     remedies: changeSettings(at, roomFor(larger), { title: 'Give replicas a larger backlog and output buffer' }),

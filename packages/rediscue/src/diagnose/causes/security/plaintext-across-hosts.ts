@@ -1,4 +1,5 @@
 import { addressText } from '../../../common/address.ts';
+import { anyPattern } from '../../../common/any-pattern.ts';
 import { isOwnMachine, isPrivateIpv4 } from '../../../common/own-machine.ts';
 import { serverKind } from '../../../facts/server-kind.ts';
 import { inConnections } from '../declared/faults.ts';
@@ -65,7 +66,9 @@ export default defineCause({
       which: name,
       summary: `${name} sends its password unencrypted to ${addressText(address)}, which is on another machine.`,
       where: placeOf(target, 'host'),
-      fix: `Turn on TLS ${service ? `in ${service.console}` : 'on the server (tls-port, tls-cert-file, tls-key-file)'}, then use rediss:// here`,
+      fix:
+        `Turn on TLS ${service ? `in ${service.console}` : 'on the server (tls-port, tls-cert-file, tls-key-file)'}, ` +
+        'then use rediss:// here',
     };
   }),
   examples: {
@@ -126,8 +129,11 @@ export default defineCause({
  * Names of private networks and of documentation, and addresses that are not routed. Source: RFC 1918, 2606, 4193,
  * 6598, 6762, 8375.
  */
-const privateName =
-  /(^|\.)(local|localhost|localdomain|internal|intranet|private|corp|home|lan|svc|test|invalid|example|consul|arpa|example\.(com|net|org))$|\.svc(\.|$)/i;
+const privateName = anyPattern(
+  /(^|\.)(local|localhost|localdomain|internal|intranet|private|corp|home|lan)$/i,
+  /(^|\.)(svc|test|invalid|example|consul|arpa|example\.(com|net|org))$/i,
+  /\.svc(\.|$)/i,
+);
 const documented = /^(192\.0\.2|198\.51\.100|203\.0\.113)\./;
 
 function isPublic(host: string): boolean {

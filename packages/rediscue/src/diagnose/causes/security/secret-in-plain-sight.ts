@@ -184,9 +184,8 @@ const isMadeUp = ({ how, shape, isObvious }: LiteralSecret): boolean =>
 
 const isForTests = ({ variant }: LiteralSecret, file: string): boolean =>
   isTrialVariant(variant) ||
-  /(^|\/)(tests?|specs?|__tests__|e2e|fixtures?|examples?|samples?|mocks?|benchmarks?)\/|[._-](test|spec)s?\.[^/]*$/i.test(
-    file,
-  );
+  /(^|\/)(tests?|specs?|__tests__|e2e|fixtures?|examples?|samples?|mocks?|benchmarks?)\//i.test(file) ||
+  /[._-](test|spec)s?\.[^/]*$/i.test(file);
 
 function holderOf(name: string, { how, by, format }: LiteralSecret, { line }: FilePlace): string {
   if (how === 'command') return `The start command of ${by}`;

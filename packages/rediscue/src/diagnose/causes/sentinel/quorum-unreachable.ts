@@ -41,7 +41,9 @@ export default defineCause({
     if (gone.length === 0 && !isComplete && uptime !== undefined && uptime < settlingSeconds)
       return {
         undecided: `whether the Sentinels of "${primary.name}" reach a quorum`,
-        needs: `another check in a few seconds: ${at.subject} started ${uptime} s ago and may not have found the others yet`,
+        needs:
+          `another check in a few seconds: ${at.subject} started ${uptime} s ago and ` +
+          'may not have found the others yet',
       };
     const known = primary.sentinelList.length + 1;
     const impossible = primary.quorum > known;

@@ -80,7 +80,9 @@ export default defineCause({
       return {
         subject: first.place.file,
         which: name,
-        summary: `The files start only ${known} Sentinel${known === 1 ? '' : 's'} for "${name}": failovers are not reliable.`,
+        summary:
+          `The files start only ${known} Sentinel${known === 1 ? '' : 's'} for "${name}": ` +
+          'failovers are not reliable.',
         evidence: programs(first, ...all.filter((each) => each !== first)),
         where: first.format === 'redis-conf' ? place : first.place,
         concerns: all.flatMap((sentinel) => endpointsOf(project, sentinel)),

@@ -36,7 +36,9 @@ export default defineCause({
     return {
       summary:
         `No Sentinel monitors "${name}"; ` +
-        `${known.length > 0 ? `they monitor ${known.map((each) => `"${each}"`).join(', ')}` : 'they monitor nothing at all'}.`,
+        (known.length > 0
+          ? `they monitor ${known.map((each) => `"${each}"`).join(', ')}.`
+          : 'they monitor nothing at all.'),
       evidence: cite('sentinel', first.at, ...others.map(({ at }) => at)),
       where: placeOf(target),
       remedies: [

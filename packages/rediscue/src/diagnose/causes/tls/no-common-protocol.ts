@@ -1,11 +1,15 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import { defineCause, type EndpointView } from '../define.ts';
 import { noHandshake, notSpoken, tls } from '../example-parts.ts';
 import { type Action, edit, fix, type Step, through } from '../fixes/index.ts';
 import { hurt } from '../live/index.ts';
 import { ownHandshake } from './certificate.ts';
 
-const codes =
-  /UNSUPPORTED_PROTOCOL|ALERT_PROTOCOL_VERSION|NO_PROTOCOLS_AVAILABLE|VERSION_TOO_LOW|VERSION_TOO_HIGH|NO_SHARED_CIPHER|NO_CIPHERS_AVAILABLE|ALERT_HANDSHAKE_FAILURE|ALERT_INSUFFICIENT_SECURITY|NO_SUITABLE_SIGNATURE_ALGORITHM|NO_SHARED_GROUP|UNSUPPORTED_SSL_VERSION|WRONG_SSL_VERSION/;
+const codes = anyPattern(
+  /UNSUPPORTED_PROTOCOL|ALERT_PROTOCOL_VERSION|NO_PROTOCOLS_AVAILABLE|VERSION_TOO_LOW|VERSION_TOO_HIGH/,
+  /NO_SHARED_CIPHER|NO_CIPHERS_AVAILABLE|ALERT_HANDSHAKE_FAILURE|ALERT_INSUFFICIENT_SECURITY/,
+  /NO_SUITABLE_SIGNATURE_ALGORITHM|NO_SHARED_GROUP|UNSUPPORTED_SSL_VERSION|WRONG_SSL_VERSION/,
+);
 
 /** No client gets in any more that could set it: the file is changed, and the server is started again. */
 function allowCurrent(at: EndpointView): Action {

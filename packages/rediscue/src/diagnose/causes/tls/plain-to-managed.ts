@@ -148,8 +148,8 @@ function withTls({ host, port, place, isUrl }: PlainUse): Action {
 }
 
 /**
- * For programs that have no TLS, which only a person knows: the port lets passwords through as plain text, so no program
- * opens it. The attribute has another name since release 4 of the provider.
+ * For programs that have no TLS, which only a person knows: the port lets passwords through as plain text, so no
+ * program opens it. The attribute has another name since release 4 of the provider.
  */
 function openPort({ place, data: { onlyTls } }: ObjectOf<'managed-redis'>, project: ProjectView): Action {
   const provider = project.objects('terraform-provider').find(({ data }) => data.name === 'azurerm')?.data;

@@ -106,7 +106,8 @@ export default defineCause({
         files: {
           'app.json': '{"addons": ["heroku-redis:premium-0"]}\n',
           'app.rb':
-            "require 'redis'\nRedis.new(url: ENV['REDIS_URL'], ssl_params: { verify_mode: OpenSSL::SSL::VERIFY_NONE })\n",
+            "require 'redis'\n" +
+            "Redis.new(url: ENV['REDIS_URL'], ssl_params: { verify_mode: OpenSSL::SSL::VERIFY_NONE })\n",
         },
       },
       {

@@ -1,3 +1,4 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import { isObject } from '../../../common/json.ts';
 import { CallFailed } from '../call.ts';
 import { at, text } from '../facts/json.ts';
@@ -27,8 +28,10 @@ export interface Fault {
   why: string;
 }
 
-const ofLogin =
-  /^(ExpiredToken|RequestExpired|InvalidClientTokenId|UnrecognizedClient|InvalidSignature|SignatureDoesNotMatch|AuthFailure|InvalidAccessKeyId|IncompleteSignature|MissingAuthenticationToken|OptInRequired|InvalidToken)/;
+const ofLogin = anyPattern(
+  /^(ExpiredToken|RequestExpired|InvalidClientTokenId|UnrecognizedClient|InvalidSignature|SignatureDoesNotMatch)/,
+  /^(AuthFailure|InvalidAccessKeyId|IncompleteSignature|MissingAuthenticationToken|OptInRequired|InvalidToken)/,
+);
 const ofRights = /^(AccessDenied|UnauthorizedOperation|NotAuthorized|AuthorizationError)/;
 
 /** Throws what is no failed call. */

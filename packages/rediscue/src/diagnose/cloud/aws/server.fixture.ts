@@ -1,4 +1,5 @@
 import type { World } from '../../../../../../testbed/index.ts';
+import { anyPattern } from '../../../common/any-pattern.ts';
 import { type FakeRequest, startApi } from '../json-server.fixture.ts';
 import { accountId, keys, Refusal, signedFor } from './signature.fixture.ts';
 import { toXml } from './xml.fixture.ts';
@@ -99,8 +100,10 @@ const inputs: Readonly<Record<string, RegExp>> = {
   DescribeTaskDefinition: /^(taskDefinition|include)$/,
   ListTasks: /^(cluster|serviceName|desiredStatus|maxResults|nextToken)$/,
   DescribeTasks: /^(cluster|tasks|include)$/,
-  RegisterTaskDefinition:
-    /^(family|taskRoleArn|executionRoleArn|networkMode|containerDefinitions|volumes|placementConstraints|requiresCompatibilities|cpu|memory|tags|runtimePlatform)$/,
+  RegisterTaskDefinition: anyPattern(
+    /^(family|taskRoleArn|executionRoleArn|networkMode|containerDefinitions|volumes)$/,
+    /^(placementConstraints|requiresCompatibilities|cpu|memory|tags|runtimePlatform)$/,
+  ),
   UpdateService: /^(cluster|service|taskDefinition|forceNewDeployment|desiredCount)$/,
   ListFunctions: /^(MaxItems|Marker|FunctionVersion)$/,
   DescribeSecurityGroups: /^(Filter\.\d+\.(Name|Value\.\d+)|MaxResults|NextToken)$/,

@@ -21,12 +21,15 @@ export class Refusal extends Error {
 const hash = (data: string): string => createHash('sha256').update(data).digest('hex');
 const hmac = (key: string | Buffer, data: string): Buffer => createHmac('sha256', key).update(data).digest();
 
+const credential = String.raw`(\w+)/(\d+)/([\w-]+)/([\w-]+)/aws4_request`;
+const authorizationHeader = new RegExp(
+  String.raw`^AWS4-HMAC-SHA256 Credential=${credential}, SignedHeaders=([\w;-]+), Signature=(\w+)$`,
+);
+
 /** The scope of a signature (Signature Version 4), which has to be right. */
 export function signedFor({ headers, method, url, body }: FakeRequest): { region: string; service: string } {
   const [, id, date = '', region = '', service = '', names = '', signature] =
-    /^AWS4-HMAC-SHA256 Credential=(\w+)\/(\d+)\/([\w-]+)\/([\w-]+)\/aws4_request, SignedHeaders=([\w;-]+), Signature=(\w+)$/.exec(
-      headers.authorization ?? '',
-    ) ?? [];
+    authorizationHeader.exec(headers.authorization ?? '') ?? [];
   if (id === undefined) throw new Refusal('MissingAuthenticationToken', 'Missing Authentication Token', 403);
   if (id !== keys.AWS_ACCESS_KEY_ID)
     throw new Refusal('InvalidClientTokenId', 'The security token included in the request is invalid.', 403);

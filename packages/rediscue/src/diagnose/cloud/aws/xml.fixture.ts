@@ -30,11 +30,15 @@ export function toXml(operation: string, answer: unknown, form: 'query' | 'ec2')
   const inner = elements(answer as Json, operation === 'Error' ? 'query' : form);
   if (operation === 'Error')
     return form === 'ec2'
-      ? `<?xml version="1.0" encoding="UTF-8"?>\n<Response><Errors><Error>${inner}</Error></Errors><RequestID>1</RequestID></Response>`
+      ? '<?xml version="1.0" encoding="UTF-8"?>\n' +
+          `<Response><Errors><Error>${inner}</Error></Errors><RequestID>1</RequestID></Response>`
       : `<ErrorResponse xmlns="http://aws.amazon.com/"><Error><Type>Sender</Type>${inner}</Error></ErrorResponse>`;
   return form === 'ec2'
-    ? `<?xml version="1.0" encoding="UTF-8"?>\n<${operation}Response xmlns="http://ec2.amazonaws.com/doc/2016-11-15/">\n    <requestId>1</requestId>\n${inner}</${operation}Response>`
-    : `<${operation}Response xmlns="http://aws.amazon.com/">\n  <${operation}Result>${inner}</${operation}Result>\n  <ResponseMetadata><RequestId>1</RequestId></ResponseMetadata>\n</${operation}Response>`;
+    ? '<?xml version="1.0" encoding="UTF-8"?>\n' +
+        `<${operation}Response xmlns="http://ec2.amazonaws.com/doc/2016-11-15/">\n` +
+        `    <requestId>1</requestId>\n${inner}</${operation}Response>`
+    : `<${operation}Response xmlns="http://aws.amazon.com/">\n  <${operation}Result>${inner}</${operation}Result>\n` +
+        `  <ResponseMetadata><RequestId>1</RequestId></ResponseMetadata>\n</${operation}Response>`;
 }
 
 function elements(value: Json, form: 'query' | 'ec2'): string {

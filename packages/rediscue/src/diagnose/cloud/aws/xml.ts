@@ -1,4 +1,5 @@
 import { parseXML } from '@aws-sdk/xml-builder';
+import { anyPattern } from '../../../common/any-pattern.ts';
 import { upperFirst } from '../../../common/text/letter-case.ts';
 
 /** Names of the API of EC2 that its client writes otherwise. */
@@ -11,8 +12,10 @@ const names: Readonly<Record<string, string>> = {
 };
 
 /** Lists whose entries have a name of their own: `<CacheClusters><CacheCluster>`. */
-const lists =
-  /^(ReplicationGroups|NodeGroups|NodeGroupMembers|CacheClusters|CacheNodes|ServerlessCaches|SecurityGroups|SecurityGroupIds|SubnetIds|EvaluationResults|ResourceSpecificResults|MissingContextValues)$/;
+const lists = anyPattern(
+  /^(ReplicationGroups|NodeGroups|NodeGroupMembers|CacheClusters|CacheNodes|ServerlessCaches|SecurityGroups)$/,
+  /^(SecurityGroupIds|SubnetIds|EvaluationResults|ResourceSpecificResults|MissingContextValues)$/,
+);
 
 /**
  * An answer in XML, in the form in which `aws … --output json` prints it. All values stay texts. Throws if it is of

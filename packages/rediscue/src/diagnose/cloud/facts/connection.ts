@@ -1,6 +1,7 @@
+const dotNetServer = String.raw`[\w.-]+(?::\d{1,5})?`;
+const dotNetOption = String.raw`password|user|name|ssl|abortConnect|allowAdmin|defaultDatabase|connect\w+|sync\w+`;
 /** `cache.example:6380,password=…,ssl=True`, as clients for .NET are given their server. */
-const ofDotNet =
-  /^([\w.-]+(?::\d{1,5})?)(?:,[\w.-]+(?::\d{1,5})?)*,\s*(?:password|user|name|ssl|abortConnect|allowAdmin|defaultDatabase|connect\w+|sync\w+)\s*=/i;
+const ofDotNet = new RegExp(String.raw`^(${dotNetServer})(?:,${dotNetServer})*,\s*(?:${dotNetOption})\s*=`, 'i');
 
 /** The first server of a connection string for .NET; null where the value is none. */
 export const serverOfDotNet = (value: string): string | null => ofDotNet.exec(value.trim())?.[1] ?? null;

@@ -5,9 +5,9 @@ import { refusedIn } from './refusals.ts';
 import { rolloutOf } from './rollout.ts';
 import type { Part } from './schema.ts';
 
+const collections = 'instances|clusters|connectors|services|functions';
 /** `projects/shop/locations/europe-west1/instances/cache` */
-const resource =
-  /^(?:\/\/[\w.-]+\/)?projects\/([^/]+)\/locations\/([^/]+)\/(instances|clusters|connectors|services|functions)\/([^/]+)$/;
+const resource = new RegExp(String.raw`^(?://[\w.-]+/)?projects/([^/]+)/locations/([^/]+)/(${collections})/([^/]+)$`);
 const revisionPath = /^projects\/[^/]+\/locations\/[^/]+\/services\/([^/]+)\/revisions\/([^/]+)$/;
 const secretPath = /^projects\/([^/]+)\/(?:locations\/[^/]+\/)?secrets\/([^/]+)(?:\/versions\/([^/]+))?$/;
 

@@ -1,3 +1,4 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import { isObject } from '../../../common/json.ts';
 import { maskSecrets } from '../../../common/secrets/index.ts';
 import type { Keeper } from './collected.ts';
@@ -6,13 +7,23 @@ import type { Part } from './schema.ts';
 
 const maxMessage = 400;
 
-const notFound =
-  /\bNOT_FOUND\b|\b(?:ReplicationGroup|CacheCluster|ServerlessCache|Cluster|Parameter|Service|Resource)NotFound(?:Fault|Exception)?\b|\bClusterNotFoundFault\b|\bSecretNotFound\b|\bParameterNotFound\b|\bwas not found\b|\bcould not be found\b|\bdoes not exist\b|\bCannot find (?:service|instance)\b|can't find the specified secret/i;
-const denied =
-  /\bPERMISSION_DENIED\b|\bPermission denied\b|\bPermission '[^']+' denied\b|\bdoes not have permission\b|\bAccessDenied(?:Exception)?\b|\bUnauthorizedOperation\b|\bnot authorized to perform\b|\bAuthorizationFailed\b|\bForbidden(?:By\w+)?\b|\bdoes not have authorization\b|\bdoes not have (?:secrets )?get permission\b|Access to KMS is not allowed/i;
+const notFound = anyPattern(
+  /\bNOT_FOUND\b|\bSecretNotFound\b|\bCannot find (?:service|instance)\b|can't find the specified secret/i,
+  /\b(?:ReplicationGroup|CacheCluster|ServerlessCache|Cluster)NotFound(?:Fault|Exception)?\b/i,
+  /\b(?:Parameter|Service|Resource)NotFound(?:Fault|Exception)?\b/i,
+  /\bwas not found\b|\bcould not be found\b|\bdoes not exist\b/i,
+);
+const denied = anyPattern(
+  /\bPERMISSION_DENIED\b|\bPermission denied\b|\bPermission '[^']+' denied\b|\bdoes not have permission\b/i,
+  /\bAccessDenied(?:Exception)?\b|\bUnauthorizedOperation\b|\bnot authorized to perform\b/i,
+  /\bAuthorizationFailed\b|\bForbidden(?:By\w+)?\b|\bdoes not have authorization\b/i,
+  /\bdoes not have (?:secrets )?get permission\b|Access to KMS is not allowed/i,
+);
 /** An account that nobody may use, or that is not logged in, says nothing about what was asked for. */
-export const isOfLogin =
-  /\b(UNAUTHENTICATED|ExpiredToken|InvalidClientTokenId|gcloud auth login|az login|credentials were not found|could not find default credentials|Unable to locate credentials)\b/i;
+export const isOfLogin = anyPattern(
+  /\b(UNAUTHENTICATED|ExpiredToken|InvalidClientTokenId|gcloud auth login|az login)\b/i,
+  /\b(credentials were not found|could not find default credentials|Unable to locate credentials)\b/i,
+);
 
 /**
  * What a client says instead of a document: `ERROR: (gcloud.redis.instances.describe) NOT_FOUND: …`. False where it is
@@ -85,13 +96,16 @@ const kinds: readonly [RegExp, Part<'refusals'>['kind']][] = [
   [/\brun\b|services?\b|cloudfunctions|\becs\b|lambda|containerApps/i, 'service'],
 ];
 
+const resourceKinds = 'ReplicationGroup|CacheCluster|ServerlessCache|Cache cluster|Cluster|Service|instance';
+const isMissing = 'not found|was not found|does not exist|could not be found';
+
 /** The name of what was asked for, by provider. */
 const names: readonly RegExp[] = [
   /\bsecrets\/([^/'"\s:,\]]+)/,
   /:secret:([^:'"\s,]+?)(?:-[A-Za-z0-9]{6})?(?=[:'"\s,.]|$)/,
   /\b(?:instances|connectors|clusters|services|functions)\/([\w.-]*\w)/,
   /\bMicrosoft\.[A-Za-z]+\/[A-Za-z]+\/([\w-]+)/i,
-  /\b(?:ReplicationGroup|CacheCluster|ServerlessCache|Cache cluster|Cluster|Service|instance)\s+['"]?([A-Za-z][\w.-]*?)['"]? (?:not found|was not found|does not exist|could not be found)/i,
+  new RegExp(String.raw`\b(?:${resourceKinds})\s+['"]?([A-Za-z][\w.-]*?)['"]? (?:${isMissing})`, 'i'),
   /\b(?:ReplicationGroup|CacheCluster|ServerlessCache|Cluster) not found: ([A-Za-z][\w-]*)/i,
   /:(?:replicationgroup|cluster|serverlesscache|parameter|service):?\/?([\w./-]*\w)/,
   /\[([\w./-]*\w)\](?= (?:could not|not found|was not found))/,

@@ -23,7 +23,8 @@ export async function askForConnectors(services: readonly Service[], inquiry: In
 async function askForConnector(path: string, inquiry: Inquiry): Promise<string> {
   const { api, listener } = inquiry;
   const [, project = api.project, , region = null, , name = ''] = path.split('/');
-  const asked = `gcloud compute networks vpc-access connectors describe ${name} --region ${region} --project ${project}`;
+  const location = `--region ${region} --project ${project}`;
+  const asked = `gcloud compute networks vpc-access connectors describe ${name} ${location}`;
   try {
     const connector = await api.ask('vpcaccess', `v1/${path}`);
     const subnet = text(connector, 'subnet', 'name');

@@ -48,7 +48,8 @@ async function existing(name: string, context: CloudContext): Promise<RailwaySer
 
 const states = { done: 'running', 'rolling-out': 'deploying', failed: 'failed', unknown: 'unknown' } as const;
 
-const upsert = `mutation SetVariables($input: VariableCollectionUpsertInput!) { variableCollectionUpsert(input: $input) }`;
+const upsert =
+  'mutation SetVariables($input: VariableCollectionUpsertInput!) { variableCollectionUpsert(input: $input) }';
 const remove = `mutation DeleteVariable($input: VariableDeleteInput!) { variableDelete(input: $input) }`;
 const redeploy = `mutation Redeploy($id: String!) { deploymentRedeploy(id: $id) { id } }`;
 

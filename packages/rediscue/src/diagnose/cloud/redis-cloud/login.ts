@@ -9,7 +9,10 @@ export function loginOf({ environment }: Pick<CloudContext, 'environment'>): Rec
   const [access, secret] = [environment[names.access], environment[names.secret]];
   if (!access || !secret) {
     const missing = Object.values(names).filter((name) => !environment[name]);
-    return `you are not logged in: set ${missing.join(' and ')} to keys of https://cloud.redis.io/#/access-management/api-keys`;
+    return (
+      `you are not logged in: set ${missing.join(' and ')} to keys of ` +
+      'https://cloud.redis.io/#/access-management/api-keys'
+    );
   }
   rememberSecret(access);
   rememberSecret(secret);

@@ -1,3 +1,4 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import { placeholderIn } from '../../../common/secrets/placeholder.ts';
 import { percentDecoded } from '../../../common/url-login.ts';
 import type { AppLogFact, AppLook } from '../../../facts/app.ts';
@@ -119,14 +120,15 @@ function isWebUrl(text: string): boolean {
   return placeholderIn(new URL(text).hostname) === null;
 }
 
-/** Services that take a request for a sign of life: asking there would report one. */
+const heartbeatHosts = anyPattern(
+  /(^|\.)(hc-ping\.com|healthchecks\.io|nosnch\.in|deadmanssnitch\.com|cronitor\.(link|io))$/i,
+  /(^|\.)(betteruptime\.com|betterstack\.com|uptimerobot\.com|statuscake\.com|dead-?man.*)$/i,
+);
+
+/** Heartbeat services count every request as a sign of life, so they must not be probed. */
 function isPush(text: string): boolean {
   const { hostname, pathname } = new URL(text);
-  return (
-    /(^|\.)(hc-ping\.com|healthchecks\.io|nosnch\.in|deadmanssnitch\.com|cronitor\.(link|io)|betteruptime\.com|betterstack\.com|uptimerobot\.com|statuscake\.com|dead-?man.*)$/i.test(
-      hostname,
-    ) || /\/(api\/push|ping|heartbeat)\/[\w-]{8,}/i.test(pathname)
-  );
+  return heartbeatHosts.test(hostname) || /\/(api\/push|ping|heartbeat)\/[\w-]{8,}/i.test(pathname);
 }
 
 /** Where the application's other ports are; null behind a public name, which leads to something before it. */

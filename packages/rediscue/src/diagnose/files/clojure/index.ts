@@ -8,9 +8,10 @@ import { linesOf, textValue, unknown, type Value, variablesIn, variableValue } f
 
 /** The table of one connection, with calls but no table in it. */
 const spec = /:spec\s*\{([^{}]{0,2000})\}/g;
+const variableRead = String.raw`System/getenv\s+"(\w+)"|(?:environ\.core/)?env\s+:([\w-]+)`;
+const readWithDefault = String.raw`\((?:or\s+\()?(?:${variableRead})\)(?:\s+"([^"\n]*)"\s*\))?`;
 /** `:host "cache"`, `:port 6379`, `:uri (System/getenv "REDIS_URL")`, `:uri (or (env :redis-url) "redis://h")`. */
-const entry =
-  /:([\w-]+)\s+(?:"([^"\n]*)"|(\d+)|\((?:or\s+\()?(?:System\/getenv\s+"(\w+)"|(?:environ\.core\/)?env\s+:([\w-]+))\)(?:\s+"([^"\n]*)"\s*\))?|\S)/g;
+const entry = new RegExp(String.raw`:([\w-]+)\s+(?:"([^"\n]*)"|(\d+)|${readWithDefault}|\S)`, 'g');
 
 /** Where Clojure code tells Carmine its Redis. */
 export const clojureReader: Reader = {

@@ -1,3 +1,4 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import type { Use } from '../reading.ts';
 import { none, useOfVariable, variablesIn, wordsOf } from '../settings/index.ts';
 import { fixedText } from '../settings/value.ts';
@@ -10,8 +11,10 @@ import type { Source } from './syntax/tree.ts';
 const addresses = /^(?:URL|HOST|SENTINELS|CLUSTER_NODES)$/;
 
 /** Words beside `redis` in the name of a group of settings. */
-const plain =
-  /^(?:REDIS|VALKEY|CONFIG|CONFIGURATION|CONF|SETTINGS?|OPTIONS|OPTS|CONNECTION|CONN|CLIENT|SERVER|DEFAULT|MAIN|STORE|DB|DATABASE|CREDENTIALS|PARAMS)$/;
+const plain = anyPattern(
+  /^(?:REDIS|VALKEY|CONFIG|CONFIGURATION|CONF|SETTINGS?|OPTIONS|OPTS|CONNECTION|CONN)$/,
+  /^(?:CLIENT|SERVER|DEFAULT|MAIN|STORE|DB|DATABASE|CREDENTIALS|PARAMS)$/,
+);
 
 /** `redis`, `redisConfig`, `cache_redis`: not `redisKeys`. */
 const isGroup = (name: string): boolean =>

@@ -66,8 +66,8 @@ function allIn(
 }
 
 /**
- * Writes another name, such as `connection`, or puts neighbouring settings into a table: `socket: { host, port }`. Without
- * edits, a person has to change the code.
+ * Writes another name, such as `connection`, or puts neighbouring settings into a table: `socket: { host, port }`.
+ * Without edits, a person has to change the code.
  */
 function editsFor(instead: string, all: readonly Argument[]): NonNullable<IgnoredSetting['edits']> {
   const [first] = all;

@@ -59,7 +59,9 @@ export class Libraries {
     return null;
   }
 
-  /** The package that a name is imported from, and what it is called there; of modules within it only the last counts. */
+  /**
+   * The package that a name is imported from, and what it is called there; of modules within it only the last counts.
+   */
   #nameOf(node: Node): { from: string | null; name: string } {
     const { language, origins } = this.#own;
     if (language.grammar.isScript) {

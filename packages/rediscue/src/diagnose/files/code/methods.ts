@@ -9,7 +9,8 @@ const keeps = new Set(
     'to_s to_i to_sym to_str to_h to_hash strip chomp squish presence freeze dup clone itself html_safe ' +
     'symbolize_keys deep_symbolize_keys with_indifferent_access compact downcase ' +
     'split map flatten uniq shellescape ' +
-    'toString toCharArray trim get orElseThrow intValue stream toLowerCase toUpperCase required toInt toIntOrNull toLong toBoolean ' +
+    'toString toCharArray trim get orElseThrow intValue stream toLowerCase toUpperCase ' +
+    'required toInt toIntOrNull toLong toBoolean ' +
     'lowercase uppercase ' +
     // Rust
     'into to_owned to_string as_str as_ref as_deref as_bytes to_lowercase parse unwrap unwrap_or_default expect ok ' +

@@ -1,11 +1,17 @@
 import { basename, dirname, normalize } from 'node:path/posix';
+import { anyPattern } from '../../../common/any-pattern.ts';
 import type { Files } from '../reading.ts';
 
 /** Files that call compose: scripts, pipelines and instructions. */
-const callers =
-  /^(?:package\.json|[Mm]akefile|GNUmakefile|[Jj]ustfile|Taskfile\.ya?ml|tasks\.py|Procfile|README[^/]*|CONTRIBUTING\.md)$|\.(?:sh|bash|mk|ps1|service)$/;
-const pipelines =
-  /(?:^|\/)\.github\/workflows\/[^/]+\.ya?ml$|(?:^|\/)(?:\.gitlab-ci|\.travis|azure-pipelines)\.ya?ml$|(?:^|\/)\.circleci\/config\.yml$/;
+const callers = anyPattern(
+  /^(?:package\.json|[Mm]akefile|GNUmakefile|[Jj]ustfile|Taskfile\.ya?ml)$/,
+  /^(?:tasks\.py|Procfile|README[^/]*|CONTRIBUTING\.md)$/,
+  /\.(?:sh|bash|mk|ps1|service)$/,
+);
+const pipelines = anyPattern(
+  /(?:^|\/)\.github\/workflows\/[^/]+\.ya?ml$/,
+  /(?:^|\/)(?:\.gitlab-ci|\.travis|azure-pipelines)\.ya?ml$|(?:^|\/)\.circleci\/config\.yml$/,
+);
 const maxCallers = 100;
 const maxBytes = 256 * 1024;
 

@@ -1,4 +1,5 @@
 import { basename, extname } from 'node:path/posix';
+import { anyPattern } from '../../../common/any-pattern.ts';
 import type { Mount } from '../reading.ts';
 import { withoutValue } from './interpolate.ts';
 import { isPath, splitMount } from './mount-spec.ts';
@@ -14,8 +15,10 @@ export interface DeclaredResources {
 }
 
 /** Files without an extension that are mounted; anything else without one is taken for a folder. */
-const fileNames =
-  /^(?:\.[a-z]+rc|\.env|\.netrc|\.htpasswd|\.pgpass|Dockerfile|Caddyfile|Procfile|Makefile|Gemfile|Corefile|Vagrantfile|passwd|hosts|redis-conf)$/;
+const fileNames = anyPattern(
+  /^(?:\.[a-z]+rc|\.env|\.netrc|\.htpasswd|\.pgpass|Dockerfile|Caddyfile|Procfile)$/,
+  /^(?:Makefile|Gemfile|Corefile|Vagrantfile|passwd|hosts|redis-conf)$/,
+);
 /** Folders whose names look like an extension, and files that programs create. */
 const noFile = /^\.(?:d|\d+|sock|pid|data|db|storage|cache|local)$/i;
 

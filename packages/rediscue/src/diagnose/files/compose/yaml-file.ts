@@ -73,7 +73,9 @@ export function treesOf(file: YamlFile, source: Source): Node[] {
       repeated: (_, key, before) =>
         report({
           place: key,
-          why: `line ${before.line} already has this key: Docker Compose refuses the file, and other tools use the last value`,
+          why:
+            `line ${before.line} already has this key: Docker Compose refuses the file, ` +
+            'and other tools use the last value',
         }),
     },
     report,

@@ -1,4 +1,5 @@
 import { basename, dirname, normalize } from 'node:path/posix';
+import { anyPattern } from '../../../common/any-pattern.ts';
 import type { FilePlace } from '../../../facts/index.ts';
 import { linesOf } from '../lines.ts';
 import type { Files } from '../reading.ts';
@@ -73,10 +74,13 @@ const textOf = (word: ShellWord, names: (name: string) => string | undefined): s
 const ruleAt = (text: string, offset: number): string | null =>
   [...text.slice(0, offset).matchAll(/^([\w./-]+)\s*:(?!=)/gm)].at(-1)?.[1] ?? null;
 
+const taskFiles = anyPattern(
+  /^(?:[Jj]ustfile|Jenkinsfile|Taskfile\.ya?ml)$/,
+  /^(?:\.travis|\.gitlab-ci|azure-pipelines|bitbucket-pipelines|buildspec|appveyor)\.yml$/,
+);
+
 /** Files that start containers: Makefiles, scripts and pipelines. */
 export const mayCall = (path: string): boolean =>
   isMake(path) ||
-  /^(?:[Jj]ustfile|Jenkinsfile|Taskfile\.ya?ml|\.travis\.yml|\.gitlab-ci\.yml|azure-pipelines\.yml|bitbucket-pipelines\.yml|buildspec\.yml|appveyor\.yml)$/.test(
-    basename(path),
-  ) ||
+  taskFiles.test(basename(path)) ||
   /\.(?:sh|bash)$|^\.github\/workflows\/[^/]+\.ya?ml$|^\.circleci\/config\.yml$/.test(path);

@@ -1,13 +1,18 @@
 import { basename, dirname } from 'node:path/posix';
+import { anyPattern } from '../../../common/any-pattern.ts';
 import { isCopyName, isForeign, isTemplate, isTemplateName } from '../path-kinds.ts';
 
 const names = /^(?:(.+)\.)?(?:docker|container)file(?:[.-](.+))?$/i;
 /** What such a name ends in and is no Dockerfile: documents, other languages, lists of what to leave out. */
-const others =
-  /^(?:.*\.)?(?:md|txt|rst|html?|dockerignore|containerignore|j2|jinja2?|erb|ejs|hbs|mustache|in|m4|swp|tar|gz|lock|json|ya?ml|toml|sh|py|js|mjs|ts|go|rb|php|java|rs|c|h|cs|lua|vim|snap|patch|diff|svg|png)$/i;
+const others = anyPattern(
+  /^(?:.*\.)?(?:md|txt|rst|html?|dockerignore|containerignore|j2|jinja2?|erb|ejs|hbs|mustache|in|m4|swp|tar|gz|lock)$/i,
+  /^(?:.*\.)?(?:json|ya?ml|toml|sh|py|js|mjs|ts|go|rb|php|java|rs|c|h|cs|lua|vim|snap|patch|diff|svg|png)$/i,
+);
 /** Words that say what an image is for, not what is in it. */
-const variants =
-  /^(?:dev(?:el|elop|elopment)?|prod(?:uction)?|stag(?:e|ing)|test(?:s|ing)?|ci|qa|uat|e2e|local|debug|preview|sandbox|integration)$/i;
+const variants = anyPattern(
+  /^(?:dev(?:el|elop|elopment)?|prod(?:uction)?|stag(?:e|ing)|test(?:s|ing)?|ci)$/i,
+  /^(?:qa|uat|e2e|local|debug|preview|sandbox|integration)$/i,
+);
 
 /** `Dockerfile`, `api.Dockerfile`, `Dockerfile.dev`, `Containerfile`. */
 export function isDockerfile(path: string): boolean {

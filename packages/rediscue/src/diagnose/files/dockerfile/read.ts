@@ -1,3 +1,4 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import { nearestWord } from '../../../common/nearest-word.ts';
 import type { FilePlace } from '../../../facts/index.ts';
 import { positionIn } from '../lines.ts';
@@ -29,8 +30,10 @@ const maxProblems = 20;
 /** Entries of all stages together: each stage takes over those of its parent. */
 const maxEntries = 20_000;
 /** The builder knows these, every base image sets those. */
-const elsewhere =
-  /^(?:(?:TARGET|BUILD)(?:PLATFORM|OS|ARCH|VARIANT)|PATH|HOME|LD_LIBRARY_PATH|PYTHONPATH|LANG|HOSTNAME|(?:https?|ftp|no|all)_proxy|(?:HTTPS?|FTP|NO|ALL)_PROXY)$/;
+const elsewhere = anyPattern(
+  /^(?:(?:TARGET|BUILD)(?:PLATFORM|OS|ARCH|VARIANT)|PATH|HOME|LD_LIBRARY_PATH|PYTHONPATH|LANG)$/,
+  /^(?:HOSTNAME|(?:https?|ftp|no|all)_proxy|(?:HTTPS?|FTP|NO|ALL)_PROXY)$/,
+);
 
 /** Reads a Dockerfile; null when the text is none. */
 export function readDockerfile(file: string, text: string): Dockerfile | null {

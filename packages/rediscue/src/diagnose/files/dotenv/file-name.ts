@@ -39,7 +39,9 @@ export function madeFromTemplate(path: string): string | null {
   return made !== null && basename(made) === '.env' ? made : null;
 }
 
-/** A template's path without the word that makes it one: `config.toml` of `config.sample.toml`. Null for other files. */
+/**
+ * A template's path without the word that makes it one: `config.toml` of `config.sample.toml`. Null for other files.
+ */
 export function withoutMark(path: string): string | null {
   const name = basename(path).replace(templateMark, '');
   return name === basename(path) ? null : join(dirname(path), name);

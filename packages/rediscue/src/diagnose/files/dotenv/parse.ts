@@ -16,8 +16,8 @@ export interface Assignment {
 const assignment = /^[^\S\n]*(?:export[^\S\n]+)?([A-Za-z_][A-Za-z0-9_.-]*)(?:[^\S\n]*=|(:)[^\S\n])[^\S\n]*/;
 
 /**
- * Reads an env file: quotes, values over several lines, `export`, comments, any line ends. Lines that assign nothing are
- * passed over. What programs read differently follows `syntax`.
+ * Reads an env file: quotes, values over several lines, `export`, comments, any line ends. Lines that assign nothing
+ * are passed over. What programs read differently follows `syntax`.
  */
 export const parseDotenv = (text: string, syntax: EnvSyntax = usual): Assignment[] =>
   scanDotenv(text, syntax).assignments;

@@ -69,8 +69,8 @@ function fileOf(path: string, program: EnvProgram, files: Files, problems: Readi
     problems.push({
       place: { file: path, line: 1 },
       why:
-        `it holds no variables, but the path of ${link}: git wrote a link as a text, as on Windows. Check it out again ` +
-        'with `git config core.symlinks true`',
+        `it holds no variables, but the path of ${link}: git wrote a link as a text, as on Windows. ` +
+        'Check it out again with `git config core.symlinks true`',
       isLeftOut: true,
     });
     return null;

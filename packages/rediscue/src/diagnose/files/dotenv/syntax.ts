@@ -20,7 +20,9 @@ export interface EnvSyntax {
   literal: string;
   /** White space at the ends that doesn't belong to the value. */
   blank: 'any' | 'ascii';
-  /** What a byte order mark does: nothing, or the program takes it for a part of the first line, or refuses the file. */
+  /**
+   * What a byte order mark does: nothing, or the program takes it for a part of the first line, or refuses the file.
+   */
   mark: 'skipped' | 'first-line-lost' | 'refused';
 }
 

@@ -139,8 +139,8 @@ function hostAddresses(
       problem(
         'invalid-url',
         'port',
-        `${source('PORT')?.name ?? 'the port'} is the address of a service, as Kubernetes and Docker links set it, and ` +
-          'not a number',
+        `${source('PORT')?.name ?? 'the port'} is the address of a service, ` +
+          'as Kubernetes and Docker links set it, and not a number',
         { position: 0, text: port, corrected: linked },
       ),
     );

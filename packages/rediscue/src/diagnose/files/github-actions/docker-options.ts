@@ -1,3 +1,4 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import type { FilePlace } from '../../../facts/index.ts';
 import { literalOf, parseShell } from '../shell/index.ts';
 
@@ -19,8 +20,10 @@ export interface DockerOptions {
   rest: { text: string; at: number }[];
 }
 
-const switches =
-  /^-{1,2}(d|detach|rm|i|interactive|t|tty|it|ti|dit|P|publish-all|privileged|init|read-only|no-healthcheck|q|quiet|help|sig-proxy|oom-kill-disable|disable-content-trust)$/;
+const switches = anyPattern(
+  /^-{1,2}(d|detach|rm|i|interactive|t|tty|it|ti|dit|P|publish-all|privileged|init|read-only)$/,
+  /^-{1,2}(no-healthcheck|q|quiet|help|sig-proxy|oom-kill-disable|disable-content-trust)$/,
+);
 const short: Readonly<Record<string, string>> = {
   e: 'env',
   p: 'publish',

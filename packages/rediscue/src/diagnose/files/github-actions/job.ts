@@ -153,10 +153,10 @@ function holdsProject(steps: readonly YamlNode[]): boolean {
       if (['path', 'repository', 'ref'].some((name) => rawText(inputs?.get(name) ?? null) !== null)) return false;
       isThere = true;
     }
+    const script = rawText(step.get('run')) ?? '';
     if (
-      /\bgit\s+(clone|checkout|switch)\b|\b(npm|yarn|pnpm)\s+(init|create)\b|\bpkg\s+set\b|\bnpx\s+create-|\bset-script\b/.test(
-        rawText(step.get('run')) ?? '',
-      )
+      /\bgit\s+(clone|checkout|switch)\b/.test(script) ||
+      /\b(npm|yarn|pnpm)\s+(init|create)\b|\bpkg\s+set\b|\bnpx\s+create-|\bset-script\b/.test(script)
     )
       return false;
   }

@@ -1,3 +1,4 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import type { Language } from '../code/language.ts';
 import { type Grammar, name, slashComments, words } from '../code/syntax/grammar.ts';
 import type { Source } from '../code/syntax/tree.ts';
@@ -26,8 +27,10 @@ const grammar: Grammar = {
 export const go: Language = {
   grammar,
   readers: { 'os.Getenv': { key: 0 }, 'os.LookupEnv': { key: 0 }, 'syscall.Getenv': { key: 0 } },
-  passing:
-    /^(?:strconv\.(?:Atoi|Parse\w+|Itoa)|strings\.(?:Trim\w*|Split|To\w+|Fields)|string|int|byte|fmt\.Sprint|os\.ExpandEnv|aws\.(?:To)?String)$/,
+  passing: anyPattern(
+    /^(?:strconv\.(?:Atoi|Parse\w+|Itoa)|strings\.(?:Trim\w*|Split|To\w+|Fields))$/,
+    /^(?:string|int|byte|fmt\.Sprint|os\.ExpandEnv|aws\.(?:To)?String)$/,
+  ),
   first: /^cmp\.Or$/,
   formats: /^fmt\.Sprintf$/,
   imported: (part, source) => ({ from: packagesOf(source).get(part) ?? part, name: '' }),

@@ -1,10 +1,13 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import type { FilePlace, ObjectOf } from '../../../facts/index.ts';
 import type { Files } from '../reading.ts';
 import type { Dependency } from './dependencies.ts';
 
 /** A template hands the password on, or all that a Secret has. */
-const mentionsPassword =
-  /(redis|valkey|cache|broker|queue)[\w.-]*(pass|auth|secret|cred)|(pass|auth|secret)[\w.-]*(redis|valkey)|envFrom|secretRef/i;
+const mentionsPassword = anyPattern(
+  /(redis|valkey|cache|broker|queue)[\w.-]*(pass|auth|secret|cred)/i,
+  /(pass|auth|secret)[\w.-]*(redis|valkey)|envFrom|secretRef/i,
+);
 /** A URL without a password, for a server that a template or a variable names. */
 const openUrl = /\b(?:redis|valkey):\/\/(?![^\s"'`]*@)[^\s"'`]*(?:\$\(|\{\{|%s)/;
 const isComment = /^\s*(?:#|\{\{-?\s*\/\*)/;

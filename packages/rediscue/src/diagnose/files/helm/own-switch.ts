@@ -17,8 +17,8 @@ interface Line {
 const external = /\.Values\.(?:[\w.]*external[\w.]*(?:redis|valkey)|[\w.]*(?:redis|valkey)[\w.]*external)/i;
 
 /**
- * A chart installs a Redis of its own, or uses another one. But the value that chooses between them also decides whether
- * the application gets any Redis.
+ * A chart installs a Redis of its own, or uses another one. But the value that chooses between them also decides
+ * whether the application gets any Redis.
  */
 export function ownSwitches(chart: string, files: Files): ObjectOf<'chart-own-switch'>[] {
   const folder = chart.slice(0, -'Chart.yaml'.length);

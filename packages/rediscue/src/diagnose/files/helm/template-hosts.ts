@@ -53,9 +53,12 @@ const definesIn = (text: string): { name: string; body: string }[] =>
     return name === undefined ? [] : [{ name, body }];
   });
 
+const releaseName = String.raw`\{\{-?\s*(?:[\w.$]+\s*\|\s*default\s+)?\$?\.Release\.Name\s*-?\}\}`;
 /** `RELEASE-master`, as other charts call it. Most of what a chart names after its release is no Redis. */
-const afterRelease =
-  /(\{\{-?\s*(?:[\w.$]+\s*\|\s*default\s+)?\$?\.Release\.Name\s*-?\}\})(-(?:redis-|valkey-)?(?:master|primary|leader|replicas?))\b/gi;
+const afterRelease = new RegExp(
+  String.raw`(${releaseName})(-(?:redis-|valkey-)?(?:master|primary|leader|replicas?))\b`,
+  'gi',
+);
 
 /** The ways to write `RELEASE-redis`, each with what may follow. */
 function formsOf(name: string, helpers: readonly { name: string; body: string }[]): RegExp[] {

@@ -80,7 +80,10 @@ function fallbackOf({ setting, form }: ImageVariable, address: string, hasHost: 
 }
 
 /** It may use a Redis, also where most programs of its kind don't: a proxy, a registry. */
-/** The file of its sources by which an image is known. Where a project has it, the project is what the image is made from. */
+/**
+ * The file of its sources by which an image is known. Where a project has it, the project is what the image is made
+ * from.
+ */
 export const sourceFileOf = (image: string): string | null => /: ([^,]+)/.exec(rowOf(image)?.source ?? '')?.[1] ?? null;
 
 /** Something is mounted where the image looks for settings of its own. */

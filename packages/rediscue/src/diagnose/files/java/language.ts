@@ -1,3 +1,4 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import type { Ask, Language } from '../code/language.ts';
 import type { Shape } from '../code/shape.ts';
 import { type Grammar, name, slashComments, words } from '../code/syntax/grammar.ts';
@@ -97,10 +98,15 @@ export function languageFor(id: JvmLanguage, settingsOf: SettingsOf): Language {
       'dotenv.get': { key: 0, otherwise: 1 },
     },
     environment: /^System\.getenv\(\)$/,
-    passing:
-      /^(?:Integer|Long|Short|Boolean|String|Objects|Optional|URI|RedisPassword|Collections|ImmutableSet|ImmutableList|Sets|Lists)\.\w+$|^(?:HashSet|LinkedHashSet|TreeSet|ArrayList|String|URI|Integer|Option)$/,
-    lists:
-      /^(?:Arrays\.asList|(?:List|Set|ImmutableSet|ImmutableList|Stream)\.of|(?:mutable)?(?:list|set)Of|arrayOf|Seq|List|Set)$/,
+    passing: anyPattern(
+      /^(?:Integer|Long|Short|Boolean|String|Objects|Optional|URI|RedisPassword)\.\w+$/,
+      /^(?:Collections|ImmutableSet|ImmutableList|Sets|Lists)\.\w+$/,
+      /^(?:HashSet|LinkedHashSet|TreeSet|ArrayList|String|URI|Integer|Option)$/,
+    ),
+    lists: anyPattern(
+      /^(?:Arrays\.asList|(?:List|Set|ImmutableSet|ImmutableList|Stream)\.of)$/,
+      /^(?:(?:mutable)?(?:list|set)Of|arrayOf|Seq|List|Set)$/,
+    ),
     formats: /^String\.format$|\.formatted$/,
     first: /^(?:Objects\.requireNonNullElse|\w+\.(?:defaultIfBlank|defaultIfEmpty|defaultString|firstNonNull))$/,
     imported,

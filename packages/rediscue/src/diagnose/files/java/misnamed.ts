@@ -1,3 +1,4 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import type { DeclaredObject, FilePlace } from '../../../facts/index.ts';
 import type { Source } from '../code/syntax/tree.ts';
 import type { Files } from '../reading.ts';
@@ -8,8 +9,10 @@ import { variableOfKey } from '../spring/placeholders.ts';
 import { filledIn } from './language.ts';
 
 /** Files that may set a property in a way of their own: as a variable, an argument or a further source. */
-const setters =
-  /(?:^|\/)(?:\.env[^/]*|Dockerfile[^/]*|Procfile|Makefile|[^/]+\.(?:ya?ml|env|service|tf|sh|conf|properties|xml|json|gradle))$/;
+const setters = anyPattern(
+  /(?:^|\/)(?:\.env[^/]*|Dockerfile[^/]*|Procfile|Makefile)$/,
+  /(?:^|\/)(?:[^/]+\.(?:ya?ml|env|service|tf|sh|conf|properties|xml|json|gradle))$/,
+);
 
 /**
  * Settings that `@Value("${spring.redis.host}")` needs, that no file sets, and that the application's own files have

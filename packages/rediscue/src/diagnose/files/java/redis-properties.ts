@@ -8,7 +8,10 @@ import { lookupIn } from '../spring/application.ts';
 /** What counts where no property is set. */
 const defaults: Readonly<Record<string, string>> = { host: 'localhost', port: '6379', database: '0' };
 
-/** `properties.getHost()` of Spring's own `RedisProperties`: the properties below `spring.redis`, or `spring.data.redis`. */
+/**
+ * `properties.getHost()` of Spring's own `RedisProperties`: the properties below `spring.redis`, or
+ * `spring.data.redis`.
+ */
 export function redisProperty({ callee, given, ...call }: Call, settings: ReadonlyMap<string, Property>): Shape | null {
   if (callee.kind !== 'member' || callee.of.kind !== 'name' || given.length > 0) return null;
   const name = /^get(Host|Port|Database|Username|Password|Url)$/.exec(callee.name)?.[1]?.toLowerCase();

@@ -1,3 +1,4 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import { nodeRedisSocket } from '../../clients/javascript.ts';
 import type { Ask, Language } from '../code/language.ts';
 import { applyMethod } from '../code/methods.ts';
@@ -34,7 +35,8 @@ const grammar: Grammar = {
   functions: words('function'),
   types: words('class interface enum namespace'),
   modifiers: words(
-    'export declare abstract async const let var type public private protected readonly static override get set accessor',
+    'export declare abstract async const let var type public private protected ' +
+      'readonly static override get set accessor',
   ),
   imports: words('-'),
 };
@@ -47,8 +49,11 @@ export const javascript: Language = {
   grammar,
   readers: { 'Deno.env.get': { key: 0 }, 'Bun.env.get': { key: 0 } },
   environment: environments,
-  passing:
-    /^(?:(?:Number\.)?parse(?:Int|Float)|Number|String|Boolean|BigInt|(?:de|en)codeURI(?:Component)?|Object\.freeze|JSON\.parse|structuredClone|define(?:Config|Plugin|NuxtConfig)|(?:bluebird|Bluebird)\.promisifyAll)$/,
+  passing: anyPattern(
+    /^(?:(?:Number\.)?parse(?:Int|Float)|Number|String|Boolean|BigInt)$/,
+    /^(?:(?:de|en)codeURI(?:Component)?|Object\.freeze|JSON\.parse|structuredClone)$/,
+    /^(?:define(?:Config|Plugin|NuxtConfig)|(?:bluebird|Bluebird)\.promisifyAll)$/,
+  ),
   forms: {
     tcp: (shape) =>
       shape.kind === 'table' ? optionParts(shape, nodeRedisSocket) : [{ setting: 'URL', value: asValue(shape) }],

@@ -1,3 +1,4 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import { isOwnSource, isShowcase } from '../path-kinds.ts';
 
 const source = /\.(?:[cm]?[jt]s|[jt]sx)$/i;
@@ -5,9 +6,15 @@ const source = /\.(?:[cm]?[jt]s|[jt]sx)$/i;
 /** Folders of tools. */
 const toolFolders = /^(?:cypress|playwright|\.(?!config$|server$).*)$/i;
 
-/** Files that are none of the application's by their name. */
-const foreignFiles =
-  /(?:^|[._-])(?:tests?|spec|e2e|mocks?|fixtures?|stories|bench|benchmark|examples?|samples?|min|bundle)\.(?:[a-z-]+\.)?[cm]?[jt]sx?$|[._-](?:test|spec|e2e|mock)s?[._-]|^(?:test|spec|mock)s?[._-]|\.d\.[cm]?ts$|\.d\.[a-z]+\.ts$|^(?:jest|vitest|vite|playwright|cypress|karma|mocha|ava|webpack|rollup|babel|eslint|prettier|tailwind|postcss|commitlint|stylelint)[.-]|^setup-?tests?\.|^\.(?:eslint|prettier|pnp)/i;
+/** Names of files that are not the application's code: tests, examples, bundles, types and settings of tools. */
+const foreignFiles = anyPattern(
+  /(?:^|[._-])(?:tests?|spec|e2e|mocks?|fixtures?|stories|bench|benchmark)\.(?:[a-z-]+\.)?[cm]?[jt]sx?$/i,
+  /(?:^|[._-])(?:examples?|samples?|min|bundle)\.(?:[a-z-]+\.)?[cm]?[jt]sx?$/i,
+  /[._-](?:test|spec|e2e|mock)s?[._-]|^(?:test|spec|mock)s?[._-]|^setup-?tests?\./i,
+  /\.d\.[cm]?ts$|\.d\.[a-z]+\.ts$/i,
+  /^(?:jest|vitest|vite|playwright|cypress|karma|mocha|ava|webpack|rollup|babel)[.-]/i,
+  /^(?:eslint|prettier|tailwind|postcss|commitlint|stylelint)[.-]|^\.(?:eslint|prettier|pnp)/i,
+);
 
 /** Whether a path is one of the project's own sources: no test, example, document, type declaration or build output. */
 export function isSourcePath(path: string): boolean {
@@ -34,11 +41,10 @@ export const isSettingsPath = (path: string): boolean =>
     path.replace(/([a-z])([A-Z])/g, '$1-$2'),
   );
 
+const environments = 'production|prod|staging|stage|development|develop|dev|testing|test|ci|qa|uat|preview|local';
+const environmentFile = new RegExp(String.raw`(?:^|[/._-])(${environments})\.[cm]?[jt]s$`, 'i');
+
 /** Environment that a file of settings is for, by its name: `config/production.js`, `env.staging.ts`. */
 export function variantOf(path: string): string | null {
-  return (
-    /(?:^|[/._-])(production|prod|staging|stage|development|develop|dev|testing|test|ci|qa|uat|preview|local)\.[cm]?[jt]s$/i
-      .exec(path)?.[1]
-      ?.toLowerCase() ?? null
-  );
+  return environmentFile.exec(path)?.[1]?.toLowerCase() ?? null;
 }

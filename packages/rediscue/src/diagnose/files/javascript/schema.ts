@@ -1,15 +1,21 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import type { Ask } from '../code/language.ts';
 import { asValue, type Shape } from '../code/shape.ts';
 import { type Call, lastName, type Node, placeOf, type Scope, type Table } from '../code/syntax/tree.ts';
 import { none, type Value, variableValue } from '../settings/index.ts';
 
-const libraries =
-  /^(?:zod(?:\/.*)?|znv|envalid|joi|@hapi\/joi|yup|valibot|@sinclair\/typebox|convict|envsafe|superstruct|arktype|runtypes|@t3-oss\/env-.*|@effect\/schema|effect|@adonisjs\/.*|@ioc:Adonis\/.*|fluent-json-schema|nestjs-zod|@poppinss\/.*|env-schema|myzod)$/;
+const libraries = anyPattern(
+  /^(?:zod(?:\/.*)?|znv|envalid|joi|@hapi\/joi|yup|valibot|@sinclair\/typebox|convict|envsafe)$/,
+  /^(?:superstruct|arktype|runtypes|@t3-oss\/env-.*|@effect\/schema|effect|@adonisjs\/.*)$/,
+  /^(?:@ioc:Adonis\/.*|fluent-json-schema|nestjs-zod|@poppinss\/.*|env-schema|myzod)$/,
+);
 const usual = /^(?:z|zod|Joi|joi|yup|v|Type|Schema|Env)$/;
 const variable = /^[A-Z][A-Z0-9_]{1,99}$/;
 /** What only describes one setting. */
-const keys =
-  /^(?:type|default|format|doc|env|required|pattern|enum|description|minlength|minimum|maximum|optional|sensitive|nullable|examples?|arg|coerce|transform|parse)$/;
+const keys = anyPattern(
+  /^(?:type|default|format|doc|env|required|pattern|enum|description|minlength|minimum)$/,
+  /^(?:maximum|optional|sensitive|nullable|examples?|arg|coerce|transform|parse)$/,
+);
 
 /** The calls of a chain, the last first: `z.string().url().default('x')`. */
 function chainOf(call: Call): { calls: Call[]; root: Node } {

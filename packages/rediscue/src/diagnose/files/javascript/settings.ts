@@ -1,4 +1,5 @@
 import { basename, dirname } from 'node:path/posix';
+import { anyPattern } from '../../../common/any-pattern.ts';
 import type { Ask } from '../code/language.ts';
 import { applyMethod } from '../code/methods.ts';
 import { asValue, type Shape } from '../code/shape.ts';
@@ -10,8 +11,10 @@ import { isDescription } from './schema.ts';
 
 /** Names of functions and services that give a variable or a setting by its name. */
 const readers = /env|config|settings?$|secret|getvar|^var$/i;
-const getters =
-  /^(?:get\w*|string|str|int|integer|number|bool|boolean|port|url|host|float|require|required|optional|has|value|read|fetch)$/;
+const getters = anyPattern(
+  /^(?:get\w*|string|str|int|integer|number|bool|boolean|port|url|host)$/,
+  /^(?:float|require|required|optional|has|value|read|fetch)$/,
+);
 const variable = /^[A-Z][A-Z0-9_]{2,99}$/;
 
 /** `env('REDIS_HOST', 'localhost')`, `configService.get('REDIS_HOST')`, `config.get('redis.host')`. */

@@ -1,12 +1,15 @@
 import { type Node, parseTree } from 'jsonc-parser';
+import { anyPattern } from '../../../common/any-pattern.ts';
 import type { Declarations, Entry, Files, Reader, Use } from '../reading.ts';
 import { jsonRefusal } from '../refusal/json.ts';
 import { type Lines, linesOf, meaningOf, tooDeepJsonAt, usesOfClient, variableValue } from '../settings/index.ts';
 import { cutOff, isPlainSettings, maxEntries, settingsUser, usesOfEntries } from '../tables/index.ts';
 
 const extension = /\.(?:json|jsonc|json5)$/i;
-const tools =
-  /(?:^|\/)(?:package|package-lock|tsconfig[^/]*|jsconfig|composer|components|manifest|vercel|firebase|renovate|angular|nx|turbo|lerna|app\.json|appsettings[^/]*|openapi|swagger)\.json$/i;
+const tools = anyPattern(
+  /(?:^|\/)(?:package|package-lock|tsconfig[^/]*|jsconfig|composer|components|manifest|vercel|firebase)\.json$/i,
+  /(?:^|\/)(?:renovate|angular|nx|turbo|lerna|app\.json|appsettings[^/]*|openapi|swagger)\.json$/i,
+);
 
 /** JSON: an application's settings of its Redis, as `config.json` or below `config/`. */
 export const jsonReader: Reader = {

@@ -1,3 +1,4 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import type { DanglingReference } from '../reading.ts';
 import type { HandMade } from './hand-made.ts';
 import type { MissingReference } from './lookup.ts';
@@ -14,8 +15,10 @@ const kinds: Readonly<Record<MissingReference['kind'], DanglingReference['kind']
 };
 
 /** Made by the cluster or by those who run it. */
-const madeByCluster =
-  /^kube-root-ca\.crt$|^openshift-service-ca\.crt$|[-.](tls|cert|certs|certificate|ca)$|^(default-token|builder-|deployer-)/;
+const madeByCluster = anyPattern(
+  /^kube-root-ca\.crt$|^openshift-service-ca\.crt$/,
+  /[-.](tls|cert|certs|certificate|ca)$|^(default-token|builder-|deployer-)/,
+);
 
 /** What is known of the whole project when a set is judged. */
 export interface ProjectLookup {

@@ -1,8 +1,12 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import type { Files } from '../reading.ts';
 
 /** Files in which people write down the commands around their manifests. */
-const commandFiles =
-  /(^|\/)([Mm]akefile|[Jj]ustfile|Taskfile\.ya?ml|Tiltfile|skaffold\.ya?ml|Jenkinsfile|\.gitlab-ci\.yml|azure-pipelines\.yml|cloudbuild\.ya?ml|README[^/]*)$|\.(md|sh|mk|bash|ps1)$|(^|\/)\.github\/workflows\/[^/]+\.ya?ml$/;
+const commandFiles = anyPattern(
+  /(^|\/)([Mm]akefile|[Jj]ustfile|Taskfile\.ya?ml|Tiltfile|skaffold\.ya?ml|Jenkinsfile)$/,
+  /(^|\/)(\.gitlab-ci\.yml|azure-pipelines\.yml|cloudbuild\.ya?ml|README[^/]*)$/,
+  /\.(md|sh|mk|bash|ps1)$|(^|\/)\.github\/workflows\/[^/]+\.ya?ml$/,
+);
 const maxFiles = 300;
 
 /**
@@ -34,10 +38,10 @@ export class HandMade {
 
   /** Whether a script or a note makes Services by hand, or installs charts. */
   get exposes(): boolean {
-    return this.#all().some((text) =>
-      /\bkubectl\b[^\n]{0,80}\b(expose|create (service|svc))\b|\bhelm (install|upgrade)\b[^\n]{0,80}(redis|valkey)/.test(
-        text,
-      ),
+    return this.#all().some(
+      (text) =>
+        /\bkubectl\b[^\n]{0,80}\b(expose|create (service|svc))\b/.test(text) ||
+        /\bhelm (install|upgrade)\b[^\n]{0,80}(redis|valkey)/.test(text),
     );
   }
 

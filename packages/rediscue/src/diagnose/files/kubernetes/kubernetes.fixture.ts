@@ -96,7 +96,8 @@ spec:
 apiVersion: v1
 kind: Service
 metadata: {name: redis, namespace: shop}
-spec: {clusterIP: None, publishNotReadyAddresses: true, selector: {app: redis}, ports: [{port: 6379, targetPort: redis}]}
+spec: {clusterIP: None, publishNotReadyAddresses: true, selector: {app: redis}, \
+ports: [{port: 6379, targetPort: redis}]}
 ---
 apiVersion: v1
 kind: Service

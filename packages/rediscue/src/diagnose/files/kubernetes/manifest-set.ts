@@ -1,3 +1,4 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import type { Manifest } from './manifest.ts';
 import { type Store, storesOf } from './stores.ts';
 
@@ -63,8 +64,12 @@ export function nearest<T extends { namespace: string | null; variant: string | 
 }
 
 /** API groups whose objects configure what is there and make no Secrets, Services or pods. */
-const harmless =
-  /^(monitoring\.coreos\.com|bitnami\.com|external-secrets\.io|cert-manager\.io|acme\.cert-manager\.io|(.+\.)?istio\.io|traefik\.(io|containo\.us)|gateway\.networking\.k8s\.io|cilium\.io|keda\.sh|kyverno\.io|projectcontour\.io|cloud\.google\.com|networking\.gke\.io|elbv2\.k8s\.aws|kustomize\.config\.k8s\.io|route\.openshift\.io)$/;
+const harmless = anyPattern(
+  /^(monitoring\.coreos\.com|bitnami\.com|external-secrets\.io|cert-manager\.io|acme\.cert-manager\.io)$/,
+  /^((.+\.)?istio\.io|traefik\.(io|containo\.us)|gateway\.networking\.k8s\.io|cilium\.io|keda\.sh)$/,
+  /^(kyverno\.io|projectcontour\.io|cloud\.google\.com|networking\.gke\.io|elbv2\.k8s\.aws)$/,
+  /^(kustomize\.config\.k8s\.io|route\.openshift\.io)$/,
+);
 
 /** Whether objects of this group may make others, as operators and GitOps tools do. */
 export function makesObjects({ group, kind }: { group: string; kind: string }): boolean {

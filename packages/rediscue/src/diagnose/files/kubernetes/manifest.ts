@@ -43,9 +43,8 @@ const known = new Set(
 );
 const isList = (kind: string): boolean =>
   kind === 'List' ||
-  /^(Deployment|StatefulSet|DaemonSet|Job|CronJob|Pod|Service|Secret|ConfigMap|PersistentVolumeClaim|NetworkPolicy)List$/.test(
-    kind,
-  );
+  /^(Deployment|StatefulSet|DaemonSet|Job|CronJob|Pod)List$/.test(kind) ||
+  /^(Service|Secret|ConfigMap|PersistentVolumeClaim|NetworkPolicy)List$/.test(kind);
 
 const maxListed = 2000;
 

@@ -1,3 +1,5 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
+
 /** What the path of a manifest shows: whether it is one, what it is for, and what it belongs to. */
 
 import { isForeign, isTemplateName } from '../path-kinds.ts';
@@ -5,8 +7,10 @@ import { isForeign, isTemplateName } from '../path-kinds.ts';
 const detectable = /\.(ya?ml|json)$|(^|\/)Kustomization$/i;
 
 /** Files of other tools that are large or many, and never manifests. */
-const others =
-  /(^|\/)(package(-lock)?|composer|tsconfig[^/]*|npm-shrinkwrap)\.json$|(^|\/)(pnpm-lock|Chart|Chart\.lock)\.ya?ml$|\.(schema|min)\.json$/;
+const others = anyPattern(
+  /(^|\/)(package(-lock)?|composer|tsconfig[^/]*|npm-shrinkwrap)\.json$/,
+  /(^|\/)(pnpm-lock|Chart|Chart\.lock)\.ya?ml$|\.(schema|min)\.json$/,
+);
 
 export const isDetectable = (path: string): boolean => detectable.test(path) && !others.test(path);
 
@@ -21,7 +25,8 @@ export function isExample(path: string): boolean {
 }
 
 const word =
-  'dev|devel|development|local|tests?|testing|e2e|ci|qa|uat|int|integration|stage|staging|stg|pre-?prod|preproduction|preview|sandbox|demo|prod|production|live|canary|dr';
+  'dev|devel|development|local|tests?|testing|e2e|ci|qa|uat|int|integration|stage|staging|stg|' +
+  'pre-?prod|preproduction|preview|sandbox|demo|prod|production|live|canary|dr';
 const whole = new RegExp(`^(?:${word})$`, 'i');
 const atEnd = new RegExp(`[._-](${word})$`, 'i');
 const atStart = new RegExp(`^(${word})[._-]`, 'i');

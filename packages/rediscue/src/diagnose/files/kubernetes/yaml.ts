@@ -64,7 +64,9 @@ export function parseChunk(file: string, chunk: Chunk, problems: ReadingProblem[
       repeated: (key, at) =>
         problems.push({
           place: at,
-          why: `the key \`${key}\` is there twice in one mapping: newer tools refuse that, and older ones use the last value`,
+          why:
+            `the key \`${key}\` is there twice in one mapping: newer tools refuse that, ` +
+            'and older ones use the last value',
         }),
     },
     (problem) => {

@@ -1,4 +1,5 @@
 import { basename } from 'node:path/posix';
+import { anyPattern } from '../../../common/any-pattern.ts';
 import type { ObjectOf } from '../../../facts/index.ts';
 import { isForeign, isTemplateName } from '../path-kinds.ts';
 import type { DeclaredObject, Files, Reader, ReadingProblem } from '../reading.ts';
@@ -10,8 +11,10 @@ import { prometheusOf } from './prometheus.ts';
 import { rulesOf, unreadRules } from './rules.ts';
 import { yamlTrees } from './yaml.ts';
 
-const others =
-  /^(package(-lock)?|tsconfig.*|composer|angular|renovate|lerna|nx|turbo|deno|biome|manifest)\.json$|^pnpm-lock\.yaml$|\.(schema|min)\.json$|(docker-)?compose[^/]*\.ya?ml$/i;
+const others = anyPattern(
+  /^(package(-lock)?|tsconfig.*|composer|angular|renovate|lerna|nx|turbo|deno|biome|manifest)\.json$/i,
+  /^pnpm-lock\.yaml$|\.(schema|min)\.json$|(docker-)?compose[^/]*\.ya?ml$/i,
+);
 
 /** Words without which a file is nothing of this reader's. Cheap: most files are left after one look. */
 const yamlWords =

@@ -1,4 +1,5 @@
 import { join } from 'node:path/posix';
+import { anyPattern } from '../../../common/any-pattern.ts';
 import type { Files } from '../reading.ts';
 import { callsOf, literalOf, type ShellCall, type ShellWord } from '../shell/index.ts';
 import type { PackageFile, Packages } from './package-file.ts';
@@ -31,8 +32,12 @@ const valued = new Set([
   '--npm-path',
   '--script-shell',
 ]);
-const yarnCommands =
-  /^(add|audit|autoclean|bin|cache|check|config|constraints|create|dedupe|dlx|exec|explain|generate-lock-entry|global|help|import|info|init|install|licenses|link|list|login|logout|node|npm|outdated|owner|pack|patch|plugin|policies|publish|rebuild|remove|search|set|stage|tag|team|test|unlink|unplug|up|upgrade|upgrade-interactive|version|versions|why|workspace|workspaces)$/;
+const yarnCommands = anyPattern(
+  /^(add|audit|autoclean|bin|cache|check|config|constraints|create|dedupe|dlx|exec|explain)$/,
+  /^(generate-lock-entry|global|help|import|info|init|install|licenses|link|list|login|logout|node|npm)$/,
+  /^(outdated|owner|pack|patch|plugin|policies|publish|rebuild|remove|search|set|stage|tag|team|test)$/,
+  /^(unlink|unplug|up|upgrade|upgrade-interactive|version|versions|why|workspace|workspaces)$/,
+);
 
 /**
  * Scripts that a text runs and that its packages do not have. Only what is certain: who may start a program of that

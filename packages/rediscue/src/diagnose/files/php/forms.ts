@@ -14,15 +14,20 @@ function schemeParts(value: Value): ClientPart[] {
 
 /** A password, or user and password in a list. */
 export function loginParts(shape: Shape): ClientPart[] {
-  if (shape.kind === 'table') return ['user', 'username', 'pass', 'password'].flatMap((key) => {
-    const own = shape.entries.get(key);
-    return own === undefined ? [] : [{ setting: key.startsWith('u') ? ('USERNAME' as const) : ('PASSWORD' as const), value: asValue(own) }];
-  }); // biome-ignore format: one list
+  if (shape.kind === 'table')
+    return ['user', 'username', 'pass', 'password'].flatMap((key) => {
+      const own = shape.entries.get(key);
+      const setting = key.startsWith('u') ? ('USERNAME' as const) : ('PASSWORD' as const);
+      return own === undefined ? [] : [{ setting, value: asValue(own) }];
+    });
   if (shape.kind !== 'items') return [{ setting: 'PASSWORD', value: asValue(shape) }];
   const [user, password] = shape.items.map((item) => asValue(item));
   if (user === undefined) return [];
-  // biome-ignore format: one list
-  return password === undefined ? [{ setting: 'PASSWORD', value: user }] : [{ setting: 'USERNAME', value: user }, { setting: 'PASSWORD', value: password }];
+  if (password === undefined) return [{ setting: 'PASSWORD', value: user }];
+  return [
+    { setting: 'USERNAME', value: user },
+    { setting: 'PASSWORD', value: password },
+  ];
 }
 
 const socketParts = (value: Value): ClientPart[] =>

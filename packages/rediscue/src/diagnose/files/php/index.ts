@@ -1,4 +1,5 @@
 import { basename } from 'node:path/posix';
+import { anyPattern } from '../../../common/any-pattern.ts';
 import { isOwnSource, isShowcase } from '../path-kinds.ts';
 import type { Reader, ReadingProblem, Use } from '../reading.ts';
 import { jsonRefusal } from '../refusal/json.ts';
@@ -10,10 +11,14 @@ import { readSymfony, symfonyFile } from './symfony.ts';
 import { cacheWithoutHost, dropIn } from './wordpress.ts';
 
 /** What frameworks keep beside the application. */
-const aside =
-  /(^|\/)(dependencies|factories|var\/cache|storage\/framework|bootstrap\/cache|migrations|wp-includes|wp-admin|lang)\//i;
-const foreignName =
-  /(test|spec|testcase)\.php$|[._-](example|sample|template|dist|stub)\.|\.(example|sample|dist|stub|blade\.php|tpl\.php|phtml)$|^(wp-config-sample|phpunit|\.php-cs-fixer)/i;
+const aside = anyPattern(
+  /(^|\/)(dependencies|factories|var\/cache|storage\/framework)\//i,
+  /(^|\/)(bootstrap\/cache|migrations|wp-includes|wp-admin|lang)\//i,
+);
+const foreignName = anyPattern(
+  /(test|spec|testcase)\.php$|[._-](example|sample|template|dist|stub)\./i,
+  /\.(example|sample|dist|stub|blade\.php|tpl\.php|phtml)$|^(wp-config-sample|phpunit|\.php-cs-fixer)/i,
+);
 
 const packageFile = /(?:^|\/)composer\.json$/;
 

@@ -33,7 +33,9 @@ interface LaravelReading {
   files: Set<string>;
 }
 
-/** Variables that choose the drivers where a file is left out, as Laravel lets it be. None of them is Redis' by default. */
+/**
+ * Variables that choose the drivers where a file is left out, as Laravel lets it be. None of them is Redis' by default.
+ */
 const usualDrivers: Readonly<Record<string, string[]>> = {
   cache: ['CACHE_STORE', 'CACHE_DRIVER'],
   session: ['SESSION_DRIVER'],
@@ -153,7 +155,9 @@ function clusterUses(name: string, members: Shape): Use[] {
   });
 }
 
-/** The extension of PHP is given the password of a cluster from the options alone, and those of its nodes are not read. */
+/**
+ * The extension of PHP is given the password of a cluster from the options alone, and those of its nodes are not read.
+ */
 function unreadLogin(redis: Table, members: Shape): DeclaredObject[] {
   const client = fixedText(asValue(entry(redis, 'client'))) ?? 'phpredis';
   const options = [tableAt(redis, 'options'), tableAt(tableAt(redis, 'clusters') ?? redis, 'options')];

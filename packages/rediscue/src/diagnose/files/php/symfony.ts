@@ -215,7 +215,9 @@ class Application {
 /** Where a service may get its arguments. */
 const givesArguments = ['arguments', 'factory', 'parent', 'bind'];
 
-/** What Predis takes where it is made without an address. Its `connect` takes none, unlike the one of PHP's extension. */
+/**
+ * What Predis takes where it is made without an address. Its `connect` takes none, unlike the one of PHP's extension.
+ */
 const predis = { id: 'predis', use: null, alone: { address: 'redis://127.0.0.1:6379' } };
 
 function firstIn(given: Shape): Shape | undefined {

@@ -1,3 +1,4 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import { imageName, isServerImage } from '../../../common/image-name.ts';
 import { isAboutTests } from '../../../common/pipelines.ts';
 import type { FilePlace } from '../../../facts/index.ts';
@@ -39,8 +40,11 @@ export interface JobService {
 const writes = /(?:^|[^0-9&])>>?\s*(?!\/dev\/)[\w."'$]|\b(?:cp|mv|sed|tee|envsubst|yq|jq|ln|curl|wget|dotenv)\b/m;
 
 /** Files that prepare tests, with a variable or an address of Redis: they say where it is, whatever the code says. */
-const preparesTests =
-  /(?:^|\/)(?:tests?|specs?|__tests__|e2e)\/|(?:^|\/)(?:conftest\.py|phpunit\.xml[^/]*|pytest\.ini|tox\.ini|setup\.cfg|(?:jest|vitest)\.[^/]+|\.env\.(?:ci|test)[^/]*)$/;
+const preparesTests = anyPattern(
+  /(?:^|\/)(?:tests?|specs?|__tests__|e2e)\//,
+  /(?:^|\/)(?:conftest\.py|phpunit\.xml[^/]*|pytest\.ini|tox\.ini|setup\.cfg)$/,
+  /(?:^|\/)(?:(?:jest|vitest)\.[^/]+|\.env\.(?:ci|test)[^/]*)$/,
+);
 const addressPattern = /(?:REDIS|VALKEY)\w*_(?:URL|URI|HOST|ADDR)|(?:redis|valkey)s?:\/\//;
 
 /** The programs of a job that has a Redis. Another one may run where a server is that no file of the project shows. */

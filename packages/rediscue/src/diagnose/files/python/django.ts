@@ -1,3 +1,4 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import { connection } from '../../clients/python.ts';
 import { usesOfFound } from '../code/client-uses.ts';
 import type { Evaluator } from '../code/evaluate.ts';
@@ -20,8 +21,11 @@ const tables: Readonly<Record<string, readonly [use: string, library: string, ..
   DRAMATIQ_RESULT_BACKEND: ['RESULT', 'dramatiq', 'backend_options'],
 };
 
-const configurations =
-  /^(?:REDIS|VALKEY)(?:[_.](?:CONFIG|CONF|SETTINGS|OPTIONS|CONNECTIONS?|PARAMS|CONN|SERVERS?|CLUSTERS?|HOSTS|KWARGS|CONNECTION_KWARGS|CREDENTIALS))?$/i;
+const configurations = anyPattern(
+  /^(?:REDIS|VALKEY)$/i,
+  /^(?:REDIS|VALKEY)[_.](?:CONFIG|CONF|SETTINGS|OPTIONS|PARAMS|KWARGS|CREDENTIALS)$/i,
+  /^(?:REDIS|VALKEY)[_.](?:CONNECTIONS?|CONN|CONNECTION_KWARGS|SERVERS?|CLUSTERS?|HOSTS)$/i,
+);
 
 /** What a settings module declares in tables. */
 export function tablesIn(source: Source, own: Evaluator): Use[] {

@@ -1,3 +1,4 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import { pythonLibraries } from '../../clients/python.ts';
 import type { Evaluator } from '../code/evaluate.ts';
 import { readCode } from '../code/reader.ts';
@@ -11,12 +12,16 @@ import { settingsIn } from './settings.ts';
 import { isSettingsClass, optionOf } from './settings-class.ts';
 
 // Licenses speak of redistribution.
-const about =
-  /redis(?!tri|cover)|valkey|broker|result_backend|storage_ur[il]|channel_layers|cache_url|message_queue|\barq\b|taskiq|\bsaq\b|\bglide\b/i;
+const about = anyPattern(
+  /redis(?!tri|cover)|valkey|broker|result_backend|storage_ur[il]|channel_layers/i,
+  /cache_url|message_queue|\barq\b|taskiq|\bsaq\b|\bglide\b/i,
+);
 const helper = /\b(?:environ|getenv|BaseSettings|dotenv|decouple)\b/;
 
-const loaders =
-  /^(?:dotenv\.(?:load_dotenv|dotenv_values)|starlette\.config\.Config|environ\.Env(?:\(\))?\.read_env|decouple\.RepositoryEnv)$/;
+const loaders = anyPattern(
+  /^(?:dotenv\.(?:load_dotenv|dotenv_values)|starlette\.config\.Config)$/,
+  /^(?:environ\.Env(?:\(\))?\.read_env|decouple\.RepositoryEnv)$/,
+);
 
 /** Whether code reads env files itself. */
 const readsEnvFiles = ({ scopes, calls }: Source, own: Evaluator): boolean =>

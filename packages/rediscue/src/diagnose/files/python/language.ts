@@ -1,3 +1,4 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import type { Ask, Language, Reader } from '../code/language.ts';
 import { asValue, type Shape } from '../code/shape.ts';
 import { type Grammar, name, words } from '../code/syntax/grammar.ts';
@@ -41,9 +42,11 @@ const grammar: Grammar = {
 
 /** Objects that read the environment when they are called, or by a method. */
 const environments =
-  'environ.Env environ.FileAwareEnv environs.Env environs.FileAwareEnv decouple.Config decouple.AutoConfig starlette.config.Config';
+  'environ.Env environ.FileAwareEnv environs.Env environs.FileAwareEnv decouple.Config ' +
+  'decouple.AutoConfig starlette.config.Config';
 const methods =
-  'str url cache cache_url int bool float list json dict get_value path unicode tuple enum dj_cache_url search_url channels channels_url get';
+  'str url cache cache_url int bool float list json dict get_value path unicode tuple ' +
+  'enum dj_cache_url search_url channels channels_url get';
 const mappings = ['os.environ', 'dotenv.dotenv_values()', 'os.environ.copy()'];
 
 const reader: Reader = { key: 0, otherwise: 1 };
@@ -62,8 +65,11 @@ export const python: Language = {
   grammar,
   readers,
   environment: /^(?:os\.environ(?:\.copy\(\))?|dotenv\.dotenv_values\(\))$/,
-  passing:
-    /^(?:str|int|bool|float|list|tuple|set|(?:\w+\.)*(?:quote(?:_plus)?|strtobool|Secret(?:Str)?|RedisDsn|\w*Url|URL|parse_bool|str2bool|to_bool|make_url|deepcopy|copy))$/,
+  passing: anyPattern(
+    /^(?:str|int|bool|float|list|tuple|set)$/,
+    /^(?:\w+\.)*(?:quote(?:_plus)?|Secret(?:Str)?|RedisDsn|\w*Url|URL|make_url)$/,
+    /^(?:\w+\.)*(?:strtobool|parse_bool|str2bool|to_bool|deepcopy|copy)$/,
+  ),
   formats: /^\.(?:%|format)$/,
   importsNames: true,
   imported: (part, source) => importsOf(source).names.get(part) ?? { from: '', name: part },
@@ -193,7 +199,9 @@ function builtUrl(call: Call, ask: Ask): Value {
   return joinedValue(parts, place);
 }
 
-/** `settings.REDIS_URL` of Django, `app.config["REDIS_URL"]` of Flask: what one module or class of settings declares. */
+/**
+ * `settings.REDIS_URL` of Django, `app.config["REDIS_URL"]` of Flask: what one module or class of settings declares.
+ */
 function named(path: string, ask: Ask): Shape | null {
   const name = /(?:^|\.)(?:settings|config)\.(\w+)$/.exec(path)?.[1];
   return name ? configured(name, ask) : null;

@@ -1,10 +1,14 @@
 import { basename, dirname, join, normalize } from 'node:path/posix';
+import { anyPattern } from '../../../common/any-pattern.ts';
 import { isOwnSource, isShowcase } from '../path-kinds.ts';
 import type { Files } from '../reading.ts';
 
 const folders = /^(?:__pycache__|migrations|versions|\..*)$/i;
-const names =
-  /^(?:test_.*|.*_(?:tests?|testing)|tests?|testing|.*smoke_?test.*|conftest|settings[-_](?:test|tests|testing|example|sample)|(?:test|tests|testing|example|sample)[-_]settings|.*[-_.](?:example|sample|dist)|noxfile|fabfile|setup|.*_pb2(?:_grpc)?)\.py$/i;
+const names = anyPattern(
+  /^(?:test_.*|.*_(?:tests?|testing)|tests?|testing|.*smoke_?test.*|conftest)\.py$/i,
+  /^(?:settings[-_](?:test|tests|testing|example|sample)|(?:test|tests|testing|example|sample)[-_]settings)\.py$/i,
+  /^(?:.*[-_.](?:example|sample|dist)|noxfile|fabfile|setup|.*_pb2(?:_grpc)?)\.py$/i,
+);
 
 /** A source of the application's own: no test, example, migration or virtual environment. */
 export function isSourcePath(path: string): boolean {

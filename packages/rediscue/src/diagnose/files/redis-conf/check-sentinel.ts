@@ -38,7 +38,9 @@ export function checkSentinel(values: readonly string[]): DirectiveProblem | nul
     : null;
 }
 
-/** Options of a primary that no line monitors: a Sentinel refuses the first. All lines of a configuration are needed. */
+/**
+ * Options of a primary that no line monitors: a Sentinel refuses the first. All lines of a configuration are needed.
+ */
 export function unknownPrimary(directives: readonly Directive[]): { directive: Directive; name: string } | null {
   const own = directives.filter(({ name }) => name === 'sentinel');
   const monitored = new Set(own.flatMap(({ values }) => (/^monitor$/i.test(values[0] ?? '') ? [values[1]] : [])));

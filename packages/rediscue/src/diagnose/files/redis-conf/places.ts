@@ -1,4 +1,5 @@
 import { basename, dirname } from 'node:path/posix';
+import { anyPattern } from '../../../common/any-pattern.ts';
 import { knownDirectives } from '../../../common/known-directives.ts';
 import { isCopyName, isForeign, isTemplate, isTemplateName } from '../path-kinds.ts';
 import type { RedisConf } from './conf.ts';
@@ -6,8 +7,10 @@ import type { RedisConf } from './conf.ts';
 /** Where servers' own sources, and tests, keep a configuration that none of the project's reads. */
 const aside = /(^|\/)(spec|testenv|deps|dependencies)\//i;
 const otherEnding = /\.(templ|default|erb|j2|jinja2?|ejs|hbs|mustache|save|swp|in|md|rst|txt|log)$/i;
-const otherTool =
-  /(^|\/)(nginx|apache2?|httpd|haproxy|supervisor[^/]*|logrotate[^/]*|systemd|tmpfiles\.d|sysctl\.d|init|upstart|monit[^/]*|rsyslog[^/]*|fail2ban|collectd[^/]*|telegraf[^/]*|[^/]*\.service\.d)\//i;
+const otherTool = anyPattern(
+  /(^|\/)(nginx|apache2?|httpd|haproxy|supervisor[^/]*|logrotate[^/]*|systemd|tmpfiles\.d|sysctl\.d|init)\//i,
+  /(^|\/)(upstart|monit[^/]*|rsyslog[^/]*|fail2ban|collectd[^/]*|telegraf[^/]*|[^/]*\.service\.d)\//i,
+);
 
 /** Whether a path may be a file that a server of the project reads. */
 export function isMeant(path: string): boolean {

@@ -1,4 +1,5 @@
 import { basename } from 'node:path/posix';
+import { anyPattern } from '../../../common/any-pattern.ts';
 import { imageName, isSentinelImage, isServerImage } from '../../../common/image-name.ts';
 import type { FilePlace } from '../../../facts/index.ts';
 import { splitWords } from '../../../redis/index.ts';
@@ -21,8 +22,10 @@ export interface ServerCommand {
 
 const binary = /^(redis(-stack)?|valkey|keydb)-(server|sentinel)(\.exe)?$/i;
 /** Programs that start another with the rest of their words. */
-const starters =
-  /^(exec|env|nohup|sudo|gosu|su-exec|tini|dumb-init|setpriv|nice|ionice|chrt|taskset|numactl|setarch|time|command|catatonit|.*entrypoint.*\.sh|run\.sh)$/;
+const starters = anyPattern(
+  /^(exec|env|nohup|sudo|gosu|su-exec|tini|dumb-init|setpriv|nice|ionice|chrt)$/,
+  /^(taskset|numactl|setarch|time|command|catatonit|.*entrypoint.*\.sh|run\.sh)$/,
+);
 /** They run the line after `-c`. */
 const shells = /^((ba|da|a|z|k)?sh|su|runuser)$/;
 const maxWords = 4_096;

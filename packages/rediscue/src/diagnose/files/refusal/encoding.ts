@@ -23,8 +23,8 @@ const application = { by: 'the application', starts: true };
 const yaml = { format: 'YAML', refuses: ['not-utf-8'], files: /\.(?:ya?ml|rules)$/i } as const;
 
 /**
- * What programs don't read, by reader. YAML may be UTF-16, and kubectl takes everything. Programs that are left out take
- * what isn't UTF-8 as well, or it isn't known.
+ * What programs don't read, by reader. YAML may be UTF-16, and kubectl takes everything. Programs that are left out
+ * take what isn't UTF-8 as well, or it isn't known.
  */
 const programs: Readonly<Record<string, readonly Program[]>> = {
   compose: [{ ...yaml, by: 'Docker Compose', starts: true }],

@@ -1,11 +1,15 @@
 import { basename, dirname } from 'node:path/posix';
+import { anyPattern } from '../../../common/any-pattern.ts';
 import { isOwnSource, isShowcase } from '../path-kinds.ts';
 import type { Files } from '../reading.ts';
 
 /** What Rails and Cucumber keep beside the application. */
 const aside = /(^|\/)(features|generators|tmp|migrate|dummy)\//i;
-const foreignName =
-  /(_spec|_test|_steps|\.example|\.sample|\.template|\.dist|\.erb\.rb)\.|^(spec_helper|test_helper|rails_helper|capybara)|\.(example|sample|template|tt|dist|orig|bak)$|[._-](example|sample|template)\.ya?ml/i;
+const foreignName = anyPattern(
+  /(_spec|_test|_steps|\.example|\.sample|\.template|\.dist|\.erb\.rb)\./i,
+  /^(spec_helper|test_helper|rails_helper|capybara)/i,
+  /\.(example|sample|template|tt|dist|orig|bak)$|[._-](example|sample|template)\.ya?ml/i,
+);
 
 const isOwn = (path: string): boolean =>
   isOwnSource(path) && !isShowcase(path) && !aside.test(path) && !foreignName.test(basename(path));
@@ -17,8 +21,10 @@ export const isSource = (path: string): boolean =>
   !/(^|\/)config\/deploy(\/|\.rb$)/.test(path);
 
 const settings = /(^|\/)config\/(?:[\w-]+\/)?([\w.-]+)\.ya?ml(\.erb)?$/;
-const others =
-  /^(database|locales?|storage|i18n.*|webpacker|newrelic|rubocop|deploy.*|schedule|recurring|queue|puma|routes|importmap|brakeman.*|mongoid|elasticsearch|sunspot|scout_apm|honeybadger|appsignal|credentials.*)$/i;
+const others = anyPattern(
+  /^(database|locales?|storage|i18n.*|webpacker|newrelic|rubocop|deploy.*|schedule|recurring|queue|puma|routes)$/i,
+  /^(importmap|brakeman.*|mongoid|elasticsearch|sunspot|scout_apm|honeybadger|appsignal|credentials.*)$/i,
+);
 
 /**
  * Settings of a Rails application in YAML. Whether they are one's is seen by their content and what is beside them.

@@ -2,8 +2,8 @@
 const maxDepth = 250;
 
 /**
- * Offset of the bracket that is nested too deeply to be read; null when there is none. Only `"` begins a string, and none
- * continues in the next line.
+ * Offset of the bracket that is nested too deeply to be read; null when there is none. Only `"` begins a string, and
+ * none continues in the next line.
  */
 export function tooDeepJsonAt(text: string): number | null {
   let depth = 0;

@@ -1,3 +1,4 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import type { Setting } from '../environment/names.ts';
 import { type Meaning, meaningOf, useOf, wordsOf } from '../settings/index.ts';
 
@@ -35,8 +36,10 @@ const quarkusSettings = new Map<string, Setting>([
 ]);
 
 /** Redis there is a format, a store or a tool, and the settings are not those of a connection. */
-const others =
-  /^(management|logging|springdoc|embedded|testcontainers|spring\.(cache|session|autoconfigure|main|docker)|resilience4j|server|quarkus\.(log|health|micrometer|datasource|cache))\b/;
+const others = anyPattern(
+  /^(management|logging|springdoc|embedded|testcontainers|spring\.(cache|session|autoconfigure|main|docker))\b/,
+  /^(resilience4j|server|quarkus\.(log|health|micrometer|datasource|cache))\b/,
+);
 
 /**
  * What a key in its canonical form, without indexes, says of a Redis; null for nothing. `spelled` is the key as

@@ -1,3 +1,4 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import type { FilePlace } from '../../../facts/index.ts';
 import type { Entry, ReadingProblem, Use } from '../reading.ts';
 import {
@@ -42,7 +43,9 @@ export function usesOfEntries(entries: readonly Entry[]): Use[] {
   );
 }
 
-/** `host: cache:6379` without a port beside it: only the code that reads the file shows whether a host alone is wanted. */
+/**
+ * `host: cache:6379` without a port beside it: only the code that reads the file shows whether a host alone is wanted.
+ */
 const withWholeAddress = (parts: readonly ClientPart[]): readonly ClientPart[] =>
   parts.some(({ setting }) => setting === 'PORT')
     ? parts
@@ -62,13 +65,13 @@ function meaningOfAddress(path: readonly string[], text: string): Meaning | null
   return { setting: 'URL', use: words.includes('RESULT') ? 'RESULT' : useOfVariable(name) };
 }
 
-/** What a tool says of a Redis that it starts or watches, and lists of packages. */
-const isOther = (path: readonly string[]): boolean =>
-  path.some((name) =>
-    /^(?:program|process|service|services|container|containers|image|dependencies|dev-?dependencies|packages?|scripts|exporter|checks?|jobs?|inputs|outputs|properties|definitions)(?::|$)/i.test(
-      name,
-    ),
-  );
+const toolSection = anyPattern(
+  /^(?:program|process|service|services|container|containers|image|exporter|checks?|jobs?)(?::|$)/i,
+  /^(?:dependencies|dev-?dependencies|packages?|scripts|inputs|outputs|properties|definitions)(?::|$)/i,
+);
+
+/** Sections in which a tool describes a Redis that it starts or watches, and lists of packages. */
+const isOther = (path: readonly string[]): boolean => path.some((name) => toolSection.test(name));
 
 /** `[redis] events_url = tcp://…`: the key has a name of its own, and the scheme is another protocol's. */
 const isOfOtherServer = (path: readonly string[], text: string): boolean => {

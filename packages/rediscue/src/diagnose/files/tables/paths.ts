@@ -1,11 +1,16 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import { isOwnSource, isTemplateName } from '../path-kinds.ts';
 
-const names =
-  /^(?:config|configs|configuration|settings|conf|app|application|default|base|production|prod|local|server|service|database|databases|redis|valkey|cache|env|secrets)$/i;
+const names = anyPattern(
+  /^(?:config|configs|configuration|settings|conf|app|application|default|base|production|prod)$/i,
+  /^(?:local|server|service|database|databases|redis|valkey|cache|env|secrets)$/i,
+);
 const variants = /(?:^|[._-])(?:test|tests|testing|ci|schema)(?:[._-]|$)/i;
 /** Tools' own files and states, which are never an application's. */
-const foreign =
-  /(?:^|\/)(?:\.vscode|\.idea|\.github|\.devcontainer|locales?|i18n|lang|translations?|migrations|snapshots|public|static|assets|grafana|dashboards?)\//i;
+const foreign = anyPattern(
+  /(?:^|\/)(?:\.vscode|\.idea|\.github|\.devcontainer|locales?|i18n|lang|translations?)\//i,
+  /(?:^|\/)(?:migrations|snapshots|public|static|assets|grafana|dashboards?)\//i,
+);
 
 /**
  * A file of an application's settings, by its name or its folder's: `config.toml`, `config/production.json`. No

@@ -1,4 +1,5 @@
 import { parse, TomlError } from 'smol-toml';
+import { anyPattern } from '../../../common/any-pattern.ts';
 import { isOwnSource } from '../path-kinds.ts';
 import type { Declarations, Entry, Files, Reader } from '../reading.ts';
 import { refusal } from '../refusal/refusal.ts';
@@ -6,8 +7,10 @@ import { cutOff, isPlainSettings, maxEntries, settingsUser, usesOfEntries } from
 import { placesOf } from './places.ts';
 
 const extension = /\.toml$/i;
-const tools =
-  /(?:^|\/)(?:pyproject|cargo|pipfile|poetry|uv|netlify|wrangler|fly|rust-toolchain|rustfmt|clippy|gopkg|taplo|deno|bunfig|book|mise|ruff|buf|hugo|config\/_default\/.*|\.?cargo\/config)\.toml$/i;
+const tools = anyPattern(
+  /(?:^|\/)(?:pyproject|cargo|pipfile|poetry|uv|netlify|wrangler|fly|rust-toolchain|rustfmt|clippy|gopkg)\.toml$/i,
+  /(?:^|\/)(?:taplo|deno|bunfig|book|mise|ruff|buf|hugo|config\/_default\/.*|\.?cargo\/config)\.toml$/i,
+);
 /** Nothing of a Redis is there, but without it the application can't be installed. */
 const packageFile = /(?:^|\/)pyproject\.toml$/;
 const maxDepth = 32;

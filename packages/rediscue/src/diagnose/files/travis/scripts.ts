@@ -1,4 +1,5 @@
 import { basename, join } from 'node:path/posix';
+import { anyPattern } from '../../../common/any-pattern.ts';
 import type { FilePlace } from '../../../facts/index.ts';
 import { isForeign } from '../path-kinds.ts';
 import type { Files } from '../reading.ts';
@@ -29,8 +30,10 @@ export function withCalledScripts(commands: readonly Line[], files: Files): Line
 }
 
 /** Commands that may start a Redis, whatever they name. */
-const starts =
-  /\b(?:redis|valkey|keydb)-server\b(?!\.)|\b(?:services|service|systemctl|net)\s+(?:re)?start\b|memurai|\bdocker\b|\bsh\b|\.sh\b|\bmake\b/i;
+const starts = anyPattern(
+  /\b(?:redis|valkey|keydb)-server\b(?!\.)|\b(?:services|service|systemctl|net)\s+(?:re)?start\b/i,
+  /memurai|\bdocker\b|\bsh\b|\.sh\b|\bmake\b/i,
+);
 /** In a script of the project, all is seen: only what names one, and what starts others' servers. */
 const startsInScript =
   /redis|valkey|keydb|memurai|\bdocker\b|\bpodman\b|\bmake\b|\b(?:source|bash|sh)\s+\S+\.(?:sh|bash)\b/i;
@@ -42,8 +45,10 @@ export const startsServer = ({ text, isInScript }: Line): boolean =>
   isInScript ? startsInScript.test(text.replace(harmless, ' ')) : starts.test(text);
 
 /** What tools run before or with the tests. */
-const withTests =
-  /(?:^|\/)(?:Rakefile|tox\.ini|noxfile\.py|conftest\.py|composer\.json|[\w.-]*(?:helper|setup|bootstrap)[\w.-]*\.(?:rb|py|php|[cm]?[jt]s))$/i;
+const withTests = anyPattern(
+  /(?:^|\/)(?:Rakefile|tox\.ini|noxfile\.py|conftest\.py|composer\.json)$/i,
+  /(?:^|\/)(?:[\w.-]*(?:helper|setup|bootstrap)[\w.-]*\.(?:rb|py|php|[cm]?[jt]s))$/i,
+);
 const command = /^(?!\s*(?:#|\/\/|\*)).*\b(?:redis|valkey|keydb)-server\b/m;
 /** In a `package.json`, a package may start one, too. */
 const inPackage = /\b(?:redis|valkey|keydb)-(?:memory-)?server\b|"\s*:\s*"[^"\n]*\b(?:docker|podman)\b/;

@@ -1,3 +1,4 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import { composeReader } from '../compose/index.ts';
 import type { Declarations, Entry, Files, Reader } from '../reading.ts';
 import { hasTabs, yamlRefusal } from '../refusal/yaml.ts';
@@ -10,14 +11,21 @@ import { withoutOtherSections } from './sections.ts';
 
 const extension = /\.ya?ml$/i;
 /** Files of tools, by their names. */
-const tools =
-  /(?:^|\/)(?:[^/]*compose[^/]*|values[^/]*|chart|kustomization|serverless|mkdocs|openapi|swagger|_config|dependabot|renovate|codecov|pnpm-[^/]*|prometheus[^/]*|alertmanager[^/]*|grafana[^/]*|loki[^/]*|promtail[^/]*|tempo[^/]*|otel[^/]*|[^/]*collector[^/]*|\.[^/]*)\.ya?ml$/i;
+const tools = anyPattern(
+  /(?:^|\/)(?:[^/]*compose[^/]*|values[^/]*|chart|kustomization|serverless|mkdocs|openapi|swagger|_config)\.ya?ml$/i,
+  /(?:^|\/)(?:dependabot|renovate|codecov|pnpm-[^/]*|prometheus[^/]*|alertmanager[^/]*|grafana[^/]*)\.ya?ml$/i,
+  /(?:^|\/)(?:loki[^/]*|promtail[^/]*|tempo[^/]*|otel[^/]*|[^/]*collector[^/]*|\.[^/]*)\.ya?ml$/i,
+);
 /** Folders of tools: charts, manifests, playbooks, Symfony's. */
-const foreign =
-  /(?:^|\/)(?:charts?|helm|templates|k8s|kubernetes|manifests|ansible|playbooks|roles|group_vars|host_vars|packages|routes|locales|conf\.d|monitoring|provisioning)\//i;
+const foreign = anyPattern(
+  /(?:^|\/)(?:charts?|helm|templates|k8s|kubernetes|manifests|ansible|playbooks|roles|group_vars)\//i,
+  /(?:^|\/)(?:host_vars|packages|routes|locales|conf\.d|monitoring|provisioning)\//i,
+);
 /** What the top of a tool's file says: a manifest, a compose file, a pipeline, a collector. */
-const toolsKeys =
-  /^(?:apiVersion|kind|services|jobs|stages|steps|pipeline|receivers|scrape_configs|groups|providers|datasources|openapi|swagger|hosts|tasks|resources|AWSTemplateFormatVersion)(?:[.[]|$)/;
+const toolsKeys = anyPattern(
+  /^(?:apiVersion|kind|services|jobs|stages|steps|pipeline|receivers|scrape_configs|groups)(?:[.[]|$)/,
+  /^(?:providers|datasources|openapi|swagger|hosts|tasks|resources|AWSTemplateFormatVersion)(?:[.[]|$)/,
+);
 
 /**
  * YAML: an application's settings of its Redis, as `config.yaml` or below `config/`. What frameworks read has readers

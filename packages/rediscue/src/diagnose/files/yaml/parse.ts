@@ -37,7 +37,9 @@ const reasons: Readonly<Record<string, string>> = {
   UNEXPECTED_TOKEN: 'this does not belong here',
 };
 
-/** Parses YAML for any format. Scalars stay as they are written: each format has its own idea of numbers. Never throws. */
+/**
+ * Parses YAML for any format. Scalars stay as they are written: each format has its own idea of numbers. Never throws.
+ */
 export function parseYaml(given: string): ParsedYaml {
   const text = withoutLoneCr(given.replace(/^\uFEFF/, ''));
   const lines = new LineCounter();

@@ -1,3 +1,4 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import { duration } from '../../../common/duration.ts';
 import { isObject } from '../../../common/json.ts';
 import type { AppLook } from '../../../facts/app.ts';
@@ -11,14 +12,20 @@ const maxDependencies = 20;
 /** Fields in which health responses list their checks. */
 const lists = /^(checks?|dependenc(y|ies)|components?|details|info|errors?|services?|results?|entries|health|data)$/i;
 /** These names are dependencies in any position. */
-const known =
-  /redis|valkey|cache|queue|session|broker|database|\bdb\b|postgres|mysql|mongo|kafka|rabbit|elastic|memory[-_ ]?store/i;
+const known = anyPattern(
+  /redis|valkey|cache|queue|session|broker|database|\bdb\b|postgres/i,
+  /mysql|mongo|kafka|rabbit|elastic|memory[-_ ]?store/i,
+);
 const stateFields = ['status', 'state', 'healthy', 'ok', 'up', 'connected', 'ready'];
 
-const good =
-  /^(ok|okay|up|healthy|pass(ed|ing)?|connected|ready|true|alive|pong|available|online|success(ful)?|green|running|active)$/i;
-const bad =
-  /down|fail|err|unhealthy|disconnect|unavailable|time|refused|false|not|degraded|offline|closed|red$|connecting|unreachable|lost|end$|critical/i;
+const good = anyPattern(
+  /^(ok|okay|up|healthy|pass(ed|ing)?|connected|ready|true|alive|pong)$/i,
+  /^(available|online|success(ful)?|green|running|active)$/i,
+);
+const bad = anyPattern(
+  /down|fail|err|unhealthy|disconnect|unavailable|time|refused|false|not/i,
+  /degraded|offline|closed|red$|connecting|unreachable|lost|end$|critical/i,
+);
 
 function judged(state: string): boolean | null {
   if (good.test(state.trim())) return true;

@@ -19,9 +19,8 @@ const emptyBytes = 256;
 /** Somebody put it aside on purpose: its name has a word for that, a date, or something behind the name in use. */
 const isCopy = (name: string, used: string): boolean =>
   (name !== used && name.startsWith(used)) ||
-  /\d{4}-?\d\d|(^|[^a-z])(bak|backup|old|orig|copy|before|damaged|broken|corrupt|saved?|keep|te?mp|unused)([^a-z]|$)/i.test(
-    name,
-  );
+  /\d{4}-?\d\d/.test(name) ||
+  /(^|[^a-z])(bak|backup|old|orig|copy|before|damaged|broken|corrupt|saved?|keep|te?mp|unused)([^a-z]|$)/i.test(name);
 
 interface Start {
   startedAtMs: number;

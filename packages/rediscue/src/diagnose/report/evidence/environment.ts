@@ -106,8 +106,8 @@ export const environment = {
         .slice(-4)
         .map(
           ({ kind, lastLine, count, text, isOver }) =>
-            `${kind}${lastLine === null ? '' : ` in line ${lastLine}`}${count > 1 ? ` (${count} times)` : ''}${isOver ? ', over since' : ''}: ` +
-            `${quoted(text)}`,
+            `${kind}${lastLine === null ? '' : ` in line ${lastLine}`}${count > 1 ? ` (${count} times)` : ''}` +
+            `${isOver ? ', over since' : ''}: ${quoted(text)}`,
         ),
     ]),
   hostedLogs: ({ logs }) =>
@@ -152,8 +152,8 @@ export const environment = {
       ),
       ...services.map(
         ({ product, name, latest, serving }) =>
-          `${product} ` +
-          `${name}${serving.length > 0 ? ` serves ${serving.map((each) => each.name).join(', ')}` : ''}${latest === null ? '' : `, latest ${latest}`}`,
+          `${product} ${name}${serving.length > 0 ? ` serves ${serving.map((each) => each.name).join(', ')}` : ''}` +
+          `${latest === null ? '' : `, latest ${latest}`}`,
       ),
       ...connectors.map(({ name, status }) => `connector ${name}${status === null ? '' : ` is ${status}`}`),
       ...secrets.map(

@@ -76,10 +76,8 @@ function infoLine(value: Readonly<Record<string, string>>, family: string): stri
       const text = value[name];
       if (text === undefined || text === '') return null;
       if (name === 'role') return `role ${roles[text] ?? text}`;
-      return (
-        `${name} ` +
-        `${/^(used_memory|maxmemory|used_memory_rss)$/.test(name) && Number.isFinite(Number(text)) ? bytes(Number(text)) : text}`
-      );
+      const isSize = /^(used_memory|maxmemory|used_memory_rss)$/.test(name) && Number.isFinite(Number(text));
+      return `${name} ${isSize ? bytes(Number(text)) : text}`;
     }),
   );
 }
@@ -88,12 +86,10 @@ function infoLine(value: Readonly<Record<string, string>>, family: string): stri
 export const server = {
   info: (data, family) => answered<'info'>(data, (value) => infoLine(value, family)),
   rates: (data) =>
-    answered<'rates'>(
-      data,
-      ({ windowMs, delta }) =>
-        `over ${milliseconds(windowMs)}: ` +
-        `${list(Object.entries(delta).flatMap(([name, increase]) => (increase > 0 ? [`${name} +${increase}`] : []))) || 'no change'}`,
-    ),
+    answered<'rates'>(data, ({ windowMs, delta }) => {
+      const increases = Object.entries(delta).flatMap(([name, by]) => (by > 0 ? [`${name} +${by}`] : []));
+      return `over ${milliseconds(windowMs)}: ${list(increases) || 'no change'}`;
+    }),
   traffic: (data) =>
     answered<'traffic'>(data, ({ windowMs, lines }) => {
       const costly = lines

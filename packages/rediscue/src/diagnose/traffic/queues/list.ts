@@ -1,9 +1,12 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import { type Library, readList } from './library.ts';
 
 const queueName = /(?:^|[:._-])queues?(?:[:._-]|$)/i;
 /** Names of lists that hold processed jobs or a queue's auxiliary data, not waiting jobs. */
-const notWaiting =
-  /[:._-](?:notify|intermediate|processing|active|done|completed|finished|failed|errors?|dead|dlq|logs?|history)(?:[:._-]|$)/i;
+const notWaiting = anyPattern(
+  /[:._-](?:notify|intermediate|processing|active|done|completed)(?:[:._-]|$)/i,
+  /[:._-](?:finished|failed|errors?|dead|dlq|logs?|history)(?:[:._-]|$)/i,
+);
 
 /** Any other list that is named like a queue. Its workers are unknown, and so is the side that they take jobs from. */
 export const list: Library = {

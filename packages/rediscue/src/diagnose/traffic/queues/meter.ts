@@ -49,7 +49,9 @@ export class QueueMeter implements Disposable {
     await Promise.race([this.#first, signal.aborted || once(signal, 'abort')]);
   }
 
-  /** `lines` may name keys of further queues. Null for a replica, for a server without queues, and if it can't be read. */
+  /**
+   * `lines` may name keys of further queues. Null for a replica, for a server without queues, and if it can't be read.
+   */
   async read(lines: readonly TrafficLine[] = []): Promise<Queues | null> {
     await this.#first;
     return this.#read(lines.flatMap(keyOf));

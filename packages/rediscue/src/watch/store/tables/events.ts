@@ -74,7 +74,8 @@ export interface EventQuery {
 export function events(database: Database, query: EventQuery = {}): TimelineEvent[] {
   const rows = database.all<{ at: number; kind: EventKind; details: string } & Record<string, string | null>>(
     `SELECT at, kind, grp AS "group", host, instance, details FROM events
-      WHERE at BETWEEN ? AND ? AND (? IS NULL OR grp = ?) AND (? IS NULL OR kind = ?) ORDER BY at DESC, id DESC LIMIT ?`,
+      WHERE at BETWEEN ? AND ? AND (? IS NULL OR grp = ?) AND (? IS NULL OR kind = ?)
+      ORDER BY at DESC, id DESC LIMIT ?`,
     ...[query.from ?? 0, query.to ?? Number.MAX_SAFE_INTEGER, query.group ?? null, query.group ?? null],
     ...[query.kind ?? null, query.kind ?? null],
     query.limit ?? limit,

@@ -11,7 +11,8 @@ export function addTraffic(windows: readonly TrafficWindow[], now: number, limit
   if (windows.length === 0) return [];
   return [
     change(
-      `INSERT INTO traffic (instance, until, content) SELECT value->>'instance', value->>'until', value FROM json_each(?)`,
+      `INSERT INTO traffic (instance, until, content)
+        SELECT value->>'instance', value->>'until', value FROM json_each(?)`,
       JSON.stringify(windows),
     ),
     // Not many more than came: a clock that is wrong for a while doesn't empty the table.

@@ -100,10 +100,10 @@ function set({ name, product, ...at }: InstanceReference, setting: string, value
       run('aws', 'elasticache', 'describe-cache-clusters', ...where(at), '--output', 'text', '--query', text);
     return [
       query('CacheClusters[].[CacheClusterId,CacheParameterGroup.CacheParameterGroupName]'),
-      through(
-        query(group),
-        words`xargs aws elasticache modify-cache-parameter-group ${where(at)} ${parameters} --cache-parameter-group-name`,
-      ),
+      through(query(group), [
+        ...words`xargs aws elasticache modify-cache-parameter-group ${where(at)}`,
+        ...words`${parameters} --cache-parameter-group-name`,
+      ]),
     ];
   }
   if (product !== 'MemoryDB') return [];
@@ -184,7 +184,9 @@ export const aws: ProviderClient = {
     product === 'Lambda function'
       ? run('aws', 'lambda', 'get-function-configuration', '--function-name', name, ...where(at))
       : run(
-          ...words`aws ecs describe-services --services ${name} ${group === null ? [] : ['--cluster', group]} ${where(at)}`,
+          ...words`aws ecs describe-services --services ${name}`,
+          ...(group === null ? [] : ['--cluster', group]),
+          ...where(at),
         ),
   release: (service) => (service.newer === null ? null : update(service, '--task-definition', service.newer)),
   restart,

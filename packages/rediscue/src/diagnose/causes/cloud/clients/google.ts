@@ -85,7 +85,11 @@ export const google: ProviderClient = {
 
   showService: ({ product, name, ...at }) =>
     run(
-      ...words`gcloud ${product === 'Cloud Function' ? ['functions'] : ['run', 'services']} describe ${name} ${where(at)}`,
+      'gcloud',
+      ...(product === 'Cloud Function' ? ['functions'] : ['run', 'services']),
+      'describe',
+      name,
+      ...where(at),
     ),
   showStart: ({ latest, ...at }) =>
     latest === null ? null : run('gcloud', 'run', 'revisions', 'describe', latest, ...where(at)),

@@ -24,8 +24,8 @@ export const upstash: ProviderClient = {
     return status === 'suspended'
       ? fix('Add a valid payment method at https://console.upstash.com/account/billing, and Upstash resumes it')
       : fix(
-          `Restore it at https://console.upstash.com/redis/${id ?? ''}: Upstash archives free databases that nobody has ` +
-            'used for 30 days, and keeps a backup',
+          `Restore it at https://console.upstash.com/redis/${id ?? ''}: ` +
+            'Upstash archives free databases that nobody has used for 30 days, and keeps a backup',
         );
   },
   raise: ({ id, limits }, { of }) => {

@@ -1,3 +1,4 @@
+import { anyPattern } from '../../../../common/any-pattern.ts';
 import type { Grammar, TextForm } from './grammar.ts';
 
 /** A part of a text: fixed, or the tokens of what is put in. */
@@ -26,8 +27,12 @@ const maxDepth = 24;
 /** How often a quote that nothing closes may be passed over: each costs a look at the rest of the file. */
 const maxRecoveries = 6;
 const number = /0[xX][\da-fA-F_]+|0[bB][01_]+|\d[\d_]*(?:\.\d[\d_]*)?(?:[eE][+-]?\d+)?/y;
-const sign =
-  /\.\.\.|<=>|===|!==|\?\?=|\|\|=|&&=|=>|->|::|\?\.|&\.|\?:|\?\?|\|\||&&|==|!=|=~|!~|<=|>=|:=|\+=|-=|\*=|\/=|\.=|\|=|\|>|<>|\*\*|<<|\.\.|[^\s\w]/uy;
+/** Longer operators come first. */
+const sign = anyPattern(
+  /\.\.\.|<=>|===|!==|\?\?=|\|\|=|&&=/uy,
+  /=>|->|::|\?\.|&\.|\?:|\?\?|\|\||&&|==|!=|=~|!~|<=|>=|:=|\+=|-=|\*=|\/=|\.=|\|=|\|>|<>|\*\*|<<|\.\./uy,
+  /[^\s\w]/uy,
+);
 const brackets: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}', '<': '>' };
 const escapes: Readonly<Record<string, string>> = {
   n: '\n',

@@ -1,3 +1,4 @@
+import { anyPattern } from '../../../../common/any-pattern.ts';
 import { parseArguments } from './arguments.ts';
 import {
   bind,
@@ -23,12 +24,14 @@ import type { Node } from './tree.ts';
 import { skipAngles, skipType } from './types.ts';
 
 /** Words before a condition or a value, and the block that belongs to it. */
-const heads =
-  /^(?:case|catch|defer|do|elif|except|finally|for|foreach|go|if|lock|loop|match|select|switch|synchronized|try|unless|until|using|when|while|with)$/;
-/** They end one way through a block and begin another. */
+const heads = anyPattern(
+  /^(?:case|catch|defer|do|elif|except|finally|for|foreach|go|if|lock|loop|match)$/,
+  /^(?:select|switch|synchronized|try|unless|until|using|when|while|with)$/,
+);
+/** Words that end one branch of a block and begin another. */
 const others = /^(?:else|elsif|ensure|rescue|when)$/;
 const notTypes =
-  /^(?:await|break|case|continue|echo|else|global|goto|include|include_once|new|print|require|require_once|throw|yield)$/;
+  /^(?:await|break|case|continue|echo|else|global|goto|(?:include|require)(?:_once)?|new|print|throw|yield)$/;
 const declares = /^(?:const|let|val|var)$/;
 
 /** All statements up to the end. Gives the last value; of several ways through a block, each one's. */

@@ -10,8 +10,10 @@ const maxDepth = 60;
 
 /** What charts begin names with. Nearly all define it alike, also those that are only fetched when one is installed. */
 const fullName = partsOf(
-  '{{ $name := default .Chart.Name .Values.nameOverride }}{{ if .Values.fullnameOverride }}{{ .Values.fullnameOverride }}' +
-    '{{ else if contains $name .Release.Name }}{{ .Release.Name }}{{ else }}{{ .Release.Name }}-{{ $name }}{{ end }}',
+  '{{ $name := default .Chart.Name .Values.nameOverride }}' +
+    '{{ if .Values.fullnameOverride }}{{ .Values.fullnameOverride }}' +
+    '{{ else if contains $name .Release.Name }}{{ .Release.Name }}' +
+    '{{ else }}{{ .Release.Name }}-{{ $name }}{{ end }}',
   new Map(),
 );
 

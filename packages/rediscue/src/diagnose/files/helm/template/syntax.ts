@@ -15,9 +15,10 @@ interface Piece {
   line: number;
 }
 
-/** The lengths are limited: without its end, each action would be searched for it through the whole file. */
-const action =
-  /\{\{(-?\s*\/\*[\s\S]{0,5000}?\*\/\s*-?|(?:"(?:\\.|[^"\\]){0,2000}"|`[^`]{0,2000}`|[^"`{}]|\{(?!\{)|\}(?!\})){0,2000})\}\}/g;
+// The lengths are limited, so that an action without an end isn't searched for through the whole file.
+const commentBody = /-?\s*\/\*[\s\S]{0,5000}?\*\/\s*-?/;
+const actionBody = /(?:"(?:\\.|[^"\\]){0,2000}"|`[^`]{0,2000}`|[^"`{}]|\{(?!\{)|\}(?!\})){0,2000}/;
+const action = new RegExp(String.raw`\{\{(${commentBody.source}|${actionBody.source})\}\}`, 'g');
 
 /** Texts and actions in their order. `{{-` and `-}}` also remove the white space beside them. */
 function piecesOf(source: string): Piece[] {

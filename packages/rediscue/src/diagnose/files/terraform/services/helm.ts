@@ -5,8 +5,8 @@ import { plainText, type TerraformValue } from '../values.ts';
 import { type ContainerVariable, type Service, valued } from './service.ts';
 
 /** What charts call the Redis that they are pointed at. */
-const external =
-  /^(?:global\.)?(?:externalRedis|redis\.external|redis\.externalRedis|externalValkey)\.(host|port|password|username|database|tls\.enabled|url)$/;
+const externalRedis = String.raw`(?:global\.)?(?:externalRedis|redis\.external|redis\.externalRedis|externalValkey)`;
+const external = new RegExp(String.raw`^${externalRedis}\.(host|port|password|username|database|tls\.enabled|url)$`);
 const means: Readonly<Record<string, string>> = {
   host: 'HOST',
   port: 'PORT',

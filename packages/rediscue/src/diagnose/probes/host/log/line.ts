@@ -1,3 +1,4 @@
+import { anyPattern } from '../../../../common/any-pattern.ts';
 import { dayMs } from '../../../../common/duration.ts';
 
 /** A line of a log, without what a log collector added. */
@@ -12,14 +13,21 @@ export interface LogLine {
 
 const months = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'];
 
+const legacyTime = String.raw`(\d{1,2}) (\w{3})(?: (\d{4}))? (\d\d:\d\d:\d\d)(?:\.(\d+))?`;
+const isoTime = String.raw`(\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:?\d\d)?)`;
 // `12:M 20 Nov 2026 10:00:00.123 * text`; before 3.0 `[12] 20 Nov 10:00:00.123 # text`; before 5.0 without a year.
-const classic =
-  /^(?:\d+:[A-Z] |\[\d+\] )(?:(\d{1,2}) (\w{3})(?: (\d{4}))? (\d\d:\d\d:\d\d)(?:\.(\d+))?|(\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:?\d\d)?)|(\d{12,14})) ([#*.-]) ?(.*)$/;
+const classic = new RegExp(
+  String.raw`^(?:\d+:[A-Z] |\[\d+\] )(?:${legacyTime}|${isoTime}|(\d{12,14})) ([#*.-]) ?(.*)$`,
+);
 // Written by a signal handler: `12:signal-handler (1795237837) Received SIGTERM …`.
 const handler = /^\d+:signal-handler \((\d+)\) (.*)$/;
 // Prefixes of journald, syslog, compose and others.
-const prefix =
-  /^(?:\S+ +\| |<\d+>|(?:\w{3} +\d+ [\d:]+|\d{4}-\d\d-\d\dT\S+) \S+ [^\s:[]+(?:\[\d+\])?: |\d{4}-\d\d-\d\dT[\d:.]+Z (?:std(?:out|err) [FP] )?)/;
+const prefix = anyPattern(
+  /^\S+ +\| /,
+  /^<\d+>/,
+  /^(?:\w{3} +\d+ [\d:]+|\d{4}-\d\d-\d\dT\S+) \S+ [^\s:[]+(?:\[\d+\])?: /,
+  /^\d{4}-\d\d-\d\dT[\d:.]+Z (?:std(?:out|err) [FP] )?/,
+);
 
 /** Reads the formats of all servers since 2.4, JSON lines of container engines, and lines with a collector's prefix. */
 export function readLine(raw: string): LogLine {

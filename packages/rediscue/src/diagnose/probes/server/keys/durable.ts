@@ -1,3 +1,5 @@
+import { anyPattern } from '../../../../common/any-pattern.ts';
+
 type Kind = 'queue' | 'session' | 'lock' | 'state';
 
 interface Shape {
@@ -14,7 +16,10 @@ const shapes: readonly Shape[] = [
   // Bull and BullMQ: <prefix>:<queue>:<part>, with their default prefix.
   {
     kind: 'queue',
-    name: /^\{?bull:[^:]+\}?:(id|meta|wait|paused|active|completed|failed|delayed|prioritized|waiting-children|events|stalled|stalled-check|marker|limiter|repeat.*|\d+)$/,
+    name: anyPattern(
+      /^\{?bull:[^:]+\}?:(id|meta|wait|paused|active|completed|failed|delayed|prioritized)$/,
+      /^\{?bull:[^:]+\}?:(waiting-children|events|stalled|stalled-check|marker|limiter|repeat.*|\d+)$/,
+    ),
     types: [...collections, 'string'],
   },
   // Celery and Kombu. The queue's name is free, but those of its bindings and unacknowledged messages are fixed.
