@@ -51,8 +51,6 @@ const cliWithSystemAccess = [
   'cli/commands/watch/run-notify.ts',
   'cli/commands/watch/run-unit.ts',
   'cli/commands/watch/stack-logs.ts',
-  'cli/drills/rotate-measured.ts',
-  'cli/drills/stack-zone.ts',
   'cli/ending.ts',
   'cli/in-repository.ts',
   'cli/run-program.ts',
@@ -111,8 +109,7 @@ describe('rediscue', () => {
     const files = imports
       .filter(({ file, path }) => isIn(file, 'cli') && notForCli.includes(path))
       .map(({ file }) => file);
-    // The rotation drill has a test client of its own.
-    expect(files).toEqual(['cli/drills/rotate-measured.ts']);
+    expect(files).toEqual([]);
   });
 
   test('causes are pure: of Node.js, they import path/posix alone', () => {

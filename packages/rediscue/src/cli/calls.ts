@@ -64,9 +64,18 @@ export const handlers: Handlers = {
       return { ...document, isHeld: isHeld(document) };
     },
   },
+  'drill restore': {
+    tidiesUp: true,
+    run: async (request, context) => {
+      const { drillBackup } = await import('../verify/drills/restore.ts');
+      const { passed, document } = await drillBackup({ ...request, by: 'schedule' }, context);
+      return { passed, document };
+    },
+  },
   drill: {
     tidiesUp: true,
-    run: async (request, context) => (await import('./drills/scheduled.ts')).scheduledDrill(request, context),
+    run: async (request, context) =>
+      (await import('../verify/drills/scheduled.ts')).runScheduledDrill(request, context),
   },
 };
 

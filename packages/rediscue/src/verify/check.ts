@@ -1,5 +1,5 @@
 import type { CauseCode, Family } from '../diagnose/causes/catalogue.ts';
-import type { Check, CountedServer } from '../redis/checks/check.ts';
+import type { Check, Proof } from '../redis/checks/check.ts';
 import type { Category } from './category.ts';
 import type { Subject } from './subject.ts';
 
@@ -8,14 +8,6 @@ import type { Subject } from './subject.ts';
  * out.
  */
 type Level = 'must' | 'gate';
-
-/** What shows that a check passed. */
-export interface Proof {
-  /** One sentence with what was measured: `99 % of 200 PINGs took less than 0.6 ms.` */
-  summary: string;
-  /** Empty only for a check that isn't about Redis. */
-  servers: readonly CountedServer[];
-}
 
 /** A check of `rediscue verify`. Each has a file of its own. */
 export interface VerifyCheck extends Check<Subject, Proof> {

@@ -1,5 +1,5 @@
+import type { Proof } from '../redis/checks/check.ts';
 import { CheckFailed } from '../redis/checks/check.ts';
-import type { Proof } from './check.ts';
 import type { Subject } from './subject.ts';
 import type { UsedRedis } from './used-redis.ts';
 

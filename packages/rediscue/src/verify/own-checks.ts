@@ -1,8 +1,9 @@
 import { parseDuration } from '../common/duration.ts';
 import { milliseconds } from '../common/text/layout.ts';
 import type { OwnCheckSettings, VerifySettings } from '../config/schema/index.ts';
+import type { Proof } from '../redis/checks/check.ts';
 import { CheckFailed } from '../redis/checks/check.ts';
-import { defineCheck, type Proof, type VerifyCheck } from './check.ts';
+import { defineCheck, type VerifyCheck } from './check.ts';
 import { runOwnCommand } from './own-command.ts';
 import type { Subject } from './subject.ts';
 

@@ -12,7 +12,7 @@ import type { Subject } from './subject.ts';
 /** The checks that the user left out: the reason for each, by name. */
 export type LeftOutChecks = ReadonlyMap<string, string>;
 
-interface VerifyOptions {
+export interface VerifyOptions {
   leftOut?: LeftOutChecks;
   /** Every check that there is. A cause belongs to one of them, whether it runs or not. Default: those that run. */
   all?: readonly VerifyCheck[];
@@ -83,40 +83,24 @@ async function resultOf(check: VerifyCheck, subject: Subject, state: RunState, p
   }
   const first = failed ?? culprit;
   if (first !== null) return notReached(check, first);
-  const outcome = await runCheck(check, subject, asFailure);
-  const { durationMs } = outcome;
-  if (outcome.status === 'passed')
-    return result(check, {
-      status: 'passed',
-      summary: outcome.proof.summary,
-      servers: [...outcome.proof.servers],
-      durationMs,
-    });
-  const summary = sentence(outcome.error.message);
-  if (outcome.status === 'left-out') return result(check, { status: 'left-out', summary });
-  const { error } = outcome;
-  // Only a server that can't be used has its cause elsewhere. What a check has measured is its own failure.
-  const isUnusable = plan.isOrdered && error instanceof ServerUnusable;
+  let isUnusable = false;
+  const asFailure = (error: unknown): CheckFailed | null => {
+    if (error instanceof ConnectionLost) return new CheckFailed(`The connection to Redis was lost: ${error.message}.`);
+    if (!isRediscueError(error)) return null;
+    // Only a server that can't be used has its cause elsewhere. What a check has measured is its own failure.
+    isUnusable = plan.isOrdered && error.code === 'server/unusable';
+    return new CheckFailed(error.message, error.hint);
+  };
+  const seen = await runCheck(check, subject, { signal: subject.signal, asFailure });
+  const measured = { ...seen, servers: [...seen.servers] };
+  if (seen.status === 'passed') return result(check, measured);
+  const summary = sentence(seen.summary);
+  if (seen.status === 'left-out') return result(check, { status: 'left-out', summary });
   state.culprit = isUnusable ? (plan.wanted.find((later) => plan.causes.has(later)) ?? null) : null;
   if (state.culprit !== null) return notReached(check, state.culprit);
   state.failed ??= check;
-  return result(check, {
-    status: 'failed',
-    summary,
-    hint: error.hint,
-    // The check that the cause belongs to doesn't run this time.
-    cause: isUnusable ? mostHarmful(subject.report.rootCauses) : null,
-    servers: [...error.servers],
-    durationMs,
-  });
-}
-
-class ServerUnusable extends CheckFailed {}
-
-function asFailure(error: unknown): CheckFailed | null {
-  if (error instanceof ConnectionLost) return new CheckFailed(`The connection to Redis was lost: ${error.message}.`);
-  if (!isRediscueError(error)) return null;
-  return new (error.code === 'server/unusable' ? ServerUnusable : CheckFailed)(error.message, error.hint);
+  // The check that the cause belongs to doesn't run this time.
+  return result(check, { ...measured, summary, cause: isUnusable ? mostHarmful(subject.report.rootCauses) : null });
 }
 
 const notReached = (check: VerifyCheck, first: VerifyCheck): CheckResult =>

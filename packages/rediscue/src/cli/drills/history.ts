@@ -3,27 +3,25 @@ import { jsonText } from '../../common/json-text.ts';
 import { dayAndTime } from '../../common/local-time.ts';
 import { age, clean, milliseconds, plural, wrap } from '../../common/text/layout.ts';
 import type { DrillEntry, DrillHistory, Trend } from '../../verify/drills/contract.ts';
-import { readHistory, trendsOf } from '../../verify/drills/history.ts';
+import { drillHistory } from '../../verify/drills/history.ts';
 import type { Call, Outcome, Terminal, World } from '../command.ts';
 import type { historyOptions } from '../commands/drill/options.ts';
 import { columns } from '../stack/columns.ts';
 
-/** What a person wants to see of many. */
-const most = 20;
+const maxRows = 20;
 
 export async function runDrillHistory(
   { options: { json } }: Call<typeof historyOptions>,
   world: World,
 ): Promise<Outcome> {
-  const drills = readHistory(world.folder);
-  const document: DrillHistory = { schema: 1, drills, trends: trendsOf(drills) };
+  const document = drillHistory(world.folder);
   return { status: 0, stdout: json ? jsonText(document) : historyText(document, world.stdout) };
 }
 
 function historyText({ drills, trends }: DrillHistory, { width }: Terminal): string {
   if (drills.length === 0) return 'There was no drill in this project yet. Begin with: rediscue drill failover\n';
   const failed = drills.filter(({ passed }) => !passed);
-  const shown = drills.slice(0, most);
+  const shown = drills.slice(0, maxRows);
   const rows = columns([
     ['WHEN', 'DRILL', 'TOOK', 'LOST', 'RESULT', 'TARGET'],
     ...shown.map((entry) => [

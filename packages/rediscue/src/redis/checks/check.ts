@@ -1,11 +1,22 @@
-/** One thing that a running Redis has to show. `rediscue verify` and the acceptance of a stack are lists of these. */
-export interface Check<Subject, Proof> {
+/**
+ * One thing that a Redis has to show. `rediscue verify` and the acceptance of a stack are lists of these. Drills and
+ * rehearsals measure first, and their checks judge the measurement.
+ */
+export interface Check<Subject, Seen extends string | Proof = string> {
   /** Unique, and never renamed: programs read it. */
   name: string;
   /** The statement that is true if the check passes: `Your app can log in.` */
   what: string;
   /** Returns what was seen. Throws CheckFailed, also if a requirement is missing, and CheckLeftOut. */
-  run(subject: Subject): Promise<Proof>;
+  run(subject: Subject): Promise<Seen>;
+}
+
+/** What shows that a check passed. */
+export interface Proof {
+  /** One sentence with what was measured: `99 % of 200 PINGs took less than 0.6 ms.` */
+  summary: string;
+  /** Empty only for a check that isn't about Redis. */
+  servers: readonly CountedServer[];
 }
 
 /** A server that took part in a check, and what it counted itself. */
@@ -37,31 +48,62 @@ export class CheckFailed extends Error {
 /** A check doesn't apply to its subject, or isn't safe there. The message says why. */
 export class CheckLeftOut extends Error {}
 
-export type CheckOutcome<Proof> = { durationMs: number } & (
-  | { status: 'passed'; proof: Proof }
-  | { status: 'failed'; error: CheckFailed }
-  | { status: 'left-out'; error: CheckLeftOut }
-);
+export interface CheckResult<Status = 'passed' | 'failed' | 'left-out'> extends Proof {
+  name: string;
+  what: string;
+  status: Status;
+  /** What was seen, or why it failed or was left out. Empty if it passed and there is nothing to add. */
+  summary: string;
+  hint: string | null;
+  durationMs: number;
+}
 
-/**
- * Runs a check, and times it. `asFailure` says which other errors fail the check. The rest are bugs, and are thrown, as
- * is the reason of an aborted signal.
- */
-export async function runCheck<Subject extends { signal: AbortSignal }, Proof>(
-  check: Check<Subject, Proof>,
+/** What `verify`, a drill and a rehearsal return. */
+export interface CheckReport<Document extends object = object> {
+  /** What `--json` prints. */
+  document: Document;
+  results: readonly CheckResult<CheckResult['status'] | 'not-reached'>[];
+}
+
+/** Why the checks failed that did, one sentence each. */
+export const failuresOf = (results: CheckReport['results']): string[] =>
+  results.flatMap(({ status, summary }) => (status === 'failed' ? [summary] : []));
+
+interface RunOptions {
+  /** Its reason is thrown in place of a failure. */
+  signal?: AbortSignal;
+  /** Which other errors fail the check. The rest are bugs, and are thrown. */
+  asFailure?(error: unknown): CheckFailed | null;
+}
+
+/** Runs a check, and times it. */
+export async function runCheck<Subject>(
+  check: Check<Subject, string | Proof>,
   subject: Subject,
-  asFailure: (error: unknown) => CheckFailed | null,
-): Promise<CheckOutcome<Proof>> {
+  { signal, asFailure }: RunOptions = {},
+): Promise<CheckResult> {
+  const { name, what } = check;
   const began = performance.now();
+  const result = (status: CheckResult['status'], seen: string | Proof, hint: string | null = null): CheckResult => {
+    const { summary, servers } = typeof seen === 'string' ? { summary: seen, servers: [] } : seen;
+    return { name, what, status, summary, hint, servers, durationMs: performance.now() - began };
+  };
   try {
-    const proof = await check.run(subject);
-    return { status: 'passed', proof, durationMs: performance.now() - began };
+    return result('passed', await check.run(subject));
   } catch (thrown) {
-    subject.signal.throwIfAborted();
-    const durationMs = performance.now() - began;
-    if (thrown instanceof CheckLeftOut) return { status: 'left-out', error: thrown, durationMs };
-    const error = thrown instanceof CheckFailed ? thrown : asFailure(thrown);
-    if (error === null) throw thrown;
-    return { status: 'failed', error, durationMs };
+    signal?.throwIfAborted();
+    if (thrown instanceof CheckLeftOut) return result('left-out', thrown.message);
+    const error = thrown instanceof CheckFailed ? thrown : asFailure?.(thrown);
+    if (!error) throw thrown;
+    return result('failed', { summary: error.message, servers: error.servers }, error.hint);
   }
+}
+
+/** Runs checks that only read a measurement. */
+export const judge = <Measured>(checks: readonly Check<Measured>[], measured: Measured): Promise<CheckResult[]> =>
+  Promise.all(checks.map((check) => runCheck(check, measured)));
+
+/** Fails a check from within an expression. */
+export function fail(why: string): never {
+  throw new CheckFailed(why);
 }

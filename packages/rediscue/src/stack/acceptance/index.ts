@@ -45,15 +45,9 @@ export async function accept(running: RunningStack, onResult?: (result: CheckRes
 
 async function resultOf(check: StackCheck, trial: Trial): Promise<CheckResult> {
   trial.begin();
-  const outcome = await runCheck(check, trial, asFailure).finally(() => trial.end());
-  return {
-    id: check.name,
-    title: check.what,
-    outcome: outcome.status,
-    said: outcome.status === 'passed' ? outcome.proof : outcome.error.message,
-    executed: trial.executed,
-    durationMs: outcome.durationMs,
-  };
+  const ran = runCheck(check, trial, { signal: trial.signal, asFailure });
+  const { name, what, status, summary, durationMs } = await ran.finally(() => trial.end());
+  return { id: name, title: what, outcome: status, said: summary, executed: trial.executed, durationMs };
 }
 
 /** The copy of a node's files needs disk space. */

@@ -16,7 +16,7 @@ const everyMs = 20;
 const spreadMs = 15_000;
 
 /** Its proof is what was observed, as a part of a sentence. */
-export type StackCheck = Check<Trial, string>;
+export type StackCheck = Check<Trial>;
 
 /** A running stack, with all that is needed to log in to it. */
 export interface RunningStack {

@@ -1,7 +1,7 @@
 import type { Browser } from 'playwright-core';
 import type { StepSettings } from '../../config/schema/verify-browser.ts';
+import type { Proof } from '../../redis/checks/check.ts';
 import { CheckFailed } from '../../redis/checks/check.ts';
-import type { Proof } from '../check.ts';
 import type { Subject } from '../subject.ts';
 import { withBrowser } from './launch.ts';
 import { Traffic } from './traffic.ts';

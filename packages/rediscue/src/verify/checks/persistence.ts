@@ -1,9 +1,10 @@
 import { numberText } from '../../common/number-text.ts';
 import { plural } from '../../common/plural.ts';
 import { milliseconds } from '../../common/text/layout.ts';
+import type { Proof } from '../../redis/checks/check.ts';
 import { CheckFailed } from '../../redis/checks/check.ts';
 import { keySeconds } from '../../redis/checks/writer.ts';
-import { defineCheck, type Proof } from '../check.ts';
+import { defineCheck } from '../check.ts';
 import { shardsOf } from '../client/own-keys.ts';
 import { AppWriter } from '../client/writer.ts';
 import { isReplaced, oncePerServer, serverId } from '../failover/groups.ts';

@@ -1,7 +1,7 @@
 import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { keepOwner } from '../../stack/owner.ts';
-import type { DrillEntry, Trend } from './contract.ts';
+import type { DrillEntry, DrillHistory, Trend } from './contract.ts';
 
 /** The folder with a project's drill history, and the plan of a network that is cut. */
 export const drillsOf = (project: string): string => join(project, '.rediscue', 'drills');
@@ -56,7 +56,7 @@ export function forgetDrills(project: string, target: string): void {
 const maxCompared = 10;
 
 /** How the recovery time of each drill develops. `entries`: the newest first. */
-export function trendsOf(entries: readonly DrillEntry[]): Trend[] {
+function trendsOf(entries: readonly DrillEntry[]): Trend[] {
   const groups = Map.groupBy(entries, ({ drill, target }) => JSON.stringify([drill, target]));
   return [...groups.values()].map((group) => {
     const [{ drill, target }] = group as [DrillEntry];
@@ -78,3 +78,9 @@ function median(values: readonly number[]): number | null {
 
 /** How the history names a stack. */
 export const stackName = (shown: string): string => (shown === '.rediscue' ? 'local stack' : `local stack in ${shown}`);
+
+/** All drills of a project, and how their times develop. */
+export function drillHistory(project: string): DrillHistory {
+  const drills = readHistory(project);
+  return { schema: 1, drills, trends: trendsOf(drills) };
+}

@@ -5,6 +5,7 @@ import { RedisError, text } from '../../redis/index.ts';
 import type { ClientWait } from '../../stack/contract.ts';
 import type { AppSetup } from './apps/client.ts';
 import { Apps } from './apps/index.ts';
+import { drillErrors } from './errors.ts';
 import { longestGap, longestOverlap } from './periods.ts';
 import { type DrillServer, ServerWriter } from './server-writer.ts';
 
@@ -17,7 +18,7 @@ export interface DrillGroup {
 }
 
 /** What is done to the group while apps write. */
-export interface Disturbance<After> {
+interface Disturbance<After> {
   start(): Promise<void>;
   /** A network that is cut, for as long as that lasts. */
   cut?: {
@@ -37,7 +38,7 @@ export interface Measurement<After> {
   /** With `performance.now()`. */
   began: number;
   /** The server that accepted writes before. */
-  lead: string;
+  oldPrimary: string;
   /** The server that accepts writes in the end. */
   to: string;
   /** Whether a server accepted writes before the network was back. */
@@ -83,9 +84,9 @@ export async function measure<After>(
       throw noWrites(recoveryMs);
     await apps.start(signal);
     const isCut = ({ node }: ServerWriter) => cut?.servers.includes(node) === true;
-    const lead = newest(writers);
+    const first = newest(writers);
     // A zone without the primary should interrupt nothing.
-    const isSame = cut !== undefined && !isCut(lead);
+    const isSame = cut !== undefined && !isCut(first);
     const began = performance.now();
     await start();
     const cutAt = performance.now();
@@ -118,7 +119,7 @@ export async function measure<After>(
     const periodsOf = ({ node }: ServerWriter) =>
       [...writers, ...inside].filter((each) => each.node === node).flatMap(({ periods }) => periods);
     return {
-      ...{ after, began, lead: lead.node, to: last.node, isTakenOver, isUncut, clients },
+      ...{ after, began, oldPrimary: first.node, to: last.node, isTakenOver, isUncut, clients },
       // An app's successful write also proves that a server accepted writes.
       outageMs: Math.min(
         longestGap(writers.flatMap(({ periods }) => periods)),
@@ -191,4 +192,11 @@ async function keptBy(
   } finally {
     session.close();
   }
+}
+
+/** Turns a CheckFailed of `measure` into `drill/failed`. */
+export function explained(error: unknown): never {
+  throw error instanceof CheckFailed
+    ? drillErrors.failed({ why: error.message, now: 'Find out why: rediscue diagnose' }, { cause: error })
+    : error;
 }

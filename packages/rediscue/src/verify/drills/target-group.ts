@@ -1,12 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { errors, isRediscueError } from '../../common/errors.ts';
 import { printable } from '../../common/printable.ts';
+import { until } from '../../common/wait.ts';
 import { type Candidate, findSources } from '../../data/backup/sources/find.ts';
 import { endpointsOf, openServer } from '../../diagnose/probes/open-server.ts';
 import { tagForSlot } from '../../diagnose/probes/wire/slots.ts';
 import { CheckFailed } from '../../redis/checks/check.ts';
 import { ConnectionLost, RedisError } from '../../redis/index.ts';
 import type { Credentials, Endpoint, Target } from '../../redis/target/index.ts';
+import type { Surroundings } from '../../run/commands/survey.ts';
 import type { AppSetup, AppTls } from './apps/client.ts';
 import { drillErrors } from './errors.ts';
 import type { DrillGroup } from './measure.ts';
@@ -22,6 +24,7 @@ export interface TargetGroup extends DrillGroup {
 }
 
 const timeoutMs = 5000;
+const healedWithinMs = 60_000;
 const nobody: Credentials = { username: null, password: null };
 
 /**
@@ -61,7 +64,7 @@ export async function groupOfTarget(
     replicas: source.candidates.slice(0, -1).map(({ endpoint }) => endpoint.subject),
     servers: endpoints.map((endpoint) => ({
       name: endpoint.subject,
-      open: (until) => openAsApp(endpoint, target, until),
+      open: (stopped) => openAsApp(endpoint, target, stopped),
     })),
     apps: [await appOf(target, tag, signal)],
   };
@@ -141,4 +144,34 @@ function tlsOf({ tls }: Target): AppTls {
     rejectUnauthorized: tls?.insecure || tls?.anyName ? false : undefined,
   };
   return Object.fromEntries(Object.entries(texts).filter(([, value]) => value !== undefined));
+}
+
+/** A drill on a broken Redis would break more, and prove nothing. Throws `drill/not-possible`. */
+export function refuseUnfit({ fact }: Target, { causes }: Pick<Surroundings, 'causes'>): void {
+  if (fact.kind === 'server' || fact.kind === 'unix')
+    throw drillErrors.notPossible({
+      why: `clients of ${fact.name} know one address, and wouldn't find another primary`,
+      instead: 'Use the address of the Sentinels or of the cluster: --target sentinel://host:26379/mymaster',
+    });
+  const broken = causes.find(({ target, isCritical }) => isCritical && [null, fact.name].includes(target));
+  if (broken !== undefined) throw drillErrors.notPossible({ why: broken.summary, instead: 'Fix this first.' });
+}
+
+/** Waits until the group has as many replicas as before. The time since `began`; null if that takes too long. */
+export async function untilWhole(
+  target: Target,
+  { servers, primary, replicas }: TargetGroup,
+  began: number,
+  signal: AbortSignal,
+): Promise<number | null> {
+  const members = [primary, ...replicas];
+  const isWhole = async () => {
+    const sources = await findSources(target, signal).catch(() => []);
+    signal.throwIfAborted();
+    const present = sources
+      .filter(({ candidates }) => candidates.some(({ endpoint }) => members.includes(endpoint.subject)))
+      .flatMap(({ candidates }) => candidates);
+    return present.length >= servers.length && present.filter(({ role }) => role === 'primary').length === 1;
+  };
+  return (await until(isWhole, healedWithinMs, { signal, everyMs: 300 })) ? performance.now() - began : null;
 }

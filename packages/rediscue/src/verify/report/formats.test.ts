@@ -2,7 +2,9 @@ import { expect, test } from 'vitest';
 import type { Report } from '../../diagnose/report/contract.ts';
 import { plain } from '../../diagnose/report/options.ts';
 import type { CheckResult, VerifyReport } from '../contract.ts';
-import { formats } from '../index.ts';
+import { renderJunit } from './junit.ts';
+import { renderMarkdown } from './markdown.ts';
+import { renderText } from './text.ts';
 
 const server = { address: '10.0.0.3:6379', id: '943fbfc3'.repeat(5), commands: 12 };
 const check = (name: string, category: CheckResult['category'], more: Partial<CheckResult> = {}): CheckResult => ({
@@ -26,6 +28,7 @@ const report: VerifyReport = {
     check('alert', 'observability', notReached),
   ],
 };
+const formats = { text: renderText, markdown: renderMarkdown, junit: renderJunit };
 const rendered = (format: keyof typeof formats) => formats[format](report, {} as Report, { ...plain, width: 80 });
 
 test('text says what fails and what to do first, and fits on a screen', () => {
@@ -49,7 +52,6 @@ test('text says what fails and what to do first, and fits on a screen', () => {
 });
 
 test('what was measured is text in every format, and no markup', () => {
-  expect(JSON.parse(rendered('json'))).toEqual(report);
   expect(rendered('junit')).toContain('failures="1" errors="0" skipped="4"');
   expect(rendered('junit')).not.toContain('<script>');
   expect(rendered('markdown')).toContain('## latency: PING takes 40 ms \\<script\\>\\|\\`x\\`.');

@@ -1,5 +1,7 @@
 import type { Context } from '../../common/context.ts';
 import type { RediscueError } from '../../common/errors.ts';
+import type { disturbances } from '../../config/schema/watch-drill.ts';
+import type { ScheduleSettings } from '../../config/schema/watch-schedule.ts';
 import type { CreateDocument, CreateRequest } from '../../data/commands/backup-create.ts';
 import type { ListDocument, ListRequest } from '../../data/commands/backup-list.ts';
 import type { PruneDocument, PruneRequest } from '../../data/commands/backup-prune.ts';
@@ -33,17 +35,20 @@ interface Calls {
   'backup verify': { request: VerifyBackupRequest; document: { id: string } };
   /** Deletes without asking. `isHeld`: old backups stay, because no newer one is verified. */
   'backup prune': { request: Pick<PruneRequest, 'store' | 'rules'>; document: PruneDocument & { isHeld: boolean } };
-  /** `words` follow `rediscue drill`. */
-  drill: { request: { words: readonly string[] }; document: { passed: boolean; measured: DrillMeasurement } };
+  'drill restore': {
+    request: VerifyBackupRequest & Pick<DrillSettings, 'recoveryWithin' | 'lossWithin'>;
+    document: { passed: boolean; document: { recoveryMs: number | null; lossMs: number; isRecoveryInTime: boolean } };
+  };
+  /** A drill that disturbs servers. It doesn't ask: rediscue.yaml has the consent. */
+  drill: { request: ScheduledDrill; document: { passed: boolean; document: { summary: string } } };
 }
 
-/** What the agent reads of a drill's document. `drill restore` has no summary, and only it has the other fields. */
-interface DrillMeasurement {
-  summary?: string;
-  recoveryMs?: number;
-  lossMs?: number;
-  isRecoveryInTime?: boolean;
-}
+/** watch/ can't import verify/, so a drill's request is its settings in rediscue.yaml. */
+type DrillSettings = Extract<ScheduleSettings['drill'], { at: string }>;
+
+export type ScheduledDrill = Pick<DrillSettings, Exclude<keyof typeof disturbances, 'what' | 'production'>> & {
+  what: Exclude<DrillSettings['what'], 'restore' | undefined>;
+};
 
 export type CallName = keyof Calls;
 export type RequestOf<Name extends CallName> = Calls[Name]['request'];

@@ -3,7 +3,7 @@ import { dayMs } from '../../common/duration.ts';
 import { quoted } from '../../common/quoted.ts';
 import { milliseconds, plural } from '../../common/text/layout.ts';
 import { type CallOptions, callInProcess } from '../calls/call.ts';
-import type { CallName, Reply, RequestOf } from '../calls/contract.ts';
+import type { CallName, Reply, RequestOf, ScheduledDrill } from '../calls/contract.ts';
 import type { Json } from './record.ts';
 import type { Result } from './result.ts';
 import type { CommandKind, Task } from './tasks.ts';
@@ -48,7 +48,9 @@ const works: Record<CommandKind, (task: Task, call: Call) => Promise<Result>> = 
     }),
 
   drill: (task, call) =>
-    task.isDisturbing ? disturb(task, call) : withNewest(task, call, (id) => drillRestore(id, task, call)),
+    task.options.what === undefined || task.options.what === 'restore'
+      ? withNewest(task, call, (id) => drillRestore(id, task, call))
+      : disturb(task.options.what, task, call),
 
   async prune({ options }, call) {
     const { store, days, least, daily, weekly, monthly, yearly } = options;
@@ -91,25 +93,27 @@ const severities = ['critical', 'error', 'warning'];
 async function drillRestore(id: string, task: Task, call: Call): Promise<Result | null> {
   const { what: _, ...options } = task.options;
   const words = ['restore', id, ...flagsOf(options)];
-  const reply = await call('drill', { words });
+  const { store, identity = [], passphraseFile, scratch, recoveryWithin, lossWithin } = options;
+  const reading = { store, identityFiles: [identity].flat(), passphraseFile, scratch };
+  const reply = await call('drill restore', { backup: id, ...reading, recoveryWithin, lossWithin });
   if (reply.kind !== 'done') return failure(reply, causeOfReading(reply), ['drill', ...words]);
   if (reply.document.passed) return null;
-  const { recoveryMs = 0, lossMs = 0, isRecoveryInTime } = reply.document.measured;
+  const { recoveryMs, lossMs, isRecoveryInTime } = reply.document.document;
   const why = isRecoveryInTime
-    ? `${id} lacks the last ${span(lossMs)}, and the limit is ${options.lossWithin}`
-    : `restoring ${id} took ${span(recoveryMs)}, and the limit is ${options.recoveryWithin}`;
+    ? `${id} lacks the last ${span(lossMs)}, and the limit is ${lossWithin}`
+    : `restoring ${id} took ${span(recoveryMs ?? 0)}, and the limit is ${recoveryWithin}`;
   const cause = isRecoveryInTime ? 'backup/stale' : null;
   return { ok: false, isFinal: true, summary: sentence(why), cause, next: commandOf(['drill', ...words]) };
 }
 
 /** A drill that interrupts writes. */
-async function disturb({ target, options }: Task, call: Call): Promise<Result> {
-  const { what, zone = [], production: _, ...flags } = options;
-  const words = [String(what), ...[zone].flat(), ...(target === null ? [] : ['--target', target]), ...flagsOf(flags)];
-  const reply = await call('drill', { words: [...words, '--yes'] });
+async function disturb(what: ScheduledDrill['what'], { target, options }: Task, call: Call): Promise<Result> {
+  const { what: _what, zone = [], production: _production, ...flags } = options;
+  const words = [what, ...[zone].flat(), ...(target === null ? [] : ['--target', target]), ...flagsOf(flags)];
+  const reply = await call('drill', { ...flags, what, zone, target: target ?? undefined });
   if (reply.kind !== 'done') return failure(reply, null, ['drill', ...words]);
-  const { passed, measured } = reply.document;
-  const result = { summary: measured.summary ?? '', details: singleValuesOf(measured) };
+  const { passed, document } = reply.document;
+  const result = { summary: document.summary, details: singleValuesOf(document) };
   return passed ? { ok: true, ...result } : { ok: false, ...result, next: 'rediscue drill history' };
 }
 

@@ -14,7 +14,7 @@ export const guarded = [
 /** They change something, and that test can't run them. The file shows how they reach the guard. */
 export const guardedIn: Readonly<Record<string, { file: string; by: string }>> = {
   // Only root can cut the network.
-  'drill zone': { file: 'cli/drills/zone.ts', by: 'recordedWithGuard(' },
+  'drill zone': { file: 'verify/drills/zone/index.ts', by: 'guarded: zone.redis' },
   // `--fix` changes files only, so there is no server to watch.
   diagnose: { file: 'run/fix/try-out.ts', by: 'await perform(' },
   audit: { file: 'run/fix/try-out.ts', by: 'await perform(' },

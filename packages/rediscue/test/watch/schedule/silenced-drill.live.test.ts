@@ -21,8 +21,8 @@ test('alerts of a target wait while a drill disturbs it, and no longer', async (
     const folder = ${JSON.stringify(join(world.folder, 'silenced'))};
     const all = readdirSync(folder).map((name) => JSON.parse(readFileSync(folder + '/' + name, 'utf8')).group);
     process.once('message', ({ name, request }) => {
-      const summary = all.join() + ': ' + [name, ...request.words].join(' ');
-      process.send({ kind: 'done', document: { passed: true, measured: { summary } } }, () => process.exit());
+      const summary = all.join() + ': ' + [name, request.what, request.target, request.outageWithin].join(' ');
+      process.send({ kind: 'done', document: { passed: true, document: { summary } } }, () => process.exit());
     });`,
   );
   const [clock, memory, silences] = [new TestClock('2026-12-21T00:59Z'), new TestMemory(), new Silences(world.folder)];
@@ -39,7 +39,7 @@ test('alerts of a target wait while a drill disturbs it, and no longer', async (
   await schedule.start();
   await clock.pass(60_000);
   await eventually('it has run', () => memory.all.some(({ outcome }) => outcome !== null), { withinMs: 30_000 });
-  const summary = 'cache: drill failover --target cache --outage-within 5s --yes';
+  const summary = 'cache: drill failover cache 5s';
   expect(memory.all).toMatchObject([{ name: 'drill failover cache', outcome: 'succeeded', details: { summary } }]);
   expect(await readSilences(world.folder, Date.now())).toEqual([]);
   await schedule.stop();

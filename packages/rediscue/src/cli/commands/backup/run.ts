@@ -1,5 +1,4 @@
 // One part of the published program: scripts/build.mjs makes a bundle of it.
-export { runDrill } from './run-drill.ts';
 export { runList, runShow } from './run-list.ts';
 export { runPrune } from './run-prune.ts';
 export { runVerify } from './run-verify.ts';

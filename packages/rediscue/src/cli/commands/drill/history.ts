@@ -14,5 +14,5 @@ export default defineCommand({
     { command: 'rediscue drill history', what: 'The last drills, and how their times develop.' },
     { command: 'rediscue drill history --json', what: 'All of them, for a program.' },
   ],
-  run: async (call, world) => (await import('../../drills/index.ts')).runDrillHistory(call, world),
+  run: async (call, world) => (await import('../../drills/history.ts')).runDrillHistory(call, world),
 });

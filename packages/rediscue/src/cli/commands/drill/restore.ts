@@ -23,5 +23,5 @@ export default defineCommand({
     },
   ],
   tidiesUp: true,
-  run: async (call, world) => (await import('../backup/run.ts')).runDrill(call, world),
+  run: async (call, world) => (await import('../../drills/restore.ts')).runRestoreDrill(call, world),
 });

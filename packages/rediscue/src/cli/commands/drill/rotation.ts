@@ -21,5 +21,5 @@ export default defineCommand({
     },
   ],
   tidiesUp: true,
-  run: async (call, world) => (await import('../../drills/rotation.ts')).runRotationDrill(call, world),
+  run: async (call, world) => (await import('../../drills/index.ts')).runRotationDrill(call, world),
 });

@@ -1,72 +1,51 @@
 import { errors } from '../../../common/errors.ts';
-import { usualCategories } from '../../../verify/category.ts';
-import type { VerifyCheck } from '../../../verify/check.ts';
-import { checksFor } from '../../../verify/checks/index.ts';
-import { formats, verify } from '../../../verify/index.ts';
-import { smokeChecks } from '../../../verify/smoke/index.ts';
+import {
+  disturbingLines,
+  type Verification,
+  type VerifyPlan,
+  verifyEnvironment,
+  verifySmoke,
+} from '../../../verify/index.ts';
+import { renderJunit } from '../../../verify/report/junit.ts';
+import { renderMarkdown } from '../../../verify/report/markdown.ts';
+import { renderText } from '../../../verify/report/text.ts';
+import { printReport } from '../../check-report.ts';
 import type { Outcome, World } from '../../command.ts';
 import { repeatedCall } from '../../repeated-call.ts';
-import { leftOutOf } from './left-out.ts';
 import type { SmokeCall, VerifyCall } from './options.ts';
-import { agree } from './plan.ts';
-import { subjectOf } from './subject.ts';
 
-/** An interruption waits until whatever a check replaces is there again. */
+const formats = { text: renderText, markdown: renderMarkdown, junit: renderJunit };
+type Format = keyof typeof formats | 'json';
+
+/** After Ctrl-C, it waits until a server that a check replaces is back. */
 export async function runVerify(call: VerifyCall, world: World): Promise<Outcome> {
-  try {
-    return await verifyAll(call, world);
-  } catch (error) {
+  const { options } = call;
+  const format = formatOf(options);
+  const request = {
+    targets: call.arguments,
+    env: options.env,
+    categories: options.category,
+    level: options.level as 'must' | 'gate',
+    cloud: options.cloud,
+    cloudFacts: options['cloud-facts'],
+    noWrite: options['no-write'],
+    dryRun: options['dry-run'],
+    yes: options.yes,
+  };
+  const result = await verifyEnvironment(request, world).catch((error: unknown) => {
     throw world.signal.aborted ? errors.interrupted({}, { cause: error }) : error;
-  }
-}
-
-async function verifyAll(call: VerifyCall, world: World): Promise<Outcome> {
-  const format = formatOf(call.options);
-  const { subject, config } = await subjectOf(
-    call,
-    {
-      cloud: call.options.cloud,
-      cloudFacts: call.options['cloud-facts'],
-      noWrite: call.options['no-write'] || call.options['dry-run'],
-    },
-    world,
-  );
-  const all = checksFor(subject.settings);
-  const wanted = chosen(all, call.options);
-  const leftOut = leftOutOf([...all, ...smokeChecks], call.options['no-write'], config);
-  const running = wanted.filter(({ name }) => !leftOut.has(name));
-  const plan = await agree(running, subject, call, world);
-  if (plan !== null) return plan;
-  return show(wanted, subject, { leftOut, all, format, isOrdered: true, call }, world);
+  });
+  if (result.kind === 'planned') return { status: 0, stdout: planText(result) };
+  if (result.kind === 'declined') return { status: 0, stdout: 'Cancelled. Nothing was changed.\n' };
+  return printed(result, format, call, world);
 }
 
 export async function runSmoke(call: SmokeCall, world: World): Promise<Outcome> {
   const format = formatOf(call.options);
-  const { subject, config } = await subjectOf(call, {}, world);
-  const leftOut = leftOutOf([...checksFor(subject.settings), ...smokeChecks], false, config);
-  return show(smokeChecks, subject, { leftOut, all: smokeChecks, format, isOrdered: false, call }, world);
+  return printed(await verifySmoke({ targets: call.arguments, env: call.options.env }, world), format, call, world);
 }
 
-interface Shown {
-  leftOut: ReturnType<typeof leftOutOf>;
-  all: readonly VerifyCheck[];
-  format: keyof typeof formats;
-  isOrdered: boolean;
-  call: SmokeCall;
-}
-
-async function show(
-  checks: readonly VerifyCheck[],
-  subject: Parameters<typeof verify>[1],
-  { leftOut, all, format, isOrdered, call }: Shown,
-  world: World,
-): Promise<Outcome> {
-  let current = 'Starting';
-  using _ = world.progress(() => current);
-  const onCheck = ({ name }: VerifyCheck) => {
-    current = `Checking ${name}`;
-  };
-  const report = await verify(checks, subject, { leftOut, all, isOrdered, onCheck });
+function printed(report: Verification, format: Format, call: SmokeCall, world: World): Outcome {
   const screen = {
     ...world.stdout,
     verbose: call.options.verbose,
@@ -74,19 +53,28 @@ async function show(
     // For a named environment, `diagnose --fix` may change another file.
     canFix: call.options.env === undefined,
   };
-  return { status: report.status === 'passed' ? 0 : 1, stdout: formats[format](report, subject.report, screen) };
+  const { document, diagnosis } = report;
+  return printReport(report, format === 'json' ? null : () => formats[format](document, diagnosis, screen));
 }
 
-function formatOf({ json, format }: SmokeCall['options']): keyof typeof formats {
+function formatOf({ json, format }: SmokeCall['options']): Format {
   if (json && format !== undefined && format !== 'json')
     throw errors.conflictingOptions({
       options: `--json and --format ${format}`,
       why: '--json is the short form of --format json.',
     });
-  return json ? 'json' : ((format as keyof typeof formats | undefined) ?? 'text');
+  return json ? 'json' : ((format as Format | undefined) ?? 'text');
 }
 
-function chosen(all: readonly VerifyCheck[], { category, level }: VerifyCall['options']): readonly VerifyCheck[] {
-  const named: readonly string[] = category.length > 0 ? category : usualCategories;
-  return all.filter((check) => named.includes(check.category) && (level === 'gate' || check.level === 'must'));
+function planText({ checks, disturbing }: VerifyPlan): string {
+  const width = Math.max(...checks.map(({ name }) => name.length));
+  return [
+    ...checks.map(({ name, what }) => `${name.padEnd(width)}  ${what}`),
+    '',
+    ...(disturbing.length === 0
+      ? ['None of them disturbs your app.']
+      : ['These disturb your app:', ...disturbingLines(disturbing)]),
+    'Nothing was changed.',
+    '',
+  ].join('\n');
 }

@@ -1,5 +1,6 @@
 import { z } from 'zod';
-import { DrillEntry, type DrillHistory } from '../../../verify/drills/contract.ts';
+import { DrillEntry } from '../../../verify/drills/contract.ts';
+import { drillHistory } from '../../../verify/drills/history.ts';
 import { defineTool } from '../tool.ts';
 import { data, evidence, more } from './parts.ts';
 
@@ -10,8 +11,8 @@ export default defineTool({
   what: 'How long failovers and restores took in rehearsals of this project, newest first, and what was lost.',
   input: z.strictObject({}),
   output: z.object({ drills: z.array(Drill.extend({ evidence, data })), more }),
-  run: async (_, { call }) => {
-    const { id, document } = await call<DrillHistory>('drill history');
+  run: async (_, { kept, context }) => {
+    const { id, document } = kept(drillHistory(context.folder));
     return {
       drills: document.drills.map(({ at, drill, passed, recoveryMs, lostWrites, target, summary }, index) => ({
         ...{ at, drill, passed, recoveryMs, lostWrites, evidence: `${id}.drills.${index}`, data: { target, summary } },

@@ -1,8 +1,9 @@
 import { parseDuration } from '../../../common/duration.ts';
 import { numberText } from '../../../common/number-text.ts';
 import { milliseconds } from '../../../common/text/layout.ts';
+import type { Proof } from '../../../redis/checks/check.ts';
 import { CheckFailed } from '../../../redis/checks/check.ts';
-import { defineCheck, type Proof } from '../../check.ts';
+import { defineCheck } from '../../check.ts';
 import { type Load, type LoadResult, percentile, sendLoad } from '../../client/load.ts';
 import { shardsOf } from '../../client/own-keys.ts';
 import { readFromEach } from '../../client/session.ts';

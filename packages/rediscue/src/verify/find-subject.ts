@@ -1,35 +1,38 @@
-import { errors } from '../../../common/errors.ts';
-import { printable } from '../../../common/printable.ts';
-import { loadConfig } from '../../../config/load.ts';
-import type { Config } from '../../../config/read.ts';
-import { settingsOf } from '../../../diagnose/app.ts';
-import { configuredApp, variablesOf } from '../../../diagnose/configured.ts';
-import { environmentNamed } from '../../../diagnose/files/project/index.ts';
-import { diagnose, NoTarget } from '../../../diagnose/index.ts';
-import { whyOtherServer } from '../../../diagnose/other-server.ts';
-import { reachTargets } from '../../../diagnose/reach.ts';
-import { type DiagnoseOptions, requestOf } from '../../../run/diagnose/request.ts';
-import type { AppAddresses, Subject } from '../../../verify/subject.ts';
-import { UsedRedis } from '../../../verify/used-redis.ts';
-import { aroundOf, channelsOf } from '../../../watch/notices/channels.ts';
-import type { World } from '../../command.ts';
-import type { SmokeCall } from './options.ts';
+import type { Context } from '../common/context.ts';
+import { errors } from '../common/errors.ts';
+import { printable } from '../common/printable.ts';
+import { loadConfig } from '../config/load.ts';
+import type { Config } from '../config/read.ts';
+import { settingsOf } from '../diagnose/app.ts';
+import { configuredApp, variablesOf } from '../diagnose/configured.ts';
+import { environmentNamed } from '../diagnose/files/project/index.ts';
+import { diagnose, NoTarget } from '../diagnose/index.ts';
+import { whyOtherServer } from '../diagnose/other-server.ts';
+import { reachTargets } from '../diagnose/reach.ts';
+import { type DiagnoseOptions, requestOf } from '../run/diagnose/request.ts';
+import { aroundOf, channelsOf } from '../watch/notices/channels.ts';
+import type { AppAddresses, Subject } from './subject.ts';
+import { UsedRedis } from './used-redis.ts';
+
+export interface SubjectRequest extends Pick<DiagnoseOptions, 'targets' | 'cloud' | 'cloudFacts' | 'noWrite'> {
+  /** Such as `staging`. */
+  env?: string | undefined;
+}
 
 /** Finds the app's Redis in the named environment, and diagnoses it. Throws `diagnose/no-target`. */
-export async function subjectOf(
-  { arguments: named, options }: SmokeCall,
-  diagnosis: Pick<DiagnoseOptions, 'cloud' | 'cloudFacts' | 'noWrite'>,
-  world: World,
+export async function findSubject(
+  { env, targets: named = [], cloud = [], cloudFacts = [], noWrite = false }: SubjectRequest,
+  context: Context,
 ): Promise<{ subject: Subject; config: Config | null }> {
-  const environment = options.env ?? null;
-  const variables = { ...world.environment, ...(environment !== null && environmentNamed(environment)) };
-  const config = await loadConfig(world.folder);
+  const environment = env ?? null;
+  const variables = { ...context.environment, ...(environment !== null && environmentNamed(environment)) };
+  const config = await loadConfig(context.folder);
   const targets = named.length > 0 ? named : targetsFor(environment, config);
   const request = {
-    ...(await requestOf({ targets, ...diagnosis }, { ...world, environment: variables })),
+    ...(await requestOf({ targets, cloud, cloudFacts, noWrite }, { ...context, environment: variables })),
     ...(environment !== null && { named: environment }),
   };
-  const { signal } = world;
+  const { signal } = context;
   try {
     const { reached, layers, model } = await reachTargets(request, signal);
     const app = await settingsOf(
@@ -49,7 +52,7 @@ export async function subjectOf(
     );
     if (first === undefined) throw errors.noTarget({});
     const { report, facts } = await diagnose(request, signal);
-    const around = aroundOf(world.folder, { environment: variables });
+    const around = aroundOf(context.folder, { environment: variables });
     const ofProject = variablesOf(variables, layers);
     const subject: Subject = {
       environment,
@@ -59,7 +62,7 @@ export async function subjectOf(
       settings: config?.settings.verify ?? {},
       report,
       facts,
-      folder: world.folder,
+      folder: context.folder,
       variables,
       variable: (name) => ofProject(name) ?? around.variable(name),
       signal,

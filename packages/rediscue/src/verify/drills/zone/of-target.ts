@@ -1,32 +1,31 @@
-import { errors } from '../../common/errors.ts';
-import { printable } from '../../common/printable.ts';
-import { loadConfig } from '../../config/load.ts';
-import type { Endpoint } from '../../redis/target/index.ts';
-import { meantBy, survey, targetFor } from '../../run/commands/survey.ts';
-import { mayChange } from '../../run/consent.ts';
-import { promoteReplica } from '../../run/library/promote-replica/index.ts';
-import { allMembers } from '../../run/members.ts';
-import { drillErrors } from '../../verify/drills/errors.ts';
-import { groupOfTarget } from '../../verify/drills/target-group.ts';
-import type { World } from '../command.ts';
-import type { Zone, ZoneCall } from './cut-zone.ts';
-import { nameOf, refuseUnfit, untilWhole } from './planned-failover.ts';
+import { errors } from '../../../common/errors.ts';
+import { printable } from '../../../common/printable.ts';
+import { loadConfig } from '../../../config/load.ts';
+import type { Endpoint } from '../../../redis/target/index.ts';
+import { meantBy, survey, targetFor } from '../../../run/commands/survey.ts';
+import { mayChange } from '../../../run/consent.ts';
+import { promoteReplica } from '../../../run/library/promote-replica/index.ts';
+import { allMembers } from '../../../run/members.ts';
+import { type DrillContext, nameOf } from '../drill.ts';
+import { drillErrors } from '../errors.ts';
+import { groupOfTarget, refuseUnfit, untilWhole } from '../target-group.ts';
+import type { Zone, ZoneRequest } from './zone.ts';
 
 /** Servers elsewhere, which commands of the project cut off. */
-export async function targetZone({ arguments: named, options }: ZoneCall, world: World): Promise<Zone> {
-  const { cut, heal, zones = {} } = (await loadConfig(world.folder))?.settings.drills ?? {};
+export async function targetZone(request: ZoneRequest, context: DrillContext): Promise<Zone> {
+  const { cut, heal, zones = {} } = (await loadConfig(context.folder))?.settings.drills ?? {};
   if (cut === undefined || heal === undefined)
     throw drillErrors.notPossible({
       why: "rediscue.yaml doesn't say how to cut the network of these servers",
       instead: 'Set drills.cut and drills.heal to commands that block and allow the traffic of $REDISCUE_SERVERS.',
     });
-  const asked = meantBy(options.target);
-  const surroundings = await survey(asked.named, world);
+  const asked = meantBy(request.target);
+  const surroundings = await survey(asked.named, context);
   const target = targetFor(promoteReplica, surroundings, asked.reported);
   refuseUnfit(target, surroundings);
-  const { signal } = world;
+  const { signal } = context;
   const { present } = await allMembers(target, signal);
-  const meant = named.flatMap((name) => (Object.hasOwn(zones, name) ? (zones[name] ?? []) : [name]));
+  const meant = request.zones.flatMap((name) => (Object.hasOwn(zones, name) ? (zones[name] ?? []) : [name]));
   const isMeant = ({ host, subject }: Endpoint) => meant.includes(host) || meant.includes(subject);
   const unknown = meant.find((name) => !present.some(({ host, subject }) => name === host || name === subject));
   if (unknown !== undefined)
@@ -43,19 +42,19 @@ export async function targetZone({ arguments: named, options }: ZoneCall, world:
   );
   const cutOff = members.length > 0 ? members : present.filter(({ subject }) => subject === group.primary);
   const servers = cutOff.map(({ subject }) => subject);
-  const environment = { REDISCUE_SERVERS: servers.join(' '), REDISCUE_ZONE: named.join(' ') };
+  const environment = { REDISCUE_SERVERS: servers.join(' '), REDISCUE_ZONE: request.zones.join(' ') };
   return {
     target: nameOf(target),
     redis: target,
     servers,
     group,
-    order: (until) => ({
+    commands: (until) => ({
       cut: [['sh', '-c', cut]],
       heal: [['sh', '-c', heal]],
       environment: { ...environment, REDISCUE_UNTIL: until.toISOString() },
     }),
     inside: [],
     untilHealthy: (began) => untilWhole(target, group, began, signal),
-    hasConsent: (question) => mayChange(question, target, options, drillErrors.noConsent({}), world),
+    hasConsent: (question) => mayChange(question, target, request, drillErrors.noConsent({}), context),
   };
 }

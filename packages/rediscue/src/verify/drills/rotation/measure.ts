@@ -1,24 +1,24 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { openServer } from '../../diagnose/probes/open-server.ts';
-import type { Credentials, Target } from '../../redis/target/index.ts';
-import { beginRun, type PlannedRun } from '../../run/commands/begin.ts';
-import { undoRun } from '../../run/commands/continue.ts';
-import { targetOf } from '../../run/commands/target-of-run.ts';
-import { isHarm } from '../../run/document.ts';
-import { findMember } from '../../run/members.ts';
-import { passwordFileOf } from '../../run/passwords.ts';
-import { type RunRecord, runsOf } from '../../run/records.ts';
-import { openTools } from '../../run/tools.ts';
-import type { RotationDrillDocument } from '../../verify/drills/contract.ts';
-import { drillErrors } from '../../verify/drills/errors.ts';
-import { createDrillUser, deleteDrillUser } from '../../verify/drills/rotation/drill-user.ts';
-import { Refusals } from '../../verify/drills/rotation/refusals.ts';
-import { RotationWriter } from '../../verify/drills/rotation/writer.ts';
-import { groupOfTarget } from '../../verify/drills/target-group.ts';
-import type { World } from '../command.ts';
+import { openServer } from '../../../diagnose/probes/open-server.ts';
+import type { Credentials, Target } from '../../../redis/target/index.ts';
+import { beginRun, type PlannedRun } from '../../../run/commands/begin.ts';
+import { undoRun } from '../../../run/commands/continue.ts';
+import { targetOf } from '../../../run/commands/target-of-run.ts';
+import { isHarm } from '../../../run/document.ts';
+import { findMember } from '../../../run/members.ts';
+import { passwordFileOf } from '../../../run/passwords.ts';
+import { type RunRecord, runsOf } from '../../../run/records.ts';
+import { openTools } from '../../../run/tools.ts';
+import type { RotationDrillDocument } from '../contract.ts';
+import type { DrillContext } from '../drill.ts';
+import { drillErrors } from '../errors.ts';
+import { groupOfTarget } from '../target-group.ts';
+import { createDrillUser, deleteDrillUser } from './drill-user.ts';
+import { Refusals } from './refusals.ts';
+import { RotationWriter } from './writer.ts';
 
-export interface Rotation {
+interface Rotation {
   target: Target;
   /** As the person named it. */
   named: string | null;
@@ -27,22 +27,22 @@ export interface Rotation {
   user: string;
   /** The user is there for the drill alone. */
   isOwnUser: boolean;
-  /** Made when the user exists. */
+  /** Called once the user exists. */
   plan(): Promise<PlannedRun>;
 }
 
-type Measured = Omit<RotationDrillDocument, 'summary' | 'target' | 'isInTime'>;
+export type RotationMeasurement = Omit<RotationDrillDocument, 'summary' | 'target' | 'isInTime'>;
 
 /** Clients connect again after this time at most. */
-const againMs = 20_000;
+const reconnectMs = 20_000;
 
 /** Changes a password while a client writes. Whatever happens, the app has a valid one afterwards. */
-export async function rotateMeasured(rotation: Rotation, world: World): Promise<Measured> {
+export async function measureRotation(rotation: Rotation, context: DrillContext): Promise<RotationMeasurement> {
   const { target, named, servers, user, isOwnUser } = rotation;
-  const { environment, folder: project } = world;
-  // What the drill has begun is taken back after an interruption, too.
+  const { environment, folder: project } = context;
+  // This signal never aborts: the drill has to clean up after an interruption, too.
   const { signal } = new AbortController();
-  const quiet = { ...world, progress: () => ({ [Symbol.dispose]: () => undefined }) };
+  const { progress: _, ...quiet } = context;
   await using tools = openTools({ project, environment, folder: '', target, progress: () => undefined, signal });
   const group = () => Promise.all(servers.map((name) => tools.server(name)));
   /** `hasNew`: the new password is where the app reads it. */
@@ -52,20 +52,20 @@ export async function rotateMeasured(rotation: Rotation, world: World): Promise<
     const first = isOwnUser ? await createDrillUser(await group()) : null;
     const login = async (): Promise<Credentials> => {
       const { run, hasNew } = state;
-      if (!isOwnUser) return appLogin(hasNew ? run : null, rotation, world);
+      if (!isOwnUser) return appLogin(hasNew ? run : null, rotation, context);
       const next = hasNew && run !== null ? passwordFileOf(join(runsOf(project), run.id), user) : null;
       return { username: user, password: next === null ? first : readFileSync(next, 'utf8') };
     };
-    const { endpoint, apps } = await groupOfTarget(target, [], world.signal);
+    const { endpoint, apps } = await groupOfTarget(target, [], context.signal);
     await using client = new RotationWriter(endpoint, apps[0], login);
-    if (!(await client.nextWrite(world.signal, againMs)))
+    if (!(await client.nextWrite(context.signal, reconnectMs)))
       throw drillErrors.notPossible({ why: "a test client can't write", instead: 'Find out why: rediscue diagnose' });
     await using refusals = await Refusals.of(await group(), user);
     const onStep = (run: RunRecord, index: number) => {
       state.run = run;
       const kind = run.operations[index]?.kind;
       if (kind === 'withdraw-passwords') state.hasNew = true;
-      // We try whether the old password is refused.
+      // From here on, the runbook's own logins with the old password are refused.
       if (kind === 'try-old-passwords') refusals.stop();
     };
     const { ending } = await beginRun(await rotation.plan(), { named, by: 'person' }, { onStep }, quiet);
@@ -76,11 +76,12 @@ export async function rotateMeasured(rotation: Rotation, world: World): Promise<
       await undoRun({ run: state.run.id, target: named ?? undefined, yes: true }, { ...quiet, signal });
       state.hasNew = false;
     }
-    if (!isRotated && world.signal.aborted) throw drillErrors.interrupted({ now: "Your app's password is as before." });
-    const isWriting = await client.nextWrite(signal, againMs);
+    if (!isRotated && context.signal.aborted)
+      throw drillErrors.interrupted({ now: "Your app's password is as before." });
+    const isWriting = await client.nextWrite(signal, reconnectMs);
     return {
       ...{ schema: 1, outcome: 'done', user, isOwnUser, isRotated, why: ending.why ?? harm },
-      isAppValid: await isAccepted(state.run, rotation, world),
+      isAppValid: await isAccepted(state.run, rotation, context),
       durationMs: performance.now() - began,
       ...{
         writes: client.acknowledged,
@@ -98,18 +99,22 @@ export async function rotateMeasured(rotation: Rotation, world: World): Promise<
   }
 }
 
-/** What the app's files say now. Before the run has changed them, that is what we know. */
-async function appLogin(run: RunRecord | null, { named, target }: Rotation, world: World): Promise<Credentials> {
-  const now = run === null ? null : await targetOf(run, named ?? undefined, world);
+/** The credentials in the app's files. Until the run changes them, they are those of the target. */
+async function appLogin(
+  run: RunRecord | null,
+  { named, target }: Rotation,
+  context: DrillContext,
+): Promise<Credentials> {
+  const now = run === null ? null : await targetOf(run, named ?? undefined, context);
   return (now ?? target).credentials;
 }
 
 /** Whether all servers accept what the app's files say now. */
-async function isAccepted(run: RunRecord | null, rotation: Rotation, world: World): Promise<boolean> {
-  const app = { ...rotation.target, admin: null, credentials: await appLogin(run, rotation, world) };
+async function isAccepted(run: RunRecord | null, rotation: Rotation, context: DrillContext): Promise<boolean> {
+  const app = { ...rotation.target, admin: null, credentials: await appLogin(run, rotation, context) };
   for (const name of rotation.servers) {
-    const endpoint = await findMember(name, app, world.signal);
-    const opened = endpoint && (await openServer(endpoint, app, world.signal).catch(() => null));
+    const endpoint = await findMember(name, app, context.signal);
+    const opened = endpoint && (await openServer(endpoint, app, context.signal).catch(() => null));
     opened?.connection.close();
     if (!opened) return false;
   }
