@@ -4,10 +4,13 @@ import { expect, test } from 'vitest';
 
 const packages = join(import.meta.dirname, '../../packages');
 
+/** They turn the sentences that earlier releases stored into fields. */
+const translations = /earlier-(?:facts|records)\.ts$/;
+
 /** Lines of the source in `folder` that `isWrong` objects to, as `file: line`. Comments don't count. */
 function linesWhere(folder: string, isWrong: (line: string) => boolean): string[] {
-  const files = readdirSync(join(packages, folder), { recursive: true, encoding: 'utf8' }).filter((file) =>
-    /(?<!\.test|\.fixture)\.tsx?$/.test(file),
+  const files = readdirSync(join(packages, folder), { recursive: true, encoding: 'utf8' }).filter(
+    (file) => /(?<!\.test|\.fixture)\.tsx?$/.test(file) && !translations.test(file),
   );
   expect(files.length).toBeGreaterThan(10);
   return files.flatMap((file) =>
@@ -19,7 +22,7 @@ function linesWhere(folder: string, isWrong: (line: string) => boolean): string[
 }
 
 /** Fields that only ever hold our own sentences. `message` and `reason` also hold those of other programs. */
-const field = String.raw`\b(?:summary|headline|hint|advice|sentence|title|what)`;
+const field = String.raw`\b(?:summary|headline|hint|advice|sentence|title|what|says|figure)`;
 const regex = String.raw`/((?:\\.|[^/\\])+)/[a-z]*`;
 const searches = [
   new RegExp(
@@ -52,8 +55,6 @@ const exceptions: Readonly<Record<string, string>> = {
   '-bgsave|': 'the title of a process',
   '|exception|': 'the title of a web page',
   '\\bline \\d+': 'baselines of version 0.1.0, which stored only the sentence',
-  '[KMG]i?B': 'measured values, which are left out to compare two incidents',
-  "title.startsWith('If ')": 'the order of follow-ups in an incident report',
 };
 
 test('no code searches our own sentences for words: use a field, or `detailOf` for an error', () => {

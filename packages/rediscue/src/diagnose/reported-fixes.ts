@@ -46,6 +46,7 @@ function shown(action: Action): ReportedFix {
     ...(rights && { rights }),
     verify: typeof verify === 'string' ? verify : (shellLine(verify) ?? ''),
     ...(typeof verify === 'string' && { verifyIsObservation: true as const }),
+    ...(action.isConditional && { isConditional: true as const }),
     changes: effect !== 'none',
     needs: needsOf(action),
     places: steps.flatMap((step) => (step.do === 'edit' ? [step.place] : [])),

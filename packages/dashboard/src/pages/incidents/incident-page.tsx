@@ -30,7 +30,7 @@ export function IncidentPage({ id = '' }: Record<string, string>) {
           <Headline state={story.state} about={aboutOf(story)} {...saidOf(story, report.document)}>
             {story.resolved === null && (
               <div class="next narrow">
-                {story.next !== null && <Next text={story.next} />}
+                {story.next !== null && <Next text={story.next} isCommand={story.next === story.nextCommand} />}
                 <Acknowledge id={story.id} acknowledged={story.acknowledged} onDone={loaded.again} />
               </div>
             )}
@@ -68,14 +68,12 @@ const aboutOf = ({ id, opened, resolved }: IncidentStory): string =>
     ? `Incident ${id}, open for ${duration(now.value - Date.parse(opened))}`
     : `Incident ${id}, resolved ${time(resolved)}`;
 
-const isCommand = (text: string): boolean => /^[a-z][\w./-]* \S/.test(text);
-
-const Next = ({ text }: { text: string }) => (
+const Next = ({ text, isCommand }: { text: string; isCommand: boolean }) => (
   <div>
     <div class="say">
       <span class="dim">Next step</span>
       <Long tag="strong" lines={5}>
-        {isCommand(text) ? <code>{text}</code> : <Said text={text} />}
+        {isCommand ? <code>{text}</code> : <Said text={text} />}
       </Long>
     </div>
   </div>

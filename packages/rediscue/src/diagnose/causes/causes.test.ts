@@ -43,6 +43,8 @@ const findings = (cause: Cause<Scope>, facts: Facts) =>
 const secretInCommand =
   /<[^>]*(password|secret|token)[^>]*>|redis-cli[^|;]*\s-a\s+\S|--pass\s+\S|:\/\/[^\s/@']*:(?!\*\*\*)[^\s/@*]+@|requirepass\s+(?!"?[%$]|&&)\S/i;
 
+const lastingFixes = /^(?:memory|persistence|replication|latency|host|cluster)\//;
+
 test('a file that is named as a code holds it', () => {
   const known = Object.keys(catalogue);
   expect(
@@ -116,6 +118,11 @@ describe.each(causes)('$file', ({ file, cause }) => {
       expect(one.summary).not.toMatch(/undefined|null\b|NaN|\[object/);
       expect(one.summary.length).toBeLessThan(400);
       const edited = reportedFixes(one.remedies ?? []).flatMap(({ places }) => places.map(({ file }) => file));
+      // An incident's report orders these fixes by the field.
+      for (const { title, isConditional = false } of lastingFixes.test(cause.code)
+        ? reportedFixes(one.remedies ?? [])
+        : [])
+        expect(isConditional, title).toBe(title.startsWith('If '));
       const logs = bundle.facts.flatMap(({ probe, data }) =>
         /^(app)?log$/i.test(probe) && 'file' in data ? data.file : [],
       );

@@ -103,6 +103,8 @@ export interface Action {
   losesData?: true;
   /** Facts show that it needs root, although its steps don't. */
   needsRoot?: boolean;
+  /** It helps only in the case that its title names, so an incident's report proposes it after the others. */
+  isConditional?: boolean;
   /** The steps that edit files, where the change is known exactly: what `--fix` applies. */
   edits?: Edit[];
   /** Name of the runbook that does it. */

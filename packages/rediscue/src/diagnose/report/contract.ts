@@ -79,6 +79,10 @@ const ReportRemedy = z.object({
     .literal(true)
     .optional()
     .meta({ description: '`verify` is what a person should see, not a command.' }),
+  isConditional: z.literal(true).optional().meta({
+    description:
+      "It helps only in the case that its title names, so an incident's report proposes it after the others.",
+  }),
   changes: z.boolean().meta({ description: 'False: it only shows more, and changes nothing.' }),
   needs: z.array(z.enum(needs)).meta({
     description:

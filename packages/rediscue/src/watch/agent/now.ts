@@ -1,6 +1,7 @@
 import { clean } from '../../common/text/layout.ts';
 import { upperFirst } from '../../common/text/letter-case.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
+import { storedStep } from '../store/earlier-records.ts';
 import type { Store } from '../store/index.ts';
 import { type Found, foundBy, isPartial, type Seen, statusOf } from './status.ts';
 import { unwatchedOf, unwatchedSentence } from './unwatched.ts';
@@ -64,5 +65,7 @@ export class NowRecord {
 }
 
 /** Undefined: an agent of an earlier release wrote the store. */
-export const readNow = (entries: Awaited<ReturnType<Store['entries']>>): Now | undefined =>
-  entries.find(({ id }) => id === nowId)?.entry as Now | undefined;
+export function readNow(entries: Awaited<ReturnType<Store['entries']>>): Now | undefined {
+  const now = entries.find(({ id }) => id === nowId)?.entry as Now | undefined;
+  return now && { ...now, found: now.found.map((each) => ({ ...each, step: storedStep(each) })) };
+}

@@ -3,8 +3,10 @@ import type { Report, RootCause } from '../../diagnose/report/contract.ts';
 import { storyIn } from '../events/story.ts';
 import { isAbout } from '../incidents/case.ts';
 import { startFor } from '../incidents/describe.ts';
+import { detailsOf } from '../incidents/details.ts';
 import { nextStep } from '../incidents/next-step.ts';
 import type { Diagnosis } from '../incidents/root-cause.ts';
+import { type Step, stepFields } from '../incidents/step.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import type { Member } from './members.ts';
 import type { Planned } from './plan.ts';
@@ -39,7 +41,7 @@ export const isPartial = ({ diagnosis, members }: Pick<Seen, 'diagnosis' | 'memb
 export interface Wrong {
   headline: string;
   since: number;
-  next: string | null;
+  step: Step | null;
   /** Users feel it now. */
   isDown: boolean;
   /** Null: it was found a moment ago, and is no incident yet. */
@@ -85,7 +87,9 @@ export interface Found {
   group: string | null;
   host: string | null;
   rootCause: RootCause;
+  /** `step` as one line. */
   next: string | null;
+  step: Step | null;
 }
 
 export function foundBy({ diagnosis, members, startOf }: Pick<Seen, 'diagnosis' | 'members' | 'startOf'>): Found[] {
@@ -93,8 +97,8 @@ export function foundBy({ diagnosis, members, startOf }: Pick<Seen, 'diagnosis' 
   return (diagnosis?.report.rootCauses ?? []).map((rootCause) => {
     const hit = servers.flatMap(({ planned }) => (planned.targets.includes(rootCause.target ?? '') ? [planned] : []));
     const { group = null, host = null } = hit[0]?.subject ?? {};
-    const next = startFor(rootCause, hit, { diagnosis, startOf }) ?? nextStep(rootCause, hit);
-    return { at: diagnosis?.at ?? 0, group, host, rootCause, next };
+    const step = startFor(rootCause, hit, { diagnosis, startOf }) ?? nextStep(rootCause, hit);
+    return { at: diagnosis?.at ?? 0, group, host, rootCause, ...stepFields(step) };
   });
 }
 
@@ -126,17 +130,17 @@ export function wrongOf(open: readonly Incident[], found: readonly Found[]): Wro
     !shown.some((incident) => isOf(incident)(each) || isImplied(each, incident));
   const all: Wrong[] = [
     ...shown.map((incident) => {
-      const { opened, details, wake, severity } = incident;
+      const { opened, wake, severity } = incident;
       const cause = found.find(isOf(incident));
       const rootCause = cause?.rootCause ?? null;
-      const said = { headline: incident.headline, next: (details as { next?: string | null } | null)?.next ?? null };
+      const said = { headline: incident.headline, step: detailsOf(incident).step };
       const isOlder = cause !== undefined && isUnexplained(incident);
-      const { headline, next } = isOlder ? { headline: cause.rootCause.summary, next: cause.next } : said;
+      const { headline, step } = isOlder ? { headline: cause.rootCause.summary, step: cause.step } : said;
       const isDown = (wake === 'page' && severity === 'critical') || rootCause?.severity === 'critical';
-      return { headline, since: opened, next, isDown, incident, rootCause };
+      return { headline, since: opened, step, isDown, incident, rootCause };
     }),
-    ...found.filter(isNew).map(({ at, rootCause, next }) => ({
-      ...{ headline: rootCause.summary, since: at, next },
+    ...found.filter(isNew).map(({ at, rootCause, step }) => ({
+      ...{ headline: rootCause.summary, since: at, step },
       ...{ isDown: rootCause.severity === 'critical', incident: null, rootCause },
     })),
   ];

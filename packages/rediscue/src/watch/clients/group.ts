@@ -65,7 +65,9 @@ function queueIn(name: string): string | null {
   return isName ? `BullMQ queue ${queue}` : null;
 }
 
-export const unnamedClient = 'No name';
+/** No client can begin its name like this: it has a space. */
+const unnamedClient = 'No name';
+export const isUnnamed = (name: string): boolean => name.startsWith(unnamedClient);
 
 const groupOf = (
   about: Pick<ClientGroup, 'kind' | 'name' | 'user' | 'address'>,

@@ -5,6 +5,7 @@ import { clean } from '../../common/text/layout.ts';
 import { acknowledge, acknowledged } from '../agent/home.ts';
 import { readNow } from '../agent/now.ts';
 import { type Wrong, wrongOf } from '../agent/status.ts';
+import { stepText } from '../incidents/step.ts';
 import { isTaken } from '../on-call/acknowledged.ts';
 import { currentPauses } from '../pauses/files.ts';
 import { incidentDocument } from '../server/api/incident-document.ts';
@@ -75,7 +76,7 @@ async function read(home: string, isOpen: boolean) {
 }
 
 /** A fault that is no incident yet. */
-const foundDocument = ({ headline, since, next, rootCause }: Wrong) => ({
-  ...{ headline, next, since: new Date(since).toISOString() },
+const foundDocument = ({ headline, since, step, rootCause }: Wrong) => ({
+  ...{ headline, next: stepText(step), since: new Date(since).toISOString() },
   ...{ cause: rootCause?.code ?? null, severity: rootCause?.severity ?? null, target: rootCause?.target ?? null },
 });

@@ -18,5 +18,5 @@ export function findingFor(story: Failover, diagnosis: Diagnosis | null, servers
   const found = rootCausesOf(diagnosis, servers).find(
     ({ code, evidence }) => causes[story.mode]?.test(code) && evidence.some((id) => own.has(id)),
   );
-  return found === undefined ? null : { code: found.code, summary: found.summary, next: nextStep(found, servers) };
+  return found === undefined ? null : { code: found.code, summary: found.summary, step: nextStep(found, servers) };
 }

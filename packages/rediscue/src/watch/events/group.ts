@@ -1,4 +1,4 @@
-import { unnamedClient } from '../clients/group.ts';
+import { isUnnamed } from '../clients/group.ts';
 import { isAnswering } from '../probes/answering.ts';
 import type { ProbeResult } from '../probes/server-probe.ts';
 import type { TimelineEvent } from '../store/tables/events.ts';
@@ -280,7 +280,7 @@ export class Group {
       const successor = this.servers.get(story.successor);
       if (now - story.promotedAt < followMs && hasFollowed(story.apps, successor)) story.followedAt ??= now;
       // Once others have followed, a client without a name has more likely finished its work than got stuck.
-      const isMissing = (name: string) => story.followedAt === null || !name.startsWith(unnamedClient);
+      const isMissing = (name: string) => story.followedAt === null || !isUnnamed(name);
       story.missing = story.missing.filter((name) => !successor?.apps.includes(name) && isMissing(name));
     }
   }

@@ -6,6 +6,7 @@ import type { Planned } from '../agent/plan.ts';
 import type { Listing } from '../backups/desk.ts';
 import { targetOf } from '../incidents/next-step.ts';
 import { type Diagnosis, rootCausesOf } from '../incidents/root-cause.ts';
+import { advice, commandStep, type Step } from '../incidents/step.ts';
 import type { DataLoss } from './story.ts';
 
 export type Backups = Pick<Listing, 'listed'>;
@@ -13,7 +14,7 @@ export type Backups = Pick<Listing, 'listed'>;
 export interface RestoreStep {
   /** Where the keys still are, or that they are nowhere. */
   says: string;
-  next: string;
+  step: Step;
 }
 
 interface Sources {
@@ -33,19 +34,19 @@ export function restoreStep(story: DataLoss, { servers, backups, diagnosis, isCl
   const only = database === null || more.length > 0 ? [] : ['--db', String(database)];
   const to = targetOf(servers, servers[0]?.target.fact.name ?? null) ?? story.group;
   const restore = (...words: string[]) =>
-    ['rediscue', 'backup', 'restore', ...words, ...only, '--to', to].map(quoted).join(' ');
+    commandStep(['rediscue', 'backup', 'restore', ...words, ...only, '--to', to].map(quoted).join(' '));
 
   const archive = backups?.listed?.archived.find(isOwn);
   if (archive !== undefined && Date.parse(archive.until) >= story.since - archiveLagMs) {
     const point = isFlush ? ['--before-command', by] : ['--at', new Date(story.since - 1_000).toISOString()];
-    return { says: 'The archive has them.', next: restore('latest', ...point) };
+    return { says: 'The archive has them.', step: restore('latest', ...point) };
   }
   const inFile = isFlush && diagnosis !== null && diagnosis.at >= story.since ? rootCausesOf(diagnosis, servers) : [];
   const [command] = inFile.find(({ code }) => code === 'persistence/flushed')?.remedies[0]?.commands ?? [];
   if (command !== undefined && more.length === 0) {
     // The finding's address has no password. In a cluster it stays: the file has only the keys of one node.
     const next = isCluster ? command : command.replace(/ --to \S+$/, () => ` --to ${quoted(to)}`);
-    return { says: 'Its append-only file still has them, but only until the next rewrite.', next };
+    return { says: 'Its append-only file still has them, but only until the next rewrite.', step: commandStep(next) };
   }
 
   const [backup] = (backups?.listed?.backups ?? [])
@@ -56,16 +57,18 @@ export function restoreStep(story: DataLoss, { servers, backups, diagnosis, isCl
   if (backup !== undefined) {
     const age = duration(story.since - Date.parse(backup.createdAt));
     const says = `The last backup has ${plural(backup.keys, 'key')}, from ${age} before.${file}`;
-    return { says, next: restore(backup.id) };
+    return { says, step: restore(backup.id) };
   }
   const isListed = backups !== null && backups.listed !== null;
   const none = isListed ? 'This project has no backup of them.' : "It isn't known yet whether there is a backup.";
   const says = `${none}${file}`;
-  if (!mayBeInFile) return { says, next: isListed ? nothingToRestore : 'rediscue backup list' };
+  if (!mayBeInFile) return { says, step: isListed ? advice(nothingToRestore) : commandStep('rediscue backup list') };
   const which = ['--before-command', by, ...only].join(' ');
   return {
     says,
-    next: `Copy the server's data folder now. Restore the copy with \`rediscue backup restore\` and \`${which}\``,
+    step: advice(
+      `Copy the server's data folder now. Restore the copy with \`rediscue backup restore\` and \`${which}\``,
+    ),
   };
 }
 

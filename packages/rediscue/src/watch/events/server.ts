@@ -1,6 +1,6 @@
 import type { Planned } from '../agent/plan.ts';
 import { connectedTo } from '../clients/connected.ts';
-import { type ClientGroup, clientName, unnamedClient } from '../clients/group.ts';
+import { type ClientGroup, clientName, isUnnamed } from '../clients/group.ts';
 import { isAnswering } from '../probes/answering.ts';
 import type { FailureReason } from '../probes/failure.ts';
 import type { ProbeResult } from '../probes/server-probe.ts';
@@ -60,7 +60,7 @@ const loginRetryMs = 21_000;
 
 /** A client without a name may be anybody, such as a person with redis-cli: it counts only if none has one. */
 export function namedIn(apps: readonly string[]): readonly string[] {
-  const named = apps.filter((name) => !name.startsWith(unnamedClient));
+  const named = apps.filter((name) => !isUnnamed(name));
   return named.length > 0 ? named : apps;
 }
 

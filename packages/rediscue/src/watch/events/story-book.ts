@@ -4,6 +4,7 @@ import type { Planned } from '../agent/plan.ts';
 import { type Diagnosis, IncidentBook, idOf, isTold, type News, remindedNext } from '../incidents/index.ts';
 import { stopClientStep } from '../incidents/next-step.ts';
 import { listed } from '../incidents/say.ts';
+import { stepFields, stepText } from '../incidents/step.ts';
 import type { Notice } from '../notices/notice.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import { findingFor } from './finding.ts';
@@ -121,7 +122,7 @@ export class StoryBook {
     if (story.mode !== 'frozen' || old === undefined) return text;
     const { who, isWaiting } = this.#options.who('process/unresponsive', [old], story.since);
     if (isWaiting) return null;
-    return who === null ? text : { ...text, why: who, next: stopClientStep([old]) };
+    return who === null ? text : { ...text, why: who, step: stopClientStep([old]) };
   }
 
   #lossText(story: DataLoss, group: Group, { at, diagnosis }: Situation): StoryText | null {
@@ -166,7 +167,7 @@ export class StoryBook {
           details: sent?.details ?? {},
         },
         {
-          ...{ ...factsOf(story), happened: text.happened, why: text.why, next: text.next },
+          ...{ ...factsOf(story), happened: text.happened, why: text.why, ...stepFields(text.step) },
           ...{ symptom: null, isTold: true, remindedAt: at, ...waiting },
           history: [...history, { at: sent === undefined ? story.since : at, kind: 'symptom', says: text.happened }],
         },
@@ -181,14 +182,14 @@ export class StoryBook {
   #keepUp(before: Incident, story: Story, text: StoryText | null, at: number, news: News): void {
     const details = before.details as Record<string, unknown>;
     const isWorse = text?.wake === 'page' && before.wake !== 'page';
-    const isNews = text !== null && (isWorse || (text.isSettled === true && text.next !== details.next));
+    const isNews = text !== null && (isWorse || (text.isSettled === true && stepText(text.step) !== details.next));
     const reminder = isNews || at >= (remindedNext(before) ?? Number.POSITIVE_INFINITY) ? 'reminder' : null;
     const event = isWorse ? 'worse' : reminder;
     const facts = factsOf(story);
     const isSame = Object.entries(facts).every(([name, value]) => isDeepStrictEqual(value, details[name]));
     if (isSame && event === null) return;
     const said = isNews && { wake: text.wake, rule: text.rule, headline: headlineOf(text) };
-    const more = { ...facts, ...(event !== null && { remindedAt: at }), ...(isNews && { next: text.next }) };
+    const more = { ...facts, ...(event !== null && { remindedAt: at }), ...(isNews && stepFields(text.step)) };
     const incident = this.book.keep(withDetails({ ...before, ...said, ...(isWorse && { worse: at }) }, more), {});
     news.incidents.push(incident);
     if (event !== null) news.notices.push(this.#notice(incident, event, at, null));

@@ -3,6 +3,7 @@ import { plural } from '../../common/plural.ts';
 import type { Planned } from '../agent/plan.ts';
 import { redisCli } from '../incidents/next-step.ts';
 import { listed } from '../incidents/say.ts';
+import { advice, commandStep, type Step } from '../incidents/step.ts';
 import { lasted } from '../reports/times.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import type { Group } from './group.ts';
@@ -20,7 +21,7 @@ export interface StoryText extends Pick<Incident, 'rule' | 'cause' | 'severity' 
   state: string | null;
   /** What explains it. */
   why: string | null;
-  next: string | null;
+  step: Step | null;
   /** Of lost keys: every source that may have them was checked. */
   isSettled?: boolean;
 }
@@ -57,7 +58,7 @@ export function failoverText(story: Failover, group: Group, startOf: StartOf): S
   const tookOver = waitedMs === null ? 'took over' : timed;
   const none = mode === 'died' ? `No replica is left: start ${server}.` : 'No replica is left.';
   const left = replicas === 0 ? none : `It has ${plural(replicas, 'replica')}.`;
-  const revival = old && (isBack ? afterwards(old, mode) : (finding?.next ?? revive([old], mode, startOf)));
+  const revival = old && (isBack ? afterwards(old, mode) : (finding?.step ?? revive([old], mode, startOf)));
   const state = [
     ...(isFollowed ? [] : [`${listed(apps)} ${apps.length === 1 ? "hasn't" : "haven't"} connected to it yet.`]),
     isBack ? `${server} answers again.` : left,
@@ -68,7 +69,7 @@ export function failoverText(story: Failover, group: Group, startOf: StartOf): S
     happened: `The primary ${server} ${did(mode, command)}. ${successor} ${tookOver}.`,
     state: state.join(' '),
     why: finding?.summary ?? null,
-    next: revival ?? null,
+    step: revival ?? null,
   };
 }
 
@@ -83,7 +84,7 @@ export function interruptionText(story: Interruption, group: Group): StoryText {
     rule: mode === 'restarted' ? 'server-restarts' : 'server-down',
     cause: mode === 'restarted' ? null : modeTexts[mode].cause,
     ...{ severity: 'warning', wake: 'ticket', happened: `${name} ${what}.${waited(waitedMs)}`, state: null, why: null },
-    next: tracked === undefined ? null : afterwards(tracked, mode),
+    step: tracked === undefined ? null : afterwards(tracked, mode),
   };
 }
 
@@ -94,7 +95,7 @@ export function blackoutText({ servers }: Blackout, group: Group, startOf: Start
     ...{ rule: 'unavailable', cause: 'network/nothing-listening', severity: 'critical', wake: 'page', why: null },
     happened: `The primary ${primary} and the replica${replicas.length > 1 ? 's' : ''} ${listed(replicas)} died.`,
     state: gone[0]?.reading?.isClustered ? 'No node serves their slots.' : 'No server takes writes.',
-    next: revive(gone, 'died', startOf),
+    step: revive(gone, 'died', startOf),
   };
 }
 
@@ -114,7 +115,7 @@ export function departureText(story: Departure, group: Group, startOf: StartOf, 
       why: null,
     } as const),
     happened: `The ${noun} ${listed(gone.map(({ instance }) => instance))} ${modeTexts[mode].did}.`,
-    next: revive(gone, mode, startOf),
+    step: revive(gone, mode, startOf),
   };
   if (story.kind === 'sentinels') {
     const all = [...group.servers.values()].filter(({ planned }) => planned.isSentinel);
@@ -147,7 +148,7 @@ export function canElect({ servers }: Group): boolean {
   return left.length > all.length / 2 && left.length >= quorum;
 }
 
-export function lossText({ losses, waitedMs }: DataLoss, step: RestoreStep): StoryText {
+export function lossText({ losses, waitedMs }: DataLoss, source: RestoreStep): StoryText {
   const [{ by, database } = { by: 'unknown' as const, database: null }, ...more] = losses;
   const servers = listed([...new Set(losses.map(({ server }) => server))]);
   const where = database === null || more.length > 0 ? `of ${servers}` : `in database ${database} of ${servers}`;
@@ -163,32 +164,34 @@ export function lossText({ losses, waitedMs }: DataLoss, step: RestoreStep): Sto
   return {
     ...{ rule: null, cause: by.startsWith('FLUSH') ? 'persistence/flushed' : null, severity: 'critical', wake: 'page' },
     happened: `${what}: ${plural(before, 'key')} before, ${numberText(after)} after.${waited(waitedMs)}`,
-    state: step.says,
+    state: source.says,
     why:
       by === 'unknown'
         ? "The cause isn't known: the server counted no flush, expiry or eviction that explains it."
         : null,
-    next: step.next,
+    step: source.step,
   };
 }
 
 /** How to get servers back that are still gone. */
-function revive(servers: readonly TrackedServer[], mode: FailureMode, startOf: StartOf): string {
+function revive(servers: readonly TrackedServer[], mode: FailureMode, startOf: StartOf): Step {
   const names = listed(servers.map(({ instance }) => instance));
   const [first] = servers;
-  if (mode === 'paused' && first !== undefined) return redisCli(first.planned, 'CLIENT UNPAUSE');
-  if (mode === 'script' && first !== undefined) return redisCli(first.planned, 'SCRIPT KILL');
-  if (mode === 'cannot-save') return `Check the free space and the permissions of the data folder of ${names}`;
-  if (mode === 'locked-out') return `Give ${names} the same passwords and users as the other servers`;
-  if (mode === 'cut-off') return `Check the machine of ${names}, and the network and firewall on the way to it`;
+  if (mode === 'paused' && first !== undefined) return commandStep(redisCli(first.planned, 'CLIENT UNPAUSE'));
+  if (mode === 'script' && first !== undefined) return commandStep(redisCli(first.planned, 'SCRIPT KILL'));
+  if (mode === 'cannot-save') return advice(`Check the free space and the permissions of the data folder of ${names}`);
+  if (mode === 'locked-out') return advice(`Give ${names} the same passwords and users as the other servers`);
+  if (mode === 'cut-off') return advice(`Check the machine of ${names}, and the network and firewall on the way to it`);
   if (mode !== 'died')
-    return `Check whether the process of ${names} is stopped or overloaded, and restart it if it stays so`;
+    return advice(`Check whether the process of ${names} is stopped or overloaded, and restart it if it stays so`);
   const starts = [...new Set(servers.map(({ planned }) => startOf(planned)))];
-  return starts.includes(null) ? `Start ${names} again, with the same settings and data` : starts.join(' && ');
+  return starts.includes(null)
+    ? advice(`Start ${names} again, with the same settings and data`)
+    : commandStep(starts.join(' && '));
 }
 
 /** How to find out why, when the server works again. */
-function afterwards(server: TrackedServer, mode: FailureMode | 'restarted'): string {
+function afterwards(server: TrackedServer, mode: FailureMode | 'restarted'): Step {
   const isSlow = mode === 'script' || mode === 'blocked';
-  return isSlow ? redisCli(server.planned, 'SLOWLOG GET 5') : 'rediscue logs search --since 1h';
+  return commandStep(isSlow ? redisCli(server.planned, 'SLOWLOG GET 5') : 'rediscue logs search --since 1h');
 }

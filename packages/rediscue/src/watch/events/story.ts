@@ -1,3 +1,4 @@
+import type { Step } from '../incidents/step.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import type { LostKeys } from './lost-keys.ts';
 import type { FailureMode } from './server.ts';
@@ -14,7 +15,7 @@ interface About {
 export interface Finding {
   code: string;
   summary: string;
-  next: string | null;
+  step: Step | null;
 }
 
 /** A primary failed, and another server took over. */

@@ -24,6 +24,7 @@ export const IncidentStory = z
     resolved: time.nullable(),
     acknowledged: time.nullable(),
     next: z.string().nullable().meta({ description: 'One command or sentence that helps; null when it is over.' }),
+    nextCommand: z.string().nullable().meta({ description: 'The command in `next`, if it has one.' }),
     cause: z.string().nullable().meta({ description: 'A code of the catalogue: `rediscue explain CODE`.' }),
     group: z.string().nullable(),
     measured: z.string().nullable().meta({ description: '`93 % (limit 90 %)`' }),

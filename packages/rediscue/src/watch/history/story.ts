@@ -1,6 +1,6 @@
 import { duration, hourMs } from '../../common/duration.ts';
 import { outageMsOf, storyIn } from '../events/story.ts';
-import type { Moment as KnownMoment } from '../incidents/details.ts';
+import { detailsOf, type Moment as KnownMoment } from '../incidents/details.ts';
 import { waitingFor } from '../incidents/waiting.ts';
 import { isoTime } from '../notices/words.ts';
 import { acknowledgedWords, acknowledgerOf } from '../on-call/acknowledged.ts';
@@ -27,21 +27,10 @@ interface Known {
   now: number;
 }
 
-interface Details {
-  symptom?: string | null;
-  who?: string;
-  next?: string | null;
-  value?: string | null;
-  limit?: string | null;
-  affected?: string[];
-  history?: KnownMoment[];
-  groups?: string[];
-}
-
 /** One incident from its first sign to its end. */
 export function storyOf({ incident, events, all, hasChannels, now }: Known): IncidentStory {
   const { id, headline, opened, resolved, acknowledged, cause, group } = incident;
-  const { symptom = null, next = null, value = null, limit = null, affected = [] } = detailsOf(incident);
+  const { symptom, next, step, value, limit, affected } = detailsOf(incident);
   const outageMs = storyIn(incident) === null ? outageMsOf(incident) : null;
   const open = resolved === null ? null : `It lasted ${duration(resolved - opened)}.`;
   const lasted = outageMs === null ? open : `Writes failed for ${duration(outageMs)}.`;
@@ -55,6 +44,7 @@ export function storyOf({ incident, events, all, hasChannels, now }: Known): Inc
     lead: [symptom, detailsOf(incident).who ?? null, lasted, rare].filter((each) => each !== null).join(' ') || null,
     ...{ opened: isoTime(opened), resolved: orNull(resolved), acknowledged: orNull(acknowledged) },
     next: resolved === null ? next : null,
+    nextCommand: resolved === null ? (step?.command ?? null) : null,
     measured: value === null || limit === null ? value : `${value} (limit ${limit})`,
     timeline: timelineOf({ incident, events, all, now }),
     waiting: [...waitingFor(incident)],
@@ -64,13 +54,12 @@ export function storyOf({ incident, events, all, hasChannels, now }: Known): Inc
 }
 
 /** Those that an earlier release stored may lack parts. */
-const detailsOf = ({ details }: Incident): Details => (details ?? {}) as Details;
 
 type TimedMoment = Omit<Moment, 'at'> & { at: number };
 
 function timelineOf({ incident, events, all, now }: Omit<Known, 'hasChannels'>): Moment[] {
   const { opened, resolved, acknowledged, worse, headline } = incident;
-  const { history = [], symptom } = detailsOf(incident);
+  const { history, symptom } = detailsOf(incident);
   // An earlier release stored only when it became worse.
   const known: readonly KnownMoment[] =
     history.length > 0

@@ -17,7 +17,7 @@ import {
   type OwnProblem,
   urgency,
 } from './case.ts';
-import { Comebacks, faultName } from './comebacks.ts';
+import { Comebacks, faultName, faultOf } from './comebacks.ts';
 import { describe } from './describe.ts';
 import { type Details, detailsOf, hasChanged } from './details.ts';
 import { FollowUps } from './follow-ups.ts';
@@ -26,6 +26,7 @@ import { LaterCauses } from './later-causes.ts';
 import { stopClientStep } from './next-step.ts';
 import type { Diagnosis } from './root-cause.ts';
 import { oneForEachFault } from './same-fault.ts';
+import { stepFields } from './step.ts';
 
 interface Options {
   /** Where people read more of an incident; null where nobody else could open it. */
@@ -196,7 +197,7 @@ export class IncidentBook {
     if (resting === undefined) return true;
     const described = describe(each, situation, undefined);
     if (!described.isExplained) return situation.at - each.since >= patienceFor(each, situation);
-    if (faultName(described) !== faultName(resting)) this.#resolve(resting, situation.at, news);
+    if (faultName(described) !== faultOf(resting)) this.#resolve(resting, situation.at, news);
     return true;
   }
 
@@ -235,7 +236,12 @@ export class IncidentBook {
     const hasNewCause =
       sent !== undefined && this.#laterCauses.isNews(sent, each, described, situation.diagnosis?.at ?? at);
     // An incident has the words of its last message, until it is resolved.
-    const { headline, cause, next } = sent && !hasNewCause ? { ...sent, next: detailsOf(sent).next } : described;
+    const {
+      headline,
+      cause,
+      finding = null,
+      step,
+    } = sent && !hasNewCause ? { ...sent, ...detailsOf(sent) } : described;
     const isLate = at - each.since >= patienceFor(each, situation);
     // A server that is too busy to answer takes long to measure.
     const isSilent = cause === 'process/unresponsive' || (cause === null && silentRules.includes(each.rule));
@@ -268,7 +274,8 @@ export class IncidentBook {
       symptom: headline === symptom ? null : symptom,
       value,
       limit,
-      next: isSilent && who !== undefined ? stopClientStep(each.servers) : next,
+      finding,
+      ...stepFields(isSilent && who !== undefined ? stopClientStep(each.servers) : step),
       affected,
       isTold: isReady,
       remindedAt: event === null ? (known?.remindedAt ?? at) : at,
@@ -298,7 +305,7 @@ export class IncidentBook {
     isNews = event === 'opened' || event === 'worse',
   ): Notice {
     const { id, severity, wake, opened, headline, subject, group, cause, rule } = incident;
-    const { symptom, value, limit, next, affected, groups, who } = detailsOf(incident);
+    const { symptom, value, limit, next, step, affected, groups, who } = detailsOf(incident);
     const details = [
       ...(cause === null && !who && rule !== null && event !== 'resolved' ? ["The cause isn't known yet."] : []),
       // Hours later, it may no longer be true.
@@ -306,7 +313,7 @@ export class IncidentBook {
     ];
     const more = { ...(groups && { groups }), ...(details.length > 0 && { details }) };
     const about = { incident: id, event, severity, wake, at, since: opened, headline, symptom, subject, group };
-    return { ...about, cause, rule, value, limit, next, link: this.#link(id), affected, ...more };
+    return { ...about, cause, rule, value, limit, next, step, link: this.#link(id), affected, ...more };
   }
 }
 

@@ -9,6 +9,7 @@ import { rootOf } from './explains.ts';
 import { nextStep } from './next-step.ts';
 import { covers, type Diagnosis, hasInfoOf, rootCausesOf } from './root-cause.ts';
 import { listed, say, valueText } from './say.ts';
+import { advice, commandStep, type Step } from './step.ts';
 import { isCurrent, wakeFor } from './urgency.ts';
 
 /** Something that is wrong now, about one group or machine: one incident, however many servers show it. */
@@ -29,7 +30,7 @@ export interface Case {
   symptom: string;
   value: string | null;
   limit: string | null;
-  next: string | null;
+  step: Step | null;
   affected: string[];
   /** Servers on which its root cause may be. */
   servers: readonly Planned[];
@@ -114,13 +115,20 @@ function caseOf(same: string, all: readonly Alert[], planned: readonly Planned[]
     symptom: say(rule, keptBy(rule.measure).length > 0 ? (first.labels.instance ?? subject) : subject, first),
     value: valueText(first.value, rule.unit),
     limit: valueText(limit, rule.unit),
-    next: rule.next === undefined ? null : say({ ...rule, says: rule.next }, subject, first),
+    step: stepOf(rule, subject, first),
     affected: names.length > 0 ? names : servers.map((each) => each.subject.instance).toSorted(byName),
     servers,
     isSymptom: rule.isSymptom === true,
     isExplained: open.length === 0,
     ...(first.countedAt !== undefined && { countedAt: Math.max(...worst.map(({ countedAt = 0 }) => countedAt)) }),
   };
+}
+
+function stepOf(rule: AlertRule, subject: string, alert: Alert): Step | null {
+  if (rule.next === undefined) return null;
+  return 'command' in rule.next
+    ? commandStep(rule.next.command)
+    : advice(say({ ...rule, says: rule.next.text }, subject, alert));
 }
 
 /** Whether this alert is about what a diagnosis found earlier: the same cause, or why the server doesn't answer. */
@@ -206,7 +214,7 @@ function caseOfCauses(
       ...{ key: worst.key, findings: [worst, ...others].map((each) => each.key) },
       ...{ rule: null, cause: code, group, host: null, since: diagnosis.at, subject: group },
       severity: isWarning ? 'warning' : 'critical',
-      ...{ symptom: summary, value: null, limit: null, next: nextStep(worst, servers), affected: [], servers },
+      ...{ symptom: summary, value: null, limit: null, step: nextStep(worst, servers), affected: [], servers },
       wake: wakeFor(worst, diagnosis, { isUnprobed: servers.length === 0, hasErrors }),
       ...{ isSymptom: false, isExplained: false },
     },
@@ -219,10 +227,12 @@ export interface OwnProblem {
   since: number;
   headline: string;
   cause: string | null;
+  /** A sentence that helps, or a command if `isCommand`. */
   next: string | null;
+  isCommand?: boolean;
 }
 
-export const caseOfOwnProblem = ({ id, since, headline, cause, next }: OwnProblem): Case => ({
+export const caseOfOwnProblem = ({ id, since, headline, cause, next, isCommand }: OwnProblem): Case => ({
   key: key('own', id),
   findings: [],
   rule: null,
@@ -236,7 +246,7 @@ export const caseOfOwnProblem = ({ id, since, headline, cause, next }: OwnProble
   symptom: headline,
   value: null,
   limit: null,
-  next,
+  step: next === null ? null : (isCommand ? commandStep : advice)(next),
   affected: [],
   servers: [],
   isSymptom: false,

@@ -146,6 +146,18 @@ describe('one fault is one incident', () => {
       'resolved persistence/disk-full',
     ]);
   });
+
+  test('a comeback is known by the key of its finding, whatever its sentence says', () => {
+    const { sent } = pager();
+    const code = 'process/not-running';
+    const outage = (at: number, more: { summary: string; key?: string }) => [
+      ...sent(at, [{ ...down, since: at * 1000 }], found(at, { ...cause(code), ...more })),
+      ...sent(at + 5, [], found(at + 5)),
+    ];
+    for (const at of [100, 200, 300]) outage(at, { summary: `It stopped ${'again '.repeat(at / 100)}.` });
+    expect(outage(400, { summary: 'It has other words.' })).toEqual([]);
+    expect(outage(500, { summary: 'It has other words.', key: `${code} | other:6379` })).toContain(`opened ${code}`);
+  });
 });
 
 describe('refused writes', () => {

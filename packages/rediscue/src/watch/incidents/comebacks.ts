@@ -1,14 +1,18 @@
 import { hourMs } from '../../common/duration.ts';
 import type { Incident } from '../store/tables/incidents.ts';
+import type { Description } from './describe.ts';
+import { detailsOf } from './details.ts';
 
 const lookBackMs = hourMs;
 const calmMs = 600_000;
 /** A fault that was over so often within the last hour is not believed to be over at once. */
 const mostEnds = 2;
 
-/** One rule sees many faults: a full disk is no comeback of a crash. Numbers differ each time. */
-export const faultName = ({ cause, headline }: Pick<Incident, 'cause' | 'headline'>): string =>
-  `${cause} ${headline.replace(/\d[\d.,]*( ?(ms|s|min|h|[KMG]i?B))?\b/g, '')}`;
+/** One rule sees many faults: a full disk is no comeback of a crash. */
+export const faultName = ({ cause, finding }: Pick<Description, 'cause' | 'finding'>): string => `${cause} ${finding}`;
+
+export const faultOf = (incident: Incident): string =>
+  faultName({ cause: incident.cause, finding: detailsOf(incident).finding ?? null });
 
 /** A server that crashes every minute is one incident, and not sixty messages: it is over when it has stayed away. */
 export class Comebacks {
@@ -34,7 +38,7 @@ export class Comebacks {
   /** Asked about a fault that is not seen now. */
   isOver(incident: Incident, at: number): boolean {
     const { key } = incident;
-    const fault = `${key} ${faultName(incident)}`;
+    const fault = `${key} ${faultOf(incident)}`;
     const ends = this.#endsOf(fault, at);
     // The clock may have been set back.
     if (ends.length >= mostEnds && Math.abs(at - (this.#seenAt.get(key) ?? 0)) < calmMs) {

@@ -2,15 +2,19 @@ import type { RootCause } from '../../diagnose/report/contract.ts';
 import type { Planned } from '../agent/plan.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import { type Case, dependsOnDiagnosis } from './case.ts';
+import { detailsOf } from './details.ts';
 import { rootOf } from './explains.ts';
 import { nextStep, symptomStep, usualStep } from './next-step.ts';
 import { type Diagnosis, rootCausesOf } from './root-cause.ts';
+import { advice, commandStep, type Step, stepText } from './step.ts';
 
 /** What people read of a case. */
 export interface Description {
   headline: string;
   cause: string | null;
-  next: string | null;
+  /** The key of the finding that the headline states. */
+  finding: string | null;
+  step: Step | null;
   /** The diagnosis has named the cause, or none is needed. */
   isExplained: boolean;
   /** A diagnosis has named the cause. */
@@ -41,7 +45,7 @@ export function describe(each: Case, { diagnosis, startOf }: Situation, before: 
   const root = isFresh(diagnosis, each.since) ? rootOf(each, diagnosis) : undefined;
   // Of a machine with several groups, no cause of one of them says it all.
   const saysAll = each.host === null || new Set(causes.map(({ summary }) => summary)).size === 1;
-  const hasOneFix = saysAll || new Set(causes.map((cause) => nextStep(cause))).size === 1;
+  const hasOneFix = saysAll || new Set(causes.map((cause) => stepText(nextStep(cause)))).size === 1;
   const isSame = before !== undefined && before.severity === each.severity && before.rule === each.rule;
   const kept = isSame ? before.headline : each.symptom;
   // A symptom has many causes, and none is known yet.
@@ -49,31 +53,26 @@ export function describe(each: Case, { diagnosis, startOf }: Situation, before: 
   const gone = root ? goneFor(root, each.servers, diagnosis) : [];
   const others = gone.length > 1 ? gone.filter(({ subject }) => !root?.summary.includes(subject.instance)) : [];
   const same = others.length > 0 ? ` The same for ${others.map(({ subject }) => subject.instance).join(', ')}.` : '';
+  const stated = root !== undefined && (isPage || each.isSymptom || root.code !== each.cause) && saysAll ? root : null;
   return {
-    headline:
-      root !== undefined && (isPage || each.isSymptom || root.code !== each.cause) && saysAll
-        ? `${root.summary}${same}`
-        : kept,
+    headline: stated === null ? kept : `${stated.summary}${same}`,
     cause: root?.code ?? (isSame ? before.cause : named),
-    next:
+    finding: stated?.key ?? (isSame ? (detailsOf(before).finding ?? null) : null),
+    step:
       (root && startFor(root, each.servers, { diagnosis, startOf })) ??
       (root && hasOneFix ? nextStep(root, each.servers) : null) ??
-      each.next ??
+      each.step ??
       usualStep(root?.code ?? named, each.servers) ??
-      (root && hasOneFix ? `Read what helps: rediscue explain ${root.code}` : symptomStep(each)),
+      (root && hasOneFix ? advice('Read what helps', `rediscue explain ${root.code}`) : symptomStep(each)),
     hasRoot: root !== undefined,
     isExplained: root !== undefined || (!isPage && (!needsDiagnosis || isFresh(diagnosis, each.since))),
   };
 }
 
 /** How to start what ran there before: a diagnosis that finds nothing would start a new, empty server. */
-export function startFor(
-  root: RootCause,
-  servers: readonly Planned[],
-  { diagnosis, startOf }: Situation,
-): string | null {
+export function startFor(root: RootCause, servers: readonly Planned[], { diagnosis, startOf }: Situation): Step | null {
   const starts = goneFor(root, servers, diagnosis).map((server) => startOf?.(server) ?? null);
-  return starts.length > 0 && !starts.includes(null) ? [...new Set(starts)].join(' && ') : null;
+  return starts.length > 0 && !starts.includes(null) ? commandStep([...new Set(starts)].join(' && ')) : null;
 }
 
 /** The Sentinels that refused the connection, or the server whose address the application is given. */

@@ -1,6 +1,8 @@
 import type { Acknowledger } from '../on-call/acknowledged.ts';
 import type { Calls } from '../on-call/calls.ts';
+import { storedStep } from '../store/earlier-records.ts';
 import type { Incident } from '../store/tables/incidents.ts';
+import type { Step } from './step.ts';
 
 /** What became known of an incident, and when. */
 export type Moment = { at: number; kind: 'symptom' | 'cause' | 'worse' | 'acknowledged'; says: string };
@@ -10,7 +12,11 @@ export interface Details {
   symptom: string | null;
   value: string | null;
   limit: string | null;
+  /** `step` as one line. */
   next: string | null;
+  step: Step | null;
+  /** The key of the finding that the headline states. */
+  finding?: string | null;
   affected: string[];
   /** Of a machine: all groups that it hits. */
   groups?: string[];
@@ -42,6 +48,7 @@ export const detailsOf = ({ details }: Incident): Details => ({
   remindedAt: 0,
   history: [],
   ...(details as Partial<Details> | null),
+  step: storedStep((details ?? {}) as Partial<Details>),
 });
 
 /** A value that moves a little is not worth a write. */

@@ -8,6 +8,7 @@ import type { Planned } from '../agent/plan.ts';
 import { IncidentBook } from './book.ts';
 import { nextStep, usualStep, usualSteps } from './next-step.ts';
 import { alert, down, situation } from './situations.fixture.ts';
+import { stepText } from './step.ts';
 
 type Source = TargetFact['sources'][number];
 
@@ -30,14 +31,14 @@ test.each<[Partial<Source>, RegExp]>([
   [{ kind: 'argument', name: null }, /^redis:\/\/cache:6379/],
 ])('a runbook comes with a target that the command finds: %j', (source, target) => {
   const servers = serversOf(source);
-  const [step, given] = nextStep(causeOf(servers, {}), servers)?.split(' --target ') ?? [];
+  const [step, given] = stepText(nextStep(causeOf(servers, {}), servers))?.split(' --target ') ?? [];
   expect(step).toBe('Raise the limit. Runbook: rediscue run raise-memory-limit');
   expect(given).toMatch(target);
 });
 
 test('it says if the runbook needs root, and gives its values', () => {
   const servers = serversOf({ name: 'targets.cache' });
-  expect(nextStep(causeOf(servers, { needs: ['root'], given: { to: '1 GiB' } }), servers)).toBe(
+  expect(stepText(nextStep(causeOf(servers, { needs: ['root'], given: { to: '1 GiB' } }), servers))).toBe(
     "Raise the limit. Runbook, as root: rediscue run raise-memory-limit --set 'to=1 GiB' --target cache",
   );
 });
@@ -46,19 +47,21 @@ test('every alert rule that names its cause has a step, and the runbooks of the 
   const rules = Object.values(alertRules).flat();
   const without = rules.filter(({ cause, isSymptom, next }) => !isSymptom && !next && usualStep(cause, []) === null);
   expect(without.map(({ id }) => id)).toEqual([]);
-  const named = Object.values(usualSteps).flatMap((step) => /rediscue run (\S+)/.exec(step)?.[1] ?? []);
+  const named = Object.values(usualSteps).flatMap((step) => /rediscue run (\S+)/.exec(step.command ?? '')?.[1] ?? []);
   expect(runbooks.map(({ name }) => name)).toEqual(expect.arrayContaining(named));
 });
 
 test('a usual step has the target, or none', () => {
-  expect(usualStep('backup/stale', serversOf({ name: 'targets.cache' }))).toBe('rediscue backup create cache');
-  expect(usualStep('memory/full-noeviction', [])).toMatch(/raise-memory-limit$/);
+  expect(stepText(usualStep('backup/stale', serversOf({ name: 'targets.cache' })))).toBe(
+    'rediscue backup create cache',
+  );
+  expect(stepText(usualStep('memory/full-noeviction', []))).toMatch(/raise-memory-limit$/);
 });
 
 test('missing rights get the command that gives them on every server', () => {
   const servers = serversOf({ name: 'targets.cache' });
   const remedy = { title: 'Let app use jobs:*', runbook: null, rights: { user: 'app', rules: ['~jobs:*'] } };
-  expect(nextStep(causeOf(servers, remedy), servers)).toBe(
+  expect(stepText(nextStep(causeOf(servers, remedy), servers))).toBe(
     "Let app use jobs:*: rediscue acl apply app '~jobs:*' --target cache",
   );
 });

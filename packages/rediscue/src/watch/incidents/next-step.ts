@@ -6,13 +6,14 @@ import { firstFix } from '../../diagnose/report/same-cause.ts';
 import { configuredName } from '../../facts/source-name.ts';
 import type { Planned } from '../agent/plan.ts';
 import { listed } from './say.ts';
+import { advice, commandStep, runbookStep, type Step } from './step.ts';
 
 type Cause = Pick<RootCause, 'remedies' | 'question'> & Partial<Pick<RootCause, 'target'>>;
 
-/** What to do first, as one line: a runbook with its target where there is one. */
-export function nextStep(cause: Cause, servers: readonly Planned[] = []): string | null {
+/** What to do first: a runbook with its target where there is one. */
+export function nextStep(cause: Cause, servers: readonly Planned[] = []): Step | null {
   const remedy = firstFix(cause);
-  if (remedy === undefined) return cause.question?.text ?? null;
+  if (remedy === undefined) return cause.question ? advice(cause.question.text) : null;
   const { title, places, commands, runbook, given = {}, rights, needs } = remedy;
   const [place] = places;
   const where = place && `${place.file}${place.line === undefined ? '' : `:${place.line}`}`;
@@ -20,21 +21,16 @@ export function nextStep(cause: Cause, servers: readonly Planned[] = []): string
   const target = targetOf(servers, cause.target ?? null);
   if (runbook !== null) {
     const command = runbookCommand(runbook, given, target);
-    return `${what.replace(/[.:]$/, '')}. Runbook${needs.includes('root') ? ', as root' : ''}: ${command}`;
+    const text = what.replace(/[.:]$/, '');
+    return needs.includes('root') ? advice(`${text}. Runbook, as root`, command) : runbookStep(text, command);
   }
   // Unlike the fix's own commands, this one finds the password, and changes every server.
   if (rights !== undefined) {
     const words = [rights.user, ...rights.rules, ...(target === null ? [] : ['--target', target])];
-    return `${what}: rediscue acl apply ${words.map(quoted).join(' ')}`;
+    return advice(what, `rediscue acl apply ${words.map(quoted).join(' ')}`);
   }
   const [command] = commands;
-  return where === undefined && commands.length === 1 && command !== undefined ? command : what;
-}
-
-/** The sentences of a step, and the command at its end. */
-export function partsOf(step: string): { text: string; command: string | null } {
-  const [text = '', command = null] = step.split(/(?:\. Runbook)?: (?=rediscue |redis-cli )/);
-  return { text, command };
+  return where === undefined && commands.length === 1 && command !== undefined ? commandStep(command) : advice(what);
 }
 
 /** The name under which a command finds the target in the project, with its password. */
@@ -44,70 +40,79 @@ export function targetOf(servers: readonly Planned[], name: string | null): stri
   return configuredName(fact) ?? (fact.sources[0]?.kind === 'argument' ? withoutPassword(fact.name) : fact.name);
 }
 
-const top = 'See which commands and clients are behind it: rediscue top TARGET';
-const keys = 'See what takes the memory: rediscue keys TARGET';
-const logs = "Read why in the server's log: rediscue logs search";
-const raise = 'Give it more memory. Runbook: rediscue run raise-memory-limit --target TARGET';
+const top = 'rediscue top TARGET';
+const logs = advice("Read why in the server's log", 'rediscue logs search');
+const traffic = (first = ''): Step => advice(`${first}See which commands and clients are behind it`, top);
+const keys = (first = ''): Step => advice(`${first}See what takes the memory`, 'rediscue keys TARGET');
+const byRunbook = (text: string, name: string): Step => runbookStep(text, `rediscue run ${name} --target TARGET`);
+const raise = byRunbook('Give it more memory', 'raise-memory-limit');
 
 /** For each cause that an alert rule names. */
-export const usualSteps: Partial<Record<CauseCode, string>> = {
-  'app/endpoint-failing': 'Read the errors in the logs of the app and the server: rediscue logs search',
-  'app/pool-exhausted': 'Enlarge the pool, or find the commands that hold its connections: rediscue top TARGET',
-  'backup/stale': 'rediscue backup create TARGET',
-  'backup/unverified': 'rediscue backup verify latest',
-  'cluster/no-replica': 'Start the missing replica, or add one with `CLUSTER REPLICATE`',
-  'cluster/slots-uncovered':
-    'Start the missing node, or let its replica take over. Runbook: rediscue run promote-replica --target TARGET',
-  'container/oom-killed': `Give the container or machine more memory, or lower \`maxmemory\`. ${keys}`,
-  'latency/cpu-saturated': top,
-  'latency/disk-sync': 'Stop other work on its disk, or move the append-only file to a faster one',
-  'latency/fork': `Save less often, or keep less data. ${keys}`,
-  'latency/slow-command': top,
+export const usualSteps: Partial<Record<CauseCode, Step>> = {
+  'app/endpoint-failing': advice('Read the errors in the logs of the app and the server', 'rediscue logs search'),
+  'app/pool-exhausted': advice('Enlarge the pool, or find the commands that hold its connections', top),
+  'backup/stale': commandStep('rediscue backup create TARGET'),
+  'backup/unverified': commandStep('rediscue backup verify latest'),
+  'cluster/no-replica': advice('Start the missing replica, or add one with `CLUSTER REPLICATE`'),
+  'cluster/slots-uncovered': byRunbook('Start the missing node, or let its replica take over', 'promote-replica'),
+  'container/oom-killed': keys('Give the container or machine more memory, or lower `maxmemory`. '),
+  'latency/cpu-saturated': traffic(),
+  'latency/disk-sync': advice('Stop other work on its disk, or move the append-only file to a faster one'),
+  'latency/fork': keys('Save less often, or keep less data. '),
+  'latency/slow-command': traffic(),
   'memory/eviction-churn': raise,
-  'memory/fragmentation': 'rediscue config plan activedefrag=yes --target TARGET',
+  'memory/fragmentation': commandStep('rediscue config plan activedefrag=yes --target TARGET'),
   'memory/full-noeviction': raise,
-  'memory/near-limit': keys,
-  'memory/no-fork-headroom': `Stop other programs on the machine, or give it more memory. ${keys}`,
-  'monitoring/no-receiver': "Read why in Alertmanager's log, and check the URL and key of that receiver",
-  'monitoring/target-missing': 'Check that it is running, and that the machine of `rediscue watch` can reach it',
-  'network/connection-limit': 'Restart the app that holds the most connections. See which one: rediscue top TARGET',
-  'network/slow-path': `Check the network between the app and Redis. ${top}`,
-  'persistence/disk-full': 'Free some space on that disk. Runbook: rediscue run free-disk-space --target TARGET',
+  'memory/near-limit': keys(),
+  'memory/no-fork-headroom': keys('Stop other programs on the machine, or give it more memory. '),
+  'monitoring/no-receiver': advice("Read why in Alertmanager's log, and check the URL and key of that receiver"),
+  'monitoring/target-missing': advice(
+    'Check that it is running, and that the machine of `rediscue watch` can reach it',
+  ),
+  'network/connection-limit': advice('Restart the app that holds the most connections. See which one', top),
+  'network/slow-path': traffic('Check the network between the app and Redis. '),
+  'persistence/disk-full': byRunbook('Free some space on that disk', 'free-disk-space'),
   'persistence/fork-failed': logs,
   'persistence/writes-blocked': logs,
   'process/crashed': logs,
-  'process/loading': 'Wait: a restart would begin the loading again. `INFO persistence` shows how far it is',
-  'queue/backlog': 'Start more workers. See the queue: rediscue top TARGET',
-  'queue/no-worker': 'Start the workers of this queue. See the queue: rediscue top TARGET',
-  'queue/unacknowledged': 'Check that its consumers run and send XACK. See the queue: rediscue top TARGET',
-  'replication/lagging': `Check the replica's processor and network. ${top}`,
+  'process/loading': advice('Wait: a restart would begin the loading again. `INFO persistence` shows how far it is'),
+  'queue/backlog': advice('Start more workers. See the queue', top),
+  'queue/no-worker': advice('Start the workers of this queue. See the queue', top),
+  'queue/unacknowledged': advice('Check that its consumers run and send XACK. See the queue', top),
+  'replication/lagging': traffic("Check the replica's processor and network. "),
   'replication/link-down': logs,
-  'replication/not-enough-replicas':
-    'Start the missing replicas, or accept writes without them. Runbook: rediscue run allow-writes --target TARGET',
+  'replication/not-enough-replicas': byRunbook(
+    'Start the missing replicas, or accept writes without them',
+    'allow-writes',
+  ),
   'replication/resync-loop': logs,
-  'security/denied-attempts': 'Find the client in `ACL LOG`, and correct its credentials or its rights',
-  'sentinel/no-replica-to-promote': 'Start the replica again, or add one',
-  'sentinel/primary-down':
-    'Start the primary again, or let a replica take over. Runbook: rediscue run promote-replica --target TARGET',
-  'sentinel/quorum-unreachable': 'Start the Sentinels that are down',
-  'sentinel/tilt': "Check the clock and the load of that Sentinel's machine. TILT ends after 30 quiet seconds",
-  'tls/expires-soon': 'Renew the certificate. Redis loads it without a restart after `CONFIG SET tls-cert-file`',
+  'security/denied-attempts': advice('Find the client in `ACL LOG`, and correct its credentials or its rights'),
+  'sentinel/no-replica-to-promote': advice('Start the replica again, or add one'),
+  'sentinel/primary-down': byRunbook('Start the primary again, or let a replica take over', 'promote-replica'),
+  'sentinel/quorum-unreachable': advice('Start the Sentinels that are down'),
+  'sentinel/tilt': advice("Check the clock and the load of that Sentinel's machine. TILT ends after 30 quiet seconds"),
+  'tls/expires-soon': advice(
+    'Renew the certificate. Redis loads it without a restart after `CONFIG SET tls-cert-file`',
+  ),
 };
 
 /** What helps with a cause that an alert has named, while no diagnosis says more. Null if it has no usual step. */
-export function usualStep(cause: string | null, servers: readonly Planned[]): string | null {
+export function usualStep(cause: string | null, servers: readonly Planned[]): Step | null {
   const step = usualSteps[cause as CauseCode];
   return step === undefined ? null : withTarget(step, servers);
 }
 
 /** For a server that a client keeps too busy to answer. A restart would not help: the client comes back. */
-export const stopClientStep = (servers: readonly Planned[]): string =>
-  withTarget('Stop the app that sends this command. See whether it goes on: rediscue top TARGET', servers);
+export const stopClientStep = (servers: readonly Planned[]): Step =>
+  withTarget(advice('Stop the app that sends this command. See whether it goes on', top), servers);
 
-function withTarget(step: string, servers: readonly Planned[]): string {
+function withTarget(step: Step, servers: readonly Planned[]): Step {
   const target = targetOf(servers, servers[0]?.target.fact.name ?? null);
   // Without a server, the command takes the project's Redis.
-  return step.replace(/( --target)? TARGET/, (_, flag = '') => (target ? `${flag} ${quoted(target)}` : ''));
+  const command = step.command?.replace(/( --target)? TARGET/, (_, flag = '') =>
+    target ? `${flag} ${quoted(target)}` : '',
+  );
+  return { ...step, command: command ?? null };
 }
 
 interface Symptom {
@@ -118,18 +123,20 @@ interface Symptom {
 }
 
 /** What to do about a symptom whose cause isn't known. The agent has already run a diagnosis. */
-export function symptomStep({ rule, host, affected, servers }: Symptom): string {
-  if (host !== null) return `Check that the machine ${host} is running, and the network and firewall on the way to it`;
-  if (rule?.startsWith('budget-burns')) return 'See which outages took that time: rediscue incidents';
+export function symptomStep({ rule, host, affected, servers }: Symptom): Step {
+  if (host !== null)
+    return advice(`Check that the machine ${host} is running, and the network and firewall on the way to it`);
+  if (rule?.startsWith('budget-burns')) return advice('See which outages took that time', 'rediscue incidents');
   const hit = servers.filter(({ subject }) => affected.includes(subject.instance));
   const withData = hit.filter(({ isSentinel }) => !isSentinel);
   const suspects = rule === 'unavailable' && withData.length > 0 ? withData : hit;
   const [first] = suspects;
-  if (first === undefined) return `${logs} --since 1h`;
+  if (first === undefined) return { ...logs, command: `${logs.command} --since 1h` };
   const names = listed(suspects.map(({ subject }) => subject.instance));
-  if (suspects.length === 1) return `Check that ${names} is running, and what it answers: ${redisCli(first, 'PING')}`;
+  if (suspects.length === 1)
+    return advice(`Check that ${names} is running, and what it answers`, redisCli(first, 'PING'));
   const question = redisCli(first, rule === 'unavailable' ? 'ROLE' : 'PING');
-  return `Check that ${names} are running, and what each answers: ${question}`;
+  return advice(`Check that ${names} are running, and what each answers`, question);
 }
 
 /** The command line that sends `command` to a server. It asks for the password. */

@@ -1,4 +1,5 @@
 import type { Wake } from '../../diagnose/causes/alerts/index.ts';
+import type { Step } from '../incidents/step.ts';
 
 /**
  * What people are told, before it takes the form of any service. Texts come from servers, clients and files too: each
@@ -32,6 +33,8 @@ export interface Notice {
   limit: string | null;
   /** One command or sentence that helps. */
   next: string | null;
+  /** The parts of `next`, in a message about an incident. */
+  step?: Step | null;
   /** Where to read more: the agent's page of the incident. */
   link: string | null;
   /** Where its reader, and nobody else, can acknowledge it. A secret. */

@@ -7,33 +7,35 @@ import type { Member } from '../agent/members.ts';
 import type { Wrong } from '../agent/status.ts';
 import type { ApplicationState } from '../applications/errors.ts';
 import { connectedTo } from '../clients/connected.ts';
-import { clientName, unnamedClient } from '../clients/group.ts';
+import { clientName, isUnnamed } from '../clients/group.ts';
 import { storyIn } from '../events/story.ts';
 import { listed } from '../incidents/say.ts';
 import { waitingFor } from '../incidents/waiting.ts';
 import { isAnswering } from '../probes/answering.ts';
 import type { Overview, State } from './contract.ts';
+import { type Effect, effectTexts } from './effects.ts';
 import { serverOf } from './servers.ts';
 
-type Affected = Overview['affected'][number];
+export type Affected = Overview['affected'][number] & { effect: Effect | null; connections: number | null };
 
-interface Around {
+interface Observations {
   members: readonly Member[];
   report: Report | null;
   applications: readonly ApplicationState[];
 }
 
-const most = 6;
+const maxRows = 6;
 const order: readonly State[] = ['broken', 'risk', 'unknown', 'healthy'];
 
 /** Who is affected: applications, clients by their names, and the servers of a dead machine. */
-export function affectedBy(wrong: Wrong, { members, report, applications }: Around): Affected[] {
+export function affectedBy(wrong: Wrong, { members, report, applications }: Observations): Affected[] {
   const hit = hitBy(wrong, members);
   const story = wrong.incident && storyIn(wrong.incident);
   if (wrong.incident && story && story.kind !== 'blackout') {
-    const says = "Can't reach the new primary";
-    const missing = waitingFor(wrong.incident).map((name): Affected => ({ name, state: 'broken', says, figure: null }));
-    return [...missing.slice(0, most), ...applications.map(application)];
+    const missing = waitingFor(wrong.incident).map(
+      (name): Affected => ({ name, state: 'broken', ...having('no-new-primary') }),
+    );
+    return [...missing.slice(0, maxRows), ...applications.map(application)];
   }
   const clients = clientsOf(hit, wrong);
   const isKnown = applications.length > 0 || clients.some(({ state }) => state === 'broken');
@@ -43,22 +45,23 @@ export function affectedBy(wrong: Wrong, { members, report, applications }: Arou
     ...(wrong.incident?.host ? hit.map(server) : []),
     ...clients,
   ].toSorted((one, other) => order.indexOf(one.state) - order.indexOf(other.state));
-  const left = all.length - most;
+  const left = all.length - maxRows;
   if (left <= 1) return all;
-  return [...all.slice(0, most), { name: `${left} more`, state: all[most]?.state ?? 'unknown', ...nothing }];
+  return [...all.slice(0, maxRows), { name: `${left} more`, state: all[maxRows]?.state ?? 'unknown', ...nothing }];
 }
 
 /** `web and checkout can read, but not write`; null where nobody is known by name. */
 export function affectedText(affected: readonly Affected[]): string | null {
-  const broken = affected.filter(({ state, says }) => state === 'broken' && says !== null && /^Can/.test(says));
+  const broken = affected.filter(
+    ({ state, effect }) => state === 'broken' && effect !== null && effect !== 'own-settings',
+  );
   const says = broken[0]?.says ?? null;
-  const names = broken
-    .filter((each) => each.says === says && !each.name.startsWith(unnamedClient))
-    .map(({ name }) => name);
+  const names = broken.filter((each) => each.says === says && !isUnnamed(each.name)).map(({ name }) => name);
   return says === null || names.length === 0 ? null : `${listed(names)} ${lowerFirst(says)}`;
 }
 
-const nothing = { says: null, figure: null };
+const nothing = { says: null, figure: null, effect: null, connections: null };
+const having = (effect: Effect, more = '') => ({ ...nothing, effect, says: `${effectTexts[effect].now}${more}` });
 
 /** The servers that a problem is about. */
 export const hitBy = (wrong: Wrong, members: readonly Member[]): Member[] =>
@@ -69,11 +72,11 @@ const isHit = ({ incident, rootCause }: Wrong, { planned: { subject, targets } }
   (typeof rootCause?.target === 'string' && targets.includes(rootCause.target));
 
 function application({ name, errorsPerMinute, fault }: ApplicationState): Affected {
-  if (fault !== null) return { name, state: 'broken', says: `Can't use Redis (${fault})`, figure: null };
-  if (errorsPerMinute === null) return { name, state: 'unknown', says: 'Its metrics say nothing', figure: null };
-  if (errorsPerMinute === 0) return { name, state: 'healthy', says: null, figure: 'no errors' };
+  if (fault !== null) return { name, state: 'broken', ...having('reports-fault', ` (${fault})`) };
+  if (errorsPerMinute === null) return { name, state: 'unknown', ...nothing, says: 'Its metrics say nothing' };
+  if (errorsPerMinute === 0) return { name, state: 'healthy', ...nothing, figure: 'no errors' };
   const count = Math.max(1, Math.round(errorsPerMinute));
-  return { name, state: 'broken', says: null, figure: `${plural(count, 'error')} a minute` };
+  return { name, state: 'broken', ...nothing, figure: `${plural(count, 'error')} a minute` };
 }
 
 /** The application of this project, where its own settings keep it from Redis. */
@@ -84,43 +87,29 @@ function ownUse({ rootCause }: Wrong, report: Report | null): Affected[] {
   const [source] = sourcesOf(report, rootCause.target);
   if (source === undefined || source.kind === 'argument') return [];
   const place = source.place ? ` (${inWords(source.place)})` : '';
-  return [
-    {
-      name: 'This application',
-      state: 'broken',
-      says: `It uses ${writtenName(source) ?? 'this address'}${place}`,
-      figure: null,
-    },
-  ];
+  const address = writtenName(source) ?? 'this address';
+  return [{ name: 'This application', state: 'broken', ...having('own-settings', ` ${address}${place}`) }];
 }
 
 const server = (member: Member): Affected => ({
   name: member.planned.subject.instance,
   state: serverOf(member).state,
+  ...nothing,
   says: member.last?.role ?? null,
-  figure: null,
 });
 
-const lost = "Can't reach Redis";
-
 /** What a fault means for those who are connected. Its server's last answer says more than a cause. */
-const effects: readonly (readonly [fault: RegExp, state: State, says: string])[] = [
+const effects: readonly (readonly [fault: RegExp, state: State, effect: Effect | null])[] = [
   [
     /^(?:cannot-save|memory\/full|persistence\/writes-blocked|replication\/(?:not-enough|write-to))/,
     'broken',
-    'Can read, but not write',
+    'read-only',
   ],
-  [/^(?:busy|loading|no-answer)$/, 'broken', "Can't get answers"],
-  [
-    /^(?:too-many-clients|network\/connection-limit|process\/open-files)/,
-    'risk',
-    'Connected, but new connections are refused',
-  ],
-  [/^(?:password|certificate|tls|own-certificate|auth\/|config\/)/, 'healthy', 'Connected'],
-  [/^(?:refused|unreachable|no-socket|connect-|connection-closed)/, 'broken', lost],
+  [/^(?:busy|loading|no-answer)$/, 'broken', 'no-answers'],
+  [/^(?:too-many-clients|network\/connection-limit|process\/open-files)/, 'risk', 'no-new-connections'],
+  [/^(?:password|certificate|tls|own-certificate|auth\/|config\/)/, 'healthy', null],
+  [/^(?:refused|unreachable|no-socket|connect-|connection-closed)/, 'broken', 'unreachable'],
 ];
-
-const wasConnected = [null, 'unknown', 'Was connected before'] as const;
 
 function clientsOf(hit: readonly Member[], { rootCause, incident }: Wrong): Affected[] {
   const code = rootCause?.code ?? incident?.cause ?? '';
@@ -129,23 +118,26 @@ function clientsOf(hit: readonly Member[], { rootCause, incident }: Wrong): Affe
     effects.find(([pattern]) => pattern.test(code));
   const served = connectedTo(hit.filter(({ last }) => last?.isUp === true && last.role === 'primary'));
   const each = hit.flatMap((member) => {
-    const effect = effectOf(member);
-    if (effect === undefined) return [];
+    const row = effectOf(member);
+    if (row === undefined) return [];
+    const [, known, effect] = row;
     // Who is connected now is only known of a server that answers.
-    const isOld = effect[1] === 'healthy' && !isAnswering(member.last);
-    const [, state, says] = isOld ? wasConnected : effect;
+    const state = known === 'healthy' && !isAnswering(member.last) ? 'unknown' : known;
     // An application that is on a working primary doesn't need the server that failed.
     const isServed = (name: string) => member.last?.isUp === false && served.includes(name);
     return (member.connected ?? []).flatMap((client) =>
-      client.kind === 'application' && !isServed(clientName(client)) ? [{ client, state, says }] : [],
+      client.kind === 'application' && !isServed(clientName(client)) ? [{ client, state, effect }] : [],
     );
   });
   return [...Map.groupBy(each, ({ client }) => clientName(client))].flatMap(([name, all]) => {
     const worst = all.find(({ state }) => state === 'broken') ?? all[0];
     const count = all.reduce((sum, { client }) => sum + client.connections, 0);
     if (worst === undefined) return [];
-    const { state, says } = worst;
+    const { state, effect } = worst;
+    const connected = state === 'healthy' ? 'Connected' : 'Was connected before';
+    const says = effect === null ? connected : effectTexts[effect].now;
     // A server that is gone has no connections.
-    return [{ name, state, says, figure: `${says === lost ? 'had ' : ''}${plural(count, 'connection')}` }];
+    const figure = `${effect === 'unreachable' ? 'had ' : ''}${plural(count, 'connection')}`;
+    return [{ name, state, says, figure, effect, connections: count }];
   });
 }

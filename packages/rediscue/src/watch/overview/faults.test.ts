@@ -53,7 +53,7 @@ test('an alert that nobody has explained yet and what a diagnosis found before i
   expect(open.map(({ headline }) => headline)).toEqual(["Applications can't write to shop."]);
   const wrong = wrongNow({ diagnosis, members, open });
   expect(wrong).toMatchObject([
-    { headline: expect.stringMatching(/^Nothing is running on/), next: expect.any(String) },
+    { headline: expect.stringMatching(/^Nothing is running on/), step: expect.any(Object) },
   ]);
 });
 

@@ -12,7 +12,7 @@ import type { Pause } from '../pauses/files.ts';
 import { isAnswering } from '../probes/answering.ts';
 import type { TimelineEvent } from '../store/tables/events.ts';
 import type { Incident } from '../store/tables/incidents.ts';
-import { affectedBy, affectedText, hitBy } from './affected.ts';
+import { type Affected, affectedBy, affectedText, hitBy } from './affected.ts';
 import { chainOf } from './chain.ts';
 import { changedSince, unchangedSince } from './changed.ts';
 import { checkedFor } from './checked.ts';
@@ -70,7 +70,7 @@ export function overviewOf(seen: Seen): Overview {
     ...(first === undefined ? calm(state, seen, coming) : wrongly(first, affected)),
     first: first === undefined ? null : problem(first),
     others: others.map(problem),
-    affected,
+    affected: affected.map(({ name, state, says, figure }) => ({ name, state, says, figure })),
     waiting: [...new Set([...(seen.waiting ?? []), ...agent.open.flatMap(waitingFor)])],
     chain: first === undefined ? [] : chainOf(first, agent, events),
     changedSince: iso(from),
@@ -117,7 +117,7 @@ function changesFrom(first: Wrong | undefined, now: number): number {
 
 type Opening = Pick<Overview, 'sentence' | 'lead' | 'since'>;
 
-function wrongly({ headline, since, incident }: Wrong, affected: Overview['affected']): Opening {
+function wrongly({ headline, since, incident }: Wrong, affected: readonly Affected[]): Opening {
   const symptom = symptomOf(incident);
   const who = affectedText(affected);
   const lead =

@@ -6,7 +6,8 @@ import { cautions } from '../../run/cautions.ts';
 import { fileFix, hasFileFix } from '../../run/file-fix.ts';
 import type { Member } from '../agent/members.ts';
 import type { Wrong } from '../agent/status.ts';
-import { nextStep, partsOf } from '../incidents/next-step.ts';
+import { nextStep } from '../incidents/next-step.ts';
+import { type Step, stepText } from '../incidents/step.ts';
 import type { Overview } from './contract.ts';
 import { holdersOf } from './holders.ts';
 
@@ -20,17 +21,11 @@ const planned = (runbook: string): string => {
 const careful = 'Careful: this can delete data.';
 
 /** What to do first, as `rediscue diagnose` and `rediscue alerts` say it. */
-export function nextOf({ next, rootCause }: Wrong, hit: readonly Member[]): Next | null {
+export function nextOf({ step, rootCause }: Wrong, hit: readonly Member[]): Next | null {
   const remedy = rootCause === null ? undefined : firstFix(rootCause);
-  if (
-    rootCause === null ||
-    remedy === undefined ||
-    nextStep(
-      rootCause,
-      hit.map(({ planned }) => planned),
-    ) !== next
-  )
-    return next === null ? null : own(next);
+  const servers = hit.map(({ planned }) => planned);
+  if (rootCause === null || remedy === undefined || stepText(nextStep(rootCause, servers)) !== stepText(step))
+    return step && own(step);
   const { question } = rootCause;
   const { title, commands, risk, edits = [] } = remedy;
   const isEdited = edits.length + (question?.edits.length ?? 0) > 0;
@@ -77,18 +72,14 @@ function sentencesOf(text: string): [title: string, ...notes: string[]] {
 }
 
 /** The agent knows it better than the diagnosis: how a server was started, for example. */
-function own(next: string): Next {
-  if (isCommand(next)) {
-    const title = titles.find(([pattern]) => pattern.test(next))?.[1] ?? 'Run this command';
-    return { title, ...nothing, commands: [next] };
-  }
-  const { text, command } = partsOf(next);
-  const [title, ...notes] = sentencesOf(text);
-  return { ...nothing, title, notes, commands: command === null ? [] : [command] };
+function own({ text, command }: Step): Next {
+  const commands = command === null ? [] : [command];
+  const usualTitle = titles.find(([pattern]) => pattern.test(command ?? ''))?.[1] ?? 'Run this command';
+  const [title, ...notes] = sentencesOf(text ?? usualTitle);
+  return { title, notes, runbook: null, target: null, commands };
 }
 
-const nothing = { notes: [], runbook: null, target: null };
-
+/** For a command that comes without a sentence. */
 const titles = [
   [/^rediscue diagnose\b/, 'Find out more'],
   [/ && .*\b(?:redis|valkey|keydb)-/, 'Start them as they were started before'],
@@ -97,6 +88,3 @@ const titles = [
     'Start it as it was started before',
   ],
 ] as const;
-
-/** A program with arguments, and no sentence: those begin with a capital letter. */
-const isCommand = (text: string): boolean => /^[a-z./][\w./-]* \S/.test(text);

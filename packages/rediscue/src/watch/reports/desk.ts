@@ -9,7 +9,7 @@ import { tasksOf } from './follow-ups.ts';
 import { type Letter, remove, waitingIn } from './inbox.ts';
 import { isOwn } from './known.ts';
 import { eventsAround } from './past.ts';
-import { apply, type ReportRecord } from './record.ts';
+import { apply, type ReportRecord, storedRecord } from './record.ts';
 import { reminderOf } from './reminder.ts';
 import { addReported } from './reported.ts';
 import { isBetter, leftAfter, type Watched, witness } from './witness.ts';
@@ -65,7 +65,7 @@ export class ReportDesk {
     const incidents = new Map((await store.incidents()).map((incident) => [incident.id, incident]));
     for (const { id, report } of records) {
       const incident = incidents.get(id);
-      const record = report as unknown as ReportRecord;
+      const record = storedRecord(report);
       if (incident === undefined) continue;
       this.#keepUnfinished(incident, record);
       // The agent was stopped before it was written, or soon after.

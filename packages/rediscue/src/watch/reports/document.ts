@@ -11,7 +11,7 @@ import type { Known } from './known.ts';
 import { markdownOf, prose } from './markdown.ts';
 import { numbersOf } from './numbers.ts';
 import { eventsAround, incidentsBefore, type Readable } from './past.ts';
-import { apply, emptyRecord, type ReportRecord, type Written } from './record.ts';
+import { apply, type ReportRecord, storedRecord, type Written } from './record.ts';
 import { eventOf } from './reported.ts';
 import { isPast } from './times.ts';
 import type { Left } from './witness.ts';
@@ -52,10 +52,8 @@ export async function reportDocument({ store, incident, waiting, hasChannels, no
   };
 }
 
-export const recordOf = async (store: Pick<Readable, 'reports'>, id: string): Promise<ReportRecord> => ({
-  ...emptyRecord,
-  ...((await store.reports({ id }))[0]?.report as Partial<ReportRecord> | undefined),
-});
+export const recordOf = async (store: Pick<Readable, 'reports'>, id: string): Promise<ReportRecord> =>
+  storedRecord((await store.reports({ id }))[0]?.report);
 
 interface Seen extends Omit<Request, 'waiting'> {
   events: readonly TimelineEvent[];

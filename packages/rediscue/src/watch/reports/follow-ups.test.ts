@@ -1,12 +1,21 @@
 import { expect, test } from 'vitest';
+import { advice, commandStep } from '../incidents/step.ts';
 import { type Task, tasksOf } from './follow-ups.ts';
 import { emptyRecord } from './record.ts';
 import { reminderOf } from './reminder.ts';
 import { event, incident, known, minute, opened, witnessed } from './reports.fixture.ts';
 
 const around = { before: [], onCall: null, isFull: false };
-const backup = { code: 'backup/unverified', summary: 'No backup was ever restored.', next: 'rediscue backup verify' };
-const noRestart = { code: 'container/no-restart-policy', summary: 'cache does not restart.', next: 'Add `restart`' };
+const backup = {
+  code: 'backup/unverified',
+  summary: 'No backup was ever restored.',
+  step: commandStep('rediscue backup verify'),
+};
+const noRestart = {
+  code: 'container/no-restart-policy',
+  summary: 'cache does not restart.',
+  step: advice('Add `restart`'),
+};
 
 const texts = (more: Parameters<typeof known>[0]) => tasksOf(known(more), around).map(({ what }) => what);
 

@@ -1,11 +1,10 @@
 import { hourMs } from '../../common/duration.ts';
 import { clean } from '../../common/text/layout.ts';
-import { partsOf } from '../incidents/next-step.ts';
 import type { TimelineEvent } from '../store/tables/events.ts';
 import { eventWords } from '../timeline/event-words.ts';
 import { earlierAlerts, isRelated, type Known } from './known.ts';
 import { dayAfter, lasted } from './times.ts';
-import type { Fix } from './witness.ts';
+import type { Fix, Left } from './witness.ts';
 import { changesBefore } from './write.ts';
 
 /** What is left to do, as it is stored. */
@@ -44,7 +43,7 @@ function proposals(known: Known): Proposal[] {
   const isDone = ({ runbook, commands }: Fix) =>
     (runbook !== null && ran.has(runbook)) || changed.some((name) => commands.join(' ').includes(` ${name} `));
   const [fix, ...others] = (lastingFixes.test(cause ?? '') ? (witnessed?.fixes ?? []) : [])
-    .toSorted(byCondition)
+    .toSorted((one, other) => Number(one.isConditional) - Number(other.isConditional))
     .flatMap((each, index) =>
       isDone(each)
         ? []
@@ -66,12 +65,15 @@ function proposals(known: Known): Proposal[] {
   // It worked before: somebody changed something.
   const isUnexplained = settingsOfOthers.test(cause ?? '') && changesBefore(known).length === 0;
   return [
-    ...(remaining === undefined ? [] : [{ key: 'left', ...withCommand(remaining.summary, remaining.next), days: 2 }]),
+    ...(remaining === undefined ? [] : [{ key: 'left', ...taskFor(remaining), days: 2 }]),
     ...(isUnknown
       ? [
           {
             key: 'why',
-            what: cause === null ? `Find out why ${subject} failed` : `Find out why ${serverIn(known)} stopped`,
+            what:
+              cause === null
+                ? `Find out why ${subject} failed`
+                : `Find out why ${witnessed?.server ?? subject} stopped`,
             command: logsCommand(incident.opened),
             days: 2,
           },
@@ -110,14 +112,10 @@ function proposals(known: Known): Proposal[] {
             days: 1,
           },
         ]),
-    ...(backup === undefined ? [] : [{ key: 'backup', ...withCommand(backup.summary, backup.next), days: 7 }]),
+    ...(backup === undefined ? [] : [{ key: 'backup', ...taskFor(backup), days: 7 }]),
     ...others,
   ];
 }
-
-/** The one that the cause names, of a group. */
-const serverIn = ({ incident, witnessed }: Known): string =>
-  /[\w.-]+:\d+/.exec(witnessed?.summary ?? '')?.[0] ?? incident.group ?? incident.subject;
 
 /** What people or runbooks changed while it lasted. */
 function changedSettings({ incident: { opened }, events }: Known): string[] {
@@ -127,17 +125,9 @@ function changedSettings({ incident: { opened }, events }: Known): string[] {
     .map(({ name }) => name);
 }
 
-/** What helps only in some cases comes last. */
-const byCondition = (one: Fix, other: Fix): number =>
-  Number(one.title.startsWith('If ')) - Number(other.title.startsWith('If '));
-
-/** A next step may be a command or a sentence. */
-function withCommand(summary: string, next: string | null): Pick<Proposal, 'what' | 'command'> {
+function taskFor({ summary, step }: Left): Pick<Proposal, 'what' | 'command'> {
   const what = clean(summary).replace(/\.$/, '');
-  if (next === null) return { what, command: null };
-  if (/^[a-z][\w./-]* \S/.test(next)) return { what, command: next };
-  const { text, command } = partsOf(next);
-  return { what: `${what}. ${clean(text)}`, command };
+  return { what: step?.text ? `${what}. ${clean(step.text)}` : what, command: step?.command ?? null };
 }
 
 const logsCommand = (opened: number): string =>

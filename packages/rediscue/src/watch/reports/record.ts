@@ -1,4 +1,5 @@
 import type { IncidentStory } from '../history/contract.ts';
+import { storedWitnessed } from '../store/earlier-records.ts';
 import type { Section } from './contract.ts';
 import type { Task } from './follow-ups.ts';
 import type { Witnessed } from './witness.ts';
@@ -39,6 +40,12 @@ export const emptyRecord: ReportRecord = {
   remindedOn: null,
   heard: [],
 };
+
+/** A record from the store, which an earlier release may have written. */
+export function storedRecord(stored: unknown): ReportRecord {
+  const record = { ...emptyRecord, ...(stored as Partial<ReportRecord> | undefined) };
+  return { ...record, witnessed: record.witnessed && storedWitnessed(record.witnessed) };
+}
 
 /** What people do, on the page or on the command line. */
 export type Entry =

@@ -24,20 +24,27 @@ export const event = (minutes: number, kind: TimelineEvent['kind'], details: obj
 export const witnessed: Witnessed = {
   cause: 'memory/full-noeviction',
   summary: 'The memory of cache is full',
+  server: null,
   evidence: ['SET answered "OOM"'],
   where: ['redis.conf:12'],
   affected: [
-    { name: 'web', says: 'Can read, but not write', figure: '12 connections' },
-    { name: 'No name, 10.0.0.7', says: 'Can read, but not write', figure: '1 connection' },
+    { name: 'web', says: 'Can read, but not write', figure: '12 connections', effect: 'read-only', connections: 12 },
+    {
+      name: 'No name, 10.0.0.7',
+      says: 'Can read, but not write',
+      figure: '1 connection',
+      effect: 'read-only',
+      connections: 1,
+    },
   ],
   fixes: [
     {
       ...{ title: 'Raise the limit to 3 GiB', commands: ['redis-cli CONFIG SET maxmemory 3gb'] },
-      ...{ runbook: 'raise-memory-limit', verify: 'redis-cli PING', isCommand: true },
+      ...{ runbook: 'raise-memory-limit', verify: 'redis-cli PING', isCommand: true, isConditional: false },
     },
     {
       ...{ title: 'Let the application set a TTL', commands: ['redis-cli --memkeys'], runbook: null },
-      ...{ verify: 'redis-cli PING', isCommand: true },
+      ...{ verify: 'redis-cli PING', isCommand: true, isConditional: false },
     },
   ],
 };

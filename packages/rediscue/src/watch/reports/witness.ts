@@ -3,8 +3,11 @@ import type { RootCause } from '../../diagnose/report/contract.ts';
 import type { Member } from '../agent/members.ts';
 import { type Seen, type Wrong, wrongNow } from '../agent/status.ts';
 import type { ApplicationState } from '../applications/errors.ts';
+import { detailsOf } from '../incidents/details.ts';
+import { serverOf } from '../incidents/explains.ts';
 import { nextStep } from '../incidents/next-step.ts';
-import { affectedBy, hitBy } from '../overview/affected.ts';
+import type { Step } from '../incidents/step.ts';
+import { type Affected, affectedBy, hitBy } from '../overview/affected.ts';
 import { chainOf } from '../overview/chain.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 
@@ -13,11 +16,13 @@ export interface Witnessed {
   cause: string | null;
   /** The root cause in one sentence; without one, what is noticed. */
   summary: string;
+  /** The watched server that it is about. */
+  server: string | null;
   /** What proves it: the most important of each step from the symptom to the root cause. */
   evidence: string[];
   where: string[];
   /** Who was affected, and how. */
-  affected: { name: string; says: string | null; figure: string | null }[];
+  affected: Omit<Affected, 'state'>[];
   fixes: Fix[];
 }
 
@@ -28,6 +33,8 @@ export interface Fix {
   /** What shows that it helped: a command, or what a person should see. */
   verify: string;
   isCommand: boolean;
+  /** It helps only in the case that its title names. */
+  isConditional: boolean;
 }
 
 export interface Watched extends Omit<Seen, 'members'> {
@@ -43,26 +50,29 @@ export function witness(incident: Incident, agent: Watched): Witnessed {
   const report = agent.diagnosis?.report ?? null;
   const affected = affectedBy(wrong, { members, report, applications: agent.applications });
   const chain = rootCause === null ? [] : chainOf(wrong, agent, []);
+  const servers = members.map(({ planned }) => planned);
+  const server = rootCause ? serverOf(rootCause, servers)?.subject.instance : detailsOf(incident).affected[0];
   return {
     cause: rootCause?.code ?? null,
     summary: clean(rootCause?.summary ?? incident.headline),
+    server: server ?? null,
     evidence: [...new Set(chain.flatMap(({ evidence: [first] }) => first ?? []))],
     where: (rootCause?.where ?? []).map(({ file, line }) => place({ file, line })),
     affected: affected
       .filter(({ state }) => state === 'broken' || state === 'risk')
-      .map(({ name, says, figure }) => ({ name, says, figure })),
+      .map(({ state: _, ...each }) => each),
     fixes: rootCause === null ? [] : fixesOf(rootCause),
   };
 }
 
 const alone = (incident: Incident): Wrong => ({
-  ...{ headline: incident.headline, since: incident.opened, next: null, isDown: false, incident, rootCause: null },
+  ...{ headline: incident.headline, since: incident.opened, step: null, isDown: false, incident, rootCause: null },
 });
 
 const fixesOf = ({ remedies }: RootCause): Fix[] =>
-  remedies.map(({ title, commands, runbook, verify, verifyIsObservation }) => ({
+  remedies.map(({ title, commands, runbook, verify, verifyIsObservation, isConditional }) => ({
     ...{ title: clean(title).replace(/:$/, ''), commands, runbook },
-    ...{ verify, isCommand: verifyIsObservation !== true },
+    ...{ verify, isCommand: verifyIsObservation !== true, isConditional: isConditional === true },
   }));
 
 /** A later diagnosis of a dead server sees less, and one that names the cause sees more. */
@@ -76,7 +86,7 @@ export const isBetter = (now: Witnessed, before: Witnessed | null, { cause }: In
 export interface Left {
   code: string;
   summary: string;
-  next: string | null;
+  step: Step | null;
 }
 
 /** Warnings that no incident needs: of the backups at any time, of the rest since it is over. */
@@ -86,7 +96,7 @@ export function leftAfter(incident: Incident, { diagnosis, members }: Watched): 
   const targets = new Set(hitBy(alone(incident), [...members]).flatMap(({ planned }) => planned.targets));
   return diagnosis.report.rootCauses
     .filter(({ code, target }) => code.startsWith('backup/') || (isAfter && target !== null && targets.has(target)))
-    .map((cause) => ({ code: cause.code, summary: clean(cause.summary), next: nextStep(cause) }));
+    .map((cause) => ({ code: cause.code, summary: clean(cause.summary), step: nextStep(cause) }));
 }
 
 /** A diagnosis that ended an incident began a moment before. */

@@ -73,7 +73,7 @@ test('a change that a diagnosis notices late may be the reason, and one after th
 test('late answers, repeated faults and missing messages are named', () => {
   const late = incident({ acknowledged: opened + 23 * minute, resolved: opened + 30 * minute });
   const again = [1, 2].map((days) => incident({ id: `d${days}`, opened: opened - days * 1440 * minute }));
-  const backup = { code: 'backup/unverified', summary: 'No backup has ever been test-restored', next: null };
+  const backup = { code: 'backup/unverified', summary: 'No backup has ever been test-restored', step: null };
   expect(said({ incident: late, all: again, left: [backup] })['What went badly']).toEqual([
     'No message about it arrived anywhere.',
     'It was acknowledged after 23 min.',

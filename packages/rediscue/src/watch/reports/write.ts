@@ -4,10 +4,12 @@ import { plural } from '../../common/plural.ts';
 import { clean } from '../../common/text/layout.ts';
 import { upperFirst } from '../../common/text/letter-case.ts';
 import { alertRules } from '../../diagnose/causes/alerts/index.ts';
+import { isUnnamed } from '../clients/group.ts';
 import { outageMsOf, storyIn } from '../events/story.ts';
 import type { Moment } from '../incidents/details.ts';
 import { listed } from '../incidents/say.ts';
 import { isoTime } from '../notices/words.ts';
+import { effectTexts } from '../overview/effects.ts';
 import type { TimelineEvent } from '../store/tables/events.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import { eventWords } from '../timeline/event-words.ts';
@@ -36,39 +38,29 @@ export function titleOf(known: Known): string {
   return resolved === null ? who : `${who} for ${lasted(outageMsOf(incident) ?? resolved - opened)}`;
 }
 
-/** What the first page says of those who are affected, once it is over. */
-const effects: readonly (readonly [now: RegExp, then: string])[] = [
-  [/^Can't reach Redis/, "couldn't reach Redis"],
-  [/^Can read, but not write/, "couldn't write to Redis"],
-  [/^Can't get answers/, 'got no answers from Redis'],
-  [/^Connected, but new/, 'got no new connections to Redis'],
-  [/^It uses/, "couldn't use Redis"],
-];
-
 /** `web (12 connections) and checkout couldn't write to Redis` */
-function whoOf({ incident, witnessed }: Known, hasFigures = false): string | null {
+function whoOf({ incident, witnessed }: Known, hasNumbers = false): string | null {
   // A ticket is about a risk, and a story says itself who waited.
   if (incident.wake !== 'page' || (storyIn(incident)?.kind ?? 'blackout') !== 'blackout') return null;
-  const hit = (witnessed?.affected ?? []).flatMap(({ name, says, figure }) => {
-    const then = effects.find(([now]) => now.test(says ?? ''))?.[1];
-    const more = hasFigures && figure !== null ? ` (${figure.replace(/^had /, '')})` : '';
-    return then === undefined ? [] : [{ isNamed: !name.startsWith('No name'), text: `${nameOf(name)}${more}`, then }];
+  const hit = (witnessed?.affected ?? []).flatMap(({ name, effect, connections }) => {
+    const past = effect && effectTexts[effect].past;
+    const isOwnApp = effect === 'own-settings';
+    const count = hasNumbers && connections !== null ? ` (${plural(connections, 'connection')})` : '';
+    const text = `${isOwnApp ? 'this application' : nameOf(name)}${count}`;
+    return past === null ? [] : [{ isNamed: !isUnnamed(name), isOwnApp, text, past }];
   });
-  const then = hit[0]?.then;
-  const alike = hit.filter((each) => each.then === then);
+  const alike = hit.filter(({ past }) => past === hit[0]?.past);
   const named = alike.filter(({ isNamed }) => isNamed);
-  // Who has a name says more than who has none.
-  const names = (named.length > 0 && !hasFigures ? named : alike).map(({ text }) => text);
-  const who = listed([...new Set(names)]);
-  return then === undefined ? null : `${ours.test(who) ? upperFirst(who) : who} ${then}`;
+  // A title leaves out clients without a name if others have one.
+  const shown = named.length > 0 && !hasNumbers ? named : alike;
+  const [first] = shown;
+  if (first === undefined) return null;
+  const who = listed([...new Set(shown.map(({ text }) => text))]);
+  // A client's name keeps its case, also at the beginning of a sentence.
+  return `${first.isNamed && !first.isOwnApp ? who : upperFirst(who)} ${first.past}`;
 }
 
-/** Names stay as they are, also at the beginning of a sentence. */
-const ours = /^(?:a client|this application)/;
-const nameOf = (name: string): string => {
-  if (name.startsWith('No name')) return 'a client without a name';
-  return name === 'This application' ? 'this application' : clean(name);
-};
+const nameOf = (name: string): string => (isUnnamed(name) ? 'a client without a name' : clean(name));
 
 function happened(known: Known): string[] {
   const { incident, numbers } = known;

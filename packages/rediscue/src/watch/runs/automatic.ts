@@ -82,6 +82,7 @@ export class AutomaticRuns {
           : `An automatic run didn't help (${headline.replace(/\.$/, '')}). No other one starts until this is over.`,
       cause: null,
       next: id === null ? 'rediscue run history' : `rediscue run history ${id}`,
+      isCommand: true,
     };
   }
 }

@@ -201,7 +201,8 @@ export class Scheduler {
     state.failures += 1;
     if (task.kind === 'summary') return;
     const since = state.problem?.since ?? run.started ?? run.planned;
-    state.problem = { task: task.name, since, headline: `The ${task.what} failed: ${summary}`, cause, next };
+    const headline = `The ${task.what} failed: ${summary}`;
+    state.problem = { task: task.name, since, headline, cause, next, isCommand: true };
   }
 
   #saveRun(run: ScheduledRun): void {

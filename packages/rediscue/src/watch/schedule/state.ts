@@ -12,6 +12,7 @@ export type Problem = {
   cause: string | null;
   /** One command or sentence that helps. */
   next: string | null;
+  isCommand?: boolean;
 };
 
 /** What is known of a task, also after a restart. */

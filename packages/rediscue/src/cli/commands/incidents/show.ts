@@ -4,15 +4,15 @@ import { clean, wrap } from '../../../common/text/layout.ts';
 import type { Unclear } from '../../../watch/agent/now.ts';
 import type { Wrong } from '../../../watch/agent/status.ts';
 import { unwatchedSentence } from '../../../watch/agent/unwatched.ts';
-import { partsOf } from '../../../watch/incidents/next-step.ts';
 import { listed } from '../../../watch/incidents/say.ts';
+import { type Step, stepText } from '../../../watch/incidents/step.ts';
 import { waitingFor } from '../../../watch/incidents/waiting.ts';
 import { acknowledgerOf } from '../../../watch/on-call/acknowledged.ts';
 import { calledWords, nextWords } from '../../../watch/on-call/words.ts';
 import type { Incident } from '../../../watch/store/tables/incidents.ts';
 
 /** What is wrong now, with what to do. */
-export function openText({ headline, since, next, incident }: Wrong, now: number, isWatching = true): string {
+export function openText({ headline, since, step, incident }: Wrong, now: number, isWatching = true): string {
   const by = incident && acknowledgerOf(incident)?.name;
   const state = incident?.acknowledged == null ? '' : `, acknowledged${by ? ` by ${clean(by)}` : ''}`;
   const name = incident === null ? '' : `, incident ${incident.id}`;
@@ -23,7 +23,7 @@ export function openText({ headline, since, next, incident }: Wrong, now: number
     `  Since ${dayAndTime(since)} (${duration(now - since)})${name}${state}`,
     ...(incident === null ? [] : peopleText(incident, now, isWatching)),
     ...waitingText(incident),
-    ...(next === null ? [] : stepLines(next, '  ')),
+    ...(step === null ? [] : stepLines(step, '  ')),
     '',
   ].join('\n');
 }
@@ -67,9 +67,9 @@ export function incidentLine({ id, opened, resolved, acknowledged, headline }: I
 }
 
 /** A command that follows sentences gets a line of its own, to be copied. */
-export function stepLines(next: string, indent: string): string[] {
-  const step = `Next step: ${clean(next)}`;
-  const { command } = partsOf(clean(next));
-  if (command === null) return [indent + step];
-  return [...wrap(step.slice(0, -command.length).trim(), 80 - indent.length, indent), `${indent}  ${command}`];
+export function stepLines(step: Step, indent: string): string[] {
+  const line = `Next step: ${clean(stepText(step) ?? '')}`;
+  if (step.text === null || step.command === null) return [indent + line];
+  const command = clean(step.command);
+  return [...wrap(line.slice(0, -command.length).trim(), 80 - indent.length, indent), `${indent}  ${command}`];
 }

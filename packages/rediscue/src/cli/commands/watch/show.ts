@@ -7,6 +7,7 @@ import { shardText } from '../../../watch/agent/shard.ts';
 import { statusOf, wrongNow } from '../../../watch/agent/status.ts';
 import { unwatchedOf } from '../../../watch/agent/unwatched.ts';
 import type { News } from '../../../watch/incidents/index.ts';
+import { advice, type Step } from '../../../watch/incidents/step.ts';
 import type { Notice } from '../../../watch/notices/notice.ts';
 import { serverDocument } from '../../../watch/server/api/documents.ts';
 import { incidentDocument } from '../../../watch/server/api/incident-document.ts';
@@ -25,17 +26,17 @@ export function newsText({ incidents, notices }: News, json: boolean): string {
     return incidents.map((each) => `${JSON.stringify({ event: 'incident', ...incidentDocument(each) })}\n`).join('');
   return notices
     .filter(({ wake }) => wake !== 'log')
-    .map(({ event, at, headline, next, details = [] }) => {
+    .map(({ event, at, headline, next, step = next === null ? null : advice(next), details = [] }) => {
       const indent = '            ';
-      const step = event === 'resolved' ? '' : nextStep(next, indent);
+      const end = event === 'resolved' ? '' : nextStep(step, indent);
       const more = details.map((text) => `${indent}${clean(text)}\n`).join('');
-      return `${clockTime(at)}  ${beginnings[event] ?? ''}${clean(headline)}\n${more}${step}`;
+      return `${clockTime(at)}  ${beginnings[event] ?? ''}${clean(headline)}\n${more}${end}`;
     })
     .join('');
 }
 
-const nextStep = (next: string | null, indent: string): string =>
-  next === null ? '' : `${stepLines(next, indent).join('\n')}\n`;
+const nextStep = (step: Step | null, indent: string): string =>
+  step === null ? '' : `${stepLines(step, indent).join('\n')}\n`;
 
 export function startText(agent: Agent, url: string, isNotifying: boolean, json: boolean): string {
   const members = [...agent.members];
@@ -62,7 +63,7 @@ export function onceText(agent: Agent): string {
   const wrong = wrongNow(agent);
   if (wrong.length > 0)
     return (
-      wrong.map(({ headline, next }) => `✖ ${clean(headline)}\n${nextStep(next, '  ')}`).join('') +
+      wrong.map(({ headline, step }) => `✖ ${clean(headline)}\n${nextStep(step, '  ')}`).join('') +
       unwatchedText(unwatchedOf(agent.members), wrong)
     );
   const unclear = unclearOf(agent);

@@ -85,8 +85,8 @@ export interface AlertRule {
   worsens?: string;
   /** One sentence. `{subject}`, `{value}` and labels by which it is measured, such as `{http_route}`, are filled in. */
   says: string;
-  /** What to check first, while no diagnosis has named the cause. It is filled in as well. */
-  next?: string;
+  /** What to check first, while no diagnosis has named the cause. `text` is filled in as well. */
+  next?: { text: string } | { command: string };
   /** The cause that `rediscue explain` has a page for, and that `rediscue diagnose` checks first. */
   cause: CauseCode;
   /** The tests of the rule: every level fires for a bad one, none for a good one. */

@@ -64,6 +64,7 @@ export default defineCause({
                 : [],
             ),
           ),
+          { isConditional: true },
         ),
         names.map((name) => fix(`Check ${name}`, diagnoseServer(target, name))),
       ],

@@ -276,6 +276,7 @@ function assigned({ at, view }: NodeView): Action[] {
     fix(
       `If no node is missing, assign the free slots to ${names}`,
       steps.map(({ step }) => step),
+      { isConditional: true },
     ),
   ];
 }

@@ -25,6 +25,7 @@ interface Change {
   title: string;
   verify?: Step | string;
   runbook?: string | null;
+  isConditional?: boolean;
 }
 
 /**

@@ -10,6 +10,7 @@ export function afterFlush(at: EndpointView, command: string): Action[] {
   const backups = fix(
     'If this was a mistake, restore the keys with `rediscue backup restore`. See which backups have them',
     run('rediscue', 'backup', 'list'),
+    { isConditional: true },
   );
   if (appendOnlyOn(at) !== true) return [backups];
   const address = isSocket(at)
@@ -38,6 +39,7 @@ export function afterFlush(at: EndpointView, command: string): Action[] {
         `run \`rediscue backup restore\` with \`--before-command ${command}\`` +
         (command === 'FLUSHALL' ? '' : ' and `--db`'),
       restore,
+      { isConditional: true },
     ),
     ...(rewrites === '0'
       ? []

@@ -10,15 +10,20 @@ export function bigKeyAdvice({ key, type }: { key: string; type: string }, queue
   const own = queues.filter((queue) => queue.key === key);
   if (type === 'stream') return streamAdvice(key, own);
   if (type === 'string') return `Store ${key} in smaller parts, or compress it in the application`;
-  if (own.length > 0 || isQueueName(key) || (key === 'dead' && type === 'zset')) return queueAdvice(key, type);
-  if (type === 'list')
+  if (isListOfUnknownUse({ key, type }, queues))
     return `If ${key} is a queue, check that its workers run and keep up. If it is a log, let the application cap it`;
+  if (own.length > 0 || isQueueName(key) || (key === 'dead' && type === 'zset')) return queueAdvice(key, type);
   if (type === 'zset') return `Read ${key} only in short ranges. Then its size blocks nobody`;
   const scan = { hash: 'HSCAN', set: 'SSCAN' }[type];
   return scan === undefined
     ? `Spread the data of ${key} over several keys in the application`
     : `Read ${key} only in parts (${scan}), or spread it over several keys in the application`;
 }
+
+export const isListOfUnknownUse = (
+  { key, type }: { key: string; type: string },
+  queues: readonly Queue[] = [],
+): boolean => type === 'list' && !isQueueName(key) && !queues.some((queue) => queue.key === key);
 
 function queueAdvice(key: string, type: string): string {
   if (/[:.](completed|finished)$|^rq:finished:/.test(key))

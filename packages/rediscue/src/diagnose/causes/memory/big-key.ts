@@ -3,7 +3,7 @@ import { isPattern } from '../../../common/key-tokens.ts';
 import { defineCause, type EndpointView } from '../define.ts';
 import { type Action, call, fix, showKeys } from '../fixes/index.ts';
 import { callsOf } from '../live/index.ts';
-import { bigKeyAdvice } from './big-key-advice.ts';
+import { bigKeyAdvice, isListOfUnknownUse } from './big-key-advice.ts';
 import { isQueueName } from './key-names.ts';
 
 function inspect(at: EndpointView, { key, type }: { key: string; type: string }): Action {
@@ -70,7 +70,10 @@ export default defineCause({
       evidence: ['keys', 'info'],
       severity: biggest.bytes < 256 * mebibyte && isUsedInParts(at, biggest) && 'info',
       remedies: [
-        fix(bigKeyAdvice(biggest, at.value('queues')?.queues), [], { verify: call(at, '--memkeys') }),
+        fix(bigKeyAdvice(biggest, at.value('queues')?.queues), [], {
+          verify: call(at, '--memkeys'),
+          isConditional: isListOfUnknownUse(biggest, at.value('queues')?.queues),
+        }),
         { ...inspect(at, biggest), verify: call(at, '--memkeys') },
       ],
     };

@@ -98,7 +98,7 @@ export default defineCause({
           changeSettings(
             at,
             { 'maxmemory-policy': 'allkeys-lru' },
-            { title: 'If this server is only a cache, let Redis remove the least used keys' },
+            { title: 'If this server is only a cache, let Redis remove the least used keys', isConditional: true },
           ),
         fix('See what takes the memory, and let the application set a TTL', showKeys(at)),
       ],

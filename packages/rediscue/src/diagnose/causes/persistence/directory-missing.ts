@@ -132,10 +132,11 @@ export default defineCause({
         !isFile &&
           directory !== undefined &&
           back !== null &&
-          fix(titleOf(directory, fault.effect === 'down', isMadeAgain) + (isProtected(at) ? afterCopy(at) : ''), [
-            create(directory),
-            back,
-          ]),
+          fix(
+            titleOf(directory, fault.effect === 'down', isMadeAgain) + (isProtected(at) ? afterCopy(at) : ''),
+            [create(directory), back],
+            { isConditional: !isMadeAgain },
+          ),
         directory !== undefined &&
           fix('See whether its volume is mounted', run('grep', '-n', directory, '/etc/fstab', '/proc/mounts'), {
             verify: run('ls', '-ld', directory),

@@ -88,10 +88,14 @@ export default defineCause({
       remedies: [
         serverContainer(at) === undefined
           ? // The short report has only titles, and here every minute counts.
-            fix(`If this was a mistake, \`${restore.argv.map(quoted).join(' ')}\` brings it back`, restore)
+            fix(`If this was a mistake, \`${restore.argv.map(quoted).join(' ')}\` brings it back`, restore, {
+              isConditional: true,
+            })
           : fix(
               `If this was a mistake, copy ${copy} out of the container. Then restore the copy with \`rediscue ` +
                 `backup restore\` and \`${which.join(' ')}\``,
+              [],
+              { isConditional: true },
             ),
         rewrites !== '0' &&
           fix(

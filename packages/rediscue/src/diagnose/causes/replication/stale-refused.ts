@@ -37,7 +37,7 @@ export default defineCause({
         fix(
           'If the primary is lost for good, promote this replica. Writes that it did not copy are lost',
           [administer(at, 'REPLICAOF', 'NO', 'ONE'), keepSettings(at)],
-          { runbook: 'promote-replica' },
+          { runbook: 'promote-replica', isConditional: true },
         ),
         source && fix('Check the primary', diagnoseServer(at.target, addressText(source))),
       ],

@@ -63,9 +63,11 @@ export default defineCause({
             fix(
               'If the primary is lost for good, promote this replica. Writes that it did not copy are lost',
               [administer(at, 'REPLICAOF', 'NO', 'ONE'), keepSettings(at)],
-              { runbook: 'promote-replica' },
+              { runbook: 'promote-replica', isConditional: true },
             ),
-            fix(`If a primary is running again, point ${sourceText(at.target)} to it`, editDeclared(at.target)),
+            fix(`If a primary is running again, point ${sourceText(at.target)} to it`, editDeclared(at.target), {
+              isConditional: true,
+            }),
           ]
         : toPrimary,
     };

@@ -20,7 +20,7 @@ export const queues = defineRules(
     levels: [warning(0, minutes(holdMinutes))],
     resolveSeconds: minutes(3),
     says,
-    next: 'rediscue top',
+    next: { command: 'rediscue top' },
     cause: `queue/${problem}`,
     examples: { bad: [found(problem, 1)], good: [found(problem, 0), found('other', 1)] },
   })),

@@ -14,9 +14,11 @@ export const replication = defineRules([
     only: [{ measure: value('redis_master_sync_in_progress'), below: 1, isOnlyForStart: true }],
     followsLostServer: true,
     says: 'Replication to {subject} is interrupted: after a failover, recent writes would be missing.',
-    next:
-      'Read the log of {subject}. If it shows NOAUTH or WRONGPASS, ' +
-      'set `masterauth` there to the password of its primary.',
+    next: {
+      text:
+        'Read the log of {subject}. If it shows NOAUTH or WRONGPASS, ' +
+        'set `masterauth` there to the password of its primary.',
+    },
     cause: 'replication/link-down',
     examples: {
       bad: [{ redis_master_link_up: 0, redis_master_sync_in_progress: 0 }],
@@ -55,9 +57,11 @@ export const replication = defineRules([
     isSymptom: true,
     worsens: 'server-down',
     says: 'No replica is connected to {subject}. If the primary dies, writes are lost.',
-    next:
-      'Read the logs of the replicas of {subject}. ' +
-      'If they show NOAUTH or WRONGPASS, set `masterauth` there to its password.',
+    next: {
+      text:
+        'Read the logs of the replicas of {subject}. If they show NOAUTH or WRONGPASS, ' +
+        'set `masterauth` there to its password.',
+    },
     cause: 'replication/not-enough-replicas',
     examples: {
       bad: [
