@@ -82,6 +82,7 @@ export class Agent {
       waiting: this.#waiting,
       isUnwatched: (name) => this.#health.isUnwatched(name),
       problems: () => [...this.#options.problems(), ...this.#health.problems(this.open)],
+      saveAlerts: () => void this.#save().catch(() => undefined),
       who: (...fault) => this.#traffic.who(...fault),
     });
     this.#now = new NowRecord(store);
@@ -329,8 +330,6 @@ export class Agent {
     this.#now.update(this);
     if (news.incidents.length === 0 && news.notices.length === 0) return;
     this.#options.onNews({ ...news, incidents: news.incidents.filter(isTold) });
-    // Otherwise an agent that is killed now would send the same messages again.
-    void this.#save().catch(() => undefined);
   }
 
   async #save(): Promise<void> {

@@ -23,6 +23,8 @@ interface Options
   who: NonNullable<BookOptions['who']>;
   /** Of a server or a machine. */
   isUnwatched: (name: string) => boolean;
+  /** Puts `alerts` in the store's queue, for `restore` after a restart. */
+  saveAlerts: () => void;
 }
 
 /** What the agent knows beside the alerts. */
@@ -96,6 +98,8 @@ export class IncidentDesk {
       notices: [...told.notices, ...judged.notices],
       isWaiting: told.isWaiting || judged.isWaiting,
     };
+    // The alerts go first: after a kill in between, an incident without its alert would be reported as resolved.
+    if (news.incidents.length > 0 || news.notices.length > 0) this.#options.saveAlerts();
     for (const incident of news.incidents) store.saveIncident(incident).catch(() => undefined);
     const isNew = this.#alerts.alerts.some(({ wake, since }) => wake === 'page' && since === at);
     return { ...news, isUnclear: isNew || news.isWaiting };

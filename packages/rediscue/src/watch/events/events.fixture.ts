@@ -7,6 +7,7 @@ import type { Notice } from '../notices/notice.ts';
 import { type FailureReason, failure } from '../probes/failure.ts';
 import type { ProbeResult } from '../probes/server-probe.ts';
 import { type Earlier, stateOf, unknownState } from '../probes/server-state.ts';
+import type { Alerts } from '../series/alerts.ts';
 import { Series } from '../series/series.ts';
 import type { TimelineEvent } from '../store/tables/events.ts';
 import type { Incident } from '../store/tables/incidents.ts';
@@ -118,6 +119,9 @@ export class MadeUpGroup {
   readonly stored = new Map<string, Incident>();
   backups: Backups = { listed: { store: '', backups: [], damaged: [], archived: [] } };
   now = Date.UTC(2026, 11, 7);
+  /** Of the alerts, nothing is saved after the first incident: as if the agent were killed between the two. */
+  losesLaterAlerts = false;
+  #savedAlerts: Alerts | undefined;
   #events = new Events();
   #series = new Series();
   desk = this.#newDesk();
@@ -172,10 +176,9 @@ export class MadeUpGroup {
   /** As a new process, with what the old one stored. */
   restartAgent(): void {
     const open = structuredClone([...this.stored.values()].filter(({ resolved }) => resolved === null));
-    const { alerts } = this.desk;
     [this.#events, this.#series] = [new Events(), new Series()];
     this.desk = this.#newDesk();
-    this.desk.restore(open, alerts);
+    this.desk.restore(open, this.#savedAlerts);
   }
 
   #newDesk(): IncidentDesk {
@@ -184,6 +187,9 @@ export class MadeUpGroup {
       ...{ events: this.#events, onCall: null, problems: () => [], link: () => null, takeAcknowledged: async () => [] },
       clock: { now: () => this.now } as never,
       store: { saveIncident: async (incident: Incident) => this.stored.set(incident.id, incident) } as never,
+      saveAlerts: () => {
+        if (!this.losesLaterAlerts || this.stored.size === 0) this.#savedAlerts = this.desk.alerts;
+      },
       notices: { tell: (notice) => void this.notices.push(notice) },
       backups: async () => this.backups,
       waiting: () => [],

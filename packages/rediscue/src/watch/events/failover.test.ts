@@ -38,6 +38,17 @@ test('a failover is one message, and one when the old primary is back, across a 
   expect([...group.stored.values()].filter(({ wake }) => wake !== 'log').map(outageMsOf)).toEqual([6_500]);
 });
 
+test('an agent that is killed while it stores an outage does not call it resolved after its restart', async () => {
+  const group = new MadeUpGroup();
+  const server = group.add('10.0.0.1');
+  group.losesLaterAlerts = true;
+  await group.run(3);
+  server.fault = 'no-answer';
+  expect(await group.run(60)).toEqual([expect.stringMatching(/^opened page/)]);
+  group.restartAgent();
+  expect(await group.run(60)).toEqual([]);
+});
+
 test('the message about a primary that was too busy to answer names the command', async () => {
   const { group, primary, promote } = await sentinelGroup();
   primary.fault = 'no-answer';
