@@ -1,10 +1,10 @@
 import { z } from 'zod';
 import { regionText, text } from './text.ts';
 
-const region = (example: string) =>
+const region = (what: string, example: string) =>
   regionText()
     .optional()
-    .meta({ description: "Default: the region of the provider's own client.", examples: [example] });
+    .meta({ description: what, examples: [example] });
 const project = (what: string, example: string) =>
   text('a name or id')
     .optional()
@@ -25,14 +25,14 @@ export const Clouds = z
       google: z
         .strictObject({
           project: project('Default: the project of gcloud.', 'shop'),
-          region: region('europe-west1'),
+          region: region('The region of the Cloud Run services. Default: all regions.', 'europe-west1'),
           services: services('Cloud Run services', ['api', 'worker']),
         })
         .meta({ description: 'Google Cloud, with the login of `gcloud`.' }),
       aws: z
         .strictObject({
           profile: project('A profile of `~/.aws/config`. Default: AWS_PROFILE.', 'production'),
-          region: region('eu-central-1'),
+          region: region('Default: the region of `aws`, and that in the host name of your Redis.', 'eu-central-1'),
           services: services('ECS services and Lambda functions', ['api', 'shop/worker']),
         })
         .meta({ description: 'AWS, with the login of `aws`.' }),
