@@ -1,5 +1,5 @@
 // One row for each fault: what an application with node-redis says, and when, without and with `ready` of
-// `@rediscue/client`. Prints the table of docs/client.md.
+// `@rediscue/client`. docs/client.md sums up the table that it prints.
 import { join } from 'node:path';
 import { World } from '../testbed/index.ts';
 import { answerOf } from './answer.ts';
