@@ -7,7 +7,7 @@ import { python } from './python.ts';
 import type { ClientRecipe } from './recipe.ts';
 import { redisCli } from './redis-cli.ts';
 
-export { type Access, accessTo } from './access.ts';
+export { accessTo } from './access.ts';
 export { environmentText } from './environment.ts';
 export type { ClientRecipe } from './recipe.ts';
 export { writeAccess } from './write.ts';

@@ -6,7 +6,7 @@ import { FailoverDrillDocument } from '../../stack/contract.ts';
 import { RunningStack } from '../../stack/files/running.fixture.ts';
 import { drillStackFailover } from './stack-failover.ts';
 
-test('a drill freezes the process that is the primary after the question, and sees a single server recover', async () => {
+test('a drill freezes the primary as it is after the question, and sees a single server recover', async () => {
   await using world = new World();
   const { folder, stack } = await RunningStack.prepared(world, { topology: 'standalone' });
   const { signal } = new AbortController();

@@ -63,6 +63,7 @@ describe('a task that fails', () => {
       headline: 'The backup of cache failed: the disk is full.',
       cause: 'backup/failed',
       next: 'df',
+      isCommand: true,
     };
     expect(agent.scheduler.problems()).toEqual([problem]);
     expect(agent.outcomes.map(([, , started]) => started?.slice(11))).toEqual(['02:00', '02:05', '02:35', '04:35']);
