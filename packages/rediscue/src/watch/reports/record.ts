@@ -1,6 +1,6 @@
 import type { IncidentStory } from '../history/contract.ts';
 import type { Section } from './contract.ts';
-import { storedWitnessed } from './earlier-witnessed.ts';
+import { storedWitnessed } from './earlier-records.ts';
 import type { Task } from './follow-ups.ts';
 import type { Witnessed } from './witness.ts';
 
