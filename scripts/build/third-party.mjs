@@ -19,17 +19,37 @@ export async function writeThirdParty(root, results, folder) {
 
 /** The inputs of the outputs, because esbuild also reads packages of which it keeps nothing. */
 async function bundledPackages(root, results) {
-  const paths = results
+  const files = results
     .flatMap(({ metafile }) => Object.values(metafile.outputs))
     .flatMap(({ inputs }) => Object.entries(inputs))
-    .filter(([, { bytesInOutput }]) => bytesInOutput > 0)
-    .flatMap(([file]) => /^(.*node_modules\/(?:@[^/]+\/)?[^/]+)\//.exec(file)?.[1] ?? []);
-  const packages = new Map();
-  for (const path of [...new Set(paths)].toSorted()) {
-    const { name, version, license } = await readJson(join(root, path, 'package.json'));
-    packages.set(`${name}@${version}`, { name, version, license, folder: join(root, path) });
-  }
-  return [...packages.values()];
+    .filter(([file, { bytesInOutput }]) => bytesInOutput > 0 && file.includes('node_modules/'))
+    .map(([file]) => file);
+  const paths = files.map((file) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(file)[0]);
+  const installed = await Promise.all([...new Set(paths)].toSorted().map((path) => packageIn(join(root, path))));
+  const all = [...installed, ...(await builtInPackages(root, files))];
+  return [...new Map(all.map((each) => [`${each.name}@${each.version}`, each])).values()];
+}
+
+async function packageIn(folder) {
+  const { name, version, license } = await readJson(join(folder, 'package.json'));
+  return { name, version, license, folder };
+}
+
+/**
+ * The MCP server has other packages built in, and names them in comments. Their licences are read from the copies that
+ * its older SDK installs for our tests.
+ */
+async function builtInPackages(root, files) {
+  const comment = /^\/\/#region .*\/\.pnpm\/(@?[^@]+)@([\d.]+)/gm;
+  const ofServer = [...new Set(files)].filter((file) => file.includes('/@modelcontextprotocol/')).toSorted();
+  const texts = await Promise.all(ofServer.map((file) => readFile(join(root, file), 'utf8')));
+  const versions = new Map([...texts.join('\n').matchAll(comment)].map(([, name, version]) => [name, version]));
+  return Promise.all(
+    [...versions].map(async ([name, version]) => ({
+      ...(await packageIn(join(root, 'node_modules', name.replace('+', '/')))),
+      version,
+    })),
+  );
 }
 
 async function licenceOf(root, { name, license, folder }) {
