@@ -170,3 +170,18 @@ test('urlEnv takes the whole URL, and a variable that is not set is reported wit
     where: [{ file: 'rediscue.yaml', line: 3 }],
   });
 });
+
+test('a target with a password of its own also gets REDIS_ADMIN_URL, but only that of its own server', async () => {
+  const { password, port } = await guarded();
+  const url = `redis://:${password}@127.0.0.1:${port}`;
+  const files = { 'rediscue.yaml': 'targets:\n  redis:\n    urlEnv: REDIS_URL\n', '.env': `REDIS_URL=${url}\n` };
+  const hasAdmin = async (project: string, environment: Record<string, string> = {}) => {
+    const config = await loadConfig(project);
+    const request = { targets: [], project, budgetMs: 10_000, windowMs: 50, write: false, environment, config };
+    const { facts } = await diagnose(request, new AbortController().signal);
+    return JSON.stringify(facts).includes('"adminGiven":true');
+  };
+  expect(await hasAdmin(projectFolder(files), { REDIS_ADMIN_URL: url })).toBe(true);
+  expect(await hasAdmin(projectFolder({ ...files, '.env': `${files['.env']}REDIS_ADMIN_URL=${url}\n` }))).toBe(true);
+  expect(await hasAdmin(projectFolder(files), { REDIS_ADMIN_URL: `redis://:${password}@127.0.0.1:1` })).toBe(false);
+});

@@ -4,6 +4,7 @@ import type { Config } from '../config/read.ts';
 import { type TargetContext, targetOf } from '../config/targets.ts';
 import { buildTarget, partsOfTarget, type Target } from '../redis/target/index.ts';
 import type { SettingsLayer } from './files/app/index.ts';
+import { adminVariables, withAdmin } from './files/environment/complete.ts';
 import { applyEnvironment } from './files/environment/index.ts';
 import type { DeclaredTarget, ProjectModel } from './files/project/index.ts';
 
@@ -27,7 +28,11 @@ export function configuredTargets(
     const given = isKnown
       ? { ...plain, admin: ofEnvironment.admin, fact: { ...plain.fact, adminGiven: ofEnvironment.fact.adminGiven } }
       : ofEnvironment;
-    const target = twin === null ? given : completedBy(twin.target, given, setsTls(name, config));
+    const target = withAdmin(
+      twin === null ? given : completedBy(twin.target, given, setsTls(name, config)),
+      Object.fromEntries(adminVariables.map((each) => [each, context.variable(each)])),
+      (each) => ({ kind: 'environment', name: each, place: null }),
+    );
     return [
       { name, target, declared: twin && { ...twin, target, isLoginUnknown: twin.isLoginUnknown && !hasLogin(target) } },
     ];

@@ -121,13 +121,15 @@ export function disabledProblem(reader: Reader): Problem | null {
   });
 }
 
+export const adminVariables = ['REDIS_ADMIN_URL', 'VALKEY_ADMIN_URL'];
+
 /** `REDIS_ADMIN_URL`, when it is for this target's servers: a credential is never shown to another server. */
 function adminFor(
   target: { addresses: Address[]; path: string | null; kind: string },
   environment: Environment,
   sourceOf: SourceOf,
 ): Credentials | null {
-  for (const name of ['REDIS_ADMIN_URL', 'VALKEY_ADMIN_URL']) {
+  for (const name of adminVariables) {
     const text = environment[name];
     if (!text) continue;
     const { fact, credentials } = parseTarget(text, sourceOf(name), environment);
