@@ -1,5 +1,6 @@
 import { duration } from '../common/duration.ts';
 import { errors } from '../common/errors.ts';
+import { userName } from '../common/os/proc.ts';
 import { type ProgramResult, runProgram } from '../common/run-program.ts';
 import type { Target } from '../redis/target/index.ts';
 import { type HeldServers, type RunServer, RunServers } from './server.ts';
@@ -63,7 +64,15 @@ export function openTools(
       servers().hold(name, withinMs, () =>
         given.progress(`Close any client of ${name} to let this in. Trying for ${duration(withinMs)}`),
       ),
-    program: (argv, options) => runProgram(argv, given.project, given.signal, options),
+    program: (argv, options) => runProgram(withoutRunuser(argv), given.project, given.signal, options),
     [Symbol.asyncDispose]: async () => opened?.[Symbol.asyncDispose](),
   };
+}
+
+/** Only root may call `runuser -u redis -- …`, and the user `redis` doesn't need it. */
+function withoutRunuser(argv: readonly string[]): readonly string[] {
+  const [program, option, user, end] = argv;
+  const uid = process.getuid?.();
+  const isRunuser = program === 'runuser' && option === '-u' && end === '--';
+  return isRunuser && uid !== undefined && userName(uid) === user ? argv.slice(4) : argv;
 }
