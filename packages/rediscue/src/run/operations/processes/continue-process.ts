@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { statOf } from '../../../common/os/proc.ts';
 import { until } from '../../../common/wait.ts';
+import { runErrors } from '../../errors.ts';
 import { defineOperation } from '../../operation.ts';
 
 const Input = z.object({ server: z.string(), pid: z.number(), startedAt: z.string() });
@@ -25,17 +26,29 @@ export const continueProcess = defineOperation('continue-process', Input, {
     return { is: now.state === 'T' ? 'before' : 'after' };
   },
   do: async ({ server, pid }, tools) => {
-    process.kill(pid, 'SIGCONT');
+    send(pid, 'SIGCONT');
     await tools.server(server, answerMs);
     return `${server} answers`;
   },
   undo: async ({ pid }, tools) => {
-    process.kill(pid, 'SIGSTOP');
+    send(pid, 'SIGSTOP');
     // On a busy machine it still runs for a moment, and would be taken for one that continues.
     await until(async () => statOf(pid)?.state === 'T', stopMs, tools);
     return `Process ${pid} is stopped again`;
   },
 });
+
+function send(pid: number, signal: NodeJS.Signals): void {
+  try {
+    process.kill(pid, signal);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'EPERM') throw error;
+    throw runErrors.notPossible({
+      why: `process ${pid} belongs to another user, so only that user or root can signal it`,
+      instead: 'Run this as root, or as the user of the server.',
+    });
+  }
+}
 
 /** The time of a start is computed from the uptime, and differs a little each time. */
 export const isSameStart = (ms: number | null, startedAt: string): boolean =>

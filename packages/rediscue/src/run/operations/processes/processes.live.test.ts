@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { eventually, type Server, serverBinary, startServer, World } from '../../../../../../testbed/index.ts';
 import { statOf } from '../../../common/os/proc.ts';
 import { crashEverywhere, doAndUndo, targetAt } from '../../crashes.fixture.ts';
@@ -101,4 +101,12 @@ test('a server that refuses its configuration is named with the line', async () 
   await expect(doAndUndo({ target: targetAt('redis://127.0.0.1:1'), operations }, nothing, nothing)).rejects.toThrow(
     /must be one of .*\(appendfsync, line 2 of its configuration\)/,
   );
+});
+
+test("another user's process can't be continued, and the error says who can", async () => {
+  using _kill = vi.spyOn(process, 'kill').mockImplementation(() => {
+    throw Object.assign(new Error('kill EPERM'), { code: 'EPERM' });
+  });
+  const input = { server: 'cache:6379', pid: 4321, startedAt: '' };
+  await expect(Reflect.apply(continueProcess.behaviour.do, null, [input])).rejects.toThrow(/4321 .* that user or root/);
 });
