@@ -70,6 +70,8 @@ test('too few Sentinels are left to replace a dead primary: the last one does it
   const [last, ...others] = group.sentinels as [Server, ...Server[]];
   const [replica] = group.replicas as [Server];
   const url = group.target('mymaster', password);
+  const direct = site.url(group.primary.port, site.network.inside);
+  expect(await emergency.refusal('promote-replica', '--target', direct)).toMatch(/Sentinels watch .*sentinel:\/\//s);
   // First everything works: then nobody loses a write.
   const { id } = await emergency.run('promote-replica', '--target', url);
   expect(await rolesOf(group.primary, replica)).toEqual(['slave', 'master']);

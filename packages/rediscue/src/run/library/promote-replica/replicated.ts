@@ -40,6 +40,7 @@ export async function withoutSentinel({ view, tools }: Situation, { to, isFenced
     return { title, operations: [promotion(best.at, null), ...follow(best.name)] };
   if (old && isUsable(old)) {
     const primary = addressBetween(old, best.at);
+    await refuseWithSentinels(old.subject, tools);
     await refuseWithoutPassword(old.subject, best.name, tools);
     const from = old.subject;
     return { title, operations: [failOver({ from, to: primary }), ...follow(primary), checkClients({ server: from })] };
@@ -73,6 +74,16 @@ function fence(old: EndpointView | undefined, name: string, primary: string): Op
   if (!file?.readable || file.writable === false || file.sentinel)
     throw notFenced(name, 'is stopped, and may start again as a primary');
   return [startAsReplica({ server: name, file: file.file, primary })];
+}
+
+/** Sentinels that weren't asked would keep sending apps to the old primary. Each one subscribes to this channel. */
+async function refuseWithSentinels(primary: string, tools: Situation['tools']): Promise<void> {
+  const [reply] = await (await tools.server(primary)).all([['PUBSUB', 'NUMSUB', '__sentinel__:hello']]);
+  if (Array.isArray(reply) && Number(reply[1]) > 0)
+    throw runErrors.notPossible({
+      why: `Sentinels watch ${primary}, and would keep sending apps there`,
+      instead: 'Name the Sentinels, so that they do the failover: --target sentinel://HOST:26379/NAME',
+    });
 }
 
 /** The old primary has to log in to the new one. */
