@@ -65,8 +65,8 @@ export const cloudObjects = [
     place: FilePlace,
     variable: z.string().nullable().default(null),
   }),
-  /** The port without TLS of Azure's Redis in a text that asks for TLS, as written; `right` has TLS. */
-  objectOf('azure-port', { right: z.string() }),
+  /** A connection string with TLS whose port, as written, is the property `port` of Azure's Redis. */
+  objectOf('azure-tls-connection', {}),
   /** A container service or function with variables of Redis. */
   objectOf('cloud-service', {
     ...plan,

@@ -81,3 +81,14 @@ test.each([
     }),
   );
 });
+
+test.each([
+  ['never-connected', 'app.js', 'cache', { legacy: true }, 'legacyMode: true'],
+  ['azure-port', 'main.bicep', '${cache.properties.port}', {}, '${cache.properties.sslPort}'],
+])('a saved verdict %s gives the same fix', (kind, file, name, data, fix) => {
+  const objects = [{ kind, name, place: { file, line: 2 }, data }];
+  const fact = { id: 'e1', probe: 'objects', subject: file, target: null, durationMs: 0, data: { objects } };
+  const { takenAt, ...rest } = exampleFacts({});
+  const facts = parseFacts({ ...rest, takenAt, look: 'files', facts: [{ ...fact, at: takenAt }] });
+  expect(JSON.stringify(judge(facts, causes).findings.map(({ finding }) => finding.found))).toContain(fix);
+});

@@ -39,8 +39,20 @@ function originIn(text: string): VariableOrigin {
   return text === 'the environment' ? { kind: 'environment' } : { kind: 'entry', name: text, of: null };
 }
 
+/** Earlier releases saved these verdicts. Each becomes an observation from which its cause concludes the same. */
+const verdicts: Readonly<Record<string, (name: string, data: Data) => Data>> = {
+  'azure-port': () => ({ kind: 'azure-tls-connection', data: {} }),
+  'keys-together': (name) => ({ kind: 'transaction', data: { keys: name.split(', ') } }),
+  'never-connected': (_, { legacy }) => ({
+    kind: 'client-without-connect',
+    data: { package: 'redis', major: 4, storeMajor: legacy ? 6 : null, hasLegacyMode: false },
+  }),
+};
+
 /** Kinds that no cause uses any more are left out. */
 function asKnownObject(object: Data): Data | undefined {
+  const observe = Object.hasOwn(verdicts, String(object.kind)) ? verdicts[String(object.kind)] : undefined;
+  if (observe) return { ...object, ...observe(String(object.name), isData(object.data) ? object.data : {}) };
   if (typeof object.kind === 'string' && !objectKinds.has(object.kind)) return undefined;
   const data = object.data ?? {};
   const translate = isData(data) && 'address' in data ? infrastructure[String(object.kind)] : undefined;

@@ -159,8 +159,14 @@ const DeclaredObject = z.discriminatedUnion('kind', [
     /** The option from which the library reads the credentials for all nodes. */
     instead: z.string(),
   }),
-  /** A client of node-redis, by its name in the code, that nothing connects. `legacy`: its user needs `legacyMode`. */
-  objectOf('never-connected', { legacy: z.boolean() }),
+  /** A client of node-redis, by its name in the code, in a project that never calls `connect()`. */
+  objectOf('client-without-connect', {
+    package: z.string(),
+    /** The version of that package, and of connect-redis if this file uses it. */
+    major: z.number().nullable(),
+    storeMajor: z.number().nullable(),
+    hasLegacyMode: z.boolean(),
+  }),
   /** A variable without which a published image doesn't start, and which nothing sets. */
   objectOf('image-variable-unset', {
     /** Subject of its fact. */
@@ -217,8 +223,8 @@ const DeclaredObject = z.discriminatedUnion('kind', [
   /** Lua in OpenResty that connects to Redis by the name that it is given. */
   objectOf('lua-client', {}),
 
-  /** A transaction in code whose keys, by their beginnings in `name`, are in different slots of a cluster. */
-  objectOf('keys-together', {}),
+  /** A transaction in code. `keys`: how its keys begin, each once, as far as they are written out. */
+  objectOf('transaction', { keys: z.array(z.string()) }),
 
   /** A chart of Redis or Valkey with its values. */
   objectOf('helm-release', {

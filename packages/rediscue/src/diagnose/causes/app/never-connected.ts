@@ -1,3 +1,4 @@
+import type { ObjectOf } from '../../../facts/index.ts';
 import { faultInFile } from '../declared/faults.ts';
 import { placeText } from '../declared/places.ts';
 import { defineFileCause } from '../define.ts';
@@ -8,6 +9,15 @@ const project = (version: string, code: string): Record<string, string> => ({
 });
 const made = "const redis = require('redis');\nconst cache = redis.createClient({ url: process.env.REDIS_URL });\n";
 const used = 'exports.find = (id) => cache.get(`user:${id}`);\n';
+
+type Client = ObjectOf<'client-without-connect'>;
+
+/** Only `redis` has had versions that connect by themselves: those before 4. */
+const needsConnect = ({ data }: Client): boolean => (data.major ?? 0) >= (data.package === 'redis' ? 4 : 1);
+
+/** Before version 7, connect-redis calls the client as it was before version 4. */
+const needsLegacyMode = ({ storeMajor, hasLegacyMode }: Client['data']): boolean =>
+  (storeMajor ?? 7) < 7 && !hasLegacyMode;
 
 export default defineFileCause({
   code: 'app/never-connected',
@@ -21,19 +31,24 @@ export default defineFileCause({
   advice: 'Call `connect()` once, where the client is made.',
   source: 'redis/node-redis: docs/v3-to-v4.md',
   inFiles: (project) =>
-    project.objects('never-connected').map(({ name, place, data }) => ({
-      ...faultInFile({
-        which: [place.file, name],
-        summary:
-          `The client \`${name}\` (${placeText(place)}) never connects, so every command fails with "The client is ` +
-          'closed". Since version 4, node-redis connects only when the code says so.',
-        fix:
-          `Call \`${name}.connect().catch(console.error)\` after this` +
-          `${data.legacy ? ', and add the option `legacyMode: true`, which connect-redis needs before version 7' : ''}`,
-        places: [place],
-      }),
-      why: 'the client is never connected',
-    })),
+    project
+      .objects('client-without-connect')
+      .filter(needsConnect)
+      .map(({ name, place, data }) => ({
+        ...faultInFile({
+          which: [place.file, name],
+          summary:
+            `The client \`${name}\` (${placeText(place)}) never connects, so every command fails with "The client is ` +
+            'closed". Since version 4, node-redis connects only when the code says so.',
+          fix:
+            `Call \`${name}.connect().catch(console.error)\` after this` +
+            (needsLegacyMode(data)
+              ? ', and add the option `legacyMode: true`, which connect-redis needs before version 7'
+              : ''),
+          places: [place],
+        }),
+        why: 'the client is never connected',
+      })),
   examples: {
     bad: [
       {

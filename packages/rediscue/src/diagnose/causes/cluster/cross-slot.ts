@@ -13,18 +13,18 @@ const nodes = [nodeSeen(a, { slots: 8192 }), nodeSeen('192.0.2.12:6379', { slots
 const repeated = 3;
 
 /** The log of the application, and a transaction in its code. */
-const application = (isOver: boolean, ...objects: ObjectOf<'keys-together'>[]): EndpointExample => ({
+const application = (isOver: boolean, ...objects: ObjectOf<'transaction'>[]): EndpointExample => ({
   appLog: {
     ...{ file: 'app.log', format: 'text', lines: 1, skippedBytes: 0 },
     events: [event({ kind: 'cross-slot', text: "CROSSSLOT Keys in request don't hash to the same slot", isOver })],
   },
   objects: { objects },
 });
-const transaction: ObjectOf<'keys-together'> = {
-  kind: 'keys-together',
+const transaction: ObjectOf<'transaction'> = {
+  kind: 'transaction',
   name: 'cart:, stock:',
   place: { file: 'src/cart.js', line: 12 },
-  data: {},
+  data: { keys: ['cart:', 'stock:'] },
 };
 
 export default defineCause({

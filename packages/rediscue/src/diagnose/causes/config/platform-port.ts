@@ -23,12 +23,13 @@ export const wrongPlatformPort = (project: ProjectView): CauseFinding[] =>
 
 /** Connections with TLS to the port of Azure's Redis that has none. */
 export const wrongAzurePort = (project: ProjectView): CauseFinding[] =>
-  project.objects('azure-port').map(({ name, place, data: { right } }) =>
-    faultInFile({
+  project.objects('azure-tls-connection').map(({ name, place }) => {
+    const right = name.replace(/port\}$/, place.file.endsWith('.bicep') ? 'sslPort}' : 'ssl_port}');
+    return faultInFile({
       which: [name, place.file],
       summary: `${placeText(place)} asks for TLS, but \`${name}\` is the port without it. TLS has port 6380.`,
       fix: `Write \`${right}\``,
       places: [place],
       exact: { find: name, replace: right },
-    }),
-  );
+    });
+  });

@@ -2,10 +2,10 @@ import { dirname } from 'node:path/posix';
 import { javascriptLibraries } from '../../clients/javascript.ts';
 import { readCode } from '../code/reader.ts';
 import type { DeclaredObject, Reader, ReadingProblem } from '../reading.ts';
+import { clientsWithoutConnect } from './clients-without-connect.ts';
 import { clusterLogins } from './cluster-logins.ts';
 import { javascript } from './language.ts';
 import { resolverOf, rootOf } from './modules.ts';
-import { neverConnected } from './never-connected.ts';
 import { librariesIn, majorsIn } from './package-json.ts';
 import { isPackagePath, isSourcePath } from './paths.ts';
 import { customVariables, describedSettings } from './settings.ts';
@@ -31,7 +31,7 @@ export const javascriptReader: Reader = {
       partOf: (file) => rootOf(dirname(file), all),
       majorOf,
       made: (source, own) => {
-        found.push(...clusterLogins(source, own), ...neverConnected(source, own, files, majorOf));
+        found.push(...clusterLogins(source, own), ...clientsWithoutConnect(source, own, files, majorOf));
         return customVariables(source, own);
       },
       more: describedSettings,

@@ -23,7 +23,6 @@ import { markEmptyPassword } from './empty-password.ts';
 import { withFilled } from './filled.ts';
 import { givenServers } from './given-servers.ts';
 import { hostedClients } from './hosting.ts';
-import { keysTogether } from './keys-together.ts';
 import { kindOfProgram } from './kind-of-program.ts';
 import { leftOutIn, markLeftOut } from './left-out.ts';
 import { literalSecrets } from './literal-secrets.ts';
@@ -44,6 +43,7 @@ import { startScripts } from './start-scripts.ts';
 import { startedApart } from './started-apart.ts';
 import { hideStraySecrets, secretsIn } from './stray-secrets.ts';
 import { testedClients } from './tested-clients.ts';
+import { transactionsIn } from './transactions.ts';
 import { withoutExplained } from './unread-clients.ts';
 import { unsetAddresses } from './unset-addresses.ts';
 import { unsetOf } from './unset-variables.ts';
@@ -130,7 +130,7 @@ function modelOf(files: Files, readers: readonly Reader[], running: readonly Run
       ...boundServices(reading.uses, files),
       ...writtenAddresses(reading.objects, files),
       ...azurePorts(files),
-      ...keysTogether(files),
+      ...transactionsIn(files),
       ...oldContainerNames(files),
       ...clustersWithoutPolicies(files),
       ...luaClients(reading.programs, files),

@@ -1,9 +1,12 @@
 import { expect, test } from 'vitest';
+import { spansSlots } from '../../causes/cluster/logged-cross-slot.ts';
 import { filesOf } from '../files.fixture.ts';
-import { keysTogether } from './keys-together.ts';
+import { transactionsIn } from './transactions.ts';
 
 const found = (file: string, text: string) =>
-  keysTogether(filesOf({ [file]: `${text}\n// redis\n` })).map(({ name, place }) => `${place.line} ${name}`);
+  transactionsIn(filesOf({ [file]: `${text}\n// redis\n` }))
+    .filter(spansSlots)
+    .map(({ name, place }) => `${place.line} ${name}`);
 
 test.each([
   ['a.js', 'await redis\n  .multi()\n  .set(`cart:${id}`, 1)\n  .incr(`stock:${id}`)\n  .exec();', '2 cart:, stock:'],

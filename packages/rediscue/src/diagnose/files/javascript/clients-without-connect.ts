@@ -3,8 +3,7 @@ import { lastName, type Source } from '../code/syntax/tree.ts';
 import type { DeclaredObject, Files } from '../reading.ts';
 import { isSourcePath } from './paths.ts';
 
-/** First versions whose clients connect only when code says so. */
-const since: Readonly<Record<string, number>> = { redis: 4, '@redis/client': 1, '@node-redis/client': 1 };
+const packages = new Set(['redis', '@redis/client', '@node-redis/client']);
 /** It connects the client that it is given. TypeORM makes its own, and Redis OM expects an open one. */
 const connecting = /['"]@keyv\/redis['"]/;
 /** Other services, whose clients have a method `connect` as well. */
@@ -27,27 +26,29 @@ const isConnected = (files: Files, own: readonly (string | null)[]): boolean =>
     );
   });
 
-/** Clients of node-redis that nothing connects: they refuse every command. */
-export function neverConnected(
+/** Clients of node-redis, if no code of the project calls `connect()`. */
+export function clientsWithoutConnect(
   source: Source,
   own: Evaluator,
   files: Files,
   majorOf: (name: string, file: string) => number | null,
 ): DeclaredObject[] {
   const { file, text } = source;
-  const made = source.calls.filter(({ callee }) => {
-    const shape = lastName(callee) === 'createClient' ? own.shape(callee) : null;
-    const first = shape?.kind === 'package' ? since[shape.from] : undefined;
-    return shape?.kind === 'package' && first !== undefined && (majorOf(shape.from, file) ?? 0) >= first;
+  const made = source.calls.flatMap((call) => {
+    const shape = lastName(call.callee) === 'createClient' ? own.shape(call.callee) : null;
+    return shape?.kind === 'package' && packages.has(shape.from) ? [{ call, from: shape.from }] : [];
   });
-  const names = made.map(({ holder }) => holder);
+  const names = made.map(({ call }) => call.holder);
   if (made.length === 0 || isConnected(files, names)) return [];
-  // Before version 7, this store calls the client as it was before version 4.
-  const isOldStore = (majorOf('connect-redis', file) ?? 7) < 7 && text.includes('connect-redis');
-  return made.map((call) => ({
-    kind: 'never-connected',
+  return made.map(({ call, from }) => ({
+    kind: 'client-without-connect',
     name: call.holder ?? 'client',
     place: source.at(call),
-    data: { legacy: isOldStore && !text.includes('legacyMode') },
+    data: {
+      package: from,
+      major: majorOf(from, file),
+      storeMajor: text.includes('connect-redis') ? majorOf('connect-redis', file) : null,
+      hasLegacyMode: text.includes('legacyMode'),
+    },
   }));
 }

@@ -16,8 +16,8 @@ const maxLines = 20;
 /** Nobody writes longer ones: they were made by a program. */
 const maxLength = 500;
 
-/** Transactions whose keys begin otherwise and have no hash tag: a cluster refuses them. */
-export const keysTogether = (files: Files): ObjectOf<'keys-together'>[] =>
+/** Transactions in code, with the beginnings of those keys that are written out. */
+export const transactionsIn = (files: Files): ObjectOf<'transaction'>[] =>
   files.paths.flatMap((file) => {
     const text = source.test(file) && isOwnSource(file) && !isShowcase(file) ? files.text(file) : null;
     if (!text || !/redis|valkey/i.test(text) || !begins.test(text)) return [];
@@ -27,17 +27,15 @@ export const keysTogether = (files: Files): ObjectOf<'keys-together'>[] =>
       const [, name = '', value = ''] = definition.exec(line) ?? [];
       if (!definitions.has(name)) definitions.set(name, value);
     }
-    return lines.flatMap((line, index): ObjectOf<'keys-together'>[] => {
+    return lines.flatMap((line, index): ObjectOf<'transaction'>[] => {
       if (!begins.test(line)) return [];
       const after = ends.test(line) ? [] : lines.slice(index + 1, index + maxLines);
       const end = after.findIndex((each) => ends.test(each));
       const block = [line, ...after.slice(0, end === -1 ? undefined : end + 1)].join('\n');
       const keys = [...block.matchAll(command)].map(([, key = '']) => beginningOf(key.trim(), definitions));
-      const known = new Set(keys.filter((key) => key !== null));
-      const isTagged = [...known].some((key) => key.includes('{'));
-      return known.size < 2 || isTagged
-        ? []
-        : [{ kind: 'keys-together', name: [...known].join(', '), place: { file, line: index + 1 }, data: {} }];
+      const known = [...new Set(keys.filter((key) => key !== null))];
+      if (known.length === 0) return [];
+      return [{ kind: 'transaction', name: known.join(', '), place: { file, line: index + 1 }, data: { keys: known } }];
     });
   });
 
