@@ -82,9 +82,36 @@ test.each([
   );
 });
 
+const client = { library: 'bullmq', variable: 'REDIS_URL', switch: null };
+const dualStack = { name: 'QUEUE_BULL_REDIS_DUALSTACK', since: 'n8n 1.79.0' };
+
 test.each([
   ['never-connected', 'app.js', 'cache', { legacy: true }, 'legacyMode: true'],
   ['azure-port', 'main.bicep', '${cache.properties.port}', {}, '${cache.properties.sslPort}'],
+  ['hosted-client', 'app.js', 'Render', { ...client, fault: 'own-machine' }, 'On Render, Redis is another service'],
+  ['hosted-client', 'app.js', 'Heroku', { ...client, fault: 'own-certificate' }, 'which Heroku has signed itself'],
+  ['hosted-client', 'app.js', 'Fly.io', { ...client, fault: 'ipv4-only' }, 'on Fly.io, but bullmq asks for IPv4'],
+  [
+    'hosted-client',
+    '.env',
+    'Railway',
+    { ...client, fault: 'ipv4-only', switch: dualStack },
+    'DUALSTACK=true (n8n 1.79.0 or later)',
+  ],
+  [
+    'refused-form',
+    'app.js',
+    'REDIS_URL',
+    { library: 'redis-py', misfit: 'no-scheme', text: 'a:1', shownAt: null, platform: null },
+    'Write redis://a:1',
+  ],
+  [
+    'platform-without-redis',
+    'app.json',
+    'Heroku',
+    { ...client, readAt: { file: 'app.js', line: 1 }, add: '"heroku-redis"' },
+    'heroku-redis',
+  ],
 ])('a saved verdict %s gives the same fix', (kind, file, name, data, fix) => {
   const objects = [{ kind, name, place: { file, line: 2 }, data }];
   const fact = { id: 'e1', probe: 'objects', subject: file, target: null, durationMs: 0, data: { objects } };

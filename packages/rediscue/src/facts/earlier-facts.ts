@@ -47,6 +47,19 @@ const verdicts: Readonly<Record<string, (name: string, data: Data) => Data>> = {
     kind: 'client-without-connect',
     data: { package: 'redis', major: 4, storeMajor: legacy ? 6 : null, hasLegacyMode: false },
   }),
+  'cluster-without-policies': () => ({
+    kind: 'kubernetes-cluster',
+    data: { hasPolicyOption: false, hasPolicyPlugin: false },
+  }),
+  'single-client': () => ({ kind: 'address-variable' }),
+  'refused-form': (_, { misfit, ...data }) => ({ kind: 'address-form', data: { ...data, shape: misfit } }),
+  'hosted-client': (platform, { fault, library, variable, switch: unset }) => {
+    if (fault === 'own-machine') return { kind: 'localhost-client' };
+    if (fault === 'own-certificate') return { kind: 'client-without-certificate-options' };
+    const privateNetwork = fault === 'ipv4-only' ? platform : null;
+    const data = { variable, privateNetwork, maxVersion: '5.8.1', unsetSwitch: isData(unset) ? unset.name : null };
+    return { kind: 'client-without-family', name: library, data };
+  },
 };
 
 /** Kinds that no cause uses any more are left out. */

@@ -85,18 +85,23 @@ const DeclaredObject = z.discriminatedUnion('kind', [
   }),
   /** A setting that code needs at its start under this name, while the files set it under another one. */
   objectOf('misnamed-setting', { isSet: z.object({ name: z.string(), place: FilePlace }) }),
-  /**
-   * A client that can't work where the project is deployed, named after the platform: it always connects to its own
-   * machine, checks a certificate that the platform signed itself, or asks for IPv4 where names only have IPv6.
-   * `asks-ipv4`: it fails if names only have IPv6, which only the platform knows.
-   */
-  objectOf('hosted-client', {
-    fault: z.enum(['own-machine', 'own-certificate', 'ipv4-only', 'asks-ipv4']),
+  /** A client whose address is fixed to its own machine, named after the platform that the project is deployed to. */
+  objectOf('localhost-client', {
     library: z.string(),
     /** The variable that has the address there. */
     variable: z.string(),
-    /** A variable that corrects it, for programs that have one, and the first release that reads it. */
-    switch: z.object({ name: z.string(), since: z.string() }).nullable(),
+  }),
+  /** A client of a platform's own Redis, named after the platform, that says nothing about certificates. */
+  objectOf('client-without-certificate-options', { library: z.string(), variable: z.string() }),
+  /** A client on top of ioredis, by its library, that doesn't set the option `family`. */
+  objectOf('client-without-family', {
+    variable: z.string(),
+    /** The platform whose private name files give that variable. */
+    privateNetwork: z.string().nullable(),
+    /** The newest ioredis that files allow: `5.4.1`, `5.x.x`. */
+    maxVersion: z.string().nullable(),
+    /** The variable by which a published image sets that option. Nothing sets it. */
+    unsetSwitch: z.string().nullable(),
   }),
   /** A client, by its library, that logs in with an empty password to a server that has none. */
   objectOf('empty-login', {
@@ -133,10 +138,10 @@ const DeclaredObject = z.discriminatedUnion('kind', [
     /** The platform's add-on that sets `others`: `add-on heroku-redis`. */
     addon: z.string().optional(),
   }),
-  /** A variable that a client reads, and whose value has a form there that the client doesn't take. */
-  objectOf('refused-form', {
+  /** A variable that a client reads in another form than its value has. The value itself may hold a password. */
+  objectOf('address-form', {
     library: z.string(),
-    misfit: z.enum(['has-scheme', 'no-scheme', 'no-parameter', 'user-in-list']),
+    shape: z.enum(['has-scheme', 'no-scheme', 'no-parameter', 'user-in-list']),
     /** The value, where it holds no login. */
     text: z.string().nullable(),
     /** The template that shows the value. */
@@ -144,13 +149,12 @@ const DeclaredObject = z.discriminatedUnion('kind', [
     /** The platform that sets it in a deployment. */
     platform: z.string().nullable(),
   }),
-  /** A variable whose client takes a single server, where the project's only managed Redis is a cluster. */
-  objectOf('single-client', {
+  /** A variable that a deployment with a managed Redis sets, and that a client reads as one address. */
+  objectOf('address-variable', {
     library: z.string(),
     client: FilePlace,
     /** The unset variable that the code reads for a cluster. */
     reads: z.string().nullable(),
-    cluster: z.object({ name: z.string(), place: FilePlace }),
   }),
   /** The password of a cluster where its client, by the library, reads it for one node at most. */
   objectOf('cluster-login', {
@@ -182,8 +186,6 @@ const DeclaredObject = z.discriminatedUnion('kind', [
     variable: z.string(),
     library: z.string(),
     readAt: FilePlace,
-    /** The entry that is missing from the list. */
-    add: z.string(),
   }),
   /** A switch that makes the application run without Redis. */
   objectOf('off-switch', {}),
@@ -326,8 +328,13 @@ const DeclaredObject = z.discriminatedUnion('kind', [
     service: FilePlace,
   }),
   objectOf('kubernetes-network-policy', {}),
-  /** A cluster that the project makes, and that ignores network policies; its kind: `minikube`. */
-  objectOf('cluster-without-policies', {}),
+  /** A cluster that the project creates, named after its kind: `minikube`. */
+  objectOf('kubernetes-cluster', {
+    /** It is created with an option for network policies. */
+    hasPolicyOption: z.boolean(),
+    /** The project names a network plugin such as Calico. */
+    hasPolicyPlugin: z.boolean(),
+  }),
   /** A policy keeps a program from the Service that its variables name as its Redis, and no other lets it in. */
   objectOf('kubernetes-filtered', { client: z.string(), service: z.string(), port: z.number() }),
   objectOf('kubernetes-secret', {

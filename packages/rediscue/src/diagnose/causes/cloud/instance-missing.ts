@@ -182,15 +182,25 @@ function isOfRegion(host: string, region: string | null): boolean {
   return region !== null && (host.includes(`.${short}.`) || host.includes(`.${region}.`));
 }
 
+/** What stands for a Redis in each platform's list. */
+const redisEntries: Readonly<Record<string, string>> = {
+  Heroku: '"heroku-redis"',
+  Scalingo: '"scalingo-redis"',
+  Render: 'a service of `type: keyvalue`',
+  DigitalOcean: '`engine: VALKEY`',
+  'Platform.sh': '`type: valkey:8.0`',
+  Upsun: '`type: valkey:8.0`',
+};
+
 /** The platform creates what a file lists, and no Redis is in it. */
 const notInList = (project: ProjectView): CauseFinding[] =>
-  project.objects('platform-without-redis').map(({ name, place, data: { variable, library, readAt, add } }) => ({
+  project.objects('platform-without-redis').map(({ name, place, data: { variable, library, readAt } }) => ({
     ...faultInFile({
       which: name,
       summary:
         `${name} creates no Redis for this application: ${lineOf(place)} lists none. ` +
         `So nothing sets ${variable}, which ${library} needs (${lineOf(readAt)}).`,
-      fix: `Add ${add} to the list, or set ${variable}`,
+      fix: `Add ${redisEntries[name] ?? 'a Redis'} to the list, or set ${variable}`,
       places: [place, readAt],
     }),
     why: `${place.file} lists no Redis`,

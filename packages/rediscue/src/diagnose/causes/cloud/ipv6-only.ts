@@ -1,3 +1,4 @@
+import { asksOnlyIpv4 } from '../declared/hosted.ts';
 import { defineCause, type Verdict } from '../define.ts';
 import type { ExampleFacts } from '../examples.ts';
 import { fix } from '../fixes/index.ts';
@@ -8,8 +9,8 @@ import { byRunbook, faultOfService } from './service.ts';
 
 /** Beside code with an ioredis that asks for IPv4. */
 const withClient = (instance: CloudInstance, service: CloudService): ExampleFacts => {
-  const data = { fault: 'asks-ipv4', library: 'ioredis', variable: 'REDIS_URL', switch: null } as const;
-  const client = { kind: 'hosted-client', name: 'Railway', place: { file: 'app.js', line: 2 }, data } as const;
+  const data = { variable: 'REDIS_URL', privateNetwork: null, maxVersion: '5.4.1', unsetSwitch: null };
+  const client = { kind: 'client-without-family', name: 'ioredis', place: { file: 'app.js', line: 2 }, data } as const;
   const { endpoints, machine } = outside({ instances: [instance], services: [service] });
   return { endpoints, machine: { ...machine, objects: { objects: [client] } } };
 };
@@ -32,8 +33,8 @@ export default defineCause({
       if (!led?.instance.isIpv6Only) return null;
       return service.variables.map((variable): Verdict => {
         const client = project
-          .objects('hosted-client')
-          .find(({ data }) => data.variable === variable.name && data.fault === 'asks-ipv4');
+          .objects('client-without-family')
+          .find((each) => each.data.variable === variable.name && !each.data.unsetSwitch && asksOnlyIpv4(each));
         const used = led.instance.endpoints.find(({ host }) => host === variable.host);
         if (!client || !used || variable.setsFamily || used.reach === 'public') return null;
         const provider = clientOf(service);
@@ -41,9 +42,9 @@ export default defineCause({
         return faultOfService(project, service, {
           which: [service.name, variable.name],
           summary:
-            `${variable.host} has only an IPv6 address in ${service.region}, but ${client.data.library} asks for ` +
+            `${variable.host} has only an IPv6 address in ${service.region}, but ${client.name} asks for ` +
             'IPv4. It reports ENOTFOUND.',
-          why: `${client.data.library} asks for IPv4 alone`,
+          why: `${client.name} asks for IPv4 alone`,
           evidence: ['cloud', { probe: 'objects', subject: client.place.file }],
           where: [client.place, service.place],
           remedies: [

@@ -1,6 +1,6 @@
 import { addressText } from '../../../common/address.ts';
 import { placeOf, placeText, sourceText } from '../declared/places.ts';
-import { defineCause } from '../define.ts';
+import { type CauseFinding, defineCause, type ProjectView } from '../define.ts';
 import { change, edit, fix, run } from '../fixes/index.ts';
 import { clusterNodeAt, nodeSeen } from '../topology-examples.ts';
 import { announcedBy } from './nodes.ts';
@@ -15,6 +15,33 @@ const deployed = (variable: string) => ({
     "const Redis = require('ioredis');\nmodule.exports = process.env.REDIS_CLUSTER_URL\n" +
     '  ? new Redis.Cluster([process.env.REDIS_CLUSTER_URL])\n  : new Redis(process.env.REDIS_URL);\n',
 });
+
+/** Resources of Terraform that are clusters whatever their size. */
+const clusterTypes = /^(?:google_redis_cluster|aws_memorydb_cluster)$/;
+/** Libraries that don't ask a server whether it is a node of a cluster. */
+const singleLibraries = /^(?:ioredis|node-redis|redis-py|go-redis|redigo|redis-rb|jedis|bullmq|bull|celery)$/;
+
+/** Clients for a single server in a project whose only managed Redis is a cluster. */
+function singleClients(project: ProjectView): CauseFinding[] {
+  const managed = project.objects('managed-redis');
+  const [cluster] = managed;
+  if (!cluster || !managed.every(({ data }) => clusterTypes.test(data.type))) return [];
+  const variables = project.objects('address-variable').filter(({ data }) => singleLibraries.test(data.library));
+  return variables.map(({ name, place, data: { library, client, reads } }) => ({
+    which: [name, client.file],
+    summary:
+      `The client in ${placeText(client)} (${library}) takes ${name} for a single server, ` +
+      "but the project's Redis is a cluster " +
+      `(${placeText(cluster.place)}).${reads === null ? '' : ` For a cluster, the code reads ${reads}.`}`,
+    why: `${cluster.name} is a cluster`,
+    evidence: [place, cluster.place].map(({ file }) => ({ probe: 'objects', subject: file }) as const),
+    where: [place, client, cluster.place],
+    remedies:
+      reads === null
+        ? change("Use your client's cluster mode", client)
+        : change(`Set ${reads} instead of ${name}`, place, { find: name, replace: reads }),
+  }));
+}
 
 export default defineCause({
   code: 'cluster/client-not-cluster-aware',
@@ -59,21 +86,7 @@ export default defineCause({
       ),
     };
   },
-  inFiles: (project) =>
-    project.objects('single-client').map(({ name, place, data: { library, client, reads, cluster } }) => ({
-      which: [name, client.file],
-      summary:
-        `The client in ${placeText(client)} (${library}) takes ${name} for a single server, ` +
-        "but the project's Redis is a cluster " +
-        `(${placeText(cluster.place)}).${reads === null ? '' : ` For a cluster, the code reads ${reads}.`}`,
-      why: `${cluster.name} is a cluster`,
-      evidence: [place, cluster.place].map(({ file }) => ({ probe: 'objects', subject: file }) as const),
-      where: [place, client, cluster.place],
-      remedies:
-        reads === null
-          ? change("Use your client's cluster mode", client)
-          : change(`Set ${reads} instead of ${name}`, place, { find: name, replace: reads }),
-    })),
+  inFiles: singleClients,
   examples: {
     bad: [
       {

@@ -4,7 +4,7 @@ import { isOwnMachine } from '../../../common/own-machine.ts';
 import { workloadName } from '../../../facts/program-name.ts';
 import { declaredServers } from '../declared/connections.ts';
 import { inSharedConnections, programs } from '../declared/faults.ts';
-import { onPlatforms } from '../declared/hosted.ts';
+import { localhostOnPlatforms } from '../declared/hosted.ts';
 import { meets, sharesLoopback } from '../declared/neighbours.ts';
 import { declarationsOf, inSettingsFiles, isSetting, placeOf, sourceText } from '../declared/places.ts';
 import { listed } from '../declared/server.ts';
@@ -69,7 +69,7 @@ export default defineCause({
     };
   },
   inFiles: [
-    onPlatforms('own-machine'),
+    localhostOnPlatforms,
     stacksWithoutServer,
     inSharedConnections(({ target, program, consumer, address }, project) => {
       if (

@@ -4,7 +4,7 @@ import type { CauseFinding, ProjectView } from '../define.ts';
 import { type Action, change } from '../fixes/steps.ts';
 import { placeText } from './places.ts';
 
-type RefusedForm = ObjectOf<'refused-form'>;
+type AddressForm = ObjectOf<'address-form'>;
 
 const formTexts = {
   'has-scheme': { takes: 'takes no URL', is: 'a URL' },
@@ -21,12 +21,12 @@ const formTexts = {
 
 /** Values that a template or a platform gives a variable, and that the client can't use. */
 export const refusedForms = (project: ProjectView): CauseFinding[] =>
-  project.objects('refused-form').map((refused) => {
+  project.objects('address-form').map((refused) => {
     const { name, place, data } = refused;
-    const { takes, is } = formTexts[data.misfit];
+    const { takes, is } = formTexts[data.shape];
     const source = data.shownAt === null ? data.platform && ` on ${data.platform}` : ` in ${placeText(data.shownAt)}`;
     // Not all that these platforms give uses TLS.
-    const isOpen = data.misfit === 'no-parameter' && data.platform !== null && data.platform !== 'Heroku';
+    const isOpen = data.shape === 'no-parameter' && data.platform !== null && data.platform !== 'Heroku';
     return {
       severity: isOpen && 'warning',
       which: [name, place.file],
@@ -41,13 +41,13 @@ export const refusedForms = (project: ProjectView): CauseFinding[] =>
   });
 
 /** The code has to take a URL; what is missing in a URL is written where the value is. */
-function correction({ name, place, data: { library, misfit, platform, shownAt, text } }: RefusedForm): Action {
-  if (misfit === 'no-parameter') {
+function correction({ name, place, data: { library, shape, platform, shownAt, text } }: AddressForm): Action {
+  if (shape === 'no-parameter') {
     const check = platform?.startsWith('Heroku') ? 'CERT_NONE' : 'CERT_REQUIRED';
     return change(`Add \`?ssl_cert_reqs=${check}\` to the URL that Celery gets`, shownAt ?? place);
   }
-  if (misfit === 'user-in-list') return change('Write only the password before the `@`', place);
-  if (misfit === 'has-scheme') {
+  if (shape === 'user-in-list') return change('Write only the password before the `@`', place);
+  if (shape === 'has-scheme') {
     const url = urlFrom(name, library, place.file);
     return change(`Let the code use ${name} as a URL${url ? `: \`${url}\`` : ''}`, place);
   }

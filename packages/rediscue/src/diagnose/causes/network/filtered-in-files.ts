@@ -9,7 +9,10 @@ import type { CauseFinding, ProjectView } from '../define.ts';
  * enforces them.
  */
 export function filteredByPolicies(project: ProjectView): CauseFinding[] {
-  const [ignoring] = project.objects('cluster-without-policies');
+  // These kinds of cluster enforce no policy by default.
+  const ignoring = project
+    .objects('kubernetes-cluster')
+    .find(({ data }) => !data.hasPolicyOption && !data.hasPolicyPlugin);
   const services = Map.groupBy(project.objects('kubernetes-filtered'), ({ data }) => data.service);
   return [...services].flatMap(([service, found]) => {
     const clients = [...new Set(found.map(({ data }) => `\`${data.client}\``))];

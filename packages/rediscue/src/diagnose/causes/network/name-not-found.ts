@@ -1,6 +1,6 @@
 import { fixedChartHosts, lostChartHosts, lostReleaseHosts } from '../declared/charts.ts';
 import { inConnections, programs } from '../declared/faults.ts';
-import { onPlatforms } from '../declared/hosted.ts';
+import { ipv4OnPlatforms } from '../declared/hosted.ts';
 import { placeOf, sourceText } from '../declared/places.ts';
 import { defineCause } from '../define.ts';
 import { notConnected } from '../example-parts.ts';
@@ -69,7 +69,7 @@ export default defineCause({
     };
   },
   inFiles: [
-    onPlatforms('ipv4-only'),
+    ipv4OnPlatforms,
     lostChartHosts,
     fixedChartHosts,
     lostReleaseHosts,

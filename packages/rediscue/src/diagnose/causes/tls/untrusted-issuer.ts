@@ -1,4 +1,4 @@
-import { onPlatforms } from '../declared/hosted.ts';
+import { selfSignedOnPlatforms } from '../declared/hosted.ts';
 import { defineCause } from '../define.ts';
 import { certificate, noHandshake, notSpoken, tls } from '../example-parts.ts';
 import { fix } from '../fixes/index.ts';
@@ -52,7 +52,7 @@ export default defineCause({
       remedies: [trustAuthority(at), fix('Show the certificate', showCertificate(at))],
     };
   },
-  inFiles: onPlatforms('own-certificate'),
+  inFiles: selfSignedOnPlatforms,
   examples: {
     bad: [
       {

@@ -24,9 +24,9 @@ export function machineryLogins(source: Source, own: Evaluator, files: Files): D
     return entries.flatMap(({ key, value, ...at }): DeclaredObject[] => {
       const text = key === 'Broker' || key === 'ResultBackend' ? outline(own.value(value)) : '';
       const hasSeveral = text.includes(',') || /\bstrings\.Join\(/.test(source.text);
-      const data = { library: 'machinery', misfit: 'user-in-list', text: null, shownAt: null, platform: null } as const;
+      const data = { library: 'machinery', shape: 'user-in-list', text: null, shownAt: null, platform: null } as const;
       return key !== null && hasSeveral && withUser.test(text)
-        ? [{ kind: 'refused-form', name: key, place: source.at(at), data }]
+        ? [{ kind: 'address-form', name: key, place: source.at(at), data }]
         : [];
     });
   });

@@ -12,14 +12,14 @@ const checked = /ssl_cert_reqs|redis_backend_use_ssl/i;
  * Celery's store of results refuses a URL with `rediss://` that doesn't say how the certificate is checked: the worker
  * doesn't start. Its broker takes such a URL.
  */
-export function celeryResults(consumers: readonly Consumer[], files: Files): ObjectOf<'refused-form'>[] {
+export function celeryResults(consumers: readonly Consumer[], files: Files): ObjectOf<'address-form'>[] {
   const isStore = ({ library, means }: Consumer['uses'][number]) =>
     library === 'celery' && means === 'REDIS_RESULT_URL';
   const stores = consumers.filter(({ uses }) => uses.some(isStore));
   if (stores.length === 0 || files.paths.some((path) => !/\.md$/.test(path) && checked.test(files.text(path) ?? '')))
     return [];
   const heroku = platformsIn(files).filter(({ name }) => name.startsWith('Heroku'));
-  const found = stores.flatMap(({ given, uses }): ObjectOf<'refused-form'>[] => {
+  const found = stores.flatMap(({ given, uses }): ObjectOf<'address-form'>[] => {
     const own = uses.filter(isStore);
     const all = given.flatMap(({ variables }) => variables);
     const set = own.flatMap(
@@ -35,12 +35,12 @@ export function celeryResults(consumers: readonly Consumer[], files: Files): Obj
     if (!isSecure && !isPlatform && !isBound) return [];
     const data = {
       library: 'celery',
-      misfit: 'no-parameter' as const,
+      shape: 'no-parameter' as const,
       text: null,
       shownAt: isSecure ? (set?.place ?? null) : null,
       platform: isBound ? 'Cloud Foundry' : (isPlatform && platform?.name) || null,
     };
-    return [{ kind: 'refused-form', name: use.variable ?? 'the URL', place: use.place, data }];
+    return [{ kind: 'address-form', name: use.variable ?? 'the URL', place: use.place, data }];
   });
   return found.filter(({ place }, index) => found.findIndex((each) => each.place === place) === index);
 }

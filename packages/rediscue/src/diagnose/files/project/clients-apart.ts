@@ -69,7 +69,7 @@ export function clientsApart(
             ];
       // Another cause says it of a container beside its Redis.
       if (told.some(({ isLocal }) => isLocal)) return [];
-      if (reported.some((other) => other.kind === 'hosted-client' && other.place === place)) return [];
+      if (reported.some((other) => other.kind === 'localhost-client' && other.place === place)) return [];
       // Who writes down an address may mean another server, such as a cache beside each process.
       if (isWritten && !told.some((each) => each.address !== null && each.group === group)) return [];
       const data = {

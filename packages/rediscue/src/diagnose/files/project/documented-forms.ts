@@ -8,7 +8,7 @@ import { isSetIn } from './clients-apart.ts';
 import { platformsIn } from './clients-of-code.ts';
 import type { Consumer } from './consumers.ts';
 
-type RefusedForm = ObjectOf<'refused-form'>;
+type AddressForm = ObjectOf<'address-form'>;
 
 /** What these platforms set is a URL with a login. */
 const givesUrl = /Heroku|Scalingo/;
@@ -17,19 +17,19 @@ const givesUrl = /Heroku|Scalingo/;
  * Variables whose value only a template or the platform shows, in a form that the client doesn't take: whoever follows
  * it can't connect.
  */
-export function documentedForms(consumers: readonly Consumer[], files: Files): RefusedForm[] {
+export function documentedForms(consumers: readonly Consumer[], files: Files): AddressForm[] {
   const platforms = platformsIn(files).filter(({ name }) => givesUrl.test(name));
   const found = consumers.flatMap(({ given, uses }) =>
-    uses.flatMap(({ variable, form, library, place }): RefusedForm[] => {
+    uses.flatMap(({ variable, form, library, place }): AddressForm[] => {
       if (variable === null || form === undefined || library === null || isSetIn(variable, given)) return [];
       const template = inTemplate(variable, place.file, files);
       const platform = platforms.find(({ path }) => variable === 'REDIS_URL' && isWithin(place.file, dirname(path)));
       const text = template?.text ?? (platform ? 'redis://h:p@host:6379' : '');
-      const misfit = misfitOf(text, form);
-      if (misfit !== 'has-scheme' && misfit !== 'no-scheme') return [];
+      const shape = misfitOf(text, form);
+      if (shape !== 'has-scheme' && shape !== 'no-scheme') return [];
       const shown = /@/.test(text) ? null : text;
-      const data = { library, misfit, text: shown, shownAt: template?.place ?? null, platform: platform?.name ?? null };
-      return [{ kind: 'refused-form', name: variable, place, data }];
+      const data = { library, shape, text: shown, shownAt: template?.place ?? null, platform: platform?.name ?? null };
+      return [{ kind: 'address-form', name: variable, place, data }];
     }),
   );
   return found.filter(({ place }, index) => found.findIndex((each) => each.place === place) === index);

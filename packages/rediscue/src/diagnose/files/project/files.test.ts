@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { filesIn } from './files.ts';
-import { asksForIpv4 } from './ioredis-version.ts';
+import { maxIoredisVersion } from './ioredis-version.ts';
 
 let base = '';
 let folder = '';
@@ -128,9 +128,9 @@ describe('the files of a project', () => {
     put('package.json', '{"dependencies": {"ioredis": "^5.4.1"}}');
     put('yarn.lock', `#${'x'.repeat(1024 * 1024)}\nioredis@^5.4.1:\n  version "5.4.1"\n`);
     const files = filesIn(folder);
-    expect([files.text('yarn.lock'), asksForIpv4(files), files.leftOut]).toEqual([null, true, []]);
+    expect([files.text('yarn.lock'), maxIoredisVersion(files), files.leftOut]).toEqual([null, '5.4.1', []]);
     truncateSync(join(folder, 'yarn.lock'), 17 * 1024 * 1024);
-    expect(asksForIpv4(files)).toBe(false);
+    expect(maxIoredisVersion(files)).toBe('5.x.x');
     expect(files.leftOut).toEqual([{ what: 'yarn.lock', why: expect.stringContaining('larger than 16 MiB') }]);
   });
 

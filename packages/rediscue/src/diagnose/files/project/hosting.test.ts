@@ -1,17 +1,26 @@
 import { expect, test } from 'vitest';
+import {
+  asksOnlyIpv4,
+  ipv4OnPlatforms,
+  localhostOnPlatforms,
+  selfSignedOnPlatforms,
+} from '../../causes/declared/hosted.ts';
+import { factsOfFiles } from '../../project.ts';
+import { projectView } from '../../view.ts';
 import { filesOf } from '../files.fixture.ts';
-import { projectModel } from './index.ts';
-import { readersFor } from './readers.ts';
 
-/** Without what only Railway's API can decide. */
+const projectOf = async (texts: Record<string, string>) => projectView(await factsOfFiles(filesOf(texts)));
+const judges = {
+  'own-machine': localhostOnPlatforms,
+  'own-certificate': selfSignedOnPlatforms,
+  'ipv4-only': ipv4OnPlatforms,
+};
+
 async function hosted(texts: Record<string, string>): Promise<string[]> {
-  return (await allHosted(texts)).filter((each) => each !== 'Railway: asks-ipv4');
-}
-
-async function allHosted(texts: Record<string, string>): Promise<string[]> {
-  const files = filesOf(texts);
-  const { objects } = projectModel(files, await readersFor(files.paths));
-  return objects.flatMap((each) => (each.kind === 'hosted-client' ? [`${each.name}: ${each.data.fault}`] : []));
+  const project = await projectOf(texts);
+  return Object.entries(judges).flatMap(([fault, judge]) =>
+    judge(project).map(({ which }) => `${[which].flat()[0]}: ${fault}`),
+  );
 }
 
 const javascript = (made: string) => ({
@@ -108,6 +117,14 @@ test.each([
 });
 
 test('an old ioredis asks for IPv4, unless `family` says something else', async () => {
-  expect(await allHosted(javascript('new Redis(process.env.REDIS_URL)'))).toEqual(['Railway: asks-ipv4']);
-  expect(await allHosted(javascript('new Redis(process.env.REDIS_URL, { family: 0 })'))).toEqual([]);
+  const asks = async (made: string) =>
+    (await projectOf(javascript(made))).objects('client-without-family').some(asksOnlyIpv4);
+  expect(await asks('new Redis(process.env.REDIS_URL)')).toBe(true);
+  expect(await asks('new Redis(process.env.REDIS_URL, { family: 0 })')).toBe(false);
+});
+
+test('an old ioredis that reads an unset variable is still compared with the other clients', async () => {
+  const code = javascript('[\n  new Redis(process.env.REDIS_URL),\n  new Redis(process.env.QUEUE_REDIS_URL),\n]');
+  const project = await projectOf({ ...code, '.env': 'REDIS_URL=redis://cache.example.com:6379\n' });
+  expect(project.objects('client-apart').map(({ data }) => data.variable)).toEqual(['QUEUE_REDIS_URL']);
 });

@@ -1,10 +1,10 @@
 import { dirname } from 'node:path/posix';
 import { isOwnMachine } from '../../../common/own-machine.ts';
-import type { DeclaredObject, FilePlace } from '../../../facts/index.ts';
+import type { DeclaredObject, ObjectOf } from '../../../facts/index.ts';
 import type { Files } from '../reading.ts';
 import { isWithin } from './app-root.ts';
 import { type Client, clientsOf, platformsIn, tools } from './clients-of-code.ts';
-import { asksForIpv4 } from './ioredis-version.ts';
+import { maxIoredisVersion } from './ioredis-version.ts';
 import type { ProjectReading } from './read-project.ts';
 
 const code = /\.(?:[cm]?[jt]sx?|py|rb|ru|go|java|kt|php|cs|exs?|rs)$/;
@@ -17,39 +17,24 @@ const checksNothing =
 /** Switches the check off for all that Node.js connects to. */
 const nodeChecksNothing = 'NODE_TLS_REJECT_UNAUTHORIZED';
 
-/** These names have only an IPv6 address, and these libraries ask only for IPv4 unless a setting changes that. */
-const ipv6Only = /\.railway\.internal\b|\.flycast\b|\bfly-[\w-]+\.upstash\.io\b/;
-const ipv4Only = /^(?:ioredis|bull|bullmq|bee-queue|nestjs-redis)$/;
-const switches: readonly { of: string; name: string; since: string }[] = [
-  { of: 'QUEUE_BULL_REDIS_HOST', name: 'QUEUE_BULL_REDIS_DUALSTACK', since: 'n8n 1.79.0' },
-];
+/** Names in the private networks of Railway and Fly.io. */
+const privateName = /\.railway\.internal\b|\.flycast\b|\bfly-[\w-]+\.upstash\.io\b/;
+const onIoredis = /^(?:ioredis|bull|bullmq|bee-queue|nestjs-redis)$/;
+/** Published images that set `family` by a variable, by the variable with their host. */
+const familySwitches = new Map([['QUEUE_BULL_REDIS_HOST', 'QUEUE_BULL_REDIS_DUALSTACK']]);
 
-/** Clients that can't work on the platform that the project's files set up. */
+/** What the code gives its clients, as far as it matters on a hosting platform. */
 export function hostedClients({ uses, variables }: ProjectReading, files: Files): DeclaredObject[] {
   const clients = clientsOf(uses).filter(({ place }) => !tools.test(place.file));
   return [
-    ...onOwnMachine(clients, files),
-    ...withOwnCertificate(clients, files),
-    ...withoutIpv4(clients, variables, files),
-    ...askingIpv4(clients, files),
+    ...onLocalhost(clients, files),
+    ...withoutCertificateOptions(clients, files),
+    ...withoutFamily(clients, variables, files),
   ];
 }
 
-type HostedClient = Extract<DeclaredObject, { kind: 'hosted-client' }>;
-
-const hosted = (
-  name: string,
-  place: FilePlace,
-  data: Omit<HostedClient['data'], 'switch'> & Partial<HostedClient['data']>,
-): HostedClient => ({
-  kind: 'hosted-client',
-  name,
-  place,
-  data: { switch: null, ...data },
-});
-
 /** Nothing that a platform sets changes an address that is fixed in the code. */
-function onOwnMachine(clients: readonly Client[], files: Files): HostedClient[] {
+function onLocalhost(clients: readonly Client[], files: Files): ObjectOf<'localhost-client'>[] {
   const found = platformsIn(files);
   if (found.length === 0) return [];
   // Beside a client whose address can be set, the other one is for development.
@@ -64,7 +49,7 @@ function onOwnMachine(clients: readonly Client[], files: Files): HostedClient[] 
     );
     const variable = platform && (givenBy.exec(files.text(platform.path) ?? '')?.[1] ?? 'REDIS_URL');
     return platform && variable && isFixed && !settable.has(place.file)
-      ? [hosted(platform.name, place, { fault: 'own-machine', library, variable })]
+      ? [{ kind: 'localhost-client', name: platform.name, place, data: { library, variable } }]
       : [];
   });
 }
@@ -72,45 +57,48 @@ function onOwnMachine(clients: readonly Client[], files: Files): HostedClient[] 
 /** `key: REDIS_URL` of Render, with where its value comes from below. */
 const givenBy = /\bkey:\s*["']?(\w+)["']?\s+fromService:(?:\s+(?!key:)\w+:.*){0,3}?\s+type:\s*(?:redis|keyvalue)\b/;
 
-function withOwnCertificate(clients: readonly Client[], files: Files): HostedClient[] {
+function withoutCertificateOptions(
+  clients: readonly Client[],
+  files: Files,
+): ObjectOf<'client-without-certificate-options'>[] {
   if (!files.paths.some((path) => setsUpHeroku.test(path) && herokuRedis.test(files.text(path) ?? ''))) return [];
   if (files.paths.some((path) => files.text(path)?.includes(nodeChecksNothing))) return [];
   return clients.flatMap(({ place, addresses, library, mayCheckNothing }) => {
     const variable = addresses.find((use) => /^REDIS(?:_TLS)?_URL$/.test(use.variable ?? ''))?.variable;
     return variable && !mayCheckNothing && !checksNothing.test(files.text(place.file) ?? '')
-      ? [hosted('Heroku', place, { fault: 'own-certificate', library, variable })]
+      ? [{ kind: 'client-without-certificate-options', name: 'Heroku', place, data: { library, variable } }]
       : [];
   });
 }
 
-function withoutIpv4(clients: readonly Client[], all: ProjectReading['variables'], files: Files): HostedClient[] {
-  const given = all.flatMap(({ variables }) => variables).filter(({ value }) => ipv6Only.test(value ?? ''));
-  return given.flatMap(({ name, value, place }): HostedClient[] => {
-    const platform = /railway/.test(value ?? '') ? 'Railway' : 'Fly.io';
-    const known = switches.find(({ of }) => of === name);
-    if (known !== undefined) {
-      const isSet = all.some(({ variables }) => variables.some((each) => each.name === known.name));
-      const { name: by, since } = known;
-      const found = { fault: 'ipv4-only', library: 'ioredis', variable: name, switch: { name: by, since } } as const;
-      return isSet ? [] : [hosted(platform, place, found)];
-    }
-    const client = clients.find(
-      ({ addresses, library }) => ipv4Only.test(library) && addresses.some(({ variable }) => variable === name),
+type WithoutFamily = ObjectOf<'client-without-family'>;
+
+function withoutFamily(clients: readonly Client[], layers: ProjectReading['variables'], files: Files): WithoutFamily[] {
+  const given = layers.flatMap(({ variables }) => variables);
+  const named = given.filter(({ value }) => privateName.test(value ?? ''));
+  const networkOf = (value: string | null) => (/railway/.test(value ?? '') ? 'Railway' : 'Fly.io');
+  const ofImages = named.flatMap(({ name, value, place }): WithoutFamily[] => {
+    const unsetSwitch = familySwitches.get(name);
+    if (unsetSwitch === undefined || given.some((each) => each.name === unsetSwitch)) return [];
+    const data = { variable: name, privateNetwork: networkOf(value), maxVersion: null, unsetSwitch };
+    return [{ kind: 'client-without-family', name: 'ioredis', place, data }];
+  });
+  const own = clients.filter(({ library }) => onIoredis.test(library));
+  const maxVersion = own.length === 0 ? null : maxIoredisVersion(files);
+  const ofCode = own.flatMap((client): WithoutFamily[] => {
+    // A private name is recorded once, at the first client that reads it.
+    const set = named.find(
+      ({ name, value }) =>
+        !familySwitches.has(name) &&
+        !/family/.test(value ?? '') &&
+        client === own.find(({ addresses }) => addresses.some(({ variable }) => variable === name)),
     );
-    const setsFamily = /family/.test(`${value} ${client ? files.text(client.place.file) : ''}`);
-    return client && !setsFamily && asksForIpv4(files)
-      ? [hosted(platform, client.place, { fault: 'ipv4-only', library: client.library, variable: name })]
-      : [];
+    const variable = set?.name ?? client.addresses.find((use) => use.variable !== null)?.variable;
+    if (!variable || /family/.test(files.text(client.place.file) ?? '')) return [];
+    const data = { variable, privateNetwork: set ? networkOf(set.value) : null, maxVersion, unsetSwitch: null };
+    return [{ kind: 'client-without-family', name: client.library, place: client.place, data }];
   });
+  return [...ofImages, ...ofCode];
 }
-
-/** Where their address is set only on the platform, its API says what kind of name that is. */
-const askingIpv4 = (clients: readonly Client[], files: Files): HostedClient[] =>
-  clients.flatMap(({ place, addresses, library }) => {
-    const variable = addresses.find((use) => use.variable !== null)?.variable;
-    return variable && ipv4Only.test(library) && !/family/.test(files.text(place.file) ?? '') && asksForIpv4(files)
-      ? [hosted('Railway', place, { fault: 'asks-ipv4', library, variable })]
-      : [];
-  });
 
 const hostOf = (address: string): string => address.replace(/^\w+:\/\/(?:[^@/]*@)?/, '').replace(/[:/].*$/, '');

@@ -10,17 +10,15 @@ const asked = /"ioredis":\s*"([~^]?)(\d+)(?:\.(\d+))?(?:\.(\d+))?"/g;
 
 const any = Number.POSITIVE_INFINITY;
 
-/**
- * Whether the files show an ioredis before 5.8.2, which asks for IPv4 alone unless it is told otherwise:
- * https://github.com/redis/ioredis/releases/tag/v5.8.2
- */
-export function asksForIpv4(files: Files): boolean {
+/** The newest ioredis that the lock files have, or else that package.json allows: `5.4.1`, `5.x.x`. */
+export function maxIoredisVersion(files: Files): string | null {
   const packages = files.paths.filter((path) => /(?:^|\/)package\.json$/.test(path));
   const { lockText = files.text } = files;
   const texts = packages.flatMap((path) => locks.map((lock) => lockText(join(dirname(path), lock)) ?? ''));
   const locked = texts.flatMap((text) => [...text.matchAll(installed)].map((found) => found.slice(1).map(Number)));
   const versions = locked.length > 0 ? locked : packages.flatMap((path) => newest(files.text(path) ?? ''));
-  return versions.length > 0 && versions.every(isOld);
+  const max = versions.toSorted(byVersion).at(-1);
+  return max?.map((part) => (part === any ? 'x' : part)).join('.') ?? null;
 }
 
 const newest = (text: string): number[][] =>
@@ -30,5 +28,6 @@ const newest = (text: string): number[][] =>
     range === '' ? Number(patch ?? any) : any,
   ]);
 
-const isOld = ([major = 0, minor = 0, patch = 0]: readonly number[]): boolean =>
-  major < 5 || (major === 5 && (minor < 8 || (minor === 8 && patch < 2)));
+/** Two parts that are both `any` give NaN, which counts as equal here. */
+const byVersion = (one: readonly number[], other: readonly number[]): number =>
+  one.map((part, index) => part - (other[index] ?? 0)).find(Boolean) ?? 0;

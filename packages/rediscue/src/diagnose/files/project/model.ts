@@ -4,6 +4,7 @@ import { offSwitchIn, targetsFromLayers } from '../environment/index.ts';
 import type { DeclaredObject, Files, Program, Reader } from '../reading.ts';
 import { addonVariables } from './addon-variables.ts';
 import { markAddressParts } from './address-parts.ts';
+import { addressVariables } from './address-variables.ts';
 import { alteredIn, markAltered } from './altered.ts';
 import { azurePorts } from './azure-ports.ts';
 import { boundServices } from './bound-services.ts';
@@ -12,7 +13,6 @@ import { celeryResults } from './celery-results.ts';
 import { clientsApart } from './clients-apart.ts';
 import { clientOf, markClientBehaviour } from './clients-of-target.ts';
 import { clientsWithoutPassword } from './clients-without-password.ts';
-import { clustersWithoutPolicies } from './clusters-without-policies.ts';
 import { type Consumer, consumersOf, lacksEnvFile, type RunningContainer } from './consumers.ts';
 import { credentialsProviderOf } from './credentials-provider.ts';
 import type { DeclaredTarget, ProjectModel } from './declared-target.ts';
@@ -24,6 +24,7 @@ import { withFilled } from './filled.ts';
 import { givenServers } from './given-servers.ts';
 import { hostedClients } from './hosting.ts';
 import { kindOfProgram } from './kind-of-program.ts';
+import { kubernetesClusters } from './kubernetes-clusters.ts';
 import { leftOutIn, markLeftOut } from './left-out.ts';
 import { literalSecrets } from './literal-secrets.ts';
 import { luaClients } from './lua-clients.ts';
@@ -38,7 +39,6 @@ import { scriptAddresses } from './script-addresses.ts';
 import { compareLogins, serverBehind } from './server-behind.ts';
 import { type ServerSettings, serverSettings } from './server-settings.ts';
 import { takenPorts } from './service-links.ts';
-import { singleClients } from './single-clients.ts';
 import { startScripts } from './start-scripts.ts';
 import { startedApart } from './started-apart.ts';
 import { hideStraySecrets, secretsIn } from './stray-secrets.ts';
@@ -132,13 +132,13 @@ function modelOf(files: Files, readers: readonly Reader[], running: readonly Run
       ...azurePorts(files),
       ...transactionsIn(files),
       ...oldContainerNames(files),
-      ...clustersWithoutPolicies(files),
+      ...kubernetesClusters(files),
       ...luaClients(reading.programs, files),
       ...unsetInImages(consumers),
       ...clientsWithoutPassword(consumers, targets, files),
       ...emptyLogins(consumers, targets, servers, reading.uses, files),
       ...unsetAddresses(consumers, files),
-      ...singleClients(consumers, reading.objects, files),
+      ...addressVariables(consumers, reading.objects, files),
       ...startedApart(reading.programs, files),
       ...startScripts(reading.programs, reading.configMaps),
       ...scriptAddresses(reading.programs, files),

@@ -9,14 +9,14 @@ import { searchedOnce } from './searched-once.ts';
 
 type PlatformWithoutRedis = Extract<DeclaredObject, { kind: 'platform-without-redis' }>;
 
-/** Files that list all databases that a platform creates for an application, and what is a Redis there. */
-const platforms: readonly { name: string; file: RegExp; list: RegExp; add: string }[] = [
-  { name: 'Heroku', file: /(?:^|\/)app\.json$/, list: /^\s*"addons"\s*:/, add: '"heroku-redis"' },
-  { name: 'Scalingo', file: /(?:^|\/)scalingo\.json$/, list: /^\s*"addons"\s*:/, add: '"scalingo-redis"' },
-  { name: 'Render', file: /(?:^|\/)render\.ya?ml$/, list: /^databases:/, add: 'a service of `type: keyvalue`' },
-  { name: 'DigitalOcean', file: /(?:^|\/)\.do\/[\w.-]+\.ya?ml$/, list: /^databases:/, add: '`engine: VALKEY`' },
-  { name: 'Platform.sh', file: /(?:^|\/)\.platform\/services\.ya?ml$/, list: /^\w[\w-]*:/, add: '`type: valkey:8.0`' },
-  { name: 'Upsun', file: /(?:^|\/)\.upsun\/config\.ya?ml$/, list: /^services:/, add: '`type: valkey:8.0`' },
+/** Files that list all databases that a platform creates for an application. */
+const platforms: readonly { name: string; file: RegExp; list: RegExp }[] = [
+  { name: 'Heroku', file: /(?:^|\/)app\.json$/, list: /^\s*"addons"\s*:/ },
+  { name: 'Scalingo', file: /(?:^|\/)scalingo\.json$/, list: /^\s*"addons"\s*:/ },
+  { name: 'Render', file: /(?:^|\/)render\.ya?ml$/, list: /^databases:/ },
+  { name: 'DigitalOcean', file: /(?:^|\/)\.do\/[\w.-]+\.ya?ml$/, list: /^databases:/ },
+  { name: 'Platform.sh', file: /(?:^|\/)\.platform\/services\.ya?ml$/, list: /^\w[\w-]*:/ },
+  { name: 'Upsun', file: /(?:^|\/)\.upsun\/config\.ya?ml$/, list: /^services:/ },
 ];
 
 const redis = /redis|valkey|upstash|keydb|dragonfly|\bkv\b/i;
@@ -43,7 +43,7 @@ export function withoutAddon(uses: readonly Use[], files: Files): PlatformWithou
     if (!needed?.variable || needed.library === null) return [];
     if (files.paths.some((each) => /\.(?:md|sh|ya?ml|json)$/.test(each) && madeByHand.test(files.text(each) ?? '')))
       return [];
-    const data = { variable: needed.variable, library: needed.library, readAt: needed.place, add: platform.add };
+    const data = { variable: needed.variable, library: needed.library, readAt: needed.place };
     return [{ kind: 'platform-without-redis', name: platform.name, place: { file: path, line: line + 1 }, data }];
   });
 }
