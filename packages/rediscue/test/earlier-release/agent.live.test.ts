@@ -5,18 +5,44 @@ import { expect, test } from 'vitest';
 import { projectFolder, World } from '../../../../testbed/index.ts';
 import { homeOf } from '../../src/watch/agent/home.ts';
 import { readStore } from '../../src/watch/store/index.ts';
+import { claim } from '../../src/watch/store/owner.ts';
 import { apart, rediscue } from '../run.ts';
 
 const instance = '127.0.0.1:6479';
 const saved = gunzipSync(readFileSync(join(import.meta.dirname, 'agent/watch.db.gz')));
 
-/** What an agent of version 0.1.0 had stored when it was stopped: the memory of its only server was full. */
-test('an agent goes on with everything that an earlier one stored', async () => {
-  await using world = new World();
+/** With what an agent of version 0.1.0 had stored when it was stopped: the memory of its only server was full. */
+function earlierProject(world: World): { folder: string; home: string } {
   const folder = projectFolder(world, { '.env': `REDIS_URL=redis://${instance}/0\n` });
   const home = homeOf(folder);
   mkdirSync(home, { recursive: true });
   writeFileSync(join(home, 'watch.db'), saved);
+  return { folder, home };
+}
+
+test.for(['built-in', 'webassembly'] as const)(
+  'the file of an earlier agent that is still running is read, and stays as it is: %s',
+  async (engine) => {
+    await using world = new World();
+    const { folder, home } = earlierProject(world);
+    const release = await claim(home, engine);
+    try {
+      // Not apart: it has to see this process.
+      const alerts = await rediscue(world, ['alerts'], { folder });
+      expect(alerts.stdout, alerts.stderr).toMatch(/its memory is full.*incident 054bce7c/s);
+      const store = await readStore(home);
+      expect(store.traffic()).toEqual([]);
+      store.close();
+    } finally {
+      release();
+    }
+    expect(readFileSync(join(home, 'watch.db')).equals(saved)).toBe(true);
+  },
+);
+
+test('an agent goes on with everything that an earlier one stored', async () => {
+  await using world = new World();
+  const { folder, home } = earlierProject(world);
   const stored = async () => {
     const store = await readStore(home);
     const [samples] = store.series({

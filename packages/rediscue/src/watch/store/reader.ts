@@ -5,7 +5,7 @@ import { storeErrors } from './errors.ts';
 import { fileName } from './file.ts';
 import { type Queries, queries } from './operations.ts';
 import { claim, ownerOf } from './owner.ts';
-import { migrate, migrations, versionOf } from './schema.ts';
+import { addEmptyTables, migrate, migrations, versionOf } from './schema.ts';
 import { Names } from './series/names.ts';
 import { readSeries, type SeriesPoints, type SeriesQuery } from './series/read.ts';
 import { type Database, failureOf, loadSqlite, ownEngine } from './sqlite/index.ts';
@@ -35,7 +35,10 @@ export async function readStore(folder: string): Promise<StoreReader> {
   try {
     const version = readable(file, () => versionOf(database));
     if (version > migrations.length) throw storeErrors.newer({ file });
-    if (version < migrations.length) await update(folder, database);
+    if (version < migrations.length) {
+      if (owner === null) await update(folder, database);
+      else addEmptyTables(database, version);
+    }
     database.exec('PRAGMA query_only = ON');
   } catch (error) {
     database.close();

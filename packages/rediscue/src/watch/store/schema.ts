@@ -74,3 +74,10 @@ export function migrate(database: Database, scripts: readonly string[] = migrati
   for (let version = versionOf(database); version < scripts.length; version++)
     transaction(database, () => database.exec(`${scripts[version]}; PRAGMA user_version = ${version + 1}`));
 }
+
+/** For reading the file of an earlier release whose agent is still running. Only this connection sees the tables. */
+export function addEmptyTables(database: Database, version: number): void {
+  database.exec('PRAGMA temp_store = MEMORY');
+  for (const script of migrations.slice(version))
+    for (const [, table] of script.matchAll(/CREATE TABLE ([^;]+);/g)) database.exec(`CREATE TEMP TABLE ${table}`);
+}
