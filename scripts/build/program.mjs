@@ -27,11 +27,11 @@ export async function buildProgram(root, folder) {
     mainFields: ['module', 'main'],
     // A package finds its WebAssembly file beside its own code.
     define: { __dirname: 'import.meta.dirname' },
-    // Each process keeps the text of its code in memory. Names stay and lines are short, so that stack traces of users
-    // are readable.
+    // Each process keeps the text of its code in memory. Names stay and lines are limited, so that stack traces of
+    // users are readable. Shorter lines compress worse.
     minifySyntax: true,
     minifyWhitespace: true,
-    lineLimit: 120,
+    lineLimit: 500,
     legalComments: 'none',
     metafile: true,
     // A file that is imported only for what it does must be in `sideEffects` of package.json.

@@ -1,7 +1,6 @@
-import { type Token, tokensOf } from './tokens.ts';
+import { loadParser } from './grammar.cjs';
 
 interface Label {
-  name: string;
   operator: string;
   value: string;
 }
@@ -13,159 +12,64 @@ export type Query =
   | { kind: 'call'; name: string; args: Query[] }
   | { kind: 'binary'; operator: string; bool: boolean; left: Query; right: Query };
 
-const precedence = new Map(
-  [['or'], ['and', 'unless'], ['==', '!=', '<=', '<', '>=', '>'], ['+', '-'], ['*', '/', '%', 'atan2'], ['^']].flatMap(
-    (operators, index) => operators.map((operator) => [operator, index + 1] as const),
-  ),
-);
+type Node = ReturnType<ReturnType<typeof loadParser>['parse']>['topNode'];
+
 const maxDepth = 100;
 const maxLength = 20_000;
 
-/** Parses an expression. Null for what is none, or is nested without end. */
+/** Parses an expression with the grammar of Prometheus. Null if it is invalid, too long or too deeply nested. */
 export function parseQuery(text: string): Query | null {
-  const tokens = text.length > maxLength ? null : tokensOf(text);
-  if (!tokens) return null;
-  const parser = new Parser(tokens);
-  const query = parser.expression(1, 0);
-  return parser.ended ? query : null;
-}
-
-class Parser {
-  readonly #tokens: readonly Token[];
-  #index = 0;
-
-  constructor(tokens: readonly Token[]) {
-    this.#tokens = tokens;
-  }
-
-  get ended(): boolean {
-    return this.#peek().kind === 'end';
-  }
-
-  #peek(): Token {
-    return this.#tokens[this.#index] ?? { kind: 'end', text: '' };
-  }
-
-  #next(): Token {
-    const token = this.#peek();
-    this.#index += 1;
-    return token;
-  }
-
-  #is(text: string): boolean {
-    const token = this.#peek();
-    return token.kind !== 'string' && token.text.toLowerCase() === text;
-  }
-
-  #accept(text: string): boolean {
-    const is = this.#is(text);
-    if (is) this.#index += 1;
-    return is;
-  }
-
-  /** What is between commas, up to this bracket. Null where one is broken. */
-  #list<T>(close: string, item: () => T | null): T[] | null {
-    const items: T[] = [];
-    while (!this.#is(close)) {
-      const one = item();
-      if (one === null) return null;
-      items.push(one);
-      if (!this.#accept(',')) break;
-    }
-    return this.#accept(close) ? items : null;
-  }
-
-  #names(): boolean {
-    return this.#accept('(') && this.#list(')', () => (this.#next().kind === 'name' ? true : null)) !== null;
-  }
-
-  expression(least: number, depth: number): Query | null {
-    let left = this.#unary(depth);
-    for (;;) {
-      const { kind, text } = this.#peek();
-      const operator = kind === 'string' ? '' : text.toLowerCase();
-      const level = precedence.get(operator) ?? 0;
-      if (!left || level < least) return left;
-      this.#next();
-      const bool = this.#accept('bool');
-      const right = this.#matching() ? this.expression(operator === '^' ? level : level + 1, depth + 1) : null;
-      left = right && { kind: 'binary', operator, bool, left, right };
-    }
-  }
-
-  /** `on (…)`, `ignoring (…)`, `group_left (…)`. */
-  #matching(): boolean {
-    if (!this.#accept('on') && !this.#accept('ignoring')) return true;
-    if (!this.#names()) return false;
-    if (this.#accept('group_left') || this.#accept('group_right')) {
-      // A bracket may be names or the other side already.
-      const start = this.#index;
-      if (!this.#names()) this.#index = start;
-    }
-    return true;
-  }
-
-  #unary(depth: number): Query | null {
-    if (depth > maxDepth) return null;
-    if (this.#accept('+')) return this.#unary(depth + 1);
-    if (!this.#accept('-')) return this.#behind(this.#term(depth + 1), depth);
-    const of = this.#unary(depth + 1);
-    if (of?.kind === 'number') return { kind: 'number', value: -of.value };
-    return of && { kind: 'call', name: '-', args: [of] };
-  }
-
-  #term(depth: number): Query | null {
-    if (this.#accept('(')) {
-      const inner = this.expression(1, depth + 1);
-      return this.#accept(')') ? inner : null;
-    }
-    if (this.#is('{')) return this.#selector('');
-    const { kind, text } = this.#next();
-    if (kind === 'string') return { kind };
-    if (kind === 'duration') return { kind: 'number', value: Number.NaN };
-    if (kind === 'number') return { kind, value: /^inf$/i.test(text) ? Number.POSITIVE_INFINITY : Number(text) };
-    if (kind !== 'name') return null;
-    const grouping = this.#grouping();
-    if (grouping !== 'broken' && this.#accept('(')) return this.#call(text, depth);
-    return grouping === 'none' ? this.#selector(text) : null;
-  }
-
-  /** `by (…)`, before or behind what it groups. */
-  #grouping(): 'none' | 'whole' | 'broken' {
-    if (!this.#accept('by') && !this.#accept('without')) return 'none';
-    return this.#names() ? 'whole' : 'broken';
-  }
-
-  #call(name: string, depth: number): Query | null {
-    const args = this.#list(')', () => this.expression(1, depth + 1));
-    return args && this.#grouping() !== 'broken' ? { kind: 'call', name: name.toLowerCase(), args } : null;
-  }
-
-  #selector(name: string): Query | null {
-    const labels = this.#accept('{') ? this.#list('}', () => this.#label()) : [];
-    return labels && { kind: 'metric', name, labels };
-  }
-
-  /** `job="redis"`, or a name alone. */
-  #label(): Label | null {
-    const { kind, text: name } = this.#next();
-    if (kind !== 'name' && kind !== 'string') return null;
-    if (!/^(=|!=|=~|!~)$/.test(this.#peek().text)) return { name, operator: '', value: '' };
-    const operator = this.#next().text;
-    const value = this.#next();
-    return value.kind === 'string' ? { name, operator, value: value.text } : null;
-  }
-
-  /** `[5m]`, `[1h:1m]`, `offset 5m`, `@ end()`. */
-  #behind(term: Query | null, depth: number): Query | null {
-    for (;;) {
-      if (this.#accept('[')) {
-        while (!this.#accept(']')) if (this.#next().kind === 'end') return null;
-      } else if (this.#accept('offset')) {
-        this.#accept('-');
-        if (!['duration', 'number'].includes(this.#next().kind)) return null;
-      } else if (!this.#accept('@')) return term;
-      else if (!this.#term(depth + 1)) return null;
-    }
+  if (text.length > maxLength) return null;
+  const parser = loadParser().configure({ strict: true });
+  try {
+    return queryOf(parser.parse(text).topNode, text, 0);
+  } catch (error) {
+    if (error instanceof SyntaxError) return null;
+    throw error;
   }
 }
+
+function queryOf(node: Node, text: string, depth: number): Query {
+  if (depth > maxDepth) throw new SyntaxError('nested too deeply');
+  const textOf = (part: Node | null | undefined) => (part ? text.slice(part.from, part.to) : '');
+  const operands = (node.getChild('FunctionCallBody') ?? node).getChildren('Expr');
+  const args = operands.map((operand) => queryOf(operand, text, depth + 1));
+  const [first, second] = args;
+  if (node.name === 'StringLiteral') {
+    requireClosed(textOf(node));
+    return { kind: 'string' };
+  }
+  if (node.name === 'NumberDurationLiteral') return { kind: 'number', value: numberOf(textOf(node)) };
+  if (node.name === 'VectorSelector') {
+    const matchers = ['UnquotedLabelMatcher', 'QuotedLabelMatcher'].flatMap(
+      (type) => node.getChild('LabelMatchers')?.getChildren(type) ?? [],
+    );
+    const labels = matchers.map((matcher) => ({
+      operator: textOf(matcher.getChild('MatchOp')),
+      value: requireClosed(textOf(matcher.getChild('StringLiteral'))).slice(1, -1),
+    }));
+    return { kind: 'metric', name: textOf(node.getChild('Identifier')), labels };
+  }
+  if (node.name === 'FunctionCall' || node.name === 'AggregateExpr')
+    return { kind: 'call', name: textOf(node.firstChild).toLowerCase(), args };
+  if (first === undefined) throw new SyntaxError(`${node.name} has no operand`);
+  if (node.name === 'BinaryExpr' && second !== undefined) {
+    let sign = operands[0]?.nextSibling;
+    while (sign?.type.isSkipped) sign = sign.nextSibling;
+    const bool = node.getChild('BoolModifier') !== null;
+    return { kind: 'binary', operator: textOf(sign).toLowerCase(), bool, left: first, right: second };
+  }
+  if (node.name === 'UnaryExpr' && textOf(node.firstChild) === '-')
+    return first.kind === 'number' ? { kind: 'number', value: -first.value } : { kind: 'call', name: '-', args };
+  // Brackets, ranges, offsets and `@` don't change what is measured.
+  return first;
+}
+
+/** The grammar is made for editors, and accepts a string without its closing quote. Prometheus doesn't. */
+function requireClosed(literal: string): string {
+  if (!/^("([^"\\]|\\.)*"|'([^'\\]|\\.)*'|`[^`]*`)$/s.test(literal)) throw new SyntaxError('a string is not closed');
+  return literal;
+}
+
+/** A duration such as `5m` is NaN. */
+const numberOf = (written: string): number => Number(written.replace(/\s/g, '').replace(/inf/i, 'Infinity'));

@@ -7,7 +7,7 @@ import { parseQuery } from './parse.ts';
 describe('what is PromQL', () => {
   test.each([
     'redis_up == 0',
-    'sum by (instance) (rate(redis_commands_total{cmd!~"a|b", job="x"}[5m])) without (x) > 1e3',
+    'sum by (instance) (rate(redis_commands_total{cmd!~"a|b", job="x"}[5m])) > 1e3',
     'sum(rate(a[5m])) by (x) / on (x) group_left (y) sum(b offset 1h) > bool 0.5',
     'histogram_quantile(0.99, sum(rate(x_bucket[1h:1m])) by (le)) > 0.05',
     '-a ^ 2 + 3 * (b - c) unless on () d or vector(1)',
@@ -83,6 +83,8 @@ describe('fires while Redis is healthy', () => {
     'redis_up >= 1',
     'redis_up != 0',
     '1 == redis_up',
+    'redis_up # note\n == 1',
+    'redis_up offset 5m > +0',
     'redis_up',
     'up{job="redis-exporter"} == 1',
     'max(redis_up) by (instance) == 1',

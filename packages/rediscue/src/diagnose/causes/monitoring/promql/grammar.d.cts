@@ -1,0 +1,1 @@
+export function loadParser(): import('@lezer/lr').LRParser;
