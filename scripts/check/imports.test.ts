@@ -46,7 +46,6 @@ const client: Rules = {
 const cliWithSystemAccess = [
   'cli/commands/backup/restore/refuse-folder.ts',
   'cli/commands/diagnose/app-command.ts',
-  'cli/commands/explain/run-text.ts',
   'cli/commands/init/run.ts',
   'cli/commands/watch/run-notify.ts',
   'cli/commands/watch/run-unit.ts',

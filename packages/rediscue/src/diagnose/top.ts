@@ -17,9 +17,8 @@ import { ServerMeter } from './traffic/server-meter.ts';
 import { type DataServers, dataServersOf, patiently } from './traffic/servers.ts';
 import { type Harm, harmIn, type JudgedWindow } from './traffic-harm.ts';
 
-export interface TopRequest {
+interface MeterOptions {
   target: Target;
-  windowMs: number;
   /** Whether a short sample may be taken with MONITOR. */
   sample: boolean;
   environment: Readonly<Record<string, string | undefined>>;
@@ -53,12 +52,6 @@ export interface TopDocument {
 const maxLines = 50;
 const maxServers = 200;
 
-/** Measures one window. Throws `server/unusable` and `top/no-info` if no server can be measured. */
-export async function top(request: TopRequest, signal: AbortSignal): Promise<TopDocument> {
-  using meter = await TargetMeter.open(request, signal);
-  return await meter.measure(request.windowMs);
-}
-
 /** Measures all servers of a target, window after window. */
 export class TargetMeter implements Disposable {
   readonly #target: Target;
@@ -70,7 +63,7 @@ export class TargetMeter implements Disposable {
   #noPods: NotChecked | null = null;
 
   private constructor(
-    { target, sample, environment, kubernetes }: TopRequest,
+    { target, sample, environment, kubernetes }: MeterOptions,
     { endpoints, sent }: DataServers,
     signal: AbortSignal,
   ) {
@@ -99,8 +92,8 @@ export class TargetMeter implements Disposable {
     });
   }
 
-  static async open(request: TopRequest, signal: AbortSignal): Promise<TargetMeter> {
-    return new TargetMeter(request, await dataServersOf(request.target, signal), signal);
+  static async open(options: MeterOptions, signal: AbortSignal): Promise<TargetMeter> {
+    return new TargetMeter(options, await dataServersOf(options.target, signal), signal);
   }
 
   /** Only the first call throws if no server can be measured. Later ones say so in the document. */

@@ -1,5 +1,5 @@
-import { setTimeout as sleep } from 'node:timers/promises';
-import { TargetMeter, type TopDocument, type TopRequest } from '../../../diagnose/top.ts';
+import type { TopDocument } from '../../../diagnose/top.ts';
+import { type TopRequest, topWindows } from '../../../run/diagnose/top.ts';
 import type { Outcome, World } from '../../command.ts';
 import { Keyboard } from '../../keyboard.ts';
 import { Screen } from '../../screen.ts';
@@ -7,10 +7,6 @@ import { terminalOf } from '../../terminal.ts';
 import type { Order } from './options.ts';
 import { idOf, sortedLines, topText, type View } from './text.ts';
 
-/** The first table comes soon, and is a little less exact. */
-const firstWindowMs = 700;
-/** A server that is down fails at once. */
-const leastPauseMs = 500;
 const orderKeys: Readonly<Record<string, Order>> = { o: 'cost', t: 'time', c: 'calls', b: 'bytes', g: 'growth' };
 
 /** Shows one window after the other in place, until q or Ctrl-C. */
@@ -18,8 +14,8 @@ export async function showLive(request: TopRequest, order: Order, world: World):
   const quit = new AbortController();
   const signal = AbortSignal.any([world.signal, quit.signal]);
   try {
-    using meter = await withProgress(world, TargetMeter.open(request, signal));
-    let document = await withProgress(world, meter.measure(Math.min(firstWindowMs, request.windowMs)));
+    const windows = topWindows(request, { ...world, signal });
+    let document = (await windows.next()).value;
     let view: View = { order, live: { rows: 0, selected: null, opened: null } };
     using screen = new Screen(world.print);
     const draw = () => {
@@ -39,17 +35,12 @@ export async function showLive(request: TopRequest, order: Order, world: World):
     });
     for (;;) {
       draw();
-      [document] = await Promise.all([meter.measure(request.windowMs), sleep(leastPauseMs, undefined, { signal })]);
+      document = (await windows.next()).value;
     }
   } catch (error) {
     if (signal.aborted) return { status: 0, stdout: '' };
     throw error;
   }
-}
-
-async function withProgress<T>(world: World, work: Promise<T>): Promise<T> {
-  using _ = world.progress(() => 'Measuring');
-  return await work;
 }
 
 /** The view after a key. */

@@ -1,23 +1,20 @@
-import { durationOf } from '../../../common/duration-option.ts';
 import { jsonText } from '../../../common/json-text.ts';
-import { kubernetesOf } from '../../../diagnose/cluster-request.ts';
-import { top } from '../../../diagnose/top.ts';
-import { oneTarget } from '../../../stack/one-target.ts';
+import { top } from '../../../run/diagnose/top.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import { showLive } from './live.ts';
 import type { Order, options as topOptions } from './options.ts';
 import { sortedLines, topText } from './text.ts';
 
-export async function runTop({ arguments: [text], options }: Call<typeof topOptions>, world: World): Promise<Outcome> {
-  const windowMs = durationOf('--window', options.window, 500, 600_000);
-  const kubernetes = kubernetesOf(options, undefined, world);
+export async function runTop(
+  { arguments: [target], options }: Call<typeof topOptions>,
+  world: World,
+): Promise<Outcome> {
+  const { window, context, namespace } = options;
+  const request = { target, window, context, namespace, sample: !options['no-sample'], progress: world.progress };
   const order = options.sort as Order;
-  const target = await oneTarget(text, world);
-  const request = { target, windowMs, sample: !options['no-sample'], environment: world.environment, kubernetes };
   const isLive = world.stdout.isTerminal && world.environment.TERM !== 'dumb' && !options.once && !options.json;
   if (isLive) return showLive(request, order, world);
-  using _ = world.progress(() => `Measuring for ${options.window}`);
-  const document = await top(request, world.signal);
+  const document = await top(request, world);
   const isUnmeasured = document.servers.some(
     ({ traffic, role }) => role !== 'replica' && !traffic?.commands && !traffic?.sample,
   );

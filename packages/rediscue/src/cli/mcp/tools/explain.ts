@@ -1,5 +1,7 @@
 import { z } from 'zod';
+import type { Explanation } from '../../../diagnose/error-text/contract.ts';
 import { explainErrors } from '../../../diagnose/error-text/index.ts';
+import { explainText } from '../../../diagnose/explain-text.ts';
 import { readErrors } from '../../../redis/errors/read/index.ts';
 import { mcpErrors } from '../errors.ts';
 import { visible } from '../fence.ts';
@@ -9,22 +11,11 @@ import { data, evidence } from './parts.ts';
 /** Characters of evidence at once. */
 const pageLength = 6_000;
 
-/** A cause, or a row of the table of errors. */
-interface Explained {
-  code?: string;
-  severity?: string;
-  title: string | null;
-  meaning?: string;
-  detection?: string;
-  advice?: string;
-}
-
 /** Errors at once. The evidence has all of them. */
-const mostErrors = 3;
+const maxErrors = 3;
 
-function explainMessage(message: string, use: Use) {
-  const explanation = explainErrors(readErrors(message));
-  const errors = explanation.errors.slice(0, mostErrors).map(({ text, address, source, notes, check, ...own }) => ({
+function errorsAnswer(explanation: Explanation, use: Use) {
+  const errors = explanation.errors.slice(0, maxErrors).map(({ text, address, source, notes, check, ...own }) => ({
     ...own,
     data: { text, address, source, notes, check },
   }));
@@ -33,6 +24,18 @@ function explainMessage(message: string, use: Use) {
     evidence: use.keep(explanation),
     ...(errors.length === 0 && { data: { unknown: explanation.unknown } }),
   };
+}
+
+const explainMessage = (message: string, use: Use) => errorsAnswer(explainErrors(readErrors(message)), use);
+
+/** The code of a cause, the ID of an error, or an error of one word. */
+async function explainWord(word: string, use: Use) {
+  const found = await explainText({ words: [word] }, use.context);
+  if (found?.kind === 'errors') return errorsAnswer(found.document, use);
+  if (found !== null) return { code: word, title: found.document.title, meaning: found.document.meaning };
+  const { explainCode } = await import('../../../diagnose/explain-code.ts');
+  const { code, severity, title, meaning, detection, advice } = explainCode(word);
+  return { code, severity, title, meaning, detection, advice };
 }
 
 export default defineTool({
@@ -59,19 +62,8 @@ export default defineTool({
   run: async ({ id, text: message, from }, use) => {
     if (message !== undefined && id === undefined) return explainMessage(message, use);
     if (id === undefined || message !== undefined) throw mcpErrors.idOrText({});
-    if (!/^r\d+(\.|$)/.test(id)) {
-      // Models also put a message into `id`.
-      if (/[\sA-Z]/.test(id)) return explainMessage(id, use);
-      const {
-        code = id,
-        severity,
-        title,
-        meaning,
-        detection,
-        advice,
-      } = (await use.call<Explained>('explain', { arguments: [id] })).document;
-      return { code, severity, title, meaning, detection, advice };
-    }
+    // Models also put a message into `id`.
+    if (!/^r\d+(\.|$)/.test(id)) return /[\sA-Z]/.test(id) ? explainMessage(id, use) : explainWord(id, use);
     const text = visible(JSON.stringify(use.evidence(id)));
     const next = from + pageLength;
     return { evidence: id, data: text.slice(from, next), ...(next < text.length && { next }) };

@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import { isRediscueError } from '../../../common/errors.ts';
 import { Incident } from '../../../watch/server/api/contract.ts';
-import type { Kept } from '../tool.ts';
 
 /** Texts of others: sentences with names, addresses and messages in them, and what they wrote themselves. */
 export const data = z.unknown();
@@ -24,10 +23,7 @@ export const listed = (incidents: readonly Incident[], from: string): z.infer<ty
   });
 
 /** Null where the project has no such thing yet, which is no failure of the tool. */
-export const ifThere = <Document>(
-  call: Promise<Kept<Document>>,
-  ...missing: readonly string[]
-): Promise<Kept<Document> | null> =>
+export const ifThere = <Result>(call: Promise<Result>, ...missing: readonly string[]): Promise<Result | null> =>
   call.catch((error: unknown) => {
     if (isRediscueError(error) && missing.includes(error.code)) return null;
     throw error;

@@ -15,10 +15,6 @@ const Happened = z.object({
 });
 type Happened = z.infer<typeof Happened>;
 
-interface Archived {
-  events: { at: string; kind: string; [detail: string]: unknown }[];
-}
-
 /** One error can fill a log. */
 const linesOfCause = 3;
 
@@ -73,12 +69,9 @@ async function watchedIn(
     import('../../../watch/server/api/documents.ts'),
     import('../../../watch/server/api/incident-document.ts'),
   ]);
-  const read = await ifThere(
-    readStore(homeOf(project)).then((document) => ({ id: '', document })),
-    'watch/no-data',
-  );
-  if (read === null) return null;
-  using store = { ...read.document, [Symbol.dispose]: () => read.document.close() };
+  const store = await ifThere(readStore(homeOf(project)), 'watch/no-data');
+  if (store === null) return null;
+  using _ = { [Symbol.dispose]: () => store.close() };
   const events = store.events({ from, to });
   const incidents = store.incidents({ since: from }).filter(({ opened, wake }) => opened <= to && wake !== 'log');
   const lines = store
@@ -121,15 +114,13 @@ function ranThroughout({ from, to }: Span, { events, agent }: Pick<StoreReader, 
 }
 
 /** Null: there is no archive. */
-async function archivedIn({ from, to }: Span, { call }: Use): Promise<Happened[] | null> {
-  const options = { since: new Date(from).toISOString(), until: new Date(to).toISOString() };
-  const found = await ifThere(
-    call<Archived>('backup timeline', { options }),
-    ...['store/missing', 'archive/not-covered'],
-  );
-  return (
-    found?.document.events.map(({ at, kind, ...details }, index) => ({
-      ...{ at, from: 'archive' as const, kind, evidence: `${found.id}.events.${index}`, data: details },
-    })) ?? null
-  );
+async function archivedIn({ from, to }: Span, { kept, context }: Use): Promise<Happened[] | null> {
+  const { backupTimeline } = await import('../../../data/commands/backup-timeline.ts');
+  const reading = backupTimeline({ since: from, until: to, identityFiles: [], passphraseFile: undefined }, context);
+  const found = await ifThere(reading, 'store/missing', 'archive/not-covered');
+  if (found === null) return null;
+  const { id, document } = kept(found.document);
+  return document.events.map(({ at, kind, ...details }, index) => ({
+    ...{ at, from: 'archive' as const, kind, evidence: `${id}.events.${index}`, data: details },
+  }));
 }

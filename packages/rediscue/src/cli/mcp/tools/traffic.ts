@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import { minuteMs } from '../../../common/duration.ts';
 import { readTime } from '../../../common/written-time.ts';
-import type { TopDocument } from '../../../diagnose/top.ts';
 import { mcpErrors } from '../errors.ts';
 import { defineTool, type Use } from '../tool.ts';
 import { data, evidence, more } from './parts.ts';
@@ -20,18 +19,17 @@ export default defineTool({
   output: z.object({ data, evidence, more }),
   run: async ({ at, target }, use) => {
     if (at !== undefined) return recorded(at, use);
+    const named = target === undefined ? undefined : await use.targetNamed(target);
+    const { top } = await import('../../../run/diagnose/top.ts');
     // MONITOR shows values and slows the server, so only a person may start it.
-    const { id, document } = await use.call<TopDocument>('top', {
-      options: { 'no-sample': true },
-      arguments: target === undefined ? [] : [await use.targetNamed(target)],
-    });
+    const { id, document } = use.kept(await top({ target: named, window: '3s', sample: false }, use.context));
     const { servers, lines, ...others } = document;
-    const top = lines.slice(0, shownLines).map(({ command, keys, client, calls, micros, bytesOut, estimated }) => ({
+    const busiest = lines.slice(0, shownLines).map(({ command, keys, client, calls, micros, bytesOut, estimated }) => ({
       ...{ command, keys, client: client?.label ?? null, calls: Math.round(calls) },
       ...{ micros: micros && Math.round(micros), bytesOut: bytesOut && Math.round(bytesOut), estimated },
     }));
     const queues = servers.flatMap((server) => server.queues?.queues ?? []).slice(0, shownLines);
-    return { evidence: id, data: { ...others, lines: top, queues } };
+    return { evidence: id, data: { ...others, lines: busiest, queues } };
   },
 });
 

@@ -1,0 +1,54 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Context, Progress } from '../../common/context.ts';
+import { durationOf } from '../../common/duration-option.ts';
+import { type ClusterNames, kubernetesOf } from '../../diagnose/cluster-request.ts';
+import { TargetMeter, type TopDocument } from '../../diagnose/top.ts';
+import { oneTarget } from '../../stack/one-target.ts';
+
+export interface TopRequest extends ClusterNames, Progress {
+  /** Default: the project's Redis. */
+  target?: string | undefined;
+  /** A duration, such as `3s`. */
+  window: string;
+  /** Whether a short sample may be taken with MONITOR. */
+  sample: boolean;
+}
+
+/** The first of many windows is short, so that the first table comes soon. */
+const firstWindowMs = 700;
+/** A server that is down fails at once. */
+const minPauseMs = 500;
+
+/** `rediscue top --once`. Throws `server/unusable` and `top/no-info` if no server can be measured. */
+export async function top(request: TopRequest, context: Context): Promise<TopDocument> {
+  const { windowMs, ...options } = await optionsOf(request, context);
+  using _ = request.progress?.(() => `Measuring for ${request.window}`);
+  using meter = await TargetMeter.open(options, context.signal);
+  return await meter.measure(windowMs);
+}
+
+/** `rediscue top`: one window after the other, until the context's signal aborts. Then it throws. */
+export async function* topWindows(request: TopRequest, context: Context): AsyncGenerator<TopDocument, never> {
+  const { signal } = context;
+  const { windowMs, ...options } = await optionsOf(request, context);
+  const withProgress = async <Result>(work: Promise<Result>) => {
+    using _ = request.progress?.(() => 'Measuring');
+    return await work;
+  };
+  using meter = await withProgress(TargetMeter.open(options, signal));
+  yield await withProgress(meter.measure(Math.min(firstWindowMs, windowMs)));
+  for (;;) {
+    const [document] = await Promise.all([meter.measure(windowMs), sleep(minPauseMs, undefined, { signal })]);
+    yield document;
+  }
+}
+
+async function optionsOf(request: TopRequest, context: Context) {
+  return {
+    windowMs: durationOf('--window', request.window, 500, 600_000),
+    kubernetes: kubernetesOf(request, undefined, context),
+    target: await oneTarget(request.target, context),
+    sample: request.sample,
+    environment: context.environment,
+  };
+}
