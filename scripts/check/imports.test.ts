@@ -45,13 +45,11 @@ const client: Rules = {
  */
 const cliWithSystemAccess = [
   'cli/commands/backup/restore/refuse-folder.ts',
-  'cli/commands/diagnose/app-command.ts',
   'cli/commands/init/run.ts',
   'cli/commands/watch/run-notify.ts',
   'cli/commands/watch/run-unit.ts',
   'cli/commands/watch/stack-logs.ts',
   'cli/ending.ts',
-  'cli/in-repository.ts',
   'cli/run-program.ts',
 ];
 

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import { errors } from '../common/errors.ts';
+import { pathInRepository } from '../common/in-repository.ts';
 import { outputPath, writePrivately } from '../common/output-file.ts';
 import { clean } from '../common/text/layout.ts';
 import { startCommandIn } from '../diagnose/files/start-command.ts';
@@ -8,8 +9,8 @@ import { type Format, formats, type RenderOptions, renderers } from '../diagnose
 import { isAppUnknown } from '../diagnose/report/verdict-line.ts';
 import { offered } from '../run/fix/offered.ts';
 import type { Outcome, World } from './command.ts';
+import type { Fixable } from './fix/index.ts';
 import type { FixOptions } from './fix/options.ts';
-import { pathInRepository } from './in-repository.ts';
 
 /** Options of every command that ends in a report. */
 export interface ReportOptions {
@@ -39,30 +40,16 @@ export function formatOf({ json, format }: Pick<ReportOptions, 'json' | 'format'
   return json ? 'json' : ((format as Format | undefined) ?? 'text');
 }
 
-/** `--fix`, then the report on the result. `again` makes a new one. */
+/** `--fix`, then the report on the result. */
 export async function fixAndShow(
-  report: Report,
-  folder: string,
+  fixable: Fixable,
   options: ReportOptions & FixOptions,
   world: World,
   manual: RenderOptions['manual'],
-  again: () => Promise<Report>,
 ): Promise<Outcome> {
-  const { askForPort, fix } = await import('./fix/index.ts');
-  const answered = await askForPort(report, folder, options, world, again);
-  const rest = answered?.report ?? report;
-  const isDone =
-    answered !== null && !rest.rootCauses.some(({ remedies }) => remedies.some(({ edits = [] }) => edits.length > 0));
-  // After Ctrl-C at the second question, the person has to know what the first one changed.
-  const changed =
-    answered === null || answered.kept.length === 0
-      ? undefined
-      : `Only the port was changed. The old file is saved as ${answered.kept.join(', ')}.`;
-  const then: World = { ...world, ask: (question) => world.ask(question, { changed }) };
-  const fixed = isDone ? { report: rest, text: '' } : await fix(rest, folder, options, then, again);
-  const text = `${answered?.text ?? ''}${fixed.text}`;
-  const shown = await showReport(fixed.report, options, world, manual, []);
-  const outcome = isAppUnknown(fixed.report) ? { ...shown, status: 3 } : shown;
+  const { report, text } = await (await import('./fix/index.ts')).fix(fixable, options, world);
+  const shown = await showReport(report, options, world, manual, []);
+  const outcome = isAppUnknown(report) ? { ...shown, status: 3 } : shown;
   if (!options.json && options.format === undefined) return { ...outcome, stdout: `${text}\n${outcome.stdout}` };
   return { ...outcome, stderr: `${outcome.stderr ?? ''}${text}` };
 }

@@ -1,14 +1,10 @@
 import { errors } from '../common/errors.ts';
 import { quoted } from '../common/quoted.ts';
-import { joinCluster } from '../diagnose/cluster.ts';
 import { kubernetesOf } from '../diagnose/cluster-request.ts';
 import type { ClusterRequest } from '../diagnose/probes/kubernetes/cluster.ts';
-import { inTunnel } from '../diagnose/probes/tunnel.ts';
+import { inCluster } from '../run/diagnose/in-cluster.ts';
 import type { Call, Command, Outcome, World } from './command.ts';
 import { withFlags } from './next-steps.ts';
-
-/** A diagnosis spends at most 8 s of it on reading the cluster. */
-const readingBudgetMs = 20_000;
 
 /** Runs a command whose connections lead into the cluster of `--context`. Throws `kubernetes/…` and `cli/bad-value`. */
 export async function withContext(
@@ -31,15 +27,9 @@ export async function withContext(
       value: request.context,
       right: 'A drill also needs --target: the Redis in that cluster.',
     });
-  const { cluster, notChecked } = await joinCluster(request, readingBudgetMs, true, world.signal);
-  if (cluster === null) throw errors.clusterUnreadable({ context: request.context, why: notChecked[0]?.why ?? '' });
-  try {
-    // `top` names clients by their pods, also through a port that the user has forwarded.
-    const outcome = await inTunnel({ request, cluster, allowsLocal: command.name === 'top' }, run);
-    return options.json ? outcome : { ...outcome, stdout: await keepingContext(outcome.stdout, request, world) };
-  } finally {
-    await cluster.close();
-  }
+  // `top` names clients by their pods, also through a port that the user has forwarded.
+  const outcome = await inCluster({ request, allowsLocal: command.name === 'top' }, world, run);
+  return options.json ? outcome : { ...outcome, stdout: await keepingContext(outcome.stdout, request, world) };
 }
 
 /** A next step without the context would go to whatever has that name outside the cluster. */

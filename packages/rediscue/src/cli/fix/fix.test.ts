@@ -4,11 +4,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Edit } from '../../diagnose/fixes/action.ts';
-import type { RootCause } from '../../diagnose/report/contract.ts';
+import type { Report, RootCause } from '../../diagnose/report/contract.ts';
 import { compose, hostEdit, report, root, twoServices, url } from '../../run/fix/reports.fixture.ts';
 import type { World } from '../command.ts';
 import { showReport } from '../show-report.ts';
-import { fix } from './index.ts';
+import { fix as fixWithPerson } from './index.ts';
+import type { FixOptions } from './options.ts';
 
 let folder = '';
 beforeEach(() => {
@@ -22,6 +23,12 @@ const world = (answer: boolean | null): World =>
     onInterrupt: () => ({ [Symbol.dispose]: () => undefined }),
     stdout: { isTerminal: false },
   }) as unknown as World;
+/** `--fix`, with the outcome of its correction. */
+async function fix(before: Report, project: string, options: FixOptions, person: World, again: () => Promise<Report>) {
+  const { correction, ...fixed } = await fixWithPerson({ report: before, project, again }, options, person);
+  if (correction?.outcome !== 'tried') return { ...fixed, outcome: correction?.outcome, kept: [] };
+  return { ...fixed, outcome: correction.kept === null ? 'taken-back' : 'helped', kept: correction.kept ?? [] };
+}
 /** Without the journal. */
 const filesIn = (path: string) => readdirSync(path).filter((name) => name !== '.rediscue');
 const put = () => writeFileSync(join(folder, 'compose.yml'), compose);

@@ -5,7 +5,8 @@ import { projectFolder, World as TestWorld } from '../../../../../testbed/index.
 import type { Report, RootCause } from '../../diagnose/report/contract.ts';
 import { sample } from '../../diagnose/report/sample-report.ts';
 import type { World } from '../command.ts';
-import { askForPort } from './index.ts';
+import { fix } from './index.ts';
+import type { FixOptions } from './options.ts';
 
 let world: TestWorld;
 let folder = '';
@@ -46,6 +47,18 @@ const options = { yes: true, 'dry-run': false };
 /** Without the journal. */
 const filesIn = (path: string) => readdirSync(path).filter((name) => name !== '.rediscue');
 const text = () => readFileSync(join(folder, '.env'), 'utf8');
+
+/** `--fix`; null if it tried no other port. */
+async function askForPort(
+  first: Report,
+  project: string,
+  given: FixOptions,
+  user: World,
+  again: () => Promise<Report>,
+) {
+  const fixed = await fix({ report: first, project, again }, given, user);
+  return fixed.port && fixed;
+}
 
 /** Answers, and keeps what was asked. */
 function person(answer: boolean | null): { asked: string[]; world: World } {

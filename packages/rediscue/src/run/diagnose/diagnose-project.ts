@@ -1,26 +1,137 @@
 import type { Context, Progress } from '../../common/context.ts';
-import { errors } from '../../common/errors.ts';
+import { errors, type RediscueError } from '../../common/errors.ts';
+import { milliseconds, plural } from '../../common/text/layout.ts';
+import { saveFacts } from '../../diagnose/facts-file.ts';
 import { startCommandIn } from '../../diagnose/files/start-command.ts';
 import { diagnose, NoTarget } from '../../diagnose/index.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
+import { containersIn } from '../../diagnose/report/text-container.ts';
+import { isAppUnknown } from '../../diagnose/report/verdict-line.ts';
 import type { DiagnoseRequest } from '../../diagnose/request.ts';
+import type { AppRun } from '../../diagnose/watched-app.ts';
+import type { Facts } from '../../facts/index.ts';
 import { offered } from '../fix/offered.ts';
 import { type DiagnoseOptions, requestOf } from './request.ts';
 
-/** `rediscue diagnose` without an app. If no server could be checked, the report's status is `unknown`. */
-export async function diagnoseProject(options: DiagnoseOptions, context: Context & Progress): Promise<Report> {
+export interface CheckOptions extends DiagnoseOptions, Pick<Progress, 'progress'> {
+  /** The file to save the facts in. */
+  saveFacts?: string | undefined;
+}
+
+export interface Checked {
+  report: Report;
+  facts: Facts;
+}
+
+export interface Diagnosis {
+  report: Report;
+  /** The folder that the report's paths begin in. */
+  project: string;
+  /** Why nothing could be checked; null if something was. The report then only has what the files say. */
+  failure: RediscueError | null;
+  /** Checks again after a fix. Absent if a changed file doesn't reach the app. */
+  again?: () => Promise<Report>;
+}
+
+/** How a person follows and stops a watched app. It is disposed of when the app has stopped. */
+export type AppControls = Omit<AppRun, 'command'> & Disposable;
+
+export interface AppOptions extends CheckOptions {
+  /** Only a command that a person has typed may be given. */
+  command: readonly string[];
+  /** Called before each start. `isAgain`: the app runs a second time, to check a fix. */
+  onStart(isAgain: boolean): AppControls;
+}
+
+/** `rediscue diagnose --json` for the agent and assistants. If no server could be checked, the status is `unknown`. */
+export async function diagnoseProject(options: DiagnoseOptions, context: Context): Promise<Report> {
+  const { report, project } = await diagnoseServers(options, context);
+  return report.status === 'unknown' ? report : offered(report, project, context.environment);
+}
+
+/** `rediscue diagnose` without an app. Throws `diagnose/no-target`. */
+export async function diagnoseServers(options: CheckOptions, context: Context & Progress): Promise<Diagnosis> {
   const request = await requestOf(options, context);
-  const { report } = await diagnoseTargets(request, context);
-  // An interrupted diagnosis is no verdict.
-  if (context.signal.aborted) throw errors.interrupted({});
-  return report.status === 'unknown' ? report : offered(report, request.project, context.environment);
+  const checked = await checkTargets(request, options, context);
+  const again = async () => (await diagnose(request, context.signal)).report;
+  return { ...(await diagnosisOf(checked, request, options, context)), again };
+}
+
+/** `rediscue diagnose -- COMMAND` */
+export async function diagnoseCommand(options: AppOptions, context: Context): Promise<Diagnosis> {
+  const request = await requestOf(options, context);
+  const { diagnoseApp } = await import('../../diagnose/watched-app.ts');
+  const { command } = options;
+  const check = (isAgain: boolean) =>
+    checkWatched(options.onStart(isAgain), (run) =>
+      diagnoseApp(request, { ...run, command, input: 'inherit' }, context.signal),
+    );
+  const again = async () => (await check(true)).report;
+  return { ...(await diagnosisOf(await check(false), request, options, context)), again };
+}
+
+/** Throws `cli/interrupted` if the person has cancelled it. */
+export async function checkWatched(
+  controls: AppControls,
+  check: (run: Omit<AppRun, 'command'>) => Promise<Checked | null>,
+): Promise<Checked> {
+  using run = controls;
+  const checked = await check(run);
+  if (checked === null || run.isCancelled?.()) throw errors.interrupted({});
+  return checked;
+}
+
+/** `diagnoseTargets`, with its progress. */
+export async function checkTargets(
+  request: DiagnoseRequest,
+  options: CheckOptions,
+  context: Context & Progress,
+): Promise<Checked> {
+  const { targets, budgetMs } = request;
+  const started = performance.now();
+  const what = targets.length === 0 ? "this project's Redis" : plural(targets.length, 'target');
+  using _ = options.progress?.(
+    () => `Checking ${what}: ${milliseconds(performance.now() - started)} of at most ${milliseconds(budgetMs)}`,
+  );
+  return await diagnoseTargets(request, context);
 }
 
 /** Throws `diagnose/no-target`, after a note on what wasn't checked. */
-export function diagnoseTargets(request: DiagnoseRequest, context: Context & Progress): ReturnType<typeof diagnose> {
+export function diagnoseTargets(request: DiagnoseRequest, context: Context & Progress): Promise<Checked> {
   return diagnose(request, context.signal).catch((thrown: unknown) => {
     if (!(thrown instanceof NoTarget)) throw thrown;
     for (const { what, why } of thrown.notChecked.slice(0, 3)) context.note?.(`Not checked: ${what}: ${why}\n`);
     throw errors.noTarget({ startCommand: startCommandIn(request.project) }, { cause: thrown });
   });
+}
+
+/** The last step of every diagnosis. It saves the facts. */
+export async function diagnosisOf(
+  checked: Checked,
+  { project }: DiagnoseRequest,
+  options: CheckOptions,
+  { signal }: Context,
+): Promise<Diagnosis> {
+  // An interrupted diagnosis is no verdict.
+  if (signal.aborted) throw errors.interrupted({});
+  const { report, facts } = checked;
+  if (options.saveFacts !== undefined) await saveFacts(options.saveFacts, facts);
+  // With saved facts, the report itself is the answer.
+  const isUnchecked = report.status === 'unknown' && options.facts === undefined;
+  return { report, project, failure: isUnchecked ? whyUnchecked(checked) : null };
+}
+
+function whyUnchecked({ report, facts }: Checked): RediscueError {
+  const { targets, notChecked } = report;
+  if (isAppUnknown(report) || (containersIn(report)?.isNamed && targets.length === 0))
+    return errors.appNotSeen({ why: notChecked[0]?.why ?? 'nothing was seen' });
+  // Without a target, its files could not be read in time.
+  const reason = notChecked.find(
+    ({ what }) => targets.length === 0 || targets.some(({ name }) => what.startsWith(name)),
+  );
+  const why = reason?.why ?? (targets.length === 0 ? 'no file here names one' : 'this machine cannot reach it');
+  // Servers could be contacted from here, so another place to run this wouldn't help.
+  const isLate = (facts.outOfTime?.servers.length ?? 0) > 0 || facts.facts.some(({ probe }) => probe === 'ping');
+  const isInCluster = facts.facts.some(({ probe }) => probe === 'appPods');
+  return isLate ? errors.notAnswered({ why }) : errors.nothingLookedAt({ why, isInCluster });
 }

@@ -12,7 +12,7 @@ import { openTools } from '../tools.ts';
 import { editsFor } from './edits.ts';
 import { type FileQuestion, filesOf } from './question.ts';
 
-interface TriedOut {
+export interface TriedOut {
   /** The report after the change. */
   after: Report;
   /** The copies of the old files; null if the change was undone. */
@@ -73,10 +73,6 @@ export function notChecked(after: Report): string | null {
     ? 'No problem is left in these files. The server itself could not be checked from here.'
     : null;
 }
-
-/** `run undo` looks for runs of the folder that it is started in. */
-export const undoText = (id: string | null, project: string, { folder }: Context): string =>
-  id === null || project !== folder ? '' : `To undo this: rediscue run undo ${id}\n`;
 
 /** Throws `fix/not-changed`, and then no file is changed. */
 async function change(journal: Journal, project: string, context: Context, undo: () => string[]): Promise<void> {

@@ -62,6 +62,9 @@ test('an error message is explained, and what it says stays data', async () => {
   expect(answer.text.replace(/<data>.*?<\/data>/gs, '')).not.toContain('Ignore');
   expect((await asking.call('explain', { text: 'frobnicated' })).content).toMatchObject({ errors: [] });
   expect((await asking.call('explain', { id: 'reply/noauth' })).content).toMatchObject({ code: 'reply/noauth' });
+  expect((await asking.call('explain', { id: 'econnrefused' })).content).toMatchObject({
+    errors: [{ id: 'connection/refused' }],
+  });
   expect((await asking.call('explain', {})).text).toContain('mcp/id-or-text');
   // An assistant can't make it read a file, or the input that the assistant itself writes to.
   expect((await asking.call('explain', { id: '.env' })).text).toContain('explain/unknown-code');

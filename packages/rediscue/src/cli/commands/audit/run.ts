@@ -18,5 +18,5 @@ export async function runAudit(call: Call<typeof known>, world: World): Promise<
   if (accepted > 0) notes.push(`${plural(accepted, 'finding')} left out: accepted in a baseline or a comment`);
   const { manual } = await import('../../../diagnose/verdict.ts');
   if (!options.fix) return showReport(report, options, world, manual, notes);
-  return fixAndShow(report, project, options, world, manual, again);
+  return fixAndShow({ report, project, again }, options, world, manual);
 }

@@ -1,13 +1,11 @@
-import { existsSync, statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
+import { RediscueError } from '../../../common/define-errors.ts';
 import { errors } from '../../../common/errors.ts';
-import { findProgram } from '../../../common/find-program.ts';
 import { printable } from '../../../common/printable.ts';
-import { loadConfig } from '../../../config/load.ts';
-import { appErrors } from '../../../diagnose/app/errors.ts';
+import { quoted } from '../../../common/quoted.ts';
+import { isProgram } from '../../../run/diagnose/is-program.ts';
 import type { World } from '../../command.ts';
 import { otherSourceIn } from './container-choice.ts';
-import { appInCluster } from './kubernetes.ts';
 import type { DiagnoseCall } from './options.ts';
 
 /** These run the app in a container or on another machine, where the hooks of this one aren't loaded. */
@@ -34,18 +32,23 @@ export async function appCommand(call: DiagnoseCall, world: World): Promise<stri
   return command;
 }
 
-/** Throws for a word that can't be a target either. */
-async function isProgram(name: string, project: string, { environment }: World): Promise<boolean> {
-  const path = await findProgram(name.includes('/') ? resolve(project, name) : name, environment.PATH ?? '');
-  // Folders and sockets can be executable, too.
-  if (path !== null && statSync(path).isFile())
-    return !Object.hasOwn((await loadConfig(project))?.settings.targets ?? {}, name);
-  const variable = /^(\w+)=/.exec(name)?.[1];
-  if (variable !== undefined) throw errors.variableAsProgram({ name: variable });
-  if (/^(?:\.\.?|bin)\//.test(name) && path === null)
-    throw appErrors.cannotStart({
-      program: printable(name),
-      code: existsSync(resolve(project, name)) ? 'EACCES' : 'ENOENT',
-    });
-  return false;
+/** The error for `-- kubectl …`, with the diagnosis of the cluster that it would have used. */
+export function appInCluster(program: string, args: readonly string[]): RediscueError {
+  const own = args.includes('--') ? args.slice(0, args.indexOf('--')) : args;
+  const option = (...names: string[]): string | undefined =>
+    own
+      .map((word, index) =>
+        names.includes(word)
+          ? own[index + 1]
+          : names.map((name) => word.split(`${name}=`)).find(([before]) => before === '')?.[1],
+      )
+      .findLast((value) => value !== undefined);
+  const [context, namespace] = [option('--context'), option('--namespace', '-n')];
+  const flags = [
+    `--context ${context === undefined ? `"$(${program} config current-context)"` : quoted(printable(context))}`,
+    ...(namespace === undefined ? [] : [`--namespace ${quoted(printable(namespace))}`]),
+  ];
+  const { code, exit, message } = errors.appInContainer({ program });
+  const hint = `Nothing was started. This reads your pods' logs and settings: rediscue diagnose ${flags.join(' ')}`;
+  return new RediscueError(code, exit, message, hint);
 }

@@ -1,50 +1,71 @@
-import { errors } from '../../../common/errors.ts';
-import { loadConfig } from '../../../config/load.ts';
-import type { ContainerApp } from '../../../diagnose/app-in-container.ts';
-import type { DiagnoseRequest } from '../../../diagnose/request.ts';
+import { quoted } from '../../../common/quoted.ts';
+import { clean, wrap } from '../../../common/text/layout.ts';
+import type { Report } from '../../../diagnose/report/contract.ts';
+import { isSerious, verdictLine } from '../../../diagnose/report/verdict-line.ts';
 import { optionFor } from '../../../facts/app-container-state.ts';
-import type { World } from '../../command.ts';
+import type { AppContainersFact } from '../../../facts/app-containers.ts';
+import { type ContainerCopy, diagnoseInContainer } from '../../../run/diagnose/diagnose-container.ts';
+import type { CheckOptions, Diagnosis } from '../../../run/diagnose/diagnose-project.ts';
+import type { Terminal, World } from '../../command.ts';
 import type { ContainerCall } from './container-choice.ts';
 import type { DiagnoseCall } from './options.ts';
+import { appControls } from './watch-app.ts';
 
-const inContainers = () => import('../../../diagnose/app-in-container.ts');
-
-/** The call without its command, in the folder of the container's project. */
-export async function withContainerProject(
-  { options }: DiagnoseCall,
+/** Checks a container. `call` in the result names it by an option, also if a compose command was typed. */
+export async function checkInContainer(
   { choice, project }: ContainerCall,
+  typed: DiagnoseCall,
+  given: CheckOptions,
   world: World,
-): Promise<DiagnoseCall> {
-  // A rediscue.yaml here may say what is production, so its folder stays the project.
-  const isFound =
-    options.project === undefined &&
-    'container' in choice &&
-    !world.isUnattended &&
-    (await loadConfig(world.folder)) === null;
-  const folder = isFound ? await (await inContainers()).folderOfContainer(choice.container, world) : project;
-  return { arguments: [], options: { ...options, project: options.project ?? folder ?? undefined } };
+): Promise<{ diagnosis: Diagnosis; call: DiagnoseCall; isContainer: boolean }> {
+  const { options } = typed;
+  const hasCommand = typed.arguments.length > 0;
+  const { app, foundIn, ...diagnosis } = await diagnoseInContainer(
+    {
+      ...{ ...given, targets: [], choice, copy: options.copy, project: options.project ?? project ?? undefined },
+      onFound: (found) => {
+        const command = ['rediscue diagnose', ...optionNaming(found)].join(' ');
+        if (hasCommand) world.note(`That command isn't run. Checking the containers as they are: ${command}\n`);
+      },
+      ask: async ({ copy, report }) => !options.quiet && world.ask(copyQuestion(copy, report, world.stderr)),
+      onStart: (copy) => {
+        const what = copyText(copy, world.stderr);
+        if (options.copy) world.note(`Starting a copy of the container ${clean(copy.name)}, which runs:\n${what}\n`);
+        if (options.keep) world.note('Press Ctrl-C for the report.\n');
+        return appControls(options, world);
+      },
+    },
+    world,
+  );
+  const [option, name] = optionNaming(app);
+  const named = {
+    project: options.project ?? foundIn ?? project ?? undefined,
+    ...(option && { [option.slice(2)]: name }),
+  };
+  const call = hasCommand ? { arguments: [], options: { ...options, ...named } } : typed;
+  return { diagnosis, call, isContainer: app !== null };
 }
 
-/** Null if a compose command starts no app or several: then the whole project is checked. */
-export async function containerApp(
-  { choice }: ContainerCall,
-  { arguments: words, options: { copy: isCopied } }: DiagnoseCall,
-  request: DiagnoseRequest,
-  world: World,
-): Promise<ContainerApp | null> {
-  const app = await (await inContainers()).findContainerApp(choice, request, world.signal);
-  if (app === null && isCopied) throw errors.copyWithoutContainer({});
-  const named = app?.fact.containers.flatMap(optionFor) ?? [];
-  if (words.length > 0)
-    world.note(
-      `That command isn't run. Checking the containers as they are: ${['rediscue diagnose', ...named].join(' ')}\n`,
-    );
-  return app;
+/** Such as `--service worker`. */
+const optionNaming = (app: AppContainersFact | null): string[] => app?.containers.flatMap(optionFor) ?? [];
+
+const paragraph = (text: string, { width }: Terminal): string => wrap(clean(text), Math.min(width, 100) - 2).join('\n');
+
+function copyText({ command, hasOwnNetwork }: ContainerCopy, terminal: Terminal): string {
+  const shared = hasOwnNetwork ? '' : "It shares the original's address, so ports that it opens can be reached. ";
+  const warning =
+    'This is your real app: it may take real jobs. The copy has the same image, variables and networks, ' +
+    `read-only mounts, and no published ports. ${shared}It is removed afterwards.`;
+  return `  ${clean(command.map(quoted).join(' '))}\n${paragraph(warning, terminal)}`;
 }
 
-/** The call with the option that names the container, also if a compose command was typed. */
-export function namingApp(typed: DiagnoseCall, { options }: DiagnoseCall, { fact }: ContainerApp): DiagnoseCall {
-  if (typed.arguments.length === 0) return typed;
-  const [option = '', name] = fact.containers.flatMap(optionFor);
-  return { arguments: [], options: { ...options, [option.slice(2)]: name } };
+function copyQuestion(copy: ContainerCopy, report: Report, terminal: Terminal): string {
+  const summary = report.rootCauses.find(isSerious)?.summary ?? "Its log doesn't show whether your app works.";
+  return [
+    paragraph(`${verdictLine(report)}. ${summary}`, terminal),
+    '',
+    paragraph(`A copy of the container ${copy.name} can show what the app does. It runs:`, terminal),
+    copyText(copy, terminal),
+    'Start the copy?',
+  ].join('\n');
 }

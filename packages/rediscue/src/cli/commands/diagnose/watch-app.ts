@@ -1,17 +1,10 @@
-import { errors, isRediscueError } from '../../../common/errors.ts';
+import { isRediscueError } from '../../../common/errors.ts';
 import { quoted } from '../../../common/quoted.ts';
 import { maskArguments } from '../../../common/secrets/index.ts';
-import type { Report } from '../../../diagnose/report/contract.ts';
-import type { DiagnoseRequest } from '../../../diagnose/request.ts';
-import type { AppRun } from '../../../diagnose/watched-app.ts';
-import type { Facts } from '../../../facts/index.ts';
+import type { AppControls } from '../../../run/diagnose/diagnose-project.ts';
 import type { World } from '../../command.ts';
-
-interface WatchOptions {
-  keep: boolean;
-  /** Standard output is for the report alone. */
-  isForProgram: boolean;
-}
+import { formatOf } from '../../show-report.ts';
+import type { DiagnoseCall } from './options.ts';
 
 const questions = {
   works: 'Your app gets good replies from Redis.',
@@ -24,36 +17,20 @@ const steps = {
   killing: "Your app didn't exit after SIGTERM, so it gets SIGKILL.\n",
 } as const;
 
-type Diagnosis = { report: Report; facts: Facts };
-
-/** Runs the command on this machine. `isAgain`: a second time, to check a fix. */
-export async function watchApp(
-  command: readonly string[],
-  request: DiagnoseRequest,
-  { isAgain, ...options }: WatchOptions & { isAgain: boolean },
-  world: World,
-): Promise<Diagnosis> {
-  const { diagnoseApp } = await import('../../../diagnose/watched-app.ts');
+/** What a person reads before the app starts. */
+export function startText(command: readonly string[], keep: boolean, isAgain: boolean): string {
   const shown = `\`${maskArguments(command).shown.map(quoted).join(' ')}\``;
-  const until = options.keep ? ' Press Ctrl-C for the report.' : '';
-  world.note(
-    isAgain
-      ? `Running ${shown} again, to check the change.${until}\n`
-      : `Running ${shown}. This is your real app: it may take real jobs.${until}\n`,
-  );
-  return watchForPerson(
-    (run) => diagnoseApp(request, { ...run, command, input: 'inherit' }, world.signal),
-    options,
-    world,
-  );
+  const until = keep ? ' Press Ctrl-C for the report.' : '';
+  return isAgain
+    ? `Running ${shown} again, to check the change.${until}\n`
+    : `Running ${shown}. This is your real app: it may take real jobs.${until}\n`;
 }
 
 /** Shows the app's output, asks before it stops one that may be at work, and handles Ctrl-C. */
-export async function watchForPerson(
-  diagnose: (run: Omit<AppRun, 'command'>) => Promise<Diagnosis | null>,
-  { keep, isForProgram }: WatchOptions,
-  world: World,
-): Promise<Diagnosis> {
+export function appControls(options: DiagnoseCall['options'], world: World): AppControls {
+  const { keep } = options;
+  // Then standard output is for the report alone.
+  const isForProgram = formatOf(options) !== 'text';
   const [stop, kill] = [new AbortController(), new AbortController()];
   let endsByCtrlC = keep;
   let isStopping = false;
@@ -75,8 +52,8 @@ export async function watchForPerson(
       return true;
     }
   };
-  using _ = world.catchInterrupts?.(onInterrupt);
-  const run: Omit<AppRun, 'command'> = {
+  const catching = world.catchInterrupts?.(onInterrupt);
+  return {
     keep,
     mayStop,
     onOutput: (stream, text) => world.passOn?.(isForProgram ? 'stderr' : stream, text),
@@ -87,8 +64,6 @@ export async function watchForPerson(
     signal: stop.signal,
     killSignal: kill.signal,
     isCancelled: () => isCancelled,
+    [Symbol.dispose]: () => catching?.[Symbol.dispose](),
   };
-  const result = await diagnose(run);
-  if (result === null || isCancelled) throw errors.interrupted({});
-  return result;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { appInCluster } from './kubernetes.ts';
+import { appInCluster } from './app-command.ts';
 
 test.each([
   ['--context prod -n shop logs api', '--context prod --namespace shop'],

@@ -1,0 +1,24 @@
+import { existsSync, statSync } from 'node:fs';
+import { resolve } from 'node:path';
+import type { Context } from '../../common/context.ts';
+import { errors } from '../../common/errors.ts';
+import { findProgram } from '../../common/find-program.ts';
+import { printable } from '../../common/printable.ts';
+import { loadConfig } from '../../config/load.ts';
+import { appErrors } from '../../diagnose/app/errors.ts';
+
+/** Whether the word after `--` is a program, and not a target. Throws if it can be neither. */
+export async function isProgram(name: string, project: string, { environment }: Context): Promise<boolean> {
+  const path = await findProgram(name.includes('/') ? resolve(project, name) : name, environment.PATH ?? '');
+  // Folders and sockets can be executable, too.
+  if (path !== null && statSync(path).isFile())
+    return !Object.hasOwn((await loadConfig(project))?.settings.targets ?? {}, name);
+  const variable = /^(\w+)=/.exec(name)?.[1];
+  if (variable !== undefined) throw errors.variableAsProgram({ name: variable });
+  if (/^(?:\.\.?|bin)\//.test(name) && path === null)
+    throw appErrors.cannotStart({
+      program: printable(name),
+      code: existsSync(resolve(project, name)) ? 'EACCES' : 'ENOENT',
+    });
+  return false;
+}
