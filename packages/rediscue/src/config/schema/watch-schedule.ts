@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { parseBytes } from '../../common/bytes.ts';
 import { parseDuration } from '../../common/duration.ts';
+import { defaultRetention } from '../default-retention.ts';
 import { timesOf } from '../schedule-times.ts';
 import { timeOfDay, timeZone } from './clock-time.ts';
 import { filePath, oneOrMore, pathText, text } from './text.ts';
@@ -100,12 +101,12 @@ export const Schedule = z
         { at: '06:00', days: 14, monthly: 12 },
         {
           store,
-          days: count('Keep all backups from the last N days.', 7),
-          least: count('Keep at least this many verified backups of each server.', 3),
-          daily: count('Keep one backup for each of the last N days.', 0),
-          weekly: count('The same for weeks.', 0),
-          monthly: count('The same for months.', 0),
-          yearly: count('The same for years.', 0),
+          days: count('Keep all backups from the last N days.', defaultRetention.days),
+          least: count('Keep at least this many verified backups of each server.', defaultRetention.least),
+          daily: count('Keep one backup for each of the last N days.', defaultRetention.daily),
+          weekly: count('The same for weeks.', defaultRetention.weekly),
+          monthly: count('The same for months.', defaultRetention.monthly),
+          yearly: count('The same for years.', defaultRetention.yearly),
         },
       ),
       audit: task("Check the project's files: `rediscue audit`.", 'monday 08:00', {

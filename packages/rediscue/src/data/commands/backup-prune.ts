@@ -1,6 +1,7 @@
 import { hasConsent, type Questions } from '../../common/consent.ts';
 import type { Context } from '../../common/context.ts';
 import { errors } from '../../common/errors.ts';
+import { defaultRetention } from '../../config/default-retention.ts';
 import { type BackupListing, listBackups } from '../backup/catalogue.ts';
 import { existingStore } from '../backup/chosen-store.ts';
 import { contentsOf, total } from '../backup/contents.ts';
@@ -10,6 +11,7 @@ import { removeBackup } from '../backup/retention/removal.ts';
 
 export interface PruneRequest extends Questions<PrunePlan> {
   store?: string | undefined;
+  /** Those that are left out have their default. */
   rules: { [Name in keyof RetentionRules]?: number | undefined };
   dryRun?: boolean;
   yes?: boolean;
@@ -56,8 +58,8 @@ export async function pruneBackups(
     isIncident: incident,
     contents: contentsOf(manifest),
   }));
-  const { days = 7, least = 3, daily = 0, weekly = 0, monthly = 0, yearly = 0 } = request.rules;
-  const decisions = planRetention(candidates, { days, least, daily, weekly, monthly, yearly }, now);
+  const given = Object.entries(request.rules).filter(([, count]) => count !== undefined);
+  const decisions = planRetention(candidates, { ...defaultRetention, ...Object.fromEntries(given) }, now);
   const going = decisions.filter(({ keptAs }) => keptAs === null).map(({ backup: { id } }) => id);
   const freed = backups
     .filter(({ manifest: { id } }) => going.includes(id))

@@ -1,3 +1,4 @@
+import { defaultRetention } from '../../../config/default-retention.ts';
 import type { DecryptionKeys } from '../../../data/backup/encryption/index.ts';
 import type { Call, Options } from '../../command.ts';
 import { contextOptions } from '../../context-option.ts';
@@ -85,16 +86,17 @@ export const listOptions = { store, json } as const satisfies Options;
 
 export const verifyOptions = { store, ...decryption, ...scratchOptions, json } as const satisfies Options;
 
-const count = { type: 'string', value: 'N' } as const;
+const count = (byDefault: number, what: string) =>
+  ({ type: 'string', value: 'N', default: String(byDefault), what }) as const;
 
 export const pruneOptions = {
   store,
-  days: { ...count, default: '7', what: 'Keep all backups from the last N days.' },
-  least: { ...count, default: '3', what: 'Keep the newest N verified backups of each target, at least 1.' },
-  daily: { ...count, default: '0', what: 'Keep one backup for each of the last N days that have one.' },
-  weekly: { ...count, default: '0', what: 'The same for weeks, starting on Monday.' },
-  monthly: { ...count, default: '0', what: 'The same for months.' },
-  yearly: { ...count, default: '0', what: 'The same for years.' },
+  days: count(defaultRetention.days, 'Keep all backups from the last N days.'),
+  least: count(defaultRetention.least, 'Keep the newest N verified backups of each target, at least 1.'),
+  daily: count(defaultRetention.daily, 'Keep one backup for each of the last N days that have one.'),
+  weekly: count(defaultRetention.weekly, 'The same for weeks, starting on Monday.'),
+  monthly: count(defaultRetention.monthly, 'The same for months.'),
+  yearly: count(defaultRetention.yearly, 'The same for years.'),
   'dry-run': { type: 'boolean', what: 'Show what would be deleted, but delete nothing.' },
   yes: { type: 'boolean', short: 'y', what: "Don't ask for confirmation." },
   json,

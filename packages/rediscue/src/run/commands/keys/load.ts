@@ -38,7 +38,10 @@ export type LoadPlan = Awaited<ReturnType<typeof planOf>> & { file: string; targ
 type Loaded = Pick<Awaited<ReturnType<typeof loadCommands>>, 'commands' | 'failed' | 'failures'>;
 
 type LoadResult =
-  | { plan: LoadPlan; document: { schema: 1; names: object; commands: number; failed: number; loaded: false } }
+  | {
+      plan: LoadPlan;
+      document: { schema: 1; names: Record<string, number>; commands: number; failed: number; loaded: false };
+    }
   | { verdict: Verdict; document: Loaded & { schema: 1; loaded: true } };
 
 /** `rediscue keys load` */

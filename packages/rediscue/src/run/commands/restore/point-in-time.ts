@@ -21,8 +21,8 @@ import { scratchOf } from '../../../data/backup/scratch.ts';
 import type { ReadableStore } from '../../../data/backup/shard-content.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { namedConfiguration } from './configuration.ts';
+import type { PointInTimeFields } from './document.ts';
 import type { RestoreRequest } from './request.ts';
-import type { RestoreSource } from './source.ts';
 
 /** For the plan, behind the title of the backup. */
 function pointText(point: PointInTime, time: Date | null): string {
@@ -32,12 +32,17 @@ function pointText(point: PointInTime, time: Date | null): string {
   return point.at === 'latest' ? `at the end of the archive${came}` : `at ${zonedTime(point.at)}`;
 }
 
-/** What a person should know of the point in time, and a program. */
+/** What there is to know of a point in time: for a person, and for a program. */
+interface PointNotes {
+  notes: string[];
+  about: PointInTimeFields;
+}
+
 function about(
   point: PointInTime,
   { leftOutAt, command, away, occurrence }: ReplayPlan,
   hasOlderBackup: boolean,
-): Pick<RestoreSource, 'notes' | 'about'> {
+): PointNotes {
   const earlier = command?.earlier ?? null;
   const further = hasOlderBackup ? ' To search further back, use the ID of an older backup.' : '';
   return {
@@ -90,7 +95,7 @@ export async function rebuiltAt(
   request: RestoreRequest,
   target: Target | null,
   context: Context,
-): Promise<RebuiltBackup & { words: string } & Pick<RestoreSource, 'notes' | 'about'>> {
+): Promise<RebuiltBackup & { words: string } & PointNotes> {
   const { signal } = context;
   const id = request.backup;
   const { program, scratch } = await scratchOf(request, context);

@@ -88,8 +88,14 @@ export interface KeysPlan extends TargetPlan {
 }
 
 /** `document` is what `--json` prints. `undoId`: the run, if it can be undone. */
-export type RestoreResult<Plan extends RestorePlan, Data> = { kind: Plan['kind']; plan: Plan } & (
+export type RestoreResult<Plan extends RestorePlan, Data, Document> = { kind: Plan['kind']; plan: Plan } & (
   | { outcome: 'declined' }
-  | { outcome: 'planned'; document: object }
-  | { outcome: 'restored'; document: object; data: Data; undoId: string | null; verdict: Verdict }
+  | { outcome: 'planned'; document: Document & { restored: false } }
+  | {
+      outcome: 'restored';
+      document: Document & { restored: true };
+      data: Data;
+      undoId: string | null;
+      verdict: Verdict;
+    }
 );

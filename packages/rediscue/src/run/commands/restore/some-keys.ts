@@ -13,11 +13,12 @@ import { keyPattern } from '../../../redis/index.ts';
 import { mayChangeData } from '../../consent.ts';
 import { evictionFor, refuseShortage } from '../../guard/harms.ts';
 import { restoreKeysStep } from '../../operations/restore-keys.ts';
+import type { KeysDocument } from './document.ts';
 import type { KeysPlan, RestoreRequest, RestoreResult, SomeKeys } from './request.ts';
 import type { RestoreSource } from './source.ts';
 import { type NamedTarget, performRestore, safetyScratchOf } from './step.ts';
 
-export type KeysRestore = RestoreResult<KeysPlan, RestoredKeys>;
+export type KeysRestore = RestoreResult<KeysPlan, RestoredKeys, KeysDocument>;
 
 export interface RestoredKeys {
   keys: number;
@@ -70,7 +71,7 @@ export async function restoreSomeKeys(
   const strayKeys = strayDocument(await findStrays(readable, manifest, signal));
   const shortage = await shortageBeside(target, bytes, signal);
   const document = {
-    ...{ schema: 1, id: manifest.id, to: name, selected: count },
+    ...{ schema: 1 as const, id: manifest.id, to: name, selected: count },
     leftOut: leftOut.map(({ count: keys, why }) => ({ keys, why })),
     losses,
     strayKeys,
@@ -108,6 +109,6 @@ export async function restoreSomeKeys(
   });
   const done = await performRestore<RestoredKeys>(operation, to, source, request, context);
   const { keys, left, keptAs } = done.data;
-  const result = { restored: true, keys, left, losses: done.data.losses, keptAs };
+  const result = { restored: true as const, keys, left, losses: done.data.losses, keptAs };
   return { kind, plan, outcome: 'restored', ...done, document: { ...document, ...result } };
 }

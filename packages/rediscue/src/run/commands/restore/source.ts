@@ -6,6 +6,7 @@ import type { Manifest } from '../../../data/backup/manifest.ts';
 import type { ReadableStore } from '../../../data/backup/shard-content.ts';
 import type { BackupStore } from '../../../data/backup/stores/index.ts';
 import { type BackupSource, rebuiltFolder, rebuiltManifest } from '../../backup-source.ts';
+import type { SourceFields } from './document.ts';
 
 /** The backup that is restored. For a point in time it was made from an older one and the archive. */
 export interface RestoreSource {
@@ -16,7 +17,7 @@ export interface RestoreSource {
   /** What a person should know of the point in time. */
   notes: readonly string[];
   /** The same for programs. */
-  about: object;
+  about: SourceFields;
   /** Where the saved users and configuration are: a backup made for a point in time has none of its own. */
   extras: ReadableStore;
   /** An older backup with data that this one lacks; null if there is none, or for a point in time. */

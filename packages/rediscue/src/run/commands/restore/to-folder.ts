@@ -13,12 +13,13 @@ import type { ReadableStore } from '../../../data/backup/shard-content.ts';
 import { parseRedisConf, type RedisConf } from '../../../diagnose/files/redis-conf/index.ts';
 import { restoreFolder } from '../../operations/restore-folder.ts';
 import { namedConfiguration } from './configuration.ts';
+import type { FolderDocument } from './document.ts';
 import { limitLines } from './limits-in-file.ts';
 import type { FolderPlan, RestoreRequest, RestoreResult } from './request.ts';
 import type { RestoreSource } from './source.ts';
 import { performRestore } from './step.ts';
 
-export type FolderRestore = RestoreResult<FolderPlan, RestoredFolders>;
+export type FolderRestore = RestoreResult<FolderPlan, RestoredFolders, FolderDocument>;
 export type RestoredFolders = RestoredExtras & { folders: RestoredFolder[] };
 
 export async function restoreIntoFolder(
@@ -36,7 +37,7 @@ export async function restoreIntoFolder(
   const limits = own === null ? [] : await limitLines(own, source, signal);
   const group = groupOf(manifest);
   const document = {
-    schema: 1,
+    schema: 1 as const,
     id: manifest.id,
     to: folder,
     fullerBackup: fullerDocument(fuller),

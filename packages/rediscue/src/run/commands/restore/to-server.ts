@@ -13,11 +13,12 @@ import { assertWritable, type RestoredData } from '../../../data/backup/restore/
 import { mayChangeData } from '../../consent.ts';
 import { refuseShortage } from '../../guard/harms.ts';
 import { restoreServer } from '../../operations/restore-server.ts';
+import type { ServerDocument } from './document.ts';
 import type { RestoreRequest, RestoreResult, ServerPlan } from './request.ts';
 import type { RestoreSource } from './source.ts';
 import { type NamedTarget, performRestore, safetyScratchOf } from './step.ts';
 
-export type ServerRestore = RestoreResult<ServerPlan, RestoredServer>;
+export type ServerRestore = RestoreResult<ServerPlan, RestoredServer, ServerDocument>;
 export type RestoredServer = RestoredData & { keptAs: string | null };
 
 export async function restoreAllData(
@@ -68,7 +69,7 @@ export async function restoreAllData(
     preview,
   };
   const document = {
-    schema: 1,
+    schema: 1 as const,
     id: manifest.id,
     to: name,
     fullerBackup: fullerDocument(fuller),
@@ -93,6 +94,6 @@ export async function restoreAllData(
   const { keys, expired, missing, isCompared = true, keptAs, losses = [], strayKeys = null } = done.data;
   const isExact = missing === null && isCompared && losses.length === 0;
   const counts = { keys, expiredKeys: expired, missingKeys: missing ?? 0, isExact };
-  const result = { restored: true, ...counts, losses, strayKeys, replacedKeys: present, keptAs };
+  const result = { restored: true as const, ...counts, losses, strayKeys, replacedKeys: present, keptAs };
   return { kind, plan, outcome: 'restored', ...done, document: { ...document, ...result } };
 }
