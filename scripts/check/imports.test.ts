@@ -44,13 +44,10 @@ const client: Rules = {
  * program in the terminal. Don't add to them: the work of a command is a function outside `cli/`.
  */
 const cliWithSystemAccess = [
-  'cli/commands/backup/restore/refuse-folder.ts',
   'cli/commands/init/run.ts',
   'cli/commands/watch/run-notify.ts',
   'cli/commands/watch/run-unit.ts',
   'cli/commands/watch/stack-logs.ts',
-  'cli/ending.ts',
-  'cli/run-program.ts',
 ];
 
 /** What a command's work needs, and printing doesn't. */

@@ -1,12 +1,17 @@
+import { unattendedContext } from '../common/context.ts';
 import { hideSecrets } from '../common/secrets/known-secrets.ts';
 import type { Answer } from '../watch/agent/session-messages.ts';
 import { answer } from './answer.ts';
 import type { World } from './command.ts';
 import { loadAll } from './registry.ts';
-import { unattended } from './unattended.ts';
 
-/** Runs a command for another program, which gets everything that a person would read. `own` may change its world. */
-export async function answerUnattended(...[argv, own]: Parameters<NonNullable<World['answer']>>): Promise<Answer> {
+const noTerminal = { isTerminal: false, colour: false, unicode: true, width: 80 };
+
+/** Runs a command for another program, which gets everything that a person would read. */
+export async function answerUnattended(
+  argv: readonly string[],
+  own: Pick<World, 'environment' | 'folder' | 'signal'>,
+): Promise<Answer> {
   let printed = '';
   let notes = '';
   const print = (text: string) => {
@@ -15,7 +20,17 @@ export async function answerUnattended(...[argv, own]: Parameters<NonNullable<Wo
   const note = (text: string) => {
     notes += hideSecrets(text);
   };
-  const world = { ...unattended({ ...own, print, note, commands: loadAll }), ...own };
+  const world: World = {
+    ...unattendedContext(own),
+    stdout: noTerminal,
+    stderr: noTerminal,
+    print,
+    note,
+    progress: () => ({ [Symbol.dispose]: () => undefined }),
+    ask: async () => null,
+    askSecret: async () => null,
+    commands: loadAll,
+  };
   const result = await answer(argv, world, () => undefined);
   return { ...result, stdout: printed + result.stdout, stderr: notes + result.stderr };
 }

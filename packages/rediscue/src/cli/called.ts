@@ -1,8 +1,8 @@
 // The process that answers one call of the agent: see `watch/calls/call.ts`.
 import '../common/older-node.ts';
+import { endNow } from '../common/os/exit.ts';
 import type { CallMessage } from '../watch/calls/contract.ts';
 import { answerCall, handlers } from './calls.ts';
-import { endNow } from './ending.ts';
 import { listenForInterrupts } from './interrupt.ts';
 
 process.once('message', async ({ name, request, outlivesAgent }: CallMessage) => {

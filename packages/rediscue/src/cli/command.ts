@@ -1,6 +1,5 @@
 import type { QuestionOptions } from '../common/consent.ts';
 import type { Context } from '../common/context.ts';
-import type { Answer } from '../watch/agent/session-messages.ts';
 
 /** An option as data: parsing, help, completion and the manual's page all come from it. */
 export interface OptionSpec {
@@ -84,11 +83,6 @@ export interface World extends Context {
   catchInterrupts?(handler: (signal: string) => void): Disposable;
   /** Writes the output of another program now, as it is. */
   passOn?(stream: 'stdout' | 'stderr', text: string): void;
-  /** Runs another command for a program. Absent in a process that has one purpose. */
-  answer?(
-    argv: readonly string[],
-    own: Pick<World, 'environment' | 'folder' | 'signal'> & Partial<World>,
-  ): Promise<Answer>;
   /** Every command, for help and completion. */
   commands(): Promise<readonly Command[]>;
 }

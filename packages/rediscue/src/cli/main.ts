@@ -1,9 +1,8 @@
 import { errors } from '../common/errors.ts';
+import { endNow, outliveReaders, writeAll, writeNow } from '../common/os/exit.ts';
 import { hideSecrets } from '../common/secrets/known-secrets.ts';
 import { answer, failed } from './answer.ts';
-import { answerUnattended } from './answer-unattended.ts';
 import type { Command, World } from './command.ts';
-import { endNow, outliveReaders, writeAll, writeNow } from './ending.ts';
 import { listenForInterrupts } from './interrupt.ts';
 import { clearProgress, startProgress } from './progress.ts';
 import { loadAll } from './registry.ts';
@@ -49,7 +48,6 @@ export async function main(argv: readonly string[]): Promise<never> {
     onInterrupt,
     catchInterrupts,
     passOn: (stream, text) => void process[stream].write(hideSecrets(text)),
-    answer: answerUnattended,
     commands: loadAll,
   };
   let tidiesUp = false;

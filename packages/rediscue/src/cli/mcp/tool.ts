@@ -1,13 +1,6 @@
 import type { z } from 'zod';
 import type { Context } from '../../common/context.ts';
 
-/** How a tool calls the command line. */
-export interface CallOptions {
-  /** `{ match: 'cart:*' }` is `--match=cart:*`. Left out where it is undefined. */
-  options?: Readonly<Record<string, string | true | readonly string[] | undefined>>;
-  arguments?: readonly string[];
-}
-
 /** What a command answered, and the ID by which an assistant can ask for all of it. */
 export interface Kept<Document> {
   id: string;
@@ -23,8 +16,6 @@ export interface Use {
   context: Context;
   /** Keeps the document of a command as evidence, and returns it without secrets. */
   kept<Document>(document: Document): Kept<Document>;
-  /** Runs `rediscue COMMAND --json`. Throws its error. Only for commands that have no typed function. */
-  call<Document>(command: string, options?: CallOptions): Promise<Kept<Document>>;
   /** Keeps what was read without a command. */
   keep(document: unknown): string;
   evidence(id: string): unknown;

@@ -8,8 +8,8 @@ import { serve } from '../../mcp/serve.ts';
 import type { options as known } from './options.ts';
 
 export async function runMcp({ options }: Call<typeof known>, world: World): Promise<Outcome> {
-  const { answer, environment, signal: ending } = world;
-  if (world.stdout.isTerminal || answer === undefined) throw mcpErrors.forAssistants({});
+  const { environment, signal: ending } = world;
+  if (world.stdout.isTerminal || world.isUnattended) throw mcpErrors.forAssistants({});
   const project = await projectOf(options.project, world);
   // Programs that a command starts read their folder from the process.
   process.chdir(project);
@@ -17,8 +17,6 @@ export async function runMcp({ options }: Call<typeof known>, world: World): Pro
   const mayChange = options['allow-write'];
   await serve({
     ...{ project, environment, mayChange, signal: ending },
-    run: async (argv, signal) =>
-      (await answer(argv, { folder: project, environment, signal, isReadOnly: true })).stdout,
     targets: async () => {
       const { findTargets } = await import('../../../run/diagnose/find-targets.ts');
       const found = await findTargets({

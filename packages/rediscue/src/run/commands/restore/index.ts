@@ -14,6 +14,7 @@ import { skippedDocument, skippedLines } from '../../../data/backup/skipped-line
 import { oneTarget } from '../../../stack/one-target.ts';
 import { sourceFromFiles } from './from-files.ts';
 import { rebuiltAt } from './point-in-time.ts';
+import { refuseFolder } from './refuse-folder.ts';
 import type { RestoreRequest } from './request.ts';
 import { type KeysRestore, restoreSomeKeys } from './some-keys.ts';
 import { type RestoreSource, sourceInJournal } from './source.ts';
@@ -24,6 +25,7 @@ export type Restore = FolderRestore | ServerRestore | KeysRestore;
 
 /** `rediscue backup restore` */
 export async function restoreBackup(request: RestoreRequest, context: Context): Promise<Restore> {
+  await refuseFolder(request, context);
   const { backup: id, to, pointInTime, keys } = request;
   const into = 'folder' in to ? to : { named: to.server, target: await oneTarget(to.server, context) };
   const target = 'target' in into ? into.target : null;

@@ -11,7 +11,6 @@ import { withVerdict } from '../../../run/guarded.ts';
 import { timeOf } from '../../../time-since.ts';
 import { decryptionKeys } from '../options.ts';
 import type { RestoreCall } from './options.ts';
-import { refuseFolder } from './refuse-folder.ts';
 import { planText, question, restoredLines } from './text.ts';
 
 export async function runRestore(
@@ -19,7 +18,6 @@ export async function runRestore(
   world: World,
 ): Promise<Outcome> {
   const to = destinationOf(options);
-  await refuseFolder(options, world);
   const { store, config, server, scratch, yes } = options;
   const restore = await restoreBackup(
     {

@@ -1,5 +1,5 @@
-import { defineErrors } from '../common/errors.ts';
-import { quoted } from '../common/quoted.ts';
+import { defineErrors } from '../errors.ts';
+import { quoted } from '../quoted.ts';
 
 interface Named {
   program: string;

@@ -1,8 +1,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { constants } from 'node:os';
-import type { RediscueError } from '../common/errors.ts';
-import { isInForeground } from '../common/os/own-process.ts';
-import { printable } from '../common/printable.ts';
+import type { RediscueError } from '../errors.ts';
+import { isInForeground } from '../os/own-process.ts';
+import { printable } from '../printable.ts';
 import { programErrors } from './errors.ts';
 
 /** Signals that ask a program to stop, or to do something that it defines itself. */
@@ -10,7 +10,7 @@ const passedOn = ['SIGINT', 'SIGQUIT', 'SIGTERM', 'SIGHUP', 'SIGUSR1', 'SIGUSR2'
 /** A terminal sends these to all programs in the foreground. A second one would mean "stop at once" to many of them. */
 const typed: readonly string[] = ['SIGINT', 'SIGQUIT'];
 
-interface Surroundings {
+interface Options {
   folder: string;
   environment: Readonly<Record<string, string | undefined>>;
 }
@@ -19,9 +19,9 @@ interface Surroundings {
  * Runs another program in this terminal, and returns its exit code. Signals go to the program, which decides when it
  * stops. If a signal ends it, the same signal ends us, so that a shell sees what happened.
  */
-export async function runProgram(
+export async function runInTerminal(
   [program = '', ...args]: readonly string[],
-  { folder, environment }: Surroundings,
+  { folder, environment }: Options,
 ): Promise<number> {
   // Before the program starts: a signal could come before `spawn` returns.
   const listeners = passedOn.map((name) => {
