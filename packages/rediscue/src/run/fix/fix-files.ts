@@ -22,7 +22,7 @@ export interface FixRequest extends Questions<FileQuestion & { diff?: string }> 
 }
 
 /** A change that was made and checked. `kept` is null if it didn't help, and was undone. */
-export interface TriedChange extends TriedOut {
+interface TriedChange extends TriedOut {
   /** The names of the files, for a sentence. */
   files: string;
 }
