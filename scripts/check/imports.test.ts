@@ -44,10 +44,6 @@ const client: Rules = {
  * program in the terminal. Don't add to them: the work of a command is a function outside `cli/`.
  */
 const cliWithSystemAccess = [
-  'cli/commands/init/run.ts',
-  'cli/commands/watch/run-notify.ts',
-  'cli/commands/watch/run-unit.ts',
-  'cli/commands/watch/stack-logs.ts',
 ];
 
 /** What a command's work needs, and printing doesn't. */

@@ -1,8 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { World } from '../../../packages/rediscue/src/cli/command.ts';
-import { type Assembled, assemble } from '../../../packages/rediscue/src/cli/commands/watch/assemble.ts';
+import { type AgentParts, assembleAgent } from '../../../packages/rediscue/src/watch/agent/assemble.ts';
 import { prepareHome } from '../../../packages/rediscue/src/watch/agent/home.ts';
 import { openStore } from '../../../packages/rediscue/src/watch/store/index.ts';
 import type { SimulatedClock } from './clock.ts';
@@ -17,7 +16,7 @@ export class SimulatedAgent {
   readonly #settings: object;
   readonly #site: Site;
   readonly #clock: SimulatedClock;
-  #assembled: Assembled | null = null;
+  #assembled: AgentParts | null = null;
   #isSending = false;
 
   constructor(folder: string, settings: object, site: Site, clock: SimulatedClock) {
@@ -56,9 +55,8 @@ export class SimulatedAgent {
     const request = { project: undefined, targets: [], onNews, log: () => undefined };
     // Containers of this machine aren't simulated.
     const environment = { ...process.env, DOCKER_HOST: 'unix:///nonexistent' };
-    const world = { folder: this.#folder, environment } as unknown as World;
     const surroundings = this.#site.surroundings(this.#settings);
-    this.#assembled = await assemble(request, world, surroundings);
+    this.#assembled = await assembleAgent(request, { folder: this.#folder, environment }, surroundings);
     const { agent, schedule } = this.#assembled;
     let isStarted = false;
     const started = agent.start().finally(() => {

@@ -1,3 +1,4 @@
+import { asFailure } from '../common/as-failure.ts';
 import { errors, isRediscueError, type RediscueError } from '../common/errors.ts';
 import { similarWords } from '../common/nearest-word.ts';
 import { refuseOnWindows } from '../common/os/windows.ts';
@@ -10,7 +11,7 @@ import { readCall } from './arguments.ts';
 import { budget, withBudget } from './budget-option.ts';
 import { type Call, type Command, type Outcome, optionsOf, type World } from './command.ts';
 import { contextOptions } from './context-option.ts';
-import { asFailure, failureJson, failureText } from './failure.ts';
+import { failureJson, failureText } from './failure.ts';
 import { withHintForGuess } from './guesses.ts';
 import { commandHelp } from './help.ts';
 import { meantBy, nameOf } from './other-names.ts';

@@ -1,8 +1,8 @@
+import { asFailure } from '../common/as-failure.ts';
 import type { Context } from '../common/context.ts';
 import { errors } from '../common/errors.ts';
 import { hideSecrets, rememberSecretsIn, rememberSecretsOf } from '../common/secrets/known-secrets.ts';
 import type { Answer, CallName, Handlers, RequestOf } from '../watch/calls/contract.ts';
-import { asFailure } from './failure.ts';
 
 const runs = () => import('../run/commands/index.ts');
 

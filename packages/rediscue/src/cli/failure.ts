@@ -1,19 +1,9 @@
 import { styleText } from 'node:util';
-import { errors, isRediscueError, type RediscueError } from '../common/errors.ts';
+import { errors, type RediscueError } from '../common/errors.ts';
 import { jsonText } from '../common/json-text.ts';
-import { isUnusableFile, reason } from '../common/system-error.ts';
 import type { ErrorDocument, Report } from '../diagnose/report/contract.ts';
 import type { Terminal } from './command.ts';
 import { sentences } from './sentences.ts';
-
-/** Whatever was thrown, as an error of ours. What is not one of ours is a bug, named without its values. */
-export function asFailure(thrown: unknown): RediscueError {
-  if (isRediscueError(thrown)) return thrown;
-  if (isUnusableFile(thrown))
-    return errors.unusableFile({ file: thrown.path ?? '', why: reason(thrown) }, { cause: thrown });
-  const what = thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : typeof thrown;
-  return errors.bug({ what }, { cause: thrown });
-}
 
 /** One JSON document, as docs/reference/error.schema.json has it; with what was found all the same. */
 export function failureJson({ code, message, hint, exit }: RediscueError, report?: Report): string {

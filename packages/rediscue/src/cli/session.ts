@@ -7,8 +7,8 @@ import { answerCall } from './calls.ts';
 import '../common/older-node.ts';
 import { forgetSecrets } from '../common/secrets/known-secrets.ts';
 import { shareProcess } from '../common/shared-process.ts';
+import { failed, readProject } from '../watch/agent/read-project.ts';
 import type { Question, Request, Result, Surroundings } from '../watch/agent/session-messages.ts';
-import { failed, readProject } from './read-project.ts';
 
 shareProcess();
 

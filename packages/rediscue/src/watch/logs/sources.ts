@@ -1,8 +1,10 @@
+import { existsSync } from 'node:fs';
 import { isAbsolute, join, resolve } from 'node:path';
 import { procPath } from '../../common/os/proc.ts';
 import type { SeenContainer } from '../../diagnose/probes/runtime/index.ts';
 import type { Evidence } from '../../diagnose/report/contract.ts';
 import type { FactData } from '../../facts/index.ts';
+import { defaultDir, layout } from '../../stack/layout.ts';
 import type { Diagnosis } from '../incidents/index.ts';
 import type { Subject } from '../subject.ts';
 
@@ -73,4 +75,13 @@ function rootOf(evidence: readonly Evidence[], instance: string): string {
   const found = evidence.find(({ probe, subject }) => probe === 'process' && subject === instance)?.data;
   const { containerId = null, pid } = (found ?? {}) as Partial<FactData<'process'>>;
   return containerId === null || pid === undefined ? '/' : procPath(pid, 'root');
+}
+
+/** The logs of a project's own stack that belong to no server: diagnoses find the others. */
+export function stackSources(project: string): LogSource[] {
+  const files = layout(join(project, defaultDir));
+  const proxy = files.member({ name: 'proxy' }).log;
+  return Object.entries({ supervisor: files.journal, 'supervisor.log': files.supervisorLog, proxy })
+    .filter(([, file]) => existsSync(file))
+    .map(([name, file]) => ({ name, isServer: false, group: null, instance: null, place: { file } }));
 }

@@ -1,3 +1,4 @@
+import type { Store } from '../store/index.ts';
 import type { Notice } from './notice.ts';
 
 /** What is known of one incident on one channel. */
@@ -28,5 +29,16 @@ export function memoryJournal(): Journal {
     save: (entries) => {
       text = JSON.stringify(entries);
     },
+  };
+}
+
+const storeId = 'notices';
+
+/** Keeps the messages that wait in the agent's store. */
+export async function storedJournal(store: Pick<Store, 'entries' | 'saveEntry'>): Promise<Journal> {
+  const saved = (await store.entries()).find((each) => each.id === storeId)?.entry as unknown as Entry[] | undefined;
+  return {
+    load: () => saved ?? [],
+    save: (entries) => void store.saveEntry({ id: storeId, entry: entries as never }).catch(() => undefined),
   };
 }

@@ -1,10 +1,10 @@
 import { jsonText } from '../../../common/json-text.ts';
 import { clean, shownOn } from '../../../common/text/layout.ts';
 import { acknowledgeIncident, listIncidents, openAlerts } from '../../../watch/commands/incidents.ts';
+import { pauseText } from '../../../watch/pauses/text.ts';
 import type { Incident } from '../../../watch/store/tables/incidents.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import { sentences } from '../../sentences.ts';
-import { pauseText } from '../pause/show.ts';
 import type { acknowledgeOptions, options as known } from './options.ts';
 import { calmText, incidentLine, openText, unwatchedText } from './show.ts';
 

@@ -1,9 +1,7 @@
-import { resolve } from 'node:path';
 import { errors } from '../../../common/errors.ts';
 import { jsonText } from '../../../common/json-text.ts';
 import { printable } from '../../../common/printable.ts';
-import { homeOf } from '../../../watch/agent/home.ts';
-import { readStore } from '../../../watch/store/index.ts';
+import { searchLogs } from '../../../watch/commands/logs.ts';
 import type { LogLine } from '../../../watch/store/tables/logs.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import { logLine } from '../../log-line.ts';
@@ -20,32 +18,18 @@ export async function runSearch(
   if (!/^[1-9]\d{0,5}$/.test(tail))
     throw errors.badValue({ option: '--tail', value: printable(tail), right: 'Use a number of lines.' });
   const from = since === undefined ? 0 : timeSince(since);
-  const store = await readStore(homeOf(resolve(world.folder, options.project ?? '.')));
-  try {
-    const found = store.logLines({
-      ...{ text: words.join(' '), from, limit: Number(tail) },
-      ...(cause !== undefined && { cause }),
-    });
-    const lines = found.toReversed().map(shown);
-    const status = lines.length === 0 ? 1 : 0;
-    if (json) return { status, stdout: jsonText({ schema: 1, lines }) };
-    if (lines.length === 0) return { status, stdout: 'No line fits.\n' };
-    const width = Math.max(...lines.map(({ source }) => source.length));
-    const text = lines.map((line) =>
-      logLine({ at: line.until, name: line.source, text: textOf(line) }, width, world.stdout),
-    );
-    return { status, stdout: `${text.join('\n')}\n` };
-  } finally {
-    store.close();
-  }
+  const request = { project: options.project, text: words.join(' '), cause, from, limit: Number(tail) };
+  const document = await searchLogs(request, world);
+  const { lines } = document;
+  const status = lines.length === 0 ? 1 : 0;
+  if (json) return { status, stdout: jsonText(document) };
+  if (lines.length === 0) return { status, stdout: 'No line fits.\n' };
+  const width = Math.max(...lines.map(({ source }) => source.length));
+  const text = lines.map((line) =>
+    logLine({ at: line.until, name: line.source, text: textOf(line) }, width, world.stdout),
+  );
+  return { status, stdout: `${text.join('\n')}\n` };
 }
-
-/** As the API has it. */
-const shown = ({ at, until, ...line }: LogLine) => ({
-  at: new Date(at).toISOString(),
-  until: new Date(until).toISOString(),
-  ...line,
-});
 
 function textOf({ text, count, cause }: Pick<LogLine, 'text' | 'count' | 'cause'>): string {
   const more = [count > 1 && `${count.toLocaleString('en-US')} times`, cause].filter(Boolean).join(', ');

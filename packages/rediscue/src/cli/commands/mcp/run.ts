@@ -1,8 +1,8 @@
+import { asFailure } from '../../../common/as-failure.ts';
 import { projectOf } from '../../../common/project-folder.ts';
 import { hideSecrets } from '../../../common/secrets/known-secrets.ts';
 import { shareProcess } from '../../../common/shared-process.ts';
 import type { Call, Outcome, World } from '../../command.ts';
-import { asFailure } from '../../failure.ts';
 import { mcpErrors } from '../../mcp/errors.ts';
 import { serve } from '../../mcp/serve.ts';
 import type { options as known } from './options.ts';

@@ -1,8 +1,7 @@
 import { errors } from '../../../common/errors.ts';
 import { defineCommand } from '../../command.ts';
 import { matchingOptions } from '../silence/options.ts';
-import { pauseOptions } from './options.ts';
-import { endSilences } from './show.ts';
+import { endSilences, pauseOptions } from './options.ts';
 
 export default defineCommand({
   name: 'pause',

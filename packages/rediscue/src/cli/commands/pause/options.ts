@@ -19,3 +19,5 @@ export const pauseOptions = {
   reason: { type: 'string', value: 'TEXT', example: 'upgrade to 8.2', what: 'The reason, for your colleagues.' },
   ...common,
 } as const satisfies Options;
+
+export const endSilences = 'To end all silences: rediscue silence end\n';

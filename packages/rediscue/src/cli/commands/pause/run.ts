@@ -5,11 +5,12 @@ import { dayAndTime } from '../../../common/local-time.ts';
 import { clean } from '../../../common/text/layout.ts';
 import { endPauses, startPause } from '../../../watch/commands/pauses.ts';
 import type { Pause } from '../../../watch/pauses/files.ts';
+import { pausedThing, pauseText, resumeText } from '../../../watch/pauses/text.ts';
 import { silenceText } from '../../../watch/silences/files.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import { sentences } from '../../sentences.ts';
 import type { pauseOptions, resumeOptions } from './options.ts';
-import { endSilences, pausedThing, pauseText, resumeText } from './show.ts';
+import { endSilences } from './options.ts';
 
 export async function runPause(
   { arguments: [target], options }: Call<typeof pauseOptions>,

@@ -24,5 +24,5 @@ export default defineCommand({
     { command: 'rediscue watch notify https://ntfy.sh/my-topic', what: 'Get messages on your phone.' },
     { command: "rediscue watch notify 'smtp://localhost:25?to=ops@example.com'", what: 'Get e-mails.' },
   ],
-  run: async (call, world) => (await import('./run-notify.ts')).runNotify(call, world),
+  run: async (call, world) => (await import('./run-channels.ts')).runNotify(call, world),
 });

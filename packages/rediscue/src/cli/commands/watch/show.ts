@@ -1,15 +1,9 @@
-import { jsonText } from '../../../common/json-text.ts';
 import { clockTime } from '../../../common/local-time.ts';
 import { clean, plural } from '../../../common/text/layout.ts';
-import type { Agent } from '../../../watch/agent/agent.ts';
-import { unclearOf } from '../../../watch/agent/now.ts';
-import { shardText } from '../../../watch/agent/shard.ts';
-import { statusOf, wrongNow } from '../../../watch/agent/status.ts';
-import { unwatchedOf } from '../../../watch/agent/unwatched.ts';
+import type { WatchStart, WatchState } from '../../../watch/commands/watch.ts';
 import type { News } from '../../../watch/incidents/index.ts';
 import { advice, type Step } from '../../../watch/incidents/step.ts';
 import type { Notice } from '../../../watch/notices/notice.ts';
-import { serverDocument } from '../../../watch/server/api/documents.ts';
 import { incidentDocument } from '../../../watch/server/api/incident-document.ts';
 import { stepLines, unclearText, unwatchedText } from '../incidents/show.ts';
 
@@ -38,49 +32,27 @@ export function newsText({ incidents, notices }: News, json: boolean): string {
 const nextStep = (step: Step | null, indent: string): string =>
   step === null ? '' : `${stepLines(step, indent).join('\n')}\n`;
 
-export function startText(agent: Agent, url: string, isNotifying: boolean, json: boolean): string {
-  const members = [...agent.members];
-  const groups = new Set(members.map(({ planned }) => planned.subject.group));
-  if (json)
-    return `${JSON.stringify({ event: 'started', url, ...shardOf(agent), servers: members.map(({ planned }) => planned.subject) })}\n`;
-  const shard = agent.shard === null ? '' : ` (shard ${shardText(agent.shard)})`;
-  const parts = `${groups.size > 1 ? ` in ${groups.size} groups` : ''}${shard}`;
-  const advice = isNotifying ? '' : 'To get messages, add a channel: rediscue watch notify\n';
-  if (agent.hasNoTarget)
+export function startText(started: WatchStart): string {
+  const { url } = started.document;
+  if (started.hasNoTarget)
     return `? No Redis found yet. Open this page to see how to go on. Ctrl-C stops.\nOpen ${url}\n`;
-  return `${onceText(agent)}\n${watchingText(agent, parts)} Ctrl-C stops.\nOpen ${url}\n${advice}\n`;
+  const hint = started.hasChannels ? '' : 'To get messages, add a channel: rediscue watch notify\n';
+  return `${stateText(started)}\n${watchingText(started)} Ctrl-C stops.\nOpen ${url}\n${hint}\n`;
 }
 
-function watchingText({ members, shard, problem }: Agent, parts: string): string {
-  const [all, unwatched] = [[...members].length, unwatchedOf(members).length];
-  if (all === 0 && (shard === null || problem !== null)) return 'No server is watched yet. Rediscue keeps trying.';
-  return `Watching ${unwatched > 0 ? `${all - unwatched} of ` : ''}${plural(all, 'server')}${parts}.`;
+function watchingText({ document: { servers, shard }, unwatched, problem }: WatchStart): string {
+  const all = servers.length;
+  if (all === 0 && (shard === undefined || problem !== null)) return 'No server is watched yet. Rediscue keeps trying.';
+  const groups = new Set(servers.map(({ group }) => group)).size;
+  const count = `${unwatched.length > 0 ? `${all - unwatched.length} of ` : ''}${plural(all, 'server')}`;
+  return `Watching ${count}${groups > 1 ? ` in ${groups} groups` : ''}${shard ? ` (shard ${shard})` : ''}.`;
 }
 
-const shardOf = ({ shard }: Agent): object => (shard === null ? {} : { shard: shardText(shard) });
-
-export function onceText(agent: Agent): string {
-  const wrong = wrongNow(agent);
+export function stateText({ wrong, unwatched, unclear }: WatchState): string {
   if (wrong.length > 0)
     return (
       wrong.map(({ headline, step }) => `✖ ${clean(headline)}\n${nextStep(step, '  ')}`).join('') +
-      unwatchedText(unwatchedOf(agent.members), wrong)
+      unwatchedText(unwatched, wrong)
     );
-  const unclear = unclearOf(agent);
   return unclear === null ? '✔ Redis is working.\n' : unclearText(unclear);
-}
-
-export function onceDocument(agent: Agent): string {
-  const { rootCauses = [], notChecked = [] } = agent.diagnosis?.report ?? {};
-  const servers = [...agent.members].map(serverDocument);
-  const incidents = agent.open.map(incidentDocument);
-  return jsonText({
-    schema: 1,
-    status: statusOf(agent),
-    ...shardOf(agent),
-    servers,
-    incidents,
-    rootCauses,
-    notChecked,
-  });
 }

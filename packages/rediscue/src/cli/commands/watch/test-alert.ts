@@ -12,5 +12,5 @@ export default defineCommand({
   arguments: [],
   options: testAlertOptions,
   examples: [{ command: 'rediscue watch test-alert', what: 'Test every channel.' }],
-  run: async (call, world) => (await import('./run-test-alert.ts')).runTestAlert(call, world),
+  run: async (call, world) => (await import('./run-channels.ts')).runTestAlert(call, world),
 });

@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { can, projectFolder, World } from '../../../../../../testbed/index.ts';
-import { unitText } from './unit-text.ts';
+import { can, projectFolder, World } from '../../../../../testbed/index.ts';
+import { unitText } from './unit.ts';
 
 test.skipIf(!can('systemd'))('systemd takes the unit, whatever the folders are called', async () => {
   await using world = new World();

@@ -1,4 +1,28 @@
+import { realpathSync } from 'node:fs';
+import { userInfo } from 'node:os';
 import { basename } from 'node:path';
+import type { Context } from '../../common/context.ts';
+import { errors } from '../../common/errors.ts';
+import { printable } from '../../common/printable.ts';
+import { folderOf, type ProjectRequest } from './project.ts';
+
+/** `rediscue watch unit`: a systemd unit that runs this very program, as this user. */
+export function systemdUnit(request: ProjectRequest, context: Context): { text: string; usesNpxCopy: boolean } {
+  const folder = folderAt(folderOf(request, context));
+  const program = realpathSync(process.argv[1] ?? '');
+  const text = unitText({ folder, program, node: process.execPath, user: userInfo().username });
+  return { text, usesNpxCopy: program.includes('/_npx/') };
+}
+
+/** The real path. Throws `cli/bad-value` if there is no such folder, or if a unit can't name it. */
+function folderAt(path: string): string {
+  try {
+    const folder = realpathSync(path);
+    if (!/\p{Cc}/u.test(folder)) return folder;
+  } catch {}
+  const right = 'A folder, without line breaks in its name.';
+  throw errors.badValue({ option: '--project', value: printable(path), right });
+}
 
 interface Unit {
   folder: string;

@@ -1,11 +1,11 @@
-import { hourMs } from '../../../common/duration.ts';
-import type { OwnProblem } from '../../../watch/incidents/index.ts';
-import { asFailure } from '../../failure.ts';
+import { asFailure } from '../../common/as-failure.ts';
+import { hourMs } from '../../common/duration.ts';
+import type { OwnProblem } from '../incidents/index.ts';
 
-/** Without another error for so long, the problem is over. */
+/** Without another error for this long, the problem is over. */
 const calmMs = hourMs;
-/** After an error, no heartbeat is sent for so long: one that repeats may keep every message from being sent. */
-const doubtMs = 15_000;
+/** After an error, no heartbeat is sent for this long: one that repeats may keep every message from being sent. */
+const heartbeatPauseMs = 15_000;
 
 /** Keeps the agent running after an error that nothing handles, and reports it. */
 export class UnhandledErrors implements Disposable {
@@ -25,7 +25,7 @@ export class UnhandledErrors implements Disposable {
   }
 
   get isRecent(): boolean {
-    return Date.now() - this.#lastAt < doubtMs;
+    return Date.now() - this.#lastAt < heartbeatPauseMs;
   }
 
   problems(): OwnProblem[] {

@@ -1,15 +1,15 @@
-import { minuteMs } from '../../../common/duration.ts';
-import type { WatchSettings } from '../../../config/schema/index.ts';
-import type { Agent } from '../../../watch/agent/agent.ts';
-import { type AgentClock, repeat } from '../../../watch/agent/clock.ts';
-import { callInProcess } from '../../../watch/calls/call.ts';
-import type { OwnProblem } from '../../../watch/incidents/index.ts';
-import type { Pauses } from '../../../watch/pauses/index.ts';
-import { AutomaticRuns } from '../../../watch/runs/automatic.ts';
-import { RunTimeline } from '../../../watch/runs/timeline.ts';
-import type { Store } from '../../../watch/store/index.ts';
+import { minuteMs } from '../../common/duration.ts';
+import type { WatchSettings } from '../../config/schema/index.ts';
+import type { Agent } from '../agent/agent.ts';
+import { type AgentClock, repeat } from '../agent/clock.ts';
+import { callInProcess } from '../calls/call.ts';
+import type { OwnProblem } from '../incidents/index.ts';
+import type { Pauses } from '../pauses/index.ts';
+import type { Store } from '../store/index.ts';
+import { AutomaticRuns } from './automatic.ts';
+import { RunTimeline } from './timeline.ts';
 
-interface Given {
+interface RunsOptions {
   folder: string;
   environment: Record<string, string>;
   settings: WatchSettings;
@@ -24,11 +24,14 @@ const everyMs = 5_000;
 const timeoutMs = 30 * minuteMs;
 
 /** Starts the runbooks that the settings allow, and puts all runs of the project into the timeline. */
-export function runsFor({ folder, environment, settings, store, pauses, clock, log }: Given, agent: () => Agent) {
+export function startRuns(
+  { folder, environment, settings, store, pauses, clock, log }: RunsOptions,
+  agent: () => Agent,
+) {
   const stopping = new AbortController();
   const { signal } = stopping;
   const planned = () => [...agent().members].map((member) => member.planned);
-  // It may have helped, or changed which servers there are.
+  // A run may have fixed a fault, or changed which servers there are.
   const timeline = new RunTimeline(folder, store, planned, () => agent().lookAgain());
   const automatic =
     settings.runbooks === undefined

@@ -1,6 +1,6 @@
-import { dayAndTime } from '../../../common/local-time.ts';
-import { clean } from '../../../common/text/layout.ts';
-import type { Pause } from '../../../watch/pauses/files.ts';
+import { dayAndTime } from '../../common/local-time.ts';
+import { clean } from '../../common/text/layout.ts';
+import type { Pause } from './files.ts';
 
 /** What a pause holds back, as the beginning of a sentence. */
 export const pausedThing = ({ only, group }: Pick<Pause, 'only' | 'group'>): string =>
@@ -11,5 +11,3 @@ export const pauseText = ({ until, by, reason, ...pause }: Pause): string =>
   `${clean(by)}${reason === null ? '' : `: ${clean(reason)}`}`;
 
 export const resumeText = (pause: Pick<Pause, 'only' | 'group'>): string => `${pausedThing(pause)} no longer paused.`;
-
-export const endSilences = 'To end all silences: rediscue silence end\n';

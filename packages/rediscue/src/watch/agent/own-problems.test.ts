@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { BusyProblem } from './own-problems.ts';
+import type { OwnProblem } from '../incidents/index.ts';
+import { BusyProblem, followExport } from './own-problems.ts';
 
 function simulated(servers = 5) {
   let [now, own] = [0, 0];
@@ -32,4 +33,19 @@ test('an agent says that it is too slow after a minute of it, and no more once i
 test("diagnoses that don't end count as slowness, and only many servers get the advice to shard", () => {
   expect(simulated(5)(80, 0, true)).toMatchObject([{ next: expect.not.stringContaining('--shard') }]);
   expect(simulated(800)(80, 1)).toMatchObject([{ next: expect.stringContaining('--shard') }]);
+});
+
+test('a failed export is printed at once, and is a problem from the second round until it works again', () => {
+  const problems: OwnProblem[] = [];
+  const printed: string[] = [];
+  const onRound = followExport(problems, (text) => printed.push(text));
+  const counts = [null, 'It refuses.', 'It refuses.', 'It refuses.', null].map((failure) => {
+    onRound(failure);
+    return problems.length;
+  });
+  expect(counts).toEqual([0, 0, 1, 1, 0]);
+  expect(printed).toEqual([
+    "Metrics can't be sent to OpenTelemetry. It refuses.",
+    'Metrics are sent to OpenTelemetry again.',
+  ]);
 });

@@ -1,8 +1,8 @@
 import { hostname } from 'node:os';
-import { ownTime } from '../../../common/own-time.ts';
-import type { OwnProblem } from '../../../watch/incidents/index.ts';
-import { ownDelay } from '../../../watch/probes/own-delay.ts';
-import type { StoreState } from '../../../watch/store/store.ts';
+import { ownTime } from '../../common/own-time.ts';
+import type { OwnProblem } from '../incidents/index.ts';
+import { ownDelay } from '../probes/own-delay.ts';
+import type { StoreState } from '../store/store.ts';
 
 const reasons: Readonly<Record<NonNullable<StoreState['problem']>, string>> = {
   full: 'the disk is full',

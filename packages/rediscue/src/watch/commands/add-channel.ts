@@ -1,42 +1,46 @@
 import { existsSync } from 'node:fs';
 import { mkdir, readFile, realpath, stat } from 'node:fs/promises';
-import { join, posix, resolve } from 'node:path';
+import { join, posix } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { errors } from '../../../common/errors.ts';
-import { jsonText } from '../../../common/json-text.ts';
-import { printable } from '../../../common/printable.ts';
-import { isSystemError, reason } from '../../../common/system-error.ts';
-import { shownOn } from '../../../common/text/layout.ts';
-import { decodeText, unitsOf } from '../../../common/text-file.ts';
-import { writeWhole } from '../../../common/whole-file.ts';
-import { configName, loadConfig } from '../../../config/load.ts';
-import type { NotifySettings } from '../../../config/schema/watch-notify.ts';
-import { entryText, withChannel } from '../../../config/with-channel.ts';
-import { homeOf, prepareHome } from '../../../watch/agent/home.ts';
-import { watchErrors } from '../../../watch/errors.ts';
-import { channelOfUrl, type NewChannel, urlServices } from '../../../watch/notices/channel-of-url.ts';
-import { aroundOf, type Channel, channelsOf } from '../../../watch/notices/channels.ts';
-import { ownerOf } from '../../../watch/store/owner.ts';
-import type { Call, Outcome, World } from '../../command.ts';
-import type { notifyOptions } from './options.ts';
-import { testChannels } from './run-test-alert.ts';
+import type { Context, Progress } from '../../common/context.ts';
+import { errors } from '../../common/errors.ts';
+import { printable } from '../../common/printable.ts';
+import { isSystemError, reason } from '../../common/system-error.ts';
+import { decodeText, unitsOf } from '../../common/text-file.ts';
+import { writeWhole } from '../../common/whole-file.ts';
+import { configName, loadConfig } from '../../config/load.ts';
+import type { NotifySettings } from '../../config/schema/watch-notify.ts';
+import { entryText, withChannel } from '../../config/with-channel.ts';
+import { homeOf, prepareHome } from '../agent/home.ts';
+import { watchErrors } from '../errors.ts';
+import { channelOfUrl, type NewChannel, urlServices } from '../notices/channel-of-url.ts';
+import { aroundOf, type Channel, channelsOf } from '../notices/channels.ts';
+import { ownerOf } from '../store/owner.ts';
+import { folderOf, type ProjectRequest } from './project.ts';
+import { testChannels, testDocument } from './test-alert.ts';
 
-const longestUrl = 8_192;
+interface AddChannelRequest extends ProjectRequest, Progress {
+  /** Default: the one that the URL belongs to. */
+  service?: string | undefined;
+  /** Gives the URL of the webhook. It is called after the rest was checked, so that nobody types a secret in vain. */
+  readUrl(): Promise<string>;
+}
 
-export async function runNotify(call: Call<typeof notifyOptions>, world: World): Promise<Outcome> {
-  const { service, json, project: folder = '.' } = call.options;
+/** `rediscue watch notify`: tests a channel, and adds it to rediscue.yaml if it works. */
+export async function addChannel(request: AddChannelRequest, context: Context) {
+  const { service } = request;
   if (service !== undefined && !urlServices.includes(service))
     throw errors.badValue({
       option: '--service',
       value: printable(service),
       right: `One of ${urlServices.join(', ')}.`,
     });
-  const project = resolve(world.folder, folder);
+  const project = folderOf(request, context);
   const config = await loadConfig(project);
   const [file, entries] = [config?.file ?? configName, config?.settings.watch?.notify ?? []];
-  const added = channelOfUrl(call.arguments[0] ?? (await askForUrl(world)), service);
+  const added = channelOfUrl(await request.readUrl(), service);
   const whole = { ...added.entry, ...(added.secret && { [added.secret.key]: added.secret.value }) };
-  const others = channelsOf([...entries, whole] as NotifySettings, aroundOf(project, world));
+  const others = channelsOf([...entries, whole] as NotifySettings, aroundOf(project, context));
   const channel = others.pop() as Channel;
   const same = others.find(
     (each) => each.service === channel.service && isDeepStrictEqual(each.settings, channel.settings),
@@ -44,34 +48,11 @@ export async function runNotify(call: Call<typeof notifyOptions>, world: World):
   // Nobody gets a test message from a channel that can't be saved.
   const save = same === undefined ? await prepare(project, file, added) : null;
 
-  const { status, lines, channels } = await testChannels([same ?? channel], world);
-  const secretFile = status === 0 && save !== null ? await save() : null;
-  const isAdded = status === 0 && save !== null;
-  if (json) return { status, stdout: jsonText({ schema: 1, ...channels[0], isAdded, file, secretFile }) };
-  if (status !== 0) lines.push('  Nothing was saved.');
-  else if (!isAdded) lines.push(`  It is in ${file} already.`);
-  else
-    lines.push(`  Added to ${file}.`, ...(secretFile ? [`  Its secret is in ${secretFile}, which Git ignores.`] : []));
-  if (status === 0) lines.push('  Check that the message arrived: some services accept what they never show.');
-  if (isAdded) {
-    const isRunning = ownerOf(homeOf(project)) !== null;
-    lines.push(
-      '',
-      isRunning ? '! Restart `rediscue watch`, so that it uses this channel.' : 'Next step: rediscue watch',
-    );
-  }
-  return { status, stdout: shownOn(world.stdout, `${lines.join('\n')}\n`) };
-}
-
-async function askForUrl(world: World): Promise<string> {
-  const piped = world.stdin?.() ?? null;
-  if (piped === null) return (await world.askSecret('URL of the webhook:')) ?? '';
-  let bytes = Buffer.alloc(0);
-  for await (const chunk of piped) {
-    bytes = Buffer.concat([bytes, chunk]);
-    if (bytes.length > longestUrl) throw watchErrors.channelUrl({ why: 'it is longer than 8 KiB' });
-  }
-  return decodeText(bytes).text;
+  const { tests, hasPassed } = await testChannels([same ?? channel], request, context);
+  const isAdded = hasPassed && save !== null;
+  const secretFile = isAdded ? await save() : null;
+  const document = { schema: 1, ...tests.map(testDocument)[0], isAdded, file, secretFile };
+  return { document, tests, hasPassed, needsRestart: isAdded && ownerOf(homeOf(project)) !== null };
 }
 
 /** Checks that the settings can take the channel. What it returns saves it, and gives the path of its secret. */
@@ -107,7 +88,7 @@ async function prepare(
   return () => save().catch(notWritten);
 }
 
-/** From the project's folder. Another channel's secret is never replaced. */
+/** Relative to the project's folder. Another channel's secret is never replaced. */
 function freePath(project: string, service: string): string {
   const pathOf = (count: number) =>
     posix.join('.rediscue/watch/secrets', count === 1 ? service : `${service}-${count}`);

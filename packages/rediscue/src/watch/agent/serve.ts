@@ -1,30 +1,17 @@
 import { resolve } from 'node:path';
-import { errors } from '../../../common/errors.ts';
-import { printable } from '../../../common/printable.ts';
-import type { WatchSettings } from '../../../config/schema/index.ts';
-import { channelsOf } from '../../../watch/notices/channels.ts';
-import { acknowledgeRoutes } from '../../../watch/server/acknowledge-routes.ts';
-import { alertsRoutes } from '../../../watch/server/api/alerts-routes.ts';
-import { backupRoutes } from '../../../watch/server/api/backup-routes.ts';
-import { procedureRoutes } from '../../../watch/server/api/procedure-routes.ts';
-import { reportRoutes } from '../../../watch/server/api/report-routes.ts';
-import { apiRoutes } from '../../../watch/server/api/routes.ts';
-import { runsRoutes } from '../../../watch/server/api/runs-routes.ts';
-import { dashboardRoutes } from '../../../watch/server/dashboard/assets.ts';
-import { liveRoute } from '../../../watch/server/dashboard/live.ts';
-import { type AgentServer, createServer } from '../../../watch/server/index.ts';
-import { monitoringRoutes } from '../../../watch/server/monitoring-routes.ts';
-import type { Assembled } from './assemble.ts';
-
-const defaultPort = 7379;
-
-/** What the command line says beats rediscue.yaml. */
-export function portOf(given: string | undefined, { port = defaultPort }: WatchSettings): number {
-  if (given === undefined) return port;
-  if (!/^\d{1,5}$/.test(given) || Number(given) > 65_535)
-    throw errors.badValue({ option: '--port', value: printable(given), right: 'A port from 0 to 65535.' });
-  return Number(given);
-}
+import { channelsOf } from '../notices/channels.ts';
+import { acknowledgeRoutes } from '../server/acknowledge-routes.ts';
+import { alertsRoutes } from '../server/api/alerts-routes.ts';
+import { backupRoutes } from '../server/api/backup-routes.ts';
+import { procedureRoutes } from '../server/api/procedure-routes.ts';
+import { reportRoutes } from '../server/api/report-routes.ts';
+import { apiRoutes } from '../server/api/routes.ts';
+import { runsRoutes } from '../server/api/runs-routes.ts';
+import { dashboardRoutes } from '../server/dashboard/assets.ts';
+import { liveRoute } from '../server/dashboard/live.ts';
+import { type AgentServer, createServer } from '../server/index.ts';
+import { monitoringRoutes } from '../server/monitoring-routes.ts';
+import type { AgentParts } from './assemble.ts';
 
 /** The agent's web server. */
 export function serve(
@@ -45,7 +32,7 @@ export function serve(
     around,
     runs,
     reports,
-  }: Assembled,
+  }: AgentParts,
   port: number,
   log: (text: string) => void,
 ): Promise<AgentServer> {

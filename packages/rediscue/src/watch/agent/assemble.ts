@@ -1,48 +1,47 @@
 import { join, resolve } from 'node:path';
-import { parseDuration } from '../../../common/duration.ts';
-import { isRediscueError } from '../../../common/errors.ts';
-import { channelsOfPerson } from '../../../config/channel-names.ts';
-import { refuseNearMiss } from '../../../config/refuse-near-miss.ts';
-import type { WatchSettings } from '../../../config/schema/index.ts';
-import type { ScheduleSettings } from '../../../config/schema/watch-schedule.ts';
-import { Agent } from '../../../watch/agent/agent.ts';
-import { agentClock } from '../../../watch/agent/clock.ts';
-import { prepareHome, takeAcknowledged } from '../../../watch/agent/home.ts';
-import type { Surroundings } from '../../../watch/agent/options.ts';
-import { Session } from '../../../watch/agent/session.ts';
-import { type Shard, shardText } from '../../../watch/agent/shard.ts';
-import { BackupDesk } from '../../../watch/backups/desk.ts';
-import { Deployments } from '../../../watch/deployments/index.ts';
-import type { News, OwnProblem } from '../../../watch/incidents/index.ts';
-import { Logs } from '../../../watch/logs/index.ts';
-import { type Around, aroundOf, channelsOf } from '../../../watch/notices/channels.ts';
-import type { Notice } from '../../../watch/notices/notice.ts';
-import { Notices } from '../../../watch/notices/queue.ts';
-import { OnCall } from '../../../watch/on-call/index.ts';
-import { AcknowledgeLinks } from '../../../watch/on-call/links.ts';
-import { Rota } from '../../../watch/on-call/rota.ts';
-import { Pauses } from '../../../watch/pauses/index.ts';
-import type { ProcedureDesk } from '../../../watch/procedure/index.ts';
-import { ReportDesk } from '../../../watch/reports/desk.ts';
-import { ProjectRuns } from '../../../watch/runs/project-runs.ts';
-import { scheduleOf } from '../../../watch/schedule/index.ts';
-import { backupTasks } from '../../../watch/schedule/tasks.ts';
-import { tokenIn } from '../../../watch/server/token.ts';
-import { KeySamples } from '../../../watch/servers/key-sample.ts';
-import { Silences } from '../../../watch/silences/index.ts';
-import { openStore, type Store } from '../../../watch/store/index.ts';
-import { notifiedEvent } from '../../../watch/timeline/notified.ts';
-import type { World } from '../../command.ts';
-import { pauseText, resumeText } from '../pause/show.ts';
-import { journalOf } from './journal.ts';
+import type { Context } from '../../common/context.ts';
+import { parseDuration } from '../../common/duration.ts';
+import { isRediscueError } from '../../common/errors.ts';
+import { channelsOfPerson } from '../../config/channel-names.ts';
+import { refuseNearMiss } from '../../config/refuse-near-miss.ts';
+import type { WatchSettings } from '../../config/schema/index.ts';
+import type { ScheduleSettings } from '../../config/schema/watch-schedule.ts';
+import { BackupDesk } from '../backups/desk.ts';
+import { Deployments } from '../deployments/index.ts';
+import type { News, OwnProblem } from '../incidents/index.ts';
+import { Logs } from '../logs/index.ts';
+import { stackSources } from '../logs/sources.ts';
+import { type Around, aroundOf, channelsOf } from '../notices/channels.ts';
+import { storedJournal } from '../notices/journal.ts';
+import type { Notice } from '../notices/notice.ts';
+import { Notices } from '../notices/queue.ts';
+import { OnCall } from '../on-call/index.ts';
+import { AcknowledgeLinks } from '../on-call/links.ts';
+import { Rota } from '../on-call/rota.ts';
+import { Pauses } from '../pauses/index.ts';
+import { pauseText, resumeText } from '../pauses/text.ts';
+import type { ProcedureDesk } from '../procedure/index.ts';
+import { ReportDesk } from '../reports/desk.ts';
+import { ProjectRuns } from '../runs/project-runs.ts';
+import { startRuns } from '../runs/start-runs.ts';
+import { scheduleOf } from '../schedule/index.ts';
+import { backupTasks } from '../schedule/tasks.ts';
+import { tokenIn } from '../server/token.ts';
+import { KeySamples } from '../servers/key-sample.ts';
+import { Silences } from '../silences/index.ts';
+import { openStore, type Store } from '../store/index.ts';
+import { notifiedEvent } from '../timeline/notified.ts';
+import { Agent } from './agent.ts';
+import { agentClock } from './clock.ts';
+import { prepareHome, takeAcknowledged } from './home.ts';
+import type { Surroundings } from './options.ts';
 import { BusyProblem, StoreProblem } from './own-problems.ts';
-import { runsFor } from './runs.ts';
-import { settingsOf } from './settings.ts';
-import { stackLogs } from './stack-logs.ts';
-import { withStandIn } from './stand-in.ts';
+import { Session } from './session.ts';
+import { settingsOf, withFallback } from './session-fallback.ts';
+import { type Shard, shardText } from './shard.ts';
 
-interface Request {
-  project: string | undefined;
+interface AssembleRequest {
+  project?: string | undefined;
   targets: readonly string[];
   shard?: Shard | null;
   waitsForTarget?: boolean;
@@ -51,8 +50,8 @@ interface Request {
   moreProblems?: () => OwnProblem[];
 }
 
-/** Everything that watches, not yet started. */
-export interface Assembled {
+/** The agent, which is not started yet, and all that works with it. */
+export interface AgentParts {
   agent: Agent;
   store: Store;
   notices: Notices;
@@ -63,9 +62,9 @@ export interface Assembled {
   backups: BackupDesk;
   keySamples: KeySamples;
   reports: ReportDesk;
-  /** Null: nobody is said to depend on Redis, and no procedure is followed. */
+  /** Null: the settings have neither dependents nor a procedure. */
   procedure: ProcedureDesk | null;
-  /** By which people acknowledge without a login; null: there are none. */
+  /** They let people acknowledge an incident without a login. Null: there is no rota, or no URL. */
   links: AcknowledgeLinks | null;
   settings: WatchSettings;
   around: Around;
@@ -74,24 +73,24 @@ export interface Assembled {
   /** What else is wrong with the agent's own work. */
   problems: OwnProblem[];
   home: string;
-  /** Ends all of it; what waits is kept. */
+  /** Stops all parts. Messages that were not sent yet are kept. */
   end(): Promise<void>;
 }
 
 /** `surroundings` are the real ones, except in a simulation. */
-export async function assemble(
-  { project, targets, shard = null, waitsForTarget = false, onNews, log, moreProblems = () => [] }: Request,
-  world: World,
-  { session = withStandIn(new Session()), clock = agentClock, ...surroundings }: Partial<Surroundings> = {},
-): Promise<Assembled> {
-  const folder = resolve(world.folder, project ?? '.');
+export async function assembleAgent(
+  { project, targets, shard = null, waitsForTarget = false, onNews, log, moreProblems = () => [] }: AssembleRequest,
+  context: Pick<Context, 'folder' | 'environment'>,
+  { session = withFallback(new Session()), clock = agentClock, ...surroundings }: Partial<Surroundings> = {},
+): Promise<AgentParts> {
+  const folder = resolve(context.folder, project ?? '.');
   const environment = Object.fromEntries(
-    Object.entries(world.environment).filter((each): each is [string, string] => each[1] !== undefined),
+    Object.entries(context.environment).filter((each): each is [string, string] => each[1] !== undefined),
   );
   const all = await settingsOf(session, { folder, environment });
   const settings = all.watch ?? {};
   for (const text of targets) refuseNearMiss(text, Object.keys(all.targets ?? {}));
-  const around = aroundOf(folder, world);
+  const around = aroundOf(folder, context);
   const home = await prepareHome(folder);
   const store = await openWhenFree(home, clock, log);
   const { quietHours = null, silences = [], every } = settings;
@@ -107,7 +106,13 @@ export async function assemble(
       : new AcknowledgeLinks({ key: await tokenIn(join(home, 'token')), site, people });
   const rota = settings.onCall && new Rota(settings.onCall);
   const notices = new Notices({
-    ...{ channels: channelsOf(settings.notify ?? [], around), journal: await journalOf(store), quietHours, log, clock },
+    ...{
+      channels: channelsOf(settings.notify ?? [], around),
+      journal: await storedJournal(store),
+      quietHours,
+      log,
+      clock,
+    },
     silences: () => [...silences, ...pauses.silences, ...silenced.current],
     ...(rota && { onCall: (at) => rota.at(at).order }),
     acknowledgeLink: (person, incident) => links?.make(person, incident, clock.now()) ?? null,
@@ -118,10 +123,10 @@ export async function assemble(
     notices.reconsider();
     for (const text of [...begun.map(pauseText), ...ended.map(resumeText)]) log(text);
   };
-  /** What several agents would say alike. */
-  const named = <T extends { headline: string }>(about: T): T =>
+  /** Without the shard, the messages of several agents would look the same. */
+  const withShard = <T extends { headline: string }>(about: T): T =>
     shard === null ? about : { ...about, headline: `Shard ${shardText(shard)}: ${about.headline}` };
-  const tell = (notice: Notice) => notices.tell(named(notice));
+  const tell = (notice: Notice) => notices.tell(withShard(notice));
   const planned = settings.schedule && scheduleOfShard(settings.schedule, shard);
   const schedule =
     planned === undefined
@@ -139,9 +144,9 @@ export async function assemble(
           log,
           clock,
         });
-  const automatic = runsFor({ folder, environment, settings, store, pauses, clock, log }, () => agent);
+  const automatic = startRuns({ folder, environment, settings, store, pauses, clock, log }, () => agent);
   const logs = new Logs({
-    ...{ store, folder, environment, clock, others: () => stackLogs(folder) },
+    ...{ store, folder, environment, clock, others: () => stackSources(folder) },
     seen: () => ({ diagnosis: agent.diagnosis, planned: [...agent.members].map(({ planned: each }) => each) }),
   });
   await logs.start();
@@ -154,7 +159,7 @@ export async function assemble(
   const procedure =
     settings.dependents === undefined && settings.procedure === undefined
       ? null
-      : new (await import('../../../watch/procedure/index.ts')).ProcedureDesk({
+      : new (await import('../procedure/index.ts')).ProcedureDesk({
           ...{ home, store, notices, clock, link, log, agent: () => agent },
           dependents: settings.dependents ?? {},
           procedure: settings.procedure ?? null,
@@ -176,7 +181,7 @@ export async function assemble(
     everyMs: every === undefined ? null : parseDuration(every),
     savesCommands: settings.saveCommands ?? true,
     samples: settings.sample ?? false,
-    // Several agents would all say the same of them.
+    // Only the first shard checks apps: all shards would report the same.
     applications: shard === null || shard.number === 1 ? (settings.applications ?? []) : [],
     link,
     dependentsOn: (names) => procedure?.dependentsOn(names) ?? [],
@@ -184,7 +189,7 @@ export async function assemble(
     backups: () => backups.listing(),
     takeAcknowledged: () => takeAcknowledged(home),
     onCall: settings.onCall === undefined ? null : new OnCall(settings.onCall, notices),
-    problems: () => [...problems, ...ownProblems(), ...automatic.problems(), ...moreProblems()].map(named),
+    problems: () => [...problems, ...ownProblems(), ...automatic.problems(), ...moreProblems()].map(withShard),
   });
   const runs = new ProjectRuns({
     ...{ folder, environment, report: () => agent.diagnosis?.report ?? null },
@@ -218,7 +223,7 @@ export async function assemble(
 }
 
 /** A reader that hangs can keep the file locked. Each attempt waits five seconds. */
-async function openWhenFree(home: string, clock: Surroundings['clock'], log: Request['log']): Promise<Store> {
+async function openWhenFree(home: string, clock: Surroundings['clock'], log: AssembleRequest['log']): Promise<Store> {
   for (let attempt = 1; ; attempt += 1)
     try {
       return await openStore(home, clock);
@@ -228,14 +233,14 @@ async function openWhenFree(home: string, clock: Surroundings['clock'], log: Req
     }
 }
 
-/** The first one runs what has to run once; each sends summaries of its own servers. */
+/** Only the first shard runs tasks. Each shard sends summaries of its own servers. */
 const scheduleOfShard = ({ summary, timeZone, ...tasks }: ScheduleSettings, shard: Shard | null): ScheduleSettings => ({
   ...(shard === null || shard.number === 1 ? tasks : {}),
   ...(summary && { summary }),
   ...(timeZone && { timeZone }),
 });
 
-function problemsOf(store: Store, schedule: Assembled['schedule'], now: () => number, agent: () => Agent) {
+function problemsOf(store: Store, schedule: AgentParts['schedule'], now: () => number, agent: () => Agent) {
   const [ofStore, ofProcess] = [new StoreProblem(), new BusyProblem()];
   return () => [
     ...ofProcess.at(now(), { servers: [...agent().members].length, isBehind: agent().isBehind }),

@@ -1,18 +1,16 @@
-import type { FoundTarget, FoundTargets } from '../../../config/write.ts';
-import type { DeclaredTarget } from '../../../diagnose/files/project/index.ts';
-import type { FilePlace } from '../../../facts/index.ts';
-import { buildTarget, partsOfTarget } from '../../../redis/target/index.ts';
+import type { FoundTarget, FoundTargets } from '../config/write.ts';
+import type { FilePlace } from '../facts/index.ts';
+import { buildTarget, partsOfTarget } from '../redis/target/index.ts';
+import type { DeclaredTarget } from './files/project/index.ts';
+import { isLive } from './is-live.ts';
 
-/** What the project declares, as settings without secrets; and what cannot be written down, with the reason. */
-export function findTargets(
-  declared: readonly DeclaredTarget[],
-  isLive: (one: DeclaredTarget) => boolean,
-): FoundTargets {
+/** The project's targets as settings without secrets, and those that are left out, with the reason. */
+export function targetsToWrite(declared: readonly DeclaredTarget[]): FoundTargets {
   const found: FoundTargets = { targets: [], leftOut: [], areComments: false };
   for (const one of declared) {
     const { fact } = one.target;
     const declaredIn = fact.sources.flatMap(({ place }) => place ?? []);
-    const why = reasonAgainst(one, isLive);
+    const why = reasonAgainst(one);
     if (why !== null) {
       // Targets in the file win over all others: with them, the faulty declaration would no longer be checked.
       if (isLive(one) && !isFallback(one)) found.areComments = true;
@@ -20,11 +18,11 @@ export function findTargets(
       continue;
     }
     const settings = settingsOf(one);
-    const twin = found.targets.find((other) => JSON.stringify(other.settings) === JSON.stringify(settings));
-    if (twin)
-      twin.declaredIn.push(
+    const duplicate = found.targets.find((other) => JSON.stringify(other.settings) === JSON.stringify(settings));
+    if (duplicate)
+      duplicate.declaredIn.push(
         ...declaredIn.filter(
-          (place) => !twin.declaredIn.some((known) => known.file === place.file && known.line === place.line),
+          (place) => !duplicate.declaredIn.some((known) => known.file === place.file && known.line === place.line),
         ),
       );
     else
@@ -39,8 +37,8 @@ export function findTargets(
   return found;
 }
 
-/** A wrong declaration is not made right by a copy in another place: it is found as long as the application has it. */
-function reasonAgainst(one: DeclaredTarget, isLive: (one: DeclaredTarget) => boolean): string | null {
+/** Why a target isn't written. A wrong declaration is not copied: it has to be fixed where the app reads it. */
+function reasonAgainst(one: DeclaredTarget): string | null {
   const { fact } = one.target;
   if (!isLive(one)) return one.variant === null ? 'it is for another environment' : `it is for ${one.variant}`;
   if (isFallback(one)) return 'it is only a default in the source code';
@@ -50,7 +48,7 @@ function reasonAgainst(one: DeclaredTarget, isLive: (one: DeclaredTarget) => boo
 }
 
 const sourceFile = /\.(?:[cm]?[jt]sx?|py|rb|php|go|java|kt)$/;
-/** Nothing but defaults in sources says so. */
+/** Only a default in source code declares it. */
 const isFallback = ({ target: { fact } }: DeclaredTarget): boolean =>
   fact.sources.length > 0 && fact.sources.every(({ place }) => place !== null && sourceFile.test(place.file));
 
@@ -108,7 +106,7 @@ function noteOf({ target, consumers }: DeclaredTarget, settings: Settings): stri
 const placeOf = (place: FilePlace | null | undefined): string =>
   place ? `${place.file}${place.line === undefined ? '' : `:${place.line}`}` : 'the environment';
 
-/** After its use, or the server that the files declare, or what it is. */
+/** An unused name, from its use, its server or its kind. */
 function freeName({ target, server }: DeclaredTarget, taken: readonly FoundTarget[]): string {
   const kind = target.fact.kind === 'server' || target.fact.kind === 'unix' ? 'redis' : target.fact.kind;
   const wanted =
