@@ -12,7 +12,9 @@ import type { VerifyReport } from './contract.ts';
 import { verifyErrors } from './errors.ts';
 import { findSubject, type SubjectRequest } from './find-subject.ts';
 import { type LeftOutChecks, type VerifyOptions, verify } from './run.ts';
-import { smokeChecks } from './smoke/index.ts';
+import smokeApp from './smoke/app.ts';
+import smokeMetrics from './smoke/metrics.ts';
+import smokeRedis from './smoke/redis.ts';
 import type { Subject } from './subject.ts';
 
 interface VerifyRequest extends SubjectRequest {
@@ -37,6 +39,9 @@ export interface VerifyPlan {
 }
 
 type VerifyContext = Context & Progress & Questions;
+
+/** The checks of a typical health script. Each runs, even after another has failed. */
+const smokeChecks: readonly VerifyCheck[] = [smokeRedis, smokeApp, smokeMetrics];
 
 /** `rediscue verify`. It asks before any check that disturbs the app. */
 export async function verifyEnvironment(

@@ -5,7 +5,7 @@ import type { Call, Outcome, World } from '../command.ts';
 import { withVerdict } from '../run/guarded.ts';
 import { sentences } from '../sentences.ts';
 import type { failoverOptions } from './options.ts';
-import { proofs } from './proofs.ts';
+import { acceptanceLines } from '../check-report.ts';
 import { sentence } from './sentence.ts';
 import { waitLines } from './wait-text.ts';
 
@@ -26,7 +26,7 @@ export async function runFailover(
     sentences([sentence(answer), ...waitLines(document.clients)].join('\n'), world.stdout),
     ...document.problems.map((problem) => `- ${problem}`),
     '',
-    ...proofs(document.proved, world.stdout),
+    ...acceptanceLines(document.proved, world.stdout),
   ];
   const stdout = json ? jsonText(document) : `${lines.join('\n')}\n`;
   return withVerdict({ status: isHealthy ? 0 : 1, stdout }, verdict);

@@ -5,7 +5,7 @@ import { stackCommand } from '../../stack/command-text.ts';
 import type { HostAdvice } from '../../stack/contract.ts';
 import type { Stack } from '../../stack/stack.ts';
 import type { Terminal } from '../command.ts';
-import { proofs } from './proofs.ts';
+import { acceptanceLines } from '../check-report.ts';
 import { overviewLines } from './status-text.ts';
 
 /** What `up` prints when the stack runs. */
@@ -37,7 +37,7 @@ export function upText(
     ...nextSteps(shown),
     ...adviceText(document.host, terminal),
     '',
-    ...proofs(proved, terminal, { before: contents(stack), after: `TLS is ${stack.tls ? 'on' : 'off'}.` }),
+    ...acceptanceLines(proved, terminal, { before: contents(stack), after: `TLS is ${stack.tls ? 'on' : 'off'}.` }),
   ];
   return `${text.join('\n')}\n`;
 }

@@ -8,8 +8,8 @@ export default defineCommand({
     'Recovery time: from reading the first byte of the backup until a server on this machine answers with all ' +
       'keys. Data loss: everything written after the backup or, with `rediscue archive`, after the last recorded ' +
       'write.',
-    'If `rediscue archive` continues from the backup, the drill then restores to the end of the archive too. If there is ' +
-      'not enough memory for that, it says so.',
+    'If `rediscue archive` continues from the backup, the drill then restores to the end of the archive too. If ' +
+      'there is not enough memory for that, it says so.',
     'The results are saved in the store under drills/, also when a drill fails. After a successful drill, the ' +
       'backup counts as verified.',
   ],
