@@ -1,8 +1,8 @@
 import { jsonText } from '../common/json-text.ts';
-import { type CheckReport, failuresOf } from '../redis/checks/check.ts';
-import type { Verdict } from '../run/guard/after.ts';
 import { clean, plural, wrap } from '../common/text/layout.ts';
 import { painter } from '../common/text/paint.ts';
+import { type CheckReport, failuresOf } from '../redis/checks/check.ts';
+import type { Verdict } from '../run/guard/after.ts';
 import type { CheckResult } from '../stack/contract.ts';
 import type { Outcome, Terminal } from './command.ts';
 import { withVerdict } from './run/guarded.ts';
@@ -48,7 +48,9 @@ export function acceptanceLines(
 
 /** The checks of TLS and of the proxy aren't counted: the lines around say whether the stack has them. */
 function skippedText(results: readonly CheckResult[]): string {
-  const skipped = results.filter(({ id, outcome }) => outcome === 'left-out' && !['tls-required', 'proxy'].includes(id));
+  const skipped = results.filter(
+    ({ id, outcome }) => outcome === 'left-out' && !['tls-required', 'proxy'].includes(id),
+  );
   const reasons = [...new Set(skipped.map(({ said }) => clean(said)))];
   return reasons.length === 0 ? '' : ` ${skipped.length} skipped: ${reasons.join('; ')}.`;
 }

@@ -117,7 +117,8 @@ describe.skipIf(!can('chromium') && !process.env.CI)(`a real browser (${capabili
 
       const typed = [{ open: '/leaves' }, { fill: { Password: '$PASSWORD' } }];
       await expect(arrive(password, { login: typed })).rejects.toMatchObject({
-        message: `The user anna can't log in. ` + `The password or token would go to ${app.elsewhere}, which isn't your app.`,
+        message:
+          `The user anna can't log in. ` + `The password or token would go to ${app.elsewhere}, which isn't your app.`,
         hint: expect.stringContaining(`set \`verify.loginOrigin: ${app.elsewhere}\``),
       });
       await arrive(password, { login: typed, loginOrigin: app.elsewhere });

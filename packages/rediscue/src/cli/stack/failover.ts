@@ -1,11 +1,11 @@
 import { jsonText } from '../../common/json-text.ts';
 import { type FailoverPlan, failOverStack } from '../../verify/commands/stack-failover.ts';
 import { asking } from '../callbacks.ts';
+import { acceptanceLines } from '../check-report.ts';
 import type { Call, Outcome, World } from '../command.ts';
 import { withVerdict } from '../run/guarded.ts';
 import { sentences } from '../sentences.ts';
 import type { failoverOptions } from './options.ts';
-import { acceptanceLines } from '../check-report.ts';
 import { sentence } from './sentence.ts';
 import { waitLines } from './wait-text.ts';
 

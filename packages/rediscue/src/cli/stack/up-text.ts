@@ -4,8 +4,8 @@ import type { StartedStack } from '../../run/commands/stack/up.ts';
 import { stackCommand } from '../../stack/command-text.ts';
 import type { HostAdvice } from '../../stack/contract.ts';
 import type { Stack } from '../../stack/stack.ts';
-import type { Terminal } from '../command.ts';
 import { acceptanceLines } from '../check-report.ts';
+import type { Terminal } from '../command.ts';
 import { overviewLines } from './status-text.ts';
 
 /** What `up` prints when the stack runs. */

@@ -5,7 +5,8 @@ export default defineCommand({
   name: 'drill failover',
   what: 'Fail over, and measure the outage and lost writes.',
   details: [
-    'It kills the primary of the local stack. With --target, servers elsewhere fail over as planned: ' + 'nothing is killed.',
+    'It kills the primary of the local stack. With --target, servers elsewhere fail over as planned: ' +
+      'nothing is killed.',
     'Test clients write to every node during the drill. It measures how long no node accepted writes, how many ' +
       'acknowledged writes were lost, whether two nodes ever accepted writes at once, and when all servers were ' +
       'healthy again. Exit status 1 means that one of these went wrong.',

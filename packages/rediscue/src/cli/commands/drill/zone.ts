@@ -13,7 +13,9 @@ export default defineCommand({
   arguments: [
     {
       name: 'ZONE',
-      what: 'What to cut off: a zone of `drills.zones`, hosts or servers. In the local stack: its primary. ' + 'Default: the primary.',
+      what:
+        'What to cut off: a zone of `drills.zones`, hosts or servers. In the local stack: its primary. ' +
+        'Default: the primary.',
       many: true,
     },
   ],
