@@ -3,14 +3,12 @@ import { isBlocking, isOrdinary, isRead, isRepeatable, isSubscribing, nameOf } f
 import { disabled, mayHaveRun, RedisUnavailable } from '../breaker/unavailable.ts';
 import { type AroundCommand, type ClientAdapter, isScript, type Words } from '../clients/adapter.ts';
 import { isBatch, markAsRun, transaction } from '../clients/batches.ts';
-import type { ClientConnection } from '../clients/connection.ts';
-import { within } from '../common/within.ts';
+import type { ClientConnection, Subscriber } from '../clients/connection.ts';
+import { TimeOver, within } from '../common/within.ts';
 import { isDisconnection, isReply, isServerWording } from '../faults/origin.ts';
 import { flag } from '../flags.ts';
 import { ConnectionState, type Context } from './connection-state.ts';
 import { Deadlines } from './deadlines.ts';
-import { startHeartbeat } from './heartbeat.ts';
-import { mayHaveWritten } from './outcome.ts';
 import { answeredAt, timing } from './timing.ts';
 
 export interface ProtectOptions {
@@ -34,6 +32,19 @@ export interface ProtectOptions {
 
 type Send = () => Promise<unknown>;
 
+/** Whether a command, a script or a batch may have changed data although it has failed like this. */
+function mayHaveWritten(words: Words, error: unknown): boolean {
+  if (isRead(words) || isSubscribing(words)) return false;
+  if (mayHaveRun(error)) return true;
+  // A script may have written before it failed, and may word its error as the server does.
+  if (isScript(words)) return isReply(error) && !(error as Error).message.startsWith('NOSCRIPT No matching script');
+  if (!isBatch(words) || isTransaction(words)) return false;
+  // The other commands of a pipeline are executed when one fails, or doesn't fit into the client's queue.
+  return !isDisconnection(error);
+}
+
+const isTransaction = (words: Words): boolean => nameOf(words.slice(1)) === transaction[1];
+
 /** One call of the application, which may take several attempts. */
 interface Call {
   readonly words: Words;
@@ -51,6 +62,33 @@ const flagMs = 250;
 /** So long a command that has failed waits for its cause. */
 const namedMs = 300;
 const connectedMs = 50;
+
+const longestPauseMs = 2500;
+
+/**
+ * A subscriber only listens, so it would never notice that its connection is dead. A PING now and then shows that: the
+ * breaker finds the cause of a missing answer and replaces the connection, and the client subscribes again.
+ */
+function startHeartbeat(adapter: ClientAdapter, connection: ClientConnection, deadlineMs: number): void {
+  let isRunning = false;
+  const check = ({ ping, reconnect }: Subscriber) =>
+    within(deadlineMs, ping()).catch((error) => {
+      if (error instanceof TimeOver) reconnect?.();
+    });
+  const beat = async () => {
+    // A timer would keep a closed client in memory.
+    isRunning = adapter.isOpen;
+    if (!isRunning) return;
+    if (adapter.isReady) await Promise.all(connection.subscribers.map(check));
+    wait();
+  };
+  const wait = () => {
+    isRunning = true;
+    setTimeout(beat, Math.min(deadlineMs / 2, longestPauseMs)).unref();
+  };
+  connection.onReady(() => isRunning || wait());
+  wait();
+}
 
 /** Sends the commands of one client: at once while all is well, and carefully when it isn't. */
 export class Protection {

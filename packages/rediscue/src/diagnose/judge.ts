@@ -1,3 +1,4 @@
+import { plural } from '../common/plural.ts';
 import { neverConnected } from '../facts/connection-state.ts';
 import type { Facts, NotChecked } from '../facts/index.ts';
 import { appState, unclearInLog } from './app-state.ts';
@@ -16,7 +17,6 @@ import { closedToUs, isOfWatchedApp, isOnlyClosedToUs, withoutContradicted } fro
 import { isOutOfTime, unanswered } from './unanswered.ts';
 import { unseen } from './unseen.ts';
 import { doubted, unusable } from './unusable.ts';
-import { usersLeftOut } from './users-left-out.ts';
 import { projectView } from './view.ts';
 
 interface JudgedRoot {
@@ -35,6 +35,23 @@ export interface Judgement {
   roots: JudgedRoot[];
   findings: { finding: JudgedFinding; explainedBy: JudgedFinding | null }[];
   notChecked: NotChecked[];
+}
+
+/** Users of a server with many, whose rules were not asked for. */
+function usersLeftOut({ targets }: ProjectView): NotChecked[] {
+  const counts = new Map(
+    targets.flatMap(({ endpoints }) => endpoints.map((at) => [at.subject, at.get('acl')?.usersLeftOut ?? 0] as const)),
+  );
+  return [...counts].flatMap(([subject, count]) =>
+    count === 0
+      ? []
+      : [
+          {
+            what: `${plural(count, 'ACL user')} of ${subject}`,
+            why: 'only the first 200 are checked, to keep it quick',
+          },
+        ],
+  );
 }
 
 /** Same facts, same verdict: finds, explains, and chooses the root causes. Pure. */

@@ -8,10 +8,47 @@ import { Page } from '../../parts/loaded.tsx';
 import { ProblemText } from '../../parts/problem.tsx';
 import { Channels } from './channels.tsx';
 import { Held } from './held.tsx';
-import { QuietHours } from './quiet-hours.tsx';
 
 const titles = { page: 'Wakes somebody', ticket: 'Can wait for the morning', log: 'Only logged' } as const;
 const firstShown = 5;
+
+/** How far into the day it is, in percent. */
+function share(time: string): number {
+  const [hours = 0, minutes = 0] = time.split(':').map(Number);
+  return (100 * (hours + minutes / 60)) / 24;
+}
+
+/** When messages are sent that can wait. */
+function QuietHours({ quiet }: { quiet: NonNullable<Alerts['quietHours']> }) {
+  const [start, end] = [share(quiet.to), share(quiet.from)];
+  const bars =
+    start < end
+      ? [[start, end]]
+      : [
+          [0, end],
+          [start, 100],
+        ];
+  return (
+    <>
+      <div class="hours" aria-hidden="true">
+        <span>Urgent</span>
+        <div>
+          <i style="left:0;right:0" />
+        </div>
+        <span>Others</span>
+        <div>
+          {bars.map(([from = 0, to = 0]) => (
+            <i key={from} style={`left:${from}%;right:${100 - to}%`} />
+          ))}
+        </div>
+      </div>
+      <p class="dim">
+        Quiet from {quiet.from} to {quiet.to}
+        {quiet.timeZone !== null && ` (${quiet.timeZone})`}
+      </p>
+    </>
+  );
+}
 
 /** Who gets which alerts, and what holds them back. */
 export function AlertsPage() {

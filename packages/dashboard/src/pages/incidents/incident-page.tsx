@@ -1,7 +1,9 @@
 import './incidents.css';
+import { useState } from 'preact/hooks';
 import type { IncidentStory } from '../../../../rediscue/src/watch/history/contract.ts';
 import type { IncidentReport } from '../../../../rediscue/src/watch/reports/contract.ts';
 import { now } from '../../live/overview.ts';
+import { ask } from '../../live/source.ts';
 import { useDocument } from '../../live/use-document.ts';
 import { Headline } from '../../parts/headline.tsx';
 import { Page } from '../../parts/loaded.tsx';
@@ -9,9 +11,75 @@ import { Long } from '../../parts/long.tsx';
 import { asSearch } from '../../parts/query.ts';
 import { Said } from '../../parts/said.tsx';
 import { duration, second, time } from '../../parts/time.ts';
-import { Acknowledge } from './acknowledge.tsx';
-import { Note } from './note.tsx';
 import { Report } from './report.tsx';
+
+interface Acknowledging {
+  id: string;
+  acknowledged: string | null;
+  onDone: () => void;
+}
+
+/** Somebody takes care of it: nobody is reminded, and it stays open. */
+function Acknowledge({ id, acknowledged, onDone }: Acknowledging) {
+  const [problem, setProblem] = useState<string | null>(null);
+  const [isAsked, setAsked] = useState(false);
+  const acknowledge = async () => {
+    setAsked(true);
+    setProblem(null);
+    await ask(`incidents/${encodeURIComponent(id)}/acknowledge`, 'POST').then(onDone, (error: Error) =>
+      setProblem(error.message),
+    );
+    setAsked(false);
+  };
+  const says = acknowledged === null ? 'Nobody has acknowledged it yet.' : `Acknowledged at ${time(acknowledged)}.`;
+  return (
+    <div>
+      <p class="say dim" aria-live="polite">
+        {problem ?? says}
+      </p>
+      {acknowledged === null && (
+        <button type="button" class="btn" disabled={isAsked} onClick={() => void acknowledge()}>
+          Acknowledge
+        </button>
+      )}
+    </div>
+  );
+}
+
+/** What no event says: it becomes a line of the timeline, or a note below the report when the incident is over. */
+function Note({ incident, onDone }: { incident: string; onDone: () => void }) {
+  const [problem, setProblem] = useState<string | null>(null);
+  const add = async (form: HTMLFormElement) => {
+    const what = String(new FormData(form).get('what')).trim();
+    if (what === '') return;
+    setProblem(null);
+    await ask('events', 'POST', { kind: 'note', what, incident }).then(
+      () => {
+        form.reset();
+        onDone();
+      },
+      (error: Error) => setProblem(error.message),
+    );
+  };
+  return (
+    <form
+      class="note"
+      onSubmit={(event) => {
+        event.preventDefault();
+        void add(event.currentTarget);
+      }}
+    >
+      <label class="sr" for="note">
+        Add what only you know
+      </label>
+      <input id="note" name="what" maxLength={2_000} placeholder="Add what only you know" autocomplete="off" />
+      <button type="submit" class="btn">
+        Add
+      </button>
+      <p aria-live="polite">{problem}</p>
+    </form>
+  );
+}
 
 /** One incident from its first sign to its end. Messages lead here. */
 export function IncidentPage({ id = '' }: Record<string, string>) {

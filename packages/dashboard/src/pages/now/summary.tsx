@@ -1,6 +1,7 @@
 import './summary.css';
+import { useState } from 'preact/hooks';
 import type { Usage } from '../../../../rediscue/src/watch/servers/contract.ts';
-import type { Summary } from '../../../../rediscue/src/watch/summary/contract.ts';
+import type { Availability, Summary } from '../../../../rediscue/src/watch/summary/contract.ts';
 import { ApiError } from '../../live/source.ts';
 import { useDocument } from '../../live/use-document.ts';
 import { StateIcon } from '../../parts/icon.tsx';
@@ -8,7 +9,7 @@ import { useLast } from '../../parts/last.ts';
 import { Memory } from '../../parts/memory.tsx';
 import { amount, percent } from '../../parts/numbers.ts';
 import { asSearch, useQuery } from '../../parts/query.ts';
-import { Days } from './days.tsx';
+import { date } from '../../parts/time.ts';
 
 export interface Chosen {
   /** Null until the agent has answered. */
@@ -28,6 +29,36 @@ export function useSummary(usual: string | null): Chosen {
   if (problem instanceof ApiError && problem.status === 404 && query.value.group) change({ group: '' });
   const several = (document?.groups.length ?? 0) > 1 ? document?.shown?.name : undefined;
   return { summary: document, group: group || several, choose: (name) => change({ group: name }) };
+}
+
+/** A bar for each day: red with an outage, and green only as high as it was watched. */
+function Days({ availability, hasCaption = false }: { availability: Availability; hasCaption?: boolean }) {
+  const { sentence, days } = availability;
+  const [pointed, point] = useState<string | null>(null);
+  const text = ({ from, says }: (typeof days)[number]): string => `${date(from)}: ${says}`;
+  const outages = days.filter(({ hasOutage }) => hasOutage).map(text);
+  return (
+    <div class={hasCaption ? 'days large' : 'days'}>
+      <div role="img" aria-label={[sentence, ...outages].join(' ')} onPointerLeave={() => point(null)}>
+        {days.map((day) => (
+          <i
+            key={day.from}
+            class={day.hasOutage ? 'down' : undefined}
+            style={{ '--watched': `${day.watchedShare === 0 ? 0 : Math.max(15, 100 * day.watchedShare)}%` }}
+            title={hasCaption ? undefined : text(day)}
+            onPointerEnter={() => point(text(day))}
+          />
+        ))}
+      </div>
+      {hasCaption && (
+        <p aria-hidden="true">
+          <span class="faint opt">{days.length} days ago</span>
+          <span class="dim">{pointed ?? sentence}</span>
+          <span class="faint">Today</span>
+        </p>
+      )}
+    </div>
+  );
 }
 
 /** One row for each group. A single group needs none. */

@@ -1,11 +1,12 @@
+import { useState } from 'preact/hooks';
 import type { Overview } from '../../../../rediscue/src/watch/overview/contract.ts';
 import { Charts } from '../../charts/charts.tsx';
 import { shownAt } from '../../live/overview.ts';
+import { ask } from '../../live/source.ts';
 import { type State, StateIcon, tones } from '../../parts/icon.tsx';
 import { Long } from '../../parts/long.tsx';
 import { Said } from '../../parts/said.tsx';
 import { duration } from '../../parts/time.ts';
-import { Acknowledge } from './acknowledge.tsx';
 import { Chain } from './chain.tsx';
 import { Happened } from './happened.tsx';
 import { Next } from './next.tsx';
@@ -22,6 +23,33 @@ const pages: Record<Overview['checked'][number]['topic'], string> = {
 
 /** In the usual size, a longer one would push the next step off the screen. */
 const longSentence = 90;
+
+/** The incident, and the button that stops its reminders. */
+function Acknowledge({ problem, id }: { problem: Overview['others'][number]; id: string }) {
+  const [problemOfAnswer, setProblem] = useState<string | null>(null);
+  const [isAsked, setAsked] = useState(false);
+  const acknowledge = async () => {
+    setAsked(true);
+    setProblem(null);
+    await ask(`incidents/${encodeURIComponent(id)}/acknowledge`, 'POST').catch((error: Error) => {
+      setProblem(error.message);
+      setAsked(false);
+    });
+  };
+  return (
+    <div>
+      <p class="say" aria-live="polite">
+        <a href={`/incidents/${encodeURIComponent(id)}`}>Incident {id}</a>
+        {problemOfAnswer !== null && <span class="dim"> {problemOfAnswer}</span>}
+      </p>
+      {problem.acknowledged === null && (
+        <button type="button" class="btn" disabled={isAsked} onClick={() => void acknowledge()}>
+          Acknowledge
+        </button>
+      )}
+    </div>
+  );
+}
 
 /** Something is wrong: the sentence, the next step, and the proof. */
 export function Wrong({ seen, first }: { seen: Overview; first: Problem }) {

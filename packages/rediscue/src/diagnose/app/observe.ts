@@ -15,11 +15,14 @@ import { appErrors } from './errors.ts';
 import { projectVariable, socketVariable } from './events.ts';
 import { listenForHooks } from './hook-socket.ts';
 import { Secrets } from './masked-stream.ts';
-import type { Launch, MechanismContext } from './mechanism.ts';
-import { mechanisms } from './mechanisms.ts';
+import type { Launch, Mechanism, MechanismContext } from './mechanism.ts';
+import { nodeHook } from './node-hook.ts';
 import { OutputBuffer } from './output-buffer.ts';
 import { ProcessGroups } from './process-groups.ts';
+import { pythonHook } from './python-hook.ts';
 import { redisSettingsIn } from './redis-setting.ts';
+import { rubyHook } from './ruby-hook.ts';
+import { strace } from './strace/index.ts';
 import { reasonToStop, type Times, usualTimes } from './when-to-stop.ts';
 
 export interface ObserveRequest {
@@ -193,6 +196,9 @@ function privateFolder(): string {
   const parent = /^\/[\w./-]{0,60}$/.test(tmpdir()) ? tmpdir() : '/tmp';
   return mkdtempSync(join(parent, 'rediscue-'));
 }
+
+/** Those that wrap the command come last. */
+const mechanisms: readonly Mechanism[] = [nodeHook, pythonHook, rubyHook, strace];
 
 async function prepare(
   { command, environment, cwd }: ObserveRequest,

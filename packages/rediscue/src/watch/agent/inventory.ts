@@ -1,18 +1,20 @@
+import { existsSync } from 'node:fs';
 import { hostname } from 'node:os';
+import { basename } from 'node:path';
+import { quoted } from '../../common/quoted.ts';
 import type { ProjectTarget } from '../../run/diagnose/find-targets.ts';
 import type { Diagnosis } from '../incidents/index.ts';
 import type { Subject } from '../subject.ts';
 import { type Chosen, chooseTargets } from './choose-targets.ts';
 import { DeclaredChanges } from './declared-changes.ts';
 import { diagnosisInterval } from './diagnosis-interval.ts';
-import { hasLostPrimary, type Known, learn, nothingKnown } from './known.ts';
+import { hasLostPrimary, type Known, type KnownTarget, learn, nothingKnown } from './known.ts';
 import type { Member, Members } from './members.ts';
 import { namedBy } from './named.ts';
 import type { AgentOptions } from './options.ts';
 import { type Planned, plan } from './plan.ts';
 import { lacksToken } from './session-messages.ts';
 import { ownership } from './shard.ts';
-import { startAgain } from './start-again.ts';
 
 interface Options extends Pick<Required<AgentOptions>, 'shard' | 'store' | 'clock'> {
   members: Members;
@@ -22,6 +24,28 @@ interface Options extends Pick<Required<AgentOptions>, 'shard' | 'store' | 'cloc
 
 /** Of one target, as in a diagnosis. */
 const mostAnnounced = 48;
+
+/** A server that ran here holds data in files of its own. */
+const byHand = 'Start it again with its own settings and data: a new server would be empty';
+
+/**
+ * How to start a server as it was started before: the command, where it is known. Null for one that never ran as far as
+ * we know.
+ */
+function startAgain(
+  { subject, endpoint, isSentinel }: Planned,
+  { started, runIds }: Pick<KnownTarget, 'started' | 'runIds'>,
+  machine: string,
+): string | null {
+  const { instance, host } = subject;
+  const command = started[instance];
+  if (runIds[instance] === undefined) return null;
+  if (host !== machine || endpoint.via !== undefined || command === undefined) return isSentinel ? null : byHand;
+  const program = command.program ?? 'redis-server';
+  // A server that was found on the search path reports its folder with the program's name behind it.
+  const found = existsSync(program) ? program : basename(program);
+  return [found, command.configFile, '--daemonize', 'yes', ...(isSentinel ? ['--sentinel'] : [])].map(quoted).join(' ');
+}
 
 /** Which servers there are: those that the project declares, and those that they name. Each one gets a probe. */
 export class Inventory {

@@ -5,16 +5,45 @@ import type { SeriesPoints } from '../store/series/read.ts';
 import type { TimelineEvent } from '../store/tables/events.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import type { Subject } from '../subject.ts';
+import { eventWords } from '../timeline/event-words.ts';
 import type { ChartRow, Charts } from './contract.ts';
-import { marksOf } from './marks.ts';
-import { Measured } from './measured.ts';
+import { Measured, type Values } from './measured.ts';
 import { type RowPlan, rows } from './rows.ts';
-import { isDifferent, type Usual, usualOf } from './usual.ts';
 import { valueText } from './value-text.ts';
 
 export interface Span {
   from: number;
   to: number;
+}
+
+/** What a row was before, from the lowest to the highest twentieth. */
+interface Usual {
+  low: number;
+  middle: number;
+  high: number;
+}
+
+/** Fewer values are no habit. */
+const leastValues = 10;
+
+function usualOf(values: Values): Usual | null {
+  const sorted = values.filter((value) => value !== null).toSorted((one, other) => one - other);
+  if (sorted.length < leastValues) return null;
+  const at = (share: number) => sorted[Math.floor(share * (sorted.length - 1))] ?? 0;
+  return { low: at(0.05), middle: at(0.5), high: at(0.95) };
+}
+
+/** Whether a row has been different since a time. */
+function isDifferent(
+  { matters, factor = 2, isBadBelow }: Pick<RowPlan, 'matters' | 'factor' | 'isBadBelow'>,
+  now: Values,
+  { low, high }: Usual,
+): boolean {
+  const sorted = now.filter((value) => value !== null).toSorted((one, other) => one - other);
+  const middle = sorted[Math.floor(sorted.length / 2)];
+  if (middle === undefined) return false;
+  const isHigher = middle > high * factor && middle - high > matters;
+  return isHigher || (isBadBelow === true && middle < low / factor && low - middle > matters);
 }
 
 /** A day before charts, summed up. */
@@ -64,6 +93,18 @@ export function troubleSince(incidents: readonly Incident[], subject: Subject, s
     .map(({ opened }) => opened);
   return began.length === 0 ? null : Math.min(...began);
 }
+
+/** They explain nothing that a chart shows. */
+const left: readonly TimelineEvent['kind'][] = [
+  ...(['notified', 'paused', 'resumed', 'runs-paused', 'runs-resumed'] as const),
+  ...(['agent-stopped', 'store-damaged', 'deployment-unreadable'] as const),
+];
+
+/** What happened to this server's group, or to everything. */
+const marksOf = (events: readonly TimelineEvent[], subject: Pick<Subject, 'group'>): Charts['marks'] =>
+  events
+    .filter(({ kind, group }) => !left.includes(kind) && (group === undefined || group === subject.group))
+    .map((event) => ({ at: event.at, says: eventWords(event).says.replaceAll('`', ''), isFault: false }));
 
 /** Charts of one server, ready to be drawn. */
 export function chartsOf({ subject, series, earlier, events, incidents, rows: wanted, ...span }: ChartedData): Charts {

@@ -3,6 +3,7 @@ import { numberText } from '../../common/number-text.ts';
 import { milliseconds, plural } from '../../common/text/layout.ts';
 import type { Evidence, Report } from '../../diagnose/report/contract.ts';
 import type { FactData } from '../../facts/index.ts';
+import type { LogKind } from '../../facts/log-kinds.ts';
 import type { Member } from '../agent/members.ts';
 import type { Wrong } from '../agent/status.ts';
 import { listed } from '../incidents/say.ts';
@@ -12,7 +13,6 @@ import type { Incident } from '../store/tables/incidents.ts';
 import type { Overview, State } from './contract.ts';
 import { holdersOf } from './holders.ts';
 import { disputedBy } from './servers.ts';
-import { usualLines } from './usual-lines.ts';
 
 type Checked = Overview['checked'][number];
 type Said = Pick<Checked, 'state' | 'says'>;
@@ -157,6 +157,41 @@ function backup({ report, now }: Around): Said {
   const state: State = age > newestWithinMs || damaged.length > 0 ? 'risk' : 'healthy';
   return { state, says: `${made}, the last verified one ${duration(now - Date.parse(proven.at))}` };
 }
+
+/** What the log of a healthy server says, too. */
+const usualLines: ReadonlySet<LogKind> = new Set<LogKind>([
+  'started',
+  'ready',
+  'loading',
+  'loaded',
+  'shutdown-by-user',
+  'shutdown-by-signal',
+  'overcommit-warning',
+  'huge-pages-warning',
+  'backlog-warning',
+  'save-started',
+  'saved',
+  'aof-write-recovered',
+  'aof-rewritten',
+  'replica-connecting',
+  'replica-full-sync',
+  'replica-partial-sync',
+  'replica-synced',
+  'primary-full-resync',
+  'primary-partial-refused',
+  'primary-partial-accepted',
+  'primary-replica-synced',
+  'became-primary',
+  'became-replica',
+  'sentinel-monitor',
+  'sentinel-sdown-cleared',
+  'sentinel-odown-cleared',
+  'sentinel-failover-started',
+  'sentinel-failover-ended',
+  'sentinel-switched',
+  'sentinel-tilt-ended',
+  'cluster-ok',
+]);
 
 function logs(around: Around): Said {
   const read = factsOf(around, 'log');

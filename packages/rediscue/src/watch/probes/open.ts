@@ -1,4 +1,4 @@
-import type { Socket } from 'node:net';
+import { isIP, type Socket } from 'node:net';
 import type { TLSSocket } from 'node:tls';
 import { ownTime } from '../../common/own-time.ts';
 import { authenticate } from '../../diagnose/probes/wire/auth.ts';
@@ -6,13 +6,14 @@ import { judgeCertificate } from '../../diagnose/probes/wire/certificate.ts';
 import { connect } from '../../diagnose/probes/wire/connect.ts';
 import { entitled, withheldBecause } from '../../diagnose/probes/wire/entitled.ts';
 import { alertOf, handshake } from '../../diagnose/probes/wire/handshake.ts';
+import { type OwnFileProblem, type OwnTls, readOwnTls } from '../../diagnose/probes/wire/own-files.ts';
 import { standIn } from '../../diagnose/probes/wire/resolve.ts';
+import { pause } from '../../diagnose/probes/wire/stage.ts';
+import { type LookupResult, systemLookup } from '../../diagnose/probes/wire/system-lookup.ts';
 import { type Connection, ConnectionLost, RedisError, text } from '../../redis/index.ts';
 import { ReopeningConnection } from '../../redis/reopening-connection.ts';
 import { type Credentials, type Endpoint, noTlsFiles, type Target, type TlsFiles } from '../../redis/target/index.ts';
 import { type FailureReason, failure, failureOfReply, type ProbeFailure } from './failure.ts';
-import { addressesOf } from './names.ts';
-import { ownTls } from './own-tls.ts';
 
 export interface OpenedConnection {
   connection: Connection;
@@ -69,6 +70,28 @@ export async function openConnection(options: OpenOptions): Promise<OpenedConnec
   return refused;
 }
 
+/**
+ * Queries that are running. The system's resolver can't be cancelled: while a query hangs, no second one starts for the
+ * same name.
+ */
+const running = new Map<string, Promise<LookupResult>>();
+
+/** The addresses of a host. None when there are none, or when the time ran out. */
+async function addressesOf(host: string, timeoutMs: number, signal: AbortSignal): Promise<LookupResult> {
+  const family = isIP(host.replace(/%.*$/, ''));
+  if (family !== 0) return { addresses: [{ address: host, family: family === 6 ? 6 : 4 }], code: null };
+  const lookup = running.get(host) ?? systemLookup(host).finally(() => running.delete(host));
+  running.set(host, lookup);
+  const over = new AbortController();
+  const late = pause(timeoutMs, AbortSignal.any([signal, over.signal])).then(() => ({
+    addresses: [],
+    code: 'ETIMEDOUT',
+  }));
+  const found = await Promise.race([lookup, late]);
+  over.abort();
+  return found;
+}
+
 async function openSocket(
   options: OpenOptions,
 ): Promise<{ socket: Socket; certificateUntil: number | null; steps: OpenSteps } | ProbeFailure> {
@@ -104,6 +127,21 @@ const connectReasons: Readonly<Record<string, FailureReason>> = {
   'no-socket': 'no-socket',
   'not-permitted': 'not-permitted',
 };
+
+/** Reading all usual authorities takes longer than a whole probe. */
+const known = new Map<string, { at: number; own: Promise<OwnTls | OwnFileProblem> }>();
+/** Renewed certificates count after this. */
+const keptMs = 60_000;
+
+/** What the application would bring to a handshake, read again once a minute. */
+function ownTls(files: TlsFiles): Promise<OwnTls | OwnFileProblem> {
+  const key = JSON.stringify(files);
+  const found = known.get(key);
+  if (found !== undefined && performance.now() - found.at < keptMs) return found.own;
+  const own = readOwnTls(files);
+  known.set(key, { at: performance.now(), own });
+  return own;
+}
 
 async function secure(
   socket: Socket,

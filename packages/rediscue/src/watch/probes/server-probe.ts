@@ -8,7 +8,6 @@ import type { Endpoint, Target } from '../../redis/target/index.ts';
 import type { ClientGroup } from '../clients/group.ts';
 import { emptyDatabases, metricsOfInfo } from '../metrics/from-info.ts';
 import type { Sample } from '../metrics/sample.ts';
-import { AnswerTimes } from './answer-times.ts';
 import { type FailureReason, failure as failureOf, failureOfReply, type ProbeFailure } from './failure.ts';
 import { LastingConnection } from './lasting-connection.ts';
 import { countdown, failureOfLoss } from './open.ts';
@@ -78,6 +77,29 @@ const isTimeout = (failure: ProbeFailure | null): boolean =>
 
 type Ask = (commands: readonly Command[]) => Promise<Reply[]>;
 type Attempt = Pick<ProbeResult, 'failure' | 'latencyMs' | 'samples'>;
+
+const remembered = 100;
+const quantiles = ['0.5', '0.99'].map((quantile) => ({ share: Number(quantile), labels: { quantile } }));
+
+/** How long the last hundred answers of a server took: what is usual, and what one in a hundred exceeds. */
+class AnswerTimes {
+  readonly #seconds: number[] = [];
+  #next = 0;
+
+  add(seconds: number): void {
+    this.#seconds[this.#next] = seconds;
+    this.#next = (this.#next + 1) % remembered;
+  }
+
+  samples(): Sample[] {
+    const sorted = Float64Array.from(this.#seconds).sort();
+    return quantiles.map(({ share, labels }) => {
+      // Of a hundred, the second highest: a single slow answer says nothing.
+      const rank = Math.floor(share * (sorted.length - 1));
+      return { name: 'rediscue_answer_seconds', labels, value: sorted[rank] ?? Number.NaN };
+    });
+  }
+}
 
 /** Asks one server, Sentinel or cluster node how it is, on one lasting connection. */
 export class ServerProbe {

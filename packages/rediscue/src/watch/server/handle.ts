@@ -1,12 +1,46 @@
 import { type IncomingMessage, type ServerResponse, STATUS_CODES } from 'node:http';
+import { isIP } from 'node:net';
 import type { Duplex } from 'node:stream';
+import { plainAddress } from '../../common/own-machine.ts';
 import { type Answer, answerTo, send } from './answer.ts';
-import { readJson } from './body.ts';
 import type { Login } from './login.ts';
 import { againMark, loginPage, openedAgain } from './login-routes.ts';
-import { checkOrigin, type Door, isNavigation } from './origin.ts';
 import { Problem, problems } from './problems.ts';
 import type { Route, Router } from './route.ts';
+
+interface Door {
+  /** Names under which people reach the agent, beside IP addresses and `localhost`. */
+  hosts: readonly string[];
+  /** Addresses of proxies; null where there is none before the agent. */
+  proxies: readonly string[] | null;
+  scheme: 'http' | 'https';
+}
+
+/**
+ * Keeps web pages of others out. A page may let its own name lead to this machine (DNS rebinding): the Host header
+ * shows that name. An address cannot be redirected like this. Throws a problem.
+ */
+function checkOrigin(request: IncomingMessage, { hosts, proxies, scheme }: Door): void {
+  const { headers, socket } = request;
+  if (proxies !== null) {
+    if (!proxies.includes(plainAddress(socket.remoteAddress ?? ''))) throw problems.otherPeer();
+    if (headers['x-forwarded-proto'] === 'http') throw problems.notEncrypted();
+  }
+  const host = hostIn(headers.host ?? '');
+  if (host !== 'localhost' && isIP(plainAddress(host)) === 0 && !hosts.includes(host)) throw problems.otherHost();
+  const own = `${proxies === null ? scheme : 'https'}://${headers.host}`.toLowerCase();
+  if (headers.origin !== undefined && headers.origin.toLowerCase() !== own) throw problems.otherOrigin();
+  // Browsers say who asks, also where they send no origin. Following a link is allowed: nothing is done by that.
+  const site = headers['sec-fetch-site'] ?? 'none';
+  if (site !== 'none' && site !== 'same-origin' && !isNavigation(request)) throw problems.otherOrigin();
+}
+
+/** A person follows a link or enters the address. */
+const isNavigation = ({ method, headers }: IncomingMessage): boolean =>
+  method === 'GET' && headers['sec-fetch-mode'] === 'navigate' && headers['sec-fetch-dest'] === 'document';
+
+/** `host:port` without its port. */
+const hostIn = (written: string): string => /^(\[[^\]]*\]|[^:]*)(:\d{1,5})?$/.exec(written)?.[1]?.toLowerCase() ?? '';
 
 interface HandlerOptions {
   login: Login;
@@ -19,6 +53,29 @@ interface HandlerOptions {
 
 /** How long an answer may take until its first byte, in ms. */
 const answerMs = 30_000;
+
+const mostBytes = 1024 * 1024;
+
+/**
+ * The content of a request as JSON. Its type is insisted on: web pages of others can send plain text and forms without
+ * being asked who they are.
+ */
+async function readJson(request: IncomingMessage): Promise<unknown> {
+  if (!/^application\/json\s*(;|$)/i.test(request.headers['content-type'] ?? '')) throw problems.notJson();
+  if (Number(request.headers['content-length'] ?? 0) > mostBytes) throw problems.tooLarge(mostBytes);
+  const chunks: Buffer[] = [];
+  let bytes = 0;
+  for await (const chunk of request as AsyncIterable<Buffer>) {
+    bytes += chunk.length;
+    if (bytes > mostBytes) throw problems.tooLarge(mostBytes);
+    chunks.push(chunk);
+  }
+  try {
+    return JSON.parse(Buffer.concat(chunks).toString());
+  } catch {
+    throw problems.badJson();
+  }
+}
 
 /** Answers requests: checks who asks, finds the route, and sends problems as JSON. */
 export function handler({ login, router, door, isLocal, onError }: HandlerOptions) {

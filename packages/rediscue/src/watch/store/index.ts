@@ -1,6 +1,5 @@
 import type { Sample } from '../metrics/sample.ts';
 import type { Subject } from '../subject.ts';
-import { ClockWatch } from './clock.ts';
 import { type Changes, changes, type Queries, queries } from './operations.ts';
 import { isKept } from './series/chosen.ts';
 import type { SeriesPoints, SeriesQuery } from './series/read.ts';
@@ -38,6 +37,30 @@ export interface Store extends Changes, Asynchronous<Queries> {
 const waitingRecords = 10_000;
 /** A message for each record would cost as much as the record. */
 const sendEveryMs = 1000;
+
+/** A second or more in one step is no correction by NTP's usual small ones. */
+const jumpMs = 1000;
+
+/** Compares the clock with time that only ever grows: the machine slept, or someone set the clock. */
+class ClockWatch {
+  readonly #now: () => number;
+  readonly #steady: () => number;
+  #difference: number;
+
+  constructor(now: () => number, steady: () => number) {
+    this.#now = now;
+    this.#steady = steady;
+    this.#difference = now() - steady();
+  }
+
+  /** By how much the clock jumped since the last call, forward or back; 0 when it did not. */
+  jump(): number {
+    const difference = this.#now() - this.#steady();
+    const jump = difference - this.#difference;
+    this.#difference = difference;
+    return Math.abs(jump) < jumpMs ? 0 : Math.round(jump);
+  }
+}
 
 export async function openStore(folder: string, options: Options = {}): Promise<Store> {
   const { chosen = isKept, now = Date.now, steady = () => performance.now() } = options;

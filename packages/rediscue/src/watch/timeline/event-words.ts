@@ -5,7 +5,6 @@ import { plural } from '../../common/plural.ts';
 import type { Outcome } from '../../run/records.ts';
 import { listed } from '../incidents/say.ts';
 import type { TimelineEvent } from '../store/tables/events.ts';
-import { changedWords } from './changed-words.ts';
 
 /** What happened, for people. */
 export interface EventWords {
@@ -75,6 +74,30 @@ const told: Readonly<Record<string, string>> = {
   worse: 'that it became worse',
   reminder: 'again',
   resolved: 'that it is over',
+};
+
+interface Change {
+  name: string;
+  from: string | null;
+  to: string | null;
+}
+
+const most = 3;
+
+/** `The setting maxmemory of cache-1 was changed`, `2 GiB → 1 GiB` */
+function changedWords(given: unknown, thing: 'setting' | 'user', of: string): [says: string, more: string | null] {
+  const changes = Array.isArray(given) ? (given as Change[]) : [];
+  const [first] = changes;
+  if (first === undefined) return [`A ${thing} of ${of} was changed`, null];
+  if (changes.length === 1) return [`The ${thing} ${first.name} of ${of} was changed`, fromTo(first)];
+  const lines = changes.slice(0, most).map((each) => `${each.name}: ${fromTo(each)}`);
+  const more = changes.length > most ? [`${changes.length - most} more`] : [];
+  return [`${changes.length} ${thing}s of ${of} were changed`, [...lines, ...more].join('; ')];
+}
+
+const fromTo = ({ from, to }: Change): string => {
+  if (from === null) return `new: ${to}`;
+  return to === null ? 'removed' : `${from || 'nothing'} → ${to || 'nothing'}`;
 };
 
 const words: Readonly<Record<TimelineEvent['kind'], (details: Details, about: About) => Said>> = {

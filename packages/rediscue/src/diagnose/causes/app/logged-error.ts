@@ -1,7 +1,8 @@
+import { isOwnMachine } from '../../../common/own-machine.ts';
 import { hostAndPort } from '../../../redis/errors/used-address.ts';
 import { placeOf, placeText } from '../declared/places.ts';
 import { type CauseFinding, defineCause } from '../define.ts';
-import { type Action, fix, run } from '../fixes/index.ts';
+import { type Action, change, fix, run } from '../fixes/index.ts';
 import { hasNoReadyPod } from '../live/index.ts';
 import { event, withLog } from './example-looks.ts';
 import { hostedErrors, hostedFinding } from './hosted-errors.ts';
@@ -13,9 +14,8 @@ import {
   loggedErrors,
   namesOf,
 } from './logged-errors.ts';
-import { difference, likelyOf, pingText, sentences } from './logged-words.ts';
+import { difference, isClientDefault, likelyOf, pingText, sentences } from './logged-words.ts';
 import { eventPlaces, eventText, follow, lineText, stateOf, usedEndpoints } from './looks.ts';
-import { localhostAtPlatform } from './platform-localhost.ts';
 import { startedAt, startedTooEarly } from './started-too-early.ts';
 
 /** The codes that explain this very error. Another fault of the same server is another thing. */
@@ -49,6 +49,35 @@ function nextStep({ row, log, event, address, targets }: LoggedError): Action {
   if (targets.length === 0 && row.origin !== 'client')
     return fix("No Redis URL was found here. To check the server too, add its URL, or run this in your app's folder");
   return fix('Fix what applies, restart the app, and check its new log', (log.container ?? log.pod) && follow(log));
+}
+
+/** In a log that was piped from a platform, the app looks for Redis in its own container. */
+function localhostAtPlatform(error: LoggedError): Partial<CauseFinding> | null {
+  const { log, row, address, looked, event, isOtherAddress } = error;
+  const { platform } = log;
+  const isLocal = isOwnMachine(hostAndPort(address ?? '')?.host ?? '');
+  if (platform === undefined || !isLocal || !isOfConnection(row) || isOtherAddress) return null;
+  const { name, variable } = platform;
+  const line = looked?.lines?.map(({ place }) => place).find(({ file }) => file !== variable?.place?.file);
+  const wanted = variable?.name ?? 'REDIS_URL (or whichever variable your app reads)';
+  return {
+    summary: sentences(
+      `At ${name}, your app connects to ${address}${isClientDefault(address) ? ", the client's default" : ''}.`,
+      "There, that is the app's own container, so the client probably didn't get the address of your Redis.",
+      variable && `Here, it takes it from ${variable.name}${variable.place ? ` (${placeText(variable.place)})` : ''}.`,
+      line && `The address is in ${placeText(line)}.`,
+    ),
+    where: [line, variable?.place, event.source],
+    causedBy: [],
+    likely: [
+      `At ${name}, ${wanted} isn't set: the app has no Redis there, or its variable has another name.`,
+      'One of several clients gets no options, or is created before the settings are loaded.',
+    ],
+    remedies: [
+      fix(`At ${name}, set ${wanted} to the address of your Redis`),
+      line && change('Or use that variable here', line),
+    ],
+  };
 }
 
 function findingOf(error: LoggedError): CauseFinding {

@@ -1,8 +1,7 @@
 import type { CauseFinding, EndpointView } from '../define.ts';
-import { fix } from '../fixes/index.ts';
+import { type Action, administer, fix } from '../fixes/index.ts';
 import { hurt, quoted } from '../live/index.ts';
 import { allow, denials, denialsText, isRepeated, userOf } from './acl-rules.ts';
-import { allowDatabase, deniedDatabase } from './database-rights.ts';
 import { loggedDenials } from './logged-commands.ts';
 
 /** Whoever may run one of these can take over the server. */
@@ -27,6 +26,32 @@ function ownWrite(at: EndpointView): string | null {
   const mayRead =
     write.readError === null || (write.readError === 'NOPERM' && !aboutCommand.test(write.readReply ?? ''));
   return command && mayRead ? command : null;
+}
+
+const aboutDatabase = /^-?NOPERM.*access (?:the )?database/i;
+
+/** The application's database, if the user's rules leave it out. Valkey has rules for databases since 9.1. */
+function deniedDatabase(at: EndpointView): { database: number; reply: string; probe: 'select' | 'write' } | null {
+  const [select, write] = [at.get('select'), at.get('write')];
+  if (select?.state === 'refused' && aboutDatabase.test(select.reply ?? ''))
+    return { database: select.database, reply: select.reply ?? '', probe: 'select' };
+  return write !== undefined && aboutDatabase.test(write.reply ?? '')
+    ? { database: at.target.declared?.database ?? 0, reply: write.reply ?? '', probe: 'write' }
+    : null;
+}
+
+/** `db=` replaces the databases that the user has, so all of them are named. */
+function allowDatabase(at: EndpointView, database: number): Action {
+  const self = at.get('acl')?.self;
+  const present = self?.state === 'ok' ? self.value.databases : undefined;
+  if (present === undefined)
+    return fix(
+      `Add database ${database} to those of ${userOf(at)}: ACL SETUSER with \`db=\` and all of them, ` +
+        'separated by commas',
+      administer(at, 'ACL', 'GETUSER', userOf(at)),
+    );
+  const all = [...new Set([...(present.match(/\d+/g) ?? []).map(Number), database])].toSorted((a, b) => a - b);
+  return allow(at, `database ${database}`, [`db=${all.join(',')}`]);
 }
 
 /** The user may not run SELECT, so the application cannot use its database. */

@@ -1,13 +1,12 @@
 import { seePassword } from '../cloud/managed.ts';
 import { chartPasswords, unreadChartValues } from '../declared/charts.ts';
-import { faultInFile, inCredentials } from '../declared/faults.ts';
+import { faultInFile, inConnections, inCredentials, programs } from '../declared/faults.ts';
 import { lostPart } from '../declared/lost-parts.ts';
-import { inSettings, placeText, problemsOf, sourceOfPart, sourceText } from '../declared/places.ts';
-import { type CauseFinding, defineCause, type ProjectView, type TargetView } from '../define.ts';
+import { inSettings, placeOf, placeText, problemsOf, sourceOfPart, sourceText } from '../declared/places.ts';
+import { type CauseFinding, defineCause, type ProgramView, type ProjectView, type TargetView } from '../define.ts';
 import { consumer, loginRefused, problem, takenApart } from '../example-parts.ts';
-import { correct, ownStackOf } from '../fixes/index.ts';
+import { change, correct, ownStackOf } from '../fixes/index.ts';
 import { filesThatAgree } from './auth-examples.ts';
-import { releasePassword } from './release-password.ts';
 import { sentinelNeedsPassword, withoutSentinelLogin } from './sentinel-login.ts';
 
 /** A chart that brings a Redis along, and connects to it. */
@@ -65,6 +64,41 @@ const hasLogin = ({ declared }: TargetView, variable: string | null): boolean =>
   declared?.password.set === true && declared.sources.some(({ name }) => name === variable);
 
 const withCelery = consumer({ client: { library: 'celery', place: { file: 'celeryconfig.py', line: 1 } } });
+
+/** A variable may hold the password: also one that names no server at all. */
+const mayBePassword = (name: string): boolean =>
+  /pass|auth|secret|cred/i.test(name) &&
+  (/redis|valkey|cache|broker|queue/i.test(name) ||
+    (/pass/i.test(name) && !/sql|postgres|pg|mongo|maria|db|database|smtp|mail|rabbit|amqp|admin/i.test(name)));
+
+/** The client may get the password beside its URL: from a variable or a volume. */
+const mayHavePassword = ({ variables, mayHaveMoreVariables, mounts }: ProgramView): boolean =>
+  mayHaveMoreVariables === true ||
+  mounts.some(({ kind }) => kind === 'secret') ||
+  variables.some(({ name }) => mayBePassword(name));
+
+/** URLs without a password for the Redis of a published chart that the project installs with one. */
+const releasePassword = inConnections(({ target, program, consumer, address }, project) => {
+  if (program?.runs !== 'pod' || address === undefined || target.declared?.password.set !== false) return null;
+  if (project.look === 'live' && consumer.looked !== 'not') return null;
+  if (sourceOfPart(target)?.part !== undefined || mayHavePassword(program)) return null;
+  const [name = '', space = null] = address.host.split('.');
+  const releases = project
+    .objects('chart-services')
+    .filter(({ data }) => data.services.includes(name) && [null, data.namespace].includes(space));
+  const [release] = releases;
+  // The same name may be a release without a password, for tests.
+  if (release === undefined || !releases.every(({ data }) => data.hasPassword)) return null;
+  const place = placeOf(target);
+  return {
+    which: name,
+    summary: `\`${program.name}\` connects to \`${name}\` without a password, but the chart gives that Redis one.`,
+    why: `the chart gives ${name} a password`,
+    evidence: ['target', programs(program), { probe: 'objects', subject: release.place.file }],
+    where: [place, release.place],
+    remedies: change('Add the password to the URL, from the Secret that the Redis chart uses', place),
+  };
+});
 
 export default defineCause({
   code: 'auth/password-missing',

@@ -1,11 +1,13 @@
 import { numberText } from '../../../common/number-text.ts';
 import type { ObjectOf } from '../../../facts/index.ts';
 import { event } from '../app/example-looks.ts';
-import { defineCause, type EndpointView } from '../define.ts';
+import { eventPlaces, eventText } from '../app/looks.ts';
+import { placeText } from '../declared/places.ts';
+import { listed } from '../declared/server.ts';
+import { type CauseFinding, defineCause, type EndpointView } from '../define.ts';
 import type { EndpointExample } from '../examples.ts';
-import { call, fix } from '../fixes/index.ts';
+import { call, edit, fix } from '../fixes/index.ts';
 import { clusterNodeAt, nodeSeen } from '../topology-examples.ts';
-import { loggedCrossSlot } from './logged-cross-slot.ts';
 
 const a = '192.0.2.11:6379';
 const nodes = [nodeSeen(a, { slots: 8192 }), nodeSeen('192.0.2.12:6379', { slots: 8192 })];
@@ -26,6 +28,32 @@ const transaction: ObjectOf<'transaction'> = {
   place: { file: 'src/cart.js', line: 12 },
   data: { keys: ['cart:', 'stock:'] },
 };
+
+/** Keys that begin differently and have no hash tag are in different slots. */
+export const spansSlots = ({ data: { keys } }: ObjectOf<'transaction'>): boolean =>
+  keys.length > 1 && !keys.some((key) => key.includes('{'));
+
+/** The application's log has the error, and its code still has a transaction that leads to it. */
+function loggedCrossSlot(at: EndpointView): CauseFinding | null {
+  const log = at.machine.get('appLog');
+  const event = log?.events.find(({ kind, isOver }) => kind === 'cross-slot' && !isOver);
+  const transactions = at.target.project.objects('transaction').filter(spansSlots);
+  const [first] = transactions;
+  if (!at.isEntry || !log || !event || !first) return null;
+  const places = transactions.map(({ place }) => place);
+  return {
+    summary:
+      `${at.subject} is a cluster, and refuses transactions with keys in different slots: ${eventText(log, event)}. ` +
+      `The keys in ${listed(places.map(placeText))} have no hash tag in common.`,
+    why: 'the keys of a transaction are in different slots',
+    evidence: ['appLog', 'info', { probe: 'objects', subject: first.place.file }],
+    where: [...places, ...eventPlaces(log, event)],
+    remedies: fix(
+      `Give the keys of a transaction (${first.name}) the same hash tag: a part in braces, such as \`{42}\``,
+      places.map((place) => edit(place)),
+    ),
+  };
+}
 
 export default defineCause({
   code: 'cluster/cross-slot',

@@ -1,3 +1,4 @@
+import { repositoryOf } from '../../../common/image-name.ts';
 import { compose, services } from '../compose-examples.ts';
 import { inServers } from '../declared/faults.ts';
 import { isThrowaway } from '../declared/purpose.ts';
@@ -8,16 +9,17 @@ import {
   hasSavePoints,
   imageFamily,
   isContainer,
+  isGiven,
   isKnown,
+  isOlderThan,
   placeOfSetting,
   savesNothing,
 } from '../declared/server.ts';
 import { sourceOfReplica } from '../declared/topology.ts';
-import { defineCause, type EndpointView } from '../define.ts';
+import { defineCause, type EndpointView, type ProgramView } from '../define.ts';
 import { container, containers } from '../example-parts.ts';
 import { change, declaredStart, edit, fix, isCovered, saveSnapshot } from '../fixes/index.ts';
 import { type Container, runningContainer } from '../live/index.ts';
-import { volumesOfOfficialImage } from './own-data-folders.ts';
 
 const namedVolume = '/var/lib/docker/volumes/shop_redis/_data';
 const namelessVolume = `/var/lib/docker/volumes/${'0f'.repeat(32)}/_data`;
@@ -25,6 +27,34 @@ const stack = 'redis/redis-stack-server:7.4.0-v8';
 const withVolume = (image: string, lines: string, target = '/data') =>
   compose({ redis: `image: ${image}\nvolumes: ["saved:${target}"]\n${lines}` }, 'volumes:\n  saved: {}\n');
 const inData = { config: { value: { values: { appendonly: 'yes' } } } } as const;
+
+const folder = '/var/lib/falkordb/data';
+
+/** Redis with a module for graphs. Its start script puts its own `--dir` behind REDIS_ARGS. */
+function isFalkor(program: ProgramView): boolean {
+  const { image, command, isBuilt } = program;
+  if (image === null || command !== null || isBuilt || !isContainer(program)) return false;
+  return /(^|\/)falkordb\/falkordb(-server)?$/.test(repositoryOf(image.value)) && !isOlderThan(program, 4, 12);
+}
+
+/** A volume at /data, where the official image saves, in an image that is built on it and saves elsewhere. */
+const volumesOfOfficialImage = inServers(
+  (program) => {
+    const volume = program.mounts.find(({ kind, target }) => kind !== 'tmpfs' && /^\/data\/?$/.test(target));
+    if (!volume || isThrowaway(program) || isGiven(program, 'FALKORDB_DATA_PATH')) return null;
+    if (program.mounts.some((mount) => covers(mount, folder))) return null;
+    return {
+      summary:
+        `The data of \`${program.name}\` is lost when its container is created again: FalkorDB saves it in ` +
+        `${folder}, even with \`--dir\` in REDIS_ARGS, but the volume is mounted at /data.`,
+      where: volume.place,
+      fix:
+        `Set FALKORDB_DATA_PATH=/data in \`${program.name}\`. If it is running, back up its data first, and ` +
+        'restore it there',
+    };
+  },
+  ({ programs }) => programs.filter(isFalkor),
+);
 
 export default defineCause({
   code: 'container/data-not-persisted',

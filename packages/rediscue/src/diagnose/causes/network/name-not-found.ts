@@ -1,14 +1,14 @@
+import { imageName, repositoryOf } from '../../../common/image-name.ts';
+import { groupName } from '../../../facts/program-name.ts';
 import { fixedChartHosts, lostChartHosts, lostReleaseHosts } from '../declared/charts.ts';
-import { inConnections, programs } from '../declared/faults.ts';
+import { faultInFile, inConnections, programs } from '../declared/faults.ts';
 import { ipv4OnPlatforms } from '../declared/hosted.ts';
 import { placeOf, sourceText } from '../declared/places.ts';
-import { defineCause } from '../define.ts';
+import { type CauseFinding, defineCause, type ProjectView } from '../define.ts';
 import { notConnected } from '../example-parts.ts';
-import { correct, fix, kubectlStep, run, setVariables } from '../fixes/index.ts';
+import { change, correct, fix, kubectlStep, run, setVariables } from '../fixes/index.ts';
 import { engine, hostOf, hurt, isNamedOnlyByReplica, seenFrom } from '../live/index.ts';
 import { foundInCluster, lostInCluster } from './cluster-name-examples.ts';
-import { shortNames } from './full-names.ts';
-import { hostsInScripts } from './in-scripts.ts';
 import { meantHost } from './unknown-host.ts';
 import { withoutService } from './without-service.ts';
 
@@ -17,6 +17,60 @@ const waiting = (host: string) => ({
   'web/Dockerfile': 'FROM node:24\nCOPY . .\nENTRYPOINT ["./start.sh"]\n',
   'web/start.sh': `#!/bin/sh\n./wait-for-it.sh ${host}:6379 -t 30\nexec node app.js\n`,
 });
+
+/** Published images with such a client of their own. */
+const ownClient = /(?:^|\/)bunkerity\/bunkerweb(?:-scheduler|-autoconf)?$/;
+
+/**
+ * Lua in nginx asks the `resolver` of nginx. It takes names as they are, without the search domains of the pod.
+ * Sources: nginx.org, ngx_http_core_module, resolver; openresty/lua-nginx-module, issue 1869; bunkerity/bunkerweb-helm,
+ * issue 28.
+ */
+const asksNginx = (image: string, project: ProjectView): boolean =>
+  ownClient.test(repositoryOf(image)) || (imageName(image) === 'openresty' && project.objects('lua-client').length > 0);
+
+/** Short names of Services, for programs that need the full ones. */
+const shortNames = inConnections(({ target, program, address, consumer }, project) => {
+  if (program?.format !== 'kubernetes' || !program.image || !address) return null;
+  if (project.look === 'live' && consumer.looked !== 'not') return null;
+  if (!asksNginx(program.image.value, project)) return null;
+  const host = address.host.toLowerCase();
+  const [name = '', space, ...more] = host.replace(/\.svc$/, '').split('.');
+  const isService = project.objects('kubernetes-service').some((service) => service.name === name);
+  if (more.length > 0 || (space !== undefined && !isService) || name === 'localhost' || host.includes(':')) return null;
+  const place = placeOf(target, 'host');
+  const isTemplate = /(?:^|\/)templates\//.test(place?.file ?? '');
+  const namespace = space ?? (isTemplate ? '{{ .Release.Namespace }}' : groupName(program.group));
+  const reason = 'nginx looks names up without the search domains of the pod';
+  return {
+    which: host,
+    summary: `\`${program.name}\` can't resolve \`${host}\`: ${reason}.`,
+    why: 'nginx needs the full name of a Service',
+    evidence: ['target', programs(program)],
+    where: place,
+    remedies: change(`Use the full name, which ends in \`.${namespace}.svc.cluster.local\``, place),
+  };
+});
+
+/** Hosts that start scripts name, and no service has. */
+const hostsInScripts = (project: ProjectView): CauseFinding[] =>
+  project.objects('script-address').flatMap(({ name: host, place, data }) => {
+    const program = project.programs.find(({ subject }) => subject === data.program);
+    const meant = program ? meantHost(host, program, project) : null;
+    if (!program || !meant) return [];
+    return {
+      ...faultInFile({
+        which: [place.file, host],
+        summary:
+          `\`${program.name}\` starts with a script that connects to \`${host}\`, ` +
+          `but the service is called \`${meant.name}\`.`,
+        fix: `Use the name ${meant.name}`,
+        places: [place],
+        exact: { find: host, replace: meant.name },
+      }),
+      why: `no service is called ${host}`,
+    };
+  });
 
 export default defineCause({
   code: 'network/name-not-found',

@@ -1,5 +1,9 @@
+import { basename } from 'node:path/posix';
+import { plural } from '../../../common/plural.ts';
 import { hostPathOf } from '../container/host-path.ts';
-import { defineCause, type EndpointView, failedStart } from '../define.ts';
+import { inServers } from '../declared/faults.ts';
+import { covers, dataFolder, imageFamily, isKnown, savesNothing } from '../declared/server.ts';
+import { type CauseFinding, defineCause, type EndpointView, failedStart } from '../define.ts';
 import { logOf, serverProcess } from '../example-parts.ts';
 import { cgroupOf, configFileOf, dataOf, deadServer } from '../example-servers.ts';
 import type { EndpointExample } from '../examples.ts';
@@ -15,11 +19,9 @@ import {
   through,
 } from '../fixes/index.ts';
 import { logPlace, serverContainer } from '../live/index.ts';
-import { claimsOfRoot, statefulSet } from './claims-of-root.ts';
 import { explainedByFailedSave } from './consequences.ts';
 import { mountedReadOnly, readOnlyOf } from './read-only.ts';
-import { refusedFile } from './refused-file.ts';
-import { saveFault } from './save-fault.ts';
+import { type SaveFault, saveFault } from './save-fault.ts';
 import { isOfSystem, moveData } from './system-folder.ts';
 
 function giveToServer(at: EndpointView, directory: string, isDown: boolean, again: readonly Step[]): Action {
@@ -45,6 +47,77 @@ const refused: EndpointExample = {
   info: { value: { aof_enabled: '0', rdb_last_bgsave_status: 'err' } },
   config: { value: { values: { appendonly: 'no' } } },
 };
+
+/** The user of Bitnami's images. The official ones start as root, and give the folder to their own. */
+const bitnamiUser = '1001';
+
+/** A warning: some storage classes make volumes that everybody may write to. */
+const claimsOfRoot = inServers((server) => {
+  const folder = isKnown(server) && !savesNothing(server) ? dataFolder(server) : null;
+  const user = server.user?.value ?? (imageFamily(server) === 'bitnami' ? bitnamiUser : '');
+  const claim = folder === null ? undefined : server.mounts.findLast((mount) => covers(mount, folder));
+  if (!claim?.hasNoOwner || !/^[1-9]\d*$/.test(user)) return null;
+  return {
+    severity: 'warning',
+    summary:
+      `\`${server.name}\` runs as user ${user}, but its pod has no \`fsGroup\`. If the volume at ${claim.target} ` +
+      "belongs to root, as most new ones do, Redis can't save and refuses writes.",
+    where: [server.user?.place, claim.place],
+    fix: `Add \`fsGroup: ${user}\` to the \`securityContext\` of the pod`,
+  };
+});
+
+/** A StatefulSet with a claim at /data. `pod` is one more line of its pod. */
+const statefulSet = (pod: string, user = 'runAsUser: 1000') => ({
+  'redis.yaml': `apiVersion: apps/v1
+kind: StatefulSet
+metadata: { name: redis }
+spec:
+  volumeClaimTemplates: [{ metadata: { name: data } }]
+  template:
+    spec:
+      containers:
+        - name: redis
+          image: redis:7.4
+          securityContext: { ${user} }
+          volumeMounts: [{ name: data, mountPath: /data }]
+      ${pod}
+`,
+});
+
+/** A start that failed at one file, in a folder that the server may use. Null: it isn't known to be that. */
+function refusedFile(
+  at: EndpointView,
+  { effect, event }: SaveFault,
+): Pick<CauseFinding, 'summary' | 'why' | 'remedies'> | null {
+  const data = at.get('data');
+  const user = serverUser(at);
+  if (effect !== 'down' || event === undefined || data?.writableByServer === false || user === null) return null;
+  const odd = data?.oddFiles ?? [];
+  const isOfSnapshot = event.kind === 'rdb-unreadable';
+  const named = event.detail.path || (isOfSnapshot ? data?.snapshot?.file : undefined);
+  // A closed folder hides its files, and some lines of the log name no file.
+  const found =
+    odd.find(({ file }) => named !== undefined && basename(file) === basename(named)) ??
+    (isOfSnapshot ? undefined : odd.findLast(({ file }) => file !== data?.snapshot?.file));
+  if (found === undefined) return null;
+  const { file, owner, mode } = found;
+  const check = [data?.snapshot, ...(data?.appendOnly?.parts ?? [])].find((each) => each?.file === file);
+  const keys = check?.keys ? `, with ${plural(check.keys, 'key')}` : '';
+  const intact = check?.state === 'ok' ? ` The file is intact${keys}.` : '';
+  const files = odd.map((each) => each.file);
+  const all = files.length === 1 ? file : `${file} and ${plural(files.length - 1, 'other file')}`;
+  const isOwn = odd.every((each) => each.owner === user);
+  return {
+    summary: `${at.subject} can't start: it may not use ${file}, which is owned by ${owner} (mode ${mode}).${intact}`,
+    why: `the server has no permission for ${file} (owned by ${owner}, mode ${mode})`,
+    remedies: fix(`Give ${all} to ${user}, who runs the server, and start it with its data`, [
+      isOwn ? [] : [run('chown', '-R', user, ...files)],
+      run('chmod', '-R', 'u+rwX', ...files),
+      start(at),
+    ]),
+  };
+}
 
 export default defineCause({
   code: 'persistence/permission-denied',

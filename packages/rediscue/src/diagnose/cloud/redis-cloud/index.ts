@@ -1,11 +1,11 @@
 import { isObject } from '../../../common/json.ts';
+import { rememberSecret } from '../../../common/secrets/known-secrets.ts';
 import { CallFailed, call } from '../call.ts';
 import { describeFailure } from '../describe-failure.ts';
 import { type Json, list, number } from '../facts/json.ts';
 import type { GivenFacts } from '../facts/schema.ts';
 import type { Cloud, CloudContext, Listener } from '../provider.ts';
 import { instancesOf } from './database.ts';
-import { apiOf, loginOf } from './login.ts';
 
 /** The most that the API gives at once. */
 const pageSize = 100;
@@ -21,6 +21,30 @@ interface Subscription {
   path: string;
   document: Json;
 }
+
+/** As the provider of Terraform has it. Both keys are needed. */
+const names = { access: 'REDISCLOUD_ACCESS_KEY', secret: 'REDISCLOUD_SECRET_KEY' } as const;
+
+/** The headers of a login; otherwise a clause that says what to do. */
+function loginOf({ environment }: Pick<CloudContext, 'environment'>): Record<string, string> | string {
+  const [access, secret] = [environment[names.access], environment[names.secret]];
+  if (!access || !secret) {
+    const missing = Object.values(names).filter((name) => !environment[name]);
+    return (
+      `you are not logged in: set ${missing.join(' and ')} to keys of ` +
+      'https://cloud.redis.io/#/access-management/api-keys'
+    );
+  }
+  rememberSecret(access);
+  rememberSecret(secret);
+  return { 'x-api-key': access, 'x-api-secret-key': secret };
+}
+
+/** Heroku gives apps a variable of the same name, with the address of a Redis. */
+const apiOf = ({ environment }: Pick<CloudContext, 'environment'>): string =>
+  /^https?:\/\//i.test(environment.REDISCLOUD_URL ?? '')
+    ? (environment.REDISCLOUD_URL ?? '').replace(/\/+$/, '')
+    : 'https://api.redislabs.com/v1';
 
 async function lookUp(context: CloudContext, listener: Listener): Promise<void> {
   const headers = loginOf(context);

@@ -1,11 +1,9 @@
-import { none, type Value } from '../settings/index.ts';
+import { joinedValue, none, orElse, textValue, unknown, type Value, variableValue } from '../settings/index.ts';
 import { either } from './choices.ts';
-import { formatted } from './formatted.ts';
-import type { Ask } from './language.ts';
+import type { Ask, Reader } from './language.ts';
 import { applyMethod } from './methods.ts';
-import type { Shape } from './shape.ts';
+import { asValue, type Shape } from './shape.ts';
 import { type Call, placeOf, type Scope } from './syntax/tree.ts';
-import { variableRead } from './variable-read.ts';
 
 interface AskOfCalls extends Ask {
   /** Clients that calls make. */
@@ -14,6 +12,44 @@ interface AskOfCalls extends Ask {
   followed(call: Call, path: string): Shape;
   /** What a function returns; null for none. */
   resultOf(scope: Scope | null): Shape | null;
+}
+
+/** `"redis://%s:%d"` with what is put in, or `{}`; the text may be what a method is called of. */
+function formatted({ given, ...call }: Call, ask: Ask): Value {
+  const isMethod = call.callee.kind === 'member' && call.callee.of.kind === 'text';
+  const text = ask.value(isMethod && call.callee.kind === 'member' ? call.callee.of : given[0]?.value);
+  const rest = isMethod ? given : given.slice(1);
+  if (text.kind !== 'text' || text.text.length > 500) return unknown;
+  let index = 0;
+  const parts = text.text.split(/(%[-+# 0]*\d*(?:\.\d+)?[a-zA-Z%]|\{\w*\})/).map((piece): Value => {
+    if (piece === '%%') return { ...text, text: '%' };
+    if (!/^(?:%.*[a-zA-Z]|\{\w*\})$/.test(piece)) return { ...text, text: piece };
+    const name = /^\{([a-z_]\w*)\}$/i.exec(piece)?.[1];
+    const value =
+      name === undefined
+        ? rest[index++]?.value
+        : (rest.find(({ key }) => key === name)?.value ?? {
+            kind: 'name' as const,
+            name,
+            scope: call.scope,
+            from: call.from,
+            to: call.to,
+            source: call.source,
+          });
+    return /^%[^svd]$/.test(piece) ? unknown : ask.value(value);
+  });
+  return joinedValue(parts, text.place);
+}
+
+/** What a call reads from the environment. `block`: what that gives where the variable is not set. */
+function variableRead(call: Call, { key, otherwise, usual }: Reader, block: Shape | null, ask: Ask): Shape {
+  const named = call.given[key];
+  const name = named || usual === undefined ? ask.value(named?.value) : textValue(usual, placeOf(call));
+  if (name.kind !== 'text' || name.text === '') return unknown;
+  const given =
+    call.given.find((each) => each.key === 'default') ?? (otherwise === undefined ? undefined : call.given[otherwise]);
+  const read = ask.language.read?.(call, name.text, ask) ?? { name: name.text, otherwise: asValue(block ?? none) };
+  return orElse(variableValue(read.name, name.place), given ? ask.value(given.value) : read.otherwise, 'unset');
 }
 
 /** What a call gives: a variable that it reads, a client, or what a function of the project returns. */

@@ -3,15 +3,47 @@ import { imageName, isServerImage } from '../../../common/image-name.ts';
 import type { FilePlace } from '../../../facts/index.ts';
 import { envValues, parseEnvFile } from '../compose/env-file.ts';
 import { splitMount } from '../compose/mount-spec.ts';
+import { readDockerfile } from '../dockerfile/read.ts';
 import { isForeign } from '../path-kinds.ts';
 import { makeProgram } from '../program.ts';
 import type { Files, Mount, Port, Program, Reader, Variable, VariableLayer } from '../reading.ts';
-import { type Build, buildsOf } from './builds.ts';
 import { type Call, callsIn, mayCall, type Word } from './calls.ts';
 import { type ParsedOptions, parsed } from './options.ts';
 
 /** All containers of one engine see each other, whatever starts them. */
 const group = 'docker run';
+
+/** What an image of the project is made from. */
+interface Build {
+  folder: string;
+  dockerfile: string;
+}
+
+const whole = (image: string): string => (/:[^/]+$/.test(image) ? image : `${image}:latest`);
+
+/** The images that the project builds, and those that they begin with. */
+function buildsOf(calls: readonly Call[], files: Files): (image: string) => Build[] {
+  const known = new Map(
+    calls.flatMap((call): [string, Build][] => {
+      const { options, first } = call.does === 'build' ? parsed(call) : { options: new Map(), first: null };
+      const context = first?.text ?? null;
+      if (context === null || context.startsWith('/')) return [];
+      const named: string = options.get('file')?.[0]?.text ?? join(context, 'Dockerfile');
+      const at = call.folders.find((folder) => files.kind(join(folder, named)) === 'file');
+      if (at === undefined) return [];
+      const build = { folder: join(at, context).replace(/(?!^)\/$/, ''), dockerfile: join(at, named) };
+      const tags: { text: string | null }[] = options.get('tag') ?? [];
+      return tags.flatMap(({ text }): [string, Build][] => (text === null ? [] : [[whole(text), build]]));
+    }),
+  );
+  const chain = (image: string, depth: number): Build[] => {
+    const build = known.get(whole(image));
+    if (build === undefined || depth > 8) return [];
+    const base = readDockerfile(build.dockerfile, files.text(build.dockerfile) ?? '')?.stages.at(-1)?.image?.value;
+    return [build, ...(base === undefined ? [] : chain(base, depth + 1))];
+  };
+  return (image) => chain(image, 0);
+}
 
 /** Containers that Makefiles, scripts and pipelines start with `docker run`. */
 export const dockerRunReader: Reader = {

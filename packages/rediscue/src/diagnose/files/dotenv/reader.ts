@@ -1,11 +1,11 @@
 import { join } from 'node:path/posix';
 import { placeholderIn } from '../../../common/secrets/placeholder.ts';
+import { decodeText } from '../../../common/text-file.ts';
 import { isForeign } from '../path-kinds.ts';
 import type { EnvProgram, Files, FolderVariables, Reader, ReadingProblem, Variable } from '../reading.ts';
 import { alteredValue, gotValue } from './altered.ts';
 import { readEnvrc } from './envrc.ts';
 import { type EnvFileName, envFileName } from './file-name.ts';
-import { markProblems } from './mark.ts';
 import { type Assignment, parseDotenv, scanDotenv } from './parse.ts';
 import { envProgramOf } from './programs.ts';
 import { type Resolver, resolverOf } from './resolve.ts';
@@ -46,6 +46,29 @@ export const dotenvReader: Reader = {
 };
 
 const byName = (assignments: readonly Assignment[]) => new Map(assignments.map((each) => [each.name, each]));
+
+const ofRedis = /redis|valkey/i;
+
+/** A byte order mark that keeps the program from reading the file, or the variable of Redis in its first line. */
+function markProblems(
+  file: string,
+  variant: string | null,
+  { first, program, files }: { first: Assignment | undefined; program: EnvProgram; files: Files },
+): ReadingProblem[] {
+  const { mark } = syntaxes[program.syntax];
+  const isHurt =
+    mark === 'refused' ||
+    (mark === 'first-line-lost' && first?.line === 1 && ofRedis.test(`${first.name} ${first.value}`));
+  const bytes = isHurt ? files.bytes(file) : null;
+  if (!bytes || !decodeText(bytes).hasMark) return [];
+  return [
+    {
+      place: { file, line: 1 },
+      why: 'it begins with a byte-order mark',
+      refusal: { by: program.name, format: 'env file', starts: true, variant, fault: 'byte-order-mark' },
+    },
+  ];
+}
 
 function fileOf(path: string, program: EnvProgram, files: Files, problems: ReadingProblem[]): EnvFile | null {
   const name = envFileName(path);

@@ -9,7 +9,6 @@ import { dependenciesOf, publisherAt } from './dependencies.ts';
 import { renderedCharts } from './fill.ts';
 import { fixedHosts } from './fixed-hosts.ts';
 import { type Install, installsIn, mayInstall } from './installs.ts';
-import { lostAtRestart } from './lost-at-restart.ts';
 import { ownSwitches } from './own-switch.ts';
 import { refusedByHelm } from './refused.ts';
 import { dependencyObjects, releaseObjects } from './releases.ts';
@@ -74,6 +73,18 @@ function ofChart(chart: string, files: Files, problems: ReadingProblem[]): Decla
     ...chartPasswords(folder, redis, hosts, files),
     ...ownSwitches(chart, files),
   ];
+}
+
+/** The value by which the primary of Bitnami's chart starts empty in a new pod; null where it keeps its data. */
+function lostAtRestart(values: Values): FilePlace | null {
+  const role = values.has('primary') ? 'primary' : 'master';
+  if (values.flag(`${role}.persistence.enabled`) === false) return values.place(`${role}.persistence.enabled`);
+  // These come behind the common configuration, and may turn saving on again.
+  if (['configuration', 'extraFlags', 'command', 'args'].some((name) => values.has(`${role}.${name}`))) return null;
+  const lines = values.text('commonConfiguration') ?? '';
+  const lastSave = [...lines.matchAll(/^\s*save\s+(.*)$/gm)].at(-1)?.[1] ?? '';
+  const isOff = /^(""|'')\s*$/.test(lastSave) && !/^\s*appendonly\s+["']?yes/im.test(lines);
+  return isOff && !values.has('existingConfigmap') ? values.place('commonConfiguration') : null;
 }
 
 function objectOf(

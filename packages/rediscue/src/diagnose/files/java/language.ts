@@ -1,4 +1,5 @@
 import { anyPattern } from '../../../common/any-pattern.ts';
+import { bindingsOf } from '../code/call-context.ts';
 import type { Ask, Language } from '../code/language.ts';
 import type { Shape } from '../code/shape.ts';
 import { type Grammar, name, slashComments, words } from '../code/syntax/grammar.ts';
@@ -6,7 +7,6 @@ import { type Call, calledPath, lastName, type Node, type Source } from '../code
 import { joinedValue, none, orElse, textValue, unknown } from '../settings/index.ts';
 import { lookupIn, type Property } from '../spring/application.ts';
 import { valueIn } from '../spring/placeholders.ts';
-import { redisProperty } from './redis-properties.ts';
 
 const shared: Omit<Grammar, 'functions' | 'types' | 'modifiers' | 'endsWithLine'> = {
   comments: slashComments,
@@ -135,6 +135,29 @@ function imported(part: string, source: Source): { from: string; name: string } 
   if (star !== undefined && stars.every((each) => makerOf(each) === makerOf(star))) return { from: star, name: part };
   const isOwn = star === undefined && source.scopes.some(({ kind, name: own }) => kind === 'type' && own === part);
   return { from: isOwn ? '' : '*', name: part };
+}
+
+/** What counts where no property is set. */
+const defaults: Readonly<Record<string, string>> = { host: 'localhost', port: '6379', database: '0' };
+
+/**
+ * `properties.getHost()` of Spring's own `RedisProperties`: the properties below `spring.redis`, or
+ * `spring.data.redis`.
+ */
+function redisProperty({ callee, given, ...call }: Call, settings: ReadonlyMap<string, Property>): Shape | null {
+  if (callee.kind !== 'member' || callee.of.kind !== 'name' || given.length > 0) return null;
+  const name = /^get(Host|Port|Database|Username|Password|Url)$/.exec(callee.name)?.[1]?.toLowerCase();
+  const isOfSpring = bindingsOf(callee.of.name, callee.of.scope).some(({ type }) =>
+    /(?:^|\.)RedisProperties$/.test(type),
+  );
+  const isImported = call.source.imports.some(({ text }) =>
+    /springframework\.boot\.\S*redis\S*\.(?:RedisProperties|\*)/.test(text),
+  );
+  if (name === undefined || !isOfSpring || !isImported) return null;
+  const lookup = lookupIn(settings, '');
+  const set = lookup(`spring.data.redis.${name}`) ?? lookup(`spring.redis.${name}`) ?? none;
+  const otherwise = defaults[name];
+  return otherwise === undefined ? set : orElse(set, textValue(otherwise, call.source.at(call)));
 }
 
 function known(call: Call, path: string, ask: Ask, settingsOf: SettingsOf): Shape | null {

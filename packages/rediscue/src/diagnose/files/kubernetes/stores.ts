@@ -1,7 +1,6 @@
 import type { FilePlace } from '../../../facts/index.ts';
 import { ownEntry } from '../own-entry.ts';
 import type { ReadingProblem } from '../reading.ts';
-import { decodeBase64 } from './base64.ts';
 import { groupOf, type Manifest } from './manifest.ts';
 import { at, entriesAt, itemsAt, type Node, type Scalar, textAt } from './tree.ts';
 
@@ -153,6 +152,16 @@ function secretOf(manifest: Manifest): Store {
     { entries, problems: [...problems, ...plain.problems] },
     entries.length > 0,
   );
+}
+
+/**
+ * Decodes as Kubernetes does: the standard alphabet with its padding, line breaks passed over. Null when it is
+ * something else.
+ */
+function decodeBase64(text: string): string | null {
+  const bare = text.replace(/[\r\n]/g, '');
+  if (bare.length % 4 !== 0 || !/^[A-Za-z0-9+/]*={0,2}$/.test(bare)) return null;
+  return Buffer.from(bare, 'base64').toString('utf8');
 }
 
 function decoded(key: string, node: Node, problems: ReadingProblem[]): Entry {

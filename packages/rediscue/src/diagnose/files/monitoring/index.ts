@@ -1,15 +1,18 @@
 import { basename } from 'node:path/posix';
+import { type Node, type ParseError, parseTree } from 'jsonc-parser';
 import { anyPattern } from '../../../common/any-pattern.ts';
-import type { ObjectOf } from '../../../facts/index.ts';
+import type { FilePlace, ObjectOf } from '../../../facts/index.ts';
 import { isForeign, isTemplateName } from '../path-kinds.ts';
 import type { DeclaredObject, Files, Reader, ReadingProblem } from '../reading.ts';
 import { yamlRefusal } from '../refusal/yaml.ts';
+import { linesOf, tooDeepJsonAt } from '../settings/index.ts';
+import { buildYaml, isNullText } from '../yaml/build.ts';
+import { parseYaml } from '../yaml/parse.ts';
 import { alertmanagerOf } from './alertmanager.ts';
 import { dashboardOf, provisioningOf } from './grafana.ts';
-import { jsonTree } from './json.ts';
 import { prometheusOf } from './prometheus.ts';
 import { rulesOf, unreadRules } from './rules.ts';
-import { yamlTrees } from './yaml.ts';
+import type { Tree } from './tree.ts';
 
 const others = anyPattern(
   /^(package(-lock)?|tsconfig.*|composer|angular|renovate|lerna|nx|turbo|deno|biome|manifest)\.json$/i,
@@ -53,6 +56,27 @@ export const monitoringReader: Reader = {
   },
 };
 
+/** All documents of a YAML text. What cannot be read is reported; aliases are followed within bounds. */
+function yamlTrees(file: string, content: string): { trees: Tree[]; problems: ReadingProblem[] } {
+  const parsed = parseYaml(content);
+  const problems = parsed.problems.map(({ from, ...problem }): ReadingProblem => {
+    const { line, col } = parsed.lines.linePos(from);
+    return { ...problem, place: { file, line: Math.max(1, line), column: Math.max(1, col) } };
+  });
+  const trees = buildYaml<Tree>(
+    parsed,
+    {
+      place: (line, column) => ({ file, line, column }),
+      // Numbers and dates as they are written.
+      scalar: (scalar) => ({ kind: 'scalar', value: isNullText(scalar) ? null : scalar.text, place: scalar.place }),
+      list: (items, { place }) => ({ kind: 'list', items: [...items], place }),
+      map: (entries, { place }) => ({ kind: 'map', entries: new Map(entries), place }),
+    },
+    (problem) => problems.push(problem),
+  );
+  return { trees, problems };
+}
+
 function yamlIn(path: string, content: string, files: Files, problems: ReadingProblem[]): DeclaredObject[] {
   if (!isLikely(content)) return [];
   // Templates of charts are rendered before anybody reads them.
@@ -90,6 +114,32 @@ function isLikely(content: string): boolean {
   if (top('scrape_configs') || top('rule_files')) return true;
   if (top('groups')) return /^[ \t]+(?:-[ \t]+)?expr[ \t]*:/m.test(content);
   return (top('receivers') && top('route')) || (top('apiVersion') && (top('providers') || top('datasources')));
+}
+
+/** A JSON text, with the place of what is wrong with it; null for one that is nested without end. */
+function jsonTree(file: string, content: string): { tree: Tree | null; broken: FilePlace | null } {
+  if (tooDeepJsonAt(content) !== null) return { tree: null, broken: { file } };
+  const { at } = linesOf(file, content);
+  const errors: ParseError[] = [];
+  const root = parseTree(content, errors, { disallowComments: true });
+  const [first] = errors;
+  return { tree: root ? treeOf(root, at) : null, broken: first ? at(first.offset) : null };
+}
+
+function treeOf(node: Node, at: (offset: number) => FilePlace): Tree {
+  const place = at(node.offset);
+  if (node.type === 'array')
+    return { kind: 'list', items: (node.children ?? []).map((each) => treeOf(each, at)), place };
+  if (node.type === 'object') {
+    const entries = new Map<string, { key: FilePlace; value: Tree }>();
+    for (const { children } of node.children ?? []) {
+      const [key, value] = children ?? [];
+      if (typeof key?.value === 'string' && value)
+        entries.set(key.value, { key: at(key.offset), value: treeOf(value, at) });
+    }
+    return { kind: 'map', entries, place };
+  }
+  return { kind: 'scalar', value: node.value === null || node.value === undefined ? null : String(node.value), place };
 }
 
 function dashboardIn(path: string, content: string, posted: boolean, problems: ReadingProblem[]): DeclaredObject[] {

@@ -1,11 +1,9 @@
 import { basename } from 'node:path/posix';
 import { anyPattern } from '../../../common/any-pattern.ts';
 import { isOwnSource, isShowcase } from '../path-kinds.ts';
-import type { Reader, ReadingProblem, Use } from '../reading.ts';
+import type { Files, Reader, ReadingProblem, Use } from '../reading.ts';
 import { jsonRefusal } from '../refusal/json.ts';
 import { laravelFile, readLaravel } from './laravel.ts';
-import { nextcloudLogins } from './nextcloud.ts';
-import { withEmptyLogins } from './predis.ts';
 import { readSources } from './source.ts';
 import { readSymfony, symfonyFile } from './symfony.ts';
 import { cacheWithoutHost, dropIn } from './wordpress.ts';
@@ -21,6 +19,56 @@ const foreignName = anyPattern(
 );
 
 const packageFile = /(?:^|\/)composer\.json$/;
+
+/** Nextcloud logs in with whatever is no empty text, and PHP's `getenv` gives `false` for what is not set. */
+function nextcloudLogins(uses: readonly Use[], files: Files): Use[] {
+  const passwords = uses.filter(({ library, means, place, variable }) => {
+    const text = library === null && means.endsWith('_PASSWORD') ? (files.text(place.file) ?? '') : '';
+    const line = text.split('\n')[(place.line ?? 0) - 1] ?? '';
+    return (
+      /\$CONFIG\b/.test(text) &&
+      text.includes('memcache') &&
+      new RegExp(`=>\\s*getenv\\(\\s*.${variable}.\\s*\\)\\s*,?\\s*$`).test(line)
+    );
+  });
+  return uses.map((use) => {
+    const password = passwords.find(({ place }) => place.file === use.place.file)?.place;
+    return password ? { ...use, library: 'nextcloud', client: password, emptyPassword: password } : use;
+  });
+}
+
+/** The version in `composer.lock`, and one that `composer.json` asks for exactly. */
+const locked = /"name":\s*"predis\/predis",\s*"version":\s*"v?(\d+)\.(\d+)\.(\d+)/;
+const asked = /"predis\/predis":\s*"v?(\d+)\.(\d+)\.(\d+|\*)"/;
+
+/** Laravel's settings choose Predis. */
+const chosen = /['"]client['"]\s*=>\s*(?:env\([^,)]*,\s*)?['"]predis['"]/;
+
+/**
+ * Marks what Predis before 1.1.4 is given, which logs in with an empty password, too:
+ * https://github.com/predis/predis/pull/504
+ */
+function withEmptyLogins(uses: Use[], files: Files): Use[] {
+  if (uses.length === 0) return uses;
+  const { lockText = files.text } = files;
+  const textOf = (name: string) =>
+    files.paths.filter((path) => path.endsWith(name)).map(name.endsWith('.lock') ? lockText : files.text);
+  const versions = (name: string, version: RegExp) =>
+    textOf(name).flatMap((text) => {
+      const found = version.exec(text ?? '');
+      return found ? [found.slice(1).map(Number)] : [];
+    });
+  const known = versions('composer.lock', locked);
+  const all = known.length > 0 ? known : versions('composer.json', asked);
+  if (all.length === 0 || !all.every(isOld)) return uses;
+  const isPredis = ({ library, place: { file } }: Use) =>
+    library === 'predis' || (library === 'laravel' && chosen.test(files.text(file) ?? ''));
+  return uses.map((use) => (isPredis(use) ? { ...use, sendsEmpty: true } : use));
+}
+
+/** The newest patch, which `*` stands for, has the correction. */
+const isOld = ([major = 0, minor = 0, patch = 0]: readonly number[]): boolean =>
+  major < 1 || (major === 1 && (minor < 1 || (minor === 1 && patch < 4)));
 
 /** PHP sources, Laravel's settings, and Symfony's in YAML. */
 export const phpReader: Reader = {

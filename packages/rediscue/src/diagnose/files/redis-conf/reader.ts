@@ -9,7 +9,6 @@ import { type Directive, isRefused, type RedisConf } from './conf.ts';
 import { readWholeConf } from './follow-includes.ts';
 import { isAclName, isMeant, isServerConfig, variantOf } from './places.ts';
 import { isRedisConf } from './read.ts';
-import { isFilledIn } from './unexpanded.ts';
 
 /** Server configurations (`redis.conf`, `valkey.conf`, `sentinel.conf`) and ACL files of a project. */
 export const redisConfReader: Reader = {
@@ -52,6 +51,22 @@ export const redisConfReader: Reader = {
 /** Only what keeps a part of the file from being read here; what a server refuses is for the causes to judge. */
 const problemsOf = (conf: RedisConf): ReadingProblem[] =>
   conf.problems.filter((problem) => !isRefused(problem)).map(({ place, reason }) => ({ place, why: reason }));
+
+/** Files that may start a server, or prepare what it reads. */
+const starters = /\.(sh|bash|ya?ml|service|mk|tf)$|(^|\/)([^/]*Dockerfile[^/]*|Makefile|[^/]*entrypoint[^/]*)$/;
+
+/** Whether something of the project fills in the file before a server reads it. */
+function isFilledIn({ file }: RedisConf, files: Files): boolean {
+  const name = basename(file);
+  return files.paths.some((path) => {
+    const text = starters.test(path) ? files.text(path) : null;
+    if (text === null) return false;
+    return (
+      /\b(envsubst|gomplate|confd|dockerize|ytt|consul-template)\b/.test(text) ||
+      (text.includes(name) && /\b(sed|perl|awk|eval|jinja2?|j2)\b/.test(text))
+    );
+  });
+}
 
 /** Its directives may be secrets, and stay here. */
 const objectOf = (conf: RedisConf, files: Files): ObjectOf<'redis-conf'> => ({

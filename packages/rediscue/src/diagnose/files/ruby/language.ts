@@ -1,9 +1,8 @@
-import type { Ask, Language } from '../code/language.ts';
-import type { Shape } from '../code/shape.ts';
+import type { Ask, Forms, Language } from '../code/language.ts';
+import { asValue, type Shape } from '../code/shape.ts';
 import { type Grammar, words } from '../code/syntax/grammar.ts';
 import { type Call, type Node, pathOf, placeOf, textIn } from '../code/syntax/tree.ts';
 import { none, variableValue } from '../settings/index.ts';
-import { forms } from './forms.ts';
 
 const hole = /#\{/y;
 
@@ -44,6 +43,18 @@ export const grammar: Grammar = {
   types: words('class module'),
   modifiers: words('private protected public'),
   imports: words('-'),
+};
+
+/** Forms of settings that Ruby's libraries have of their own. */
+const forms: Forms = {
+  // `host:port:database/namespace`, or a URL.
+  resque: (shape) => {
+    const value = asValue(shape);
+    const [, server, db] =
+      /^([^:/]+(?::\d+)?)(?::(\d+))?(?:\/.*)?$/s.exec(value.kind === 'text' ? value.text : '') ?? [];
+    if (value.kind !== 'text' || server === undefined) return [{ setting: 'URL', value }];
+    return [{ setting: 'URL', value: { ...value, text: `redis://${server}${db === undefined ? '' : `/${db}`}` } }];
+  },
 };
 
 export const ruby: Language = {

@@ -1,18 +1,29 @@
 import { asValue, type Shape, type Table } from '../code/shape.ts';
+import { sourceOf } from '../code/syntax/parser.ts';
+import { type Dialect, type ParsedYaml, readDialect } from '../code/yaml.ts';
 import type { Files, ReadingProblem, Use } from '../reading.ts';
 import { hasTabs, yamlRefusal } from '../refusal/yaml.ts';
-import { meaningOf, usesOfSetting, variablesIn } from '../settings/index.ts';
+import { linesOf, meaningOf, usesOfSetting, variablesIn } from '../settings/index.ts';
 import { fixedText } from '../settings/value.ts';
+import { coverErb, erbValue } from './erb.ts';
 import { overridesOf, withOverrides } from './overrides.ts';
 import { applicationOf, environmentOf, isRubyApplication, isSource, isTest, settingsName } from './paths.ts';
 import { type ClientKind, isRedisAddress, namesServer, usesOfAddress, usesOfOptions } from './settings.ts';
-import { readYaml } from './yaml.ts';
 
 const usual = /^(development|production|test|staging)$/;
 /** Sections that others take their settings from. */
 const shared = /^(default|defaults|shared|base|common|all)$/;
 /** How deep a setting named after Redis is searched. */
 const maxDepth = 5;
+
+/** Settings of Ruby: ERB in scalars, symbols as keys. */
+function readYaml(file: string, text: string): ParsedYaml {
+  const covered = coverErb(text);
+  const source = sourceOf(file, text);
+  const lines = linesOf(file, text);
+  const scalar: Dialect['scalar'] = (value, from, to) => erbValue(source, covered, { value, from, to }, lines);
+  return readDialect({ text: covered.text, scalar, key: (name) => name.replace(/^:/, '').toLowerCase() }, lines);
+}
 
 /** What a settings file of a Ruby application connects to. */
 export function readSettings(file: string, files: Files): { uses: Use[]; problems: ReadingProblem[] } {

@@ -1,13 +1,43 @@
 import { dirname, isAbsolute } from 'node:path/posix';
+import type { FilePlace } from '../../../facts/index.ts';
 import { makeProgram } from '../program.ts';
 import type { Files, Mount, PlacedValue, Program, ReadingProblem, Variable, VariableLayer } from '../reading.ts';
 import { readEnvironmentFile } from './environment-file.ts';
-import { type Settings, settingsOf } from './settings.ts';
 import type { Entry } from './unit-file.ts';
 import type { Unit } from './units.ts';
 import { bytesOf, splitUnitWords, withoutDoubledPercent } from './words.ts';
 
 const maxCommandLength = 64 * 1024;
+
+/**
+ * The settings of a unit's entries, by section: the last one of a key, and those of a list, which an empty value
+ * clears.
+ */
+interface Settings {
+  last(section: string, key: string): PlacedValue<string> | null;
+  list(section: string, key: string): Entry[];
+}
+
+function settingsOf(entries: readonly Entry[]): Settings {
+  const byKey = new Map<string, Entry[]>();
+  for (const entry of entries) {
+    const key = `${entry.section} ${entry.key}`;
+    const before = byKey.get(key) ?? [];
+    if (entry.value === '') before.length = 0;
+    else before.push(entry);
+    byKey.set(key, before);
+  }
+  const list = (section: string, key: string): Entry[] => byKey.get(`${section} ${key}`) ?? [];
+  return {
+    list,
+    last: (section, key) => {
+      const entry = list(section, key).at(-1);
+      return entry === undefined ? null : { value: entry.value, place: placeOf(entry) };
+    },
+  };
+}
+
+const placeOf = (entry: Entry): FilePlace => entry.at(0);
 
 /** A unit as something that runs on a host. */
 export function programOf(unit: Unit, files: Files, problems: ReadingProblem[]): Program {

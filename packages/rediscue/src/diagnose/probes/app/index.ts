@@ -1,15 +1,14 @@
 import { resolve } from 'node:path';
 import { addressText } from '../../../common/address.ts';
 import { masker } from '../../../common/secrets/mask-log.ts';
-import type { AppLook } from '../../../facts/app.ts';
-import type { AppSettings, AppUrl } from '../../files/app/index.ts';
+import type { AppLogFact, AppLook } from '../../../facts/app.ts';
+import type { AppSettings, AppUrl, FoundLog } from '../../files/app/index.ts';
 import type { ProbeContext } from '../context.ts';
 import { checkContainerLogs } from './container-logs.ts';
 import { healthOf } from './health-body.ts';
 import { get } from './http.ts';
 import { readAppLog } from './log/index.ts';
 import { tailOf } from './log/tail.ts';
-import { checkPodLogs } from './pod-logs.ts';
 import { askPostgresql } from './postgresql.ts';
 import { openWebSocket } from './web-socket.ts';
 
@@ -152,6 +151,25 @@ async function checkNeighbours({ neighbours }: AppSettings, mask: Mask, context:
     }),
   );
   context.record('neighbours', 'this machine', null, { neighbours: seen }, tick);
+}
+
+/** Uses the log with the latest failure of Redis: those of other pods may be over. */
+function checkPodLogs(
+  logs: readonly FoundLog[],
+  secrets: readonly string[],
+  redisAddresses: readonly string[],
+  context: ProbeContext,
+): void {
+  const tick = context.clock.tick();
+  const rank = ({ events, from }: AppLogFact): number => {
+    const times = events.filter(({ isRedis, isOver }) => isRedis && !isOver).map(({ at }) => Date.parse(at ?? '') || 1);
+    // A pod that fails may wait for minutes until its next try.
+    return times.length > 0 && from === 'failing-pod' ? Number.MAX_SAFE_INTEGER : Math.max(0, ...times);
+  };
+  const [most] = logs
+    .map(({ file, read, from, pod }) => ({ ...readAppLog(file, read, { secrets, redisAddresses, from }), pod }))
+    .toSorted((a, b) => rank(b) - rank(a));
+  if (most !== undefined) context.record('appLog', 'this machine', null, most, tick);
 }
 
 async function checkLog(

@@ -2,9 +2,15 @@ import { stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import type { ConfigFileFact } from '../../../facts/index.ts';
 import type { Credentials } from '../../../redis/target/index.ts';
-import { type RedisConf, readAclFile, shownDirectives } from '../../files/redis-conf/index.ts';
+import {
+  type RedisConf,
+  readAclFile,
+  rulesInAclFile,
+  rulesInConf,
+  shownDirectives,
+  takesPassword,
+} from '../../files/redis-conf/index.ts';
 import { type Identity, may } from './access.ts';
-import { declaredPassword } from './declared-password.ts';
 import type { CandidateConf } from './find-conf.ts';
 import { mountOf, mountsOf } from './mounts.ts';
 
@@ -19,6 +25,24 @@ export interface ConfigContext {
   credentials: Credentials;
   /** Path prefix for a process with its own root; empty for ours. */
   root: string;
+}
+
+/** Compares the password that the application sends with the one in the server's file. Neither leaves this function. */
+async function declaredPassword(
+  conf: RedisConf,
+  aclFile: string | null,
+  { username, password }: Credentials,
+): Promise<ConfigFileFact['declaredPassword']> {
+  if (password === null || conf.sentinel || conf.unreadable !== null) return null;
+  const user = username ?? 'default';
+  const found = aclFile === null ? rulesInConf(conf, user) : await rulesInAclFile(aclFile, user);
+  const takes = found && takesPassword(found.rules, password);
+  if (!found || takes === null) return null;
+  const changedAt = await stat(found.place.file).then(
+    ({ mtime }) => mtime.toISOString(),
+    () => null,
+  );
+  return { is: takes ? 'same' : 'other', place: found.place, changedAt };
 }
 
 /** A configuration file as a fact: its directives without secrets, whether it can be rewritten, and its errors. */

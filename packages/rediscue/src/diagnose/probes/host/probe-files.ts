@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { argumentsOf, linkOf, procPath, statusOf } from '../../../common/os/proc.ts';
-import type { LogFact, ProcessFact } from '../../../facts/index.ts';
+import type { FactData, LogFact, ProcessFact } from '../../../facts/index.ts';
 import { loadableBy } from '../../../redis/rdb/index.ts';
 import { type Endpoint, reachedPort, type Target } from '../../../redis/target/types.ts';
 import { readRedisConf } from '../../files/redis-conf/index.ts';
@@ -10,13 +10,11 @@ import type { Identity } from './access.ts';
 import { readServerArguments } from './arguments.ts';
 import { configFact } from './config-fact.ts';
 import { dataFact, isClosedToUs } from './data-fact.ts';
-import { deadContainer, pathOnHost } from './dead-container.ts';
 import { expectedBy } from './expected.ts';
 import { type CandidateConf, confsFor } from './find-conf.ts';
 import { baseFolders, findLog, findTrace } from './find-log.ts';
 import { recordKernel } from './kernel.ts';
 import { kernelKills } from './kernel-kills.ts';
-import { Settings } from './settings.ts';
 import { sharedState } from './shared-state.ts';
 
 /**
@@ -25,6 +23,40 @@ import { sharedState } from './shared-state.ts';
 const deadCheckMs = 2000;
 const liveCheckMs = 120;
 const logMs = 300;
+
+/** A setting from the running server, else from its arguments, else from its file. */
+class Settings {
+  readonly #live: Readonly<Record<string, string>>;
+  readonly #options: ReadonlyMap<string, string>;
+  readonly #conf: CandidateConf | null;
+  readonly info: Readonly<Record<string, string>>;
+  constructor(
+    context: ProbeContext,
+    subject: string,
+    target: string,
+    conf: CandidateConf | null,
+    running: ProcessFact | null,
+  ) {
+    const config = context.get('config', subject, target);
+    const info = context.get('info', subject, target);
+    this.#live = config?.state === 'ok' ? config.value.values : {};
+    this.info = info?.state === 'ok' ? info.value : {};
+    this.#options = running === null ? new Map() : readServerArguments(argumentsOf(running.pid)).options;
+    this.#conf = conf;
+  }
+  live(name: string): string | undefined {
+    return this.#live[name];
+  }
+  argument(name: string): string | undefined {
+    return this.#options.get(name);
+  }
+  file(name: string): string | undefined {
+    return this.#conf?.conf.setting(name);
+  }
+  get(name: string): string | undefined {
+    return this.live(name) ?? this.argument(name) ?? this.file(name);
+  }
+}
 
 /** A server whose files are checked. */
 interface Server {
@@ -42,6 +74,30 @@ interface Server {
   /** Path prefix for a process with its own root. */
   root: string;
   identity: Identity | null;
+}
+
+type Container = FactData<'containers'>['containers'][number];
+
+/** The container that certainly belongs to an endpoint without a server. The server's files are in it, or mounted. */
+function deadContainer(context: ProbeContext, subject: string, target: string): Container | undefined {
+  return context
+    .get('containers', subject, target)
+    ?.containers.find(
+      ({ part, tiedBy }) =>
+        part === 'server' && tiedBy.some((tie) => tie === 'published' || tie === 'address' || tie === 'name'),
+    );
+}
+
+/** The path on this machine of a path inside a container; null when it is not mounted from here. */
+function pathOnHost({ mounts }: Container, path: string): string | null {
+  const fitting = mounts
+    .filter(
+      ({ type, destination }) =>
+        type !== 'tmpfs' && (path === destination || path.startsWith(`${destination.replace(/\/$/, '')}/`)),
+    )
+    .toSorted((a, b) => b.destination.length - a.destination.length);
+  const [mount] = fitting;
+  return mount === undefined ? null : mount.source + path.slice(mount.destination.replace(/\/$/, '').length);
 }
 
 /** Checks the configuration, log and data of a server. When `process` is null, of the server that should be running. */

@@ -1,7 +1,10 @@
+import { sharesOurFiles } from '../../../common/os/local-server.ts';
 import { hasProc, statOf } from '../../../common/os/proc.ts';
 import { type Endpoint, reachedPort, type Target } from '../../../redis/target/types.ts';
+import { readRedisConf } from '../../files/redis-conf/index.ts';
 import type { ProbeContext } from '../context.ts';
 import type { HostProbe, ReachedServer } from '../interface.ts';
+import { configFact } from './config-fact.ts';
 import { byInfo, byListener, byPort, covers, type MatchedProcess } from './find-server.ts';
 import { addressesFor, isLocal } from './is-local.ts';
 import { recordKernel } from './kernel.ts';
@@ -9,10 +12,42 @@ import { probeFiles } from './probe-files.ts';
 import { probeProcess } from './probe-process.ts';
 import type { Machine, ServerProcess } from './processes.ts';
 import { sharedState } from './shared-state.ts';
-import { probeWithoutProc } from './without-proc.ts';
 
 /** How long to wait for the server's own answers when they are needed to continue. */
 const answersMs = 600;
+
+/**
+ * What can be known of an endpoint on this machine where processes and ports can't be seen, as on macOS: the
+ * configuration file that the server itself names, or the files of a server that doesn't answer.
+ */
+async function probeWithoutProc(
+  endpoint: Endpoint,
+  target: Target,
+  reached: ReachedServer,
+  context: ProbeContext,
+  answersMs: number,
+): Promise<void> {
+  const { subject } = endpoint;
+  const { name } = target.fact;
+  context.skip(`the process behind ${subject}`, 'Rediscue can only inspect processes on Linux, in /proc');
+  if (reached.speaks === 'nothing') return probeFiles(endpoint, target, context, null);
+  if (!reached.connection || endpoint.via !== undefined) return;
+  const startTick = context.clock.tick();
+  await context.known('info', subject, name, answersMs);
+  const info = context.get('info', subject, name);
+  if (info?.state !== 'ok' || !info.value.config_file || !sharesOurFiles(info.value)) return;
+  const conf = await readRedisConf(info.value.config_file);
+  if (conf.unreadable !== null) return;
+  const uptime = Number(info.value.uptime_in_seconds);
+  const fact = await configFact(
+    { conf, foundBy: 'info' },
+    {
+      ...{ identity: null, pid: null, root: '', credentials: target.credentials },
+      startedAtMs: Number.isFinite(uptime) ? context.clock.now() - uptime * 1000 : null,
+    },
+  );
+  context.record('configFile', subject, name, fact, startTick);
+}
 
 /**
  * Everything that this machine knows about an endpoint whose server is running here, or should be. Works without root,

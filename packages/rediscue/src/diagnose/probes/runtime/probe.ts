@@ -1,3 +1,4 @@
+import { readdir, stat } from 'node:fs/promises';
 import { networkInterfaces } from 'node:os';
 import { signalWithin } from '../../../common/deadline.ts';
 import { isOwnMachine } from '../../../common/own-machine.ts';
@@ -14,7 +15,6 @@ import type { Engine, ListedContainer } from './engine.ts';
 import { EngineUnavailable, getLogs } from './engine-api.ts';
 import { engineLimit, enginesFor } from './engines.ts';
 import type { InspectedContainer } from './inspect.ts';
-import { withSources } from './mount-source.ts';
 import { neighboursOf } from './neighbours.ts';
 import { isMeant, mayBelongTo, namesakesOf } from './own.ts';
 import { type EndpointView, partOf, tiesOf } from './tie.ts';
@@ -118,6 +118,28 @@ interface FoundContainers {
   engine: Engine;
   containers: Entry[];
   neighbours: FactData<'containers'>['neighbours'];
+}
+
+type Mount = FactData<'containers'>['containers'][number]['mounts'][number];
+
+/**
+ * The kind of file at the source of each bind mount. Only for engines on this machine, because another machine has
+ * other paths.
+ */
+function withSources(mounts: readonly Mount[]): Promise<Mount[]> {
+  return Promise.all(
+    mounts.map(async (mount) => (mount.type === 'bind' ? { ...mount, sourceIs: await kindAt(mount.source) } : mount)),
+  );
+}
+
+async function kindAt(path: string): Promise<Mount['sourceIs']> {
+  try {
+    const found = await stat(path);
+    if (!found.isDirectory()) return 'file';
+    return (await readdir(path)).length === 0 ? 'empty-folder' : 'folder';
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === 'ENOENT' ? 'missing' : null;
+  }
 }
 
 async function findContainers(

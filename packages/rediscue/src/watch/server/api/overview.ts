@@ -6,7 +6,6 @@ import type { Overview } from '../../overview/contract.ts';
 import { overviewOf, type Seen } from '../../overview/index.ts';
 import { startCommand } from '../../overview/start-command.ts';
 import { serverDetails } from '../../servers/details.ts';
-import { Kept } from './kept.ts';
 import type { Watching } from './watching.ts';
 
 const patienceMs = 1_000;
@@ -18,6 +17,26 @@ const command =
   process.env.INVOCATION_ID === undefined
     ? startCommand(process.cwd(), process.argv.slice(2))
     : 'systemctl status rediscue-watch';
+
+/** An answer that several may get: it is made again when it is older than `forMs`. */
+class Kept<T> {
+  readonly #forMs: number;
+  #at = Number.NEGATIVE_INFINITY;
+  #answer: Promise<T> | null = null;
+
+  constructor(forMs: number) {
+    this.#forMs = forMs;
+  }
+
+  get(now: number, make: () => Promise<T>): Promise<T> {
+    // The clock may have been set back.
+    if (this.#answer === null || Math.abs(now - this.#at) >= this.#forMs) {
+      this.#at = now;
+      this.#answer = make();
+    }
+    return this.#answer;
+  }
+}
 
 const keptFor = () => ({
   overview: new Kept<Overview>(900),

@@ -7,9 +7,8 @@ import { attackKeysOf, attackNames, suspectNames } from './attack-names.ts';
 import { durableCandidates, durableKeysOf } from './durable.ts';
 import { expireTogether, hashTagOf, patternsOf } from './patterns.ts';
 import { cacheKeys, prefixesOf } from './prefixes.ts';
-import { type KeyRow, numberIn, readRows, readScan, readSigns, shownKey } from './rows.ts';
-import { measureScript, signScript } from './scripts.ts';
-import { searchableKeys, searchBigKey } from './search.ts';
+import { type KeyRow, numberIn, readRows, readScan, readSearched, readSigns, shownKey } from './rows.ts';
+import { measureScript, searchScript, signScript } from './scripts.ts';
 import { dataBytes, hasExpiryBursts, isShortOfMemory, largeReplyBytes, missingBytes } from './suspicion.ts';
 
 /** Limit for the sampled names. */
@@ -30,6 +29,40 @@ export const sampleCommand = (server: ServerView): string[] => [
   'COUNT',
   String(sampleKeys),
 ];
+
+/** Keys of one step: less than a millisecond of the server's time. */
+const stepKeys = 250;
+const maxSteps = 48;
+const maxSearchMs = 400;
+/** With more keys than this, the large one would hardly be found. */
+const searchableKeys = 100_000;
+
+/**
+ * Searches for one key of at least `wantedBytes`. Only used when numbers show that it exists, because it takes up to
+ * 12,000 look-ups. Ends when the key is found, after the last key, or when time is over.
+ */
+async function searchBigKey(
+  asker: Asker,
+  server: ServerView,
+  script: string,
+  match: string,
+  wantedBytes: number,
+): Promise<{ checked: number; top: KeyRow[] }> {
+  const found = { checked: 0, top: [] as KeyRow[] };
+  const { clock } = server.context;
+  const end = clock.tick() + server.context.limit(maxSearchMs);
+  let cursor = '0';
+  for (let step = 0; step < maxSteps && clock.tick() < end; step += 1) {
+    const [outcome] = await asker.askKeys([[script, searchScript, '0', cursor, String(stepKeys), match]]);
+    const searched = answer(outcome, readSearched);
+    if (searched.state !== 'ok') break;
+    found.checked += searched.value.checked;
+    found.top.push(...searched.value.top);
+    cursor = searched.value.cursor;
+    if (cursor === '0' || searched.value.top.some(({ bytes }) => bytes !== null && bytes >= wantedBytes)) break;
+  }
+  return found;
+}
 
 /**
  * Finds the kinds of keys in a limited sample of the application's database. A server that seems healthy gets at most
