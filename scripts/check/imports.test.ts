@@ -39,13 +39,6 @@ const client: Rules = {
   testkit: [],
 };
 
-/**
- * The files of `cli/` that use files, processes or sockets themselves. Most of them check what was typed, or run a
- * program in the terminal. Don't add to them: the work of a command is a function outside `cli/`.
- */
-const cliWithSystemAccess = [
-];
-
 /** What a command's work needs, and printing doesn't. */
 const notForCli = [
   'redis/connection.ts',
@@ -92,7 +85,7 @@ describe('rediscue', () => {
     const direct = filesOf('rediscue')
       .filter((file) => isIn(file, 'cli'))
       .filter((file) => /from 'node:(fs|child_process|net|tls)\b/.test(textOf('rediscue', file)));
-    expect(direct.toSorted()).toEqual(cliWithSystemAccess);
+    expect(direct).toEqual([]);
   });
 
   test('cli/ opens no connection and does no step of a run', () => {

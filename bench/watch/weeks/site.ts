@@ -2,8 +2,8 @@
 
 import type { Evidence, Report, RootCause } from '../../../packages/rediscue/src/diagnose/report/contract.ts';
 import { endpointAt, parseTarget } from '../../../packages/rediscue/src/redis/target/index.ts';
-import type { Surroundings } from '../../../packages/rediscue/src/watch/agent/options.ts';
-import type { Planned } from '../../../packages/rediscue/src/watch/agent/plan.ts';
+import type { AgentEnvironment } from '../../../packages/rediscue/src/watch/agent/options.ts';
+import type { PlannedServer } from '../../../packages/rediscue/src/watch/agent/plan.ts';
 import type { ClientGroup } from '../../../packages/rediscue/src/watch/clients/group.ts';
 import type { Sample } from '../../../packages/rediscue/src/watch/metrics/sample.ts';
 import { type FailureReason, failure } from '../../../packages/rediscue/src/watch/probes/failure.ts';
@@ -83,12 +83,12 @@ export class Site {
   }
 
   /** The agent's simulated environment. */
-  surroundings(settings: object): Surroundings {
+  surroundings(settings: object): AgentEnvironment {
     return {
       clock: this.#clock,
       network: {
         probeOf: ({ endpoint }) => ({ probe: async () => this.probe(endpoint.subject), close: () => undefined }),
-        isAnswering: async ({ endpoint }: Planned) => this.#of(endpoint.subject).fault === null,
+        isAnswering: async ({ endpoint }: PlannedServer) => this.#of(endpoint.subject).fault === null,
       },
       session: {
         ask: async (question) => {

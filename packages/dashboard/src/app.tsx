@@ -1,8 +1,8 @@
 import { useEffect, useRef } from 'preact/hooks';
 import { isLost, overview } from './live/overview.ts';
 import { pages } from './pages/index.ts';
+import { ConnectionLost } from './parts/connection-lost.tsx';
 import { Icon, type State, StateIcon } from './parts/icon.tsx';
-import { Lost } from './parts/lost.tsx';
 import { fit, path } from './router.ts';
 
 const tabs = [
@@ -60,7 +60,7 @@ export function App() {
           </div>
         </div>
       </header>
-      {isLost.value && <Lost />}
+      {isLost.value && <ConnectionLost />}
       <div ref={content} tabIndex={-1} class={isLost.value ? 'content stale' : 'content'}>
         {page()}
       </div>

@@ -4,7 +4,7 @@ import { flag } from '../flags.ts';
 import { CacheKeys, type Entry, type LoadLock, loadLock, renewalMs } from './cache-keys.ts';
 import type { AsJson } from './json-type.ts';
 import { bytesOf, Memory } from './memory.ts';
-import { type Codec, type Duration, json, longestTimer, milliseconds } from './options.ts';
+import { type Codec, type Duration, json, maxTimerMs, milliseconds } from './options.ts';
 import type { Redis } from './redis.ts';
 import { isRefusal } from './refusals.ts';
 
@@ -35,12 +35,12 @@ export interface GetOptions extends Pick<CacheOptions, 'ttl' | 'stale' | 'softTi
 export type Loader<T> = (signal: AbortSignal) => Promise<T> | T;
 
 /** Between two checks for a value that another process loads. */
-const longestPauseMs = 200;
+const maxPauseMs = 200;
 
 type CacheResult = 'hit' | 'miss' | 'stale';
 const events = channel('rediscue:cache');
 
-interface Remembered extends Entry {
+interface LocalEntry extends Entry {
   /** Until then, Redis isn't asked. */
   readonly trustedUntil: number;
 }
@@ -94,7 +94,7 @@ export class Cache {
   readonly #limits: Limits;
   readonly #codec: Codec;
   readonly #keys: CacheKeys;
-  readonly #memory: Memory<Remembered>;
+  readonly #memory: Memory<LocalEntry>;
   /** One for all who want the same value. It stays until its loader has settled. */
   readonly #calls = new Map<string, Call>();
 
@@ -181,7 +181,7 @@ export class Cache {
     let hasRead = false;
     try {
       // If another process loads it, its value comes, or its lock becomes free.
-      for (let pauseMs = 25; isLocked || performance.now() < until; pauseMs = Math.min(2 * pauseMs, longestPauseMs)) {
+      for (let pauseMs = 25; isLocked || performance.now() < until; pauseMs = Math.min(2 * pauseMs, maxPauseMs)) {
         entry = await this.#keys.read(key);
         hasRead = true;
         // It may have been stored just before we got the lock.
@@ -213,7 +213,7 @@ export class Cache {
   /** The new value. If that fails or takes long, the old one. */
   async #orOld(call: Call, loading: Promise<string | undefined>, old: Entry): Promise<Answer> {
     const stop = new AbortController();
-    const late = sleep(Math.min(call.softTimeout, longestTimer), null, stop).catch(() => null);
+    const late = sleep(Math.min(call.softTimeout, maxTimerMs), null, stop).catch(() => null);
     const text = await Promise.race([loading.then((value) => ({ value })), late]).catch(() => null);
     stop.abort();
     return text ? { text: text.value, result: 'miss' } : answerOf(this.#remember(call, old));
@@ -262,7 +262,7 @@ const answerOf = (entry: Entry): Answer => ({ text: entry.text, result: isFresh(
 async function loaded({ key, load, hardTimeout }: Call): Promise<unknown> {
   const late = new AbortController();
   const error = new Error(`The loader of ${JSON.stringify(key)} took longer than ${hardTimeout / 1000} s.`);
-  const timer = setTimeout(() => late.abort(error), Math.min(hardTimeout, longestTimer));
+  const timer = setTimeout(() => late.abort(error), Math.min(hardTimeout, maxTimerMs));
   const tooLate = new Promise<never>((_, reject) => {
     late.signal.addEventListener('abort', () => reject(error), { once: true });
   });

@@ -17,10 +17,10 @@ export type AsJson<T> = unknown extends T
           : T extends readonly unknown[]
             ? { -readonly [Index in keyof T]: Item<T[Index]> }
             : T extends object
-              ? { [Key in keyof T as Kept<Key, T[Key]>]: AsJson<T[Key]> }
+              ? { [Key in keyof T as JsonKey<Key, T[Key]>]: AsJson<T[Key]> }
               : never;
 
-type Kept<Key, Value> = Key extends symbol
+type JsonKey<Key, Value> = Key extends symbol
   ? never
   : unknown extends Value
     ? Key

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { RedisUnavailable } from '../breaker/unavailable.ts';
 import { tagged } from './names.ts';
-import { type Duration, longestTimer, milliseconds } from './options.ts';
+import { type Duration, maxTimerMs, milliseconds } from './options.ts';
 import { Outbox } from './outbox.ts';
 import { type Connection, connectionOf, hasWritten, prefixOf, type Redis } from './redis.ts';
 import { isDenial } from './refusals.ts';
@@ -213,7 +213,7 @@ export class Lock {
     this.#stop();
     this.#validUntil = until;
     const leftMs = Math.max(0, until - performance.now());
-    this.#end = setTimeout(() => this.#expire(), Math.min(leftMs, longestTimer)).unref();
+    this.#end = setTimeout(() => this.#expire(), Math.min(leftMs, maxTimerMs)).unref();
     this.#renewLater(this.#claim.ttl / 3);
   }
 
@@ -239,7 +239,7 @@ export class Lock {
   }
 
   #renewLater(ms: number): void {
-    this.#renewal = setTimeout(() => void this.#renew(), Math.min(ms, longestTimer)).unref();
+    this.#renewal = setTimeout(() => void this.#renew(), Math.min(ms, maxTimerMs)).unref();
   }
 
   async #renew(): Promise<void> {

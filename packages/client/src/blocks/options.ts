@@ -19,7 +19,7 @@ function parse(text: string): number {
 }
 
 /** Node.js fires a timer at once that is longer than 24 days. */
-export const longestTimer = 2 ** 31 - 1;
+export const maxTimerMs = 2 ** 31 - 1;
 
 /** How values become text. Encode binary formats as base64, for example. */
 export interface Codec {

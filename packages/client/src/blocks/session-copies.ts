@@ -1,6 +1,6 @@
 import type { Logouts } from './logouts.ts';
 import { bytesOf, Memory } from './memory.ts';
-import { longestTimer } from './options.ts';
+import { maxTimerMs } from './options.ts';
 import type { SessionKeys } from './session-keys.ts';
 
 export interface Copy {
@@ -33,7 +33,7 @@ export class SessionCopies {
     this.#keys = keys;
     this.#logouts = logouts;
     this.#memory = new Memory(maxBytes);
-    this.#every = Math.min(every, longestTimer);
+    this.#every = Math.min(every, maxTimerMs);
   }
 
   get(key: string): Copy | undefined {

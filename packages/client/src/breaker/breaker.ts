@@ -30,7 +30,7 @@ export interface Trouble {
 }
 
 const firstPauseMs = 50;
-const longestPauseMs = 2000;
+const maxPauseMs = 2000;
 const stepMs = 20;
 const startMs = 5000;
 
@@ -174,7 +174,7 @@ export class Breaker {
   }
 
   async #untilOver(trouble: Trouble): Promise<void> {
-    for (let pauseMs = firstPauseMs; ; pauseMs = Math.min(2 * pauseMs, longestPauseMs)) {
+    for (let pauseMs = firstPauseMs; ; pauseMs = Math.min(2 * pauseMs, maxPauseMs)) {
       await this.#pause(pauseMs * (0.5 + Math.random() / 2));
       // A wrong password that is sent again and again looks like an attack. The client notices when it is right.
       if (trouble.fault.meaning === 'settings' && this.#adapter.isOpen && !this.#adapter.isReady) continue;

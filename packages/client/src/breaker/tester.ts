@@ -4,7 +4,7 @@ import { faultWith } from '../faults/causes.ts';
 import type { Fault, Subject } from '../faults/fault.ts';
 import { faultOf } from '../faults/of-error.ts';
 import { isReply } from '../faults/origin.ts';
-import { Failed } from '../ready/attempt.ts';
+import { ProbeFailure } from '../ready/attempt.ts';
 import { subjectFor } from '../ready/explain.ts';
 import { probe } from '../ready/probe.ts';
 
@@ -39,7 +39,7 @@ export class Tester {
     try {
       await probe(this.#adapter.settings, limits, isWriting);
     } catch (error) {
-      return error instanceof Failed ? error.fault : faultWith('process/unresponsive', 'ping', this.subject);
+      return error instanceof ProbeFailure ? error.fault : faultWith('process/unresponsive', 'ping', this.subject);
     }
     if (this.#adapter.isReady && before.meaning === 'full') return null;
     // On a busy machine, the client may only be slow. So it gets more time than a whole new connection has taken.

@@ -11,7 +11,7 @@ interface Details {
   mayHaveRun?: boolean | undefined;
 }
 
-const longestCause = 120;
+const maxCauseLength = 120;
 
 /** Errors of client libraries may have a whole URL in them, also one whose password should have been encoded. */
 export const withoutLogin = (text: string): string => text.replace(/:\/\/\S*@/g, '://***@');
@@ -27,7 +27,7 @@ export class RedisUnavailable extends Error {
 
   constructor({ fault, since, cause, mayHaveRun = false }: Details) {
     const seconds = Math.round((performance.now() - since) / 1000);
-    const last = cause instanceof Error ? ` (last error: ${withoutLogin(cause.message).slice(0, longestCause)})` : '';
+    const last = cause instanceof Error ? ` (last error: ${withoutLogin(cause.message).slice(0, maxCauseLength)})` : '';
     super(
       `${fault.cause}${seconds > 0 ? ` This began ${seconds} s ago${last}.` : ''}` +
         `${mayHaveRun ? ' Redis may have executed the command.' : ''}`,

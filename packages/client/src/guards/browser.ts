@@ -13,7 +13,7 @@ export interface Wait {
   waitMs: number;
 }
 
-const longestWaitMs = 30_000;
+const maxWaitMs = 30_000;
 /** The application has ended the connection, or refuses this client. */
 const final = [1000, 1008];
 
@@ -34,7 +34,7 @@ export function keepOpen(open: () => BrowserSocket, onWait: (wait: Wait) => void
     socket.addEventListener('close', ({ code, reason }: { code: number; reason: string }) => {
       if (isClosed || final.includes(code)) return;
       failures += 1;
-      const pauseMs = Math.min(longestWaitMs, 500 * 2 ** failures);
+      const pauseMs = Math.min(maxWaitMs, 500 * 2 ** failures);
       const wait = readReason(reason) ?? { code: String(code), waitMs: pauseMs * (0.5 + Math.random() / 2) };
       timer = setTimeout(connect, wait.waitMs);
       onWait(wait);

@@ -48,7 +48,7 @@ export function queueClientOf(client: unknown): QueueClient | null {
 const ignore = (): undefined => undefined;
 
 /** Attempts come at least this often: BullMQ waits longer after each, up to 20 s. */
-const mostAttempts = 3;
+const maxAttempts = 3;
 
 function connectIfEnded(client: Client): void {
   // Nobody else would try again.
@@ -67,7 +67,7 @@ const ofIoredis = (client: Ioredis): QueueClient => ({
   keepConnecting() {
     // After 20 attempts BullMQ would give up a command, which ends its loop or the process.
     client.options.maxRetriesPerRequest = null;
-    client.retryAttempts = Math.min(client.retryAttempts, mostAttempts);
+    client.retryAttempts = Math.min(client.retryAttempts, maxAttempts);
     connectIfEnded(client);
   },
   reconnect: () => client.disconnect(true),

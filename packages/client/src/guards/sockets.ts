@@ -27,7 +27,7 @@ export interface SocketGuardOptions {
   retryMs?: number;
 }
 
-const longestRetryMs = 30_000;
+const maxRetryMs = 30_000;
 const everyMs = 500;
 
 /**
@@ -133,7 +133,7 @@ export class SocketGuard {
   /** Between one and two pauses. */
   #waitMs(): number {
     const awayMs = performance.now() - (this.#awaySince ?? performance.now());
-    const pauseMs = Math.min(longestRetryMs / 2, Math.max(this.#retryMs, awayMs / 4));
+    const pauseMs = Math.min(maxRetryMs / 2, Math.max(this.#retryMs, awayMs / 4));
     return pauseMs * (1 + Math.random());
   }
 }

@@ -5,7 +5,7 @@ import type { ClientAdapter } from '../clients/adapter.ts';
 import { adapterOf, type RedisClient } from '../clients/index.ts';
 import { unsupportedParts } from '../clients/unsupported.ts';
 import { faultWith } from '../faults/causes.ts';
-import { Failed, type Limits, type StepTime } from '../ready/attempt.ts';
+import { type Limits, ProbeFailure, type StepTime } from '../ready/attempt.ts';
 import { checkClient } from '../ready/check.ts';
 import { subjectFor } from '../ready/explain.ts';
 import { probe } from '../ready/probe.ts';
@@ -44,12 +44,12 @@ async function checkHealth(adapter: ClientAdapter, limitMs: number, isWriting: b
   // Commands would only wait in the queue of the client.
   if (!adapter.isReady) {
     const steps = await findReason();
-    throw new Failed(faultWith('app/never-connected', 'ping', subjectFor(adapter.settings)), steps);
+    throw new ProbeFailure(faultWith('app/never-connected', 'ping', subjectFor(adapter.settings)), steps);
   }
   const own = checkClient(adapter, limits(1), isWriting);
   const isSlow = sleep(limitMs / 4, true, { ref: false });
-  const early = await Promise.race([own.catch((failed: Failed) => failed), isSlow]);
-  if (early instanceof Failed) {
+  const early = await Promise.race([own.catch((failed: ProbeFailure) => failed), isSlow]);
+  if (early instanceof ProbeFailure) {
     if (early.fault.code === 'app/never-connected') await findReason();
     throw early;
   }
@@ -62,11 +62,11 @@ async function answer(client: RedisClient, { policy, limitMs = 800, write = true
     const refused = refusalsOf(client).current(limitMs);
     const steps = await checkHealth(adapterOf(client), limitMs, write);
     const refusal = await refused;
-    if (refusal) throw new Failed(refusal, steps);
+    if (refusal) throw new ProbeFailure(refusal, steps);
     const body = { status: 'ok', checks: { redis: { status: 'up', ms: steps.at(-1)?.ms } }, ...faultsOf(client) };
     return { status: 200, body: JSON.stringify(body), headers };
   } catch (error) {
-    const { code, step, cause: message, fix } = (error as Failed).fault;
+    const { code, step, cause: message, fix } = (error as ProbeFailure).fault;
     const isDegraded = policy === 'degraded';
     const { breaker, since } = knownState(client) ?? {};
     const redis = { status: 'down', code, step, message, fix, breaker, since };

@@ -13,12 +13,12 @@ export interface Measure {
 }
 
 /** Each value of a label is a series that others have to store. */
-const mostValues = 100;
+const maxLabelValues = 100;
 
 /** Keeps something for each value of a label. What is too much counts as `other`. */
-class Bounded<Kept> extends Map<string, Kept> {
+class BoundedMap<Kept> extends Map<string, Kept> {
   keyOf(value: string): string {
-    return this.has(value) || this.size < mostValues ? value : 'other';
+    return this.has(value) || this.size < maxLabelValues ? value : 'other';
   }
 }
 
@@ -27,7 +27,7 @@ export class Counter implements Measure {
   readonly name: string;
   readonly help: string;
   readonly #label: string | undefined;
-  readonly #values = new Bounded<number>();
+  readonly #values = new BoundedMap<number>();
 
   constructor(name: string, help: string, label?: string) {
     this.name = name;
@@ -61,7 +61,7 @@ export class Histogram implements Measure {
   readonly name: string;
   readonly help: string;
   readonly #label: string | undefined;
-  readonly #distributions = new Bounded<Distribution>();
+  readonly #distributions = new BoundedMap<Distribution>();
   /** Gets each value, too. */
   forward: ((label: Readonly<Record<string, string>>, seconds: number) => void) | null = null;
 

@@ -6,10 +6,10 @@ interface Period {
 }
 
 /** A command that waits for its answer. */
-export interface Pending {
+export interface PendingCommand {
   readonly period: Period;
   isOver: boolean;
-  next: Pending | null;
+  next: PendingCommand | null;
   reject(error: Error): void;
 }
 
@@ -18,10 +18,10 @@ interface Events {
   tick(): void;
   /** An answer is missing for so long that the connection should be tested. */
   doubt(): void;
-  late(pending: Pending, sentAt: number): void;
+  late(pending: PendingCommand, sentAt: number): void;
 }
 
-const longestTickMs = 25;
+const maxTickMs = 25;
 
 /**
  * The same limit for many commands, with one timer, and without reading the clock for each. Answers come in about the
@@ -29,7 +29,7 @@ const longestTickMs = 25;
  */
 export class Deadlines {
   #period: Period = { endedAt: null, isDoubted: false };
-  #oldest: Pending = { period: this.#period, isOver: true, next: null, reject: () => undefined };
+  #oldest: PendingCommand = { period: this.#period, isOver: true, next: null, reject: () => undefined };
   #latest = this.#oldest;
   #isTicking = false;
   readonly #limitMs: number;
@@ -42,8 +42,8 @@ export class Deadlines {
     this.#events = events;
   }
 
-  add(reject: Pending['reject']): Pending {
-    const pending: Pending = { period: this.#period, isOver: false, next: null, reject };
+  add(reject: PendingCommand['reject']): PendingCommand {
+    const pending: PendingCommand = { period: this.#period, isOver: false, next: null, reject };
     // The oldest one is over only if all are.
     if (this.#oldest.isOver) this.#oldest = pending;
     else this.#latest.next = pending;
@@ -52,7 +52,7 @@ export class Deadlines {
     return pending;
   }
 
-  end(pending: Pending): void {
+  end(pending: PendingCommand): void {
     pending.isOver = true;
     while (this.#oldest.isOver && this.#oldest.next !== null) {
       const { next } = this.#oldest;
@@ -65,7 +65,7 @@ export class Deadlines {
   #wait(): void {
     this.#isTicking = true;
     // A process that was busy reads the answers that have arrived before it gives up.
-    setTimeout(() => setImmediate(() => this.#check()), Math.min(longestTickMs, this.#limitMs / 20)).unref();
+    setTimeout(() => setImmediate(() => this.#check()), Math.min(maxTickMs, this.#limitMs / 20)).unref();
   }
 
   #check(): void {

@@ -63,7 +63,7 @@ const flagMs = 250;
 const namedMs = 300;
 const connectedMs = 50;
 
-const longestPauseMs = 2500;
+const maxHeartbeatPauseMs = 2500;
 
 /**
  * A subscriber only listens, so it would never notice that its connection is dead. A PING now and then shows that: the
@@ -84,7 +84,7 @@ function startHeartbeat(adapter: ClientAdapter, connection: ClientConnection, de
   };
   const wait = () => {
     isRunning = true;
-    setTimeout(beat, Math.min(deadlineMs / 2, longestPauseMs)).unref();
+    setTimeout(beat, Math.min(deadlineMs / 2, maxHeartbeatPauseMs)).unref();
   };
   connection.onReady(() => isRunning || wait());
   wait();

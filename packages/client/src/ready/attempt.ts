@@ -13,7 +13,7 @@ export interface Limits {
 }
 
 /** A probe has ended with this fault, after these steps. */
-export class Failed extends Error {
+export class ProbeFailure extends Error {
   readonly fault: Fault;
   readonly steps: readonly StepTime[];
   constructor(fault: Fault, steps: readonly StepTime[]) {

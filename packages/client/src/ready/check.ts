@@ -3,12 +3,12 @@ import type { ClientAdapter, Words } from '../clients/adapter.ts';
 import { within } from '../common/within.ts';
 import { faultWith } from '../faults/causes.ts';
 import { faultOf } from '../faults/of-error.ts';
-import { Attempt, Failed, type Limits, type StepTime } from './attempt.ts';
+import { Attempt, type Limits, ProbeFailure, type StepTime } from './attempt.ts';
 import { subjectFor } from './explain.ts';
 import { probe } from './probe.ts';
 import { isOwnKeyRefused, isScriptRefused, testCommand, writeWithoutKey } from './test-command.ts';
 
-/** All steps, and in the end a command of the client itself. Rejects with `Failed`. */
+/** All steps, and in the end a command of the client itself. Rejects with `ProbeFailure`. */
 export async function check(adapter: ClientAdapter, limits: Limits, isWriting: boolean): Promise<readonly StepTime[]> {
   adapter.connect();
   const steps = await probe(adapter.settings, limits, isWriting);
@@ -41,7 +41,7 @@ export async function checkClient(
     const known = faultOf(error, 'ping', subject);
     // The server has just answered us.
     const isAway = known === null || known.meaning === 'away';
-    throw new Failed(isAway ? faultWith('app/never-connected', 'ping', subject) : known, attempt.end());
+    throw new ProbeFailure(isAway ? faultWith('app/never-connected', 'ping', subject) : known, attempt.end());
   }
   return attempt.end().slice(-1);
 }

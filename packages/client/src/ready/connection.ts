@@ -7,7 +7,7 @@ import type { Attempt } from './attempt.ts';
 import { parseReply, type Reply, ReplyError } from './reply.ts';
 
 /** The server has closed the connection without an answer. */
-class Closed extends Error {}
+class ConnectionClosed extends Error {}
 
 /** A connection of our own for a few commands, one after another. */
 export class Connection {
@@ -28,7 +28,7 @@ export class Connection {
         this.#settle();
       })
       .on('error', fail)
-      .on('close', () => fail(new Closed()));
+      .on('close', () => fail(new ConnectionClosed()));
   }
 
   /** Rejects with the server's error, too. */

@@ -1,5 +1,5 @@
 import type { Fault, Step } from '../faults/fault.ts';
-import type { Failed, StepTime } from './attempt.ts';
+import type { ProbeFailure, StepTime } from './attempt.ts';
 
 /**
  * Why Redis isn't ready. The message is for people: print it, and exit. What programs need are getters, so that Node.js
@@ -9,7 +9,7 @@ export class RedisNotReady extends Error {
   readonly #fault: Fault;
   readonly #steps: readonly StepTime[];
 
-  constructor({ fault, steps }: Pick<Failed, 'fault' | 'steps'>) {
+  constructor({ fault, steps }: Pick<ProbeFailure, 'fault' | 'steps'>) {
     const seconds = ((steps.at(-1)?.ms ?? 0) / 1000).toFixed(2);
     super(
       `${fault.cause}\n${fault.fix}\n` +

@@ -1,6 +1,6 @@
 import type { ConnectionSettings, ServerAddress } from '../clients/adapter.ts';
 import { faultWith } from '../faults/causes.ts';
-import { Attempt, Failed, type Limits, type StepTime } from './attempt.ts';
+import { Attempt, type Limits, ProbeFailure, type StepTime } from './attempt.ts';
 import { subjectOf } from './explain.ts';
 import { ReplyError } from './reply.ts';
 import { Session } from './session.ts';
@@ -8,7 +8,7 @@ import { isOwnKeyRefused, isScriptRefused, testCommand, writeWithoutKey } from '
 
 /**
  * Goes through all steps on a connection of its own, as the client would: so a client that hangs is explained, too.
- * Rejects with `Failed`.
+ * Rejects with `ProbeFailure`.
  */
 export async function probe(
   settings: ConnectionSettings,
@@ -72,10 +72,10 @@ async function probePrimary(
     await tryOut(session, settings, isWriting);
     return session.done();
   } catch (error) {
-    if (!(error instanceof Failed) || error.fault.meaning !== 'away') throw error;
+    if (!(error instanceof ProbeFailure) || error.fault.meaning !== 'away') throw error;
     const isDown = Array.isArray(state) && /down/.test(String(state[state.indexOf('flags') + 1]));
     const code = isDown ? 'sentinel/primary-down' : 'sentinel/unreachable-announcement';
-    throw new Failed(faultWith(code, error.fault.step, subjectOf(primary)), error.steps);
+    throw new ProbeFailure(faultWith(code, error.fault.step, subjectOf(primary)), error.steps);
   }
 }
 
@@ -90,7 +90,7 @@ async function first(sessions: readonly Promise<Session>[]): Promise<Session> {
       );
     return opened;
   } catch (error) {
-    const { errors } = error as { errors: Failed[] };
+    const { errors } = error as { errors: ProbeFailure[] };
     throw errors.find(({ fault }) => fault.meaning === 'settings') ?? errors[0];
   }
 }

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClientAdapter } from '../clients/adapter.ts';
 import { adapterOf, type RedisClient } from '../clients/index.ts';
 import type { Fault } from '../faults/fault.ts';
-import { Failed, type StepTime } from './attempt.ts';
+import { ProbeFailure, type StepTime } from './attempt.ts';
 import { check } from './check.ts';
 import { RedisNotReady } from './not-ready.ts';
 
@@ -36,7 +36,7 @@ export interface NotReady {
   steps: readonly StepTime[];
 }
 
-const longestPauseMs = 1000;
+const maxPauseMs = 1000;
 const heard = new WeakSet<ClientAdapter>();
 
 /**
@@ -54,7 +54,7 @@ export async function ready(client: RedisClient, options: ReadyOptions = {}): Pr
     return await (options.policy === 'degraded' ? once(adapter, options) : untilReady(adapter, options));
   } catch (error) {
     // An error of the application's own function.
-    if (!(error instanceof Failed)) throw error;
+    if (!(error instanceof ProbeFailure)) throw error;
     if (options.policy !== 'degraded') throw new RedisNotReady(error);
     void keepTrying(adapter, options, error.fault);
     return { ready: false, fault: error.fault, steps: error.steps };
@@ -72,12 +72,12 @@ const limitOf = ({ limitMs = 7500 }: ReadyOptions): number => performance.now() 
 async function untilReady(adapter: ClientAdapter, options: ReadyOptions): Promise<Ready> {
   const until = limitOf(options);
   const { onWait = warn } = options;
-  let last: Failed | undefined;
-  for (let pauseMs = 50; ; pauseMs = Math.min(2 * pauseMs, longestPauseMs)) {
+  let last: ProbeFailure | undefined;
+  for (let pauseMs = 50; ; pauseMs = Math.min(2 * pauseMs, maxPauseMs)) {
     try {
       return await once(adapter, options, until);
     } catch (error) {
-      const failed = error as Failed;
+      const failed = error as ProbeFailure;
       const { fault } = failed;
       const isOver = performance.now() + pauseMs >= until;
       // Silence says less than the answer before, above all when time was short.
@@ -100,7 +100,7 @@ function warn({ code, cause }: Fault): void {
 /** Until Redis is ready, or the application closes the client. */
 async function keepTrying(adapter: ClientAdapter, options: ReadyOptions, first: Fault): Promise<void> {
   let fault = first;
-  for (let pauseMs = 50; ; pauseMs = Math.min(2 * pauseMs, longestPauseMs)) {
+  for (let pauseMs = 50; ; pauseMs = Math.min(2 * pauseMs, maxPauseMs)) {
     await sleep(pauseMs, undefined, { ref: false });
     if (!adapter.isOpen) return;
     // A wrong password that is sent again and again looks like an attack. The client notices when it is right.
@@ -110,7 +110,7 @@ async function keepTrying(adapter: ClientAdapter, options: ReadyOptions, first: 
       return options.onReady?.(result);
     } catch (error) {
       // An error of the application's own function.
-      if (!(error instanceof Failed)) throw error;
+      if (!(error instanceof ProbeFailure)) throw error;
       fault = error.fault;
       if (fault.meaning === 'moved') adapter.reconnect();
     }

@@ -14,14 +14,14 @@ export class NotRedis extends Error {
 }
 
 /** More than any answer to a probe. */
-const mostBytes = 65_536;
+const maxReplyBytes = 65_536;
 const deepest = 4;
 
 /** The reply that begins at `from`, and where it ends; null until all of it has arrived. */
 export function parseReply(bytes: Buffer, from = 0, depth = 0): { reply: Reply; end: number } | null {
   if (from >= bytes.length) return null;
   const kind = String.fromCharCode(bytes[from] as number);
-  if (!'+-:$*'.includes(kind) || depth > deepest || bytes.length > mostBytes) throw new NotRedis(kind === '\x15');
+  if (!'+-:$*'.includes(kind) || depth > deepest || bytes.length > maxReplyBytes) throw new NotRedis(kind === '\x15');
   const stop = bytes.indexOf('\r\n', from);
   if (stop === -1) return null;
   const line = bytes.toString('utf8', from + 1, stop);

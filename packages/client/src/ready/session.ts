@@ -1,7 +1,7 @@
 import type { Access, ServerAddress, Words } from '../clients/adapter.ts';
 import { within } from '../common/within.ts';
 import { type Code, faultWith, withoutCredentials } from '../faults/causes.ts';
-import { Attempt, Failed, type Limits, type StepTime } from './attempt.ts';
+import { Attempt, type Limits, ProbeFailure, type StepTime } from './attempt.ts';
 import { type Connection, open } from './connection.ts';
 import { explain, plainCode, subjectOf } from './explain.ts';
 import { type Reply, ReplyError } from './reply.ts';
@@ -48,7 +48,7 @@ export class Session {
     attempt.next('authenticate');
     const { username, password } = await within(attempt.limitMs, this.#access.credentials()).catch(() => {
       // Its error may contain anything.
-      throw new Failed(withoutCredentials(attempt.step, subjectOf(this.server)), attempt.end());
+      throw new ProbeFailure(withoutCredentials(attempt.step, subjectOf(this.server)), attempt.end());
     });
     if (username || password) await this.#send(['AUTH', username || 'default', password ?? '']);
     else if (refusal.startsWith('NOAUTH')) throw this.failure('auth/password-missing');
@@ -81,14 +81,14 @@ export class Session {
       return await work();
     } catch (error) {
       this.close();
-      if (error instanceof Failed) throw error;
+      if (error instanceof ProbeFailure) throw error;
       const fault = await explain(error, this.server, this.#access, this.#attempt);
-      throw new Failed(fault, this.#attempt.end());
+      throw new ProbeFailure(fault, this.#attempt.end());
     }
   }
 
-  failure(code: Code): Failed {
-    return new Failed(faultWith(code, this.#attempt.step, subjectOf(this.server)), this.#attempt.end());
+  failure(code: Code): ProbeFailure {
+    return new ProbeFailure(faultWith(code, this.#attempt.step, subjectOf(this.server)), this.#attempt.end());
   }
 
   close(): void {

@@ -6,11 +6,11 @@ const steps = [
   ...[minute / 6, minute / 2, minute, 2 * minute, 5 * minute, 10 * minute, 15 * minute, 30 * minute],
   ...[hour, 2 * hour, 3 * hour, 6 * hour, 12 * hour, 24 * hour, 48 * hour, 168 * hour, 336 * hour],
 ];
-const mostTicks = 8;
+const maxTicks = 8;
 
 /** Round times of this place. */
 export function ticksOf({ from, to }: Range): { step: number; at: number[] } {
-  const step = steps.find((each) => (to - from) / each <= mostTicks) ?? 720 * hour;
+  const step = steps.find((each) => (to - from) / each <= maxTicks) ?? 720 * hour;
   const shift = new Date(to).getTimezoneOffset() * minute;
   const first = Math.ceil((from - shift) / step) * step + shift;
   return {
@@ -19,7 +19,7 @@ export function ticksOf({ from, to }: Range): { step: number; at: number[] } {
   };
 }
 
-export interface Placed<T> {
+export interface PlacedMark<T> {
   mark: T;
   x: number;
   /** Where its words fit, beside its line. */
@@ -37,7 +37,7 @@ export function placeMarks<T extends { at: number; says: string; isFault: boolea
   marks: readonly T[],
   { from, to }: Range,
   width: number,
-): Placed<T>[] {
+): PlacedMark<T>[] {
   const taken: (readonly [number, number])[] = [];
   const isFree = (left: number, right: number) =>
     left >= 0 && right <= width && taken.every(([start, end]) => right <= start || left >= end);

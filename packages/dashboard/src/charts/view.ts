@@ -3,9 +3,9 @@ import type { Range } from './plot.ts';
 
 const minuteMs = 60_000;
 const dayMs = 1440 * minuteMs;
-const shortest = minuteMs;
+const minSpanMs = minuteMs;
 /** So long is everything kept. */
-const longest = 90 * dayMs;
+const maxSpanMs = 90 * dayMs;
 
 export const spans = { '30 min': 30 * minuteMs, '3 h': 180 * minuteMs, '24 h': dayMs, '7 days': 7 * dayMs } as const;
 export type Span = keyof typeof spans;
@@ -28,7 +28,7 @@ export class View {
   readonly range = computed((): Range => {
     if (this.end.value !== null) return { from: this.end.value - this.length.value, to: this.end.value };
     const to = this.newest.value;
-    const first = Math.min(this.oldest.value, to - shortest);
+    const first = Math.min(this.oldest.value, to - minSpanMs);
     return { from: Math.max(first, to - this.length.value), to };
   });
 
@@ -50,7 +50,7 @@ export class View {
   /** What is at this time stays in its place. */
   zoom(factor: number, at: number): void {
     const { from, to } = this.range.value;
-    const length = Math.min(longest, Math.max(shortest, (to - from) * factor));
+    const length = Math.min(maxSpanMs, Math.max(minSpanMs, (to - from) * factor));
     const end = at + ((to - at) * length) / (to - from);
     this.#show({ from: end - length, to: end });
   }

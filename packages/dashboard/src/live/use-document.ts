@@ -3,7 +3,7 @@ import { useEffect, useMemo } from 'preact/hooks';
 import { isLost } from './overview.ts';
 import { ask } from './source.ts';
 
-export interface Loaded<T> {
+export interface LoadedDocument<T> {
   /** Null until the first answer. */
   document: T | null;
   /** Why the last question had no answer. The document is then an old one. */
@@ -13,7 +13,7 @@ export interface Loaded<T> {
 }
 
 /** A document of the API that is asked for again while the page is seen. */
-export function useDocument<T>(path: string, everyMs = 10_000): Loaded<T> {
+export function useDocument<T>(path: string, everyMs = 10_000): LoadedDocument<T> {
   const { state, load } = useMemo(() => loader<T>(path), [path]);
   // It is also asked for as soon as the agent is back.
   useEffect(() => {
@@ -25,7 +25,7 @@ export function useDocument<T>(path: string, everyMs = 10_000): Loaded<T> {
 }
 
 function loader<T>(path: string) {
-  const state: Signal<Omit<Loaded<T>, 'again'>> = signal({ document: null, problem: null });
+  const state: Signal<Omit<LoadedDocument<T>, 'again'>> = signal({ document: null, problem: null });
   let [asked, answered] = [0, 0];
   const load = async () => {
     asked += 1;

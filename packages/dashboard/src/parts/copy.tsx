@@ -1,13 +1,13 @@
 import { useState } from 'preact/hooks';
 
-interface Copied {
+interface CopyProps {
   text: string;
   name?: string;
   isSmall?: boolean;
 }
 
 /** Copies a text, and says whether that worked: browsers refuse it on pages without encryption. */
-export function Copy({ text, name = 'Copy', isSmall = true }: Copied) {
+export function Copy({ text, name = 'Copy', isSmall = true }: CopyProps) {
   const [says, setSays] = useState(name);
   const copy = async () => {
     const isDone = await navigator.clipboard?.writeText(text).then(

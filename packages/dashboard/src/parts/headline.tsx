@@ -1,8 +1,8 @@
 import './headline.css';
 import type { ComponentChildren } from 'preact';
+import { AgentText } from './agent-text.tsx';
 import { type State, StateIcon, tones } from './icon.tsx';
 import { Long } from './long.tsx';
-import { Said } from './said.tsx';
 
 interface Headline {
   state: State;
@@ -23,11 +23,11 @@ export function Headline({ state, about, sentence, lead, children }: Headline) {
           {about}
         </p>
         <Long tag="h1" lines={4}>
-          <Said text={sentence} />
+          <AgentText text={sentence} />
         </Long>
         {lead !== null && (
           <Long tag="p" class="lead" lines={3}>
-            <Said text={lead} />
+            <AgentText text={lead} />
           </Long>
         )}
         {children}

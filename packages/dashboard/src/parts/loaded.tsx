@@ -1,9 +1,15 @@
 import type { ComponentChildren } from 'preact';
 import { ApiError } from '../live/source.ts';
-import type { Loaded } from '../live/use-document.ts';
+import type { LoadedDocument } from '../live/use-document.ts';
 
 /** A page made of one document: while the agent is away, the last one stays, greyed. */
-export function Page<T>({ loaded, children }: { loaded: Loaded<T>; children: (document: T) => ComponentChildren }) {
+export function Page<T>({
+  loaded,
+  children,
+}: {
+  loaded: LoadedDocument<T>;
+  children: (document: T) => ComponentChildren;
+}) {
   const { document, problem } = loaded;
   if (document === null && problem === null) return <main class="wrap page" aria-busy="true" />;
   // A proxy answers in place of an agent that is away, but not with one of the agent's codes.

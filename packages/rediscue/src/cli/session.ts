@@ -8,7 +8,7 @@ import '../common/older-node.ts';
 import { forgetSecrets } from '../common/secrets/known-secrets.ts';
 import { shareProcess } from '../common/shared-process.ts';
 import { failed, readProject } from '../watch/agent/read-project.ts';
-import type { Question, Request, Result, Surroundings } from '../watch/agent/session-messages.ts';
+import type { Question, Request, Result, CommandEnvironment } from '../watch/agent/session-messages.ts';
 
 shareProcess();
 
@@ -33,7 +33,7 @@ async function reply(question: Question): Promise<Result> {
 }
 
 /** Programs that a command starts, and Node.js itself, read their surroundings from the process. */
-function enter({ folder, environment }: Surroundings): void {
+function enter({ folder, environment }: CommandEnvironment): void {
   process.chdir(folder);
   for (const name of Object.keys(process.env)) if (!(name in environment)) delete process.env[name];
   Object.assign(process.env, environment);

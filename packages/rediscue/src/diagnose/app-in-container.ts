@@ -29,9 +29,9 @@ import {
   type FoundContainer,
   isOfService,
 } from './probes/runtime/app-containers.ts';
+import { mayBelongTo } from './probes/runtime/container-names.ts';
 import type { Engines } from './probes/runtime/engine.ts';
 import { EngineUnavailable } from './probes/runtime/engine-api.ts';
-import { mayBelongTo } from './probes/runtime/own.ts';
 import { asRunning } from './probes/runtime/running.ts';
 import { containerLog } from './probes/runtime/service-logs.ts';
 import { looksLikeRedis } from './probes/runtime/tie.ts';

@@ -1,8 +1,8 @@
 import { gotGoodReply } from '../facts/connection-state.ts';
 import type { AppLogFact, NotChecked } from '../facts/index.ts';
+import { isGiven, lineText, logOf, reportsRedisWorks } from './causes/app/health-checks.ts';
 import { hostedErrors } from './causes/app/hosted-errors.ts';
 import { isFailure, loggedErrors } from './causes/app/logged-errors.ts';
-import { isGiven, lineText, logOf, reportsRedisWorks } from './causes/app/looks.ts';
 import { attemptsOf, observedOf } from './causes/app/watched/attempts.ts';
 import type { ProjectView } from './causes/view.ts';
 import type { JudgedFinding } from './findings.ts';

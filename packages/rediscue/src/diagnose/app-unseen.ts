@@ -3,8 +3,8 @@ import { connectionAddress, gotGoodReply, hadHook } from '../facts/connection-st
 import type { NotChecked } from '../facts/index.ts';
 import { appParts } from '../facts/not-checked.ts';
 import type { ObservedFact } from '../facts/observed.ts';
+import { stateOf } from './causes/app/health-checks.ts';
 import { addressOf, sentences, settingOf } from './causes/app/logged-words.ts';
-import { stateOf } from './causes/app/looks.ts';
 import { attemptsOf, isInCode, observedOf } from './causes/app/watched/attempts.ts';
 import { placeText } from './causes/declared/places.ts';
 import type { ProjectView } from './causes/view.ts';

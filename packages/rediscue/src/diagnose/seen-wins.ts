@@ -1,7 +1,7 @@
 import { anyPattern } from '../common/any-pattern.ts';
 import { gotGoodReply } from '../facts/connection-state.ts';
 import type { NotChecked } from '../facts/index.ts';
-import { reportsRedisWorks } from './causes/app/looks.ts';
+import { reportsRedisWorks } from './causes/app/health-checks.ts';
 import { type Attempt, attemptsOf } from './causes/app/watched/attempts.ts';
 import { answers } from './causes/declared/doubt.ts';
 import type { ProjectView, TargetView } from './causes/view.ts';

@@ -7,7 +7,7 @@ import { StateIcon, tones } from '../../parts/icon.tsx';
 import { Page } from '../../parts/loaded.tsx';
 import { ProblemText } from '../../parts/problem.tsx';
 import { Channels } from './channels.tsx';
-import { Held } from './held.tsx';
+import { PausesAndSilences } from './pauses-and-silences.tsx';
 
 const titles = { page: 'Wakes somebody', ticket: 'Can wait for the morning', log: 'Only logged' } as const;
 const firstShown = 5;
@@ -83,7 +83,7 @@ export function AlertsPage() {
               </table>
             </section>
             <div class="stack">
-              <Held alerts={alerts} change={change} />
+              <PausesAndSilences alerts={alerts} change={change} />
               <Channels channels={alerts.channels} />
               {alerts.quietHours !== null && (
                 <section aria-labelledby="quiet">

@@ -4,7 +4,7 @@ import { ask } from '../../live/source.ts';
 import { StateIcon } from '../../parts/icon.tsx';
 import { time } from '../../parts/time.ts';
 
-interface Tested {
+interface ChannelTestResults {
   channels: { name: string; isAccepted: boolean; why: string | null }[];
 }
 
@@ -24,7 +24,7 @@ function Row({ channel: { name, state, says, lastSentAt } }: { channel: Alerts['
   const result = useSignal<string | null>(null);
   const test = async () => {
     result.value = 'Sending';
-    result.value = await ask<Tested>('channels/test', 'POST', { channel: name }).then(
+    result.value = await ask<ChannelTestResults>('channels/test', 'POST', { channel: name }).then(
       ({ channels: [tested] }) => tested?.why ?? 'Accepted. Did it arrive?',
       (error: Error) => error.message,
     );

@@ -47,11 +47,11 @@ function Content({ name, state, sentence, lead, opinions, servers, cluster, othe
 }
 
 const rowHeight = 56;
-const leastServerHeight = 96;
+const minServerHeight = 96;
 
 /** One wire for each opinion. On a phone there are none, and the list alone says the same. */
 function Wires({ opinions, servers }: Pick<Group, 'opinions' | 'servers'>) {
-  const height = Math.max(rowHeight * opinions.length, leastServerHeight * servers.length);
+  const height = Math.max(rowHeight * opinions.length, minServerHeight * servers.length);
   const [row, box] = [height / Math.max(1, opinions.length), height / servers.length];
   const wires = opinions.flatMap(({ who, believes, isOdd, state }, index) => {
     const to = servers.findIndex(({ instance }) => instance === believes);

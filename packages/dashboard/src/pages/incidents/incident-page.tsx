@@ -5,22 +5,22 @@ import type { IncidentReport } from '../../../../rediscue/src/watch/reports/cont
 import { now } from '../../live/overview.ts';
 import { ask } from '../../live/source.ts';
 import { useDocument } from '../../live/use-document.ts';
+import { AgentText } from '../../parts/agent-text.tsx';
 import { Headline } from '../../parts/headline.tsx';
 import { Page } from '../../parts/loaded.tsx';
 import { Long } from '../../parts/long.tsx';
 import { asSearch } from '../../parts/query.ts';
-import { Said } from '../../parts/said.tsx';
 import { duration, second, time } from '../../parts/time.ts';
 import { Report } from './report.tsx';
 
-interface Acknowledging {
+interface AcknowledgeProps {
   id: string;
   acknowledged: string | null;
   onDone: () => void;
 }
 
 /** Somebody takes care of it: nobody is reminded, and it stays open. */
-function Acknowledge({ id, acknowledged, onDone }: Acknowledging) {
+function Acknowledge({ id, acknowledged, onDone }: AcknowledgeProps) {
   const [problem, setProblem] = useState<string | null>(null);
   const [isAsked, setAsked] = useState(false);
   const acknowledge = async () => {
@@ -95,7 +95,7 @@ export function IncidentPage({ id = '' }: Record<string, string>) {
     <Page loaded={isWhole ? loaded : { ...loaded, document: null }}>
       {(story) => (
         <>
-          <Headline state={story.state} about={aboutOf(story)} {...saidOf(story, report.document)}>
+          <Headline state={story.state} about={aboutOf(story)} {...headingOf(story, report.document)}>
             {story.resolved === null && (
               <div class="next narrow">
                 {story.next !== null && <Next text={story.next} isCommand={story.next === story.nextCommand} />}
@@ -123,7 +123,7 @@ export function IncidentPage({ id = '' }: Record<string, string>) {
 }
 
 /** Who could not do what is the headline of what is over, and its cause that of what is open. */
-const saidOf = (
+const headingOf = (
   { sentence, lead }: Pick<IncidentStory, 'sentence' | 'lead'>,
   report: IncidentReport | null,
 ): Pick<IncidentStory, 'sentence' | 'lead'> =>
@@ -141,7 +141,7 @@ const Next = ({ text, isCommand }: { text: string; isCommand: boolean }) => (
     <div class="say">
       <span class="dim">Next step</span>
       <Long tag="strong" lines={5}>
-        {isCommand ? <code>{text}</code> : <Said text={text} />}
+        {isCommand ? <code>{text}</code> : <AgentText text={text} />}
       </Long>
     </div>
   </div>
@@ -160,10 +160,10 @@ const Timeline = ({ moments }: { moments: IncidentStory['timeline'] }) => (
           </time>
           <p>
             {tone === null ? (
-              <Said text={says} />
+              <AgentText text={says} />
             ) : (
               <b>
-                <Said text={says} />
+                <AgentText text={says} />
               </b>
             )}
             {more !== null && <small> {more}</small>}
@@ -191,14 +191,14 @@ const Notified = ({ story: { notified, notNotified, nextPerson } }: { story: Inc
       {nextPerson != null && (
         <li>
           <p class="dim">
-            <Said text={nextPerson} />
+            <AgentText text={nextPerson} />
           </p>
         </li>
       )}
       {notNotified !== null && (
         <li>
           <p>
-            <Said text={notNotified} />
+            <AgentText text={notNotified} />
           </p>
         </li>
       )}

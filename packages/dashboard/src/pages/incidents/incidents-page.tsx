@@ -3,13 +3,13 @@ import './incidents.css';
 import type { IncidentHistory } from '../../../../rediscue/src/watch/history/contract.ts';
 import { now } from '../../live/overview.ts';
 import { useDocument } from '../../live/use-document.ts';
+import { AgentText } from '../../parts/agent-text.tsx';
 import { Filter } from '../../parts/filter.tsx';
 import { Headline } from '../../parts/headline.tsx';
 import { StateIcon } from '../../parts/icon.tsx';
 import { useLast } from '../../parts/last.ts';
 import { Page } from '../../parts/loaded.tsx';
 import { asSearch, useQuery } from '../../parts/query.ts';
-import { Said } from '../../parts/said.tsx';
 import { duration, time } from '../../parts/time.ts';
 
 /** What went wrong in the last 90 days. */
@@ -94,7 +94,7 @@ const List = ({ incidents }: Pick<IncidentHistory, 'incidents'>) => (
               <StateIcon state={state} />
               <div>
                 <a href={`/incidents/${encodeURIComponent(id)}`}>
-                  <Said text={sentence} />
+                  <AgentText text={sentence} />
                 </a>
                 <small>
                   {[

@@ -1,18 +1,18 @@
 import { useState } from 'preact/hooks';
 import type { IncidentReport } from '../../../../rediscue/src/watch/reports/contract.ts';
 import { ask } from '../../live/source.ts';
+import { AgentText } from '../../parts/agent-text.tsx';
 import { Copy } from '../../parts/copy.tsx';
-import { Said } from '../../parts/said.tsx';
 import { date, time } from '../../parts/time.ts';
 
-interface Shown {
+interface ReportProps {
   report: IncidentReport;
   /** Asks for it again. */
   onChange: () => void;
 }
 
 /** What to read the next morning, and what is left to do. */
-export const Report = ({ report, onChange }: Shown) => (
+export const Report = ({ report, onChange }: ReportProps) => (
   <section class="panel report" aria-labelledby="report">
     <div class="head">
       <h2 id="report">Report</h2>
@@ -23,7 +23,7 @@ export const Report = ({ report, onChange }: Shown) => (
         <h3>{title}</h3>
         {lines.map((line, index) => (
           <p key={`${index} ${line}`}>
-            <Said text={line} isExact />
+            <AgentText text={line} isExact />
           </p>
         ))}
       </div>
@@ -46,7 +46,7 @@ const isWebAddress = (url: string): boolean => /^https?:\/\/[^\s/]/.test(url);
 /** `Issue 12` */
 const issueOf = (url: string): string => `Issue ${/\d+$/.exec(url)?.[0] ?? ''}`;
 
-function FollowUps({ report: { incident, followUps }, onChange }: Shown) {
+function FollowUps({ report: { incident, followUps }, onChange }: ReportProps) {
   const [problem, setProblem] = useState<string | null>(null);
   const tick = async (number: number, isDone: boolean) => {
     setProblem(null);
@@ -67,7 +67,7 @@ function FollowUps({ report: { incident, followUps }, onChange }: Shown) {
                 onChange={({ currentTarget }) => void tick(number, currentTarget.checked)}
               />
               <span>
-                <Said text={what} />
+                <AgentText text={what} />
               </span>
             </label>
             {command !== null && done === null && <code>{command}</code>}

@@ -1,6 +1,6 @@
 import type { Overview } from '../../../../rediscue/src/watch/overview/contract.ts';
 import { cursorAt } from '../../charts/cursor.ts';
-import { Said } from '../../parts/said.tsx';
+import { AgentText } from '../../parts/agent-text.tsx';
 import { second, time } from '../../parts/time.ts';
 
 /** From what users notice to the root cause. A time moves the cursor of the charts. */
@@ -10,16 +10,16 @@ export const Chain = ({ links, sentence }: { links: Overview['chain']; sentence:
     <ol class="chain">
       {links.map(({ at, says, evidence, where, isRoot }) => (
         <li key={says} class={isRoot ? 'root' : undefined}>
-          {at === null ? <span /> : <Moment at={at} />}
+          {at === null ? <span /> : <TimeButton at={at} />}
           <span class="dot" />
           <div>
             <b>
               {isRoot && 'Root cause: '}
-              <Said text={says || sentence} />
+              <AgentText text={says || sentence} />
             </b>
             {evidence.map((text) => (
               <p key={text} class="ev">
-                <Said text={text} />
+                <AgentText text={text} />
               </p>
             ))}
             {where.map(({ file, line }) => (
@@ -35,7 +35,7 @@ export const Chain = ({ links, sentence }: { links: Overview['chain']; sentence:
   </section>
 );
 
-const Moment = ({ at }: { at: string }) => (
+const TimeButton = ({ at }: { at: string }) => (
   <button
     type="button"
     class="at"

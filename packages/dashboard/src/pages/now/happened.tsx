@@ -1,5 +1,5 @@
 import type { Overview } from '../../../../rediscue/src/watch/overview/contract.ts';
-import { Said } from '../../parts/said.tsx';
+import { AgentText } from '../../parts/agent-text.tsx';
 import { time } from '../../parts/time.ts';
 
 /** What changed, and what did not. */
@@ -13,10 +13,10 @@ export const Happened = ({ title, seen }: { title: string; seen: Pick<Overview, 
           <p>
             {isJustBefore ? (
               <b>
-                <Said text={says} />
+                <AgentText text={says} />
               </b>
             ) : (
-              <Said text={says} />
+              <AgentText text={says} />
             )}
             {(more !== null || isJustBefore) && (
               <>
@@ -31,7 +31,7 @@ export const Happened = ({ title, seen }: { title: string; seen: Pick<Overview, 
         <li>
           {seen.changed.length > 0 && <span class="when" />}
           <p class="dim">
-            <Said text={seen.unchanged} />
+            <AgentText text={seen.unchanged} />
           </p>
         </li>
       )}

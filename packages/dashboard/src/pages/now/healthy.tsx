@@ -1,13 +1,13 @@
 import type { Overview } from '../../../../rediscue/src/watch/overview/contract.ts';
 import { Charts } from '../../charts/charts.tsx';
 import { beats, isLost, now, shownAt } from '../../live/overview.ts';
+import { AgentText } from '../../parts/agent-text.tsx';
 import { StateIcon, tones } from '../../parts/icon.tsx';
-import { Said } from '../../parts/said.tsx';
 import { date, duration, second, time } from '../../parts/time.ts';
 import { Happened } from './happened.tsx';
+import { Pauses } from './problem-view.tsx';
 import { Groups, Numbers, useSummary } from './summary.tsx';
 import { Traffic } from './traffic.tsx';
-import { Pauses } from './wrong.tsx';
 
 /** Nothing is wrong, or nothing could be checked: to be read from two metres. */
 export function Healthy({ seen }: { seen: Overview }) {
@@ -28,7 +28,7 @@ export function Healthy({ seen }: { seen: Overview }) {
               <h1>{sentence}</h1>
               {lead !== null && (
                 <p class="lead">
-                  <Said text={lead} />
+                  <AgentText text={lead} />
                 </p>
               )}
             </div>

@@ -1,7 +1,7 @@
 import type { Overview } from '../../../../rediscue/src/watch/overview/contract.ts';
+import { AgentText } from '../../parts/agent-text.tsx';
 import { Commands } from '../../parts/commands.tsx';
 import { Long } from '../../parts/long.tsx';
-import { Said } from '../../parts/said.tsx';
 
 type NextStep = NonNullable<Overview['others'][number]['next']>;
 
@@ -13,13 +13,13 @@ export function Next({ next: { title, notes, runbook, target, commands } }: { ne
     <div>
       <div class="say">
         <Long tag="strong" lines={3}>
-          <Said text={title} />
+          <AgentText text={title} />
         </Long>
         {notes.length > 0 && (
           <Long class="dim" lines={6}>
             {notes.map((note) => (
               <p key={note}>
-                <Said text={note} />
+                <AgentText text={note} />
               </p>
             ))}
           </Long>

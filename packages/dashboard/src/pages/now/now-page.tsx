@@ -1,10 +1,10 @@
 import './now.css';
 import type { Overview } from '../../../../rediscue/src/watch/overview/contract.ts';
 import { isLost, overview } from '../../live/overview.ts';
+import { AgentText } from '../../parts/agent-text.tsx';
 import { Copy } from '../../parts/copy.tsx';
-import { Said } from '../../parts/said.tsx';
 import { Healthy } from './healthy.tsx';
-import { Wrong } from './wrong.tsx';
+import { ProblemView } from './problem-view.tsx';
 
 const ways = [
   ['Redis runs somewhere', 'Write its URL into .env, as the application reads it.', 'REDIS_URL=redis://127.0.0.1:6379'],
@@ -18,7 +18,7 @@ const FirstStart = ({ seen }: { seen: Overview }) => (
     <h1>{seen.sentence}</h1>
     {seen.lead !== null && (
       <p class="lead">
-        <Said text={seen.lead} />
+        <AgentText text={seen.lead} />
       </p>
     )}
     <ul class="rows or">
@@ -48,7 +48,7 @@ export function NowPage() {
         {isLost.value && <h1>Waiting for the agent</h1>}
       </main>
     );
-  if (seen.first !== null) return <Wrong seen={seen} first={seen.first} />;
+  if (seen.first !== null) return <ProblemView seen={seen} first={seen.first} />;
   if (seen.agent.servers === 0) return <FirstStart seen={seen} />;
   return <Healthy seen={seen} />;
 }

@@ -11,7 +11,7 @@ import { amount, percent } from '../../parts/numbers.ts';
 import { asSearch, useQuery } from '../../parts/query.ts';
 import { date } from '../../parts/time.ts';
 
-export interface Chosen {
+export interface SummarySelection {
   /** Null until the agent has answered. */
   summary: Summary | null;
   /** The group whose numbers and charts are shown; undefined: the agent chooses. */
@@ -20,7 +20,7 @@ export interface Chosen {
 }
 
 /** The numbers of all groups, and of the one that the reader chose. Until then, that is `usual`. */
-export function useSummary(usual: string | null): Chosen {
+export function useSummary(usual: string | null): SummarySelection {
   const { query, change } = useQuery(['group']);
   const group = query.value.group || usual || '';
   const search = asSearch({ group, utcOffset: String(-new Date().getTimezoneOffset()) });
@@ -62,7 +62,7 @@ function Days({ availability, hasCaption = false }: { availability: Availability
 }
 
 /** One row for each group. A single group needs none. */
-export function Groups({ summary, group, choose }: Chosen) {
+export function Groups({ summary, group, choose }: SummarySelection) {
   if (summary === null || summary.groups.length < 2) return null;
   return (
     <section class="groups" aria-label="Groups">
@@ -112,7 +112,7 @@ export function Groups({ summary, group, choose }: Chosen) {
 }
 
 /** What one group holds and does now, and its last 90 days. */
-export function Numbers({ summary }: Pick<Chosen, 'summary'>) {
+export function Numbers({ summary }: Pick<SummarySelection, 'summary'>) {
   if (summary?.shown == null) return null;
   const { name, sentinelName, usage, availability } = summary.shown;
   return (

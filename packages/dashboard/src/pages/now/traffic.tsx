@@ -1,7 +1,7 @@
 import type { Summary } from '../../../../rediscue/src/watch/summary/contract.ts';
+import { AgentText } from '../../parts/agent-text.tsx';
 import { amount, percent } from '../../parts/numbers.ts';
 import { asSearch } from '../../parts/query.ts';
-import { Said } from '../../parts/said.tsx';
 import { duration, time } from '../../parts/time.ts';
 
 /** The top of the page "Traffic": the commands that take the most time, and the queues. */
@@ -80,7 +80,7 @@ const Queues = ({ queues, moreQueues, queuesAt }: Summary) => (
               <code>{name}</code> <span class="dim">{library}</span>
               {problem !== null && (
                 <p class="w">
-                  <Said text={problem} />
+                  <AgentText text={problem} />
                 </p>
               )}
             </td>

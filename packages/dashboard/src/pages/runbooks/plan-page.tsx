@@ -5,9 +5,9 @@ import type { RunbooksDocument, RunDocument } from '../../../../rediscue/src/run
 import { fileFix } from '../../../../rediscue/src/run/file-fix.ts';
 import { ApiError, ask } from '../../live/source.ts';
 import { useDocument } from '../../live/use-document.ts';
+import { AgentText } from '../../parts/agent-text.tsx';
 import { Icon } from '../../parts/icon.tsx';
 import { ProblemText } from '../../parts/problem.tsx';
-import { Said } from '../../parts/said.tsx';
 import { go, here } from '../../router.ts';
 import { Steps } from './steps.tsx';
 import { givenIn, Values } from './values.tsx';
@@ -20,7 +20,7 @@ export function PlanPage({ name = '' }: Record<string, string>) {
   if (document !== null) {
     // What is no longer listed asks for nothing. The agent says whether there is a plan.
     const runbook = document.runbooks.find((each) => each.name === name) ?? { name, what: name, parameters: [] };
-    return <Planning runbook={runbook} targets={document.targets} />;
+    return <PlanProps runbook={runbook} targets={document.targets} />;
   }
   return (
     <main class="wrap page" aria-busy={problem === null}>
@@ -32,12 +32,12 @@ export function PlanPage({ name = '' }: Record<string, string>) {
 
 const final = ['run/bad-parameter', 'run/unknown-runbook'];
 
-interface Planning {
+interface PlanProps {
   runbook: Pick<Runbook, 'name' | 'what' | 'parameters'>;
   targets: RunbooksDocument['targets'];
 }
 
-function Planning({ runbook, targets }: Planning) {
+function PlanProps({ runbook, targets }: PlanProps) {
   const plan = useSignal<RunDocument | null>(null);
   const problem = useSignal<Error | null>(null);
   const isBusy = useSignal(false);
@@ -115,7 +115,7 @@ function Planning({ runbook, targets }: Planning) {
           <div class="stack">
             {ready?.notes.map((note) => (
               <p key={note}>
-                <Said text={note} />
+                <AgentText text={note} />
               </p>
             ))}
             {ready !== null && form}

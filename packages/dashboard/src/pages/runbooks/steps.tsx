@@ -12,7 +12,7 @@ const effects: Record<Step['effect'], string | null> = {
 };
 
 /** What is longer is a line of a file: the old one and the new one stand below each other. */
-const longestValue = 30;
+const maxInlineLength = 30;
 
 /** The steps of a plan, or of a run with their results. */
 export const Steps = ({ run }: { run: RunDocument }) => (
@@ -62,7 +62,7 @@ const Details = ({ step: { changes, effect, saves, undo, commands } }: { step: S
     {changes.map(({ what, from, to }) => (
       <>
         <dt>Changes</dt>
-        <dd class={to.length > longestValue ? 'lines' : undefined}>
+        <dd class={to.length > maxInlineLength ? 'lines' : undefined}>
           {what}: {from !== null && <s>{from}</s>} <span>→</span> <b>{to}</b>
         </dd>
       </>

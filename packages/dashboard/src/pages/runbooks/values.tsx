@@ -4,14 +4,14 @@ type Parameters = RunbooksDocument['runbooks'][number]['parameters'];
 type Targets = RunbooksDocument['targets'];
 
 /** What a plan is made of. */
-export interface Given {
+export interface PlanInput {
   /** Null: the one that has the problem. */
   target: string | null;
   values: Record<string, string>;
 }
 
 /** Another page may give some in the address: which backup to restore. */
-export function givenIn(search: string, parameters: Parameters): Given {
+export function givenIn(search: string, parameters: Parameters): PlanInput {
   const given = new URLSearchParams(search);
   const known = [...given].filter(([name]) => parameters.some((parameter) => parameter.name === name));
   return { target: given.get('target') || null, values: Object.fromEntries(known) };
@@ -20,7 +20,7 @@ export function givenIn(search: string, parameters: Parameters): Given {
 interface Values {
   parameters: Parameters;
   targets: Targets;
-  given: Given;
+  given: PlanInput;
   /** Nothing was chosen, and the runbook can't choose by itself. */
   mustChoose: boolean;
   onDone: () => void;

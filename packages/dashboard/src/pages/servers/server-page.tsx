@@ -4,10 +4,10 @@ import type { Limit, ServerDetails, ServerFact } from '../../../../rediscue/src/
 import { Charts } from '../../charts/charts.tsx';
 import { now } from '../../live/overview.ts';
 import { useDocument } from '../../live/use-document.ts';
+import { AgentText } from '../../parts/agent-text.tsx';
 import { Headline } from '../../parts/headline.tsx';
 import { StateIcon, tones } from '../../parts/icon.tsx';
 import { Page } from '../../parts/loaded.tsx';
-import { Said } from '../../parts/said.tsx';
 import { time } from '../../parts/time.ts';
 
 const everyMs = 10_000;
@@ -186,7 +186,7 @@ const Found = ({ title, found: { at, missing, note, rows }, columns, children }:
     </div>
     {missing !== null && (
       <p class="dim">
-        <Said text={missing} />
+        <AgentText text={missing} />
       </p>
     )}
     {missing === null && rows.length === 0 && <p class="dim">None.</p>}
@@ -206,7 +206,7 @@ const Found = ({ title, found: { at, missing, note, rows }, columns, children }:
     )}
     {note !== null && (
       <p class="faint">
-        <Said text={note} />
+        <AgentText text={note} />
       </p>
     )}
   </section>

@@ -4,12 +4,12 @@ import { bytes } from '../../../../rediscue/src/common/bytes.ts';
 import { shortNumber } from '../../../../rediscue/src/common/number-text.ts';
 import type { ServerTraffic } from '../../../../rediscue/src/watch/traffic/contract.ts';
 import { useDocument } from '../../live/use-document.ts';
+import { AgentText } from '../../parts/agent-text.tsx';
 import { useLast } from '../../parts/last.ts';
 import { Page } from '../../parts/loaded.tsx';
 import { Long } from '../../parts/long.tsx';
 import { percent } from '../../parts/numbers.ts';
 import { asSearch, useQuery } from '../../parts/query.ts';
-import { Said } from '../../parts/said.tsx';
 import { duration, second, time } from '../../parts/time.ts';
 
 const unknown = '–';
@@ -30,7 +30,7 @@ export function TrafficPage() {
         <div class="wrap traffic">
           <div class="page">
             <Long tag="h1" lines={4}>
-              <Said text={sentence} />
+              <AgentText text={sentence} />
             </Long>
             <p class="lead">
               {shown === null
@@ -97,7 +97,7 @@ const Lines = ({ lines }: Pick<ServerTraffic, 'lines'>) => (
               <small>{line.client === null ? 'client not seen' : <bdi>{line.client}</bdi>}</small>
               {line.onset !== null && (
                 <span class="w">
-                  <Said text={line.onset} />
+                  <AgentText text={line.onset} />
                 </span>
               )}
             </td>
@@ -140,7 +140,7 @@ const Queues = ({ queues, queuesAt }: Pick<ServerTraffic, 'queues' | 'queuesAt'>
               <small>{queue.library}</small>
               {queue.problem !== null && (
                 <span class="w">
-                  <Said text={queue.problem} />
+                  <AgentText text={queue.problem} />
                 </span>
               )}
             </td>

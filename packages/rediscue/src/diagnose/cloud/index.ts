@@ -21,14 +21,14 @@ export const cloudNames = Object.keys(clouds) as CloudName[];
 export const cloudNamed = (name: CloudName): Promise<Cloud> => clouds[name]();
 
 /** A query that couldn't be made, and why. */
-interface Unasked {
+interface SkippedQuery {
   what: string;
   why: string;
 }
 
 export interface ProviderResults {
   answers: Answer[];
-  unasked: Unasked[];
+  unasked: SkippedQuery[];
   logs: HostedLog[];
 }
 

@@ -61,7 +61,7 @@ const edits = z.array(
   ]),
 );
 
-const ReportRemedy = z.object({
+const ReportFix = z.object({
   title: z.string(),
   commands: z.array(z.string()).meta({ description: 'Exact commands for this target, never with a secret in them.' }),
   risk: z.enum(['safe', 'disruptive', 'destructive']),
@@ -124,7 +124,7 @@ export const RootCause = z.object({
     .array(z.string())
     .optional()
     .meta({ description: 'What may be behind it, the most likely first. None of it is proven.' }),
-  remedies: z.array(ReportRemedy),
+  remedies: z.array(ReportFix),
   question: Question.optional(),
 });
 export type RootCause = z.infer<typeof RootCause>;

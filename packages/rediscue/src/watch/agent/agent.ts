@@ -6,7 +6,7 @@ import { watchApplications } from '../applications/index.ts';
 import { connectedTo } from '../clients/connected.ts';
 import { Events } from '../events/index.ts';
 import { type Diagnosis, isTold, partOf, together } from '../incidents/index.ts';
-import type { Observed } from '../metrics/otlp.ts';
+import type { TimedSamples } from '../metrics/otlp.ts';
 import type { ScrapeTarget } from '../metrics/scrape-target.ts';
 import type { Acknowledger } from '../on-call/acknowledged.ts';
 import { isAnswering } from '../probes/answering.ts';
@@ -24,7 +24,7 @@ import { NowRecord } from './now.ts';
 import { type AgentOptions, withDefaults } from './options.ts';
 import { OwnHealth } from './own-health.ts';
 import { Pace } from './pace.ts';
-import type { Planned } from './plan.ts';
+import type { PlannedServer } from './plan.ts';
 import { Recorder } from './recorder.ts';
 import { Roles } from './roles.ts';
 import type { Shard } from './shard.ts';
@@ -178,10 +178,10 @@ export class Agent {
   }
 
   /** How to start a server as it was started before; null for one that never ran. */
-  readonly startOf = (server: Planned): string | null => this.#inventory.startOf(server);
+  readonly startOf = (server: PlannedServer): string | null => this.#inventory.startOf(server);
 
   /** Dependents of rediscue.yaml, and the clients that were connected when the servers were lost. */
-  readonly #waiting = ({ group, servers }: { group: string | null; servers: readonly Planned[] }): string[] => {
+  readonly #waiting = ({ group, servers }: { group: string | null; servers: readonly PlannedServer[] }): string[] => {
     const members = servers.flatMap(({ subject }) => this.#members.of(subject.instance) ?? []);
     const lost = members.filter(({ last }) => !isAnswering(last));
     const targets = [...servers.flatMap((server) => server.targets), ...(servers.length === 0 && group ? [group] : [])];
@@ -239,7 +239,7 @@ export class Agent {
     return this.#incidents.acknowledge(id, by);
   }
 
-  measured(): Iterable<Observed> {
+  measured(): Iterable<TimedSamples> {
     return this.#recorder.measured();
   }
 
@@ -254,7 +254,7 @@ export class Agent {
   }
 
   /** Only a server that answers gets credentials. One that bills commands is measured only if that is configured. */
-  #measure(server: Planned, onAnswer: () => void): Promise<Traffic | null> | null {
+  #measure(server: PlannedServer, onAnswer: () => void): Promise<Traffic | null> | null {
     const { samples, savesCommands, network: reached } = this.#options;
     const last = this.#members.of(server.subject.instance)?.last;
     const isThere = last?.isUp || last?.failure?.reason === 'no-answer';

@@ -11,7 +11,7 @@ import { Deployments } from '../deployments/index.ts';
 import type { News, OwnProblem } from '../incidents/index.ts';
 import { Logs } from '../logs/index.ts';
 import { stackSources } from '../logs/sources.ts';
-import { type Around, aroundOf, channelsOf } from '../notices/channels.ts';
+import { type ChannelContext, aroundOf, channelsOf } from '../notices/channels.ts';
 import { storedJournal } from '../notices/journal.ts';
 import type { Notice } from '../notices/notice.ts';
 import { Notices } from '../notices/queue.ts';
@@ -34,7 +34,7 @@ import { notifiedEvent } from '../timeline/notified.ts';
 import { Agent } from './agent.ts';
 import { agentClock } from './clock.ts';
 import { prepareHome, takeAcknowledged } from './home.ts';
-import type { Surroundings } from './options.ts';
+import type { AgentEnvironment } from './options.ts';
 import { BusyProblem, StoreProblem } from './own-problems.ts';
 import { Session } from './session.ts';
 import { settingsOf, withFallback } from './session-fallback.ts';
@@ -67,7 +67,7 @@ export interface AgentParts {
   /** They let people acknowledge an incident without a login. Null: there is no rota, or no URL. */
   links: AcknowledgeLinks | null;
   settings: WatchSettings;
-  around: Around;
+  around: ChannelContext;
   /** The runbooks of the project, for pages. */
   runs: ProjectRuns;
   /** What else is wrong with the agent's own work. */
@@ -81,7 +81,7 @@ export interface AgentParts {
 export async function assembleAgent(
   { project, targets, shard = null, waitsForTarget = false, onNews, log, moreProblems = () => [] }: AssembleRequest,
   context: Pick<Context, 'folder' | 'environment'>,
-  { session = withFallback(new Session()), clock = agentClock, ...surroundings }: Partial<Surroundings> = {},
+  { session = withFallback(new Session()), clock = agentClock, ...surroundings }: Partial<AgentEnvironment> = {},
 ): Promise<AgentParts> {
   const folder = resolve(context.folder, project ?? '.');
   const environment = Object.fromEntries(
@@ -223,7 +223,7 @@ export async function assembleAgent(
 }
 
 /** A reader that hangs can keep the file locked. Each attempt waits five seconds. */
-async function openWhenFree(home: string, clock: Surroundings['clock'], log: AssembleRequest['log']): Promise<Store> {
+async function openWhenFree(home: string, clock: AgentEnvironment['clock'], log: AssembleRequest['log']): Promise<Store> {
   for (let attempt = 1; ; attempt += 1)
     try {
       return await openStore(home, clock);

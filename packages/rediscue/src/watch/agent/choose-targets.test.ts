@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseTarget } from '../../redis/target/index.ts';
 import type { ProjectTarget } from '../../run/diagnose/find-targets.ts';
-import { chooseTargets, mostAtOnce } from './choose-targets.ts';
+import { chooseTargets, maxTargetsAtOnce } from './choose-targets.ts';
 
 const found = Array.from({ length: 120 }, (_, index): ProjectTarget => {
   const name = `cache-${index}`;
@@ -21,7 +21,7 @@ test('of many targets each gets its turn, and in a hurry those that fail', () =>
   const seen = new Set([1, 2, 3].flatMap((at) => choose(at, false, [7])));
   expect(seen.size).toBe(found.length);
   expect(choose(4, true, [7, 99])).toEqual(['cache-99', 'cache-7']);
-  expect(choose(5, true)).toHaveLength(mostAtOnce);
+  expect(choose(5, true)).toHaveLength(maxTargetsAtOnce);
 });
 
 test('where one has no name, all are diagnosed at once', () => {

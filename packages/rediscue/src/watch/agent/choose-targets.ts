@@ -1,25 +1,29 @@
 import type { ProjectTarget } from '../../run/diagnose/find-targets.ts';
 
 /** A target by its name in reports, and as it is typed. */
-export interface Chosen {
+export interface ChosenTarget {
   name: string;
   text: string;
 }
 
 /** Which ones are diagnosed next; null: all, as some can't be named. */
-export type Choose = (found: readonly ProjectTarget[], isUrgent: boolean) => Chosen[] | null;
+export type Choose = (found: readonly ProjectTarget[], isUrgent: boolean) => ChosenTarget[] | null;
 
 /** A diagnosis of so many takes a second of a processor. */
-export const mostAtOnce = 50;
+export const maxTargetsAtOnce = 50;
 
-interface About {
+interface DiagnosisHistory {
   failing: ReadonlySet<string>;
   /** When one was diagnosed last; 0: never. */
   lookedAt(name: string): number;
 }
 
 /** In a hurry those that fail, and otherwise all in turn. */
-export function chooseTargets(found: readonly ProjectTarget[], isUrgent: boolean, about: About): Chosen[] | null {
+export function chooseTargets(
+  found: readonly ProjectTarget[],
+  isUrgent: boolean,
+  about: DiagnosisHistory,
+): ChosenTarget[] | null {
   const all = found.flatMap(({ target, argument }) =>
     argument === null ? [] : [{ name: target.fact.name, text: argument }],
   );
@@ -27,5 +31,5 @@ export function chooseTargets(found: readonly ProjectTarget[], isUrgent: boolean
   const failing = isUrgent ? all.filter(({ name }) => about.failing.has(name)) : [];
   return (failing.length > 0 ? failing : all)
     .toSorted((one, other) => about.lookedAt(one.name) - about.lookedAt(other.name))
-    .slice(0, mostAtOnce);
+    .slice(0, maxTargetsAtOnce);
 }

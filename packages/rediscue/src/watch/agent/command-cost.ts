@@ -4,8 +4,8 @@ import { kindText, type ServerKind } from '../../facts/server-kind.ts';
 import type { SentCommands } from '../../redis/sent-commands.ts';
 import { reachedPort } from '../../redis/target/index.ts';
 import { type Routine, sparing } from '../probes/sparing.ts';
-import type { Known } from './known.ts';
-import type { Planned } from './plan.ts';
+import type { KnownTargets } from './known-targets.ts';
+import type { PlannedServer } from './plan.ts';
 
 const monthMs = 30 * dayMs;
 
@@ -24,7 +24,7 @@ export interface CommandCost {
 export class DiagnosisCommands {
   readonly #counts = new Map<string, number>();
 
-  update(sent: SentCommands, planned: readonly Planned[], known: Known): void {
+  update(sent: SentCommands, planned: readonly PlannedServer[], known: KnownTargets): void {
     for (const { endpoint, subject, target } of planned) {
       const addresses = known[target.fact.name]?.addresses[subject.instance] ?? [];
       const [count] = [endpoint.host, ...addresses].flatMap((host) => sent[`${host}:${reachedPort(endpoint)}`] ?? []);

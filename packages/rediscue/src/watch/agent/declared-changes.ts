@@ -1,8 +1,8 @@
 import type { ProjectTarget } from '../../run/diagnose/find-targets.ts';
 import type { TimelineEvent } from '../store/tables/events.ts';
-import type { Planned } from './plan.ts';
+import type { PlannedServer } from './plan.ts';
 
-interface Declared {
+interface DeclaredConnection {
   target: string;
   address: string;
   login: string;
@@ -13,9 +13,9 @@ interface Declared {
  * first time, it only learns how they are.
  */
 export class DeclaredChanges {
-  #before: ReadonlyMap<string, Declared> = new Map();
+  #before: ReadonlyMap<string, DeclaredConnection> = new Map();
 
-  update(found: readonly ProjectTarget[], planned: readonly Planned[], at: number): TimelineEvent[] {
+  update(found: readonly ProjectTarget[], planned: readonly PlannedServer[], at: number): TimelineEvent[] {
     const before = this.#before;
     const now = new Map(found.flatMap((each) => declaredIn(each)));
     this.#before = now;
@@ -30,7 +30,7 @@ export class DeclaredChanges {
 }
 
 /** By what a person calls it: `REDIS_URL in .env`. */
-function declaredIn({ target: { fact, credentials } }: ProjectTarget): [source: string, Declared][] {
+function declaredIn({ target: { fact, credentials } }: ProjectTarget): [source: string, DeclaredConnection][] {
   const files = fact.sources.flatMap(({ name, place }) =>
     place === null ? [] : [`${name ?? 'Redis'} in ${place.file}`],
   );

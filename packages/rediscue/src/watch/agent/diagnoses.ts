@@ -7,7 +7,7 @@ import type { ProjectTarget } from '../../run/diagnose/find-targets.ts';
 import { errorOf } from '../calls/call.ts';
 import { watchErrors } from '../errors.ts';
 import type { Diagnosis } from '../incidents/root-cause.ts';
-import { type Choose, mostAtOnce } from './choose-targets.ts';
+import { type Choose, maxTargetsAtOnce } from './choose-targets.ts';
 import type { AgentClock } from './clock.ts';
 import type { Session } from './session.ts';
 import { lacksToken } from './session-messages.ts';
@@ -46,7 +46,7 @@ const startMs = 120_000;
 /** A diagnosis that takes longer is overdue. */
 const usualMs = 10_000;
 
-interface Found {
+interface DiagnosedTargets {
   targets: readonly ProjectTarget[];
   at: number;
 }
@@ -125,7 +125,7 @@ export class Diagnoses {
     const { clock, choose, onTargets, onDiagnosis, onFailure } = this.#options;
     this.#startedAt = clock.steady();
     const spared = this.#isUrgent ? new Set<string>() : this.#options.spared();
-    const isPartial = this.#count > mostAtOnce || spared.size > 0 || this.#found?.some(lacksToken);
+    const isPartial = this.#count > maxTargetsAtOnce || spared.size > 0 || this.#found?.some(lacksToken);
     const isFirst = this.#found === null;
     const before = isPartial || isFirst ? await this.#find() : null;
     if (this.#isClosed) return;
@@ -152,7 +152,7 @@ export class Diagnoses {
     onDiagnosis({ at, report: made.report, ...only }, found.targets, made.sent);
   }
 
-  #announce({ targets, at }: Found): void {
+  #announce({ targets, at }: DiagnosedTargets): void {
     if (!this.#isClosed) this.#options.onTargets(targets, at);
   }
 
@@ -165,7 +165,7 @@ export class Diagnoses {
     return diagnosis.kind === 'done' ? { report: diagnosis.document, sent } : errorOf(diagnosis.error);
   }
 
-  async #find(): Promise<Found | RediscueError> {
+  async #find(): Promise<DiagnosedTargets | RediscueError> {
     const { session, folder, environment, targets, clock } = this.#options;
     const at = clock.now();
     const reply = await session.ask({ folder, environment, targets }, limitMs);
@@ -183,7 +183,7 @@ function dueOf(found: readonly ProjectTarget[], spared: ReadonlySet<string>): Pr
   // Then the error of the diagnosis says why.
   if (found.every(lacksToken)) return null;
   const due = found.filter((each) => !spared.has(each.target.fact.name) && !lacksToken(each));
-  return found.length <= mostAtOnce && due.length === found.length ? null : due;
+  return found.length <= maxTargetsAtOnce && due.length === found.length ? null : due;
 }
 
 function noDiagnosis(reply: object | null): RediscueError {

@@ -1,5 +1,5 @@
-import type { Known } from './known.ts';
-import type { Planned } from './plan.ts';
+import type { KnownTargets } from './known-targets.ts';
+import type { PlannedServer } from './plan.ts';
 
 export const usualDiagnosisMs = 60_000;
 /** While something is missing that only a diagnosis finds, such as the new address of a container that came back. */
@@ -10,8 +10,8 @@ const newTargetsMs = 5_000;
 interface Situation {
   /** The last diagnosis failed, perhaps only because a file was being written. */
   hasFailed: boolean;
-  known: Known;
-  planned: readonly Planned[];
+  known: KnownTargets;
+  planned: readonly PlannedServer[];
 }
 
 /** The time between two diagnoses, in ms, while no server fails. */
@@ -22,7 +22,7 @@ export function diagnosisInterval({ hasFailed, known, planned }: Situation): num
 }
 
 /** On a busy machine, a diagnosis may find the Sentinels before the servers that they monitor. */
-const hasSentinelsAlone = (planned: readonly Planned[]): boolean =>
+const hasSentinelsAlone = (planned: readonly PlannedServer[]): boolean =>
   [...Map.groupBy(planned, ({ subject }) => subject.group).values()].some((group) =>
     group.every(({ isSentinel }) => isSentinel),
   );

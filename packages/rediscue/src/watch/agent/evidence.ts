@@ -8,7 +8,7 @@ import type { TimelineEvent } from '../store/tables/events.ts';
 import type { Subject } from '../subject.ts';
 import { Changes } from './changes.ts';
 
-interface Read {
+interface EvidenceRecords {
   /** Lines of the timeline. */
   events: TimelineEvent[];
   backups: Sample[];
@@ -21,7 +21,7 @@ export class DiagnosedFacts {
   readonly #containers = new Containers();
   readonly #changes = new Changes();
 
-  read(diagnosis: Diagnosis, watched: readonly Subject[]): Read {
+  read(diagnosis: Diagnosis, watched: readonly Subject[]): EvidenceRecords {
     const { evidence } = diagnosis.report;
     const events = [
       ...this.#containers.update(diagnosis, watched),

@@ -2,7 +2,7 @@ import { isAnswering } from '../probes/answering.ts';
 import type { FailureReason } from '../probes/failure.ts';
 import type { Subject } from '../subject.ts';
 import type { Member } from './members.ts';
-import type { Planned } from './plan.ts';
+import type { PlannedServer } from './plan.ts';
 
 /** What a machine that is off or cut off looks like from here. A refused connection is an answer of its kernel. */
 const silences: ReadonlySet<FailureReason> = new Set(['unreachable', 'connect-timed-out']);
@@ -22,7 +22,7 @@ export function isHostUp(members: readonly Member[], machine: string): boolean {
  * Whether these servers may be down because their machines are. Servers of one machine are found dead one after the
  * other: until another one there has answered since, nobody knows.
  */
-export function mayFollowHost(servers: readonly Planned[], members: Iterable<Member>, machine: string): boolean {
+export function mayFollowHost(servers: readonly PlannedServer[], members: Iterable<Member>, machine: string): boolean {
   const instances = new Set(servers.map(({ subject }) => subject.instance));
   const isLost = ({ planned, lostAt }: Member) => lostAt !== null && instances.has(planned.subject.instance);
   const hosts = [...Map.groupBy(members, ({ planned }) => planned.subject.host).values()];

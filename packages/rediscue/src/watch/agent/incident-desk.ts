@@ -28,7 +28,10 @@ interface Options
 }
 
 /** What the agent knows beside the alerts. */
-type Seen = Omit<Parameters<IncidentBook['update']>[0], 'at' | 'alerts' | 'problems' | 'absorbs' | 'awaitsRecovery'>;
+type IncidentInput = Omit<
+  Parameters<IncidentBook['update']>[0],
+  'at' | 'alerts' | 'problems' | 'absorbs' | 'awaitsRecovery'
+>;
 
 const rules = Object.values(alertRules).flat();
 
@@ -70,7 +73,7 @@ export class IncidentDesk {
   }
 
   /** `isUnclear`: the cause of a symptom is not certain yet. */
-  judge(series: Series, seen: Seen): News & { isUnclear: boolean } {
+  judge(series: Series, seen: IncidentInput): News & { isUnclear: boolean } {
     const { clock, store, problems, events } = this.#options;
     const at = clock.now();
     const judgement = judgeRules(rules, series, at);

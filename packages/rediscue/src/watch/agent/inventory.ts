@@ -5,14 +5,14 @@ import { quoted } from '../../common/quoted.ts';
 import type { ProjectTarget } from '../../run/diagnose/find-targets.ts';
 import type { Diagnosis } from '../incidents/index.ts';
 import type { Subject } from '../subject.ts';
-import { type Chosen, chooseTargets } from './choose-targets.ts';
+import { type ChosenTarget, chooseTargets } from './choose-targets.ts';
 import { DeclaredChanges } from './declared-changes.ts';
 import { diagnosisInterval } from './diagnosis-interval.ts';
-import { hasLostPrimary, type Known, type KnownTarget, learn, nothingKnown } from './known.ts';
+import { hasLostPrimary, type KnownTarget, type KnownTargets, learn, nothingKnown } from './known-targets.ts';
 import type { Member, Members } from './members.ts';
 import { namedBy } from './named.ts';
 import type { AgentOptions } from './options.ts';
-import { type Planned, plan } from './plan.ts';
+import { type PlannedServer, plan } from './plan.ts';
 import { lacksToken } from './session-messages.ts';
 import { ownership } from './shard.ts';
 
@@ -23,7 +23,7 @@ interface Options extends Pick<Required<AgentOptions>, 'shard' | 'store' | 'cloc
 }
 
 /** Of one target, as in a diagnosis. */
-const mostAnnounced = 48;
+const maxAnnounced = 48;
 
 /** A server that ran here holds data in files of its own. */
 const byHand = 'Start it again with its own settings and data: a new server would be empty';
@@ -33,7 +33,7 @@ const byHand = 'Start it again with its own settings and data: a new server woul
  * we know.
  */
 function startAgain(
-  { subject, endpoint, isSentinel }: Planned,
+  { subject, endpoint, isSentinel }: PlannedServer,
   { started, runIds }: Pick<KnownTarget, 'started' | 'runIds'>,
   machine: string,
 ): string | null {
@@ -51,8 +51,8 @@ function startAgain(
 export class Inventory {
   readonly #options: Options;
   readonly #declared = new DeclaredChanges();
-  #known: Known = {};
-  #planned: readonly Planned[] = [];
+  #known: KnownTargets = {};
+  #planned: readonly PlannedServer[] = [];
   #found: readonly ProjectTarget[] = [];
   /** When the last search for the targets began that no diagnosis came with. */
   #foundAt = 0;
@@ -64,11 +64,11 @@ export class Inventory {
     this.#options = options;
   }
 
-  get known(): Known {
+  get known(): KnownTargets {
     return this.#known;
   }
 
-  get planned(): readonly Planned[] {
+  get planned(): readonly PlannedServer[] {
     return this.#planned;
   }
 
@@ -76,12 +76,12 @@ export class Inventory {
   readonly isOwn = (target: string | null): boolean => this.#isOwn(target);
 
   /** Takes over what the last agent knew. */
-  restore(known: Known | undefined): void {
+  restore(known: KnownTargets | undefined): void {
     this.#known = known ?? this.#known;
   }
 
   /** How to start a server as it was started before; null for one that never ran. */
-  startOf({ subject: { instance } }: Planned): string | null {
+  startOf({ subject: { instance } }: PlannedServer): string | null {
     const planned = this.#options.members.of(instance)?.planned;
     const known = planned && this.#known[planned.target.fact.name];
     return planned && known ? startAgain(planned, known, hostname()) : null;
@@ -93,7 +93,7 @@ export class Inventory {
     return diagnosisInterval({ hasFailed, known, planned: this.#planned });
   }
 
-  chooseTargets(found: readonly ProjectTarget[], isUrgent: boolean): Chosen[] | null {
+  chooseTargets(found: readonly ProjectTarget[], isUrgent: boolean): ChosenTarget[] | null {
     const failing = [...this.#options.members].flatMap(({ failures, planned }) =>
       failures > 0 ? planned.targets : [],
     );
@@ -145,7 +145,7 @@ export class Inventory {
     const added = namedBy(member, hostname())
       .filter((each) => (known.announced[each.subject]?.at ?? -1) < known.at && isWanted(name, each.subject))
       .filter((each) => !entries.some((entry) => entry.subject === each.subject))
-      .slice(0, Math.max(0, mostAnnounced - Object.keys(known.announced).length))
+      .slice(0, Math.max(0, maxAnnounced - Object.keys(known.announced).length))
       .map(({ subject: instance, host, port }) => {
         const at = Math.max(known.at, member.last?.at ?? 0);
         return [instance, { host, port, by: subject.instance, isSentinel: false, at }] as const;
@@ -157,7 +157,7 @@ export class Inventory {
   }
 
   /** When it was last seen to belong to the project: the files declared it, or a server of its group named it. */
-  #confirmedAt({ targets, endpoint }: Planned): number {
+  #confirmedAt({ targets, endpoint }: PlannedServer): number {
     const diagnosedAt = Math.max(...targets.map((name) => this.#diagnosedAt(name)));
     if (this.#foundAt <= diagnosedAt) return diagnosedAt;
     if (endpoint.announcedBy === undefined) return this.#foundAt;

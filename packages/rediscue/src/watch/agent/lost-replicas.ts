@@ -1,6 +1,6 @@
 import type { LostReplica } from '../../diagnose/probes/lost-replica.ts';
 import type { ProbeResult } from '../probes/server-probe.ts';
-import { hasLostPrimary } from './known.ts';
+import { hasLostPrimary } from './known-targets.ts';
 import type { Member } from './members.ts';
 
 /**

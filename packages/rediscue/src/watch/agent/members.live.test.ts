@@ -13,7 +13,7 @@ import { endpointAt, parseTarget } from '../../redis/target/index.ts';
 import { findTargets } from '../../run/diagnose/find-targets.ts';
 import { agentClock } from './clock.ts';
 import { Members } from './members.ts';
-import { type Planned, plan } from './plan.ts';
+import { type PlannedServer, plan } from './plan.ts';
 
 let world: World;
 beforeEach(() => {
@@ -21,7 +21,7 @@ beforeEach(() => {
 });
 afterEach(() => world.end());
 
-function watching(planned: readonly Planned[]) {
+function watching(planned: readonly PlannedServer[]) {
   const seen = { returned: 0 };
   const nothing = () => undefined;
   const onReturned = () => {

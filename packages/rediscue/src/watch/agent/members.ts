@@ -8,12 +8,12 @@ import { unknownState } from '../probes/server-state.ts';
 import type { Subject } from '../subject.ts';
 import type { AgentClock } from './clock.ts';
 import { type Network, network, type Probe } from './network.ts';
-import type { Planned } from './plan.ts';
+import type { PlannedServer } from './plan.ts';
 import { type Unwatched, unwatchedTexts } from './unwatched.ts';
 
 /** A server with what it last said. */
 export interface Member {
-  planned: Planned;
+  planned: PlannedServer;
   last: ProbeResult | null;
   /** Its last probes that failed, one after the other. */
   failures: number;
@@ -27,7 +27,7 @@ export interface Member {
   unwatched?: Unwatched | undefined;
 }
 
-interface Watching extends Member {
+interface WatchedMember extends Member {
   probe: Probe;
   cancelTimer: () => void;
   isAsked: boolean;
@@ -96,7 +96,7 @@ const gone: ReadonlySet<FailureReason> = new Set([
 /** Every watched server with a probe of its own, each on its own time. */
 export class Members {
   readonly #options: Required<Options>;
-  readonly #all = new Map<string, Watching>();
+  readonly #all = new Map<string, WatchedMember>();
 
   constructor(options: Options) {
     this.#options = { network, savesCommands: true, ...options };
@@ -118,7 +118,7 @@ export class Members {
    * Servers that stay keep their connections. Returns the subjects that are no longer watched. `lookedAt` says when one
    * was last seen to belong to the project.
    */
-  replace(planned: readonly Planned[], lookedAt: (server: Planned) => number): Subject[] {
+  replace(planned: readonly PlannedServer[], lookedAt: (server: PlannedServer) => number): Subject[] {
     const gone: Subject[] = [];
     const wanted = new Map(planned.map((each) => [each.subject.instance, each]));
     for (const [instance, member] of this.#all) {
@@ -145,7 +145,7 @@ export class Members {
         heard: null,
         unknownSince: null,
       };
-      const member: Watching = { planned: each, probe, ...state, isGone: each.isMissed };
+      const member: WatchedMember = { planned: each, probe, ...state, isGone: each.isMissed };
       this.#all.set(each.subject.instance, member);
       this.#schedule(member, index * apartMs);
     }
@@ -172,18 +172,18 @@ export class Members {
     for (const [instance, member] of this.#all) this.#end(instance, member);
   }
 
-  #end(instance: string, member: Watching): void {
+  #end(instance: string, member: WatchedMember): void {
     member.cancelTimer();
     member.probe.close();
     this.#all.delete(instance);
   }
 
-  #schedule(member: Watching, afterMs: number): void {
+  #schedule(member: WatchedMember, afterMs: number): void {
     member.cancelTimer = this.#options.clock.after(Math.max(0, afterMs), () => void this.#probe(member));
   }
 
   /** The result, or why there is none: that is neither up nor down. */
-  async #ask(member: Watching): Promise<ProbeResult | Unwatched['reason']> {
+  async #ask(member: WatchedMember): Promise<ProbeResult | Unwatched['reason']> {
     const { clock, network: reached, onReturned } = this.#options;
     if (member.planned.isAbsent) return nobody(clock.now());
     if (!member.isGone) {
@@ -201,13 +201,13 @@ export class Members {
     return 'unverified';
   }
 
-  #unwatch(member: Watching, reason: Unwatched['reason'], since: number): void {
+  #unwatch(member: WatchedMember, reason: Unwatched['reason'], since: number): void {
     if (member.unwatched?.reason === reason) return;
     member.unwatched = { since: member.unwatched?.since ?? since, reason, why: unwatchedTexts[reason] };
     member.last = null;
   }
 
-  #hasNoResult(member: Watching, reason: Unwatched['reason']): void {
+  #hasNoResult(member: WatchedMember, reason: Unwatched['reason']): void {
     const { clock, everyMs } = this.#options;
     member.unknownSince ??= clock.now();
     const isPassing = (reason === 'late' || reason === 'unverified') && clock.now() - member.unknownSince < unknownMs;
@@ -216,7 +216,7 @@ export class Members {
     this.#schedule(member, reason === 'unverified' ? unknownEveryMs : usualMs);
   }
 
-  async #probe(member: Watching): Promise<void> {
+  async #probe(member: WatchedMember): Promise<void> {
     const { clock } = this.#options;
     const began = clock.steady();
     const own = ownTime();
@@ -259,13 +259,13 @@ export class Members {
     return failingEveryMs * Math.max(1, failing / askedEverySecond);
   }
 
-  #othersOf(member: Watching): Watching[] {
+  #othersOf(member: WatchedMember): WatchedMember[] {
     const { group } = member.planned.subject;
     return [...this.#all.values()].filter((other) => other !== member && other.planned.subject.group === group);
   }
 
   /** Other groups' servers on its machine that answered before: perhaps the whole machine is down. */
-  #neighboursOf(member: Watching): Watching[] {
+  #neighboursOf(member: WatchedMember): WatchedMember[] {
     const { host, group } = member.planned.subject;
     return [...this.#all.values()].filter(
       ({ planned: { subject }, last, lostAt }) =>
@@ -274,7 +274,7 @@ export class Members {
   }
 
   /** Asks it soon, if it is not being asked. */
-  #hurry(member: Watching, afterMs = 0): void {
+  #hurry(member: WatchedMember, afterMs = 0): void {
     if (member.isAsked) return;
     member.cancelTimer();
     this.#schedule(member, afterMs);
@@ -287,7 +287,7 @@ const nobody = (at: number): ProbeResult => ({
 });
 
 /** What decides how it is connected to: with another password or address it is another connection. */
-const connectionOf = ({ endpoint, target, isSentinel, isAbsent }: Planned): string =>
+const connectionOf = ({ endpoint, target, isSentinel, isAbsent }: PlannedServer): string =>
   JSON.stringify([
     endpoint.via,
     endpoint.host,

@@ -3,11 +3,11 @@ import { endpointAt, parseTarget } from '../../redis/target/index.ts';
 import type { ProbeResult } from '../probes/server-probe.ts';
 import { unknownState } from '../probes/server-state.ts';
 import { namedBy } from './named.ts';
-import type { Planned } from './plan.ts';
+import type { PlannedServer } from './plan.ts';
 
 function named(url: string, host: string, state: Partial<ProbeResult>): string[] {
   const target = parseTarget(url, { kind: 'argument', name: null, place: null });
-  const planned = { target, endpoint: endpointAt(host, 6379), subject: { host } } as Planned;
+  const planned = { target, endpoint: endpointAt(host, 6379), subject: { host } } as PlannedServer;
   const last = { ...unknownState, at: 0, isUp: true, latencyMs: 1, failure: null, clients: null, samples: [] };
   return namedBy({ planned, last: { ...last, ...state } }, 'here').map(({ subject }) => subject);
 }

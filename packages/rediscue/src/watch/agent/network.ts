@@ -5,17 +5,17 @@ import type { Traffic } from '../../facts/traffic.ts';
 import { reachedPort } from '../../redis/target/index.ts';
 import { ServerProbe } from '../probes/server-probe.ts';
 import type { AgentClock } from './clock.ts';
-import type { Planned } from './plan.ts';
+import type { PlannedServer } from './plan.ts';
 
 export type Probe = Pick<ServerProbe, 'probe' | 'close'>;
 
 /** All that the agent does with servers. A simulation has servers of its own. */
 export interface Network {
-  probeOf(planned: Planned, clock: AgentClock, savesCommands?: boolean): Probe;
+  probeOf(planned: PlannedServer, clock: AgentClock, savesCommands?: boolean): Probe;
   /** Whether a connection opens. It sends nothing, so no credentials either. */
-  isAnswering(planned: Planned): Promise<boolean>;
+  isAnswering(planned: PlannedServer): Promise<boolean>;
   /** What `top` would show now. `sample`: it may use MONITOR. `onAnswer`: the server has let it log in. */
-  measure?(planned: Planned, sample: boolean, signal: AbortSignal, onAnswer: () => void): Promise<Traffic | null>;
+  measure?(planned: PlannedServer, sample: boolean, signal: AbortSignal, onAnswer: () => void): Promise<Traffic | null>;
 }
 
 const limitMs = 1000;

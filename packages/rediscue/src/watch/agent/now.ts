@@ -3,10 +3,10 @@ import { upperFirst } from '../../common/text/letter-case.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import { storedStep } from '../store/earlier-records.ts';
 import type { Store } from '../store/index.ts';
-import { type Found, foundBy, isPartial, type Seen, statusOf } from './status.ts';
+import { type DiagnosedFault, foundBy, isPartial, type StatusInput, statusOf } from './status.ts';
 import { unwatchedOf, unwatchedSentence } from './unwatched.ts';
 
-type Watched = Seen & { hasNoTarget: boolean };
+type AgentState = StatusInput & { hasNoTarget: boolean };
 
 /** Nothing is known to be wrong, and yet not everything is known to work. */
 export interface Unclear {
@@ -19,13 +19,13 @@ const nowId = 'now';
 /** What the agent knows beside its incidents. */
 export interface Now {
   status: Report['status'];
-  found: Found[];
+  found: DiagnosedFault[];
   unclear: Unclear | null;
   /** An earlier release didn't store it. */
   unwatched?: { instance: string; since: number; why: string }[];
 }
 
-export function unclearOf(agent: Watched): Unclear | null {
+export function unclearOf(agent: AgentState): Unclear | null {
   const { diagnosis, problem, hasNoTarget } = agent;
   const status = statusOf(agent);
   if (status === 'healthy') return null;
@@ -53,7 +53,7 @@ export class NowRecord {
     this.#store = store;
   }
 
-  update(agent: Watched): void {
+  update(agent: AgentState): void {
     const unclear = unclearOf(agent);
     const unwatched = unwatchedOf(agent.members).map(({ instance, since, why }) => ({ instance, since, why }));
     const state = [agent.diagnosis, statusOf(agent), unclear?.sentence, unclear?.why, JSON.stringify(unwatched)];

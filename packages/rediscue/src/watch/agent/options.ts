@@ -10,7 +10,7 @@ import type { Session } from './session.ts';
 import type { Shard } from './shard.ts';
 
 /** What a simulation replaces. */
-export interface Surroundings {
+export interface AgentEnvironment {
   /** Answers questions that need the command line: diagnoses above all. */
   session: Pick<Session, 'ask' | 'close'>;
   clock: AgentClock;
@@ -18,7 +18,7 @@ export interface Surroundings {
   network: Network;
 }
 
-export interface AgentOptions extends Partial<Surroundings> {
+export interface AgentOptions extends Partial<AgentEnvironment> {
   /** The project's folder, its environment, and what is watched there; no target: all that is declared. */
   folder: string;
   environment: Record<string, string>;
@@ -37,7 +37,7 @@ export interface AgentOptions extends Partial<Surroundings> {
   savesCommands?: boolean;
   /** Whether it takes one sample with MONITOR when an alert opens. */
   samples?: boolean;
-  session: Surroundings['session'];
+  session: AgentEnvironment['session'];
   store: Store;
   notices: Pick<Notices, 'tell'>;
   link?: (incident: string) => string | null;

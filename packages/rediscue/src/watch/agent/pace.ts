@@ -1,10 +1,10 @@
 import { sparing } from '../probes/sparing.ts';
 import { costText, DiagnosisCommands, perMonth } from './command-cost.ts';
 import { usualDiagnosisMs } from './diagnosis-interval.ts';
-import type { Known } from './known.ts';
+import type { KnownTargets } from './known-targets.ts';
 import type { Member } from './members.ts';
 import type { AgentOptions } from './options.ts';
-import type { Seen } from './status.ts';
+import type { StatusInput } from './status.ts';
 
 type Options = Pick<Required<AgentOptions>, 'everyMs' | 'savesCommands' | 'clock' | 'log'>;
 
@@ -30,7 +30,7 @@ export class Pace {
   }
 
   /** Targets where commands count, that work, and that were diagnosed not long ago. */
-  spared(seen: Pick<Seen, 'members' | 'open' | 'diagnosis'>, known: Known): Set<string> {
+  spared(seen: Pick<StatusInput, 'members' | 'open' | 'diagnosis'>, known: KnownTargets): Set<string> {
     const { savesCommands, clock } = this.#options;
     const members = savesCommands ? [...seen.members] : [];
     const billed = new Set(members.flatMap(({ last, planned }) => (last?.billing ? planned.targets : [])));

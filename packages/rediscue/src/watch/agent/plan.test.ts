@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Evidence } from '../../diagnose/report/contract.ts';
 import { endpointAt, parseTarget } from '../../redis/target/index.ts';
-import { hasLostPrimary, type Known, learn } from './known.ts';
+import { hasLostPrimary, type KnownTargets, learn } from './known-targets.ts';
 import { plan } from './plan.ts';
 
 const found = (...urls: string[]) =>
@@ -27,7 +27,7 @@ function seen(target: string, subject: string, { address = '192.0.2.1', runId = 
 }
 
 const nobody = () => false;
-const names = (known: Known, ...urls: string[]) =>
+const names = (known: KnownTargets, ...urls: string[]) =>
   plan(found(...urls), known, 'here').map(({ subject }) => `${subject.group} ${subject.instance}`);
 
 const [one, other] = ['redis://db-1:6379', 'redis://cache.internal:6379'];
@@ -57,7 +57,12 @@ test('a server with two names is one, also while it is down and after it was nev
 
 test('a replica that is gone is missed for a day, unless another one took its place', () => {
   const [target] = targets;
-  const after = (before: Known, at: number, replicas: string[], answers: (instance: string) => boolean = nobody) =>
+  const after = (
+    before: KnownTargets,
+    at: number,
+    replicas: string[],
+    answers: (instance: string) => boolean = nobody,
+  ) =>
     learn(before, {
       ...{ at, targets: [target], answers },
       evidence: seen(target, 'db-1:6379', { runId: 'a', replicas }),

@@ -4,10 +4,10 @@ import { isPlaceholder } from '../../facts/info.ts';
 import { type Endpoint, endpointAt, reachedPort, type Target } from '../../redis/target/index.ts';
 import type { ProjectTarget } from '../../run/diagnose/find-targets.ts';
 import type { Subject } from '../subject.ts';
-import { type Known, nothingKnown } from './known.ts';
+import { type KnownTargets, nothingKnown } from './known-targets.ts';
 
 /** A server that is watched. It holds secrets. */
-export interface Planned {
+export interface PlannedServer {
   subject: Subject;
   endpoint: Endpoint;
   target: Target;
@@ -21,7 +21,7 @@ export interface Planned {
 }
 
 /** What is known of one server. */
-interface Seen extends Omit<Planned, 'subject'> {
+interface ServerIdentity extends Omit<PlannedServer, 'subject'> {
   runId: string | null;
   addresses: readonly string[];
   host: string;
@@ -31,9 +31,9 @@ interface Seen extends Omit<Planned, 'subject'> {
  * Every server that a diagnosis went to, once, however many names and variables lead there. Targets that share a server
  * are one group. `machine` is what people call this computer.
  */
-export function plan(found: readonly ProjectTarget[], known: Known, machine: string): Planned[] {
+export function plan(found: readonly ProjectTarget[], known: KnownTargets, machine: string): PlannedServer[] {
   const hosts = new Map<string, string>();
-  const groups: { name: string; members: Seen[] }[] = [];
+  const groups: { name: string; members: ServerIdentity[] }[] = [];
   for (const { target, entries, isAbsent } of found) {
     const { at, announced, runIds, addresses } = known[target.fact.name] ?? nothingKnown;
     const others = Object.values(announced).map(({ host, port, by, isSentinel, at: namedAt }) => ({
@@ -43,7 +43,7 @@ export function plan(found: readonly ProjectTarget[], known: Known, machine: str
     }));
     const isSentinel = target.fact.kind === 'sentinel';
     const members = [...entries.map((endpoint) => ({ endpoint, isSentinel, isMissed: false })), ...others].map(
-      (each): Seen => {
+      (each): ServerIdentity => {
         const { subject, path, via, host } = each.endpoint;
         const own = addresses[subject] ?? [];
         const isHere = path !== null || via !== undefined || isOwnAddress(own[0] ?? host);
@@ -81,7 +81,7 @@ export function plan(found: readonly ProjectTarget[], known: Known, machine: str
 }
 
 /** Also under another name. One that has never answered is known by its address alone. */
-const isSame = (one: Seen, other: Seen): boolean =>
+const isSame = (one: ServerIdentity, other: ServerIdentity): boolean =>
   one.endpoint.subject === other.endpoint.subject ||
   (one.runId !== null && !isPlaceholder('run_id', one.runId) && one.runId === other.runId) ||
   (one.endpoint.path === null &&

@@ -1,9 +1,9 @@
 import { isRediscueError } from '../../common/errors.ts';
 import { loadConfig } from '../../config/load.ts';
-import type { Failure, Result, Surroundings } from './session-messages.ts';
+import type { Failure, Result, CommandEnvironment } from './session-messages.ts';
 
 /** What the agent needs to know before it can probe: the settings, or the targets. */
-export async function readProject(question: Surroundings & { targets?: readonly string[] }): Promise<Result> {
+export async function readProject(question: CommandEnvironment & { targets?: readonly string[] }): Promise<Result> {
   const { folder, environment, targets } = question;
   if (targets === undefined) return { settings: (await loadConfig(folder))?.settings ?? {} };
   const { findTargets } = await import('../../run/diagnose/find-targets.ts');

@@ -2,7 +2,7 @@ import { hostname } from 'node:os';
 import type { KnownQueues } from '../../facts/queues.ts';
 import { FirstSeen } from '../clients/first-seen.ts';
 import type { Diagnosis } from '../incidents/index.ts';
-import type { Observed } from '../metrics/otlp.ts';
+import type { TimedSamples } from '../metrics/otlp.ts';
 import type { Sample } from '../metrics/sample.ts';
 import type { ScrapeTarget } from '../metrics/scrape-target.ts';
 import type { ProbeResult } from '../probes/server-probe.ts';
@@ -71,7 +71,7 @@ export class Recorder {
   }
 
   /** What every server said last, as Prometheus reads it. */
-  *measured(): Iterable<Observed> {
+  *measured(): Iterable<TimedSamples> {
     for (const { planned, last } of this.#options.members()) {
       const { kind: _, ...labels } = planned.subject;
       if (last !== null)

@@ -1,6 +1,6 @@
 import type { Alerts } from '../series/alerts.ts';
 import type { Series } from '../series/series.ts';
-import type { Known } from './known.ts';
+import type { KnownTargets } from './known-targets.ts';
 
 /** What the agent knows and needs after a restart, beside incidents and series. */
 export const stateId = 'agent-state';
@@ -12,6 +12,6 @@ export interface SavedState {
   /** What is watched, with all names that people may give it: its group, its address, and its targets. */
   servers: { group: string; host?: string; names: string[] }[];
   alerts: Alerts;
-  known: Known;
+  known: KnownTargets;
   series: ReturnType<Series['export']>;
 }

@@ -7,7 +7,7 @@ import type { Answer as CallAnswer, RequestOf } from '../calls/contract.ts';
 // What the agent and the process that runs commands for it (`cli/session.ts`) say to each other.
 
 /** Where a command runs. */
-export interface Surroundings {
+export interface CommandEnvironment {
   folder: string;
   environment: Record<string, string>;
 }
@@ -27,7 +27,7 @@ export const lacksToken = ({ target: { credentials } }: ProjectTarget): boolean 
  * A diagnosis, the question which servers it would check, or what rediscue.yaml says. Tests also run whole command
  * lines this way, which saves them the start of a process.
  */
-export type Question = Surroundings &
+export type Question = CommandEnvironment &
   (
     | { diagnose: RequestOf<'diagnose'> }
     | { targets: readonly string[] }

@@ -25,7 +25,7 @@ const frugal = [
   ...['--no-opt', '--no-maglev', '--no-sparkplug'],
 ];
 
-interface Waiting {
+interface PendingRequest {
   /** The process that was asked. One that was closed before it may still be exiting. */
   child: ChildProcess;
   resolve: (reply: Reply | null) => void;
@@ -38,7 +38,7 @@ interface Waiting {
 export class Session {
   readonly #options: Required<Options>;
   #child: ChildProcess | null = null;
-  readonly #waiting = new Map<number, Waiting>();
+  readonly #waiting = new Map<number, PendingRequest>();
   #last = 0;
   #idle: NodeJS.Timeout | undefined;
 

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import type { Planned } from './plan.ts';
+import type { PlannedServer } from './plan.ts';
 import { ownership, parseShard } from './shard.ts';
 
-const server = (group: string, ...targets: string[]) => ({ subject: { group }, targets }) as unknown as Planned;
+const server = (group: string, ...targets: string[]) => ({ subject: { group }, targets }) as unknown as PlannedServer;
 const singles = Array.from({ length: 200 }, (_, index) => server(`g${index}`, `redis://cache-${index}`));
 const cluster = ['a', 'b', 'c'].map((name) => server('cluster', `redis://node-${name}`));
-const ownersOf = (planned: readonly Planned[], of: number): Map<string, number[]> => {
+const ownersOf = (planned: readonly PlannedServer[], of: number): Map<string, number[]> => {
   const shards = Array.from({ length: of }, (_, index) => ownership({ number: index + 1, of }, planned));
   const owners = (target: string) => shards.flatMap((isOwn, index) => (isOwn(target) ? [index + 1] : []));
   return new Map(planned.flatMap(({ targets }) => targets.map((target) => [target, owners(target)] as const)));

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import type { Planned } from './plan.ts';
+import type { PlannedServer } from './plan.ts';
 
 /** Which agent of how many this is, counted from 1. */
 export interface Shard {
@@ -19,7 +19,7 @@ export const shardText = ({ number, of }: Shard): string => `${number}/${of}`;
  * Who watches a target. Agents that know the same targets agree without a word: a group goes where the first of its
  * declared targets belongs, whoever is its primary. Another agent more, or another target, moves as little as possible.
  */
-export function ownership(shard: Shard | null, planned: readonly Planned[]): (target: string | null) => boolean {
+export function ownership(shard: Shard | null, planned: readonly PlannedServer[]): (target: string | null) => boolean {
   if (shard === null) return () => true;
   const keys = new Map<string, string>();
   for (const group of Map.groupBy(planned, ({ subject }) => subject.group).values()) {

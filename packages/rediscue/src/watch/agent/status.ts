@@ -9,22 +9,22 @@ import type { Diagnosis } from '../incidents/root-cause.ts';
 import { type Step, stepFields } from '../incidents/step.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import type { Member } from './members.ts';
-import type { Planned } from './plan.ts';
+import type { PlannedServer } from './plan.ts';
 import { isBlindSpot, unwatchedOf } from './unwatched.ts';
 
 /** What the agent knows. */
-export interface Seen {
+export interface StatusInput {
   diagnosis: Diagnosis | null;
   open: readonly Incident[];
   /** Why no diagnosis can be made. */
   problem: string | null;
   members: Iterable<Member>;
   /** How to start a server as it was started before; null for one that never ran. */
-  startOf?: (server: Planned) => string | null;
+  startOf?: (server: PlannedServer) => string | null;
 }
 
 /** How everything is now. `log` incidents are no reason to worry. */
-export function statusOf({ diagnosis, open: all, problem, members }: Seen): Report['status'] {
+export function statusOf({ diagnosis, open: all, problem, members }: StatusInput): Report['status'] {
   const open = all.filter((incident) => !isBlindSpot(incident));
   const found = diagnosis?.report.status ?? 'unknown';
   if (found === 'down' || open.some(({ wake, severity }) => wake === 'page' && severity === 'critical')) return 'down';
@@ -34,7 +34,7 @@ export function statusOf({ diagnosis, open: all, problem, members }: Seen): Repo
 }
 
 /** Of many targets, each diagnosis checks some. The others count once they have answered a probe. */
-export const isPartial = ({ diagnosis, members }: Pick<Seen, 'diagnosis' | 'members'>): boolean =>
+export const isPartial = ({ diagnosis, members }: Pick<StatusInput, 'diagnosis' | 'members'>): boolean =>
   diagnosis?.only !== undefined && [...members].some(({ last, planned }) => last === null && !planned.isMissed);
 
 /** One thing that needs a person. */
@@ -82,7 +82,7 @@ const isUnexplained = ({ cause, rule }: Incident): boolean => cause === null && 
 const rank = ({ isDown, rootCause }: Wrong): number => (isDown && rootCause === null ? 1 : 0);
 
 /** A fault that the last diagnosis found, and the servers that have it. */
-export interface Found {
+export interface DiagnosedFault {
   at: number;
   group: string | null;
   host: string | null;
@@ -92,7 +92,11 @@ export interface Found {
   step: Step | null;
 }
 
-export function foundBy({ diagnosis, members, startOf }: Pick<Seen, 'diagnosis' | 'members' | 'startOf'>): Found[] {
+export function foundBy({
+  diagnosis,
+  members,
+  startOf,
+}: Pick<StatusInput, 'diagnosis' | 'members' | 'startOf'>): DiagnosedFault[] {
   const servers = [...members];
   return (diagnosis?.report.rootCauses ?? []).map((rootCause) => {
     const hit = servers.flatMap(({ planned }) => (planned.targets.includes(rootCause.target ?? '') ? [planned] : []));
@@ -103,7 +107,7 @@ export function foundBy({ diagnosis, members, startOf }: Pick<Seen, 'diagnosis' 
 }
 
 /** The message about a lost server already says what is missing: a replica, enough Sentinels, or a shard. */
-function isImplied({ group, rootCause: { code } }: Found, incident: Incident): boolean {
+function isImplied({ group, rootCause: { code } }: DiagnosedFault, incident: Incident): boolean {
   const story = storyIn(incident);
   if (story === null || story.group !== group) return false;
   if (story.kind === 'blackout') return code === 'cluster/slots-uncovered';
@@ -111,21 +115,21 @@ function isImplied({ group, rootCause: { code } }: Found, incident: Incident): b
   return (story.kind === 'failover' || story.kind === 'replicas') && code === 'sentinel/no-replica-to-promote';
 }
 
-export const wrongNow = (agent: Pick<Seen, 'diagnosis' | 'open' | 'members' | 'startOf'>): Wrong[] =>
+export const wrongNow = (agent: Pick<StatusInput, 'diagnosis' | 'open' | 'members' | 'startOf'>): Wrong[] =>
   wrongOf(agent.open, foundBy(agent));
 
 /** What is wrong now, the most urgent first, each thing once. */
-export function wrongOf(open: readonly Incident[], found: readonly Found[]): Wrong[] {
+export function wrongOf(open: readonly Incident[], found: readonly DiagnosedFault[]): Wrong[] {
   const shown = incidentsToShow(open);
   const isOf =
     (incident: Incident) =>
-    ({ rootCause, group, host }: Found) => {
+    ({ rootCause, group, host }: DiagnosedFault) => {
       if (incident.headline === rootCause.summary) return true;
       if (deadMachine.has(incident.rule ?? '')) return incident.host === host;
       const about = { group: incident.group, cause: incident.cause, isSymptom: isUnexplained(incident) };
       return isAbout(about, { group, cause: rootCause.code });
     };
-  const isNew = (each: Found) =>
+  const isNew = (each: DiagnosedFault) =>
     (each.rootCause.severity === 'critical' || each.rootCause.severity === 'error') &&
     !shown.some((incident) => isOf(incident)(each) || isImplied(each, incident));
   const all: Wrong[] = [

@@ -6,7 +6,7 @@ import type { Member } from './members.ts';
 const refusals = ['OOM', 'NOREPLICAS', 'NOPERM', 'READONLY', 'ERR'];
 const cpuSeconds = ['redis_cpu_user_main_thread_seconds_total', 'redis_cpu_sys_main_thread_seconds_total'];
 /** A sign counts when two probes or more have seen it for so long. */
-const lastingMs = 2_500;
+const minDurationMs = 2_500;
 /** A sign that comes again within this time has the same reason. Diagnoses cost much more than probes. */
 const sameReasonMs = 60_000;
 
@@ -32,7 +32,7 @@ export class Strain {
     let isNew = false;
     for (const name of seen) {
       const { since = null, lastedAt = Number.NEGATIVE_INFINITY } = signs.get(name) ?? {};
-      const isLasting = since !== null && last.at - since >= lastingMs;
+      const isLasting = since !== null && last.at - since >= minDurationMs;
       isNew ||= isLasting && Math.abs(last.at - lastedAt) >= sameReasonMs;
       signs.set(name, { since: since ?? before.at, isLasting, lastedAt: isLasting ? last.at : lastedAt });
     }

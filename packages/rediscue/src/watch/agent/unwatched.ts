@@ -1,7 +1,7 @@
 import type { OwnProblem } from '../incidents/index.ts';
 import { listed } from '../incidents/say.ts';
 import type { Incident } from '../store/tables/incidents.ts';
-import type { Planned } from './plan.ts';
+import type { PlannedServer } from './plan.ts';
 
 /** Why a server isn't probed, as the second half of a sentence. */
 export const unwatchedTexts = {
@@ -29,7 +29,7 @@ export interface Unwatched {
 
 /** What this file reads of a server of `Members`. */
 interface Member {
-  planned: Planned;
+  planned: PlannedServer;
   last: object | null;
   unwatched?: Unwatched | undefined;
 }

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { alertRules } from '../../diagnose/causes/alerts/index.ts';
 import type { Incident } from '../store/tables/incidents.ts';
-import { alertsOf, type Known } from './document.ts';
+import { type AlertsInput, alertsOf } from './document.ts';
 import { ruleText } from './rule-text.ts';
 
 const now = Date.parse('2026-12-21T03:00:00Z');
-const known: Known = {
+const known: AlertsInput = {
   ...{ now, open: [], incidents: [], groups: ['cache', 'cache', 'jobs'], quietHours: null },
   ...{ channels: [], silences: [], pauses: [], hasAutomaticRuns: false },
 };

@@ -9,7 +9,7 @@ import type { Incident } from '../store/tables/incidents.ts';
 import type { Alerts } from './contract.ts';
 import { ruleText } from './rule-text.ts';
 
-export interface Known {
+export interface AlertsInput {
   now: number;
   /** Those that are open. */
   open: readonly Incident[];
@@ -29,7 +29,7 @@ export interface Known {
 const urgency: readonly Wake[] = ['page', 'ticket', 'log'];
 
 /** Who gets which alerts, and what holds them back. */
-export function alertsOf(known: Known): Alerts {
+export function alertsOf(known: AlertsInput): Alerts {
   const { now, open, incidents, groups, quietHours, channels, silences, pauses, hasAutomaticRuns } = known;
   const rules = Object.values(alertRules).flat();
   const ofWake = (wake: Wake) =>

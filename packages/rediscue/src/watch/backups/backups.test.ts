@@ -3,17 +3,17 @@ import { minuteMs } from '../../common/duration.ts';
 import type { Diagnosis } from '../incidents/root-cause.ts';
 import type { Task } from '../schedule/tasks.ts';
 import { member, now } from '../servers/members.fixture.ts';
-import { BackupDesk, type Listing, type Stored } from './desk.ts';
+import { BackupDesk, type Listing, type StoredBackup } from './desk.ts';
 import { backupsDocument } from './document.ts';
 
 const ago = (minutes: number): string => new Date(now - minutes * minuteMs).toISOString();
-const backup = (minutes: number, more: Partial<Stored> = {}): Stored => ({
+const backup = (minutes: number, more: Partial<StoredBackup> = {}): StoredBackup => ({
   ...{ id: `redis_backup_${minutes}`, createdAt: ago(minutes), incident: false, target: 'redis://cache:6379' },
   ...{ keys: 1_911_221, bytes: 1_181_116_006, verifiedAt: null, fullerBefore: null },
   ...more,
 });
 const saved = { name: 'redis_rdb_last_save_timestamp_seconds', value: now / 1000 - 600 };
-const listing = (backups: Stored[], more: object = {}): Listing => ({
+const listing = (backups: StoredBackup[], more: object = {}): Listing => ({
   ...{ why: null, makingSince: null, made: [] },
   listed: { store: 's3://backups/shop', backups, damaged: [], archived: [], ...more },
 });

@@ -5,13 +5,13 @@ import { runTask } from '../schedule/run-task.ts';
 import type { Task } from '../schedule/tasks.ts';
 
 /** What the agent reads of a backup in `rediscue backup list`. */
-export type Stored = Omit<ListDocument['backups'][number], 'server' | 'sourceBytes' | 'encryption'>;
+export type StoredBackup = Omit<ListDocument['backups'][number], 'server' | 'sourceBytes' | 'encryption'>;
 
-export interface Listed extends Pick<ListDocument, 'store' | 'damaged' | 'archived'> {
-  backups: Stored[];
+export interface BackupList extends Pick<ListDocument, 'store' | 'damaged' | 'archived'> {
+  backups: StoredBackup[];
 }
 
-interface Made {
+interface BackupOutcome {
   at: number;
   ok: boolean;
   says: string;
@@ -20,11 +20,11 @@ interface Made {
 
 export interface Listing {
   /** Null: the store could not be read. */
-  listed: Listed | null;
+  listed: BackupList | null;
   why: string | null;
   makingSince: number | null;
   /** The newest first. */
-  made: readonly Made[];
+  made: readonly BackupOutcome[];
 }
 
 interface Options extends Pick<CallOptions, 'folder' | 'environment'> {
@@ -50,7 +50,7 @@ export class BackupDesk {
   #listed: { at: number; answer: Promise<Pick<Listing, 'listed' | 'why'>> } | null = null;
   #makingSince: number | null = null;
   #making: Promise<void> = Promise.resolve();
-  #made: readonly Made[] = [];
+  #made: readonly BackupOutcome[] = [];
 
   constructor(options: Options) {
     this.#options = { log: () => undefined, now: Date.now, run: callInProcess, make: runTask, ...options };

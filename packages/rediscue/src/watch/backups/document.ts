@@ -11,10 +11,10 @@ import { byState } from '../servers/problems.ts';
 import { snapshotOf } from '../servers/snapshot.ts';
 import { spanText } from '../servers/times.ts';
 import type { Backups, ShownBackup } from './contract.ts';
-import type { Listed, Listing, Stored } from './desk.ts';
+import type { BackupList, Listing, StoredBackup } from './desk.ts';
 import { type Names, pointsOf, watchedIn } from './points.ts';
 
-const mostShown = 200;
+const maxShown = 200;
 /** An archive stores what it has every few seconds, and the store is read every minute. */
 const archivingMs = 180_000;
 /** What can be restored, and what the server itself has saved. */
@@ -32,7 +32,7 @@ export function backupsDocument(
     ...{ store, missing: why },
     backups: [...damaged.map(damagedBackup), ...backups.map((backup) => shown(backup, names, watched))].slice(
       0,
-      mostShown,
+      maxShown,
     ),
     total: backups.length + damaged.length,
     archived: archived.map((span) => ({ ...span, target: names.get(span.target) ?? span.target })),
@@ -58,7 +58,7 @@ const namesOf = (members: Iterable<Pick<Member, 'planned'>>): Names =>
     }),
   );
 
-function shown(backup: Stored, names: Names, watched: Names): ShownBackup {
+function shown(backup: StoredBackup, names: Names, watched: Names): ShownBackup {
   const { id, createdAt, target, keys, bytes: size, verifiedAt, fullerBefore, incident } = backup;
   const name = names.get(target);
   const about = {
@@ -130,7 +130,7 @@ function headline(
       lead: `The one before it has ${keysBefore}. If keys are missing, restore that one.`,
     };
   }
-  const [least = { target: newest.target, createdAt: newest.createdAt, span: undefined }, ...others] = leastFirst(
+  const [least = { target: newest.target, createdAt: newest.createdAt, span: undefined }, ...others] = recoveryPoints(
     listed,
     watched,
     now,
@@ -150,7 +150,7 @@ function headline(
 }
 
 /** What can be brought back of each server, the one that would lose most first. Those of old servers don't count. */
-function leastFirst({ backups, archived }: Listed, watched: Names, now: number) {
+function recoveryPoints({ backups, archived }: BackupList, watched: Names, now: number) {
   const all = newestOf(backups).map(({ target, createdAt }) => {
     const span = archived.find((each) => each.target === target);
     const until = Math.max(Date.parse(createdAt), Date.parse(span?.until ?? createdAt));
@@ -164,7 +164,7 @@ function leastFirst({ backups, archived }: Listed, watched: Names, now: number) 
 }
 
 /** The newest one of each server that was not made for an incident. `backups`: the newest first. */
-const newestOf = (backups: readonly Stored[]): Stored[] =>
+const newestOf = (backups: readonly StoredBackup[]): StoredBackup[] =>
   [...Map.groupBy(backups, ({ target, incident }) => (incident ? '' : target))].flatMap(([target, [first]]) =>
     target === '' || first === undefined ? [] : [first],
   );

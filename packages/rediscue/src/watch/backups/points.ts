@@ -1,9 +1,9 @@
 import { originOf } from '../../redis/target/index.ts';
 import type { Member } from '../agent/members.ts';
 import type { RestorePoints } from './contract.ts';
-import type { Listed } from './desk.ts';
+import type { BackupList } from './desk.ts';
 
-const mostShown = 200;
+const maxShown = 200;
 
 /** Of targets, by what backups call them. */
 export type Names = ReadonlyMap<string, string>;
@@ -14,7 +14,7 @@ export const watchedIn = (members: Iterable<Pick<Member, 'planned'>>): Names =>
 
 /** To which times each watched server can go back. Those without a backup are left out. */
 export function pointsOf(
-  { backups, archived }: Pick<Listed, 'backups' | 'archived'>,
+  { backups, archived }: Pick<BackupList, 'backups' | 'archived'>,
   watched: Names,
   names: Names,
 ): RestorePoints[] {
@@ -26,7 +26,7 @@ export function pointsOf(
     return {
       ...{ name: name ?? origin, target, restoreTo: name ?? target },
       any: span === undefined ? null : { from: span.from, until: span.until },
-      backups: own.slice(0, mostShown).map(({ id, createdAt }) => ({ id, at: createdAt })),
+      backups: own.slice(0, maxShown).map(({ id, createdAt }) => ({ id, at: createdAt })),
     };
   });
 }

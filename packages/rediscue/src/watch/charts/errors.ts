@@ -1,5 +1,5 @@
 import type { ChartRow } from './contract.ts';
-import type { Measured, Values } from './measured.ts';
+import type { SeriesGrid, Values } from './series-grid.ts';
 
 /** Each diagnosis sends a PING before it logs in, to see whether a password is needed. */
 const ownPerMinute = 4;
@@ -7,7 +7,7 @@ const ownPerMinute = 4;
 const sum = (values: Values): number => values.reduce<number>((total, value) => total + (value ?? 0), 0);
 
 /** Errors a minute, without the few NOAUTH that Rediscue causes itself. `about` names the most frequent kind. */
-export function errors(measured: Measured): Pick<ChartRow, 'about' | 'values'> {
+export function errors(measured: SeriesGrid): Pick<ChartRow, 'about' | 'values'> {
   const own = fewOnly(measured.rate('redis_errors_total', { err: 'NOAUTH' }), measured.at);
   const values = measured
     .rate(['redis_total_error_replies', 'redis_rejected_connections_total'])

@@ -12,13 +12,13 @@ const subject: Subject = { kind: 'server', group: 'cache', host: 'a', instance: 
 export const start = Date.UTC(2030, 0, 1);
 
 /** A minute of a history, by its number; null where nothing was measured. */
-type At = (minutes: number) => Readonly<Record<string, number>> | null;
+type ValuesAtMinute = (minutes: number) => Readonly<Record<string, number>> | null;
 
 interface History {
   minutes: number;
   everyMs?: number;
-  of: At;
-  host?: At;
+  of: ValuesAtMinute;
+  host?: ValuesAtMinute;
   events?: Parameters<typeof readCharts>[0]['events'] extends (query?: infer _) => Promise<infer Events>
     ? Events
     : never;

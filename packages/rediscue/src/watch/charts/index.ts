@@ -7,8 +7,8 @@ import type { Incident } from '../store/tables/incidents.ts';
 import type { Subject } from '../subject.ts';
 import { eventWords } from '../timeline/event-words.ts';
 import type { ChartRow, Charts } from './contract.ts';
-import { Measured, type Values } from './measured.ts';
 import { type RowPlan, rows } from './rows.ts';
+import { SeriesGrid, type Values } from './series-grid.ts';
 import { valueText } from './value-text.ts';
 
 export interface Span {
@@ -24,11 +24,11 @@ interface Usual {
 }
 
 /** Fewer values are no habit. */
-const leastValues = 10;
+const minUsualValues = 10;
 
 function usualOf(values: Values): Usual | null {
   const sorted = values.filter((value) => value !== null).toSorted((one, other) => one - other);
-  if (sorted.length < leastValues) return null;
+  if (sorted.length < minUsualValues) return null;
   const at = (share: number) => sorted[Math.floor(share * (sorted.length - 1))] ?? 0;
   return { low: at(0.05), middle: at(0.5), high: at(0.95) };
 }
@@ -55,7 +55,7 @@ export interface Earlier {
 }
 
 export function earlierOf(series: readonly SeriesPoints[], span: Span): Earlier {
-  const measured = new Measured(series, span);
+  const measured = new SeriesGrid(series, span);
   return {
     usual: new Map(rows.map((plan) => [plan.id, usualOf(plan.draw(measured).values)])),
     isEmpty: series.every(({ count }) => count.every((samples) => samples === 0)),
@@ -113,7 +113,7 @@ export function chartsOf({ subject, series, earlier, events, incidents, rows: wa
   const faults = broken
     .filter(({ from }) => from >= span.from)
     .map(({ from }) => ({ at: from, says: 'First failure', isFault: true }));
-  const measured = new Measured(series, span);
+  const measured = new SeriesGrid(series, span);
   // An agent that is new has no gap before its first answer.
   if (earlier.isEmpty) measured.beginWithData();
   // Without a problem, the last tenth is compared with the day before.
@@ -131,7 +131,7 @@ export function chartsOf({ subject, series, earlier, events, incidents, rows: wa
 
 function rowOf(
   plan: RowPlan,
-  measured: Measured,
+  measured: SeriesGrid,
   earlier: Earlier,
   since: number,
   judged: ReadonlySet<string>,

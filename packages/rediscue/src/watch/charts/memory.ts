@@ -1,5 +1,5 @@
 import type { ChartRow } from './contract.ts';
-import type { Measured, Values } from './measured.ts';
+import type { SeriesGrid, Values } from './series-grid.ts';
 import { valueText } from './value-text.ts';
 
 interface Limit {
@@ -10,7 +10,7 @@ interface Limit {
 }
 
 /** Memory, and of all its limits the one that is reached first. */
-export function memory(measured: Measured): Pick<ChartRow, 'about' | 'values' | 'limits' | 'limitName'> {
+export function memory(measured: SeriesGrid): Pick<ChartRow, 'about' | 'values' | 'limits' | 'limitName'> {
   const used = measured.gauge('redis_memory_used_bytes');
   const first = limitsOf(measured, used)
     .map((each) => ({ ...each, left: leftAtTheEnd(each) }))
@@ -22,7 +22,7 @@ export function memory(measured: Measured): Pick<ChartRow, 'about' | 'values' | 
   return { about, values: first.used, limits, limitName: first.name };
 }
 
-function limitsOf(measured: Measured, used: Values): Limit[] {
+function limitsOf(measured: SeriesGrid, used: Values): Limit[] {
   const limitOf = (name: string) => measured.gauge(name, { column: 'last' });
   // The kernel counts resident memory, and what a fork copies while it saves.
   const resident = measured.gauge('redis_memory_used_rss_bytes');
@@ -44,7 +44,7 @@ function limitsOf(measured: Measured, used: Values): Limit[] {
 }
 
 /** What is free on the machine is only asked now and then: until the next time, the limit stays where it was. */
-function machine(measured: Measured, resident: Values): Values | null {
+function machine(measured: SeriesGrid, resident: Values): Values | null {
   const free = measured.gauge('node_memory_MemAvailable_bytes', { column: 'last' });
   if (free.every((value) => value === null)) return null;
   let limit: number | null = null;

@@ -8,7 +8,7 @@ import { charted, chartedOfHost } from './rows.ts';
 
 /** One for every two or three pixels. */
 const points = 400;
-export interface Wanted extends Span {
+export interface ChartRequest extends Span {
   /** Rows by their id; null: those that may explain a problem. */
   rows?: readonly string[] | null;
 }
@@ -17,7 +17,7 @@ export interface Wanted extends Span {
 export async function readCharts(
   store: Pick<Store, 'series' | 'events' | 'incidents'>,
   subject: Subject,
-  { from, to, rows = null }: Wanted,
+  { from, to, rows = null }: ChartRequest,
 ): Promise<Charts> {
   const incidents = await store.incidents({ since: from });
   const before = Math.min(from, troubleSince(incidents, subject, { from, to }) ?? from);

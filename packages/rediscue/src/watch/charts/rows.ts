@@ -2,13 +2,13 @@ import { numberText } from '../../common/number-text.ts';
 import { thresholds } from '../../diagnose/causes/thresholds.ts';
 import type { ChartRow } from './contract.ts';
 import { errors } from './errors.ts';
-import type { Measured, Values } from './measured.ts';
 import { changesOf, memory } from './memory.ts';
+import type { SeriesGrid, Values } from './series-grid.ts';
 
 type Drawn = Pick<ChartRow, 'values'> & Partial<Pick<ChartRow, 'about' | 'more' | 'least' | 'limits' | 'limitName'>>;
 
 export interface RowPlan extends Pick<ChartRow, 'id' | 'name' | 'unit'> {
-  draw(measured: Measured): Drawn;
+  draw(measured: SeriesGrid): Drawn;
   /** Alert rules that judge these explain the row. */
   metrics: readonly string[];
   /** A smaller difference to what is usual means nothing, whatever the ratio. */
@@ -150,7 +150,7 @@ export const charted: readonly string[] = [
 export const chartedOfHost: readonly string[] = ['node_memory_MemAvailable_bytes'];
 
 /** A series for each reason why probes failed, and one without a reason for those that did not. */
-function successOf(measured: Measured): Values {
+function successOf(measured: SeriesGrid): Values {
   const [all, good] = [new Map<number, number>(), new Map<number, number>()];
   for (const { at, count, labels } of measured.of('redis_exporter_last_scrape_error'))
     for (const [index, time] of at.entries())
@@ -167,7 +167,7 @@ function successOf(measured: Measured): Values {
 }
 
 /** Each value is that of several points: the few reads of a quiet server would jump between none and all. */
-function hitRateOf(measured: Measured): Values {
+function hitRateOf(measured: SeriesGrid): Values {
   const [hits, misses] = [measured.rate('redis_keyspace_hits_total'), measured.rate('redis_keyspace_misses_total')];
   const recent = (values: Values, slot: number): number =>
     values.slice(Math.max(0, slot - 5), slot + 1).reduce<number>((sum, value) => sum + (value ?? 0), 0);

@@ -1,9 +1,9 @@
 import { type ClientGroup, otherClients } from './group.ts';
 
-type About = Pick<ClientGroup, 'name' | 'user' | 'address'>;
+type ClientIdentity = Pick<ClientGroup, 'name' | 'user' | 'address'>;
 
 /** More are not remembered. Those that were not there for longest are forgotten first. */
-const mostKnown = 2_000;
+const maxRemembered = 2_000;
 
 /** When each client of each server came for the first time, also over restarts of the agent. */
 export class FirstSeen {
@@ -26,12 +26,12 @@ export class FirstSeen {
       this.#times.set(key, Math.min(known ?? now, now - group.ageSeconds * 1000));
     }
     for (const key of this.#times.keys()) {
-      if (this.#times.size <= mostKnown) break;
+      if (this.#times.size <= maxRemembered) break;
       this.#times.delete(key);
     }
   }
 
-  at(instance: string, about: About): number | null {
+  at(instance: string, about: ClientIdentity): number | null {
     return this.#times.get(keyOf(instance, about)) ?? null;
   }
 
@@ -41,5 +41,5 @@ export class FirstSeen {
   }
 }
 
-const keyOf = (instance: string, { name, user, address }: About): string =>
+const keyOf = (instance: string, { name, user, address }: ClientIdentity): string =>
   JSON.stringify([instance, name, user, address]);

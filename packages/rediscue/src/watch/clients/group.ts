@@ -21,7 +21,7 @@ export interface ClientGroup {
 }
 
 /** Applications that give each connection a name of its own must not fill the memory. */
-const mostGroups = 50;
+const maxGroups = 50;
 
 /** CLIENT LIST, shortened: clients with the most connections come first, and the last group sums up all others. */
 export function clientGroups(lines: readonly ClientLine[]): ClientGroup[] {
@@ -30,11 +30,11 @@ export function clientGroups(lines: readonly ClientLine[]): ClientGroup[] {
     JSON.stringify([kindOf(line), line.name, line.user, hostOf(line.address)]),
   );
   const bySize = [...groups].toSorted(([, one], [, other]) => other.length - one.length);
-  const named = bySize.slice(0, mostGroups).map(([key, all]) => {
+  const named = bySize.slice(0, maxGroups).map(([key, all]) => {
     const [kind, name, user, address] = JSON.parse(key) as [ClientKind, string, string, string];
     return groupOf({ kind, name, user, address }, all);
   });
-  const rest = bySize.slice(mostGroups).flatMap(([, all]) => all);
+  const rest = bySize.slice(maxGroups).flatMap(([, all]) => all);
   return rest.length === 0
     ? named
     : [...named, groupOf({ kind: 'application', name: otherClients, user: '', address: '' }, rest)];

@@ -4,11 +4,11 @@ import { printable } from '../../common/printable.ts';
 import { loadConfig } from '../../config/load.ts';
 import { loadProjectPasswords } from '../../config/project-passwords.ts';
 import { homeOf } from '../agent/home.ts';
+import { eventOfAction, type PersonAction, refusalOf } from '../procedure/actions.ts';
 import type { ProcedureDocument } from '../procedure/contract.ts';
 import { procedureDocument } from '../procedure/document.ts';
-import { procedureFor, procedureId, type Saved } from '../procedure/index.ts';
-import { sendSaid } from '../procedure/requests.ts';
-import { type Deed, refusalOf, saidOf } from '../procedure/said.ts';
+import { procedureFor, procedureId, type SavedProcedures } from '../procedure/index.ts';
+import { queueRequest } from '../procedure/requests.ts';
 import { readStore } from '../store/index.ts';
 import { incidentErrors } from './errors.ts';
 import { folderOf, notWritable } from './project.ts';
@@ -21,7 +21,7 @@ export async function incidentProcedure(request: IncidentRequest, context: Conte
 }
 
 interface DeedRequest extends IncidentRequest, Record<'status' | 'next' | 'blockers' | 'eta', string | null> {
-  do: Deed['do'];
+  do: PersonAction['do'];
   text: string | null;
   /** Default: the user's name. */
   by?: string | undefined;
@@ -34,10 +34,10 @@ export async function recordDeed(request: DeedRequest, context: Context) {
   const { home, settings, procedure } = await read(id, folder);
   const now = Date.now();
   await loadProjectPasswords(folder, context.environment);
-  const said = saidOf({ ...deed, by }, now);
+  const said = eventOfAction({ ...deed, by }, now);
   const why = typeof said === 'string' ? said : refusalOf(procedure, said, settings, now);
   if (why !== null || typeof said === 'string') throw incidentErrors.refused({ id, why: why ?? '' });
-  await sendSaid(home, { incident: procedure.incident, at: now, said }).catch(notWritable(home));
+  await queueRequest(home, { incident: procedure.incident, at: now, said }).catch(notWritable(home));
   return { schema: 1, incident: id, ...said };
 }
 
@@ -49,7 +49,9 @@ async function read(id: string, folder: string) {
   try {
     const [incident] = store.incidents({ id });
     if (incident === undefined) throw incidentErrors.unknownId({ id: printable(id) });
-    const saved = store.entries().find((entry) => entry.id === procedureId)?.entry as unknown as Saved | undefined;
+    const saved = store.entries().find((entry) => entry.id === procedureId)?.entry as unknown as
+      | SavedProcedures
+      | undefined;
     const procedure = procedureFor(saved?.procedures ?? [], incident);
     if (settings === undefined || procedure === undefined) throw incidentErrors.noProcedure({ id });
     return { home, settings, procedure, waiters: saved?.waiters ?? [] };

@@ -2,10 +2,10 @@ import type { Evidence } from '../../diagnose/report/contract.ts';
 import type { FactData } from '../../facts/index.ts';
 
 type Entry = FactData<'containers'>['containers'][number];
-type Shown = 'id' | 'name' | 'image' | 'state' | 'exitCode' | 'oomKilled' | 'restartCount' | 'health';
+type ContainerField = 'id' | 'name' | 'image' | 'state' | 'exitCode' | 'oomKilled' | 'restartCount' | 'health';
 
 /** A container that holds a watched server, as its engine last described it. */
-export interface Container extends Pick<Entry, Shown | 'startedAt' | 'finishedAt'> {
+export interface Container extends Pick<Entry, ContainerField | 'startedAt' | 'finishedAt'> {
   /** `host:port` of the server. */
   instance: string;
 }

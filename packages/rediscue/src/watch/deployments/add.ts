@@ -16,7 +16,7 @@ interface Details {
 }
 
 /** One that began so long ago may still be under way. */
-const longestMs = 2 * hourMs;
+const maxDeploymentMs = 2 * hourMs;
 /** Clocks differ, and a pipeline reports a little later. */
 const slackMs = 30_000;
 /** The same words again: the first answer got lost. */
@@ -27,7 +27,11 @@ export async function addDeployment(
   store: Pick<Store, 'addEvent' | 'replaceEvent' | 'events'>,
   event: TimelineEvent,
 ): Promise<void> {
-  const near = await store.events({ from: event.at - longestMs, to: event.at + longestMs, kind: 'deployment' });
+  const near = await store.events({
+    from: event.at - maxDeploymentMs,
+    to: event.at + maxDeploymentMs,
+    kind: 'deployment',
+  });
   const known = near.find((each) => isSame(each, event));
   if (known === undefined) return store.addEvent(event);
   const after = together(known, event);
@@ -56,7 +60,7 @@ const applicationOf = ({ application, what }: Details): string | undefined =>
 function overlap(one: TimelineEvent, other: TimelineEvent): boolean {
   const endOf = (event: TimelineEvent) => {
     const { seconds, result } = detailsOf(event);
-    return event.at + (result === 'started' ? longestMs : (seconds ?? 0) * 1_000) + slackMs;
+    return event.at + (result === 'started' ? maxDeploymentMs : (seconds ?? 0) * 1_000) + slackMs;
   };
   return one.at <= endOf(other) && other.at <= endOf(one);
 }

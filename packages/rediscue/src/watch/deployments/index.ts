@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import { dayMs } from '../../common/duration.ts';
 import { isSystemError, reason } from '../../common/system-error.ts';
 import { type AgentClock, repeat } from '../agent/clock.ts';
-import { type FilePosition, readOn } from '../logs/read-on.ts';
+import { type FilePosition, readNewText } from '../logs/new-text.ts';
 import type { Store } from '../store/index.ts';
 import { addDeployment } from './add.ts';
 import { recordIn, restOf } from './record.ts';
@@ -63,7 +63,7 @@ export class Deployments {
 
   async #read(): Promise<void> {
     const { file, clock, log, store } = this.#options;
-    const read = await readOn(file, this.#position);
+    const read = await readNewText(file, this.#position);
     if (read === null) return;
     const isFirst = this.#position === null;
     const lines = read.text.split('\n').filter((line) => line.trim() !== '');

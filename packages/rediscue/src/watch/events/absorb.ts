@@ -83,7 +83,7 @@ function outageEndOf(story: Story): number | null {
 }
 
 /** Sentinels that wait longer than this for a primary are not waited for. */
-const longestDownAfterMs = 15_000;
+const maxDownAfterMs = 15_000;
 /** The election and the promotion. */
 const electionMs = 8_000;
 /** A cluster's default `cluster-node-timeout`. */
@@ -99,7 +99,7 @@ export function awaitsFailover(group: Group, now: number): boolean {
     .find(({ name }) => name === 'redis_sentinel_master_setting_down_after_milliseconds')?.value;
   const bySentinels = canElect(group) ? downAfter : undefined;
   const waitMs = failed[0]?.reading?.isClustered ? nodeTimeoutMs : bySentinels;
-  if (waitMs === undefined || waitMs > longestDownAfterMs) return false;
+  if (waitMs === undefined || waitMs > maxDownAfterMs) return false;
   return failed.every((each) => Math.abs(now - (failedAt(each) ?? 0)) < waitMs + electionMs);
 }
 

@@ -1,6 +1,6 @@
 import { endpointAt, parseTarget } from '../../redis/target/index.ts';
 import { IncidentDesk } from '../agent/incident-desk.ts';
-import type { Planned } from '../agent/plan.ts';
+import type { PlannedServer } from '../agent/plan.ts';
 import type { ClientGroup } from '../clients/group.ts';
 import { emptyDatabases, metricsOfInfo } from '../metrics/from-info.ts';
 import type { Notice } from '../notices/notice.ts';
@@ -22,7 +22,7 @@ export const calls = (count: number, seconds = 0): string => `calls=${count},use
 
 /** A server that exists only as its INFO. */
 class MadeUpServer {
-  readonly planned: Planned;
+  readonly planned: PlannedServer;
   info: Info;
   fault: FailureReason | null = null;
   /** Its probes fail, and it still answers INFO. */

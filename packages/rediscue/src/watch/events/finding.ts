@@ -1,4 +1,4 @@
-import type { Planned } from '../agent/plan.ts';
+import type { PlannedServer } from '../agent/plan.ts';
 import { nextStep } from '../incidents/next-step.ts';
 import { type Diagnosis, rootCausesOf } from '../incidents/root-cause.ts';
 import type { Failover, Finding } from './story.ts';
@@ -12,7 +12,11 @@ const causes: Partial<Record<Failover['mode'], RegExp>> = {
 };
 
 /** Why the old primary failed, if a diagnosis of that time found it on that server. */
-export function findingFor(story: Failover, diagnosis: Diagnosis | null, servers: readonly Planned[]): Finding | null {
+export function findingFor(
+  story: Failover,
+  diagnosis: Diagnosis | null,
+  servers: readonly PlannedServer[],
+): Finding | null {
   if (diagnosis === null || diagnosis.at < story.since) return null;
   const own = new Set(diagnosis.report.evidence.filter(({ subject }) => subject === story.server).map(({ id }) => id));
   const found = rootCausesOf(diagnosis, servers).find(

@@ -9,7 +9,7 @@ import { type Absence, namedIn, type TrackedServer, waitedIn } from './server.ts
 import { eventsBetween } from './server-events.ts';
 import { type Departure, type Failover, type Story, serversOf } from './story.ts';
 
-export interface Heard {
+export interface GroupUpdate {
   lines: TimelineEvent[];
   /** A diagnosis would find something new. */
   needsDiagnosis: boolean;
@@ -63,12 +63,12 @@ export class Group {
     );
   }
 
-  hear(server: TrackedServer, result: ProbeResult, now: number): Heard {
+  hear(server: TrackedServer, result: ProbeResult, now: number): GroupUpdate {
     const { reading: before, isAbsent: wasAbsent, isPrimary: wasPrimary, instance } = server;
     const reading = server.hear(result, now);
     const { host } = server.planned.subject;
     const about = { at: result.at, group: this.name, host, instance };
-    const heard: Heard = { lines: [], needsDiagnosis: false };
+    const heard: GroupUpdate = { lines: [], needsDiagnosis: false };
     if (server.isAbsent && !wasAbsent && wasPrimary && server.absence !== null) {
       const span = { from: server.absence.from, to: null };
       this.#down.set(instance, span);

@@ -1,9 +1,9 @@
 import type { Member } from '../agent/members.ts';
-import type { Planned } from '../agent/plan.ts';
+import type { PlannedServer } from '../agent/plan.ts';
 import type { Case } from '../incidents/case.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import { awaitsFailover, follows, isRepetition } from './absorb.ts';
-import { Group, type Heard } from './group.ts';
+import { Group, type GroupUpdate } from './group.ts';
 import { outageRules } from './outages.ts';
 import { TrackedServer } from './server.ts';
 import { type Story, storyIn } from './story.ts';
@@ -17,7 +17,7 @@ const repeatedMs = 600_000 + 2 * echoMs;
 export class Events {
   readonly #groups = new Map<string, Group>();
   readonly #groupOf = new Map<string, Group>();
-  #planned: readonly Planned[] = [];
+  #planned: readonly PlannedServer[] = [];
   #ended: { story: Story; at: number }[] = [];
 
   /** None before the servers are known: a story whose servers aren't watched counts as over. */
@@ -32,7 +32,7 @@ export class Events {
   }
 
   /** The servers that are watched from now on. */
-  watch(planned: readonly Planned[], now: number): void {
+  watch(planned: readonly PlannedServer[], now: number): void {
     if (planned === this.#planned) return;
     this.#planned = planned;
     const wanted = new Map(planned.map((each) => [each.subject.instance, each]));
@@ -53,7 +53,7 @@ export class Events {
       if (servers.size === 0 && stories.size === 0) this.#groups.delete(name);
   }
 
-  hear({ planned, last }: Pick<Member, 'planned' | 'last'>, now: number): Heard {
+  hear({ planned, last }: Pick<Member, 'planned' | 'last'>, now: number): GroupUpdate {
     const group = this.#groupOf.get(planned.subject.instance);
     const server = group?.servers.get(planned.subject.instance);
     return group && server && last ? group.hear(server, last, now) : { lines: [], needsDiagnosis: false };

@@ -10,9 +10,9 @@ export interface LostKeys {
 }
 
 /** Fewer keys come and go in normal use. */
-const fewestKeys = 10;
+const minLostKeys = 10;
 /** The same where the loss is partial, or no command proves it. */
-const fewestUnproven = 100;
+const minUnprovenKeys = 100;
 
 /** Between two readings of one run of a primary. */
 export function deletedKeys(before: Reading, now: Reading): LostKeys | null {
@@ -20,7 +20,7 @@ export function deletedKeys(before: Reading, now: Reading): LostKeys | null {
   const command = (['FLUSHALL', 'FLUSHDB'] as const).find((each) => callsBetween(before, now, each.toLowerCase()) > 0);
   const left = (name: string) => now.keys?.get(name) ?? 0;
   const emptied = [...before.keys].filter(([name, count]) =>
-    command ? count >= fewestKeys && left(name) < count / 2 : count >= fewestUnproven && left(name) < count / 10,
+    command ? count >= minLostKeys && left(name) < count / 2 : count >= minUnprovenKeys && left(name) < count / 10,
   );
   const [first, second] = emptied;
   if (first === undefined) return null;
@@ -48,7 +48,7 @@ export function missingKeys(before: Reading, now: Reading, by: 'restart' | 'fail
   if (had === null || has === null) return null;
   const expired = by === 'restart' ? (now.droppedKeys ?? 0) : 0;
   const [hadLasting, hasLasting] = [had - before.expiringKeys, has - now.expiringKeys];
-  const isMost = had >= fewestKeys && has + expired < had / 2;
-  const isPart = hadLasting - hasLasting >= Math.max(fewestUnproven, hadLasting / 10);
+  const isMost = had >= minLostKeys && has + expired < had / 2;
+  const isPart = hadLasting - hasLasting >= Math.max(minUnprovenKeys, hadLasting / 10);
   return isMost || isPart ? { by, database: null, before: had, after: has } : null;
 }

@@ -31,8 +31,8 @@ const denseMs = 3_000;
 const sparseMs = 70_000;
 /** An alert begins a little after the outage that it is about, which may be over by then. */
 const noticedMs = 5_000;
-const shortestMs = 1_000;
-const mostSpans = 500;
+const minOutageMs = 1_000;
+const maxSpans = 500;
 
 /** When writes to one group failed. */
 export class Outages {
@@ -47,7 +47,7 @@ export class Outages {
 
   /** A primary gave no answer for this time. Short waits don't count. */
   stalled(from: number, to: number): void {
-    if (to - from < shortestMs) return;
+    if (to - from < minOutageMs) return;
     const last = this.#spans.findLast(({ kind }) => kind === 'stalled');
     if (last?.to == null || from - last.to > lullMs || to < last.from) this.#add({ kind: 'stalled', from, to });
     else Object.assign(last, { from: Math.min(last.from, from), to: Math.max(last.to, to) });
@@ -84,11 +84,11 @@ export class Outages {
       total += Math.max(0, (to ?? now) - Math.max(from, end));
       end = Math.max(end, to ?? now);
     }
-    return total < shortestMs ? null : Math.round(total);
+    return total < minOutageMs ? null : Math.round(total);
   }
 
   #add(span: Span): Span {
-    if (this.#spans.push(span) > mostSpans) this.#spans.shift();
+    if (this.#spans.push(span) > maxSpans) this.#spans.shift();
     return span;
   }
 }

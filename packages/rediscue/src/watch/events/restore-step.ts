@@ -2,7 +2,7 @@ import { duration } from '../../common/duration.ts';
 import { plural } from '../../common/plural.ts';
 import { quoted } from '../../common/quoted.ts';
 import { originOf } from '../../redis/target/index.ts';
-import type { Planned } from '../agent/plan.ts';
+import type { PlannedServer } from '../agent/plan.ts';
 import type { Listing } from '../backups/desk.ts';
 import { targetOf } from '../incidents/next-step.ts';
 import { type Diagnosis, rootCausesOf } from '../incidents/root-cause.ts';
@@ -18,7 +18,7 @@ export interface RestoreStep {
 }
 
 interface Sources {
-  servers: readonly Planned[];
+  servers: readonly PlannedServer[];
   isCluster: boolean;
   /** Null: the store has not answered. */
   backups: Backups | null;

@@ -1,4 +1,4 @@
-import type { Planned } from '../agent/plan.ts';
+import type { PlannedServer } from '../agent/plan.ts';
 import { connectedTo } from '../clients/connected.ts';
 import { type ClientGroup, clientName, isUnnamed } from '../clients/group.ts';
 import { isAnswering } from '../probes/answering.ts';
@@ -70,7 +70,7 @@ export const waitedIn = ({ from, to, servedAt }: Absence): number | null =>
 
 /** What the probes of one server have shown lately. */
 export class TrackedServer {
-  planned: Planned;
+  planned: PlannedServer;
   last: ProbeResult | null = null;
   /** The last one, however long ago. */
   reading: Reading | null = null;
@@ -87,7 +87,7 @@ export class TrackedServer {
   #moving: Reading | null = null;
   #pausedAt = Number.NEGATIVE_INFINITY;
 
-  constructor(planned: Planned) {
+  constructor(planned: PlannedServer) {
     this.planned = planned;
   }
 

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { hourMs } from '../../common/duration.ts';
-import type { Planned } from '../agent/plan.ts';
+import type { PlannedServer } from '../agent/plan.ts';
 import { type Diagnosis, IncidentBook, idOf, isTold, type News, remindedNext } from '../incidents/index.ts';
 import { stopClientStep } from '../incidents/next-step.ts';
 import { listed } from '../incidents/say.ts';
@@ -30,9 +30,9 @@ interface Options {
   /** Those of stories that were open when the agent stopped. */
   open?: readonly Incident[];
   /** Who can't go on without these servers. */
-  waiting: (outage: { group: string; servers: readonly Planned[] }) => readonly string[];
+  waiting: (outage: { group: string; servers: readonly PlannedServer[] }) => readonly string[];
   /** Whose traffic keeps these servers from answering. `isWaiting`: they are being measured. */
-  who: (cause: string, servers: readonly Planned[], since: number) => { who: string | null; isWaiting: boolean };
+  who: (cause: string, servers: readonly PlannedServer[], since: number) => { who: string | null; isWaiting: boolean };
   /** The project's backups. It is asked only when keys are lost. */
   backups: () => Promise<Backups>;
 }
@@ -40,7 +40,7 @@ interface Options {
 interface Situation {
   at: number;
   diagnosis: Diagnosis | null;
-  planned: readonly Planned[];
+  planned: readonly PlannedServer[];
   startOf?: StartOf;
   /** The incidents of alerts and findings. */
   others: Pick<IncidentBook, 'open' | 'release'>;

@@ -1,6 +1,6 @@
 import { numberText } from '../../common/number-text.ts';
 import { plural } from '../../common/plural.ts';
-import type { Planned } from '../agent/plan.ts';
+import type { PlannedServer } from '../agent/plan.ts';
 import { redisCli } from '../incidents/next-step.ts';
 import { listed } from '../incidents/say.ts';
 import { advice, commandStep, type Step } from '../incidents/step.ts';
@@ -26,7 +26,7 @@ export interface StoryText extends Pick<Incident, 'rule' | 'cause' | 'severity' 
   isSettled?: boolean;
 }
 
-export type StartOf = (server: Planned) => string | null;
+export type StartOf = (server: PlannedServer) => string | null;
 
 const modeTexts: Readonly<Record<FailureMode, { did: string; cause: string }>> = {
   died: { did: 'died', cause: 'process/not-running' },

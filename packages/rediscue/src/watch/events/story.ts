@@ -6,7 +6,7 @@ import type { FailureMode } from './server.ts';
 /** An incident that is made of events. Plain data: it is stored with its incident, and a restarted agent goes on. */
 export type Story = Failover | Interruption | Blackout | Departure | DataLoss;
 
-interface About {
+interface StorySubject {
   group: string;
   since: number;
 }
@@ -19,7 +19,7 @@ export interface Finding {
 }
 
 /** A primary failed, and another server took over. */
-export interface Failover extends About {
+export interface Failover extends StorySubject {
   kind: 'failover';
   server: string;
   mode: FailureMode;
@@ -38,7 +38,7 @@ export interface Failover extends About {
 }
 
 /** A primary restarted or stood still, and is still the primary. */
-export interface Interruption extends About {
+export interface Interruption extends StorySubject {
   kind: 'interruption';
   server: string;
   mode: FailureMode | 'restarted';
@@ -50,7 +50,7 @@ export interface Interruption extends About {
 }
 
 /** The primary and all its replicas died, while their Sentinels or the other nodes of their cluster run. */
-export interface Blackout extends About {
+export interface Blackout extends StorySubject {
   kind: 'blackout';
   /** The primary first. */
   servers: readonly string[];
@@ -59,12 +59,12 @@ export interface Blackout extends About {
 }
 
 /** Replicas or Sentinels are gone, while the primary works. */
-export interface Departure extends About {
+export interface Departure extends StorySubject {
   kind: 'replicas' | 'sentinels';
   servers: readonly string[];
 }
 
-export interface DataLoss extends About {
+export interface DataLoss extends StorySubject {
   kind: 'data-loss';
   losses: readonly (LostKeys & { server: string; restores: number })[];
   waitedMs: number | null;

@@ -8,9 +8,15 @@ import type { Store } from '../store/index.ts';
 import { clusterOf, clusterSentence } from './cluster.ts';
 import type { Group, GroupServer, Opinion } from './contract.ts';
 import { serverFinder } from './find-server.ts';
-import { configuredOpinions, connectedOpinions, replicaOpinions, type Said, sentinelOpinions } from './opinions.ts';
+import {
+  configuredOpinions,
+  connectedOpinions,
+  type RawOpinion,
+  replicaOpinions,
+  sentinelOpinions,
+} from './opinions.ts';
 
-type Seen = Pick<Agent, 'members' | 'open' | 'diagnosis'>;
+type AgentState = Pick<Agent, 'members' | 'open' | 'diagnosis'>;
 
 const none = { lead: null, opinions: [], servers: [], cluster: null };
 const clustered = 'redis_cluster_enabled';
@@ -18,7 +24,7 @@ const refusedWithinMs = 600_000;
 
 /** A group as each of its servers, Sentinels and applications sees it; null: there is none of that name. */
 export async function groupDetails(
-  agent: Seen,
+  agent: AgentState,
   store: Pick<Store, 'series'>,
   name: string,
   now: number,
@@ -44,7 +50,7 @@ function growthOf(counts: readonly (number | null)[]): number {
   }, 0);
 }
 
-export function groupOf(name: string, agent: Seen, refused: ReadonlyMap<string, number>, now: number): Group {
+export function groupOf(name: string, agent: AgentState, refused: ReadonlyMap<string, number>, now: number): Group {
   const members = [...agent.members].filter(({ planned }) => planned.subject.group === name);
   const evidence = agent.diagnosis?.report.evidence ?? [];
   const problems = problemsOf(agent).filter(({ group }) => group === name);
@@ -93,8 +99,8 @@ export function groupOf(name: string, agent: Seen, refused: ReadonlyMap<string, 
 const instanceOf = ({ planned }: Member): string => planned.subject.instance;
 
 /** The server that most Sentinels name; without them, the one that takes writes and has the most replicas. */
-function primaryOf(servers: readonly Member[], votes: readonly Said[]): string | null {
-  const count = (kind: Said['kind'], instance: string) =>
+function primaryOf(servers: readonly Member[], votes: readonly RawOpinion[]): string | null {
+  const count = (kind: RawOpinion['kind'], instance: string) =>
     votes.filter((each) => each.kind === kind && each.believes === instance).length;
   const named = votes.flatMap(({ believes }) => believes ?? []);
   const leading = servers.filter(({ last }) => last?.isUp && last.role === 'primary').map(instanceOf);
@@ -108,16 +114,16 @@ function primaryOf(servers: readonly Member[], votes: readonly Said[]): string |
 }
 
 /** What the files say of an application, and where it is connected under the same name, is one opinion. */
-function together(said: readonly Said[]): Said[] {
+function together(said: readonly RawOpinion[]): RawOpinion[] {
   return [...Map.groupBy(said, ({ who, believes }) => JSON.stringify([who, believes])).values()].map((all) => ({
-    ...(all[0] as Said),
+    ...(all[0] as RawOpinion),
     says: all.map(({ says }) => says).join(', '),
     mayRead: all.every(({ mayRead }) => mayRead),
     refused: all.reduce((sum, { refused = 0 }) => sum + refused, 0),
   }));
 }
 
-function judge({ mayRead, refused = 0, ...said }: Said, primary: string | null): Opinion {
+function judge({ mayRead, refused = 0, ...said }: RawOpinion, primary: string | null): Opinion {
   const isOdd = said.believes !== null && said.believes !== primary && !mayRead;
   const calm: State = said.believes === null ? 'unknown' : 'healthy';
   const odd: State = refused > 0 ? 'broken' : 'risk';

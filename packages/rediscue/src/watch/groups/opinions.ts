@@ -8,7 +8,7 @@ import type { Opinion } from './contract.ts';
 import type { FindServer } from './find-server.ts';
 
 /** What somebody says, before it is compared with what the others say. */
-export interface Said extends Pick<Opinion, 'who' | 'kind' | 'believes' | 'says'> {
+export interface RawOpinion extends Pick<Opinion, 'who' | 'kind' | 'believes' | 'says'> {
   /** It may use a replica: it only reads, as far as is known. */
   mayRead?: boolean;
   /** Writes that failed there, if they are certainly its own. */
@@ -16,7 +16,7 @@ export interface Said extends Pick<Opinion, 'who' | 'kind' | 'believes' | 'says'
 }
 
 /** A Sentinel names a server for each primary that it knows: only those of this group count. */
-export function sentinelOpinions(members: readonly Member[], find: FindServer): Said[] {
+export function sentinelOpinions(members: readonly Member[], find: FindServer): RawOpinion[] {
   const own = new Set(members.map(({ planned }) => planned.subject.instance));
   const names = new Set(members.map(({ planned }) => planned.target.fact.primaryName));
   return members
@@ -33,7 +33,7 @@ export function sentinelOpinions(members: readonly Member[], find: FindServer): 
 }
 
 /** A replica may copy from another one: what counts is the server at the end of the chain. */
-export function replicaOpinions(members: readonly Member[], find: FindServer): Said[] {
+export function replicaOpinions(members: readonly Member[], find: FindServer): RawOpinion[] {
   const sources = new Map<string, string | null>();
   for (const { planned, last } of members)
     if (last?.isUp && last.role === 'replica')
@@ -53,10 +53,10 @@ export function configuredOpinions(
   evidence: readonly Evidence[],
   find: FindServer,
   primary: string | null,
-): Said[] {
+): RawOpinion[] {
   const targets = new Set(members.flatMap(({ planned }) => planned.targets));
   const own = evidence.filter(({ target }) => target !== null && targets.has(target));
-  return own.flatMap(({ probe, target, data }): Said[] => {
+  return own.flatMap(({ probe, target, data }): RawOpinion[] => {
     if (probe !== 'target') return [];
     const { kind, addresses, path, sources, readOnly, shadowOf } = data as FactData<'target'>;
     if (shadowOf !== null) return [];
@@ -86,7 +86,7 @@ export function connectedOpinions(
   members: readonly Member[],
   refused: ReadonlyMap<string, number>,
   primary: string | null,
-): Said[] {
+): RawOpinion[] {
   const connected = members.flatMap(({ planned, last }) =>
     (last?.clients ?? [])
       .filter(({ kind }) => kind === 'application')
@@ -95,7 +95,7 @@ export function connectedOpinions(
   const applications = [...Map.groupBy(connected, ({ who }) => who)];
   const placeOf = (all: typeof connected) =>
     all.find(({ at }) => at === primary) ?? all.toSorted((one, other) => other.connections - one.connections)[0];
-  return applications.flatMap(([who, all]): Said[] => {
+  return applications.flatMap(([who, all]): RawOpinion[] => {
     const { at: believes } = placeOf(all) ?? {};
     if (believes === undefined || who === '') return [];
     const count = all.reduce((sum, { at, connections }) => sum + (at === believes ? connections : 0), 0);

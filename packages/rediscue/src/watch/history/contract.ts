@@ -5,13 +5,13 @@ import { z } from 'zod';
 const time = z.iso.datetime();
 const State = z.enum(['broken', 'risk', 'healthy']).meta({ description: 'healthy: it is over.' });
 
-const Moment = z.object({
+const StoryEntry = z.object({
   at: time,
   says: z.string(),
   more: z.string().nullable().meta({ description: 'What explains it.' }),
   tone: z.enum(['bad', 'good']).nullable().meta({ description: 'bad: users feel it from here on. good: it is over.' }),
 });
-export type Moment = z.infer<typeof Moment>;
+export type StoryEntry = z.infer<typeof StoryEntry>;
 
 export const IncidentStory = z
   .object({
@@ -30,7 +30,7 @@ export const IncidentStory = z
     measured: z.string().nullable().meta({ description: '`93 % (limit 90 %)`' }),
     affected: z.array(z.string()),
     waiting: z.array(z.string()).meta({ description: "Who can't go on until it is over, or couldn't." }),
-    timeline: z.array(Moment).meta({ description: 'Oldest first, from an hour before it began.' }),
+    timeline: z.array(StoryEntry).meta({ description: 'Oldest first, from an hour before it began.' }),
     notified: z
       .array(
         z.object({

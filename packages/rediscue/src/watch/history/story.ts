@@ -9,7 +9,7 @@ import type { TimelineEvent } from '../store/tables/events.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import { eventWords } from '../timeline/event-words.ts';
 import { onePerMessage } from '../timeline/notified.ts';
-import type { IncidentStory, Moment } from './contract.ts';
+import type { IncidentStory, StoryEntry } from './contract.ts';
 import { calmDaysBefore, isForPeople, stateOf } from './outages.ts';
 
 /** How long before an incident its cause may have happened. */
@@ -17,7 +17,7 @@ export const lookBackMs = hourMs;
 /** And how long after its end something still belongs to it, such as the message that it is over. */
 export const lookOnMs = 600_000;
 
-interface Known {
+interface StoryInput {
   incident: Incident;
   /** What happened from an hour before it began, in any order. */
   events: readonly TimelineEvent[];
@@ -28,7 +28,7 @@ interface Known {
 }
 
 /** One incident from its first sign to its end. */
-export function storyOf({ incident, events, all, hasChannels, now }: Known): IncidentStory {
+export function storyOf({ incident, events, all, hasChannels, now }: StoryInput): IncidentStory {
   const { id, headline, opened, resolved, acknowledged, cause, group } = incident;
   const { symptom, next, step, value, limit, affected } = detailsOf(incident);
   const outageMs = storyIn(incident) === null ? outageMsOf(incident) : null;
@@ -55,9 +55,9 @@ export function storyOf({ incident, events, all, hasChannels, now }: Known): Inc
 
 /** Those that an earlier release stored may lack parts. */
 
-type TimedMoment = Omit<Moment, 'at'> & { at: number };
+type TimedEntry = Omit<StoryEntry, 'at'> & { at: number };
 
-function timelineOf({ incident, events, all, now }: Omit<Known, 'hasChannels'>): Moment[] {
+function timelineOf({ incident, events, all, now }: Omit<StoryInput, 'hasChannels'>): StoryEntry[] {
   const { opened, resolved, acknowledged, worse, headline } = incident;
   const { history, symptom } = detailsOf(incident);
   // An earlier release stored only when it became worse.
@@ -68,7 +68,7 @@ function timelineOf({ incident, events, all, now }: Omit<Known, 'hasChannels'>):
           { at: opened, kind: 'symptom', says: symptom ?? headline },
           ...(worse === null ? [] : [{ at: worse, kind: 'worse' as const, says: headline }]),
         ];
-  const own: TimedMoment[] = known.map(({ at, kind, says }) => ({
+  const own: TimedEntry[] = known.map(({ at, kind, says }) => ({
     ...{ at, says: `${beginnings[kind]}${says}`, more: null },
     tone: kind === 'cause' || kind === 'acknowledged' ? null : 'bad',
   }));
@@ -99,7 +99,7 @@ function isInHeadline({ kind, at, instance }: TimelineEvent, incident: Incident)
 const sameLossMs = 2_000;
 
 /** Other alerts about the same servers, which may have announced it. */
-function alertsBeside({ id, group, opened }: Incident, all: readonly Incident[], end: number): TimedMoment[] {
+function alertsBeside({ id, group, opened }: Incident, all: readonly Incident[], end: number): TimedEntry[] {
   const isBeside = (other: Incident) =>
     other.id !== id && other.group === group && other.opened > opened - lookBackMs && other.opened <= end;
   return group === null

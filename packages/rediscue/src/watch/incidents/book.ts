@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { hourMs } from '../../common/duration.ts';
-import type { Planned } from '../agent/plan.ts';
+import type { PlannedServer } from '../agent/plan.ts';
 import type { Notice } from '../notices/notice.ts';
 import { type Acknowledger, acknowledgedWords } from '../on-call/acknowledged.ts';
 import type { Alerts } from '../series/alerts.ts';
@@ -38,7 +38,7 @@ interface Options {
   /** Whose traffic is behind a cause on these servers. `isWaiting`: they are being measured. */
   who?: (
     cause: string | null,
-    servers: readonly Planned[],
+    servers: readonly PlannedServer[],
     since: number,
   ) => { who: string | null; isWaiting: boolean };
 }
@@ -50,7 +50,7 @@ export interface Situation {
   diagnosis: Diagnosis | null;
   /** Diagnoses work, so a newer one is to be expected. */
   isDiagnosing?: boolean;
-  planned: readonly Planned[];
+  planned: readonly PlannedServer[];
   /** Whether an incident that is made of events says it already. */
   absorbs?: (each: Case) => boolean;
   /** Whether the probes have yet to see the recovery, although its alert has ended. */
@@ -58,9 +58,9 @@ export interface Situation {
   /** Of the agent itself. */
   problems?: readonly OwnProblem[];
   /** The command that starts a server as it was started before. */
-  startOf?: (server: Planned) => string | null;
+  startOf?: (server: PlannedServer) => string | null;
   /** Whether these servers may be down because their machines are. */
-  mayFollowHost?: (servers: readonly Planned[]) => boolean;
+  mayFollowHost?: (servers: readonly PlannedServer[]) => boolean;
   hasErrors?: HasErrors;
 }
 
@@ -318,7 +318,7 @@ export class IncidentBook {
 }
 
 /** A diagnosis names no servers, and means its whole group. */
-const affectedBy = ({ servers, affected }: Case): Planned[] =>
+const affectedBy = ({ servers, affected }: Case): PlannedServer[] =>
   servers.filter(
     ({ isSentinel, subject }) => !isSentinel && (affected.length === 0 || affected.includes(subject.instance)),
   );

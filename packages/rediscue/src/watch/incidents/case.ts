@@ -2,7 +2,7 @@ import { byName } from '../../common/by-name.ts';
 import { type AlertRule, alertRules, faultOf, keptBy, type Wake } from '../../diagnose/causes/alerts/index.ts';
 import { lostServer } from '../../diagnose/causes/define.ts';
 import type { RootCause } from '../../diagnose/report/contract.ts';
-import type { Planned } from '../agent/plan.ts';
+import type { PlannedServer } from '../agent/plan.ts';
 import type { Alert, Alerts } from '../series/alerts.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import { rootOf } from './explains.ts';
@@ -33,7 +33,7 @@ export interface Case {
   step: Step | null;
   affected: string[];
   /** Servers on which its root cause may be. */
-  servers: readonly Planned[];
+  servers: readonly PlannedServer[];
   /** Any cause may be behind it. */
   isSymptom: boolean;
   /** A bigger fault covers it: no message is sent about it, not even when it is over. */
@@ -58,7 +58,7 @@ const key = (...parts: readonly (string | null)[]): string => JSON.stringify(par
 /** Alerts on the same group or machine are one case if they are of one rule, or of one that it worsens. */
 export function casesOfAlerts(
   { alerts }: Alerts,
-  planned: readonly Planned[],
+  planned: readonly PlannedServer[],
   diagnosis: Diagnosis | null = null,
 ): Case[] {
   const firing = alerts.filter((alert) => alert.state === 'firing' || isConfirmed(alert, planned, diagnosis));
@@ -78,7 +78,7 @@ export function casesOfAlerts(
 const refusingMs = 6_000;
 
 /** Writes that are refused for some seconds need not wait for their rule, if a diagnosis has found why. */
-function isConfirmed(alert: Alert, planned: readonly Planned[], diagnosis: Diagnosis | null): boolean {
+function isConfirmed(alert: Alert, planned: readonly PlannedServer[], diagnosis: Diagnosis | null): boolean {
   const { state, since, countedAt = since, explainedBy } = alert;
   if (state !== 'pending' || explainedBy !== null || countedAt - since < refusingMs) return false;
   if (diagnosis === null || diagnosis.at < since || !rules.get(alert.rule)?.endsWithCause) return false;
@@ -87,7 +87,7 @@ function isConfirmed(alert: Alert, planned: readonly Planned[], diagnosis: Diagn
 }
 
 /** The worst ones say what is wrong. */
-function caseOf(same: string, all: readonly Alert[], planned: readonly Planned[]): Case | null {
+function caseOf(same: string, all: readonly Alert[], planned: readonly PlannedServer[]): Case | null {
   const open = all.filter(({ explainedBy }) => explainedBy === null);
   const [first, ...others] = (open.length > 0 ? open : all).toSorted((one, other) => weight(other) - weight(one));
   const rule = rules.get(first?.rule ?? '');
@@ -164,7 +164,7 @@ export const hidesOthers = ({ rule }: Case): boolean => rules.get(rule ?? '')?.s
 export function causeState(
   { rule, cause, group }: Incident,
   diagnosis: Diagnosis | null,
-  planned: readonly Planned[],
+  planned: readonly PlannedServer[],
 ): 'found' | 'unanswered' | 'gone' | null {
   const servers = planned.filter(({ subject }) => subject.group === group);
   if (rules.get(rule ?? '')?.endsWithCause !== true || servers.length === 0) return null;
@@ -177,13 +177,13 @@ export const weight = ({ wake, severity }: Pick<Alert, 'wake' | 'severity'>): nu
   2 * urgency.indexOf(wake) + Number(severity === 'critical');
 
 /** Whether the probes see that clients of these servers keep getting errors. */
-export type HasErrors = (servers: readonly Planned[]) => boolean;
+export type HasErrors = (servers: readonly PlannedServer[]) => boolean;
 
 /** Causes that a diagnosis finds and no alert rule covers. Servers of one group with the same fault are one case. */
-export function casesOfCauses(diagnosis: Diagnosis, planned: readonly Planned[], hasErrors: HasErrors): Case[] {
+export function casesOfCauses(diagnosis: Diagnosis, planned: readonly PlannedServer[], hasErrors: HasErrors): Case[] {
   const groups = Map.groupBy(planned, ({ subject }) => subject.group);
   const probed = new Set(planned.flatMap(({ targets }) => targets));
-  const casesOf = (causes: readonly RootCause[], group: string, servers: readonly Planned[]) =>
+  const casesOf = (causes: readonly RootCause[], group: string, servers: readonly PlannedServer[]) =>
     [...Map.groupBy(causes, ({ code }) => code).values()].flatMap((alike) => {
       const current = alike.filter((root) => isCurrent(root, diagnosis));
       return caseOfCauses(current, diagnosis, group, servers, hasErrors(servers));
@@ -203,7 +203,7 @@ function caseOfCauses(
   [worst, ...others]: readonly RootCause[],
   diagnosis: Diagnosis,
   group: string,
-  servers: readonly Planned[],
+  servers: readonly PlannedServer[],
   hasErrors: boolean,
 ): Case[] {
   if (worst === undefined) return [];

@@ -1,5 +1,5 @@
 import type { RootCause } from '../../diagnose/report/contract.ts';
-import type { Planned } from '../agent/plan.ts';
+import type { PlannedServer } from '../agent/plan.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import { type Case, dependsOnDiagnosis } from './case.ts';
 import { detailsOf } from './details.ts';
@@ -24,7 +24,7 @@ export interface Description {
 interface Situation {
   diagnosis: Diagnosis | null;
   /** How to start a server as it was started before; null for one that never ran. */
-  startOf?: ((server: Planned) => string | null) | undefined;
+  startOf?: ((server: PlannedServer) => string | null) | undefined;
 }
 
 /**
@@ -70,7 +70,7 @@ export function describe(each: Case, { diagnosis, startOf }: Situation, before: 
 }
 
 /** How to start what ran there before: a diagnosis that finds nothing would start a new, empty server. */
-export function startFor(root: RootCause, servers: readonly Planned[], { diagnosis, startOf }: Situation): Step | null {
+export function startFor(root: RootCause, servers: readonly PlannedServer[], { diagnosis, startOf }: Situation): Step | null {
   const starts = goneFor(root, servers, diagnosis).map((server) => startOf?.(server) ?? null);
   return starts.length > 0 && !starts.includes(null) ? commandStep([...new Set(starts)].join(' && ')) : null;
 }
@@ -78,9 +78,9 @@ export function startFor(root: RootCause, servers: readonly Planned[], { diagnos
 /** The Sentinels that refused the connection, or the server whose address the application is given. */
 function goneFor(
   { code, target, evidence: cited }: RootCause,
-  servers: readonly Planned[],
+  servers: readonly PlannedServer[],
   diagnosis: Diagnosis | null,
-): Planned[] {
+): PlannedServer[] {
   if (code !== 'network/nothing-listening') return [];
   const refused = (diagnosis?.report.evidence ?? [])
     .filter(({ id, probe }) => probe === 'connect' && cited.includes(id))

@@ -1,6 +1,6 @@
 import { type CauseCode, catalogue } from '../../diagnose/causes/catalogue.ts';
 import type { Report, RootCause } from '../../diagnose/report/contract.ts';
-import type { Planned } from '../agent/plan.ts';
+import type { PlannedServer } from '../agent/plan.ts';
 import { type Diagnosis, rootCausesOf } from './root-cause.ts';
 import { longestRecentMs } from './slow-log.ts';
 
@@ -9,7 +9,7 @@ interface Symptom {
   rule: string | null;
   cause: string | null;
   isSymptom: boolean;
-  servers: readonly Planned[];
+  servers: readonly PlannedServer[];
   affected: string[];
 }
 
@@ -52,8 +52,10 @@ export function fitsKind(rule: string | null, code: string): boolean {
 }
 
 /** The watched server that a finding is about. Its key names it. */
-export const serverOf = ({ key }: Pick<RootCause, 'key'>, servers: readonly Planned[]): Planned | undefined =>
-  servers.find(({ subject }) => subject.instance === key.split(' | ')[1]);
+export const serverOf = (
+  { key }: Pick<RootCause, 'key'>,
+  servers: readonly PlannedServer[],
+): PlannedServer | undefined => servers.find(({ subject }) => subject.instance === key.split(' | ')[1]);
 
 /** Whether the root cause has this code, or the diagnosis explains a finding of this code by it. */
 function leadsTo(root: RootCause, code: string | null, { findings = [] }: Report): boolean {

@@ -1,4 +1,4 @@
-import type { Planned } from '../agent/plan.ts';
+import type { PlannedServer } from '../agent/plan.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import { type Case, casesOfCauses, type HasErrors, hidesOthers, isAbout } from './case.ts';
 import { fitsKind, serverOf } from './explains.ts';
@@ -8,7 +8,7 @@ import { confirmMs, isAcute } from './urgency.ts';
 
 interface Situation {
   diagnosis: Diagnosis | null;
-  planned: readonly Planned[];
+  planned: readonly PlannedServer[];
   /** Those that are open. */
   open: readonly Incident[];
   /** What alerts say now. */
@@ -131,7 +131,7 @@ export class FoundCauses {
 }
 
 /** A diagnosis that ran out of time before the server of a finding answered doesn't show that it is gone. */
-function hasAnswered(diagnosis: Diagnosis, key: string, servers: readonly Planned[]): boolean {
+function hasAnswered(diagnosis: Diagnosis, key: string, servers: readonly PlannedServer[]): boolean {
   const server = serverOf({ key }, servers);
   return servers.length === 0 || hasInfoOf(diagnosis, servers, server?.subject.instance);
 }

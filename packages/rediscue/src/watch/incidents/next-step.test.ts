@@ -4,7 +4,7 @@ import type { RootCause } from '../../diagnose/report/contract.ts';
 import type { TargetFact } from '../../facts/index.ts';
 import { parseTarget } from '../../redis/target/index.ts';
 import { runbooks } from '../../run/library/index.ts';
-import type { Planned } from '../agent/plan.ts';
+import type { PlannedServer } from '../agent/plan.ts';
 import { IncidentBook } from './book.ts';
 import { nextStep, usualStep, usualSteps } from './next-step.ts';
 import { alert, down, situation } from './situations.fixture.ts';
@@ -13,9 +13,11 @@ import { stepText } from './step.ts';
 type Source = TargetFact['sources'][number];
 
 const serversOf = (source: Partial<Source>) =>
-  [{ target: parseTarget('redis://:hunter2hunter2@cache:6379', { place: null, ...source } as Source) }] as Planned[];
+  [
+    { target: parseTarget('redis://:hunter2hunter2@cache:6379', { place: null, ...source } as Source) },
+  ] as PlannedServer[];
 
-const causeOf = ([server]: Planned[], remedy: Partial<RootCause['remedies'][number]>) => ({
+const causeOf = ([server]: PlannedServer[], remedy: Partial<RootCause['remedies'][number]>) => ({
   target: server?.target.fact.name ?? null,
   remedies: [
     {

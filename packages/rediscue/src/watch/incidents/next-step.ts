@@ -4,14 +4,14 @@ import type { RootCause } from '../../diagnose/report/contract.ts';
 import { runbookCommand, withoutPassword } from '../../diagnose/report/run-command.ts';
 import { firstFix } from '../../diagnose/report/same-cause.ts';
 import { configuredName } from '../../facts/source-name.ts';
-import type { Planned } from '../agent/plan.ts';
+import type { PlannedServer } from '../agent/plan.ts';
 import { listed } from './say.ts';
 import { advice, commandStep, runbookStep, type Step } from './step.ts';
 
 type Cause = Pick<RootCause, 'remedies' | 'question'> & Partial<Pick<RootCause, 'target'>>;
 
 /** What to do first: a runbook with its target where there is one. */
-export function nextStep(cause: Cause, servers: readonly Planned[] = []): Step | null {
+export function nextStep(cause: Cause, servers: readonly PlannedServer[] = []): Step | null {
   const remedy = firstFix(cause);
   if (remedy === undefined) return cause.question ? advice(cause.question.text) : null;
   const { title, places, commands, runbook, given = {}, rights, needs } = remedy;
@@ -34,7 +34,7 @@ export function nextStep(cause: Cause, servers: readonly Planned[] = []): Step |
 }
 
 /** The name under which a command finds the target in the project, with its password. */
-export function targetOf(servers: readonly Planned[], name: string | null): string | null {
+export function targetOf(servers: readonly PlannedServer[], name: string | null): string | null {
   const fact = servers.find(({ target }) => target.fact.name === name)?.target.fact;
   if (fact === undefined) return name;
   return configuredName(fact) ?? (fact.sources[0]?.kind === 'argument' ? withoutPassword(fact.name) : fact.name);
@@ -97,16 +97,16 @@ export const usualSteps: Partial<Record<CauseCode, Step>> = {
 };
 
 /** What helps with a cause that an alert has named, while no diagnosis says more. Null if it has no usual step. */
-export function usualStep(cause: string | null, servers: readonly Planned[]): Step | null {
+export function usualStep(cause: string | null, servers: readonly PlannedServer[]): Step | null {
   const step = usualSteps[cause as CauseCode];
   return step === undefined ? null : withTarget(step, servers);
 }
 
 /** For a server that a client keeps too busy to answer. A restart would not help: the client comes back. */
-export const stopClientStep = (servers: readonly Planned[]): Step =>
+export const stopClientStep = (servers: readonly PlannedServer[]): Step =>
   withTarget(advice('Stop the app that sends this command. See whether it goes on', top), servers);
 
-function withTarget(step: Step, servers: readonly Planned[]): Step {
+function withTarget(step: Step, servers: readonly PlannedServer[]): Step {
   const target = targetOf(servers, servers[0]?.target.fact.name ?? null);
   // Without a server, the command takes the project's Redis.
   const command = step.command?.replace(/( --target)? TARGET/, (_, flag = '') =>
@@ -119,7 +119,7 @@ interface Symptom {
   rule: string | null;
   host: string | null;
   affected: readonly string[];
-  servers: readonly Planned[];
+  servers: readonly PlannedServer[];
 }
 
 /** What to do about a symptom whose cause isn't known. The agent has already run a diagnosis. */
@@ -140,7 +140,7 @@ export function symptomStep({ rule, host, affected, servers }: Symptom): Step {
 }
 
 /** The command line that sends `command` to a server. It asks for the password. */
-export function redisCli({ endpoint, target }: Planned, command: string): string {
+export function redisCli({ endpoint, target }: PlannedServer, command: string): string {
   const address = endpoint.path === null ? ['-h', endpoint.host, '-p', String(endpoint.port)] : ['-s', endpoint.path];
   const { tls, password, username } = target.fact;
   const login = password.set ? [...(username ? ['--user', username] : []), '--askpass'] : [];

@@ -1,5 +1,5 @@
 import { hasRecovered, type QueueCode } from '../../diagnose/causes/queue/rules.ts';
-import type { Planned } from '../agent/plan.ts';
+import type { PlannedServer } from '../agent/plan.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import { isReplica, queuesIn } from '../traffic/queues.ts';
 import { serverOf } from './explains.ts';
@@ -9,11 +9,11 @@ import type { Diagnosis } from './root-cause.ts';
 export function isQueueUnchanged(
   { report }: Diagnosis,
   { key, cause }: Pick<Incident, 'key' | 'cause'>,
-  servers: readonly Planned[],
+  servers: readonly PlannedServer[],
 ): boolean {
   if (!cause?.startsWith('queue/')) return false;
-  const factsOf = ({ subject }: Planned) => report.evidence.filter((each) => each.subject === subject.instance);
-  const queuesOf = (server: Planned) => queuesIn(factsOf(server));
+  const factsOf = ({ subject }: PlannedServer) => report.evidence.filter((each) => each.subject === subject.instance);
+  const queuesOf = (server: PlannedServer) => queuesIn(factsOf(server));
   const keyParts = key.split(' | ');
   // After a failover, another server has the queue.
   const readings = servers

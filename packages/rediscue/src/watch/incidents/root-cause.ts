@@ -1,7 +1,7 @@
 import type { Report, RootCause } from '../../diagnose/report/contract.ts';
 import { statusWith } from '../../diagnose/report/status.ts';
 import type { FactData } from '../../facts/index.ts';
-import type { Planned } from '../agent/plan.ts';
+import type { PlannedServer } from '../agent/plan.ts';
 
 /** The report of a diagnosis, and when it began. */
 export interface Diagnosis {
@@ -12,11 +12,11 @@ export interface Diagnosis {
 }
 
 /** Whether it checked one of these servers. */
-export const covers = ({ only }: Diagnosis, servers: readonly Planned[]): boolean =>
+export const covers = ({ only }: Diagnosis, servers: readonly PlannedServer[]): boolean =>
   only === undefined || servers.some(({ targets }) => targets.some((target) => only.has(target)));
 
 /** Whether one of these servers, or this one, answered its INFO. On a busy machine, its time may be over before that. */
-export const hasInfoOf = ({ report }: Diagnosis, servers: readonly Planned[], instance?: string): boolean =>
+export const hasInfoOf = ({ report }: Diagnosis, servers: readonly PlannedServer[], instance?: string): boolean =>
   report.evidence.some(
     ({ probe, subject, target, data }) =>
       probe === 'info' &&
@@ -64,7 +64,7 @@ export function partOf(diagnosis: Diagnosis, isMeant: (target: string | null) =>
 }
 
 /** The root causes that a diagnosis found for these servers, the worst first. */
-export function rootCausesOf({ report }: Diagnosis, servers: readonly Planned[]): RootCause[] {
+export function rootCausesOf({ report }: Diagnosis, servers: readonly PlannedServer[]): RootCause[] {
   const targets = new Set(servers.flatMap((each) => each.targets));
   return report.rootCauses
     .filter(({ target }) => target !== null && targets.has(target))

@@ -1,11 +1,11 @@
 import type { Report, RootCause } from '../../diagnose/report/contract.ts';
 import { endpointAt, parseTarget } from '../../redis/target/index.ts';
-import type { Planned } from '../agent/plan.ts';
+import type { PlannedServer } from '../agent/plan.ts';
 import type { Alert } from '../series/alerts.ts';
 import type { Situation } from './book.ts';
 
 export const url = 'redis://cache:6379/0';
-export const server = (group: string, port = 6379): Planned => ({
+export const server = (group: string, port = 6379): PlannedServer => ({
   subject: { kind: 'server', group, host: 'db-1', instance: `${group}:${port}` },
   endpoint: endpointAt(group, port),
   target: parseTarget(url, { kind: 'argument', name: null, place: null }),

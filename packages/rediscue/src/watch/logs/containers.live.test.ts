@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { can, eventually, startEngine, World } from '../../../../../testbed/index.ts';
 import { agentClock } from '../agent/clock.ts';
-import type { Planned } from '../agent/plan.ts';
+import type { PlannedServer } from '../agent/plan.ts';
 import { openStore } from '../store/index.ts';
 import { Logs } from './index.ts';
 
@@ -67,7 +67,7 @@ test.skipIf(!isPossible)(
             at: diagnosedAt,
             report: { evidence: [{ probe: 'containers', subject: instance, data: { containers } }] },
           },
-          planned: planned as unknown as Planned[],
+          planned: planned as unknown as PlannedServer[],
         }) as never,
     });
     const has = (source: string, text: string, count = 1) =>

@@ -6,7 +6,7 @@ import type { LogLine } from '../store/tables/logs.ts';
 import type { RawLine } from './read-lines.ts';
 import type { LogSource } from './sources.ts';
 
-interface Known {
+interface MaskingInput {
   /** Passwords that may be in any line. */
   secrets: readonly string[];
   /** `host:port` of every watched server. */
@@ -19,31 +19,31 @@ export interface Digest {
   leftOut: number;
 }
 
-const longest = 500;
+const maxLineLength = 500;
 /** Of more different lines at once, only the newest are searched for causes. The others are counted as left out. */
-const mostRead = 500;
+const maxSearchedLines = 500;
 
 /**
  * What is stored of new lines: the same ones once, with their number, and each known error with its cause. Of more than
  * `most`, those that name a cause come first. Nothing leaves it with a password.
  */
-export function digest(raw: readonly RawLine[], source: LogSource, most: number, known: Known): Digest {
+export function digest(raw: readonly RawLine[], source: LogSource, maxLines: number, known: MaskingInput): Digest {
   const exact = alike(raw);
-  const all = exact.length <= most ? exact : alike(raw, (text) => text.replace(/\d+/g, '0'));
+  const all = exact.length <= maxLines ? exact : alike(raw, (text) => text.replace(/\d+/g, '0'));
   const mask = masker(known.secrets);
-  const read = all.slice(-mostRead).map((each) => ({
+  const read = all.slice(-maxSearchedLines).map((each) => ({
     ...each,
     cause: source.isServer ? causeOfServer(each.text) : causeOfApp(each.text, known.addresses),
   }));
   const kept = new Set(
     read
       .toSorted((one, other) => Number(one.cause === null) - Number(other.cause === null) || other.until - one.until)
-      .slice(0, most),
+      .slice(0, maxLines),
   );
   const { name, group, instance } = source;
   const lines = read
     .filter((each) => kept.has(each))
-    .map((each) => ({ ...each, source: name, group, instance, text: hideSecrets(mask(each.text, longest)) }));
+    .map((each) => ({ ...each, source: name, group, instance, text: hideSecrets(mask(each.text, maxLineLength)) }));
   const stored = lines.reduce((sum, { count }) => sum + count, 0);
   return { lines, leftOut: raw.length - stored };
 }

@@ -3,7 +3,7 @@ import type { LogLine } from '../store/tables/logs.ts';
 import type { LogLines } from './contract.ts';
 import type { LogStatus } from './index.ts';
 
-interface Found {
+interface LogsInput {
   /** One more than is shown, if there are more. */
   lines: readonly LogLine[];
   causes: readonly { cause: string; count: number }[];
@@ -11,7 +11,7 @@ interface Found {
   limit: number;
 }
 
-export const logsDocument = ({ lines, causes, sources, limit }: Found): LogLines => ({
+export const logsDocument = ({ lines, causes, sources, limit }: LogsInput): LogLines => ({
   schema: 1,
   lines: lines.slice(0, limit).map(({ at, until, ...line }) => ({ at: isoTime(at), until: isoTime(until), ...line })),
   hasMore: lines.length > limit,

@@ -2,13 +2,13 @@ import { rememberSecret } from '../../common/secrets/known-secrets.ts';
 import { isSystemError, reason } from '../../common/system-error.ts';
 import { ContainerOutput, type OutputPosition, type SeenContainer } from '../../diagnose/probes/runtime/index.ts';
 import { type AgentClock, repeat } from '../agent/clock.ts';
-import type { Planned } from '../agent/plan.ts';
+import type { PlannedServer } from '../agent/plan.ts';
 import type { Diagnosis } from '../incidents/index.ts';
 import type { Store } from '../store/index.ts';
 import type { LogLine } from '../store/tables/logs.ts';
 import { digest } from './digest.ts';
+import { type FilePosition, readNewText } from './new-text.ts';
 import { type RawLine, readLines } from './read-lines.ts';
-import { type FilePosition, readOn } from './read-on.ts';
 import { keyOf, type LogSource, sourcesIn } from './sources.ts';
 
 interface Options {
@@ -18,7 +18,7 @@ interface Options {
   environment: Readonly<Record<string, string | undefined>>;
   clock: AgentClock;
   /** What the agent knows now. */
-  seen: () => { diagnosis: Diagnosis | null; planned: readonly Planned[] };
+  seen: () => { diagnosis: Diagnosis | null; planned: readonly PlannedServer[] };
   /** Logs that no diagnosis finds. */
   others?: () => readonly LogSource[];
 }
@@ -37,9 +37,9 @@ type New = { lines: RawLine[]; position: Position; skipped: number | null };
 const everyMs = 2_000;
 /** An engine has to read its files for each request. */
 const containersEveryMs = 10_000;
-const mostSources = 200;
+const maxSources = 200;
 /** Different lines of one log in a minute. */
-const mostInMinute = 300;
+const maxLinesPerMinute = 300;
 const entryId = 'log-positions';
 
 /** Follows the logs of the watched servers and their applications, and stores what they say. */
@@ -126,7 +126,7 @@ export class Logs {
       const found = await this.#newIn(source, this.#positions[key] ?? null);
       if (found === null) continue;
       positions[key] = found.position;
-      const left = this.#left.get(key) ?? mostInMinute;
+      const left = this.#left.get(key) ?? maxLinesPerMinute;
       const { lines: own, leftOut } = digest(found.lines, source, left, known);
       this.#left.set(key, left - own.length);
       lines.push(...own);
@@ -142,7 +142,7 @@ export class Logs {
   }
 
   /** A server that is down is in no new diagnosis, but its log is still worth reading. */
-  #find(diagnosis: Diagnosis | null, planned: readonly Planned[]): void {
+  #find(diagnosis: Diagnosis | null, planned: readonly PlannedServer[]): void {
     if (diagnosis === null || diagnosis.at === this.#diagnosedAt) return;
     this.#diagnosedAt = diagnosis.at;
     const subjects = planned.map(({ subject }) => subject);
@@ -152,9 +152,9 @@ export class Logs {
       instance === null || subjects.some((subject) => subject.instance === instance);
     const isLeft = (source: LogSource) => !keys.has(keyOf(source)) && !this.#gone.has(keyOf(source));
     const before = this.#sources.filter((source) => isLeft(source) && isWatched(source));
-    this.#sources = [...found, ...before].slice(0, mostSources);
+    this.#sources = [...found, ...before].slice(0, maxSources);
     // Those of a server that is down for a while are needed again.
-    this.#positions = Object.fromEntries(Object.entries(this.#positions).slice(-2 * mostSources));
+    this.#positions = Object.fromEntries(Object.entries(this.#positions).slice(-2 * maxSources));
   }
 
   async #newIn(source: LogSource, before: Position | null): Promise<New | null> {
@@ -190,14 +190,14 @@ export class Logs {
 }
 
 async function newInFile({ isServer }: LogSource, file: string, before: FilePosition | null): Promise<New | null> {
-  const found = await readOn(file, before);
+  const found = await readNewText(file, before);
   if (found === null) return null;
   const { text, position, skippedLines, writtenAt } = found;
   return { lines: readLines(text, { isServer, writtenAt }), position, skipped: skippedLines };
 }
 
 /** They may be in any log. What else a log may hold is masked by its form. */
-function secretsOf(planned: readonly Planned[]): string[] {
+function secretsOf(planned: readonly PlannedServer[]): string[] {
   const all = planned.flatMap(({ target: { credentials, sentinelCredentials, admin } }) =>
     [credentials, sentinelCredentials, admin].flatMap((each) => each?.password ?? []),
   );

@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { eventually, World } from '../../../../../testbed/index.ts';
 import { agentClock } from '../agent/clock.ts';
-import type { Planned } from '../agent/plan.ts';
+import type { PlannedServer } from '../agent/plan.ts';
 import { openStore } from '../store/index.ts';
 import { Logs } from './index.ts';
+import { type FilePosition, readNewText } from './new-text.ts';
 import { readLines } from './read-lines.ts';
-import { type FilePosition, readOn } from './read-on.ts';
 import { sourcesIn } from './sources.ts';
 
 const instance = '127.0.0.1:6379';
@@ -16,7 +16,7 @@ const planned = [
     subject: { kind: 'server', group: 'cache', host: 'a', instance },
     target: { credentials: { username: null, password: 'planted-q7Zk2vXw9R' }, sentinelCredentials: null, admin: null },
   },
-] as unknown as Planned[];
+] as unknown as PlannedServer[];
 
 test('lines are stored once, over a restart and when the file is rotated', async () => {
   await using world = new World();
@@ -105,23 +105,23 @@ test('of a file that grows too fast, the newest lines are read, and the others a
   await using world = new World();
   const file = join(world.folder, 'app.log');
   writeFileSync(file, 'first\n');
-  const first = await readOn(file, null);
+  const first = await readNewText(file, null);
   expect(first?.text).toBe('first\n');
   appendFileSync(file, 'x'.repeat(99).concat('\n').repeat(5_000));
-  const second = await readOn(file, first?.position ?? null);
+  const second = await readNewText(file, first?.position ?? null);
   expect((second?.skippedLines ?? 0) + (second?.text.split('\n').length ?? 0) - 1).toBe(5_000);
   expect(new Set(second?.text.trimEnd().split('\n'))).toEqual(new Set(['x'.repeat(99)]));
-  expect(await readOn(file, second?.position ?? null)).toBeNull();
+  expect(await readNewText(file, second?.position ?? null)).toBeNull();
   writeFileSync(file, 'x'.repeat(300_000));
-  const stuck = await readOn(file, null);
+  const stuck = await readNewText(file, null);
   expect([stuck?.text, stuck?.position.at]).toEqual(['', 300_000]);
-  await expect(readOn(world.folder, null)).rejects.toMatchObject({ code: 'EISDIR' });
+  await expect(readNewText(world.folder, null)).rejects.toMatchObject({ code: 'EISDIR' });
 });
 
 const readAll = async (file: string, before: FilePosition | null) => {
   const lines: string[] = [];
   for (let position = before; ; ) {
-    const found = await readOn(file, position);
+    const found = await readNewText(file, position);
     if (found === null) return { lines, position };
     position = found.position;
     lines.push(...readLines(found.text, { isServer: false, writtenAt: 0 }).map(({ text }) => text));

@@ -11,7 +11,7 @@ export interface RawLine {
   text: string;
 }
 
-interface Written {
+interface LogOrigin {
   isServer: boolean;
   /** Of each line, where the engine of a container says it. */
   times?: readonly (string | null)[];
@@ -20,7 +20,7 @@ interface Written {
 }
 
 /** The lines of a log with their times, without decoration. */
-export function readLines(text: string, { isServer, times, writtenAt }: Written): RawLine[] {
+export function readLines(text: string, { isServer, times, writtenAt }: LogOrigin): RawLine[] {
   const read = isServer ? serverLines(text) : appLines(text);
   const last = read.findLast(({ at }) => at !== null)?.at;
   const shift = times === undefined && last != null ? zoneShift(Date.parse(last), writtenAt) : 0;

@@ -3,11 +3,11 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { can, capabilities } from '../../../../../testbed/index.ts';
 import { anyCharacter } from '../../common/any-character.fixture.ts';
-import { exposition, type Format, formatFor, type Measured } from './exposition.ts';
+import { exposition, type Format, formatFor, type SubjectSamples } from './exposition.ts';
 import type { Sample } from './sample.ts';
 import { parseExposition } from './series.fixture.ts';
 
-async function written(measured: readonly Measured[], format: Format = 'text'): Promise<string> {
+async function written(measured: readonly SubjectSamples[], format: Format = 'text'): Promise<string> {
   let text = '';
   for await (const part of exposition(measured, format)) text += part;
   return text;

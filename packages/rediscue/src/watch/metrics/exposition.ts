@@ -3,7 +3,7 @@ import { familyOf } from './kind.ts';
 import type { Sample } from './sample.ts';
 
 /** Numbers of one subject, and the labels that all of them get. */
-export interface Measured {
+export interface SubjectSamples {
   labels?: Readonly<Record<string, string>>;
   samples: Iterable<Sample>;
 }
@@ -64,7 +64,7 @@ function withoutTaken(labels: Readonly<Record<string, string>>, own: Readonly<Re
   return Object.fromEntries(Object.entries(labels).filter(([name]) => !(name in own)));
 }
 
-function addLines(families: Families, { labels: own = {}, samples }: Measured, format: Format): void {
+function addLines(families: Families, { labels: own = {}, samples }: SubjectSamples, format: Format): void {
   const common = labelText(own);
   for (const { name, labels, value } of samples) {
     const rest = labels === undefined ? '' : labelText(withoutTaken(labels, own));
@@ -94,7 +94,7 @@ const end: Readonly<Record<Format, string>> = { text: '', openmetrics: '# EOF\n'
 const sliceMs = 3;
 
 /** Metrics in a text format of Prometheus, a family at a time. Other work goes on meanwhile. */
-export async function* exposition(measured: Iterable<Measured>, format: Format = 'text'): AsyncGenerator<string> {
+export async function* exposition(measured: Iterable<SubjectSamples>, format: Format = 'text'): AsyncGenerator<string> {
   const families: Families = new Map();
   let since = performance.now();
   for (const each of measured) {

@@ -10,20 +10,20 @@ import { sentinelSamples } from './sentinel.ts';
  */
 const readers = new Map<string, FieldReader>();
 /** A cluster of servers with every command and many errors has about 1,500. */
-const mostReaders = 10_000;
+const maxReaders = 10_000;
 /** A server that ran every command of every module shows about 1,000 fields. */
-const mostLines = 4000;
+const maxLines = 4000;
 
 function newReader(field: string): FieldReader {
   const reader = readerOf(field);
-  if (readers.size >= mostReaders) readers.clear();
+  if (readers.size >= maxReaders) readers.clear();
   readers.set(field, reader);
   return reader;
 }
 
 function readLines(info: string, reading: ParsedInfo): void {
   let lines = 0;
-  for (let at = 0; at < info.length && lines < mostLines; lines += 1) {
+  for (let at = 0; at < info.length && lines < maxLines; lines += 1) {
     const next = info.indexOf('\n', at);
     const end = next === -1 ? info.length : next;
     const colon = info.indexOf(':', at);

@@ -173,11 +173,11 @@ const families: readonly [beginning: string, reader: (rest: string, field: strin
 ];
 
 /** Labels come from here: longer names are no command and no error. */
-const longestName = 128;
+const maxNameLength = 128;
 
 /** How a field of INFO or CLUSTER INFO is read, by its name alone. */
 export function readerOf(field: string): FieldReader {
-  if (field.length > longestName || !/^[\x21-\x7e]+$/.test(field)) return nothing;
+  if (field.length > maxNameLength || !/^[\x21-\x7e]+$/.test(field)) return nothing;
   const metric = metricOfField.get(field);
   const number = metric === undefined ? undefined : scalar(metric, { factor: field === 'latest_fork_usec' ? 1e-6 : 1 });
   if (texts.has(field)) {

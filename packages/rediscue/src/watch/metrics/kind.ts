@@ -14,14 +14,14 @@ export interface Family {
 const summary = 'redis_latency_percentiles_usec';
 
 const known = new Map<string, Family>();
-const mostKnown = 5000;
+const maxCachedFamilies = 5000;
 
 /** By the metric's name alone: counters end in `_total`, but for some of redis_exporter's. */
 export function familyOf(metric: string): Family {
   let family = known.get(metric);
   if (family === undefined) {
     family = describe(metric);
-    if (known.size < mostKnown) known.set(metric, family);
+    if (known.size < maxCachedFamilies) known.set(metric, family);
   }
   return family;
 }

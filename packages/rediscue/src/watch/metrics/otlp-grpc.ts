@@ -3,7 +3,7 @@ import { connect, type IncomingHttpHeaders } from 'node:http2';
 const path = '/opentelemetry.proto.collector.metrics.v1.MetricsService/Export';
 /** A flag for compression, and the length. */
 const prefixBytes = 5;
-const mostBytes = 65_536;
+const maxAnswerBytes = 65_536;
 
 export interface GrpcAnswer {
   httpStatus: number;
@@ -29,7 +29,7 @@ export function exportByGrpc(
     // A refusal has its status in the headers, and an answer in the trailers.
     for (const event of ['response', 'trailers']) call.on(event, (fields) => Object.assign(said, fields));
     call.on('data', (part: Buffer) => {
-      if (body.length < mostBytes) body = Buffer.concat([body, part]);
+      if (body.length < maxAnswerBytes) body = Buffer.concat([body, part]);
     });
     call.on('error', (error) => reject(signal.aborted ? signal.reason : error));
     call.on('close', () => {

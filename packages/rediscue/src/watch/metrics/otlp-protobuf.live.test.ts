@@ -5,12 +5,12 @@ import { buffer } from 'node:stream/consumers';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { World } from '../../../../../testbed/index.ts';
-import { type Observed, otlpRequest } from './otlp.ts';
+import { otlpRequest, type TimedSamples } from './otlp.ts';
 import { encodeRequest, rejectedIn } from './otlp-protobuf.ts';
 import { OtlpSender } from './otlp-sender.ts';
 import { otlpSettings } from './otlp-settings.ts';
 
-const observed: Observed = {
+const observed: TimedSamples = {
   labels: { group: 'é', instance: 'r:1' },
   samples: [
     { name: 'redis_up', value: 0 },

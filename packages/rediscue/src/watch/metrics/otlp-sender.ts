@@ -1,7 +1,7 @@
 import { httpCall } from '../../common/http.ts';
 import { parseJson } from '../../common/json.ts';
 import { version } from '../../common/version.ts';
-import { type Observed, otlpRequest } from './otlp.ts';
+import { otlpRequest, type TimedSamples } from './otlp.ts';
 import { encodeRequest, rejectedIn } from './otlp-protobuf.ts';
 import type { OtlpSettings } from './otlp-settings.ts';
 
@@ -14,14 +14,14 @@ type OnRound = (failure: string | null) => void;
 /** Sends metrics at an interval. What fails is not sent again: the next round has newer numbers. */
 export class OtlpSender {
   readonly #settings: OtlpSettings;
-  readonly #observe: () => Iterable<Observed>;
+  readonly #observe: () => Iterable<TimedSamples>;
   readonly #onRound: OnRound;
   readonly #stop = new AbortController();
   #timer: NodeJS.Timeout | null = null;
   /** Why the last round failed; null when it was accepted. */
   failure: string | null = null;
 
-  constructor(settings: OtlpSettings, observe: () => Iterable<Observed>, onRound: OnRound = () => undefined) {
+  constructor(settings: OtlpSettings, observe: () => Iterable<TimedSamples>, onRound: OnRound = () => undefined) {
     this.#onRound = onRound;
     this.#settings = settings;
     this.#observe = observe;
@@ -51,7 +51,7 @@ export class OtlpSender {
     if (all.length > 0 && !this.#stop.signal.aborted) this.#onRound(problem);
   }
 
-  async #post(observed: readonly Observed[]): Promise<string | null> {
+  async #post(observed: readonly TimedSamples[]): Promise<string | null> {
     const { protocol, timeoutMs, resource } = this.#settings;
     const signal = AbortSignal.any([this.#stop.signal, AbortSignal.timeout(timeoutMs)]);
     try {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { eventually, listenHttp, startServer, World } from '../../../../../testbed/index.ts';
 import { probeOf } from '../probes/probe.fixture.ts';
-import type { Observed } from './otlp.ts';
+import type { TimedSamples } from './otlp.ts';
 import { OtlpSender } from './otlp-sender.ts';
 import { otlpSettings } from './otlp-settings.ts';
 
@@ -77,7 +77,11 @@ test('a receiver that refuses or is gone is reported, without what the headers h
     OTEL_EXPORTER_OTLP_HEADERS: `authorization=Bearer%20${secret}`,
   });
   expect(settings?.headers).toEqual({ authorization: `Bearer ${secret}` });
-  const observed: Observed = { samples: [{ name: 'redis_up', value: 1 }], at: 1_700_000_000_000, countersSince: null };
+  const observed: TimedSamples = {
+    samples: [{ name: 'redis_up', value: 1 }],
+    at: 1_700_000_000_000,
+    countersSince: null,
+  };
   const sender = new OtlpSender(settings ?? expect.fail(), () => [observed]);
   const failures: (string | null)[] = [];
   for (let turn = 0; turn < 3; turn += 1) {

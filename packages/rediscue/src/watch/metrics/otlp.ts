@@ -1,9 +1,9 @@
-import type { Measured } from './exposition.ts';
+import type { SubjectSamples } from './exposition.ts';
 import { familyOf } from './kind.ts';
 import type { Sample } from './sample.ts';
 
 /** Numbers of one subject, with the times that OpenTelemetry wants. */
-export interface Observed extends Measured {
+export interface TimedSamples extends SubjectSamples {
   /** When they were measured, in ms since 1970. */
   at: number;
   /** Since when its counters count; null where nobody knows. */
@@ -35,7 +35,7 @@ const isCounter = (name: string): boolean => {
   return kind === 'counter' || (kind === 'summary' && /_(sum|count)$/.test(name));
 };
 
-function metricsOf({ samples, at, countersSince, labels = {} }: Observed): Metric[] {
+function metricsOf({ samples, at, countersSince, labels = {} }: TimedSamples): Metric[] {
   const { instance: _, ...common } = labels;
   const own = attributesOf(common);
   const time = { timeUnixNano: nanoseconds(at) };
@@ -65,7 +65,7 @@ const ownAttributes = ({ labels }: Sample): Attributes => (labels === undefined 
  * label `instance`, as Prometheus has it.
  */
 export function otlpRequest(
-  observed: readonly Observed[],
+  observed: readonly TimedSamples[],
   resource: Readonly<Record<string, string>>,
   version: string,
 ) {

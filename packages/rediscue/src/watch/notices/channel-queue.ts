@@ -6,19 +6,19 @@ import type { Entry } from './journal.ts';
 import type { Notice } from './notice.ts';
 
 /** Longer waits come from a clock that was changed, or from a service that errs. */
-const longestBackoffMs = 300 * secondMs;
+const maxBackoffMs = 300 * secondMs;
 /** After a day it is history, which the summary has. */
 const giveUpMs = 24 * hourMs;
 /** A single refused connection is not worth a message; a page that is late is. */
 const failuresToReport = 3;
 const lateMs = 15 * secondMs;
-const mostWaiting = 200;
-const mostEntries = 1_000;
+const maxWaiting = 200;
+const maxEntries = 1_000;
 
 export const ownIncidents = 'notifications:';
 
 /** What happens around one channel. */
-export interface Surroundings {
+export interface QueueEnvironment {
   clock: Clock;
   random: () => number;
   signal: AbortSignal;
@@ -41,10 +41,10 @@ export interface Surroundings {
   acknowledgeLink(person: string, incident: string): string | null;
 }
 
-type Holding = Pick<Surroundings, 'silencedUntil' | 'quietUntil'>;
+type HoldTimes = Pick<QueueEnvironment, 'silencedUntil' | 'quietUntil'>;
 
 /** How long a notice is held back. What was told is over soon enough: a silence does not hide that. */
-export function heldFor(notice: Notice, now: number, by: Holding, quietUntil = by.quietUntil(now)): number {
+export function heldFor(notice: Notice, now: number, by: HoldTimes, quietUntil = by.quietUntil(now)): number {
   const { event, wake } = notice;
   if (event === 'test' || isNoIncident(event)) return 0;
   const silence = event === 'resolved' ? null : by.silencedUntil(notice, now);
@@ -63,7 +63,7 @@ export class ChannelQueue {
   problem: string | null = null;
   /** Settings for the next try of a message that has reached some of its recipients. */
   readonly #retries = new WeakMap<Notice, object>();
-  readonly #by: Surroundings;
+  readonly #by: QueueEnvironment;
   #failures = 0;
   #failingSince = 0;
   #notBefore = 0;
@@ -73,7 +73,7 @@ export class ChannelQueue {
   #cancelTimer: () => void = () => undefined;
   #isStopped = false;
 
-  constructor(channel: Channel, surroundings: Surroundings) {
+  constructor(channel: Channel, surroundings: QueueEnvironment) {
     this.channel = channel;
     this.problem = channel.problem;
     this.#by = surroundings;
@@ -250,8 +250,8 @@ export class ChannelQueue {
 
   /** Random, so that many agents don't come back at the same moment. */
   #backoff(failures: number): number {
-    const most = Math.min(secondMs * 2 ** (failures - 1), longestBackoffMs);
-    return most * (0.5 + this.#by.random() / 2);
+    const maxMs = Math.min(secondMs * 2 ** (failures - 1), maxBackoffMs);
+    return maxMs * (0.5 + this.#by.random() / 2);
   }
 
   /** The least important goes first: what has arrived, then the oldest that wakes nobody. */
@@ -260,11 +260,11 @@ export class ChannelQueue {
     const waiting = all.filter(([, entry]) => entry.waiting !== null);
     const done = all.filter(([, entry]) => entry.waiting === null);
     const oldest = (a: Entry, b: Entry) => Math.max(a.since, a.sentAt) - Math.max(b.since, b.sentAt);
-    if (all.length > mostEntries) {
+    if (all.length > maxEntries) {
       const [first] = done.toSorted(([, a], [, b]) => Number(isOpen(a.sent)) - Number(isOpen(b.sent)) || oldest(a, b));
       if (first !== undefined) this.entries.delete(first[0]);
     }
-    if (waiting.length <= mostWaiting) return;
+    if (waiting.length <= maxWaiting) return;
     const [first] = waiting.toSorted(([, a], [, b]) => rank(b) - rank(a) || oldest(a, b));
     if (first === undefined) return;
     const [incident, entry] = first;
@@ -327,4 +327,4 @@ const urgencyOf = ({ wake, severity }: Notice): number =>
   2 * ['log', 'ticket', 'page'].indexOf(wake) + Number(severity === 'critical');
 
 /** Milliseconds until then: none where that is past, or further away than it can be. */
-const until = (at: number, now: number, most: number): number => (at - now > most ? 0 : Math.max(at - now, 0));
+const until = (at: number, now: number, maxMs: number): number => (at - now > maxMs ? 0 : Math.max(at - now, 0));

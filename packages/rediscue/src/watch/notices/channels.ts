@@ -23,7 +23,7 @@ export interface Channel {
 }
 
 /** What the settings of a channel may refer to. */
-export interface Around {
+export interface ChannelContext {
   /** The folder of rediscue.yaml, from which its paths count. */
   folder: string;
   /** Value of a variable, in the environment or in an env file. */
@@ -31,13 +31,13 @@ export interface Around {
 }
 
 /** Variables come from the environment, then from the env files beside rediscue.yaml. */
-export function aroundOf(folder: string, { environment }: Pick<Context, 'environment'>): Around {
+export function aroundOf(folder: string, { environment }: Pick<Context, 'environment'>): ChannelContext {
   const variables = variablesOf(folder, environment);
   return { folder, variable: (name) => variables[name] };
 }
 
 /** The channels of `watch.notify`. One that lacks its secret is among them, with its problem: the others report it. */
-export function channelsOf(entries: NotifySettings, around: Around): Channel[] {
+export function channelsOf(entries: NotifySettings, around: ChannelContext): Channel[] {
   const names = channelNames(entries);
   return entries.map(({ service, person = null, name: given = service, wake = ['page', 'ticket'], ...rest }, index) => {
     const name = names[index] ?? given;
@@ -62,7 +62,10 @@ export function wakeWarnings(entries: NotifySettings): string[] {
 }
 
 /** Where the heartbeat goes, or why there is none: without it, the agent still has to watch. */
-export function heartbeatOf(settings: HeartbeatSettings, around: Around): { address: string } | { problem: string } {
+export function heartbeatOf(
+  settings: HeartbeatSettings,
+  around: ChannelContext,
+): { address: string } | { problem: string } {
   try {
     return { address: (withSecrets(settings, around) as { url: string }).url };
   } catch (error) {
@@ -71,7 +74,7 @@ export function heartbeatOf(settings: HeartbeatSettings, around: Around): { addr
 }
 
 /** `urlEnv` and `urlFile` become `url`, and so on; paths become absolute. */
-export function withSecrets(settings: object, around: Around): Record<string, unknown> {
+export function withSecrets(settings: object, around: ChannelContext): Record<string, unknown> {
   const ready: Record<string, unknown> = {};
   for (const [key, value] of Object.entries(settings)) {
     const [, secret, form] = /^(\w+)(Env|File)$/.exec(key) ?? [];
@@ -83,14 +86,14 @@ export function withSecrets(settings: object, around: Around): Record<string, un
   return ready;
 }
 
-function fromVariable(name: string, { variable }: Around): string {
+function fromVariable(name: string, { variable }: ChannelContext): string {
   const value = variable(name)?.trim();
   if (value === undefined || value === '')
     throw new Error(`${shown(name)} is set neither in the environment nor in an env file`);
   return value;
 }
 
-function fromFile(path: string, { folder }: Around): string {
+function fromFile(path: string, { folder }: ChannelContext): string {
   let value: string;
   try {
     value = readSecretFile(path, folder).trim();

@@ -2,7 +2,7 @@ import { hideSecrets } from '../../common/secrets/known-secrets.ts';
 import { percentDecoded } from '../../common/url-login.ts';
 import type { Channel } from './channels.ts';
 import type { Notice } from './notice.ts';
-import type { Delivery, Sending } from './service.ts';
+import type { Delivery, SendOptions } from './service.ts';
 
 interface Secrets {
   url?: string;
@@ -46,7 +46,7 @@ export async function deliver(
   { service, settings, problem }: Channel,
   notice: Notice,
   before: Notice | null,
-  sending: Sending,
+  sending: SendOptions,
 ): Promise<Delivery> {
   if (problem !== null) return { ok: false, why: problem, mayRetry: false };
   try {

@@ -1,7 +1,7 @@
 import { type HttpResponse, httpCall, isRedirect } from '../../common/http.ts';
 import { reasonOf } from '../../common/request-error.ts';
 import { hideSecrets } from '../../common/secrets/known-secrets.ts';
-import type { Delivery, Sending } from './service.ts';
+import type { Delivery, SendOptions } from './service.ts';
 import { plain } from './words.ts';
 
 /** Slow services take seconds; one that takes longer is down, and another channel has to be told soon. */
@@ -13,7 +13,7 @@ interface Call {
   /** Sent with POST; a GET has none. */
   body?: string;
   headers?: Record<string, string>;
-  sending: Sending;
+  sending: SendOptions;
   /** For services that say in another way than by the status what became of it; null: the status decides. */
   judge?: (status: number, answer: string) => Delivery | null;
 }

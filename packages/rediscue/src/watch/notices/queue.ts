@@ -1,7 +1,7 @@
 import { hideSecrets } from '../../common/secrets/known-secrets.ts';
 import type { QuietHoursSettings, SilenceSettings } from '../../config/schema/watch-notify.ts';
 import type { Contact } from '../on-call/calls.ts';
-import { ChannelQueue, heldFor, ownIncidents, type Surroundings } from './channel-queue.ts';
+import { ChannelQueue, heldFor, ownIncidents, type QueueEnvironment } from './channel-queue.ts';
 import type { Channel } from './channels.ts';
 import { type Clock, systemClock } from './clock.ts';
 import { type Entry, type Journal, memoryJournal } from './journal.ts';
@@ -26,7 +26,7 @@ interface Options {
   onSent?: (sent: SentNotice) => void;
   /** Who is on call at a time, and then those who follow. */
   onCall?: (at: number) => readonly string[];
-  acknowledgeLink?: Surroundings['acknowledgeLink'];
+  acknowledgeLink?: QueueEnvironment['acknowledgeLink'];
 }
 
 export interface SentNotice {
@@ -60,7 +60,7 @@ export class Notices {
   readonly #clock: Clock;
   readonly #log: (text: string) => void;
   readonly #onCall: (at: number) => readonly string[];
-  readonly #surroundings: Surroundings;
+  readonly #surroundings: QueueEnvironment;
   readonly #stopping = new AbortController();
   #isSaving = false;
   #waiters: (() => void)[] = [];

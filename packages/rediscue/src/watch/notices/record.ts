@@ -3,7 +3,7 @@ import type { Notice } from './notice.ts';
 import { isoTime, linkOf, plain } from './words.ts';
 
 /** Common receivers take 100 KB. */
-const longest = 60_000;
+const maxRecordBytes = 60_000;
 
 /** A notice for programs: all its fields, times as ISO 8601. Of too much, the end of the lists is left out. */
 export function recordOf(notice: Notice): Record<string, unknown> {
@@ -30,7 +30,7 @@ export function recordOf(notice: Notice): Record<string, unknown> {
     rule: text(notice.rule),
     affectedCount: affected.length,
   };
-  let left = longest - Buffer.byteLength(JSON.stringify(record));
+  let left = maxRecordBytes - Buffer.byteLength(JSON.stringify(record));
   const first = (texts: readonly string[]): string[] => {
     const taken: string[] = [];
     for (const each of texts) {

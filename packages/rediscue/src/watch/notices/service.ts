@@ -19,10 +19,10 @@ export interface Service<Settings = object, Message = unknown> {
   repeatMs?: number;
   /** `before` is what it was told last of the same incident. */
   message(notice: Notice, before: Notice | null): Message;
-  send(message: Message, settings: Settings, sending: Sending): Promise<Delivery>;
+  send(message: Message, settings: Settings, sending: SendOptions): Promise<Delivery>;
 }
 
-export interface Sending {
+export interface SendOptions {
   now: number;
   signal: AbortSignal;
 }

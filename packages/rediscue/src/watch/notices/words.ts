@@ -24,11 +24,11 @@ export interface Point {
 }
 
 /** Nobody reads more of one text at night, and what follows it has to fit too. */
-const longest = 600;
+const maxTextLength = 600;
 /** The 30 servers of a dead machine, by name. */
-const longestList = 2_000;
+const maxListLength = 2_000;
 /** Longer ones are refused by some services and cut by others, and then lead nowhere. */
-const longestLink = 1_000;
+const maxLinkLength = 1_000;
 
 const beginnings: Readonly<Record<Notice['event'], string>> = {
   opened: '',
@@ -61,7 +61,7 @@ export function wordsOf(notice: Notice): Words {
     event === 'resolved' ? null : point('Next step', next),
     point('Symptom', symptom),
     ...details.map((text) => point(null, text)),
-    point('Affected', affected.length === 0 ? null : listed(affected), longestList),
+    point('Affected', affected.length === 0 ? null : listed(affected), maxListLength),
     isAlert ? point('Target', subject) : null,
     point('Value', value === null || limit === null ? value : `${value} (limit ${limit})`),
     isAlert && event !== 'resolved' ? point('Severity', severity) : null,
@@ -70,14 +70,14 @@ export function wordsOf(notice: Notice): Words {
     point('Rule', rule),
   ];
   return {
-    title: `${beginnings[event]}${cut(plain(notice.headline), longest, characters) || 'Something is wrong'}`,
+    title: `${beginnings[event]}${cut(plain(notice.headline), maxTextLength, characters) || 'Something is wrong'}`,
     link: linkOf(notice.link),
     acknowledge: linkOf(notice.acknowledge ?? null),
     points: points.filter((each) => each !== null),
   };
 }
 
-function point(name: string | null, text: string | null, room = longest): Point | null {
+function point(name: string | null, text: string | null, room = maxTextLength): Point | null {
   const shown = text === null ? '' : cut(plain(text), room, characters);
   return shown === '' ? null : { name, text: shown };
 }
@@ -98,7 +98,7 @@ export function linesOf(
 /** `30: a, b, c and 27 more`: whole names, as many as fit. How many there are comes first, as the end may be cut. */
 function listed(names: readonly string[]): string {
   const shown: string[] = [];
-  let left = longestList - 40;
+  let left = maxListLength - 40;
   for (const name of names) {
     const text = cut(plain(name), 200, characters) || '?';
     left -= text.length + 2;
@@ -115,12 +115,12 @@ function listed(names: readonly string[]): string {
  */
 export const plain = (text: string): string =>
   text
-    .slice(0, longestRead)
+    .slice(0, maxInputLength)
     .toWellFormed()
     .replace(/[\p{Cc}\p{Zl}\p{Zp}\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069\ufeff\s]+/gu, ' ')
     .trim();
 
-const longestRead = 10_000;
+const maxInputLength = 10_000;
 
 /** An address that a browser opens, without a login. */
 export function linkOf(link: string | null): string | null {
@@ -130,7 +130,7 @@ export function linkOf(link: string | null): string | null {
   url.password = '';
   // In Slack's markup it would end the address.
   const text = url.href.replaceAll('|', '%7C');
-  return text.length <= longestLink ? text : null;
+  return text.length <= maxLinkLength ? text : null;
 }
 
 /** `2026-12-21 02:10 UTC`. */

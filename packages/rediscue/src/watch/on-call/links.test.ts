@@ -4,7 +4,7 @@ import { TestClock } from '../../../test/watch/notices/test-clock.ts';
 import { hourMs } from '../../common/duration.ts';
 import type { Notice } from '../notices/notice.ts';
 import { Notices } from '../notices/queue.ts';
-import { noticeOf, type Told } from '../procedure/procedures.ts';
+import { noticeOf, type ProcedureEffect } from '../procedure/procedures.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import { linkPageOf, thanks } from './link-page.ts';
 import { AcknowledgeLinks } from './links.ts';
@@ -78,7 +78,7 @@ it('acknowledges the incident from a message of its procedure, until somebody ha
     const effect = { kind: 'message', to: 'ana', says: 'Take care of it', run: null, at: now, number: 1 };
     notices.tellThrough(
       ['ana'],
-      noticeOf([{ procedure, effect } as unknown as Told], () => null),
+      noticeOf([{ procedure, effect } as unknown as ProcedureEffect], () => null),
     );
     await clock.pass(60_000);
     return texts.at(-1);

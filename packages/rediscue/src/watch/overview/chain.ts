@@ -1,7 +1,7 @@
 import { hourMs } from '../../common/duration.ts';
 import { clean } from '../../common/text/layout.ts';
 import { upperFirst } from '../../common/text/letter-case.ts';
-import type { Seen, Wrong } from '../agent/status.ts';
+import type { StatusInput, Wrong } from '../agent/status.ts';
 import { storyIn } from '../events/story.ts';
 import { isFresh } from '../incidents/describe.ts';
 import type { TimelineEvent } from '../store/tables/events.ts';
@@ -12,12 +12,12 @@ import { symptomOf } from './symptom.ts';
 type Link = Overview['chain'][number];
 
 /** More of them bury the one that matters: `rediscue diagnose -v` shows all. */
-const mostEvidence = 2;
+const maxEvidence = 2;
 
 /** From what is noticed to the root cause, each with what was measured. */
 export function chainOf(
   { headline, since, incident, rootCause }: Wrong,
-  { diagnosis, problem }: Pick<Seen, 'diagnosis' | 'problem'>,
+  { diagnosis, problem }: Pick<StatusInput, 'diagnosis' | 'problem'>,
   events: readonly TimelineEvent[],
 ): Link[] {
   const report = diagnosis?.report ?? null;
@@ -46,23 +46,23 @@ export function chainOf(
         says: sentence(why),
         evidence: [...new Set(sentences)]
           .filter((text) => sentence(text) !== sentence(why) && sentence(text) !== sentence(headline))
-          .slice(0, mostEvidence),
+          .slice(0, maxEvidence),
         where: isRoot ? rootCause.where : [],
         isRoot,
       };
     }),
   ];
   return all.flatMap((each) => {
-    if (!isSaid(each.says, headline)) return [each];
+    if (!isCoveredBy(each.says, headline)) return [each];
     return each.isRoot ? [{ ...each, says: '' }] : [];
   });
 }
 
-const unexplained = (diagnosis: Seen['diagnosis'], since: number): string =>
+const unexplained = (diagnosis: StatusInput['diagnosis'], since: number): string =>
   isFresh(diagnosis, since) ? 'The last diagnosis found no cause for it' : 'No diagnosis has looked for its cause yet';
 
 /** A sentence adds nothing to another one that has all its words, short ones aside. */
-function isSaid(text: string, by: string): boolean {
+function isCoveredBy(text: string, by: string): boolean {
   const words = (of: string) =>
     clean(of)
       .toLowerCase()

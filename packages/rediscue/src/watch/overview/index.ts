@@ -14,17 +14,17 @@ import type { TimelineEvent } from '../store/tables/events.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import { type Affected, affectedBy, affectedText, hitBy } from './affected.ts';
 import { chainOf } from './chain.ts';
-import { changedSince, unchangedSince } from './changed.ts';
-import { checkedFor } from './checked.ts';
-import { comingUp, type Due } from './coming.ts';
+import { checkedFor } from './checked-causes.ts';
 import type { Overview, State } from './contract.ts';
 import { nextOf } from './next-step.ts';
 import { notifiedOf } from './notified.ts';
+import { changedSince, unchangedSince } from './recent-changes.ts';
 import { serversOf } from './servers.ts';
 import { symptomOf } from './symptom.ts';
+import { comingUp, type Due } from './upcoming.ts';
 
 /** Everything that the first page is made of. */
-export interface Seen {
+export interface OverviewInput {
   now: number;
   /** The agent's own machine. */
   host: string;
@@ -53,7 +53,7 @@ const states = { down: 'broken', degraded: 'risk', healthy: 'healthy', unknown: 
 const iso = (at: number): string => new Date(at).toISOString();
 
 /** What the first page says. */
-export function overviewOf(seen: Seen): Overview {
+export function overviewOf(seen: OverviewInput): Overview {
   const { now, host, command, agent, events, incidents, channels, pauses, due, knowsDeployments } = seen;
   const members = [...agent.members];
   const report = agent.diagnosis?.report ?? null;
@@ -128,7 +128,7 @@ function wrongly({ headline, since, incident }: Wrong, affected: readonly Affect
 }
 
 /** Nothing is known to be wrong. That is not yet healthy. */
-function calm(state: State, { agent, incidents, startedAt }: Seen, coming: Overview['coming']): Opening {
+function calm(state: State, { agent, incidents, startedAt }: OverviewInput, coming: Overview['coming']): Opening {
   if (state === 'healthy') {
     const outages = incidents.filter(({ wake, resolved }) => wake === 'page' && resolved !== null);
     const last = Math.max(0, ...outages.map(({ resolved }) => resolved ?? 0));
@@ -160,7 +160,7 @@ const problemFor =
 const sentence = (text: string): string => clean(text).replace(/(?<!\.)\.$/, '');
 
 /** What the last diagnosis found stays until another one succeeds. */
-const outdated = ({ diagnosis, problem }: Seen['agent']): string[] =>
+const outdated = ({ diagnosis, problem }: OverviewInput['agent']): string[] =>
   diagnosis === null || problem === null
     ? []
     : [`The last diagnosis failed, so causes may be out of date: ${clean(problem).replace(/\.$/, '')}.`];

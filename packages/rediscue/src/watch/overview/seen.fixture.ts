@@ -8,7 +8,7 @@ import type { ProbeResult } from '../probes/server-probe.ts';
 import { unknownState } from '../probes/server-state.ts';
 import type { Alert } from '../series/alerts.ts';
 import type { Incident } from '../store/tables/incidents.ts';
-import type { Seen } from './index.ts';
+import type { OverviewInput } from './index.ts';
 
 export const now = Date.parse('2026-11-20T10:05:00Z');
 /** When the alerts of these tests began. */
@@ -66,7 +66,10 @@ export function incidentsOf(
   return book.open;
 }
 
-export function seen({ agent, ...more }: Partial<Omit<Seen, 'agent'>> & { agent?: Partial<Seen['agent']> } = {}): Seen {
+export function seen({
+  agent,
+  ...more
+}: Partial<Omit<OverviewInput, 'agent'>> & { agent?: Partial<OverviewInput['agent']> } = {}): OverviewInput {
   return {
     ...{ now, host: 'ops-1', command: 'rediscue watch', events: [], incidents: [], channels: [], pauses: [], due: [] },
     ...{ startedAt: 0, knowsDeployments: false },

@@ -7,7 +7,7 @@ import type { Overview, State } from './contract.ts';
 
 type Server = Overview['servers'][number];
 
-const most = 8;
+const maxShown = 8;
 const order: readonly State[] = ['broken', 'risk', 'unknown', 'healthy'];
 const roles = ['primary', 'replica'];
 
@@ -24,10 +24,10 @@ export function serversOf(members: readonly Member[]): Server[] {
         order.indexOf(one.state) - order.indexOf(other.state) ||
         roles.indexOf(one.role ?? '') - roles.indexOf(other.role ?? ''),
     );
-  const more = servers.slice(most);
+  const more = servers.slice(maxShown);
   const [worst] = more;
   return [
-    ...servers.slice(0, most),
+    ...servers.slice(0, maxShown),
     ...(worst ? [{ instance: `${numberText(more.length)} more`, role: null, state: worst.state, says: '' }] : []),
     ...sentinels(members.filter(isSentinel)),
   ];

@@ -57,7 +57,7 @@ const standstills: Readonly<Record<string, FailureReason>> = {
   DENIED: 'protected-mode',
 };
 
-const longestReply = 200;
+const maxReplyLength = 200;
 
 /** Null for an error that only says that this user may not run the command, or that the server doesn't have it. */
 export function failureOfReply({ code, text }: { code: string; text: string }): ProbeFailure | null {
@@ -66,6 +66,6 @@ export function failureOfReply({ code, text }: { code: string; text: string }): 
   if (isTooManyClients(text)) return failure('too-many-clients');
   const kind = replyClass(text);
   if (kind === 'no-right' || kind === 'unknown-command') return null;
-  const reply = text.replace(/[\x00-\x1f\x7f]+/g, ' ').slice(0, longestReply);
+  const reply = text.replace(/[\x00-\x1f\x7f]+/g, ' ').slice(0, maxReplyLength);
   return { reason: kind === 'quota' ? 'over-quota' : 'error-reply', code, reply };
 }

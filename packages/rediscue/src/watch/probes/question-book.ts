@@ -2,7 +2,7 @@ import { isErrorOf } from '../../redis/errors/reply.ts';
 import { type Command, RedisError, type Reply } from '../../redis/index.ts';
 import type { Sample } from '../metrics/sample.ts';
 import { failureOfReply } from './failure.ts';
-import { type Known, type Question, questions } from './questions.ts';
+import { type Question, type QuestionContext, questions } from './questions.ts';
 import { refusedMs } from './rights.ts';
 import { type Routine, sparing } from './sparing.ts';
 
@@ -20,7 +20,7 @@ interface Entry {
  * Servers count refusals, and five within ten minutes look like an attack. Questions that were never answered are
  * therefore put one after the other, and no more of them after the second refusal in that time.
  */
-const mostRefusals = 2;
+const maxRefusals = 2;
 const refusalsMs = 600_000;
 
 /** Which questions are due, and what was last answered. */
@@ -29,7 +29,11 @@ export class QuestionBook {
   #refusals: number[] = [];
 
   /** Puts all that is due. `ask` sends commands in one round trip. */
-  async put(known: Known, tick: () => number, ask: (commands: readonly Command[]) => Promise<Reply[]>): Promise<void> {
+  async put(
+    known: QuestionContext,
+    tick: () => number,
+    ask: (commands: readonly Command[]) => Promise<Reply[]>,
+  ): Promise<void> {
     const due = this.#entries.filter(
       ({ dueAt, isAllowed, question }) => dueAt <= tick() || (isAllowed && question.isUrgent?.(known)),
     );
@@ -38,7 +42,7 @@ export class QuestionBook {
     for (const entry of due) {
       if (entry.isAllowed) continue;
       this.#refusals = this.#refusals.filter((at) => at > tick() - refusalsMs);
-      if (this.#refusals.length >= mostRefusals) return;
+      if (this.#refusals.length >= maxRefusals) return;
       await this.#ask([entry], known, tick, ask);
     }
   }
@@ -58,7 +62,7 @@ export class QuestionBook {
 
   async #ask(
     entries: readonly Entry[],
-    known: Known,
+    known: QuestionContext,
     tick: () => number,
     ask: (commands: readonly Command[]) => Promise<Reply[]>,
   ): Promise<void> {
@@ -72,7 +76,7 @@ export class QuestionBook {
     }
   }
 
-  #settle(entry: Entry, replies: readonly Reply[], known: Known, now: number): void {
+  #settle(entry: Entry, replies: readonly Reply[], known: QuestionContext, now: number): void {
     const [first] = replies;
     entry.samples = [];
     entry.question.forget?.(known);

@@ -16,7 +16,7 @@ import { primariesOf, primarySamples, questionsOf } from '../metrics/sentinel.ts
 import type { ServerState } from './server-state.ts';
 
 /** What questions depend on, and what their answers add. */
-export interface Known {
+export interface QuestionContext {
   state: ServerState;
   /** Text fields of the last INFO. */
   texts: ReadonlyMap<string, string>;
@@ -40,20 +40,20 @@ export interface Known {
 export interface Question {
   everyMs: number;
   /** Whether something has happened that can't wait so long. */
-  isUrgent?(known: Known): boolean;
+  isUrgent?(known: QuestionContext): boolean;
   /** None where the server has nothing to say to it. */
-  commands(known: Known): readonly (readonly string[])[];
-  read(replies: readonly Reply[], known: Known): Sample[];
+  commands(known: QuestionContext): readonly (readonly string[])[];
+  read(replies: readonly Reply[], known: QuestionContext): Sample[];
   /** Takes back what an earlier answer added: there is none now. */
-  forget?(known: Known): void;
+  forget?(known: QuestionContext): void;
 }
 
 /** Also one that names no role. */
-const isServer = ({ state }: Known): boolean => state.role !== 'sentinel';
+const isServer = ({ state }: QuestionContext): boolean => state.role !== 'sentinel';
 /** Listing more connections than this would hold up the others. */
 const fewClients = 1000;
 /** The same for a single listing, when the limit is near. */
-const mostClients = 20_000;
+const maxListedClients = 20_000;
 /** Primaries of one Sentinel: each costs three commands. */
 const fewPrimaries = 50;
 
@@ -101,12 +101,12 @@ const latency: Question = {
   read: latencySamples,
 };
 
-const connectedOf = ({ texts }: Known): number => infoNumber(texts, 'connected_clients') ?? Number.NaN;
-const isNearLimit = (known: Known): boolean =>
+const connectedOf = ({ texts }: QuestionContext): number => infoNumber(texts, 'connected_clients') ?? Number.NaN;
+const isNearLimit = (known: QuestionContext): boolean =>
   connectedOf(known) >= 0.9 * (infoNumber(known.texts, 'maxclients') ?? known.maxClients ?? Number.NaN);
 /** At the limit, only this connection can still ask who holds the others. */
-const needsHolders = (known: Known): boolean =>
-  isNearLimit(known) && connectedOf(known) > 1.2 * (known.listedClients ?? 0) && connectedOf(known) <= mostClients;
+const needsHolders = (known: QuestionContext): boolean =>
+  isNearLimit(known) && connectedOf(known) > 1.2 * (known.listedClients ?? 0) && connectedOf(known) <= maxListedClients;
 
 const clients: Question = {
   everyMs: 60_000,

@@ -9,11 +9,11 @@ import type { ClientGroup } from '../clients/group.ts';
 import { emptyDatabases, metricsOfInfo } from '../metrics/from-info.ts';
 import type { Sample } from '../metrics/sample.ts';
 import { type FailureReason, failure as failureOf, failureOfReply, type ProbeFailure } from './failure.ts';
-import { LastingConnection } from './lasting-connection.ts';
 import { countdown, failureOfLoss } from './open.ts';
 import { ownDelay } from './own-delay.ts';
+import { ProbeConnection } from './probe-connection.ts';
 import { QuestionBook } from './question-book.ts';
-import type { Known } from './questions.ts';
+import type { QuestionContext } from './questions.ts';
 import { Rights } from './rights.ts';
 import { type Earlier, type ServerState, stateOf, unknownState } from './server-state.ts';
 import { countsCommands, type Routine, sparing } from './sparing.ts';
@@ -64,7 +64,7 @@ export interface ServerProbeOptions {
 const passing: ReadonlySet<FailureReason> = new Set(['refused', 'connect-failed', 'no-socket', 'connection-closed']);
 const retryMs = 50;
 /** On an overloaded machine, a server gets up to so many times its time limit. */
-const mostPatience = 4;
+const maxTimeoutFactor = 4;
 /** Reading an answer takes some time, too. */
 const usualOwnMs = 2;
 /** For so long after a failover, a restart or refused logins, each probe lists the clients of the primary. */
@@ -109,7 +109,7 @@ export class ServerProbe {
   readonly #limitMs: number;
   readonly #now: () => number;
   readonly #rights = new Rights();
-  readonly #connection: LastingConnection;
+  readonly #connection: ProbeConnection;
   readonly #book = new QuestionBook();
   readonly #answerTimes = new AnswerTimes();
   readonly #meter = new TrafficMeter();
@@ -122,7 +122,7 @@ export class ServerProbe {
   #infoFailure: ProbeFailure | null = null;
   #kind: ServerKind | null;
   #earlier: Earlier = { state: unknownState, commands: undefined };
-  #known: Known = { state: unknownState, texts: new Map(), databases: 1, clients: null };
+  #known: QuestionContext = { state: unknownState, texts: new Map(), databases: 1, clients: null };
 
   constructor({
     endpoint,
@@ -150,7 +150,7 @@ export class ServerProbe {
     };
     this.#limitMs = limitMs;
     this.#now = now;
-    this.#connection = new LastingConnection(options, this.#rights);
+    this.#connection = new ProbeConnection(options, this.#rights);
   }
 
   /** Never rejects. While one is under way, it is the answer. */
@@ -185,7 +185,7 @@ export class ServerProbe {
 
   /** While this process is often late, a server on the same machine is, too. */
   #patientMs(): number {
-    return Math.min(this.#limitMs + mostPatience * ownDelay.worstMs(), mostPatience * this.#limitMs);
+    return Math.min(this.#limitMs + maxTimeoutFactor * ownDelay.worstMs(), maxTimeoutFactor * this.#limitMs);
   }
 
   /** A timeout counts only if this process was running on time for as long as the server may take. */

@@ -5,7 +5,7 @@ import { prose } from '../reports/markdown.ts';
 import type { ProcedureDocument } from './contract.ts';
 import type { Waiter } from './dependents.ts';
 import { itemsOf, type Procedure, signers, whoIs } from './procedure.ts';
-import { deadlines, mostCycles, plans, progressMinutes } from './table.ts';
+import { deadlines, maxCycles, plans, progressMinutes } from './table.ts';
 
 /** Everything about a procedure, ready to be read. */
 export function procedureDocument(
@@ -58,7 +58,7 @@ export function procedureDocument(
             run: upcoming.run.replace('{id}', incident),
           },
     signOff: signers(settings),
-    ...{ cycles, mostCycles },
+    ...{ cycles, mostCycles: maxCycles },
     dependents: waiting.map((name) => ({ name, state: stateOf(name) })),
     phases: phases.map(({ name, minutes }, index) => ({
       ...{ name, minutes, until: isoTime(ends[index] ?? opened) },

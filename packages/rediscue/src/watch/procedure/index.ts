@@ -10,15 +10,15 @@ import type { Notice } from '../notices/notice.ts';
 import type { Notices } from '../notices/queue.ts';
 import type { Store } from '../store/index.ts';
 import type { Incident } from '../store/tables/incidents.ts';
+import { eventOfAction, type PersonAction, refusalOf } from './actions.ts';
 import type { ProcedureDocument } from './contract.ts';
 import { dependentsOn, nextWaiters, type Waiter } from './dependents.ts';
 import { procedureDocument, progressReport } from './document.ts';
 import { after } from './machine.ts';
 import type { Procedure } from './procedure.ts';
-import { look, noticeOf, type Told } from './procedures.ts';
+import { look, noticeOf, type ProcedureEffect } from './procedures.ts';
 import { type Proof, proofsOf } from './proof.ts';
-import { forgetSaid, type Letter, saidIn, sendSaid } from './requests.ts';
-import { type Deed, refusalOf, saidOf } from './said.ts';
+import { type QueuedRequest, queuedRequests, queueRequest, removeRequest } from './requests.ts';
 
 interface Options {
   /** The agent's folder. */
@@ -43,7 +43,7 @@ type Sent =
   /** Null: for everybody. */
   { channels: readonly string[] | null; notice: Notice } | { file: string; text: string };
 
-export interface Saved {
+export interface SavedProcedures {
   waiters: readonly Waiter[];
   procedures: readonly Procedure[];
   /** The last ones. They are sent again after a restart: who has them gets nothing. */
@@ -60,7 +60,7 @@ export class ProcedureDesk {
   readonly #options: Options;
   readonly #proofs = new Map<string, Proof>();
   #seen: Diagnosis | null = null;
-  #saved: Saved = { waiters: [], procedures: [], sent: [], heard: [] };
+  #saved: SavedProcedures = { waiters: [], procedures: [], sent: [], heard: [] };
   #end: () => void = () => undefined;
   #working: Promise<void> = Promise.resolve();
 
@@ -71,7 +71,7 @@ export class ProcedureDesk {
   async start(): Promise<void> {
     const { store, clock } = this.#options;
     const saved = (await store.entries()).find((entry) => entry.id === procedureId)?.entry as
-      | Partial<Saved>
+      | Partial<SavedProcedures>
       | undefined;
     this.#saved = { ...this.#saved, ...saved };
     await this.#send(this.#saved.sent);
@@ -105,15 +105,15 @@ export class ProcedureDesk {
   }
 
   /** What somebody says. Returns why it is refused, or null. */
-  async take(incident: Incident, deed: Deed): Promise<string | null> {
+  async take(incident: Incident, deed: PersonAction): Promise<string | null> {
     const { procedure: settings, clock, home } = this.#options;
     const found = procedureFor(this.#saved.procedures, incident);
     if (found === undefined || settings === null) return 'No procedure is followed for this incident.';
     const at = clock.now();
-    const said = saidOf(deed, at);
+    const said = eventOfAction(deed, at);
     const refused = typeof said === 'string' ? said : refusalOf(found, said, settings, at);
     if (refused !== null || typeof said === 'string') return refused;
-    await sendSaid(home, { incident: found.incident, at, said });
+    await queueRequest(home, { incident: found.incident, at, said });
     await this.update();
     return null;
   }
@@ -136,8 +136,8 @@ export class ProcedureDesk {
     const { home, agent, dependents, procedure: settings, clock, link } = this.#options;
     // Nothing is known yet after a start.
     if (agent().diagnosis === null) return;
-    const letters = settings === null ? [] : await saidIn(home);
-    const isNew = ({ id }: Letter) => !this.#saved.heard.includes(id);
+    const letters = settings === null ? [] : await queuedRequests(home);
+    const isNew = ({ id }: QueuedRequest) => !this.#saved.heard.includes(id);
     const events = settings === null ? [] : await this.#events();
     this.#learn();
     const { open, members, diagnosis } = agent();
@@ -157,7 +157,7 @@ export class ProcedureDesk {
     const saved = this.#save({ waiters, procedures, sent, heard: letters.map(({ id }) => id) });
     await this.#send(sent);
     if (letters.length > 0) await saved;
-    for (const letter of letters) await forgetSaid(home, letter);
+    for (const letter of letters) await removeRequest(home, letter);
     const isOlder = (time: number | null | undefined) => time != null && (diagnosis?.at ?? 0) < time;
     const isUnsure = ({ done, state }: Procedure) =>
       state !== 'OPERATIONAL' && !done.verified && isOlder(done.over?.at);
@@ -171,7 +171,7 @@ export class ProcedureDesk {
     return this.#options.store.events({ from: Math.min(...active.map(({ evidenceAt }) => evidenceAt)), limit: 200 });
   }
 
-  #effects(told: readonly Told[], waiters: readonly Waiter[], settings: ProcedureSettings): Sent[] {
+  #effects(told: readonly ProcedureEffect[], waiters: readonly Waiter[], settings: ProcedureSettings): Sent[] {
     const { channelsOf, clock, link, reports } = this.#options;
     const files = told
       .filter(({ effect }) => effect.kind !== 'message')
@@ -200,7 +200,7 @@ export class ProcedureDesk {
   }
 
   /** Before anything is sent: an agent that is killed now sends it later. */
-  async #save(saved: Saved): Promise<void> {
+  async #save(saved: SavedProcedures): Promise<void> {
     if (isSame(saved, this.#saved)) return;
     this.#saved = saved;
     const { store, log } = this.#options;
@@ -222,7 +222,7 @@ export class ProcedureDesk {
 }
 
 /** Procedures that haven't changed are the same objects. */
-const isSame = (one: Saved, other: Saved): boolean =>
+const isSame = (one: SavedProcedures, other: SavedProcedures): boolean =>
   one.sent.length + other.sent.length === 0 &&
   one.procedures.length === other.procedures.length &&
   one.procedures.every((procedure, index) => procedure === other.procedures[index]) &&
@@ -239,12 +239,12 @@ export const procedureFor = (
 /** What people said, in its order. What is refused changes nothing: who said it was told. */
 function hear(
   before: readonly Procedure[],
-  letters: readonly Letter[],
+  letters: readonly QueuedRequest[],
   open: readonly Incident[],
   settings: ProcedureSettings,
   at: number,
-): { procedures: Procedure[]; told: Told[] } {
-  const [procedures, told]: [Procedure[], Told[]] = [[...before], []];
+): { procedures: Procedure[]; told: ProcedureEffect[] } {
+  const [procedures, told]: [Procedure[], ProcedureEffect[]] = [[...before], []];
   for (const { incident: id, said } of letters) {
     const key = open.find((incident) => incident.id === id)?.key ?? '';
     const found = procedures.find((each) => each.incident === id) ?? procedureFor(procedures, { id, key });

@@ -4,7 +4,7 @@ import { own, type Procedure, type Progress, signers, whoIs } from './procedure.
 import {
   deadlines,
   type Evidence,
-  mostCycles,
+  maxCycles,
   moves,
   type Priority,
   plans,
@@ -23,7 +23,7 @@ export interface Effect {
   run: string | null;
 }
 
-export type Happening =
+export type ProcedureEvent =
   /** The incident is open, as it is known now. */
   | {
       type: 'seen';
@@ -57,10 +57,15 @@ export interface Next {
   refused: string | null;
 }
 
-const mostEntries = 500;
+const maxEntries = 500;
 
 /** What the procedure is after something has happened. It knows no clock: `at` is the time. */
-export function after(before: Procedure | null, happening: Happening, at: number, settings: ProcedureSettings): Next {
+export function after(
+  before: Procedure | null,
+  happening: ProcedureEvent,
+  at: number,
+  settings: ProcedureSettings,
+): Next {
   if (before === null) {
     if (happening.type !== 'seen') throw new Error('A procedure begins with an incident.');
     const { type: _, ...about } = happening;
@@ -87,7 +92,7 @@ class Step {
     this.next = { procedure: structuredClone(before), effects: [], refused: null };
   }
 
-  take(happening: Happening): void {
+  take(happening: ProcedureEvent): void {
     const { procedure } = this.next;
     if (procedure.state === 'OPERATIONAL') {
       if (happening.type !== 'time') this.#refuse('It is OPERATIONAL already.');
@@ -138,7 +143,7 @@ class Step {
     this.#pass();
   }
 
-  #see({ type: _, opened: __, incident: ___, priority, ...about }: Extract<Happening, { type: 'seen' }>): void {
+  #see({ type: _, opened: __, incident: ___, priority, ...about }: Extract<ProcedureEvent, { type: 'seen' }>): void {
     const { procedure } = this.next;
     const isMoreUrgent = priority < procedure.priority;
     Object.assign(procedure, about, isMoreUrgent && { priority });
@@ -200,7 +205,7 @@ class Step {
     this.#tell('operational', null, 'everything works', null);
   }
 
-  #report({ type: _, ...said }: Extract<Happening, { type: 'progress' }>): void {
+  #report({ type: _, ...said }: Extract<ProcedureEvent, { type: 'progress' }>): void {
     const { procedure } = this.next;
     const { by, status, doing } = said;
     procedure.progress = { at: this.#at, ...said };
@@ -215,11 +220,11 @@ class Step {
 
   #tryAgain(): void {
     const { procedure } = this.next;
-    if (procedure.cycles === mostCycles) return;
+    if (procedure.cycles === maxCycles) return;
     procedure.cycles += 1;
-    if (procedure.cycles < mostCycles) return;
-    this.#log(own, `${mostCycles} attempts did not help`);
-    const says = `${mostCycles} attempts did not help: stop, and decide how to go on`;
+    if (procedure.cycles < maxCycles) return;
+    this.#log(own, `${maxCycles} attempts did not help`);
+    const says = `${maxCycles} attempts did not help: stop, and decide how to go on`;
     this.#tell('message', whoIs('management', procedure, this.#settings), says, 'rediscue run collect-logs');
   }
 
@@ -281,7 +286,7 @@ class Step {
     const { log } = this.next.procedure;
     log.push({ at: this.#at, by, says });
     // The beginning says most.
-    if (log.length > mostEntries) log.splice(mostEntries / 2, 1);
+    if (log.length > maxEntries) log.splice(maxEntries / 2, 1);
   }
 
   #tell(kind: Effect['kind'], to: string | null, says: string, run: string | null): void {

@@ -2,10 +2,10 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { World } from '../../../../../testbed/index.ts';
-import { after, type Happening } from './machine.ts';
+import { after, type ProcedureEvent } from './machine.ts';
 import type { Procedure } from './procedure.ts';
 import { Story } from './story.fixture.ts';
-import { mostCycles, moves } from './table.ts';
+import { maxCycles, moves } from './table.ts';
 
 const settings = {
   dependents: { search: { needs: 'cache', notify: 'search' }, 'AI team': { needs: 'search', notify: 'everybody' } },
@@ -57,27 +57,27 @@ test('kill -9 after any write changes nothing of it', async () => {
 });
 
 const about = { incident: 'a', key: 'a', title: 'Down.', group: null, targets: [], waiting: [], opened: 0 };
-const seen = (cause: string | null, priority: 'P0' | 'P1' | 'P2'): Happening => ({
+const seen = (cause: string | null, priority: 'P0' | 'P1' | 'P2'): ProcedureEvent => ({
   type: 'seen',
   ...about,
   cause,
   priority,
 });
 const people = fc.constantFrom('Ada', 'Ben', 'Grace');
-const happenings: fc.Arbitrary<Happening> = fc.oneof(
+const happenings: fc.Arbitrary<ProcedureEvent> = fc.oneof(
   fc
     .tuple(fc.constantFrom(null, 'auth/password-wrong'), fc.constantFrom('P0' as const, 'P1' as const, 'P2' as const))
     .map(([cause, priority]) => seen(cause, priority)),
-  fc.constantFrom<Happening>(
+  fc.constantFrom<ProcedureEvent>(
     { type: 'over' },
     { type: 'time' },
     { type: 'checked', errors: [] },
     { type: 'checked', errors: ['x/y'] },
   ),
-  people.map((by): Happening => ({ type: 'mitigated', by, says: 'Restarted', since: 0 })),
-  people.map((by): Happening => ({ type: 'signed-off', by })),
+  people.map((by): ProcedureEvent => ({ type: 'mitigated', by, says: 'Restarted', since: 0 })),
+  people.map((by): ProcedureEvent => ({ type: 'signed-off', by })),
   fc.tuple(people, fc.constantFrom('IN_PROGRESS' as const, 'BLOCKED' as const, 'COMPLETED' as const)).map(
-    ([by, status]): Happening => ({
+    ([by, status]): ProcedureEvent => ({
       type: 'progress',
       by,
       status,
@@ -127,7 +127,7 @@ test('whatever happens, nothing is lost, said twice, or skipped', () => {
       }
       expect(numbers).toEqual(numbers.map((_, index) => index + 1));
       expect(new Set(procedure.passed).size).toBe(procedure.passed.length);
-      expect(procedure.cycles).toBeLessThanOrEqual(mostCycles);
+      expect(procedure.cycles).toBeLessThanOrEqual(maxCycles);
     }),
   );
 });
@@ -137,7 +137,7 @@ function toldIn(priority: 'P0' | 'P1' | 'P2', cause: string): string[] {
   const told: string[] = [];
   let procedure: Procedure | null = null;
   for (let minute = 0; minute < 30; minute += 1) {
-    const happening: Happening = procedure === null ? seen(cause, priority) : { type: 'time' };
+    const happening: ProcedureEvent = procedure === null ? seen(cause, priority) : { type: 'time' };
     const next = after(procedure, happening, minute * 60_000, {});
     told.push(...next.effects.map(({ to, run }) => `${minute} ${to}: ${run}`));
     ({ procedure } = next);
@@ -165,5 +165,5 @@ test('after ten attempts, somebody has to decide', () => {
     ({ procedure } = next);
   }
   expect(told).toEqual(['10 Management: 10 attempts did not help: stop, and decide how to go on']);
-  expect(procedure.cycles).toBe(mostCycles);
+  expect(procedure.cycles).toBe(maxCycles);
 });

@@ -7,12 +7,12 @@ import type { Notice } from '../notices/notice.ts';
 import type { TimelineEvent } from '../store/tables/events.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import { eventWords } from '../timeline/event-words.ts';
-import { after, type Effect, type Happening } from './machine.ts';
+import { after, type Effect, type ProcedureEvent } from './machine.ts';
 import { own, type Procedure } from './procedure.ts';
 import type { Proof } from './proof.ts';
 import { plans, priorityOf } from './table.ts';
 
-export interface Seen {
+export interface ProcedureInput {
   at: number;
   open: readonly Incident[];
   members: Iterable<Pick<Member, 'planned'>>;
@@ -22,14 +22,14 @@ export interface Seen {
   events: readonly TimelineEvent[];
 }
 
-export interface Told {
+export interface ProcedureEffect {
   procedure: Procedure;
   effect: Effect;
 }
 
 export interface Step {
   procedures: Procedure[];
-  told: Told[];
+  told: ProcedureEffect[];
 }
 
 /** Finished ones are kept for as long as people read them. */
@@ -46,10 +46,10 @@ const helping: ReadonlySet<string> = new Set([
 ]);
 
 /** What one look at everything means for all procedures. */
-export function look(before: readonly Procedure[], seen: Seen, settings: ProcedureSettings): Step {
+export function look(before: readonly Procedure[], seen: ProcedureInput, settings: ProcedureSettings): Step {
   const { at, open, events, proofs } = seen;
   const step: Step = { procedures: before.filter(({ opened }) => at - opened < keptMs), told: [] };
-  const take = (procedure: Procedure | null, happening: Happening): Procedure => {
+  const take = (procedure: Procedure | null, happening: ProcedureEvent): Procedure => {
     const next = after(procedure, happening, at, settings);
     const index = procedure === null ? -1 : step.procedures.indexOf(procedure);
     if (index === -1) step.procedures.push(next.procedure);
@@ -119,7 +119,7 @@ function errorsOf(
   return [...new Set([...silent, ...checked.flatMap(({ errors }) => errors.filter((code) => !old.includes(code)))])];
 }
 
-function targetsOf({ group, host }: Incident, members: Seen['members']): string[] {
+function targetsOf({ group, host }: Incident, members: ProcedureInput['members']): string[] {
   const hit = [...members].filter(({ planned: { subject } }) =>
     group === null ? subject.host === host : subject.group === group,
   );
@@ -136,7 +136,10 @@ const isHelp = ({ kind, group, details }: TimelineEvent, about: Pick<Procedure, 
   (kind !== 'run' || (details as { outcome?: string } | null)?.outcome !== 'stopped');
 
 /** One message of everything that one person is told at once. */
-export function noticeOf(told: readonly [Told, ...Told[]], link: (id: string) => string | null): Notice {
+export function noticeOf(
+  told: readonly [ProcedureEffect, ...ProcedureEffect[]],
+  link: (id: string) => string | null,
+): Notice {
   const { procedure, effect } = told.at(-1) ?? told[0];
   const { incident, title, cause, opened, priority, state } = procedure;
   const says = (each: Effect) => hideSecrets(`${each.to === null ? '' : `${each.to}: `}${each.says}`);

@@ -2,22 +2,22 @@ import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { readObjects, removeObject, writeObject } from '../agent/object-files.ts';
-import type { Happening } from './machine.ts';
+import type { ProcedureEvent } from './machine.ts';
 import { progressStates } from './states.ts';
 
 /** What people say. The command line writes a file for each, and the agent takes it. */
-export type Said = Extract<Happening, { type: 'progress' | 'assigned' | 'priority' | 'signed-off' }>;
+export type PersonEvent = Extract<ProcedureEvent, { type: 'progress' | 'assigned' | 'priority' | 'signed-off' }>;
 
-export interface Letter {
+export interface QueuedRequest {
   id: string;
   incident: string;
   at: number;
-  said: Said;
+  said: PersonEvent;
 }
 
 const by = z.string();
 const text = z.string().nullable().default(null);
-const letter: z.ZodType<Letter> = z.object({
+const letter: z.ZodType<QueuedRequest> = z.object({
   ...{ id: z.string().regex(/^\d{15}-[0-9a-f]{8}$/), incident: z.string(), at: z.number() },
   said: z.discriminatedUnion('type', [
     z.object({
@@ -32,15 +32,15 @@ const letter: z.ZodType<Letter> = z.object({
 
 const folderIn = (home: string): string => join(home, 'procedure');
 
-export const sendSaid = (home: string, letter: Omit<Letter, 'id'>): Promise<void> => {
+export const queueRequest = (home: string, letter: Omit<QueuedRequest, 'id'>): Promise<void> => {
   const id = `${String(letter.at).padStart(15, '0')}-${randomBytes(4).toString('hex')}`;
   return writeObject(folderIn(home), id, { ...letter, id });
 };
 
 /** The oldest first. Other files in the folder, and damaged ones, change nothing. */
-export const saidIn = async (home: string): Promise<Letter[]> =>
+export const queuedRequests = async (home: string): Promise<QueuedRequest[]> =>
   (await readObjects(folderIn(home)))
     .flatMap((object) => letter.safeParse(object).data ?? [])
     .toSorted((one, other) => (one.id < other.id ? -1 : 1));
 
-export const forgetSaid = (home: string, { id }: Letter): Promise<void> => removeObject(folderIn(home), id);
+export const removeRequest = (home: string, { id }: QueuedRequest): Promise<void> => removeObject(folderIn(home), id);

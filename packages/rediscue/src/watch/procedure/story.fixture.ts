@@ -10,8 +10,8 @@ import { Notices } from '../notices/queue.ts';
 import { line, wordsOf } from '../notices/words.ts';
 import type { TimelineEvent } from '../store/tables/events.ts';
 import type { Incident } from '../store/tables/incidents.ts';
-import { ProcedureDesk, procedureFor, type Saved } from './index.ts';
-import { type Said, sendSaid } from './requests.ts';
+import { ProcedureDesk, procedureFor, type SavedProcedures } from './index.ts';
+import { type PersonEvent, queueRequest } from './requests.ts';
 
 const target = 'redis://cache:6379';
 
@@ -69,8 +69,8 @@ export class Story {
     this.#diagnosis = this.#diagnosed(...errors);
   }
 
-  say(said: Said): Promise<void> {
-    return sendSaid(join(this.#folder, 'home'), { incident: incident.id, at: this.clock.now(), said });
+  say(said: PersonEvent): Promise<void> {
+    return queueRequest(join(this.#folder, 'home'), { incident: incident.id, at: this.clock.now(), said });
   }
 
   async pass(minutes: number): Promise<void> {
@@ -81,7 +81,7 @@ export class Story {
   }
 
   get procedure() {
-    const { procedures } = JSON.parse(this.#disk.saved ?? '{}') as Saved;
+    const { procedures } = JSON.parse(this.#disk.saved ?? '{}') as SavedProcedures;
     return procedureFor(procedures, incident);
   }
 

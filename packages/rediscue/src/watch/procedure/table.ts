@@ -112,7 +112,7 @@ export const deadlines: readonly Deadline[] = [
 ];
 
 export const progressMinutes = 30;
-export const mostCycles = 10;
+export const maxCycles = 10;
 
 /** Families of causes by who can fix them, in the order in which teams are asked. */
 const families: readonly (readonly [Role, RegExp])[] = [

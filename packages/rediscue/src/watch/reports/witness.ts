@@ -1,7 +1,7 @@
 import { clean, place } from '../../common/text/layout.ts';
 import type { RootCause } from '../../diagnose/report/contract.ts';
 import type { Member } from '../agent/members.ts';
-import { type Seen, type Wrong, wrongNow } from '../agent/status.ts';
+import { type StatusInput, type Wrong, wrongNow } from '../agent/status.ts';
 import type { ApplicationState } from '../applications/errors.ts';
 import { detailsOf } from '../incidents/details.ts';
 import { serverOf } from '../incidents/explains.ts';
@@ -37,7 +37,7 @@ export interface Fix {
   isConditional: boolean;
 }
 
-export interface Watched extends Omit<Seen, 'members'> {
+export interface Watched extends Omit<StatusInput, 'members'> {
   members: Iterable<Member>;
   applications: readonly ApplicationState[];
 }

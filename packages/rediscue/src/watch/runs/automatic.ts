@@ -13,7 +13,7 @@ interface Options {
   log: (text: string) => void;
 }
 
-const mostAnHour = 3;
+const maxRunsPerHour = 3;
 /** A cause may be corrected while the message goes out. */
 const delayMs = 10_000;
 
@@ -45,7 +45,7 @@ export class AutomaticRuns {
     if (others.length === 0) this.#failed = null;
     for (const id of this.#tried) if (!open.some((incident) => incident.id === id)) this.#tried.delete(id);
     this.#started = this.#started.filter((at) => now - at < hourMs);
-    if (this.#running !== null || this.#failed !== null || this.#started.length >= mostAnHour || isPaused()) return;
+    if (this.#running !== null || this.#failed !== null || this.#started.length >= maxRunsPerHour || isPaused()) return;
     const next = others.find(
       ({ id, wake, opened }) => !this.#tried.has(id) && wake !== 'log' && now - opened >= delayMs,
     );

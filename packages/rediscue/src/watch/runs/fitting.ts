@@ -1,7 +1,7 @@
 import type { Report } from '../../diagnose/report/contract.ts';
 import type { RunbooksDocument } from '../../run/contract.ts';
 import { fileFix, hasFileFix } from '../../run/file-fix.ts';
-import type { Planned } from '../agent/plan.ts';
+import type { PlannedServer } from '../agent/plan.ts';
 
 /** First what a fix of a present problem names, then what else is for it. */
 export function fittingFirst({ runbooks, ...document }: RunbooksDocument, report: Report | null): RunbooksDocument {
@@ -26,7 +26,7 @@ export function fittingFirst({ runbooks, ...document }: RunbooksDocument, report
 }
 
 /** What a plan can be about, as the agent knows it. */
-export function targetsOf(planned: readonly Planned[]): RunbooksDocument['targets'] {
+export function targetsOf(planned: readonly PlannedServer[]): RunbooksDocument['targets'] {
   const names = [...new Set(planned.flatMap(({ targets }) => targets))];
   return names.map((name) => ({
     name,

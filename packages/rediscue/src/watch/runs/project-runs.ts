@@ -6,7 +6,7 @@ import type { RunbooksDocument, RunDocument } from '../../run/contract.ts';
 import { presentRun } from '../../run/document.ts';
 import { runErrors } from '../../run/errors.ts';
 import { askToStop, readRun, readRuns, runsOf } from '../../run/records.ts';
-import type { Planned } from '../agent/plan.ts';
+import type { PlannedServer } from '../agent/plan.ts';
 import { callDetached, callInProcess, documentOrThrow } from '../calls/call.ts';
 import type { Reply } from '../calls/contract.ts';
 import { fittingFirst, targetsOf } from './fitting.ts';
@@ -17,7 +17,7 @@ interface Options {
   /** What is wrong now. */
   report: () => Report | null;
   /** The servers that are watched. */
-  planned: () => readonly Planned[];
+  planned: () => readonly PlannedServer[];
 }
 
 export interface PlanRequest {

@@ -1,5 +1,5 @@
 import { type RunRecord, readRuns, runsOf } from '../../run/records.ts';
-import type { Planned } from '../agent/plan.ts';
+import type { PlannedServer } from '../agent/plan.ts';
 import type { Store } from '../store/index.ts';
 
 const entryId = 'runs';
@@ -8,7 +8,7 @@ const entryId = 'runs';
 export class RunTimeline {
   readonly #runs: string;
   readonly #store: Pick<Store, 'addEvent' | 'entries' | 'saveEntry'>;
-  readonly #planned: () => Iterable<Planned>;
+  readonly #planned: () => Iterable<PlannedServer>;
   readonly #onEnded: () => void;
   /** When the newest run ended that is in the timeline. */
   #until: string | null = null;
@@ -16,7 +16,7 @@ export class RunTimeline {
   constructor(
     folder: string,
     store: Pick<Store, 'addEvent' | 'entries' | 'saveEntry'>,
-    planned: () => Iterable<Planned>,
+    planned: () => Iterable<PlannedServer>,
     onEnded: () => void,
   ) {
     this.#runs = runsOf(folder);

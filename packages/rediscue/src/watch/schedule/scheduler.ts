@@ -20,7 +20,7 @@ interface Options {
   log?: (text: string) => void;
 }
 
-interface Scheduled {
+interface ScheduledTask {
   task: Task;
   state: TaskState;
   /** It runs, or waits for another one. */
@@ -50,7 +50,7 @@ export class Scheduler {
   readonly #options: Required<Options>;
   readonly #stopping = new AbortController();
   readonly #lanes = new Map<string, Promise<void>>();
-  #all: Scheduled[] = [];
+  #all: ScheduledTask[] = [];
   /** What the clock said last. */
   #seen = 0;
   #cancel: () => void = () => undefined;
@@ -62,7 +62,7 @@ export class Scheduler {
   /** Goes on where the last agent stopped. */
   async start(): Promise<void> {
     const { tasks, memory, clock } = this.#options;
-    const entry = (await memory.entries()).find(({ id }) => id === entryId)?.entry as Saved | undefined;
+    const entry = (await memory.entries()).find(({ id }) => id === entryId)?.entry as SavedSchedule | undefined;
     const now = clock.now();
     this.#seen = entry?.seen ?? now;
     this.#all = tasks.map((task) => ({ task, state: stateOf(task, entry?.tasks[task.name], now), isBusy: false }));
@@ -108,7 +108,7 @@ export class Scheduler {
     this.#cancel = clock.after(Math.max(1, Math.min(lookMs, ...next.map((at) => at - now))), () => this.#look());
   }
 
-  #check(each: Scheduled, now: number, why: string): void {
+  #check(each: ScheduledTask, now: number, why: string): void {
     const { task, state } = each;
     const due = task.times.next(state.planned);
     if (due !== null && due <= now) {
@@ -143,7 +143,7 @@ export class Scheduler {
     state.runAt = delayMs === undefined || isNear(times, at) ? null : at;
   }
 
-  #begin(each: Scheduled): void {
+  #begin(each: ScheduledTask): void {
     each.isBusy = true;
     const { lane } = each.task;
     const before = this.#lanes.get(lane) ?? Promise.resolve();
@@ -153,7 +153,7 @@ export class Scheduler {
     );
   }
 
-  async #run(each: Scheduled): Promise<void> {
+  async #run(each: ScheduledTask): Promise<void> {
     const { signal } = this.#stopping;
     // It is still due after the next start.
     if (signal.aborted) return;
@@ -181,7 +181,7 @@ export class Scheduler {
     this.#free(each);
   }
 
-  #free(each: Scheduled): void {
+  #free(each: ScheduledTask): void {
     each.isBusy = false;
     this.#save();
     this.#look();
@@ -211,13 +211,15 @@ export class Scheduler {
 
   /** What cannot be saved now is part of the next try. */
   #save(): void {
-    const tasks: Saved['tasks'] = Object.fromEntries(this.#all.map(({ task, state }) => [task.name, { ...state }]));
-    const entry: Saved = { seen: this.#seen, tasks };
+    const tasks: SavedSchedule['tasks'] = Object.fromEntries(
+      this.#all.map(({ task, state }) => [task.name, { ...state }]),
+    );
+    const entry: SavedSchedule = { seen: this.#seen, tasks };
     this.#options.memory.saveEntry({ id: entryId, entry: entry as Json }).catch(() => undefined);
   }
 }
 
-type Saved = { seen: number; tasks: { [name: string]: TaskState } };
+type SavedSchedule = { seen: number; tasks: { [name: string]: TaskState } };
 
 function nextTime({ times }: Task, { planned, runAt }: TaskState): number | null {
   const next = times.next(planned);

@@ -29,11 +29,11 @@ export interface Task {
 }
 
 /** The maps with `at` of all kinds of task. */
-type Given = Extract<ScheduleSettings[CommandKind], { at: string }>;
+type TimedTaskSettings = Extract<ScheduleSettings[CommandKind], { at: string }>;
 type KeyOf<Each> = Each extends unknown ? keyof Each : never;
 type ValueOf<Each, Key> = Each extends unknown ? Each[Key & keyof Each] : never;
 /** Each option that any kind of task has. */
-type Entry = { at: string } & { [Key in KeyOf<Given>]?: ValueOf<Given, Key> };
+type Entry = { at: string } & { [Key in KeyOf<TimedTaskSettings>]?: ValueOf<TimedTaskSettings, Key> };
 type TaskOptions = Readonly<Omit<Entry, 'at' | 'timeout' | 'target'>>;
 type Project = Pick<Settings, 'targets' | 'backup'>;
 

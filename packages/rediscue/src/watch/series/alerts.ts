@@ -1,6 +1,6 @@
 import type { AlertRule, Level, Measure } from '../../diagnose/causes/alerts/index.ts';
 import type { Labels } from './family.ts';
-import type { Judgement, Outcome, Passed } from './judge.ts';
+import type { ExceededLimit, Judgement, Outcome } from './judge.ts';
 
 /** A limit that is or was passed by one subject. Plain data: a restarted agent goes on with it. */
 export interface Alert {
@@ -51,7 +51,7 @@ export interface Alerts {
 /**
  * Between two judgements. After a longer pause of the agent, or a jump of its clock, the rest doesn't count as held.
  */
-const longestStepMs = 60_000;
+const maxStepMs = 60_000;
 /** Two probes that are closer together are the same try. */
 const apartMs = 500;
 /** An alert that doesn't fire yet is dropped after so long without data. Any is, when nobody watches its subject. */
@@ -62,7 +62,7 @@ interface Case {
   key: string;
   rule: AlertRule;
   labels: Labels;
-  passed: readonly Passed[];
+  passed: readonly ExceededLimit[];
   before: Alert | undefined;
   outcome: Outcome;
 }
@@ -75,7 +75,7 @@ export const withoutUnwatched = ({ at, alerts }: Alerts): Alerts => ({
 
 /** The alerts after a new judgement. They follow from the two values alone, whenever it is called. */
 export function nextAlerts(before: Alerts, judgement: Judgement): Alerts {
-  const stepMs = Math.min(Math.max(judgement.at - before.at, 0), longestStepMs);
+  const stepMs = Math.min(Math.max(judgement.at - before.at, 0), maxStepMs);
   const bigger = new BiggerFaults();
   const alerts = casesOf(before, judgement).flatMap((each) => {
     const alert = nextAlert(each, bigger.explain(each), judgement.at, stepMs);
@@ -87,7 +87,7 @@ export function nextAlerts(before: Alerts, judgement: Judgement): Alerts {
 
 /** Those that explain others come first, machines before groups. */
 function casesOf({ alerts }: Alerts, { rules, passed, outcomeOf }: Judgement): Case[] {
-  const cases = new Map<string, Case & { passed: Passed[] }>();
+  const cases = new Map<string, Case & { passed: ExceededLimit[] }>();
   for (const each of passed) {
     const { rule, labels } = each;
     const key = JSON.stringify([rule.id, ...Object.entries(labels).flat()]);
@@ -172,7 +172,7 @@ function nextAlert(each: Case, bigger: Alert | undefined, at: number, stepMs: nu
 
 function stillHeld(
   rule: AlertRule,
-  { level, measuredAt }: Passed,
+  { level, measuredAt }: ExceededLimit,
   before: HeldLevel | null,
   bigger: Alert | undefined,
   at: number,

@@ -1,12 +1,12 @@
 import { roleNamed } from '../../facts/info.ts';
-import type { Labels, Watched } from './family.ts';
+import type { Labels, WatchedSubject } from './family.ts';
 
 /**
  * `rediscue:unavailable`: 1 while no server of a group says that it is the primary (in a cluster: and that all keys are
  * served), as in the rules for Prometheus. Nothing while a server that may be the primary has not been heard: missing
  * data alone wakes nobody.
  */
-export function unavailable(servers: ReadonlySet<Watched>, at: number): 0 | 1 | undefined {
+export function unavailable(servers: ReadonlySet<WatchedSubject>, at: number): 0 | 1 | undefined {
   let [isKnown, isAnyDown, hasLink] = [true, false, false];
   for (const server of servers) {
     const roles = currentOf(server, 'redis_instance_info', at);
@@ -28,11 +28,11 @@ export function unavailable(servers: ReadonlySet<Watched>, at: number): 0 | 1 | 
 const mayTakeWrites = ({ role, redis_mode: mode }: Labels): boolean =>
   role ? roleNamed(role) === 'primary' : mode !== 'sentinel';
 
-export const answers = (server: Watched, at: number): boolean => (numberOf(server, 'redis_up', at) ?? 0) > 0;
+export const answers = (server: WatchedSubject, at: number): boolean => (numberOf(server, 'redis_up', at) ?? 0) > 0;
 
-const numberOf = (server: Watched, metric: string, at: number) => currentOf(server, metric, at)?.[0]?.value;
+const numberOf = (server: WatchedSubject, metric: string, at: number) => currentOf(server, metric, at)?.[0]?.value;
 
-function currentOf({ families }: Watched, metric: string, at: number) {
+function currentOf({ families }: WatchedSubject, metric: string, at: number) {
   const family = families.get(metric);
   if (family === undefined || !family.isCurrent(at)) return undefined;
   return family.series.filter((series) => series.at === family.at);
@@ -48,16 +48,16 @@ const outdatedMs = 500;
  */
 export class Group {
   /** With its Sentinels. */
-  readonly members = new Set<Watched>();
+  readonly members = new Set<WatchedSubject>();
   /** Those that said whether they answer. */
-  readonly servers = new Set<Watched>();
+  readonly servers = new Set<WatchedSubject>();
   /** In this round, and when. */
-  readonly #heard = new Map<Watched, number>();
+  readonly #heard = new Map<WatchedSubject, number>();
 
   /**
    * Whether a round is over now. A server that is new ends it, so that rounds go on in the order in which servers came.
    */
-  hear(server: Watched, at: number): boolean {
+  hear(server: WatchedSubject, at: number): boolean {
     const isNew = !this.servers.has(server);
     const isRepeated = this.#heard.has(server);
     if (isNew || isRepeated) this.#heard.clear();
@@ -72,7 +72,7 @@ export class Group {
     return isRepeated || isComplete;
   }
 
-  forget(server: Watched): void {
+  forget(server: WatchedSubject): void {
     this.members.delete(server);
     this.servers.delete(server);
     this.#heard.delete(server);

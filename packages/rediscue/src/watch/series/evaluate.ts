@@ -8,7 +8,7 @@ import {
   selectionsOf,
   subjectLabels,
 } from '../../diagnose/causes/alerts/index.ts';
-import type { Labels, OneSeries, Watched } from './family.ts';
+import type { Labels, OneSeries, WatchedSubject } from './family.ts';
 import { needs } from './needs.ts';
 import type { Series } from './series.ts';
 import { keyOf } from './watched.ts';
@@ -16,7 +16,7 @@ import type { WindowNeed } from './window.ts';
 
 /** The number of one subject. It is NaN where there is data but no number: no limit is set, or nothing grows. */
 export interface Value {
-  watched: Watched;
+  watched: WatchedSubject;
   /** Of the series, beyond those of the subject. */
   labels: Labels;
   value: number;
@@ -74,7 +74,7 @@ export class Evaluation {
   }
 
   /** When a counter of this subject last grew, and whether it has stood still for long since. Null: it never did. */
-  growthOf(selection: Selection, { families, labels }: Watched, quietMs: number): Growth | null {
+  growthOf(selection: Selection, { families, labels }: WatchedSubject, quietMs: number): Growth | null {
     const isSelected = matcher(selection);
     const all = (families.get(selection.metric)?.series ?? []).filter(
       (series) => !Number.isNaN(series.changedAt) && (isSelected?.(series.labels, labels) ?? true),
@@ -186,7 +186,7 @@ export function labelsOf({ watched, labels }: Value, about: About, by: readonly 
   return Object.fromEntries(named.filter(([, value]) => value));
 }
 
-const keyFor = (watched: Watched, labels: Labels, about: About, by: readonly string[]): string =>
+const keyFor = (watched: WatchedSubject, labels: Labels, about: About, by: readonly string[]): string =>
   by.length === 0 ? watched.keys[about] : keyOf([watched.keys[about], ...by.map((name) => labels[name] ?? '')]);
 
 /** Only subjects that have both. */

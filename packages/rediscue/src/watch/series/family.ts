@@ -8,7 +8,7 @@ import { newWindow } from './window-kinds.ts';
 export type Labels = Readonly<Record<string, string>>;
 
 /** Something that is watched, and all that is known of it. */
-export interface Watched {
+export interface WatchedSubject {
   readonly subject: Subject;
   readonly labels: Labels;
   /** What an alert about each kind of subject calls it. */
@@ -38,14 +38,14 @@ const none: Labels = {};
 const [defaultEveryMs, longestEveryMs] = [60_000, 120_000];
 
 /** Times that these sources give stay true until they say otherwise, however seldom they do. */
-const lasting: readonly Source[] = ['agent', 'certificate'];
-const lastingMetrics = new Set(
-  Object.entries(metrics).flatMap(([name, { source }]) => (lasting.includes(source) ? [name] : [])),
+const persistentSources: readonly Source[] = ['agent', 'certificate'];
+const persistentMetrics = new Set(
+  Object.entries(metrics).flatMap(([name, { source }]) => (persistentSources.includes(source) ? [name] : [])),
 );
 
 /** The series of one metric of one subject. They are always measured together: one that is left out is gone. */
 export class Family {
-  readonly watched: Watched;
+  readonly watched: WatchedSubject;
   readonly metric: string;
   series: readonly OneSeries[] = [];
   /** Since when there is data. */
@@ -57,11 +57,11 @@ export class Family {
   readonly #isLasting: boolean;
   readonly #longestMs: number;
 
-  constructor(watched: Watched, metric: string, since: number) {
+  constructor(watched: WatchedSubject, metric: string, since: number) {
     this.watched = watched;
     this.metric = metric;
     this.since = since;
-    this.#isLasting = lastingMetrics.has(metric);
+    this.#isLasting = persistentMetrics.has(metric);
     this.#longestMs = needs.get(metric)?.longestMs ?? 0;
   }
 

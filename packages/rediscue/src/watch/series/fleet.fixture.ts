@@ -91,14 +91,14 @@ export class Fleet {
   }
 
   #judge(at: number): void {
-    const before = new Map(this.alerts.alerts.map((alert) => [alert.key, isSaid(alert)]));
+    const before = new Map(this.alerts.alerts.map((alert) => [alert.key, isNotified(alert)]));
     this.alerts = nextAlerts(this.alerts, judgeRules(rules, this.series, at));
     for (const alert of this.alerts.alerts) {
       const wasSaid = before.get(alert.key) === true;
       const { group = '', host = '', instance = '' } = alert.labels;
       const name = `${alert.rule} ${instance || group || host}`;
       if (wasSaid && alert.state === 'resolved') this.said.push(`resolved ${name}`);
-      else if (!wasSaid && isSaid(alert)) this.said.push(`${alert.wake} ${name}`);
+      else if (!wasSaid && isNotified(alert)) this.said.push(`${alert.wake} ${name}`);
     }
   }
 
@@ -141,7 +141,7 @@ export class Fleet {
   }
 }
 
-const isSaid = ({ state, explainedBy, wake }: Alert): boolean =>
+const isNotified = ({ state, explainedBy, wake }: Alert): boolean =>
   state === 'firing' && explainedBy === null && wake !== 'log';
 
 const subjectOf = ({ group, host, name }: Server): Subject => ({ kind: 'server', group, host, instance: name });

@@ -14,7 +14,7 @@ import type { Series } from './series.ts';
 import { keyOf } from './watched.ts';
 
 /** A limit that is passed now, however long. */
-export interface Passed {
+export interface ExceededLimit {
   rule: AlertRule;
   level: Level;
   /** Which subject, and which of its disks or routes. */
@@ -35,19 +35,19 @@ export interface Judgement {
   at: number;
   rules: readonly AlertRule[];
   /** Every level whose condition holds. */
-  passed: readonly Passed[];
+  passed: readonly ExceededLimit[];
   outcomeOf(rule: AlertRule, labels: Labels): Outcome;
 }
 
 export function judgeRules(rules: readonly AlertRule[], series: Series, at: number): Judgement {
   const now = new Evaluation(series, at);
-  const passed: Passed[] = [];
+  const passed: ExceededLimit[] = [];
   for (const rule of rules) judge(rule, now, passed);
   return { at, rules, passed, outcomeOf: (rule, labels) => outcomeOf(rule, labels, now) };
 }
 
 /** Adds the levels of one rule to `passed`. */
-function judge(rule: AlertRule, now: Evaluation, passed: Passed[]): void {
+function judge(rule: AlertRule, now: Evaluation, passed: ExceededLimit[]): void {
   const { about, measure, levels, bad, only = [], except } = rule;
   // The mildest level is the first: where it isn't passed, none is.
   const { limit } = levels[0];

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
 import { metricsOfInfo } from '../metrics/from-info.ts';
 import { unavailable } from './availability.ts';
-import type { Watched } from './family.ts';
+import type { WatchedSubject } from './family.ts';
 
 /** A server that was just probed, as far as `unavailable` reads it. */
-function probed(info: string | null): Watched {
+function probed(info: string | null): WatchedSubject {
   const samples = [...metricsOfInfo(info ?? '').samples, { name: 'redis_up', value: info === null ? 0 : 1 }];
   const families = [...Map.groupBy(samples, ({ name }) => name)].map(([name, each]) => {
     const series = each.map((sample) => ({ labels: {}, ...sample, at: 0 }));
     return [name, { at: 0, series, isCurrent: () => true }] as const;
   });
-  return { families: new Map(families) } as unknown as Watched;
+  return { families: new Map(families) } as unknown as WatchedSubject;
 }
 
 test.each([

@@ -3,14 +3,14 @@ import type { WindowNeed } from './window.ts';
 
 type Need = readonly [MetricName, WindowNeed | null];
 
-interface Needed {
+interface SeriesNeeds {
   windows: readonly WindowNeed[];
   /** How much of the past they need. */
   longestMs: number;
 }
 
 /** What the alert rules read of each metric. Nothing else is remembered. */
-export const needs: ReadonlyMap<string, Needed> = new Map(
+export const needs: ReadonlyMap<string, SeriesNeeds> = new Map(
   [...collect()].map(([metric, windows]) => {
     return [metric, { windows, longestMs: Math.max(0, ...windows.map(({ seconds }) => seconds * 1000)) }];
   }),

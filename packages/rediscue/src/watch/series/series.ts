@@ -3,7 +3,7 @@ import type { Sample } from '../metrics/sample.ts';
 import type { Subject } from '../subject.ts';
 import { answers, Group, unavailable } from './availability.ts';
 import { type ExportedFamily, exportFamily, fill } from './exported.ts';
-import type { Watched } from './family.ts';
+import type { WatchedSubject } from './family.ts';
 import { Family } from './family.ts';
 import { needs } from './needs.ts';
 import { newWatched } from './watched.ts';
@@ -19,7 +19,7 @@ const ofOneRole: readonly MetricName[] = [
  * Recent numbers of everything that is watched, in memory: only what alert rules read, for as long as they need it.
  */
 export class Series {
-  readonly #watched = new Map<string, Watched>();
+  readonly #watched = new Map<string, WatchedSubject>();
   readonly #families = new Map<string, Set<Family>>();
   readonly #groups = new Map<string, Group>();
   /** Groups whose outages are planned: they cost nothing of the error budget. */
@@ -79,7 +79,7 @@ export class Series {
     return this.#families.has(metric);
   }
 
-  get watched(): Iterable<Watched> {
+  get watched(): Iterable<WatchedSubject> {
     return this.#watched.values();
   }
 
@@ -112,7 +112,7 @@ export class Series {
     for (const families of this.#families.values()) yield* families;
   }
 
-  #watchedAs(subject: Subject): Watched {
+  #watchedAs(subject: Subject): WatchedSubject {
     const key = subjectKey(subject);
     const known = this.#watched.get(key);
     if (known) return known;
@@ -126,7 +126,7 @@ export class Series {
     return watched;
   }
 
-  #judgeGroup(server: Watched, at: number): void {
+  #judgeGroup(server: WatchedSubject, at: number): void {
     const name = server.subject.group;
     const group = this.#groups.get(name);
     if (!group?.hear(server, at)) return;
@@ -135,13 +135,13 @@ export class Series {
     this.#add(this.#watchedAs(asGroup(name)), 'rediscue:unavailable', at, [{ name: '', value }], this.isPlanned(name));
   }
 
-  #add(watched: Watched, metric: string, at: number, samples: readonly Sample[], isPlanned = false): void {
+  #add(watched: WatchedSubject, metric: string, at: number, samples: readonly Sample[], isPlanned = false): void {
     const family = watched.families.get(metric) ?? this.#newFamily(watched, metric, at);
     family.add(at, samples, isPlanned);
   }
 
   /** With what an earlier run knew of it. */
-  #newFamily(watched: Watched, metric: string, at: number): Family {
+  #newFamily(watched: WatchedSubject, metric: string, at: number): Family {
     const family = new Family(watched, metric, at);
     watched.families.set(metric, family);
     this.#families.set(metric, (this.#families.get(metric) ?? new Set()).add(family));

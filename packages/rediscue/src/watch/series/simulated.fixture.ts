@@ -9,7 +9,7 @@ import type { Series } from './series.ts';
 /** Where a series is measured that says nothing of it, as in the tests of the rules for Prometheus. */
 const usual = { group: 'shop', host: 'one', instance: 'redis://redis-1:6379', job: 'redis' };
 
-interface Named {
+interface NamedSeries {
   subject: Subject;
   /** Of the subject. */
   key: string;
@@ -17,10 +17,10 @@ interface Named {
   labels: Labels;
 }
 /** Each series is recorded thousands of times. */
-const parsed = new Map<string, Named>();
+const parsed = new Map<string, NamedSeries>();
 
 /** `a{instance="b",cmd="get"}`: whose series it is, and which. */
-function parse(series: string): Named {
+function parse(series: string): NamedSeries {
   const [, name = '', text = ''] = /^([\w:]+)(?:\{(.*)\})?$/.exec(series) ?? [];
   const all = Object.fromEntries(
     [...text.matchAll(/(\w+)="([^"]*)"/g)].map(([, label = '', each = '']) => [label, each]),

@@ -1,8 +1,8 @@
 import { subjectLabels } from '../../diagnose/causes/alerts/index.ts';
 import type { Subject } from '../subject.ts';
-import type { Labels, Watched } from './family.ts';
+import type { Labels, WatchedSubject } from './family.ts';
 
-type About = keyof typeof subjectLabels;
+type SubjectKind = keyof typeof subjectLabels;
 
 /** By the names of the scrape configuration that `rediscue render` writes. */
 const jobs: Readonly<Record<Subject['kind'], string>> = {
@@ -13,12 +13,12 @@ const jobs: Readonly<Record<Subject['kind'], string>> = {
   agent: 'agent',
 };
 
-export function newWatched(subject: Subject): Watched {
+export function newWatched(subject: Subject): WatchedSubject {
   const { kind, group, host, instance } = subject;
   const labels: Labels = { job: jobs[kind], group, host, instance };
   const keys = Object.fromEntries(
     Object.entries(subjectLabels).map(([about, names]) => [about, keyOf(names.map((name) => labels[name] ?? ''))]),
-  ) as Record<About, string>;
+  ) as Record<SubjectKind, string>;
   return { subject, labels, keys, families: new Map() };
 }
 

@@ -2,7 +2,7 @@ import { probeSeconds } from '../../diagnose/causes/alerts/index.ts';
 import { Highest } from './highest.ts';
 import { RunningTotal } from './running-total.ts';
 import { Trend } from './trend.ts';
-import type { Measured, Window, WindowNeed } from './window.ts';
+import type { Measurement, Window, WindowNeed } from './window.ts';
 
 export function newWindow({ kind, seconds }: WindowNeed): Window {
   if (kind === 'average') return new Average(seconds);
@@ -12,7 +12,7 @@ export function newWindow({ kind, seconds }: WindowNeed): Window {
 
 interface Sum {
   /** What a new value adds. */
-  growth(value: number, at: number, before: Measured): number;
+  growth(value: number, at: number, before: Measurement): number;
   read(total: RunningTotal, at: number, isCurrent: boolean, seconds: number): number | undefined;
 }
 
@@ -26,7 +26,7 @@ const counter: Sum = {
  * A value stands for the time since the one before it, but not for a gap in which nobody measured. Nobody knows when a
  * fault began between two values: one failed probe must not count as a minute, where that is the interval.
  */
-const longestMs = ({ value, everyMs }: Measured): number =>
+const coveredMs = ({ value, everyMs }: Measurement): number =>
   value === 0 ? Math.min(everyMs, 1000 * probeSeconds) : everyMs;
 
 const sums = {
@@ -34,7 +34,7 @@ const sums = {
   rate: { ...counter, read: (total, at, isCurrent) => total.perSecond(at, isCurrent) },
   changes: { ...counter, growth: (value, _, before) => (value === before.value ? 0 : 1) },
   'share-of-time': {
-    growth: (value, at, before) => (value * Math.min(at - before.at, longestMs(before))) / 1000,
+    growth: (value, at, before) => (value * Math.min(at - before.at, coveredMs(before))) / 1000,
     read: (total, at, _, seconds) => {
       const growth = total.growth(at);
       return growth === undefined ? undefined : growth / seconds;
@@ -53,7 +53,7 @@ class Total implements Window {
     this.#total = new RunningTotal(seconds);
   }
 
-  add(at: number, value: number, before: Measured | undefined): void {
+  add(at: number, value: number, before: Measurement | undefined): void {
     this.#total.add(at, before === undefined ? 0 : this.#sum.growth(value, at, before));
   }
 

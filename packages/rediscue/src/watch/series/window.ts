@@ -1,4 +1,4 @@
-export interface Measured {
+export interface Measurement {
   at: number;
   value: number;
   /** How often it is measured. */
@@ -7,7 +7,7 @@ export interface Measured {
 
 /** What is remembered of one series, for one kind of measure over one length of time. */
 export interface Window {
-  add(at: number, value: number, before: Measured | undefined): void;
+  add(at: number, value: number, before: Measurement | undefined): void;
   /** Nothing where the data does not suffice. */
   read(at: number, isCurrent: boolean): number | undefined;
   /** All that it remembers: to be exported, and filled when it is restored. */

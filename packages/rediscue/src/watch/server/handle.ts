@@ -4,11 +4,11 @@ import type { Duplex } from 'node:stream';
 import { plainAddress } from '../../common/own-machine.ts';
 import { type Answer, answerTo, send } from './answer.ts';
 import type { Login } from './login.ts';
-import { againMark, loginPage, openedAgain } from './login-routes.ts';
+import { loginPage, openedAgain, reopenedMark } from './login-routes.ts';
 import { Problem, problems } from './problems.ts';
 import type { Route, Router } from './route.ts';
 
-interface Door {
+interface AllowedOrigins {
   /** Names under which people reach the agent, beside IP addresses and `localhost`. */
   hosts: readonly string[];
   /** Addresses of proxies; null where there is none before the agent. */
@@ -20,7 +20,7 @@ interface Door {
  * Keeps web pages of others out. A page may let its own name lead to this machine (DNS rebinding): the Host header
  * shows that name. An address cannot be redirected like this. Throws a problem.
  */
-function checkOrigin(request: IncomingMessage, { hosts, proxies, scheme }: Door): void {
+function checkOrigin(request: IncomingMessage, { hosts, proxies, scheme }: AllowedOrigins): void {
   const { headers, socket } = request;
   if (proxies !== null) {
     if (!proxies.includes(plainAddress(socket.remoteAddress ?? ''))) throw problems.otherPeer();
@@ -45,7 +45,7 @@ const hostIn = (written: string): string => /^(\[[^\]]*\]|[^:]*)(:\d{1,5})?$/.ex
 interface HandlerOptions {
   login: Login;
   router: Router;
-  door: Door;
+  door: AllowedOrigins;
   /** Only programs of this machine get here: metrics need no login. */
   isLocal: boolean;
   onError: (error: unknown) => void;
@@ -54,7 +54,7 @@ interface HandlerOptions {
 /** How long an answer may take until its first byte, in ms. */
 const answerMs = 30_000;
 
-const mostBytes = 1024 * 1024;
+const maxBodyBytes = 1024 * 1024;
 
 /**
  * The content of a request as JSON. Its type is insisted on: web pages of others can send plain text and forms without
@@ -62,12 +62,12 @@ const mostBytes = 1024 * 1024;
  */
 async function readJson(request: IncomingMessage): Promise<unknown> {
   if (!/^application\/json\s*(;|$)/i.test(request.headers['content-type'] ?? '')) throw problems.notJson();
-  if (Number(request.headers['content-length'] ?? 0) > mostBytes) throw problems.tooLarge(mostBytes);
+  if (Number(request.headers['content-length'] ?? 0) > maxBodyBytes) throw problems.tooLarge(maxBodyBytes);
   const chunks: Buffer[] = [];
   let bytes = 0;
   for await (const chunk of request as AsyncIterable<Buffer>) {
     bytes += chunk.length;
-    if (bytes > mostBytes) throw problems.tooLarge(mostBytes);
+    if (bytes > maxBodyBytes) throw problems.tooLarge(maxBodyBytes);
     chunks.push(chunk);
   }
   try {
@@ -84,7 +84,7 @@ export function handler({ login, router, door, isLocal, onError }: HandlerOption
     const isOpen = route.access === 'public' || (route.access === 'monitoring' && isLocal && !isForwarded(request));
     if (isOpen || (await login.isLoggedIn(request))) return null;
     if (!isNavigation(request)) throw problems.noLogin();
-    const isFromElsewhere = request.headers['sec-fetch-site'] !== 'none' && !url.searchParams.has(againMark);
+    const isFromElsewhere = request.headers['sec-fetch-site'] !== 'none' && !url.searchParams.has(reopenedMark);
     return isFromElsewhere ? openedAgain(url.pathname, url.searchParams) : loginPage(url.pathname, request.headers);
   };
 

@@ -27,7 +27,7 @@ export const loginRoutes = (login: Login, linkOf: (code: string) => string): Rou
 ];
 
 /** Marks an address that was already opened again. */
-export const againMark = 'again';
+export const reopenedMark = 'again';
 
 /**
  * Browsers leave out a strict cookie where a person follows a link of another site, such as a chat. Opened by this
@@ -35,7 +35,7 @@ export const againMark = 'again';
  */
 export function openedAgain(path: string, query: URLSearchParams) {
   const again = new URLSearchParams(query);
-  again.set(againMark, '1');
+  again.set(reopenedMark, '1');
   const address = `${path}?${again}`.replace(/[&<>"']/g, (sign) => `&#${sign.charCodeAt(0)};`);
   return html(`<!doctype html><title>Rediscue</title><meta http-equiv="refresh" content="0;url=${address}">`);
 }

@@ -6,7 +6,7 @@ import { peerUser } from './peer-user.ts';
 import { linkMs, newCode, takeCode } from './saved-links.ts';
 
 const sessionMs = 30 * dayMs;
-const mostLinks = 100;
+const maxLinks = 100;
 
 interface LoginOptions {
   /** For programs. Sessions are signed with it: they outlive the agent, and end with a new token. */
@@ -41,7 +41,7 @@ export class Login {
   newCode(): string {
     const code = newCode();
     const [oldest] = this.#links.keys();
-    if (this.#links.size >= mostLinks && oldest !== undefined) this.#links.delete(oldest);
+    if (this.#links.size >= maxLinks && oldest !== undefined) this.#links.delete(oldest);
     this.#links.set(code, this.#options.now() + linkMs);
     return code;
   }

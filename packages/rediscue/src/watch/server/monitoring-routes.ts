@@ -1,4 +1,4 @@
-import { contentTypes, exposition, formatFor, type Measured } from '../metrics/exposition.ts';
+import { contentTypes, exposition, formatFor, type SubjectSamples } from '../metrics/exposition.ts';
 import type { ScrapeTarget } from '../metrics/scrape-target.ts';
 import { type Answer, text } from './answer.ts';
 import { findTarget } from './find-target.ts';
@@ -7,13 +7,13 @@ import type { Route, RouteRequest } from './route.ts';
 
 export interface MonitoringOptions {
   /** Everything that is watched and the agent itself, each with its labels. */
-  all(): Iterable<Measured>;
+  all(): Iterable<SubjectSamples>;
   targets(): Iterable<ScrapeTarget>;
   /** Why the agent isn't ready; null when it is. */
   notReady(): string | null;
 }
 
-const metrics = (measured: Iterable<Measured>, { headers }: RouteRequest): Answer => {
+const metrics = (measured: Iterable<SubjectSamples>, { headers }: RouteRequest): Answer => {
   const format = formatFor(headers.accept);
   return { status: 200, type: contentTypes[format], body: exposition(measured, format) };
 };

@@ -11,7 +11,7 @@ import {
   startServer,
   World,
 } from '../../../../../testbed/index.ts';
-import { ownSamples } from '../metrics/own.ts';
+import { ownSamples } from '../metrics/agent-samples.ts';
 import type { ScrapeTarget } from '../metrics/scrape-target.ts';
 import { parseExposition } from '../metrics/series.fixture.ts';
 import { probeOf } from '../probes/probe.fixture.ts';

@@ -11,7 +11,7 @@ export async function serverOf(world: World, options: Partial<ServerOptions> = {
   return server;
 }
 
-export interface Asked {
+export interface TestRequest {
   method?: string;
   headers?: Record<string, string>;
   body?: string;
@@ -19,7 +19,7 @@ export interface Asked {
   ca?: Buffer;
 }
 
-export interface Got {
+export interface TestResponse {
   status: number;
   headers: Record<string, string | string[] | undefined>;
   text: string;
@@ -28,8 +28,8 @@ export interface Got {
 }
 
 /** One request with any headers: `fetch` sets some by itself. */
-export function ask({ port }: Pick<AgentServer, 'port'>, path: string, { body, ca, ...options }: Asked = {}) {
-  return new Promise<Got>((resolve, reject) => {
+export function ask({ port }: Pick<AgentServer, 'port'>, path: string, { body, ca, ...options }: TestRequest = {}) {
+  return new Promise<TestResponse>((resolve, reject) => {
     const request = ca === undefined ? plainly : encrypted;
     const sent = request({ host: '127.0.0.1', port, path, ca, agent: false, ...options }, async (response) => {
       const got = await text(response);

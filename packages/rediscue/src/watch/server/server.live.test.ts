@@ -11,7 +11,7 @@ import { html, json, text } from './answer.ts';
 import type { AgentServer } from './index.ts';
 import { monitoringRoutes } from './monitoring-routes.ts';
 import type { Route } from './route.ts';
-import { type Asked, ask, serverOf } from './server.fixture.ts';
+import { ask, serverOf, type TestRequest } from './server.fixture.ts';
 
 const routes: Route[] = [
   ...monitoringRoutes({ all: () => [], targets: () => [], notReady: () => null }),
@@ -181,13 +181,13 @@ test('web pages of others are kept out', async () => {
   const server = await serverOf(world, { routes });
   const [cookie = ''] = (await cookieFrom(server)).split('; ');
   const own = `http://127.0.0.1:${server.port}`;
-  const post = (headers: Record<string, string>): Asked => ({
+  const post = (headers: Record<string, string>): TestRequest => ({
     method: 'POST',
     headers: { cookie, 'content-type': 'application/json', ...headers },
     body: '{"a":1}',
   });
   const codes: Record<string, string | null> = {};
-  for (const [name, asked] of Object.entries<Asked>({
+  for (const [name, asked] of Object.entries<TestRequest>({
     own: post({ origin: own, 'sec-fetch-site': 'same-origin' }),
     'another origin': post({ origin: 'http://evil.test' }),
     'another port': post({ origin: 'http://127.0.0.1:1' }),
@@ -247,7 +247,7 @@ test('bad input gets an error that says what is wrong, and failures show no deta
   const failures: unknown[] = [];
   const server = await serverOf(world, { routes, onError: (error) => failures.push(error) });
   const headers = { ...bearer(world), 'content-type': 'application/json' };
-  const post = (body: string): Asked => ({ method: 'POST', headers, body });
+  const post = (body: string): TestRequest => ({ method: 'POST', headers, body });
   const codes = [
     await ask(server, '/api/v1/nothing', { headers }),
     await ask(server, '/api/v1/incidents/', { headers }),

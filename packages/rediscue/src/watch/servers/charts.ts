@@ -1,12 +1,12 @@
 import { minuteMs } from '../../common/duration.ts';
 import type { Member } from '../agent/members.ts';
 import type { ChartRow, Charts } from '../charts/contract.ts';
-import { readCharts, type Wanted } from '../charts/read.ts';
+import { type ChartRequest, readCharts } from '../charts/read.ts';
 import type { Diagnosis } from '../incidents/index.ts';
 import type { Store } from '../store/index.ts';
 import type { Limit } from './contract.ts';
 import { limitsOf } from './limits.ts';
-import { historiesOf } from './measured.ts';
+import { historiesOf } from './measurements.ts';
 import { dayIn } from './times.ts';
 
 /** What the charts call the limits of memory. */
@@ -21,7 +21,7 @@ export async function serverCharts(
   member: Pick<Member, 'planned' | 'last'>,
   diagnosis: Diagnosis | null,
   store: Pick<Store, 'series' | 'events' | 'incidents'>,
-  wanted: Wanted,
+  wanted: ChartRequest,
   now: number,
 ): Promise<Charts> {
   const { subject } = member.planned;

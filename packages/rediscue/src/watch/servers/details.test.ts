@@ -5,7 +5,7 @@ import type { Diagnosis } from '../incidents/root-cause.ts';
 import { failure } from '../probes/failure.ts';
 import { detailsOf } from './details.ts';
 import { type History, spans } from './forecast.ts';
-import type { Histories } from './measured.ts';
+import type { Histories } from './measurements.ts';
 import { member, now } from './members.fixture.ts';
 
 const instance = '10.0.3.11:6379';

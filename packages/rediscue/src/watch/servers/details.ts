@@ -3,18 +3,18 @@ import type { Member } from '../agent/members.ts';
 import type { Store } from '../store/index.ts';
 import type { Limit, ServerDetails } from './contract.ts';
 import { factsOf } from './facts.ts';
-import { clientsOf, memoryOf, notOfSentinels, slowCommandsOf } from './found.ts';
-import { type Judged, limitsOf } from './limits.ts';
-import { type Histories, historiesOf } from './measured.ts';
+import { clientsOf, memoryOf, notOfSentinels, slowCommandsOf } from './from-diagnosis.ts';
+import { type DescribedLimit, limitsOf } from './limits.ts';
+import { type Histories, historiesOf } from './measurements.ts';
 import { problemsOf } from './problems.ts';
 import { conditionOf } from './state.ts';
 import { spanText } from './times.ts';
 
-type Seen = Pick<Agent, 'members' | 'open' | 'diagnosis' | 'firstSeen'>;
+type AgentState = Pick<Agent, 'members' | 'open' | 'diagnosis' | 'firstSeen'>;
 
 /** Everything about one server; null: it isn't watched. */
 export async function serverDetails(
-  agent: Seen,
+  agent: AgentState,
   store: Pick<Store, 'series'>,
   instance: string,
   now: number,
@@ -24,7 +24,7 @@ export async function serverDetails(
   return detailsOf(member, agent, await historiesOf(store, member.planned.subject, now), now);
 }
 
-export function detailsOf(member: Member, agent: Seen, histories: Histories, now: number): ServerDetails {
+export function detailsOf(member: Member, agent: AgentState, histories: Histories, now: number): ServerDetails {
   const { group, host, instance } = member.planned.subject;
   const { diagnosis, firstSeen } = agent;
   const evidence = diagnosis?.report.evidence ?? [];
@@ -44,10 +44,10 @@ export function detailsOf(member: Member, agent: Seen, histories: Histories, now
   };
 }
 
-const shown = ({ headline: _, lead: __, freeUntil: ___, ...limit }: Judged): Limit => limit;
+const shown = ({ headline: _, lead: __, freeUntil: ___, ...limit }: DescribedLimit): Limit => limit;
 
 /** The one that needs somebody first, or for how long none will. Null: none is known. */
-function firstLimit(limits: readonly Judged[], now: number): { sentence: string; lead: string | null } | null {
+function firstLimit(limits: readonly DescribedLimit[], now: number): { sentence: string; lead: string | null } | null {
   const first = limits.find(({ headline }) => headline !== null);
   if (first?.headline) return { sentence: first.headline, lead: first.lead };
   const until = limits.flatMap(({ freeUntil }) => (freeUntil === null ? [] : [freeUntil]));

@@ -4,7 +4,7 @@ import type { Evidence } from '../../diagnose/report/contract.ts';
 import type { FactData } from '../../facts/index.ts';
 import type { Member } from '../agent/members.ts';
 import type { ServerFact } from './contract.ts';
-import { factOf } from './measured.ts';
+import { factOf } from './measurements.ts';
 import { snapshotOf } from './snapshot.ts';
 import { spanText } from './times.ts';
 import { whenFull } from './when-full.ts';

@@ -13,7 +13,7 @@ import type { ServerDetails } from './contract.ts';
 type Memory = ServerDetails['memory'];
 
 const sampleKeys = 1_000;
-const mostRows = 6;
+const maxRows = 6;
 const keptMs = 15 * minuteMs;
 const retryMs = 60_000;
 const limitMs = 120_000;
@@ -74,7 +74,7 @@ export class KeySamples {
 
 function memoryFrom(report: KeysReport): Memory {
   const { source, sample, keys, bytes: total } = report;
-  const rows = tableRows(report, mostRows).map((row) => {
+  const rows = tableRows(report, maxRows).map((row) => {
     const lasting = row.withoutExpiry === row.keys ? 'no TTL' : `${numberText(row.withoutExpiry, 0)} without a TTL`;
     const share = row.bytes < total / 100 ? '<1' : Math.round((100 * row.bytes) / Math.max(1, total));
     const parts = [`${share} %`, plural(Math.round(row.keys), 'key'), ...(row.withoutExpiry > 0 ? [lasting] : [])];

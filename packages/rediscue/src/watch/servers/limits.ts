@@ -6,18 +6,18 @@ import { valueText } from '../charts/value-text.ts';
 import { memoryLimitsIn } from '../containers/read.ts';
 import type { Limit } from './contract.ts';
 import { type Forecast, forecast, type History } from './forecast.ts';
-import { factOf, type Histories, numberOf } from './measured.ts';
+import { factOf, type Histories, numberOf } from './measurements.ts';
 import { dayIn, dayText, spanText } from './times.ts';
 import { whenFull } from './when-full.ts';
 
-interface About {
+interface LimitsInput {
   member: Pick<Member, 'planned' | 'last'>;
   evidence: readonly Evidence[];
   histories: Histories;
   now: number;
 }
 
-interface Measured {
+interface LimitUsage {
   id: Limit['id'];
   name: string;
   about: string;
@@ -38,7 +38,7 @@ interface Measured {
 }
 
 /** A limit with the sentences about it. */
-export interface Judged extends Limit {
+export interface DescribedLimit extends Limit {
   /** Null: it does no harm, or never comes. */
   headline: string | null;
   lead: string | null;
@@ -47,17 +47,17 @@ export interface Judged extends Limit {
 }
 
 /** Limits of a server, the one that it reaches first on top. */
-export const limitsOf = (about: About): Judged[] =>
+export const limitsOf = (about: LimitsInput): DescribedLimit[] =>
   measuredLimits(about)
     .map((each) => judge(each, about.now))
     .toSorted((one, other) => rank(one) - rank(other) || (other.share ?? 0) - (one.share ?? 0));
 
-const rank = ({ headline, fullAt, share }: Judged): number => {
+const rank = ({ headline, fullAt, share }: DescribedLimit): number => {
   if (headline !== null && fullAt !== null) return Date.parse(fullAt);
   return share === null ? Number.POSITIVE_INFINITY : Number.MAX_SAFE_INTEGER;
 };
 
-function measuredLimits({ member: { planned, last }, evidence, histories }: About): Measured[] {
+function measuredLimits({ member: { planned, last }, evidence, histories }: LimitsInput): LimitUsage[] {
   const { instance } = planned.subject;
   const samples = last?.isUp ? last.samples : [];
   const value = (name: string) => numberOf(samples, name);
@@ -71,7 +71,7 @@ function measuredLimits({ member: { planned, last }, evidence, histories }: Abou
   const ofBytes = (used: number, limit: number) => `${bytes(used)} of ${bytes(limit)}`;
   const full = whenFull(samples);
   const cache = full?.isCache ? 'then it removes keys' : null;
-  const found: (Measured | null)[] = [
+  const found: (LimitUsage | null)[] = [
     {
       ...{ id: 'memory', name: 'Memory', about: 'maxmemory', histories: histories.memory, text: ofBytes },
       ...{ used: value('redis_memory_used_bytes'), limit: value('redis_memory_max_bytes') },
@@ -141,9 +141,9 @@ const usedOf = (free: readonly History[], total: number): History[] =>
   free.map(({ spanMs, points }) => ({ spanMs, points: points.map(([at, value]) => [at, total - value] as const) }));
 
 function judge(
-  { id, name, about, used, limit, histories, text, isFilling = false, harmless = null, ...words }: Measured,
+  { id, name, about, used, limit, histories, text, isFilling = false, harmless = null, ...words }: LimitUsage,
   now: number,
-): Judged {
+): DescribedLimit {
   const none = {
     ...{ id, name, about, share: null, percent: null, fullAt: null, headline: null, freeUntil: null },
     lead: null,

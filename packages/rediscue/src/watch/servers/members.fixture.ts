@@ -5,14 +5,17 @@ import { unknownState } from '../probes/server-state.ts';
 
 export const now = Date.parse('2026-12-21T12:00:00Z');
 
-interface About extends Partial<ProbeResult> {
+interface MemberOptions extends Partial<ProbeResult> {
   group?: string;
   /** What the application is given; the server itself if nothing is said. */
   url?: string;
 }
 
 /** A server with its last answer, as the agent knows it. */
-export function member(instance: string, { group = 'shop', url = `redis://${instance}`, ...last }: About = {}): Member {
+export function member(
+  instance: string,
+  { group = 'shop', url = `redis://${instance}`, ...last }: MemberOptions = {},
+): Member {
   const [host = '', port = ''] = instance.split(/:(?=\d+$)/);
   const target = parseTarget(url, { kind: 'environment', name: 'REDIS_URL', place: { file: '.env', line: 3 } });
   const isSentinel = last.role === 'sentinel';

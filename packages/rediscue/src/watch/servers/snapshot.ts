@@ -1,9 +1,9 @@
 import type { Member } from '../agent/members.ts';
-import { numberOf } from './measured.ts';
+import { numberOf } from './measurements.ts';
 import { spanText } from './times.ts';
 
 /** The clocks of the server and of this machine, and the time that loading takes. */
-const sameMomentMs = 5_000;
+const clockToleranceMs = 5_000;
 
 /** How old the file is that a server writes by itself; null: it doesn't say. */
 export function snapshotOf(last: Member['last'], now: number): { savedAt: number | null; says: string } | null {
@@ -11,7 +11,7 @@ export function snapshotOf(last: Member['last'], now: number): { savedAt: number
   if (seconds === null) return null;
   const [savedAt, startedAt] = [seconds * 1000, last?.startedAt ?? 0];
   // Until the first one is saved, a server gives the time of its own start.
-  if (savedAt <= startedAt + sameMomentMs)
+  if (savedAt <= startedAt + clockToleranceMs)
     return { savedAt: null, says: `none since its start, ${spanText(Math.max(0, now - startedAt))} ago` };
   return { savedAt, says: `saved ${spanText(Math.max(0, now - savedAt))} ago` };
 }

@@ -1,10 +1,10 @@
 import type { Member } from '../agent/members.ts';
-import { Measured } from '../charts/measured.ts';
+import { SeriesGrid } from '../charts/series-grid.ts';
 import type { Store } from '../store/index.ts';
 import { remembered } from '../store/remembered.ts';
 import type { SeriesPoints } from '../store/series/read.ts';
 import type { Usage } from './contract.ts';
-import { numberOf } from './measured.ts';
+import { numberOf } from './measurements.ts';
 
 const counters = {
   operations: 'redis_commands_processed_total',
@@ -33,7 +33,7 @@ function ratesOf(series: readonly SeriesPoints[], span: { from: number; to: numb
   const servers = [...Map.groupBy(series, ({ subject }) => subject.instance)];
   return new Map(
     servers.map(([instance, own]) => {
-      const measured = new Measured(own, span);
+      const measured = new SeriesGrid(own, span);
       const rates = Object.entries(counters).map(([counter, metric]) => [counter, average(measured.rate(metric))]);
       return [instance, Object.fromEntries(rates)];
     }),

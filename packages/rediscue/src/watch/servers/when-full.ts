@@ -1,5 +1,5 @@
 import type { Sample } from '../metrics/sample.ts';
-import { labelOf, numberOf } from './measured.ts';
+import { labelOf, numberOf } from './measurements.ts';
 
 const policies: Readonly<Record<string, string>> = {
   noeviction: 'refuses writes',

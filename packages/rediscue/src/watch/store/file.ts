@@ -21,7 +21,7 @@ const checkedBytes = 256 * 1024 * 1024;
  */
 export function openFile(open: OpenSqlite, file: string): { database: Database; damaged: string | null } {
   try {
-    return { database: openSound(open, file), damaged: null };
+    return { database: openIntact(open, file), damaged: null };
   } catch (error) {
     if (failureOf(error) !== 'damaged') throw error;
     return replaceFile(open, file);
@@ -30,12 +30,12 @@ export function openFile(open: OpenSqlite, file: string): { database: Database; 
 
 export function replaceFile(open: OpenSqlite, file: string): { database: Database; damaged: string } {
   const damaged = moveAside(file);
-  const database = openSound(open, file);
+  const database = openIntact(open, file);
   rescue(database, damaged);
   return { database, damaged };
 }
 
-function openSound(open: OpenSqlite, file: string): Database {
+function openIntact(open: OpenSqlite, file: string): Database {
   // SQLite gives its journal the same permissions.
   closeSync(openSync(file, 'a', 0o600));
   const database = open(file, () => true);

@@ -1,5 +1,5 @@
 /** Of every minute, while somebody looks at a few servers. */
-const mostKept = 200;
+const maxKept = 200;
 const kept = new WeakMap<object, Map<string, Promise<unknown>>>();
 
 /** What was worked out from a store. Open pages ask every few seconds, and share one answer. `key` says what for. */
@@ -13,6 +13,6 @@ export function remembered<T>(store: object, key: readonly unknown[], make: () =
   all.set(name, made);
   made.catch(() => all.delete(name));
   const [oldest = name] = all.keys();
-  if (all.size > mostKept) all.delete(oldest);
+  if (all.size > maxKept) all.delete(oldest);
   return made;
 }

@@ -1,6 +1,6 @@
 import { Worker } from 'node:worker_threads';
 import { RediscueError } from '../../common/errors.ts';
-import { Packer } from './parcel.ts';
+import { Packer } from './packed-samples.ts';
 import type { StoreState, SubjectSamples } from './store.ts';
 import type { Answer, Call } from './thread.ts';
 

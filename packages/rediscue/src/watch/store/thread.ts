@@ -2,7 +2,7 @@ import '../../common/older-node.ts';
 import { parentPort, workerData } from 'node:worker_threads';
 import { isRediscueError } from '../../common/errors.ts';
 import { changeOf, queryOf } from './operations.ts';
-import { type Parcel, Unpacker } from './parcel.ts';
+import { type PackedSamples, Unpacker } from './packed-samples.ts';
 import { readSeries, type SeriesQuery } from './series/read.ts';
 import { Store, type StoreState } from './store.ts';
 
@@ -58,7 +58,7 @@ function serve(store: Store): void {
 }
 
 function answer(store: Store, name: string, values: unknown[]): unknown {
-  if (name === 'record') return store.record((values[0] as Parcel[]).map((parcel) => unpacker.unpack(parcel)));
+  if (name === 'record') return store.record((values[0] as PackedSamples[]).map((parcel) => unpacker.unpack(parcel)));
   if (name === 'flush') return store.flush();
   if (name === 'close') return store.close();
   if (name === 'series')

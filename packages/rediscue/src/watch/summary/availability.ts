@@ -27,7 +27,7 @@ interface Span {
 
 /** Each question to the store takes time, and each day in its answer takes memory. */
 const daysAtOnce = 15;
-const mostKept = 1_000;
+const maxKept = 1_000;
 
 /** Reads for how long each group was probed on each day. Days that are over are read once a day. */
 export class ProbedDays {
@@ -41,7 +41,7 @@ export class ProbedDays {
   /** Days begin at midnight of the reader, whose clock is `offsetMs` ahead of UTC. */
   async of(group: string, now: number, offsetMs: number): Promise<ProbedDay[]> {
     const today = Math.floor((now + offsetMs) / dayMs) * dayMs - offsetMs;
-    if (this.#read.size > mostKept) this.#read.clear();
+    if (this.#read.size > maxKept) this.#read.clear();
     const spans: Span[] = [];
     for (let from = today - (shownDays - 1) * dayMs; from < today; from += daysAtOnce * dayMs)
       spans.push({ from, to: Math.min(today, from + daysAtOnce * dayMs) });

@@ -4,7 +4,7 @@ import { type Rates, usageOf } from '../servers/usage.ts';
 import type { ServerTraffic } from '../traffic/contract.ts';
 import type { Availability, GroupSummary, Summary } from './contract.ts';
 
-const mostLines = 5;
+const maxLines = 5;
 
 /**
  * The servers whose numbers are those of the group. Replicas have the same keys again. A primary that is down counts
@@ -59,10 +59,10 @@ export function trafficSummary(
       (one, other) =>
         Number(other.problem !== null) - Number(one.problem !== null) || (other.waiting ?? 0) - (one.waiting ?? 0),
     );
-  const top = busiest?.lines.slice(0, mostLines) ?? [];
+  const top = busiest?.lines.slice(0, maxLines) ?? [];
   const missing = busiest?.shown == null ? 'Traffic is recorded once a minute. There is none yet' : busiest.sentence;
   return {
     ...{ trafficOf: busiest?.instance ?? null, top, topMissing: top.length > 0 ? null : `${missing}.` },
-    ...{ queues: queues.slice(0, mostLines), moreQueues: Math.max(0, queues.length - mostLines) },
+    ...{ queues: queues.slice(0, maxLines), moreQueues: Math.max(0, queues.length - maxLines) },
   };
 }

@@ -14,13 +14,13 @@ export interface EventWords {
 }
 
 type Details = Readonly<Record<string, unknown>>;
-type Said = string | readonly [says: string, more: string | null];
-type About = Pick<TimelineEvent, 'at' | 'group' | 'instance'>;
+type EventText = string | readonly [says: string, more: string | null];
+type EventSubject = Pick<TimelineEvent, 'at' | 'group' | 'instance'>;
 
 const text = (value: unknown): string | null => (typeof value === 'string' && value !== '' ? value : null);
 const by = ({ by: who }: Details): string => (text(who) === null ? '' : ` by ${text(who)}`);
 const box = ({ container }: Details): string => `The container ${text(container) ?? 'of the server'}`;
-const what = ({ instance, group }: About): string => instance ?? group ?? 'A server';
+const what = ({ instance, group }: EventSubject): string => instance ?? group ?? 'A server';
 
 const outcomes: Readonly<Record<string, string>> = {
   done: 'done',
@@ -40,7 +40,7 @@ const keysWords = (before: unknown, after: unknown): string | null =>
 const backAgain = 'The version before it is back';
 
 /** In the words of whoever reported it: `web 2.31.0`. */
-function reportedWords(details: Details, what: string): Said {
+function reportedWords(details: Details, what: string): EventText {
   const { result, kind } = details;
   const thing = kind === 'migration' ? 'migration' : 'deployment';
   const took = tookOf(details);
@@ -51,7 +51,7 @@ function reportedWords(details: Details, what: string): Said {
 }
 
 /** How a deployment ended, or a migration of the application's data. */
-function deploymentWords(details: Details, { group }: About): Said {
+function deploymentWords(details: Details, { group }: EventSubject): EventText {
   const what = text(details.what);
   if (what !== null) return reportedWords(details, what);
   const name = text(details.service) ?? text(details.application) ?? group ?? 'The application';
@@ -70,7 +70,7 @@ function deploymentWords(details: Details, { group }: About): Said {
 }
 
 /** Nobody has to be told that a first message says that it began. */
-const told: Readonly<Record<string, string>> = {
+const noticeTexts: Readonly<Record<string, string>> = {
   worse: 'that it became worse',
   reminder: 'again',
   resolved: 'that it is over',
@@ -82,7 +82,7 @@ interface Change {
   to: string | null;
 }
 
-const most = 3;
+const maxChangesShown = 3;
 
 /** `The setting maxmemory of cache-1 was changed`, `2 GiB → 1 GiB` */
 function changedWords(given: unknown, thing: 'setting' | 'user', of: string): [says: string, more: string | null] {
@@ -90,8 +90,8 @@ function changedWords(given: unknown, thing: 'setting' | 'user', of: string): [s
   const [first] = changes;
   if (first === undefined) return [`A ${thing} of ${of} was changed`, null];
   if (changes.length === 1) return [`The ${thing} ${first.name} of ${of} was changed`, fromTo(first)];
-  const lines = changes.slice(0, most).map((each) => `${each.name}: ${fromTo(each)}`);
-  const more = changes.length > most ? [`${changes.length - most} more`] : [];
+  const lines = changes.slice(0, maxChangesShown).map((each) => `${each.name}: ${fromTo(each)}`);
+  const more = changes.length > maxChangesShown ? [`${changes.length - maxChangesShown} more`] : [];
   return [`${changes.length} ${thing}s of ${of} were changed`, [...lines, ...more].join('; ')];
 }
 
@@ -100,7 +100,7 @@ const fromTo = ({ from, to }: Change): string => {
   return to === null ? 'removed' : `${from || 'nothing'} → ${to || 'nothing'}`;
 };
 
-const words: Readonly<Record<TimelineEvent['kind'], (details: Details, about: About) => Said>> = {
+const words: Readonly<Record<TimelineEvent['kind'], (details: Details, about: EventSubject) => EventText>> = {
   failover: (_, about) => `${what(about)} became the primary`,
   restart: ({ version, keysBefore, keysAfter }, about) => [
     `${what(about)} restarted`,
@@ -160,7 +160,7 @@ const words: Readonly<Record<TimelineEvent['kind'], (details: Details, about: Ab
     Array.isArray(details.all) && details.all.length > 1
       ? `${listed(details.all, 5)} were notified`
       : `${text(details.person) ?? text(details.channel) ?? 'A channel'} was notified`,
-    told[String(details.event)] ?? null,
+    noticeTexts[String(details.event)] ?? null,
   ],
   'store-damaged': ({ file }) => ["The agent's history was damaged, and begins again", text(file)],
 };

@@ -3,11 +3,11 @@ import { libraryNames } from '../../facts/queue-names.ts';
 import type { Queues } from '../../facts/queues.ts';
 import { clientName } from '../clients/group.ts';
 import type { ServerTraffic } from './contract.ts';
+import { lineText, onsetText, percent } from './heaviest-client.ts';
 import { queueName } from './queues.ts';
-import { lineText, onsetText, percent } from './who.ts';
 import type { TrafficWindow } from './window.ts';
 
-interface Recorded {
+interface RecordedTraffic {
   instance: string | null;
   servers: readonly string[];
   /** Those around `at`, the newest first. */
@@ -22,7 +22,7 @@ const per = (part: number | null, whole: number | null): number | null =>
   part === null || !whole ? null : Number((part / whole).toPrecision(4));
 const secondsOf = ({ from, until }: TrafficWindow): number => (until - from) / 1000;
 
-export function trafficDocument({ instance, servers, windows: recorded, at, queues }: Recorded): ServerTraffic {
+export function trafficDocument({ instance, servers, windows: recorded, at, queues }: RecordedTraffic): ServerTraffic {
   const windows = recorded.map(withClientNames);
   const holding = windows.filter(({ from, until }) => at !== null && from < at && at <= until);
   // A sample lies within a minute.

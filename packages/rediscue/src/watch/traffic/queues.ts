@@ -10,7 +10,7 @@ import type { Sample } from '../metrics/sample.ts';
 import type { Subject } from '../subject.ts';
 import { shortName } from './window.ts';
 
-interface Known {
+interface QueuesInput {
   at: number;
   /** One for each database that the project uses. */
   all: Queues[];
@@ -51,7 +51,7 @@ export function queuesIn(facts: readonly Evidence[]): Queues[] | null {
 
 /** The queues that the last diagnosis of each server has read, and their metrics. */
 export class WatchedQueues {
-  readonly #servers = new Map<string, Known>();
+  readonly #servers = new Map<string, QueuesInput>();
   readonly #open = new Map<string, OpenProblems>();
 
   update(evidence: readonly Evidence[], servers: readonly Pick<Subject, 'instance' | 'group'>[], at: number): void {
@@ -71,7 +71,7 @@ export class WatchedQueues {
         // The alerts of a former primary go on until the queue recovers on the new one.
         if (all === null && !isReplica(facts.get(instance) ?? [])) continue;
         if (!all?.length && labelled === undefined) continue;
-        const known: Known = { at, all: all ?? [], samples: [], labelled: labelled ?? new Map() };
+        const known: QueuesInput = { at, all: all ?? [], samples: [], labelled: labelled ?? new Map() };
         this.#servers.set(instance, { ...known, samples: samplesOf(known, open) });
       }
     }
@@ -92,7 +92,7 @@ export class WatchedQueues {
     });
   }
 
-  of(instance: string, now: number): Pick<Known, 'at' | 'all' | 'samples'> | null {
+  of(instance: string, now: number): Pick<QueuesInput, 'at' | 'all' | 'samples'> | null {
     const known = this.#servers.get(instance);
     return known !== undefined && now - known.at < validMs ? known : null;
   }
@@ -120,7 +120,7 @@ function openProblems(before: OpenProblems | undefined, read: readonly Queues[][
   return open;
 }
 
-function samplesOf({ at, all, labelled }: Known, open: OpenProblems): Sample[] {
+function samplesOf({ at, all, labelled }: QueuesInput, open: OpenProblems): Sample[] {
   for (const [id, { seenAt }] of labelled) if (at - seenAt > labelKeptMs && !open.has(id)) labelled.delete(id);
   const done = new Set<string>();
   const seen = all.flatMap((queues) => {

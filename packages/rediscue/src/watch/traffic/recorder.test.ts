@@ -2,12 +2,12 @@ import { expect, test } from 'vitest';
 import { trafficBetween } from '../../diagnose/traffic/between.ts';
 import { reading } from '../../diagnose/traffic/readings.fixture.ts';
 import type { Traffic } from '../../facts/traffic.ts';
-import type { Planned } from '../agent/plan.ts';
+import type { PlannedServer } from '../agent/plan.ts';
 import { trafficDocument } from './document.ts';
 import { TrafficRecorder } from './recorder.ts';
 
 const instance = 'cache:6379';
-const server = { subject: { instance } } as Planned;
+const server = { subject: { instance } } as PlannedServer;
 const start = Date.parse('2026-12-21T13:57:00Z');
 
 /** What each app did in a minute. */
@@ -26,7 +26,7 @@ function trafficOf(minute: Minute): Traffic {
   ) as Traffic;
 }
 
-type Measure = (server: Planned, onAnswer: () => void) => Promise<Traffic | null> | null;
+type Measure = (server: PlannedServer, onAnswer: () => void) => Promise<Traffic | null> | null;
 
 function after(minutes: readonly Minute[], measure: Measure = () => null) {
   const clock = { at: start, now: () => clock.at };

@@ -1,9 +1,9 @@
 import { minuteMs } from '../../common/duration.ts';
 import type { Traffic } from '../../facts/traffic.ts';
 import type { AgentClock } from '../agent/clock.ts';
-import type { Planned } from '../agent/plan.ts';
+import type { PlannedServer } from '../agent/plan.ts';
+import { type Resource, resourceOf, type Usage, whoUses } from './heaviest-client.ts';
 import { Onsets } from './onsets.ts';
-import { type Resource, resourceOf, type Usage, whoUses } from './who.ts';
 import { type TrafficWindow, windowOf } from './window.ts';
 
 interface Options {
@@ -12,8 +12,8 @@ interface Options {
    * Measures a server now, for a second or two, and calls `onAnswer` once it has answered. Null instead of a promise:
    * that server must not be asked.
    */
-  measure(server: Planned, onAnswer: () => void): Promise<Traffic | null> | null;
-  isReplica(server: Planned): boolean;
+  measure(server: PlannedServer, onAnswer: () => void): Promise<Traffic | null> | null;
+  isReplica(server: PlannedServer): boolean;
   /** A measurement has ended, so a message that waited for it can go out. */
   onMeasured(): void;
 }
@@ -73,7 +73,7 @@ export class TrafficRecorder {
   /** Who is behind a fault of these servers. The first call measures them, and `isWaiting` until that is done. */
   who(
     cause: string | null,
-    all: readonly Planned[],
+    all: readonly PlannedServer[],
     since = this.#options.clock.now(),
   ): { who: string | null; isWaiting: boolean } {
     if (cause === 'process/unresponsive') return this.#whoBlocks(all, since);
@@ -94,12 +94,12 @@ export class TrafficRecorder {
   }
 
   /** A server has stopped answering in time. If it is only busy, a patient measurement shows with what. */
-  measureLate(server: Planned): void {
+  measureLate(server: PlannedServer): void {
     this.#measure(server, 'time', blockedMs);
   }
 
   /** Only a server that answers slowly is waited for: the page about a frozen one goes out at once. */
-  #whoBlocks(servers: readonly Planned[], since: number): { who: string | null; isWaiting: boolean } {
+  #whoBlocks(servers: readonly PlannedServer[], since: number): { who: string | null; isWaiting: boolean } {
     const recent = servers.map(({ subject }) => this.#of(subject.instance));
     const [who = null] = recent
       .flatMap(({ last }) => last)
@@ -111,7 +111,7 @@ export class TrafficRecorder {
     return { who, isWaiting: who === null && isComing };
   }
 
-  #measure(server: Planned, resource: Resource, everyMs: number): void {
+  #measure(server: PlannedServer, resource: Resource, everyMs: number): void {
     const { clock, measure, onMeasured } = this.#options;
     const { instance } = server.subject;
     const recent = this.#of(instance);

@@ -36,12 +36,12 @@ export interface TrafficWindow {
 }
 
 const maxLines = 20;
-const longestName = 100;
+const maxNameLength = 100;
 
 /** Names come from clients, and may be of any length. */
 export const shortName = (name: string): string => {
   const shown = clean(name);
-  return (shown.length > longestName ? `${shown.slice(0, longestName - 1)}…` : shown).toWellFormed();
+  return (shown.length > maxNameLength ? `${shown.slice(0, maxNameLength - 1)}…` : shown).toWellFormed();
 };
 
 const rounded = (value: number | null): number | null => (value === null ? null : Math.round(value));

@@ -2,8 +2,8 @@ import { jsonText } from '../../../common/json-text.ts';
 import { dayAndTime } from '../../../common/local-time.ts';
 import { clean, shownOn } from '../../../common/text/layout.ts';
 import { incidentProcedure, recordDeed } from '../../../watch/commands/procedure.ts';
+import type { PersonAction } from '../../../watch/procedure/actions.ts';
 import type { ProcedureDocument } from '../../../watch/procedure/contract.ts';
-import type { Deed } from '../../../watch/procedure/said.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import type { options as known, progressOptions } from './options.ts';
 
@@ -17,7 +17,7 @@ export async function runProcedure(
   return { status: 0, stdout: options.json ? jsonText(document) : shownOn(world.stdout, textOf(document)) };
 }
 
-export async function runDeed(id: string, deed: Deed['do'], text: string | null, options: Given, world: World) {
+export async function runDeed(id: string, deed: PersonAction['do'], text: string | null, options: Given, world: World) {
   const { project, status = null, next = null, blockers = null, eta = null, as: by } = options;
   const document = await recordDeed({ project, id, do: deed, text, status, next, blockers, eta, by }, world);
   return { status: 0, stdout: options.json ? jsonText(document) : 'Recorded.\n' } satisfies Outcome;

@@ -10,8 +10,8 @@ import { type CauseCode, catalogue } from '../catalogue.ts';
 import type { CauseFinding, ProjectView } from '../define.ts';
 import { type Action, composeUp, fix, run } from '../fixes/steps.ts';
 import { stopsApplications } from '../symptoms.ts';
+import { logOf } from './health-checks.ts';
 import { isFailure, loggedErrors } from './logged-errors.ts';
-import { logOf } from './looks.ts';
 import { appFindings } from './watched/index.ts';
 
 const codes: Readonly<Record<Exclude<AppContainerState, 'running'>, CauseCode>> = {

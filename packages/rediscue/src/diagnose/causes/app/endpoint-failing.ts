@@ -17,7 +17,7 @@ import {
   namesRedis,
   stateOf,
   usedEndpoints,
-} from './looks.ts';
+} from './health-checks.ts';
 
 const states: Readonly<Partial<Record<AppLook['state'], string>>> = {
   refused: 'refuses the connection: nothing runs there',

@@ -9,6 +9,7 @@ import { type CloudService, concerning, isOnThisMachine, targetsFor } from '../c
 import { placeText } from '../declared/places.ts';
 import type { CauseFinding, ProjectView } from '../define.ts';
 import { change, fix, run } from '../fixes/index.ts';
+import { eventText } from './health-checks.ts';
 import {
   explainingCodes,
   isFailure,
@@ -20,7 +21,6 @@ import {
   severityOf,
 } from './logged-errors.ts';
 import { difference, isClientDefault, likelyOf, lostSettings, sentences } from './logged-words.ts';
-import { eventText } from './looks.ts';
 
 /** An error in the log of an app at a platform. It is compared with the service's variables, not with local files. */
 export interface HostedError extends LoggedError {

@@ -5,6 +5,7 @@ import { type CauseFinding, defineCause } from '../define.ts';
 import { type Action, change, fix, run } from '../fixes/index.ts';
 import { hasNoReadyPod } from '../live/index.ts';
 import { event, withLog } from './example-looks.ts';
+import { eventPlaces, eventText, follow, lineText, stateOf, usedEndpoints } from './health-checks.ts';
 import { hostedErrors, hostedFinding } from './hosted-errors.ts';
 import {
   explainingCodes,
@@ -15,7 +16,6 @@ import {
   namesOf,
 } from './logged-errors.ts';
 import { difference, isClientDefault, likelyOf, pingText, sentences } from './logged-words.ts';
-import { eventPlaces, eventText, follow, lineText, stateOf, usedEndpoints } from './looks.ts';
 import { startedAt, startedTooEarly } from './started-too-early.ts';
 
 /** The codes that explain this very error. Another fault of the same server is another thing. */

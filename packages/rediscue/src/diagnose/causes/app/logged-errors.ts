@@ -9,7 +9,7 @@ import { problemsOf } from '../declared/places.ts';
 import type { EndpointView, ProjectView, Severity, TargetView } from '../define.ts';
 import { isConnected } from '../live/index.ts';
 import { refusedLogins, stopsApplications } from '../symptoms.ts';
-import { isGiven, isOld, logOf, mayBeOver, reportsRedisWorks, stateOf } from './looks.ts';
+import { isGiven, isOld, logOf, mayBeOver, reportsRedisWorks, stateOf } from './health-checks.ts';
 
 /** An error of Redis in a log that no later line ends, beside what was checked. */
 export interface LoggedError {

@@ -4,8 +4,8 @@ import { writtenName } from '../../../facts/source-name.ts';
 import { hostAndPort } from '../../../redis/errors/used-address.ts';
 import { placeText } from '../declared/places.ts';
 import type { TargetView } from '../define.ts';
+import { stateOf } from './health-checks.ts';
 import { isOfConnection, type LoggedError } from './logged-errors.ts';
-import { stateOf } from './looks.ts';
 
 export const sentences = (...all: readonly (string | null | undefined | false)[]): string =>
   all.filter(Boolean).join(' ');

@@ -2,7 +2,7 @@ import type { AppLook } from '../../../facts/index.ts';
 import { defineCause } from '../define.ts';
 import { edit, fix, run } from '../fixes/index.ts';
 import { look, withApp } from './example-looks.ts';
-import { answers, looksOf } from './looks.ts';
+import { answers, looksOf } from './health-checks.ts';
 
 const metrics = (over: Partial<AppLook> = {}) =>
   look({ name: 'METRICS_PORT', role: 'metrics', url: 'http://127.0.0.1:9464/metrics', ...over });

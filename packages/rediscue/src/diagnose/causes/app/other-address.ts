@@ -2,9 +2,9 @@ import { places, placeText } from '../declared/places.ts';
 import { type CauseFinding, defineCause, type FilePlace, type ProjectView, type TargetView } from '../define.ts';
 import { change } from '../fixes/index.ts';
 import { event, withLog } from './example-looks.ts';
+import { stateOf, usedEndpoints } from './health-checks.ts';
 import { isDefault, isFailure, type LoggedError, loggedErrors, wentToDefaultBroker } from './logged-errors.ts';
 import { addressOf, isClientDefault, likelyOf, lostSettings, pingText, sentences, settingOf } from './logged-words.ts';
-import { stateOf, usedEndpoints } from './looks.ts';
 
 const isSetAt = (target: TargetView, { file, line }: FilePlace): boolean =>
   places(target).some((place) => place.file === file && place.line === line);

@@ -2,7 +2,17 @@ import { numberText } from '../../../common/number-text.ts';
 import { defineCause, type EndpointView } from '../define.ts';
 import { call, fix, through } from '../fixes/index.ts';
 import { event, refused, withApp } from './example-looks.ts';
-import { answers, eventPlaces, eventText, isGiven, isOld, logOf, looksOf, mayBeOver, stateOf } from './looks.ts';
+import {
+  answers,
+  eventPlaces,
+  eventText,
+  isGiven,
+  isOld,
+  logOf,
+  looksOf,
+  mayBeOver,
+  stateOf,
+} from './health-checks.ts';
 
 const exhausted = event({
   kind: 'pool-exhausted',

@@ -3,7 +3,7 @@ import { defineCause, type TargetView } from '../define.ts';
 import { fix } from '../fixes/index.ts';
 import { quoted } from '../live/index.ts';
 import { health, look, refused, withApp } from './example-looks.ts';
-import { looksOf, namesRedis, stateOf, usedEndpoints } from './looks.ts';
+import { looksOf, namesRedis, stateOf, usedEndpoints } from './health-checks.ts';
 
 const isHealthy = ({ state, status }: AppLook): boolean =>
   state === 'answered' && status !== null && status >= 200 && status < 300;

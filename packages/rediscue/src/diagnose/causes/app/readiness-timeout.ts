@@ -13,7 +13,7 @@ import {
   mayBeOver,
   stateOf,
   usedEndpoints,
-} from './looks.ts';
+} from './health-checks.ts';
 
 const gaveUp = event({
   kind: 'readiness-timeout',

@@ -5,8 +5,8 @@ import { container as containerOf, containers } from '../example-parts.ts';
 import { change, fix, run } from '../fixes/index.ts';
 import { serverContainer } from '../live/index.ts';
 import { event as eventOf, withLog } from './example-looks.ts';
+import { stateOf } from './health-checks.ts';
 import { isOfConnection, type LoggedError } from './logged-errors.ts';
-import { stateOf } from './looks.ts';
 
 /** Containers that are started together are this close, also if an image has to be pulled. */
 const togetherMs = 120_000;

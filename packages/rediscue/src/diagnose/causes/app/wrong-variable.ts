@@ -11,8 +11,8 @@ import {
 } from '../define.ts';
 import { type Action, change, edit, fix } from '../fixes/index.ts';
 import { connectFailure } from '../live/index.ts';
+import { stateOf } from './health-checks.ts';
 import { ignoredOptions } from './ignored-options.ts';
-import { stateOf } from './looks.ts';
 import { examples } from './wrong-variable-examples.ts';
 
 type Consumer = TargetView['consumers'][number];

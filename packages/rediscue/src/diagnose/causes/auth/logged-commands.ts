@@ -1,5 +1,5 @@
 import type { AppLogEvent } from '../../../facts/index.ts';
-import { eventText, isOld } from '../app/looks.ts';
+import { eventText, isOld } from '../app/health-checks.ts';
 import type { CauseFinding, EndpointView } from '../define.ts';
 import { edit, fix, keepingData } from '../fixes/index.ts';
 import { hurt } from '../live/index.ts';

@@ -2,7 +2,7 @@ import type { CloudFact } from '../../../facts/index.ts';
 import { unconnected } from '../example-parts.ts';
 import type { ExampleFacts } from '../examples.ts';
 
-type One<K extends keyof CloudFact> = CloudFact[K][number];
+type CloudEntry<K extends keyof CloudFact> = CloudFact[K][number];
 
 /**
  * A Memorystore instance and a Cloud Run service, as providers describe them. The examples of the family cloud share
@@ -41,7 +41,7 @@ export const beside = (over: Partial<CloudFact>): ExampleFacts => ({
   machine: { cloud: cloud(over) },
 });
 
-export const cloudInstance = (over: Partial<One<'instances'>> = {}): One<'instances'> => ({
+export const cloudInstance = (over: Partial<CloudEntry<'instances'>> = {}): CloudEntry<'instances'> => ({
   provider: 'google',
   product: 'Memorystore for Redis',
   name: 'cache',
@@ -72,7 +72,7 @@ export const cloudInstance = (over: Partial<One<'instances'>> = {}): One<'instan
 });
 
 /** A database at Upstash, which everybody can reach. */
-export const upstashDatabase = (over: Partial<One<'instances'>> = {}): One<'instances'> =>
+export const upstashDatabase = (over: Partial<CloudEntry<'instances'>> = {}): CloudEntry<'instances'> =>
   cloudInstance({
     provider: 'upstash',
     product: 'Upstash',
@@ -89,8 +89,8 @@ export const upstashDatabase = (over: Partial<One<'instances'>> = {}): One<'inst
   });
 
 export const cloudVariable = (
-  over: Partial<One<'services'>['variables'][number]> = {},
-): One<'services'>['variables'][number] => ({
+  over: Partial<CloudEntry<'services'>['variables'][number]> = {},
+): CloudEntry<'services'>['variables'][number] => ({
   name: 'REDIS_HOST',
   host: '10.0.0.3',
   port: null,
@@ -106,7 +106,7 @@ export const cloudVariable = (
 export const fromStore = (name = 'redis-password', version: string | null = 'latest') =>
   cloudVariable({ name: 'REDIS_PASSWORD', host: null, secret: { name, version, key: null, isParameter: false } });
 
-export const cloudService = (over: Partial<One<'services'>> = {}): One<'services'> => ({
+export const cloudService = (over: Partial<CloudEntry<'services'>> = {}): CloudEntry<'services'> => ({
   provider: 'google',
   product: 'Cloud Run service',
   name: 'api',
@@ -133,7 +133,7 @@ export const cloudService = (over: Partial<One<'services'>> = {}): One<'services
   ...over,
 });
 
-export const cloudConnector = (over: Partial<One<'connectors'>> = {}): One<'connectors'> => ({
+export const cloudConnector = (over: Partial<CloudEntry<'connectors'>> = {}): CloudEntry<'connectors'> => ({
   provider: 'google',
   name: 'vpc',
   project: 'shop',
@@ -146,7 +146,7 @@ export const cloudConnector = (over: Partial<One<'connectors'>> = {}): One<'conn
   ...over,
 });
 
-export const cloudFirewall = (over: Partial<One<'firewalls'>> = {}): One<'firewalls'> => ({
+export const cloudFirewall = (over: Partial<CloudEntry<'firewalls'>> = {}): CloudEntry<'firewalls'> => ({
   provider: 'aws',
   id: 'sg-cache',
   name: null,
@@ -158,7 +158,7 @@ export const cloudFirewall = (over: Partial<One<'firewalls'>> = {}): One<'firewa
   ...over,
 });
 
-export const cloudSecret = (over: Partial<One<'secrets'>> = {}): One<'secrets'> => ({
+export const cloudSecret = (over: Partial<CloudEntry<'secrets'>> = {}): CloudEntry<'secrets'> => ({
   provider: 'google',
   name: 'redis-password',
   project: 'shop',
@@ -174,7 +174,7 @@ export const cloudSecret = (over: Partial<One<'secrets'>> = {}): One<'secrets'> 
   ...over,
 });
 
-export const cloudRefusal = (over: Partial<One<'refusals'>> = {}): One<'refusals'> => ({
+export const cloudRefusal = (over: Partial<CloudEntry<'refusals'>> = {}): CloudEntry<'refusals'> => ({
   is: 'not-found',
   provider: 'google',
   kind: 'instance',
@@ -193,7 +193,7 @@ export const cloudRefusal = (over: Partial<One<'refusals'>> = {}): One<'refusals
 });
 
 /** The Redis of a Railway project, and an app beside it. */
-export const railwayInstance = (over: Partial<One<'instances'>> = {}): One<'instances'> =>
+export const railwayInstance = (over: Partial<CloudEntry<'instances'>> = {}): CloudEntry<'instances'> =>
   cloudInstance({
     ...{ provider: 'railway', product: 'Railway service', name: 'Redis', id: 'c0ffee', project: null },
     ...{ region: 'production', status: 'SUCCESS', network: null, keepsData: true },
@@ -201,7 +201,7 @@ export const railwayInstance = (over: Partial<One<'instances'>> = {}): One<'inst
     ...over,
   });
 
-export const railwayService = (over: Partial<One<'services'>> = {}): One<'services'> =>
+export const railwayService = (over: Partial<CloudEntry<'services'>> = {}): CloudEntry<'services'> =>
   cloudService({
     ...{ provider: 'railway', product: 'Railway service', name: 'web', project: null, region: 'production' },
     ...{
@@ -216,7 +216,7 @@ export const railwayService = (over: Partial<One<'services'>> = {}): One<'servic
     ...over,
   });
 
-export const railwayListing: One<'listings'> = {
+export const railwayListing: CloudEntry<'listings'> = {
   ...{ provider: 'railway', kind: 'instance', project: null, region: 'production' },
   place,
 };

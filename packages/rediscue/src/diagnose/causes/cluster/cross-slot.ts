@@ -1,7 +1,7 @@
 import { numberText } from '../../../common/number-text.ts';
 import type { ObjectOf } from '../../../facts/index.ts';
 import { event } from '../app/example-looks.ts';
-import { eventPlaces, eventText } from '../app/looks.ts';
+import { eventPlaces, eventText } from '../app/health-checks.ts';
 import { placeText } from '../declared/places.ts';
 import { listed } from '../declared/server.ts';
 import { type CauseFinding, defineCause, type EndpointView } from '../define.ts';

@@ -1,5 +1,5 @@
 // A container reads its variables once. A Secret that changes later doesn't reach it.
-import { logOf } from '../app/looks.ts';
+import { logOf } from '../app/health-checks.ts';
 import { type CauseFinding, cite, type EndpointView } from '../define.ts';
 import { fix, keepingData, kubectlStep, losingData, restartPods } from '../fixes/index.ts';
 import {

@@ -1,6 +1,6 @@
 import { addressText } from '../../../common/address.ts';
 import { isEveryAddress, isOwnMachine } from '../../../common/own-machine.ts';
-import { lineText, logOf } from '../app/looks.ts';
+import { lineText, logOf } from '../app/health-checks.ts';
 import type { DeclaredConnection } from '../declared/connections.ts';
 import { about, inConnections, programs } from '../declared/faults.ts';
 import { declarationsOf, isSetting, placeOf, sourceText } from '../declared/places.ts';

@@ -87,16 +87,16 @@ async function lookUp(context: CloudContext, listener: Listener): Promise<void> 
   if (isWhole) listener.report({ asked: 'GET /subscriptions of Redis Cloud', says: facts });
 }
 
-type Ask = (path: string) => Promise<unknown>;
+type ApiGet = (path: string) => Promise<unknown>;
 
-async function subscriptionsIn(kind: 'subscriptions' | 'fixed/subscriptions', ask: Ask): Promise<Subscription[]> {
+async function subscriptionsIn(kind: 'subscriptions' | 'fixed/subscriptions', ask: ApiGet): Promise<Subscription[]> {
   const answer = await ask(kind);
   if (!isObject(answer) || !Array.isArray(answer.subscriptions))
     throw new TypeError('its answer is no list of subscriptions');
   return list(answer, 'subscriptions').map((document) => ({ path: `${kind}/${number(document, 'id')}`, document }));
 }
 
-async function databasesIn({ path, document }: Subscription, ask: Ask): Promise<Json[]> {
+async function databasesIn({ path, document }: Subscription, ask: ApiGet): Promise<Json[]> {
   const databases: Json[] = [];
   // Only Pro subscriptions say how many they have.
   const total = number(document, 'numberOfDatabases');

@@ -42,10 +42,10 @@ async function lookUp(context: CloudContext, listener: Listener): Promise<void> 
   await Promise.all(used.map(({ database }) => lookCloser(database, ask, listener)));
 }
 
-type Ask = (path: string) => Promise<unknown>;
+type ApiGet = (path: string) => Promise<unknown>;
 
 const askWith =
-  ({ email, key }: Login, context: CloudContext): Ask =>
+  ({ email, key }: Login, context: CloudContext): ApiGet =>
   (path) =>
     call(apiOf(context) + path, {
       headers: { authorization: `Basic ${Buffer.from(`${email}:${key}`).toString('base64')}` },
@@ -53,7 +53,7 @@ const askWith =
     });
 
 /** The list leaves out who may connect, and how much of the plan is used. */
-async function lookCloser(listed: Json, ask: Ask, listener: Listener): Promise<void> {
+async function lookCloser(listed: Json, ask: ApiGet, listener: Listener): Promise<void> {
   const id = encodeURIComponent(String(listed.database_id));
   try {
     const [database, stats] = await Promise.all([

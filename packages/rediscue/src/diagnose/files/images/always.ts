@@ -1,4 +1,4 @@
-import type { KnownImage } from './known.ts';
+import type { KnownImage } from './known-image.ts';
 
 /** Images whose program uses a Redis whatever its variables say, or none that variables name. */
 export const always: readonly KnownImage[] = [

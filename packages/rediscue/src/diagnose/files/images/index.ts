@@ -5,7 +5,7 @@ import type { PlacedValue, Use, Variable } from '../reading.ts';
 import { meansOf } from '../settings/meaning.ts';
 import { partsOfName, type Setting } from '../settings/name-parts.ts';
 import { always } from './always.ts';
-import type { KnownImage } from './known.ts';
+import type { KnownImage } from './known-image.ts';
 import { optional } from './optional.ts';
 
 export const knownImages: readonly KnownImage[] = [...always, ...optional];

@@ -1,4 +1,4 @@
-import type { KnownImage } from './known.ts';
+import type { KnownImage } from './known-image.ts';
 
 const yes = /^(1|true|yes|on)$/i;
 const redis = /^redis$/i;

@@ -60,7 +60,7 @@ export const probeElsewhere: HostProbe = async (endpoint, target, reached, conte
   context.record('elsewhere', endpoint.subject, name, { candidates, unknown }, tick);
 };
 
-interface Listening {
+interface ListeningPort {
   port: number;
   pid: number | null;
 }
@@ -72,7 +72,7 @@ const isSentinel = (pid: number | null): boolean =>
  * Ports of this machine where the project's files publish a server. The container engine holds them, under another
  * program name.
  */
-const publishedInFiles = (context: ProbeContext): Listening[] =>
+const publishedInFiles = (context: ProbeContext): ListeningPort[] =>
   context.facts.flatMap(({ probe, subject }) => {
     const program = probe === 'program' ? context.get('program', subject, null) : undefined;
     if (program?.kind !== 'redis' || program.variant !== null) return [];
@@ -83,7 +83,7 @@ const publishedInFiles = (context: ProbeContext): Listening[] =>
  * Order: ports that other targets declare, servers that run in the project's folder, and then the nearest number,
  * because most wrong ports are typing errors.
  */
-function likeliest(servers: readonly Listening[], wanted: number, context: ProbeContext): number[] {
+function likeliest(servers: readonly ListeningPort[], wanted: number, context: ProbeContext): number[] {
   const declared = new Set(
     context.facts
       .filter(({ probe }) => probe === 'target')
@@ -91,7 +91,7 @@ function likeliest(servers: readonly Listening[], wanted: number, context: Probe
         ({ subject, target }) => context.get('target', subject, target)?.addresses.map(({ port }) => port) ?? [],
       ),
   );
-  const rank = ({ port, pid }: Listening): number => {
+  const rank = ({ port, pid }: ListeningPort): number => {
     if (declared.has(port)) return 0;
     const folder = pid === null ? null : linkOf(procPath(pid, 'cwd'));
     return folder !== null && isInProject(`${folder}/.`, context.options.project) ? 1 : 2;

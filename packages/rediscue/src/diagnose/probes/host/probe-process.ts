@@ -8,7 +8,7 @@ import type { MatchedProcess } from './find-server.ts';
 import { describeProcess } from './process-fact.ts';
 
 const ranShare = 0.02;
-const longestWindowMs = 1_500;
+const maxWindowMs = 1_500;
 const stepMs = 100;
 
 export interface ProcessProbe {
@@ -83,7 +83,7 @@ async function overWindow(pid: number, subject: string, target: string, context:
   // On a busy machine, even a server that works all the time may get no turn in a short window.
   const isReady = () => statOf(pid)?.state === 'R';
   const hasRun = () => (share(before.mainMs, cpuTime(pid).mainMs, context.clock.tick() - startTick) ?? 1) >= ranShare;
-  const hasTime = () => context.clock.tick() - startTick < longestWindowMs && context.remaining() > stepMs;
+  const hasTime = () => context.clock.tick() - startTick < maxWindowMs && context.remaining() > stepMs;
   while (!context.signal.aborted && hasTime() && isReady() && !hasRun())
     await sleep(stepMs, undefined, { signal: context.signal }).catch(() => undefined);
   const after = cpuTime(pid);

@@ -11,12 +11,12 @@ import { type LogEvent, recognise, withoutLastStart } from '../host/log/recognis
 import { selectEvents } from '../host/log/select.ts';
 import type { HostProbe, ReachedServer } from '../interface.ts';
 import { haveImage } from './app-containers.ts';
+import { isMeant, mayBelongTo, namesakesOf } from './container-names.ts';
 import type { Engine, ListedContainer } from './engine.ts';
 import { EngineUnavailable, getLogs } from './engine-api.ts';
 import { engineLimit, enginesFor } from './engines.ts';
 import type { InspectedContainer } from './inspect.ts';
 import { neighboursOf } from './neighbours.ts';
-import { isMeant, mayBelongTo, namesakesOf } from './own.ts';
 import { type EndpointView, partOf, tiesOf } from './tie.ts';
 
 type Entry = FactData<'containers'>['containers'][number];

@@ -8,9 +8,9 @@ import { isEveryAddress } from '../../../common/own-machine.ts';
 import { isFrom } from '../../../redis/target/compose-origin.ts';
 import type { DeclaredServer, Endpoint } from '../../../redis/target/index.ts';
 import type { ProbeContext } from '../context.ts';
+import { isMeant, namesOf } from './container-names.ts';
 import { engineLimit, enginesFor } from './engines.ts';
 import type { InspectedContainer } from './inspect.ts';
-import { isMeant, namesOf } from './own.ts';
 
 /** Port of this machine where the files publish a server. */
 export interface PublishedAddress {

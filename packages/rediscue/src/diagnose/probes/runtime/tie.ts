@@ -2,8 +2,8 @@ import { isRedisTool, repositoryOf } from '../../../common/image-name.ts';
 import { isEveryAddress, isLoopback, isOwnMachine } from '../../../common/own-machine.ts';
 import type { FactData } from '../../../facts/index.ts';
 import { type Endpoint, reachedPort, type Target } from '../../../redis/target/types.ts';
+import { namesOf } from './container-names.ts';
 import type { InspectedContainer } from './inspect.ts';
-import { namesOf } from './own.ts';
 
 type Entry = FactData<'containers'>['containers'][number];
 

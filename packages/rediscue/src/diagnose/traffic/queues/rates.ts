@@ -82,11 +82,11 @@ export function withEarlierReading(now: Queues, earlier: KnownQueues | undefined
     if (same?.workers !== 0 || queue.workers !== 0 || same.waiting === null || queue.waiting === null) return queue;
     // The oldest job has aged by the time between the readings, unless somebody has taken it.
     const agedMs = (queue.oldestMs ?? 0) - (same.oldestMs ?? Number.POSITIVE_INFINITY);
-    if (agedMs <= 0 || agedMs < windowMs - longestDiagnosisMs) return queue;
+    if (agedMs <= 0 || agedMs < windowMs - maxDiagnosisMs) return queue;
     return { ...queue, growthPerSecond: ((queue.waiting - same.waiting) * 1000) / agedMs };
   });
   return queues.some((queue, index) => queue !== now.queues[index]) ? { ...now, queues, windowMs } : now;
 }
 
 /** The earlier reading was made some time after its diagnosis began. */
-const longestDiagnosisMs = 10_000;
+const maxDiagnosisMs = 10_000;

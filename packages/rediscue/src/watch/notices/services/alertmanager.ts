@@ -10,9 +10,9 @@ const repeatMs = 60_000;
 const livesMs = 5 * repeatMs;
 
 /** Alertmanager has no limit for them, but what it sends them to has. */
-const longest = 2_000;
+const maxTextBytes = 2_000;
 
-const text = (value: string | null): string => cut(plain(value ?? ''), longest, bytes);
+const text = (value: string | null): string => cut(plain(value ?? ''), maxTextBytes, bytes);
 const filled = (values: Record<string, string>): Record<string, string> =>
   Object.fromEntries(Object.entries(values).filter(([, value]) => value !== ''));
 
@@ -55,7 +55,7 @@ export default defineService({
       labels,
       annotations: filled({
         summary: title,
-        description: cut(points.map(line).join('\n'), 4 * longest, bytes),
+        description: cut(points.map(line).join('\n'), 4 * maxTextBytes, bytes),
         next: text(next),
         cause: text(cause),
         limit: text(limit),

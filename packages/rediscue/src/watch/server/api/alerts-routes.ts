@@ -1,6 +1,6 @@
 import { dayMs, minuteMs, parseDuration } from '../../../common/duration.ts';
 import { RediscueError } from '../../../common/errors.ts';
-import { alertsOf, type Known } from '../../alerts/document.ts';
+import { type AlertsInput, alertsOf } from '../../alerts/document.ts';
 import type { Channel } from '../../notices/channels.ts';
 import { resolveTestAlert, sendTestAlert } from '../../notices/test-alert.ts';
 import { currentPauses, writePause } from '../../pauses/files.ts';
@@ -13,7 +13,9 @@ import type { Route } from '../route.ts';
 import { Fields } from './fields.ts';
 import type { Watching } from './watching.ts';
 
-interface Given extends Pick<Watching, 'agent'>, Pick<Known, 'quietHours' | 'silences' | 'hasAutomaticRuns'> {
+interface AlertsRoutesOptions
+  extends Pick<Watching, 'agent'>,
+    Pick<AlertsInput, 'quietHours' | 'silences' | 'hasAutomaticRuns'> {
   store: Pick<Store, 'entries' | 'incidents'>;
   /** The agent's folder: pauses and silences are files there, whoever makes them. */
   home: string;
@@ -26,7 +28,15 @@ interface Given extends Pick<Watching, 'agent'>, Pick<Known, 'quietHours' | 'sil
 const by = 'the dashboard';
 
 /** Who gets which alerts; silences, pauses and test messages. Each does what the command of the same name does. */
-export function alertsRoutes({ agent, store, home, status, channels, silences, ...settings }: Given): Route[] {
+export function alertsRoutes({
+  agent,
+  store,
+  home,
+  status,
+  channels,
+  silences,
+  ...settings
+}: AlertsRoutesOptions): Route[] {
   const groups = () => [...agent.members].map(({ planned }) => planned.subject.group);
   const document = async () => {
     const now = Date.now();

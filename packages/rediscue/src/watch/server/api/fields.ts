@@ -1,8 +1,8 @@
 import { isObject } from '../../../common/json.ts';
 import { problems } from '../problems.ts';
 
-const longest = 2_000;
-const most = 50;
+const maxTextLength = 2_000;
+const maxEntries = 50;
 
 /**
  * The content of a request: an object with texts. Each is checked when it is read. Throws a problem that says what
@@ -41,7 +41,7 @@ export class Fields {
   /** Texts by name; what is empty is left out. */
   texts(name: string): Record<string, string> {
     const given = this.#given[name] ?? {};
-    if (!isObject(given) || Object.keys(given).length > most)
+    if (!isObject(given) || Object.keys(given).length > maxEntries)
       throw problems.badContent(`${name} has to be an object with texts.`);
     const all = Object.entries(given).map(([key, value]) => [textIn(key, name), textIn(value, `${name}.${key}`)]);
     return Object.fromEntries(all.filter(([, text]) => text !== ''));
@@ -50,6 +50,6 @@ export class Fields {
 
 /** Programs take no text with a NUL in it. */
 function textIn(given: unknown, name: string): string {
-  if (typeof given === 'string' && given.length <= longest && !given.includes('\0')) return given;
-  throw problems.badContent(`${name} has to be a text of at most ${longest} characters.`);
+  if (typeof given === 'string' && given.length <= maxTextLength && !given.includes('\0')) return given;
+  throw problems.badContent(`${name} has to be a text of at most ${maxTextLength} characters.`);
 }

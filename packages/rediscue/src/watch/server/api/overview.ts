@@ -1,10 +1,10 @@
 import { hostname } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { dayMs } from '../../../common/duration.ts';
-import type { Due } from '../../overview/coming.ts';
 import type { Overview } from '../../overview/contract.ts';
-import { overviewOf, type Seen } from '../../overview/index.ts';
+import { type OverviewInput, overviewOf } from '../../overview/index.ts';
 import { startCommand } from '../../overview/start-command.ts';
+import type { Due } from '../../overview/upcoming.ts';
 import { serverDetails } from '../../servers/details.ts';
 import type { Watching } from './watching.ts';
 
@@ -19,7 +19,7 @@ const command =
     : 'systemctl status rediscue-watch';
 
 /** An answer that several may get: it is made again when it is older than `forMs`. */
-class Kept<T> {
+class CachedAnswer<T> {
   readonly #forMs: number;
   #at = Number.NEGATIVE_INFINITY;
   #answer: Promise<T> | null = null;
@@ -39,9 +39,9 @@ class Kept<T> {
 }
 
 const keptFor = () => ({
-  overview: new Kept<Overview>(900),
-  past: new Kept<Pick<Seen, 'events' | 'incidents'>>(3_000),
-  limits: new Kept<Due[]>(60_000),
+  overview: new CachedAnswer<Overview>(900),
+  past: new CachedAnswer<Pick<OverviewInput, 'events' | 'incidents'>>(3_000),
+  limits: new CachedAnswer<Due[]>(60_000),
 });
 /** One for each agent, however many people look at it. */
 const kept = new WeakMap<Watching['agent'], ReturnType<typeof keptFor>>();
@@ -65,7 +65,7 @@ export function latestOverview(watching: Watching): Promise<Overview> {
 /** Nobody waits for a forecast who wants to know what is wrong: it comes with a later answer. */
 const soon = (limits: Promise<Due[]>): Promise<Due[]> => Promise.race([limits, sleep(patienceMs, [], { ref: false })]);
 
-async function pastOf({ agent, store }: Watching, now: number): Promise<Pick<Seen, 'events' | 'incidents'>> {
+async function pastOf({ agent, store }: Watching, now: number): Promise<Pick<OverviewInput, 'events' | 'incidents'>> {
   const oldest = Math.min(now, ...agent.open.map(({ opened }) => opened));
   const [events, incidents] = await Promise.all([
     store.events({ from: oldest - dayMs, to: now, limit: 500 }),

@@ -7,7 +7,7 @@ import { Fields } from './fields.ts';
 import { findIncident } from './incidents.ts';
 import type { Watching } from './watching.ts';
 
-interface Given {
+interface ProcedureRoutesOptions {
   watching: Watching;
   desk: ProcedureDesk;
 }
@@ -16,7 +16,7 @@ const known = ['do', 'text', 'status', 'next', 'blockers', 'eta', 'who'] as cons
 const does: typeof deeds = ['progress', 'owner', 'commander', 'priority', 'sign-off'];
 
 /** The full procedure, and what people say about it: the same as `rediscue incidents`. */
-export function procedureRoutes({ watching, desk }: Given): Route[] {
+export function procedureRoutes({ watching, desk }: ProcedureRoutesOptions): Route[] {
   const path = '/api/v1/incidents/:id/procedure';
   const existing = async (id: string | undefined) => {
     const incident = await findIncident(watching, id);

@@ -13,7 +13,7 @@ import { Fields } from './fields.ts';
 import { findIncident } from './incidents.ts';
 import type { Watching } from './watching.ts';
 
-interface Given {
+interface ReportRoutesOptions {
   watching: Watching;
   /** The agent's folder: what people report is a file there, whoever does it. */
   home: string;
@@ -28,7 +28,7 @@ const slackMs = 300_000;
 const known = ['kind', 'what', 'who', 'at', 'duration', 'result', 'commit', 'run', 'group', 'incident'] as const;
 
 /** What people report and tick, and the reports. Each does what the command of the same name does. */
-export function reportRoutes({ watching, home, desk }: Given): Route[] {
+export function reportRoutes({ watching, home, desk }: ReportRoutesOptions): Route[] {
   const existing = async (id: string) => {
     const incident = await findIncident(watching, id);
     if (incident === null) throw problems.unknownIncident();

@@ -11,7 +11,7 @@ import type { Query } from './query.ts';
 import { serverTraffic } from './traffic.ts';
 import type { Watching } from './watching.ts';
 
-const mostGroups = 12;
+const maxGroups = 12;
 const probedDays = new WeakMap<Watching['store'], ProbedDays>();
 
 /** The numbers of the first page. */
@@ -29,7 +29,7 @@ export async function summaryOf(watching: Watching, query: Query, now: number): 
     const availability = availabilityOf(group.name, await days.of(group.name, now, offsetMs), incidents, now);
     return groupSummary(group, members.get(group.name) ?? [], rates, availability);
   };
-  const listed = await Promise.all(groups.slice(0, mostGroups).map(summarize));
+  const listed = await Promise.all(groups.slice(0, maxGroups).map(summarize));
 
   const primaries = primariesOf((chosen && members.get(chosen.name)) ?? [])
     .map(({ planned }) => planned.subject.instance)

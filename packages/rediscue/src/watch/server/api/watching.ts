@@ -1,7 +1,7 @@
 import type { Agent } from '../../agent/agent.ts';
 import type { LogStatus } from '../../logs/index.ts';
 import type { ChannelStatus } from '../../notices/queue.ts';
-import type { Due } from '../../overview/coming.ts';
+import type { Due } from '../../overview/upcoming.ts';
 import type { Pause } from '../../pauses/files.ts';
 import type { Store } from '../../store/index.ts';
 

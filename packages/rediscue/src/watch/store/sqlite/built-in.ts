@@ -1,4 +1,4 @@
-import { type Connection, type Database, Prepared } from './database.ts';
+import { type Connection, type Database, PreparedDatabase } from './database.ts';
 
 export function open(file: string): Database {
   const { DatabaseSync } = process.getBuiltinModule('node:sqlite') as typeof import('node:sqlite');
@@ -16,5 +16,5 @@ export function open(file: string): Database {
     close: () => database.close(),
   };
   connection.exec('PRAGMA busy_timeout = 5000');
-  return new Prepared(connection);
+  return new PreparedDatabase(connection);
 }

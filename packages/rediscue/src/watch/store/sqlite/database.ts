@@ -25,7 +25,7 @@ export interface Connection {
 }
 
 /** Each statement is compiled once: the store has a few dozen, and runs some of them thousands of times a minute. */
-export class Prepared implements Database {
+export class PreparedDatabase implements Database {
   readonly #connection: Connection;
   readonly #statements = new Map<string, Statement>();
 

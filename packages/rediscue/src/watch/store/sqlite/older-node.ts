@@ -1,7 +1,7 @@
 import { rmdirSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import sqlite from 'node-sqlite3-wasm';
-import { type Connection, type Database, Prepared, type Value } from './database.ts';
+import { type Connection, type Database, PreparedDatabase, type Value } from './database.ts';
 import { failureOf } from './failure.ts';
 
 const waitMs = 5000;
@@ -34,7 +34,7 @@ export function open(file: string, mayFree: () => boolean): Database {
   const connection: Connection = {
     exec: (sql) => patiently(() => database.exec(sql)),
     prepare: (sql) => {
-      const statement = new Renewed(database, sql);
+      const statement = new RenewedStatement(database, sql);
       return {
         run: (values) => void patiently(() => statement.use((each) => each.run(values.map(whole)))),
         all: (values) => patiently(() => statement.use((each) => each.all(values.map(whole)))),
@@ -43,7 +43,7 @@ export function open(file: string, mayFree: () => boolean): Database {
     },
     close: () => database.close(),
   };
-  return new Prepared(connection);
+  return new PreparedDatabase(connection);
 }
 
 /**
@@ -66,7 +66,7 @@ function undoingHalfWritten<T>(lock: string, work: () => T): T {
 }
 
 /** This engine refuses to run a statement again that has failed once, if only because the file was locked. */
-class Renewed {
+class RenewedStatement {
   readonly #database: sqlite.Database;
   readonly #sql: string;
   #statement: sqlite.Statement | null = null;

@@ -4,8 +4,8 @@ import { gotGoodReply, hostFault, hostOf, isAtDefault } from '../../../../facts/
 import { placeOf, placeText } from '../../declared/places.ts';
 import type { FilePlace, TargetView } from '../../define.ts';
 import { type Action, change } from '../../fixes/index.ts';
+import { stateOf } from '../health-checks.ts';
 import { addressOf, lostSettings, sentences, settingOf } from '../logged-words.ts';
-import { stateOf } from '../looks.ts';
 import {
   type AppFinding,
   type Attempt,

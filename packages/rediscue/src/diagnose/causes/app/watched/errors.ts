@@ -6,9 +6,9 @@ import { type CauseCode, catalogue } from '../../catalogue.ts';
 import { placeText } from '../../declared/places.ts';
 import type { Severity } from '../../define.ts';
 import { change } from '../../fixes/index.ts';
+import { stateOf } from '../health-checks.ts';
 import { explainingCodes } from '../logged-errors.ts';
 import { sentences } from '../logged-words.ts';
-import { stateOf } from '../looks.ts';
 import { type AppFinding, type Attempt, about, addressPlaces, clientPlaces, clientText } from './attempts.ts';
 
 /** Rows of the table of errors, by the codes of OpenSSL and of the system. */

@@ -1,8 +1,8 @@
 import type { DeclaredPassword } from '../../../../facts/app-trace.ts';
 import { placeOf, placeText, problemsOf } from '../../declared/places.ts';
 import { change } from '../../fixes/index.ts';
+import { stateOf } from '../health-checks.ts';
 import { sentences, settingOf } from '../logged-words.ts';
-import { stateOf } from '../looks.ts';
 import { type AppFinding, type Attempt, about, clientPlaces, clientText, guessedClientText } from './attempts.ts';
 
 /** `REDIS_URL (.env:1)`, `app.ini:4`. */

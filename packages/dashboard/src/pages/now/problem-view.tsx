@@ -3,9 +3,9 @@ import type { Overview } from '../../../../rediscue/src/watch/overview/contract.
 import { Charts } from '../../charts/charts.tsx';
 import { shownAt } from '../../live/overview.ts';
 import { ask } from '../../live/source.ts';
+import { AgentText } from '../../parts/agent-text.tsx';
 import { type State, StateIcon, tones } from '../../parts/icon.tsx';
 import { Long } from '../../parts/long.tsx';
-import { Said } from '../../parts/said.tsx';
 import { duration } from '../../parts/time.ts';
 import { Chain } from './chain.tsx';
 import { Happened } from './happened.tsx';
@@ -52,7 +52,7 @@ function Acknowledge({ problem, id }: { problem: Overview['others'][number]; id:
 }
 
 /** Something is wrong: the sentence, the next step, and the proof. */
-export function Wrong({ seen, first }: { seen: Overview; first: Problem }) {
+export function ProblemView({ seen, first }: { seen: Overview; first: Problem }) {
   const chosen = useSummary(first.group);
   return (
     <main>
@@ -68,7 +68,7 @@ export function Wrong({ seen, first }: { seen: Overview; first: Problem }) {
             </Long>
             {seen.lead !== null && (
               <Long tag="p" class="lead" lines={3}>
-                <Said text={seen.lead} />
+                <AgentText text={seen.lead} />
               </Long>
             )}
             <div class="next">
@@ -78,7 +78,7 @@ export function Wrong({ seen, first }: { seen: Overview; first: Problem }) {
             {seen.waiting.length > 0 && <p class="dim notified">Waiting: {seen.waiting.join(', ')}</p>}
             {first.notified !== null && (
               <p class="dim notified">
-                <Said text={first.notified} />
+                <AgentText text={first.notified} />
               </p>
             )}
           </div>
@@ -111,7 +111,7 @@ export const Pauses = ({ pauses }: Pick<Overview, 'pauses'>) => (
     {pauses.map((text) => (
       <div key={text} class="panel paused">
         <Long tag="p" lines={3}>
-          <Said text={text} />
+          <AgentText text={text} />
         </Long>
       </div>
     ))}
@@ -155,7 +155,7 @@ const Others = ({ others }: Pick<Overview, 'others'>) => (
             {next !== null && (
               <Long lines={3}>
                 <small>
-                  <Said text={next.title} />
+                  <AgentText text={next.title} />
                   {next.commands.length === 1 && (
                     <>
                       : <code>{next.commands[0]}</code>
@@ -183,7 +183,7 @@ const AlsoChecked = ({ checked }: Pick<Overview, 'checked'>) => (
             <a href={pages[topic]}>{title}</a>
             <br />
             <small>
-              <Said text={says} />
+              <AgentText text={says} />
             </small>
           </p>
         </li>

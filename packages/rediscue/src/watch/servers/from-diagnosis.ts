@@ -8,7 +8,7 @@ import type { Agent } from '../agent/agent.ts';
 import type { Member } from '../agent/members.ts';
 import { type ClientGroup, clientName } from '../clients/group.ts';
 import type { ConnectedClient, ServerDetails } from './contract.ts';
-import { factOf } from './measured.ts';
+import { factOf } from './measurements.ts';
 
 const none = { at: null, missing: null, note: null, rows: [] };
 const notAsked = 'The last diagnosis has no answer from this server.';
@@ -52,7 +52,7 @@ function clientRow(all: readonly ClientGroup[], seenAt: (client: ClientGroup) =>
   };
 }
 
-const mostRows = 10;
+const maxRows = 10;
 
 /** Commands for which all others had to wait, the slowest first. */
 export function slowCommandsOf(evidence: readonly Evidence[], instance: string): ServerDetails['slow'] {
@@ -74,7 +74,7 @@ export function slowCommandsOf(evidence: readonly Evidence[], instance: string):
       instead: fasterAlternative(first.command),
     }));
   const limit = thresholdMicros === null ? null : `Only commands that took ${milliseconds(thresholdMicros / 1000)}.`;
-  return { ...none, at, note: limit, rows: rows.slice(0, mostRows) };
+  return { ...none, at, note: limit, rows: rows.slice(0, maxRows) };
 }
 
 /** A diagnosis measures only a few keys. Smaller ones explain no memory. */
@@ -101,5 +101,5 @@ export function memoryOf(evidence: readonly Evidence[], instance: string): Serve
   ];
   if (total > 0 && rows.length === 0) return { ...none, missing: 'To measure the keys, run `rediscue keys`.' };
   const note = `A sample of ${numberText(sampled)} of ${plural(total, 'key')}. All: \`rediscue keys\``;
-  return { ...none, at, note: total === 0 ? 'There are no keys.' : note, rows: rows.slice(0, mostRows) };
+  return { ...none, at, note: total === 0 ? 'There are no keys.' : note, rows: rows.slice(0, maxRows) };
 }

@@ -10,7 +10,7 @@ type Link = 'page' | 'login' | 'stream' | 'agent';
 const hourMs = 3_600_000;
 
 /** The agent no longer answers: how old the page below is, which link is broken, and what to do. */
-export function Lost() {
+export function ConnectionLost() {
   const last = overview.value;
   const host = last?.agent.host ?? location.hostname;
   const { headline, says, command } = advice[useBrokenLink()](host, last?.agent.command ?? 'rediscue watch');

@@ -3,13 +3,13 @@ import type { ProcedureSettings } from '../../config/schema/watch-procedure.ts';
 import { fit } from '../reports/reported.ts';
 import { after } from './machine.ts';
 import type { Procedure } from './procedure.ts';
-import type { Said } from './requests.ts';
+import type { PersonEvent } from './requests.ts';
 import { type deeds, progressStates } from './states.ts';
 
 const priorities = ['P0', 'P1', 'P2'] as const;
 
 /** What somebody does, as the API and the command line take it. */
-export interface Deed {
+export interface PersonAction {
   do: (typeof deeds)[number];
   /** What they do now, or the name or priority. */
   text: string | null;
@@ -22,7 +22,7 @@ export interface Deed {
 }
 
 /** What the agent takes, or what would be right. */
-export function saidOf(deed: Deed, now: number): Said | string {
+export function eventOfAction(deed: PersonAction, now: number): PersonEvent | string {
   const [by, text] = [fit(deed.by), fit(deed.text ?? '')];
   const orNull = (given: string | null) => fit(given ?? '') || null;
   if (deed.do === 'sign-off') return { type: 'signed-off', by };
@@ -41,5 +41,9 @@ export function saidOf(deed: Deed, now: number): Said | string {
 }
 
 /** Why the procedure doesn't allow it now; null if it does. */
-export const refusalOf = (procedure: Procedure, said: Said, settings: ProcedureSettings, now: number): string | null =>
-  after(procedure, said, now, settings).refused;
+export const refusalOf = (
+  procedure: Procedure,
+  said: PersonEvent,
+  settings: ProcedureSettings,
+  now: number,
+): string | null => after(procedure, said, now, settings).refused;

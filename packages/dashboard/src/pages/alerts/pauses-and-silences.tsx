@@ -2,13 +2,16 @@ import type { Alerts } from '../../../../rediscue/src/watch/alerts/contract.ts';
 import { time } from '../../parts/time.ts';
 import { HoldForm } from './hold-form.tsx';
 
-interface Held {
+interface PausesAndSilences {
   alerts: Alerts;
   change: (path: string, fields: Record<string, string | null>) => void;
 }
 
 /** What holds alerts back now, and what can. */
-export const Held = ({ alerts: { pauses, silences, groups, rules, runsPaused, hasAutomaticRuns }, change }: Held) => (
+export const PausesAndSilences = ({
+  alerts: { pauses, silences, groups, rules, runsPaused, hasAutomaticRuns },
+  change,
+}: PausesAndSilences) => (
   <section aria-labelledby="held">
     <h2 id="held">Paused and silenced</h2>
     {pauses.length + silences.length === 0 && runsPaused === null && <p class="dim">Nothing</p>}

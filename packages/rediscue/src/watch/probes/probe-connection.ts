@@ -6,7 +6,7 @@ import { type FailureReason, failure, type ProbeFailure } from './failure.ts';
 import { failureOfLoss, openConnection } from './open.ts';
 import type { Rights } from './rights.ts';
 
-interface LastingOptions {
+interface ProbeConnectionOptions {
   endpoint: Endpoint;
   target: Target;
   isSentinel: boolean;
@@ -27,8 +27,8 @@ const turnsAway: ReadonlySet<FailureReason> = new Set(['password-missing', 'too-
  * The one connection to a server. A new one replaces it every few seconds: a server is up only if new clients can
  * connect.
  */
-export class LastingConnection {
-  readonly #options: LastingOptions;
+export class ProbeConnection {
+  readonly #options: ProbeConnectionOptions;
   readonly #rights: Rights;
   readonly #closed = new AbortController();
   #current: Connection | null = null;
@@ -45,7 +45,7 @@ export class LastingConnection {
   /** Until when the server's certificates are valid; null without TLS. */
   certificateUntil: number | null = null;
 
-  constructor(options: LastingOptions, rights: Rights) {
+  constructor(options: ProbeConnectionOptions, rights: Rights) {
     this.#options = options;
     this.#rights = rights;
     this.#password = options.target.credentials.password;

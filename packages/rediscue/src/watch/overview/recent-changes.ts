@@ -7,7 +7,7 @@ import type { Incident } from '../store/tables/incidents.ts';
 import { eventWords } from '../timeline/event-words.ts';
 import type { Overview } from './contract.ts';
 
-type Happened = Overview['changed'][number];
+type RecentChange = Overview['changed'][number];
 
 interface Past {
   /** The newest first. */
@@ -22,7 +22,7 @@ interface Past {
   cause: string | null;
 }
 
-const most = 8;
+const maxShown = 8;
 /** So long before a problem, a change may have to do with it. */
 const justBeforeMs = 10 * minuteMs;
 /** They follow from a problem, or only say what the agent did. */
@@ -73,7 +73,7 @@ function suspectOf({ events, from, brokenSince, shown, cause }: Past): TimelineE
 }
 
 /** What happened around the servers since `from`, the newest first. */
-export function changedSince(past: Past): Happened[] {
+export function changedSince(past: Past): RecentChange[] {
   const { events, incidents, from, brokenSince, shown } = past;
   const suspect = suspectOf(past);
   // What ended while the same servers have a problem became a part of it, and is no good news.
@@ -96,7 +96,7 @@ export function changedSince(past: Past): Happened[] {
   return lines
     .filter(({ at }) => at >= from)
     .toSorted((one, other) => Number(other.isJustBefore) - Number(one.isJustBefore) || other.at - one.at)
-    .slice(0, most)
+    .slice(0, maxShown)
     .toSorted((one, other) => other.at - one.at)
     .map(({ at, ...line }) => ({ at: new Date(at).toISOString(), ...line }));
 }
@@ -110,14 +110,14 @@ const watched: readonly (readonly [name: string, kinds: readonly TimelineEvent['
   ['changed address', ['application-changed']],
 ];
 
-interface Known {
+interface ChangeSources {
   report: Report | null;
   /** The project has a record of them. */
   knowsDeployments: boolean;
 }
 
 /** Changes that nobody would see: many services don't show their settings or users. */
-function hiddenIn({ report, knowsDeployments }: Known): readonly TimelineEvent['kind'][] {
+function hiddenIn({ report, knowsDeployments }: ChangeSources): readonly TimelineEvent['kind'][] {
   const evidence = report?.evidence ?? [];
   const settings = evidence.flatMap(({ probe, data }) =>
     probe === 'config' ? [(data as FactData<'config'>).state] : [],
@@ -136,7 +136,7 @@ export function unchangedSince(
   events: readonly TimelineEvent[],
   from: number,
   isBroken: boolean,
-  known: Known,
+  known: ChangeSources,
 ): string | null {
   const since = events.filter(({ at }) => at >= from);
   if (since.some(({ kind }) => kind === 'clock-jumped')) return null;

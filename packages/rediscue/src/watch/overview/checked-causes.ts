@@ -14,10 +14,10 @@ import type { Overview, State } from './contract.ts';
 import { holdersOf } from './holders.ts';
 import { disputedBy } from './servers.ts';
 
-type Checked = Overview['checked'][number];
-type Said = Pick<Checked, 'state' | 'says'>;
+type CheckedCause = Overview['checked'][number];
+type CheckResult = Pick<CheckedCause, 'state' | 'says'>;
 
-interface Around {
+interface CheckInput {
   now: number;
   /** The servers that the problem is about. */
   members: readonly Member[];
@@ -27,7 +27,7 @@ interface Around {
   past: readonly Incident[];
 }
 
-const unknown = (says: string): Said => ({ state: 'unknown', says });
+const unknown = (says: string): CheckResult => ({ state: 'unknown', says });
 
 /** Nothing can be asked of a server that is down, or that lets nobody in. */
 function silence(members: readonly Member[]): string | null {
@@ -43,13 +43,13 @@ function silence(members: readonly Member[]): string | null {
 }
 
 /** What some servers say is not all: those that are silent may be the reason. */
-function ofAll(said: Said, members: readonly Member[]): Said {
+function ofAll(said: CheckResult, members: readonly Member[]): CheckResult {
   const silent = said.state === 'healthy' ? silence(members) : null;
   return silent === null ? said : unknown(silent);
 }
 
 /** Other causes that people think of. What was not checked is unknown, whatever else is known. */
-export const checkedFor = (around: Around): Checked[] => [
+export const checkedFor = (around: CheckInput): CheckedCause[] => [
   { topic: 'primary', title: 'Primary', ...primary(around) },
   { topic: 'clients', title: 'Clients', ...ofAll(clients(around), around.members) },
   { topic: 'slow-commands', title: 'Slow commands', ...ofAll(slowCommands(around), around.members) },
@@ -58,7 +58,7 @@ export const checkedFor = (around: Around): Checked[] => [
   { topic: 'history', title: 'History', ...history(around) },
 ];
 
-function primary({ members }: Around): Said {
+function primary({ members }: CheckInput): CheckResult {
   const answering = members.filter(({ last }) => isAnswering(last));
   const primaries = answering
     .filter(({ last }) => last?.role === 'primary')
@@ -100,7 +100,7 @@ function stateOf(share: number, isFull: boolean): State {
   return share >= 0.8 ? 'risk' : 'healthy';
 }
 
-function clients({ members }: Around): Said {
+function clients({ members }: CheckInput): CheckResult {
   const all = members.flatMap((member) => {
     const [used, limit] = [sampleOf(member, 'redis_connected_clients'), sampleOf(member, 'redis_max_clients')];
     return used === undefined || !limit ? [] : [{ member, used, limit }];
@@ -124,13 +124,13 @@ function clients({ members }: Around): Said {
 }
 
 /** Facts of the servers that the problem is about. */
-function factsOf<K extends 'slowlog' | 'log'>({ report, members }: Around, probe: K): FactData<K>[] {
+function factsOf<K extends 'slowlog' | 'log'>({ report, members }: CheckInput, probe: K): FactData<K>[] {
   const instances = new Set(members.map(({ planned }) => planned.subject.instance));
   const isMeant = (entry: Evidence) => entry.probe === probe && instances.has(entry.subject);
   return (report?.evidence ?? []).filter(isMeant).map(({ data }) => data as FactData<K>);
 }
 
-function slowCommands(around: Around): Said {
+function slowCommands(around: CheckInput): CheckResult {
   const answers = factsOf(around, 'slowlog').flatMap((fact) => (fact.state === 'ok' ? [fact.value] : []));
   if (answers.length === 0) return unknown(silence(around.members) ?? 'No server shows its slow log');
   const recent = answers.flatMap(({ entries }) => entries).filter(({ ageSeconds }) => ageSeconds <= hourSeconds);
@@ -145,7 +145,7 @@ function slowCommands(around: Around): Said {
   return { state: 'risk', says: `${slowest.command} took ${milliseconds(slowest.micros / 1000)}.${many}` };
 }
 
-function backup({ report, now }: Around): Said {
+function backup({ report, now }: CheckInput): CheckResult {
   const found = report?.evidence.find(({ probe }) => probe === 'backups')?.data as FactData<'backups'> | undefined;
   if (found === undefined) return unknown('No place for backups is set in rediscue.yaml');
   const { unreadable, newest, proven, newestWithinMs, damaged } = found;
@@ -193,7 +193,7 @@ const usualLines: ReadonlySet<LogKind> = new Set<LogKind>([
   'cluster-ok',
 ]);
 
-function logs(around: Around): Said {
+function logs(around: CheckInput): CheckResult {
   const read = factsOf(around, 'log');
   if (read.length === 0) return unknown('No log of these servers can be read');
   const last = read.flatMap(({ events }) => events.filter(({ kind }) => !usualLines.has(kind))).at(-1);
@@ -203,7 +203,7 @@ function logs(around: Around): Said {
   return { state: 'healthy', says: `Nothing unusual in ${listed(read.map(({ file }) => file))}` };
 }
 
-function history({ first, past, now }: Around): Said {
+function history({ first, past, now }: CheckInput): CheckResult {
   const { incident, rootCause } = first;
   const cause = incident?.cause ?? rootCause?.code;
   if (cause === undefined) return unknown('The cause is not known yet');

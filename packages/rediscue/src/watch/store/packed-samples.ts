@@ -2,14 +2,14 @@ import type { Sample } from '../metrics/sample.ts';
 import type { Subject } from '../subject.ts';
 import type { SubjectSamples } from './store.ts';
 
-type Named = Omit<Sample, 'value'>;
+type SampleName = Omit<Sample, 'value'>;
 
 /** Samples on their way to the thread. From one probe to the next, mostly only the numbers change. */
-export interface Parcel {
+export interface PackedSamples {
   at: number;
   subject: Subject;
   /** Missing where they are those of the subject's last parcel. */
-  named?: readonly Named[];
+  named?: readonly SampleName[];
   values: Float64Array;
 }
 
@@ -18,13 +18,13 @@ const remembered = 5000;
 
 /** Names and labels of each subject's last parcel, the one that came last behind all others. */
 class LastNames {
-  readonly #all = new Map<string, readonly Named[]>();
+  readonly #all = new Map<string, readonly SampleName[]>();
 
-  of({ kind, instance }: Subject): readonly Named[] {
+  of({ kind, instance }: Subject): readonly SampleName[] {
     return this.#all.get(`${kind} ${instance}`) ?? [];
   }
 
-  set({ kind, instance }: Subject, named: readonly Named[]): void {
+  set({ kind, instance }: Subject, named: readonly SampleName[]): void {
     const key = `${kind} ${instance}`;
     this.#all.delete(key);
     this.#all.set(key, named);
@@ -36,11 +36,11 @@ class LastNames {
 export class Packer {
   readonly #last = new LastNames();
 
-  pack({ at, subject, samples }: SubjectSamples): Parcel {
+  pack({ at, subject, samples }: SubjectSamples): PackedSamples {
     const last = this.#last.of(subject);
     const values = Float64Array.from(samples, ({ value }) => value);
     const isSame =
-      last.length === samples.length && samples.every((each, index) => isAlike(each, last[index] as Named));
+      last.length === samples.length && samples.every((each, index) => isAlike(each, last[index] as SampleName));
     this.#last.set(subject, isSame ? last : samples);
     if (isSame) return { at, subject, values };
     return { at, subject, values, named: samples.map(({ name, labels }) => ({ name, ...(labels && { labels }) })) };
@@ -50,13 +50,13 @@ export class Packer {
 export class Unpacker {
   readonly #last = new LastNames();
 
-  unpack({ at, subject, named = this.#last.of(subject), values }: Parcel): SubjectSamples {
+  unpack({ at, subject, named = this.#last.of(subject), values }: PackedSamples): SubjectSamples {
     this.#last.set(subject, named);
     return { at, subject, samples: named.map((each, index) => ({ ...each, value: values[index] ?? Number.NaN })) };
   }
 }
 
-function isAlike(one: Named, other: Named): boolean {
+function isAlike(one: SampleName, other: SampleName): boolean {
   if (one.name !== other.name) return false;
   if (one.labels === other.labels) return true;
   const [labels, others] = [one.labels ?? {}, other.labels ?? {}];

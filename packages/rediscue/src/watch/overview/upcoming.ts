@@ -7,19 +7,19 @@ import type { FactData } from '../../facts/index.ts';
 import { listed } from '../incidents/say.ts';
 import type { Overview } from './contract.ts';
 
-type Coming = Overview['coming'][number];
+type UpcomingItem = Overview['coming'][number];
 
 export interface Due {
   what: string;
   at: number;
 }
 
-const most = 6;
+const maxShown = 6;
 /** Nobody plans further ahead for a certificate. */
 const soonMs = 90 * dayMs;
 
 /** What will happen or need somebody, by its date: scheduled tasks, certificates, and what a diagnosis warns of. */
-export function comingUp(report: Report | null, due: readonly Due[], now: number): Coming[] {
+export function comingUp(report: Report | null, due: readonly Due[], now: number): UpcomingItem[] {
   const warnings = (report?.rootCauses ?? []).filter(
     ({ severity, code }) => severity === 'warning' && code !== 'tls/expires-soon',
   );
@@ -35,7 +35,7 @@ export function comingUp(report: Report | null, due: readonly Due[], now: number
       at: null,
       says: clean(root.summary) + (others.length === 0 ? '' : ` The same for ${listed(namesOf(others), 2)}.`),
     })),
-  ].slice(0, most);
+  ].slice(0, maxShown);
 }
 
 const namesOf = (others: CauseItem['others']): string[] => others.map(({ name }) => name);

@@ -3,7 +3,7 @@ import { World } from '../../../../../testbed/index.ts';
 import { readSeries, type SeriesQuery } from '../store/series/read.ts';
 import { Store } from '../store/store.ts';
 import type { Subject } from '../subject.ts';
-import { historiesOf } from './measured.ts';
+import { historiesOf } from './measurements.ts';
 
 const minute = 60_000;
 const start = Date.UTC(2030, 0, 1);

@@ -4,7 +4,7 @@ export type Values = (number | null)[];
 type Column = 'average' | 'max' | 'last';
 type Labels = Readonly<Record<string, string>>;
 
-interface Wanted {
+interface SeriesQuery {
   column?: Column;
   labels?: Labels;
   /** What several series of one metric are together. */
@@ -12,11 +12,11 @@ interface Wanted {
 }
 
 /** The newest span of time counts when it has lasted this long: a rate over less says little. */
-const leastMs = 10_000;
+const minSpanMs = 10_000;
 const sum = (one: number, other: number): number => one + other;
 
 /** Series of one server on one grid of times. */
-export class Measured {
+export class SeriesGrid {
   at: number[];
   readonly #stepMs: number;
   #from: number;
@@ -29,7 +29,7 @@ export class Measured {
     this.#stepMs = series[0]?.stepMs ?? usualStepMs;
     this.#from = Math.floor(from / this.#stepMs) * this.#stepMs;
     this.#to = to;
-    const length = Math.floor((to - this.#from - Math.min(this.#stepMs, leastMs)) / this.#stepMs) + 1;
+    const length = Math.floor((to - this.#from - Math.min(this.#stepMs, minSpanMs)) / this.#stepMs) + 1;
     this.at = Array.from({ length: Math.max(0, length) }, (_, slot) => this.#from + slot * this.#stepMs);
   }
 
@@ -51,7 +51,7 @@ export class Measured {
     );
   }
 
-  gauge(name: string, { column = 'average', labels, together = sum }: Wanted = {}): Values {
+  gauge(name: string, { column = 'average', labels, together = sum }: SeriesQuery = {}): Values {
     return this.combine(
       this.of(name, labels).map((series) => this.#steps(series, column)),
       together,

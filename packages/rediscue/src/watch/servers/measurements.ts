@@ -1,6 +1,6 @@
 import type { Evidence } from '../../diagnose/report/contract.ts';
 import type { FactData, ProbeName } from '../../facts/index.ts';
-import { Measured } from '../charts/measured.ts';
+import { SeriesGrid } from '../charts/series-grid.ts';
 import type { Sample } from '../metrics/sample.ts';
 import type { Store } from '../store/index.ts';
 import { remembered } from '../store/remembered.ts';
@@ -17,13 +17,17 @@ export function numberOf(samples: readonly Sample[], metric: string): number | n
 export const labelOf = (samples: readonly Sample[], label: string): string | null =>
   samples.find(({ name }) => name === 'redis_instance_info')?.labels?.[label] ?? null;
 
-interface Found<K extends ProbeName> {
+interface TimedFact<K extends ProbeName> {
   at: string;
   data: FactData<K>;
 }
 
 /** What the last diagnosis learned of something; null: it didn't ask, or was not there. */
-export function factOf<K extends ProbeName>(evidence: readonly Evidence[], probe: K, subject: string): Found<K> | null {
+export function factOf<K extends ProbeName>(
+  evidence: readonly Evidence[],
+  probe: K,
+  subject: string,
+): TimedFact<K> | null {
   const found = evidence.find((each) => each.probe === probe && each.subject === subject);
   return found === undefined ? null : { at: found.at, data: found.data as FactData<K> };
 }
@@ -81,7 +85,7 @@ async function readHistories(
   return {
     ...{ memory: plain(memory), resident: plain(resident), clients: plain(clients), machine: plain(available) },
     mainThread: mainThread.map(({ spanMs, series }) => {
-      const measured = new Measured(series, { from: now - spanMs, to: now });
+      const measured = new SeriesGrid(series, { from: now - spanMs, to: now });
       return { spanMs, points: known(measured.at, measured.rate(busySeconds)) };
     }),
     disks: new Map([...folders].map((folder) => [folder, ofFolder(folder)])),

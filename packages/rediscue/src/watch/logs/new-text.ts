@@ -18,7 +18,7 @@ export interface NewText {
 }
 
 /** More than this is not read at once: a log that is written faster loses its older lines. */
-const mostBytes = 256 * 1024;
+const maxReadBytes = 256 * 1024;
 /** Of what is left out, so much is counted, and the rest estimated. */
 const countedBytes = 64 * 1024 * 1024;
 const lastBytes = 64;
@@ -29,7 +29,7 @@ const finishedMs = 10_000;
  * What came into a file since it was last read: null if that is nothing. Of a new file, its end. Throws the system's
  * error if it can't be read.
  */
-export async function readOn(path: string, before: FilePosition | null): Promise<NewText | null> {
+export async function readNewText(path: string, before: FilePosition | null): Promise<NewText | null> {
   const renamed = before === null ? null : await renamedTo(path, before);
   // What came before it was renamed, or since: some programs go on there.
   const rest = renamed === null ? null : await readFile(renamed, before);
@@ -62,13 +62,13 @@ async function readFile(path: string, before: FilePosition | null): Promise<NewT
   const mark = markOf(await bytesOf(file, 0, 2));
   const newline = mark.length === 0 ? '\n' : Buffer.from(mark[0] === 0xff ? [10, 0] : [0, 10]);
   const after = (index: number) => (index === -1 ? 0 : index + newline.length);
-  const start = fromCharacter(Math.max(from, size - mostBytes), mark);
+  const start = fromCharacter(Math.max(from, size - maxReadBytes), mark);
   const bytes = await bytesOf(file, start, size);
   // Behind a gap, the first line has lost its beginning.
   const first = start > from ? after(bytes.indexOf(newline)) : 0;
   const isFinished = Date.now() - mtimeMs > finishedMs;
   const last = Math.max(first, isFinished ? bytes.length : after(bytes.lastIndexOf(newline)));
-  const isStuck = after(bytes.lastIndexOf(newline)) <= first && bytes.length >= mostBytes - 1;
+  const isStuck = after(bytes.lastIndexOf(newline)) <= first && bytes.length >= maxReadBytes - 1;
   const at = start + (isStuck ? bytes.length : last);
   if (at === before?.at && isSame) return null;
   return {

@@ -6,7 +6,7 @@ const parts = /(`[^`]+`|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?Z)/;
  * A sentence of the agent: times become those of the reader, and what stands between backticks can be typed. `isExact`:
  * with seconds, where the day is known.
  */
-export function Said({ text, isExact = false }: { text: string; isExact?: boolean }) {
+export function AgentText({ text, isExact = false }: { text: string; isExact?: boolean }) {
   return (
     <>
       {text.split(parts).map((part, index) => {

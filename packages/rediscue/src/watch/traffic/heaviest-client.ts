@@ -37,7 +37,7 @@ const total = <T>(all: readonly T[], of: (each: T) => number | null): number =>
   all.reduce((sum, each) => sum + (of(each) ?? 0), 0);
 
 /** The one that has more than half of something, with its share. */
-function mostOf<T>(all: readonly T[], of: (each: T) => number | null): { one: T; share: number } | null {
+function majorityOf<T>(all: readonly T[], of: (each: T) => number | null): { one: T; share: number } | null {
   const sum = total(all, of);
   const one = all.find((each) => (of(each) ?? 0) > sum / 2);
   return one === undefined ? null : { one, share: (of(one) ?? 0) / sum };
@@ -69,13 +69,13 @@ export function whoUses(resource: Resource, { window, totals, clients }: Usage):
   if (resource === 'data') {
     const writes = (lines ?? []).filter(({ command }) => addsData.test(command));
     const hasBytes = writes.every(({ bytesIn }) => bytesIn !== null);
-    const most = mostOf(writes, (line) => (hasBytes ? line.bytesIn : line.calls));
+    const most = majorityOf(writes, (line) => (hasBytes ? line.bytesIn : line.calls));
     return most && isFilling(totals, seconds)
       ? `Most ${hasBytes ? 'written bytes' : 'writes'} on ${instance} are ${lineText(most.one)}: ${calls(most.one)}.`
       : null;
   }
   const isBuffers = resource === 'buffers';
-  const most = mostOf(clients ?? [], (each) => (isBuffers ? each.memoryBytes : each.client.connections));
+  const most = majorityOf(clients ?? [], (each) => (isBuffers ? each.memoryBytes : each.client.connections));
   if (most === null) return null;
   const { client, memoryBytes } = most.one;
   const held = isBuffers ? `${bytes(memoryBytes ?? 0)} of buffers` : `${numberText(client.connections)} connections`;

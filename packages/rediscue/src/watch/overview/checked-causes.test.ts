@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { checkedFor } from './checked.ts';
+import { checkedFor } from './checked-causes.ts';
 
 test.each([
   [null, 'unknown'],

@@ -5,7 +5,7 @@ import type { FactData } from '../../facts/index.ts';
 import type { ProbeResult } from '../probes/server-probe.ts';
 
 /** A server that another one of the same target names. */
-interface Announced {
+interface AnnouncedServer {
   host: string;
   port: number;
   by: string;
@@ -15,7 +15,7 @@ interface Announced {
 }
 
 /** What a server was started with. */
-interface Started {
+interface StartCommand {
   program: string | null;
   configFile: string;
 }
@@ -24,21 +24,21 @@ interface Started {
 export interface KnownTarget {
   /** When the last diagnosis began. */
   at: number;
-  announced: Readonly<Record<string, Announced>>;
+  announced: Readonly<Record<string, AnnouncedServer>>;
   /** New with each start of a server, and the same under all its names. */
   runIds: Readonly<Record<string, string>>;
   /** Behind each name. */
   addresses: Readonly<Record<string, readonly string[]>>;
-  started: Readonly<Record<string, Started>>;
+  started: Readonly<Record<string, StartCommand>>;
 }
-export type Known = Readonly<Record<string, KnownTarget>>;
+export type KnownTargets = Readonly<Record<string, KnownTarget>>;
 
 export const nothingKnown: KnownTarget = { at: 0, announced: {}, runIds: {}, addresses: {}, started: {} };
 
 /** After this time, a server that nobody names any more was removed on purpose. */
 const missedForMs = dayMs;
 
-interface Diagnosed {
+interface DiagnosisFacts {
   at: number;
   targets: readonly string[];
   /** The targets that the diagnosis checked. Default: all. */
@@ -52,7 +52,7 @@ export const hasLostPrimary = ({ samples }: Pick<ProbeResult, 'samples'>): boole
   samples.some(({ name, value }) => name === 'redis_master_link_up' && value === 0);
 
 /** What is known after another diagnosis. */
-export function learn(before: Known, { at, targets, only, evidence, answers }: Diagnosed): Known {
+export function learn(before: KnownTargets, { at, targets, only, evidence, answers }: DiagnosisFacts): KnownTargets {
   const byTarget = Map.groupBy(evidence, ({ target }) => target);
   return Object.fromEntries(
     targets.map((target) => {
@@ -78,10 +78,10 @@ export function learn(before: Known, { at, targets, only, evidence, answers }: D
 }
 
 function readEvidence(evidence: readonly Evidence[], at: number): KnownTarget {
-  const announced: Record<string, Announced> = {};
+  const announced: Record<string, AnnouncedServer> = {};
   const runIds: Record<string, string> = {};
   const addresses: Record<string, string[]> = {};
-  const started: Record<string, Started> = {};
+  const started: Record<string, StartCommand> = {};
   for (const { probe, subject, data } of evidence) {
     if (probe === 'learned') {
       const { from, by, as } = data as FactData<'learned'>;
