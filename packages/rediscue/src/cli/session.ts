@@ -8,7 +8,7 @@ import '../common/older-node.ts';
 import { forgetSecrets } from '../common/secrets/known-secrets.ts';
 import { shareProcess } from '../common/shared-process.ts';
 import { failed, readProject } from '../watch/agent/read-project.ts';
-import type { Question, Request, Result, CommandEnvironment } from '../watch/agent/session-messages.ts';
+import type { CommandEnvironment, Question, Request, Result } from '../watch/agent/session-messages.ts';
 
 shareProcess();
 

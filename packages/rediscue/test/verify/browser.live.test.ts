@@ -116,9 +116,9 @@ describe.skipIf(!can('chromium') && !process.env.CI)(`a real browser (${capabili
       await (await arrive(token, { login: { localStorage: 'token' } })).follow([{ open: '/app' }, ...flow]);
 
       const typed = [{ open: '/leaves' }, { fill: { Password: '$PASSWORD' } }];
+      const refusal = `The password or token would go to ${app.elsewhere}, which isn't your app.`;
       await expect(arrive(password, { login: typed })).rejects.toMatchObject({
-        message:
-          `The user anna can't log in. ` + `The password or token would go to ${app.elsewhere}, which isn't your app.`,
+        message: `The user anna can't log in. ${refusal}`,
         hint: expect.stringContaining(`set \`verify.loginOrigin: ${app.elsewhere}\``),
       });
       await arrive(password, { login: typed, loginOrigin: app.elsewhere });

@@ -11,7 +11,7 @@ import { Deployments } from '../deployments/index.ts';
 import type { News, OwnProblem } from '../incidents/index.ts';
 import { Logs } from '../logs/index.ts';
 import { stackSources } from '../logs/sources.ts';
-import { type ChannelContext, aroundOf, channelsOf } from '../notices/channels.ts';
+import { aroundOf, type ChannelContext, channelsOf } from '../notices/channels.ts';
 import { storedJournal } from '../notices/journal.ts';
 import type { Notice } from '../notices/notice.ts';
 import { Notices } from '../notices/queue.ts';
@@ -223,7 +223,11 @@ export async function assembleAgent(
 }
 
 /** A reader that hangs can keep the file locked. Each attempt waits five seconds. */
-async function openWhenFree(home: string, clock: AgentEnvironment['clock'], log: AssembleRequest['log']): Promise<Store> {
+async function openWhenFree(
+  home: string,
+  clock: AgentEnvironment['clock'],
+  log: AssembleRequest['log'],
+): Promise<Store> {
   for (let attempt = 1; ; attempt += 1)
     try {
       return await openStore(home, clock);

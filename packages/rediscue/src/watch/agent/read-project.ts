@@ -1,6 +1,6 @@
 import { isRediscueError } from '../../common/errors.ts';
 import { loadConfig } from '../../config/load.ts';
-import type { Failure, Result, CommandEnvironment } from './session-messages.ts';
+import type { CommandEnvironment, Failure, Result } from './session-messages.ts';
 
 /** What the agent needs to know before it can probe: the settings, or the targets. */
 export async function readProject(question: CommandEnvironment & { targets?: readonly string[] }): Promise<Result> {

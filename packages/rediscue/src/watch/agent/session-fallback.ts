@@ -3,7 +3,7 @@ import { errors, RediscueError } from '../../common/errors.ts';
 import { configFile } from '../../config/load.ts';
 import type { Settings } from '../../config/schema/index.ts';
 import type { Session } from './session.ts';
-import type { Question, Reply, Surroundings } from './session-messages.ts';
+import type { CommandEnvironment, Question, Reply } from './session-messages.ts';
 
 /** Until the agent knows its servers, it waits this long for its second process. */
 const startMs = 25_000;
@@ -43,7 +43,7 @@ const settingsLimitMs = 30_000;
  * What rediscue.yaml says. The process that diagnoses reads it, as it does for each diagnosis: the schema would take a
  * sixth of the agent's memory for as long as it runs.
  */
-export async function settingsOf(session: Pick<Session, 'ask'>, surroundings: Surroundings): Promise<Settings> {
+export async function settingsOf(session: Pick<Session, 'ask'>, surroundings: CommandEnvironment): Promise<Settings> {
   if ((await configFile(surroundings.folder)) === null) return {};
   const reply = await session.ask({ ...surroundings, wants: 'settings' }, settingsLimitMs);
   if (reply !== null && 'settings' in reply) return reply.settings;

@@ -70,7 +70,11 @@ export function describe(each: Case, { diagnosis, startOf }: Situation, before: 
 }
 
 /** How to start what ran there before: a diagnosis that finds nothing would start a new, empty server. */
-export function startFor(root: RootCause, servers: readonly PlannedServer[], { diagnosis, startOf }: Situation): Step | null {
+export function startFor(
+  root: RootCause,
+  servers: readonly PlannedServer[],
+  { diagnosis, startOf }: Situation,
+): Step | null {
   const starts = goneFor(root, servers, diagnosis).map((server) => startOf?.(server) ?? null);
   return starts.length > 0 && !starts.includes(null) ? commandStep([...new Set(starts)].join(' && ')) : null;
 }
