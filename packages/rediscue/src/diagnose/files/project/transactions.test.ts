@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { spansSlots } from '../../causes/cluster/logged-cross-slot.ts';
+import { spansSlots } from '../../causes/cluster/cross-slot.ts';
 import { filesOf } from '../files.fixture.ts';
 import { transactionsIn } from './transactions.ts';
 
