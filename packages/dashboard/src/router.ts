@@ -4,7 +4,7 @@ import { isDemo } from './live/source.ts';
 /** The address of the page that is shown. The demo is one file, and has it behind a `#`. */
 export const here = (): URL => new URL(isDemo ? location.hash.slice(1) : location.href, 'http://demo');
 
-/** Where we are: the path of the address. */
+/** The path of the current URL. */
 export const path = signal(here().pathname);
 
 export function go(to: string): void {

@@ -13,7 +13,7 @@ export interface Entry {
   readonly tags: readonly (readonly [name: string, version: string])[];
 }
 
-/** A process that hasn't renewed its lock for so long has crashed or stands still. */
+/** A process that hasn't renewed its lock for this long has crashed or is frozen. */
 const silentMs = 3000;
 export const renewalMs = 500;
 
@@ -57,7 +57,7 @@ local isNew = redis.call('SET', KEYS[1], ARGV[1], 'NX')
 if redis.call('PTTL', KEYS[1]) < tonumber(ARGV[2]) then redis.call('PEXPIRE', KEYS[1], ARGV[2]) end
 return isNew and ARGV[1] or {redis.call('GET', KEYS[1])}`;
 
-/** What a cache stores in Redis. All methods but the deletions fail while Redis is away. */
+/** A cache's keys in Redis. All methods but the deletions fail while Redis is unavailable. */
 export class CacheKeys {
   readonly #redis: Redis;
   readonly #connection: Connection;

@@ -31,7 +31,7 @@ export interface GetOptions extends Pick<CacheOptions, 'ttl' | 'stale' | 'softTi
   tags?: readonly string[];
 }
 
-/** Gets the current value, from a database for example. The signal says that nobody waits for it any more. */
+/** Gets the current value, from a database for example. The signal is aborted when no caller waits any more. */
 export type Loader<T> = (signal: AbortSignal) => Promise<T> | T;
 
 /** Between two checks for a value that another process loads. */

@@ -15,7 +15,7 @@ interface WithPrefix {
  */
 export class KeyPrefix {
   readonly text: string;
-  /** What the blocks have to add. */
+  /** The prefix that the blocks have to add themselves. */
   readonly missing: string;
   readonly #client: RedisClient;
 
@@ -60,7 +60,7 @@ export function keyPrefixOf(client: RedisClient): KeyPrefix {
   return prefix;
 }
 
-/** Where the keys are in a command that the blocks send. */
+/** The positions of the keys in a command that the blocks send. */
 function keyRange(words: Words): [from: number, to: number] {
   if (isScript(words)) return [3, 3 + Number(words[2])];
   if (words[0] === 'DEL' || words[0] === 'EXISTS') return [1, words.length];

@@ -10,7 +10,7 @@ import { isDenial } from './refusals.ts';
 export interface LockOptions {
   /** After a crash, the lock is free again after this time. Until then it is renewed. Default: 30 seconds. */
   ttl?: Duration;
-  /** How long to wait for a lock that somebody else has. Default: not at all. */
+  /** How long to wait for a lock that is already held. Default: not at all. */
   wait?: Duration;
   /** While Redis is away: fail, or run without a lock. Default: `fail`. */
   withoutRedis?: 'fail' | 'run';
@@ -30,12 +30,12 @@ const progressTexts = {
   finished: ' The work has finished, but somebody else may have had the lock meanwhile.',
 };
 
-/** The lock may belong to somebody else now. `run` fails with it, and it is the reason of `signal`. */
+/** The lock may have another holder now. `run` fails with this error, and it is the reason of `signal`. */
 export class LockLostError<T = unknown> extends Error {
   override readonly name = 'LockLostError';
-  /** What became of the work of `run`. If it has `failed`, `cause` is its error. Not set in the reason of `signal`. */
+  /** The outcome of the work of `run`. If it has `failed`, `cause` is its error. Not set in the reason of `signal`. */
   readonly work: 'not-started' | 'failed' | 'finished' | undefined;
-  /** What the work has returned, if it has `finished`. */
+  /** The work's return value, if it has `finished`. */
   readonly result: T | undefined;
 
   constructor(message?: string, options: ErrorOptions | Progress<T> = {}) {
@@ -178,7 +178,7 @@ export class Lock {
     return this.#validUntil !== null;
   }
 
-  /** Is aborted when the lock may belong to somebody else. */
+  /** Is aborted when the lock may have another holder. */
   get signal(): AbortSignal {
     return this.#lost.signal;
   }

@@ -16,7 +16,7 @@ redis.call('PEXPIRE', KEYS[1], ${keptMs})`;
 
 /**
  * The latest logouts of all processes, in a stream. Unlike a channel, it needs no connection and no right of its own,
- * and a process that was disconnected for a moment misses nothing.
+ * and a process that was briefly disconnected misses nothing.
  */
 export class Logouts {
   readonly #connection: Connection;

@@ -14,5 +14,5 @@ export const tagged = (name: string): string =>
 /** The same for a part that ends with a colon. */
 export const beforeColon = (name: string): string => `${tagged(name).slice(1, -1).replaceAll(':', percent)}:`;
 
-/** A text as part of a pattern for SCAN, where it only stands for itself. */
+/** Escapes a text for a SCAN pattern, so that it only matches itself. */
 export const literally = (text: string): string => text.replace(/[\\*?[\]]/g, '\\$&');

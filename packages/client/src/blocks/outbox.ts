@@ -8,7 +8,7 @@ interface Write {
   readonly send: () => Promise<unknown>;
 }
 
-/** What becomes of a write that Redis can't take now. With `fail-and-wait`, the caller gets the error, too. */
+/** Decides on a write that Redis can't take now. With `fail-and-wait`, the caller also gets the error. */
 export type Policy = (error: RedisUnavailable) => 'wait' | 'fail' | 'fail-and-wait';
 
 /**
@@ -44,7 +44,7 @@ export class Outbox {
     }
   }
 
-  /** What waits under this name: `undefined` if nothing does. */
+  /** The pending write under this name; `undefined` if there is none. */
   get(name: string): string | null | undefined {
     return this.#waiting.get(name)?.text;
   }

@@ -27,12 +27,12 @@ export interface TenantKeys {
   readonly tenantPrefix: string;
 }
 
-/** What a block works with: a client, or one tenant of it. */
+/** A client, or one tenant of it, for a block to work with. */
 export type Redis = RedisClient | TenantKeys;
 
 const replyMs = 2000;
 
-/** Redis also refuses writes for a moment during a failover. */
+/** Redis also refuses writes briefly during a failover. */
 const briefRefusalMs = 5000;
 
 /** A receipt is deleted when the first attempt is answered. This is for the others. */
@@ -62,9 +62,9 @@ const evalWords = (...[source, keys, words]: Parameters<RunScript>): Words => [
 ];
 
 interface ConnectionOptions {
-  /** That the user may not run a command is no fault. */
+  /** It isn't a fault if the user may not run the command. */
   readonly isOptional?: boolean;
-  /** What follows the braces in the keys of one value. If given, such keys also count without the `keyPrefix`. */
+  /** The suffixes after the braces in the keys of one value. If given, such keys also count without the `keyPrefix`. */
   readonly endings?: readonly string[];
 }
 
@@ -106,7 +106,7 @@ export class Connection {
     return this.#breaker.started();
   }
 
-  /** Whether an error may be over soon, so that a block can go on without Redis. A lasting refusal isn't. */
+  /** Whether an error may be over soon, so that a block can go on without Redis. A persistent refusal isn't. */
   readonly isOutage = (error: unknown): error is RedisUnavailable => {
     if (!(error instanceof RedisUnavailable) || isDenial(error)) return false;
     const { since } = this.#breaker.state;
@@ -173,7 +173,7 @@ export class Connection {
     }
   }
 
-  /** What goes before the keys of a command. Keys that exist only without the prefix stay where they are. */
+  /** The prefix for the keys of a command. Keys that exist only without the prefix stay where they are. */
   async #prefixFor(key: string): Promise<string> {
     const { missing } = this.#keyPrefix;
     const base = key.slice(0, key.lastIndexOf('}') + 1);

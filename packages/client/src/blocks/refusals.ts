@@ -72,7 +72,7 @@ export function denialOf({ words, key }: Command, place: 'command' | 'script', s
 /** Each tenant may have refusals of its own. */
 const maxKept = 100;
 
-/** What Redis has refused the blocks of one client, and hasn't accepted since. */
+/** The commands of one client's blocks that Redis has refused, and hasn't accepted since. */
 export class Refusals {
   readonly #client: RedisClient;
   readonly #open = new Map<string, { command: Command; fault: Fault }>();

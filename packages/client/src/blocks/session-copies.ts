@@ -15,7 +15,7 @@ export interface Copy {
   wasRead: boolean;
 }
 
-/** Of so many checks for logouts, one also compares copies with Redis. */
+/** One in this many checks for logouts also compares the copies with Redis. */
 const checksPerComparison = 4;
 
 /** The sessions that this process can use while Redis is away. While Redis works, it finds those that have ended. */
@@ -101,7 +101,7 @@ export class SessionCopies {
 
 export const isTrusted = (copy: Copy): boolean => performance.now() < copy.trustedUntil;
 
-/** Only such a copy can let somebody in, so only these are watched. */
+/** Only such a copy can authenticate a request, so only these are watched. */
 const isLive = (copy?: Copy): boolean =>
   copy !== undefined && copy.text !== null && Date.now() < copy.until && isTrusted(copy);
 

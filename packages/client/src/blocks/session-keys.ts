@@ -5,7 +5,7 @@ import { isDenial } from './refusals.ts';
 
 type Condition = 'if-exists' | 'unless-ended' | 'always';
 
-/** So long Redis remembers a logout, for a login that still waits in another process. */
+/** How long Redis remembers a logout, for a login that still waits in another process. */
 const endedMs = 86_400_000;
 
 const store = `
@@ -25,8 +25,8 @@ redis.call('SET', KEYS[2], '', 'PX', ${endedMs})
 return 'ended'`;
 
 /**
- * What sessions store in Redis. A write is a function that can be called again after a failure: Redis makes it only
- * once. Everything fails while Redis is away.
+ * The keys of sessions in Redis. A write is a function that can be retried after a failure, and Redis applies it only
+ * once. Everything fails while Redis is unavailable.
  */
 export class SessionKeys {
   readonly #connection: Connection;
@@ -79,7 +79,7 @@ export class SessionKeys {
     return this.#canCount ? 500 : 50;
   }
 
-  /** Those that Redis doesn't have. Usually it has all, which one command can tell, except in a cluster. */
+  /** The keys that Redis doesn't have. Usually it has all, which one command shows, except in a cluster. */
   async missing(keys: readonly string[]): Promise<string[]> {
     let hasCountFailed = false;
     if (this.#canCount && keys.length > 1) {
@@ -102,5 +102,5 @@ export class SessionKeys {
   }
 }
 
-/** What is left of a TTL. Redis deletes at once what has expired while it was away. */
+/** The rest of a TTL. Redis deletes at once a key that expired during an outage. */
 const left = (until: number): string => String(Math.max(1, until - Date.now()));

@@ -204,7 +204,7 @@ export class Sessions<T> {
       await this.#outbox.flush();
       await this.#keys.writer(key, text, until)('always');
     } catch (error) {
-      // It isn't tried again, so nothing else would tell the application that it may be stored.
+      // It isn't retried, so only this error shows the application that it may be stored.
       if (!this.#canWait(error) || error.mayHaveRun) throw error;
       return false;
     }

@@ -11,7 +11,7 @@ export interface StateOptions {
 }
 
 export interface Known<T> {
-  /** `undefined` until somebody sets it, and if this process has never reached Redis. */
+  /** `undefined` until it is set, and if this process has never reached Redis. */
   readonly value: T | undefined;
   readonly version: string;
   /** False while Redis is away: then it is the last known value. */
@@ -82,7 +82,7 @@ export class State<T> {
 
   /** Sets what `next` makes of the current value, again if another process was faster. Fails while Redis is away. */
   update(next: (value: T | undefined) => T): Promise<Known<T>> {
-    // Of updates that are sent together, all but one would have to start again.
+    // Updates run in turn. If they were sent together, all but one would have to start again.
     const result = Promise.resolve(this.#queue.get(this.#key)).then(() => this.#update(next));
     const leave = (): void => {
       if (this.#queue.get(this.#key) === ended) this.#queue.delete(this.#key);

@@ -103,7 +103,7 @@ export class Breaker {
     while (this.#isAway && this.#isConnecting && performance.now() < until) await sleep(10);
   }
 
-  /** As long as nothing says that the client can't connect. */
+  /** True until there is evidence that the client can't connect. */
   get #isConnecting(): boolean {
     return this.trouble === null || this.trouble.isVague || this.trouble.fault.code === 'app/never-connected';
   }

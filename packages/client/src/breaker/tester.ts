@@ -22,7 +22,7 @@ export class Tester {
     this.#adapter = adapter;
   }
 
-  /** What errors are about. */
+  /** The server that errors are about. */
   get subject(): Subject {
     return subjectFor(this.#adapter.settings);
   }

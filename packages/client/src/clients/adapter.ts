@@ -28,7 +28,7 @@ export interface Access {
   credentials(): Promise<Credentials>;
 }
 
-/** Where a client connects to, from its own options. The credentials are only for these servers. */
+/** The servers of a client, from its own options. The credentials are only for these servers. */
 export interface ConnectionSettings extends Access {
   kind: 'server' | 'sentinel' | 'cluster';
   /** One server, or the Sentinels or cluster nodes to ask first. None if the client hides its settings. */
@@ -59,7 +59,7 @@ export const unknownSettings = (kind: ConnectionSettings['kind']): ConnectionSet
 /** Runs around each command. It may refuse one, or change the error. */
 export type AroundCommand = (words: Words, send: () => Promise<unknown>) => Promise<unknown>;
 
-/** What this package needs of a client library. */
+/** The interface that this package needs from a client library. */
 export interface ClientAdapter {
   readonly library: 'node-redis' | 'ioredis';
   readonly settings: ConnectionSettings;

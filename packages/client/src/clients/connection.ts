@@ -26,7 +26,7 @@ interface Ioredis {
   flushQueue?(error: Error): void;
 }
 
-/** What a client says about its present connection. Redis forgets all of that when the connection breaks. */
+/** The state of a client's current connection. Redis forgets all of it when the connection breaks. */
 export class ClientConnection {
   readonly #client: EventEmitter & NodeRedis & Ioredis;
   readonly #adapter: ClientAdapter;

@@ -5,7 +5,7 @@ import { replaceAutoPipelining } from './ioredis-pipelining.ts';
 import { limitResends } from './ioredis-resends.ts';
 import { reportUnsupported } from './unsupported.ts';
 
-/** What this package uses of the clients `Redis` and `Cluster` of ioredis. */
+/** The parts that this package uses of the clients `Redis` and `Cluster` of ioredis. */
 export interface IoredisClient {
   readonly status: string;
   // biome-ignore lint/suspicious/noExplicitAny: `Redis` of every version of ioredis fits.
@@ -32,7 +32,7 @@ interface Batch {
   exec(callback?: (error: Error | null, results?: unknown) => void): Promise<unknown>;
 }
 
-/** What ioredis uses besides its public methods. */
+/** The internals of ioredis that are used besides its public methods. */
 interface Internals {
   isCluster?: boolean;
   options?: { retryDelayOnFailover?: number };

@@ -25,7 +25,7 @@ export function breakConnection(original: object, error: Error): void {
   const client = original as Internals;
   if (client._resetDesyncedConnection) client._resetDesyncedConnection(error);
   else if (canBreakConnection(client) && client.isReady) {
-    // While it is outside the client, nobody hears that it ends.
+    // While the socket is ejected, the client doesn't notice that it closes.
     const socket = client._ejectSocket();
     socket.destroy();
     client._insertSocket(socket);

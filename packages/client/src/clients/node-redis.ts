@@ -11,7 +11,7 @@ import { accessFrom, addressFrom, type NodeRedisOptions } from './node-redis-opt
 import { breakConnection, canBreakConnection } from './node-redis-reconnect.ts';
 import { missingMethods, reportUnsupported } from './unsupported.ts';
 
-/** What this package uses of the clients that `createClient`, `createSentinel` and `createCluster` return. */
+/** The parts that this package uses of the clients that `createClient`, `createSentinel` and `createCluster` return. */
 export interface NodeRedisClient {
   readonly isOpen: boolean;
   /** A cluster client has it since 6.2. */

@@ -1,6 +1,9 @@
 import { missingMethods, reportUnsupported } from './unsupported.ts';
 
-/** What this uses of a Sentinel client of node-redis. The first versions lack the methods with an underscore. */
+/**
+ * The parts that this file uses of a Sentinel client of node-redis. The first versions lack the methods with an
+ * underscore.
+ */
 interface Sentinel {
   _self?: Sentinel;
   unsubscribe(channel: string): Promise<unknown>;
@@ -58,7 +61,7 @@ export class SentinelSubscriber {
     return this.#kinds.some(({ size }) => size > 0);
   }
 
-  /** It can't send PING there. This changes nothing, and gets an answer as well. */
+  /** PING can't be sent there. This command changes nothing, and also gets an answer. */
   readonly ping = (): Promise<unknown> => {
     this.#ping = this.#client.unsubscribe('rediscue:heartbeat');
     return this.#ping;

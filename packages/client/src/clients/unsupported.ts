@@ -24,7 +24,7 @@ export function reportUnsupported(owner: object, lack: string, consequence: stri
   process.emitWarning(`${fault.cause} ${fault.fix}`, { type: 'RediscueWarning', code: fault.code });
 }
 
-/** What was reported about this client and about the process. */
+/** The faults that were reported for this client and for the process. */
 export function unsupportedParts(client: object): Fault[] {
   return [client, wholeProcess].flatMap((owner) => [...(faults.get(owner)?.values() ?? [])]);
 }

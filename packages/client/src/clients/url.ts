@@ -1,4 +1,4 @@
-/** What the URL of a server says, as both libraries read it. */
+/** The parts of a server's URL, as both libraries read them. */
 export interface UrlParts {
   host: string;
   port?: number;

@@ -1,6 +1,6 @@
 import type { Fault, Meaning, Step, Subject } from './fault.ts';
 
-/** What each code means for an application, its root cause, and its fix. NAME and HOST are replaced. */
+/** For each code: its meaning for an application, its root cause, and its fix. NAME and HOST are replaced. */
 export const causes = {
   'config/redis-disabled': [
     'settings',

@@ -41,7 +41,7 @@ const codes: readonly (readonly [RegExp, Code])[] = [
   [/^(ECONNRESET|EPIPE)$/, 'process/unresponsive'],
 ];
 
-/** What it means that no DNS server answers. A name in `.invalid` never exists (RFC 6761): fixing DNS wouldn't help. */
+/** The code if no DNS server answers. A name in `.invalid` never exists (RFC 6761), so fixing DNS wouldn't help. */
 export const withoutAnswer = ({ host }: Pick<Subject, 'host'>): Code =>
   /(^|\.)invalid\.?$/i.test(host) ? 'network/name-not-found' : 'network/resolver-unreachable';
 

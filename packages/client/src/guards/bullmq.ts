@@ -62,7 +62,7 @@ export const concurrencyOf = (worker: BullWorker): number => worker.concurrency 
 /** BullMQ 6 has moved them to a backend. Their public `client` is a promise, which waits while Redis is away. */
 const connectionsOf = (worker: BullWorker): Connections => inside(worker).getBackend?.() ?? inside(worker);
 
-/** What the guard needs and this worker lacks, as a text for people. Empty if it has all. */
+/** The parts that the guard needs and this worker lacks, as a text for people. Empty if it has all. */
 export function missingParts(worker: BullWorker): string {
   const methods = missingMethods(worker, ['processFn', 'processJob', 'toKey', 'isRunning', 'isPaused']);
   if (methods) return methods;

@@ -8,7 +8,7 @@ import type { Fault } from '../faults/fault.ts';
 import { refuseHandshake, sendClose, shakeHands } from './close-frame.ts';
 import { reasonFor, tryAgainLater } from './retry-reason.ts';
 
-/** What this package uses of a `WebSocketServer` of `ws`. */
+/** The parts that this package uses of a `WebSocketServer` of `ws`. */
 export interface WsServer {
   readonly clients: Iterable<WsSocket>;
   on(event: 'connection', listener: (socket: WsSocket) => void): unknown;

@@ -3,7 +3,7 @@ import { Counter, Histogram, type Measure, type Sample } from './measures.ts';
 
 // The PURE marks let bundlers leave all this out of an application that uses no metrics.
 
-/** What this package uses of a pool that `createClientPool` of node-redis returns. */
+/** The parts that this package uses of a pool that `createClientPool` of node-redis returns. */
 export interface Pool {
   readonly clientsInUse: number;
   readonly idleClients: number;

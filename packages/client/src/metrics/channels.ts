@@ -5,7 +5,7 @@ import { faultOf } from '../faults/of-error.ts';
 import { timing } from '../protect/timing.ts';
 import { attempts, connectTime, failures, hits, misses, operationTime } from './all.ts';
 
-/** What both clients publish of a command. The object is the same from its start to its end. */
+/** The data that both clients publish for a command. It is the same object from the command's start to its end. */
 export interface CommandContext {
   command: string;
   serverAddress: string;

@@ -9,7 +9,7 @@ interface Observable {
   addCallback(callback: (result: { observe(value: number, attributes: Attributes): void }) => void): void;
 }
 
-/** What this package uses of `@opentelemetry/api`. */
+/** The parts that this package uses of `@opentelemetry/api`. */
 export interface OpenTelemetryApi {
   trace: {
     getTracer(name: string): {

@@ -15,9 +15,9 @@ interface Transaction {
   reportedAt?: number;
 }
 
-/** What a command relies on, as of the time when the application called it. */
+/** The state that a command relies on, at the time when the application called it. */
 export interface Context {
-  /** Of the command, or of all commands of a batch. */
+  /** The name of the command, or of all commands of a batch. */
   readonly names: readonly string[];
   readonly database: string | symbol;
   readonly transaction: Transaction | null;
@@ -139,7 +139,7 @@ export class ConnectionState {
     // The application may not wait for WATCH before it sends its transaction.
     if (names.includes('watch') && !names.includes('exec') && !isReply(error)) this.#watchEpoch = never;
     const name = nameOf(words);
-    // What the application calls before it can have seen the error still counts on the SELECT or the MULTI.
+    // Commands that the application calls before it can see the error still rely on the SELECT or the MULTI.
     queueMicrotask(() => {
       if (name === 'multi' && this.#transaction === transaction) this.#transaction = null;
       if (name !== 'select' || transaction !== null || this.#wanted !== database) return;

@@ -59,7 +59,7 @@ interface Call {
 const doubtMs = 1000;
 /** Reading a flag takes longer than the rest. */
 const flagMs = 250;
-/** So long a command that has failed waits for its cause. */
+/** How long a failed command waits for its cause. */
 const namedMs = 300;
 const connectedMs = 50;
 
@@ -90,7 +90,7 @@ function startHeartbeat(adapter: ClientAdapter, connection: ClientConnection, de
   wait();
 }
 
-/** Sends the commands of one client: at once while all is well, and carefully when it isn't. */
+/** Sends the commands of one client: at once while Redis is healthy, and carefully when it isn't. */
 export class Protection {
   readonly #breaker: Breaker;
   readonly #adapter: ClientAdapter;

@@ -9,7 +9,7 @@ function forget(): void {
   lastAnswerAt = 0;
 }
 
-/** The answers that are read together share one look at the clock. It counts until the application goes on. */
+/** Answers that are read together share one reading of the clock. It is valid until the application continues. */
 export function answeredAt(): number {
   if (lastAnswerAt === 0) {
     lastAnswerAt = performance.now();

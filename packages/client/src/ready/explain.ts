@@ -20,7 +20,7 @@ export function subjectFor({ kind, primaryName = 'mymaster', servers }: Connecti
   return subjectOf(first);
 }
 
-/** What an error of a probe means. Where the protocol is unclear, the server is asked in another one. */
+/** The fault behind a probe's error. If the protocol is unclear, the server is asked in another one. */
 export async function explain(error: unknown, server: ServerAddress, access: Access, attempt: Attempt): Promise<Fault> {
   const { step } = attempt;
   const code = await codeOf(error, server, access, attempt);
@@ -46,7 +46,7 @@ async function codeOf(
   return error instanceof NotRedis ? 'network/not-redis' : null;
 }
 
-/** What a server without a TLS handshake is instead, as far as plain text can tell. It gets no credentials. */
+/** Identifies a server that fails the TLS handshake, as far as plain text allows. It gets no credentials. */
 export async function plainCode(server: ServerAddress, { network }: Access, attempt: Attempt): Promise<Code | null> {
   try {
     const connection = await open(server, { tls: null, network }, attempt);

@@ -15,5 +15,5 @@ export function testCommand(isWriting: boolean): Words {
  */
 export const writeWithoutKey: Words = ['EVAL', '#!lua\nreturn 1', '0'];
 
-/** What an older server answers, or one where the user may run no scripts. It says nothing about writes. */
+/** The reply of an older server, or for a user who may run no scripts. It says nothing about writes. */
 export const isScriptRefused = /^(ERR|NOPERM)/;

@@ -22,7 +22,7 @@ export function ticksOf({ from, to }: Range): { step: number; at: number[] } {
 export interface PlacedMark<T> {
   mark: T;
   x: number;
-  /** Where its words fit, beside its line. */
+  /** The side of its line on which its label fits. */
   side: 'left' | 'right' | null;
   /** More than most words need. Those in wide letters are cut. */
   widthEm: number;

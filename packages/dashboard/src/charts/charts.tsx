@@ -23,23 +23,23 @@ interface Props {
   rows?: string;
   /** Instead of the name of the server. */
   title?: string;
-  /** What the page knows beside the agent's events. */
+  /** Marks that the page adds to the agent's events. */
   marks?: Document['marks'];
   span?: Span;
-  /** What began at this time should be seen, in ms since 1970. */
+  /** The charts must include this time, in ms since 1970. */
   since?: number;
 }
 
 /** New values come this often, or as often as there are any. */
 const fastestMs = 5_000;
-/** What is over hardly changes. */
+/** Data of the past hardly changes. */
 const pastMs = 300_000;
-/** Nothing is asked for while somebody still moves the charts. */
+/** No request is sent while the user still moves the charts. */
 const settledMs = 200;
 
 const none: Document['marks'] = [];
 
-/** What was measured of a server: all rows have one time axis and one cursor. */
+/** The charts of a server. All rows share one time axis and one cursor. */
 export function Charts({ since, span = spanSince(since), title, marks, ...chosen }: Props) {
   const about = new URLSearchParams(Object.entries(chosen).filter(([, value]) => value !== undefined)).toString();
   return <Loaded key={about} {...{ about, span, title, marks }} />;
@@ -214,7 +214,7 @@ function Spans({ view }: { view: View }) {
   );
 }
 
-/** What a screen reader says of a time. */
+/** The text for a screen reader at a point in time. */
 function valuesAt({ at, rows, marks }: Document, time: number): string {
   const index = indexOf(at, time);
   const stepMs = (at[1] ?? 0) - (at[0] ?? 0);

@@ -16,7 +16,7 @@ const percent = (at: number, range: Range): number => 100 * share(at, range);
 const isSeen = (at: number, { from, to }: Range): boolean => at >= from && at <= to;
 const dayMs = 86_400_000;
 
-/** What happened, above the charts. */
+/** The row of events above the charts. */
 export function Lane({ charts, range, width, element }: Props & { element: RefObject<HTMLUListElement | null> }) {
   return (
     <ul class="lane" aria-label="Events" ref={element}>

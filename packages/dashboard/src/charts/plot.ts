@@ -20,7 +20,7 @@ interface Drawn {
 
 /** Above and below the scale, in pixels: a line at its end is drawn whole. */
 const room = 1;
-/** Of more points, a line that is wider than 1 takes four times as long. */
+/** With more points, a line that is wider than 1 takes four times as long to draw. */
 const fewPoints = 1000;
 
 /** The lines of one row, on a canvas. */

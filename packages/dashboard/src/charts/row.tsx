@@ -11,7 +11,7 @@ interface Props {
   row: ChartRow;
   isTall: boolean;
   range: ReadonlySignal<Range>;
-  /** Of the whole stack, in pixels. */
+  /** The width of all rows, in pixels. */
   width: ReadonlySignal<number>;
   /** The value at the cursor; -1: there is none. */
   index: ReadonlySignal<number>;

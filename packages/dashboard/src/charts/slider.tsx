@@ -8,7 +8,7 @@ interface Props {
   view: View;
   /** Times of the values, from the oldest to the newest. */
   at: readonly number[];
-  /** Where the mouse is, which is no choice yet. */
+  /** Called with the mouse's position, which selects nothing yet. */
   onPoint: (at: number | null) => void;
   /** The values at the chosen time, to be read aloud. */
   text: ReadonlySignal<string>;
@@ -70,7 +70,7 @@ export function Slider({ view, at, onPoint, text, children }: Props) {
   };
   const onWheel = (event: TargetedWheelEvent<HTMLDivElement>) => {
     const { from, to } = view.range.value;
-    // Whoever scrolls the page past the charts doesn't mean them.
+    // Scrolling the page past the charts must not zoom them.
     const isMeant = event.ctrlKey || document.activeElement === event.currentTarget;
     if (Math.abs(event.deltaX) > Math.abs(event.deltaY))
       view.pan((event.deltaX * (to - from)) / event.currentTarget.clientWidth);
@@ -104,7 +104,7 @@ export function Slider({ view, at, onPoint, text, children }: Props) {
   );
 }
 
-/** Of evenly spaced times, the one that is nearest. */
+/** The index of the nearest of evenly spaced times. */
 export function indexOf(at: readonly number[], time: number): number {
   const [first = 0, last = at.length - 1] = [at[0], at.length - 1];
   const step = ((at[last] ?? first) - first) / Math.max(1, last);

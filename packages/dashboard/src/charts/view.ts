@@ -4,7 +4,7 @@ import type { Range } from './plot.ts';
 const minuteMs = 60_000;
 const dayMs = 1440 * minuteMs;
 const minSpanMs = minuteMs;
-/** So long is everything kept. */
+/** The agent keeps data for this long. */
 const maxSpanMs = 90 * dayMs;
 
 export const spans = { '30 min': 30 * minuteMs, '3 h': 180 * minuteMs, '24 h': dayMs, '7 days': 7 * dayMs } as const;
@@ -16,7 +16,7 @@ export function spanSince(at: number = Date.now()): Span {
   return all.find((span) => (Date.now() - at) * 1.2 < spans[span]) ?? '7 days';
 }
 
-/** Which time the charts show: the newest, which goes on, or one that somebody chose. */
+/** The time span that the charts show: the newest, which keeps moving, or one that the user chose. */
 export class View {
   readonly length = signal<number>(spans['30 min']);
   /** Null: it goes on with time. */
@@ -47,7 +47,7 @@ export class View {
     this.#show({ from: from + byMs, to: to + byMs });
   }
 
-  /** What is at this time stays in its place. */
+  /** Zooms so that the time `at` stays in its place. */
   zoom(factor: number, at: number): void {
     const { from, to } = this.range.value;
     const length = Math.min(maxSpanMs, Math.max(minSpanMs, (to - from) * factor));

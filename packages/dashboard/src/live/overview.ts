@@ -15,7 +15,7 @@ export interface Beat {
   slowestMs: number | null;
 }
 
-/** What is wrong now, sent by the agent whenever it changes. Null until it has answered. */
+/** The current overview, which the agent sends whenever it changes. Null until it has answered. */
 export const overview = signal<Overview | null>(null);
 /** When the agent last sent something; before that, when this page was opened. */
 export const heardAt = signal<number>(Date.now());
@@ -28,7 +28,7 @@ export const now = signal<number>(Date.now());
 export const isLost = computed(
   () => !isDemo && now.value - heardAt.value > (overview.value === null ? firstSilenceMs : silenceMs),
 );
-/** The time that the page shows. It stops while the agent is away: nobody knows whether an outage goes on. */
+/** The time that the page shows. It stops while the agent is unreachable, because an outage may have ended. */
 export const shownAt = computed(() => (isLost.value ? heardAt.value : now.value));
 
 let events: EventSource | null = null;

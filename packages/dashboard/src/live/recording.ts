@@ -7,7 +7,7 @@ interface Recording {
 
 /** The agent keeps nothing for longer: other numbers are no times. */
 const keptMs = 90 * 86_400_000;
-/** What says how much of a time is wanted. There is one recording of each. */
+/** Parameters that select a time span. There is one recording for all their values. */
 const spans = ['from', 'to', 'limit', 'maxPoints', 'utcOffset'];
 
 /** The recording of this page, as if it had ended now; null where an agent serves it. */
@@ -28,7 +28,7 @@ function moved(value: unknown, by: number, at: number): unknown {
   return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, moved(each, by, at)]));
 }
 
-/** What the agent answered to the same question, whatever time it was about. Undefined: nobody asked that. */
+/** The recorded answer to the same request, for any time span. Undefined if there is none. */
 export function recordedAnswer(documents: Record<string, unknown>, asked: string): unknown {
   const key = withoutSpan(asked);
   const [, found] = Object.entries(documents).find(([path]) => path === asked || withoutSpan(path) === key) ?? [];

@@ -20,7 +20,7 @@ export class ApiError extends Error {
   }
 }
 
-/** Asks the agent. Throws an `ApiError`, or a `TypeError` where nobody answers. */
+/** Asks the agent. Throws an `ApiError`, or a `TypeError` if it doesn't answer. */
 export async function ask<T>(path: string, method = 'GET', content?: unknown): Promise<T> {
   if (recorded !== null) return replay(path, method) as T;
   const response = await fetch(`/api/v1/${path}`, {

@@ -3,8 +3,8 @@ import { second, time } from './time.ts';
 const parts = /(`[^`]+`|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?Z)/;
 
 /**
- * A sentence of the agent: times become those of the reader, and what stands between backticks can be typed. `isExact`:
- * with seconds, where the day is known.
+ * Shows a sentence of the agent, with times in the reader's zone, and text between backticks as code. `isExact` adds
+ * seconds if the day is known.
  */
 export function AgentText({ text, isExact = false }: { text: string; isExact?: boolean }) {
   return (

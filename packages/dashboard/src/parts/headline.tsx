@@ -6,7 +6,7 @@ import { Long } from './long.tsx';
 
 interface Headline {
   state: State;
-  /** What is meant, beside the symbol. */
+  /** The subject, shown beside the symbol. */
   about: ComponentChildren;
   sentence: string;
   lead: string | null;

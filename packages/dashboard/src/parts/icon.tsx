@@ -14,7 +14,7 @@ const words: Record<State, string> = { broken: 'broken', risk: 'warning', health
 /** The class that gives something the colour of a state. */
 export const tones: Record<State, string> = { broken: 'x', risk: 'w', healthy: 'ok', unknown: 'q' };
 
-/** `isSpoken: false` where the word stands beside it. */
+/** Use `isSpoken: false` if the state's name is beside the icon. */
 export function StateIcon({ state, isSpoken = true }: { state: State; isSpoken?: boolean }) {
   const path = <path d={shapes[state]} stroke-dasharray={state === 'unknown' ? '2.4 2.8' : undefined} />;
   const look = { class: `i ${tones[state]}`, viewBox: '0 0 16 16' };

@@ -1,7 +1,7 @@
 import { useRef } from 'preact/hooks';
 import type { LoadedDocument } from '../live/use-document.ts';
 
-/** Shows the last answer until the next question has one: a list doesn't vanish while somebody types. */
+/** Keeps the last answer until the next request has one, so that a list doesn't vanish while the user types. */
 export function useLast<T>(loaded: LoadedDocument<T>): LoadedDocument<T> {
   const last = useRef<T | null>(null);
   if (loaded.document !== null) last.current = loaded.document;

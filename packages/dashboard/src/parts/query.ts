@@ -2,7 +2,7 @@ import { type Signal, signal } from '@preact/signals';
 import { useMemo } from 'preact/hooks';
 import { here, keepSearch } from '../router.ts';
 
-/** What a page is filtered by. It is in the address, so that a link leads to the same list. */
+/** The filters of a page. They are in the URL, so that a link leads to the same list. */
 export function useQuery(names: readonly string[]): {
   query: Signal<Record<string, string>>;
   change: (values: Record<string, string>) => void;

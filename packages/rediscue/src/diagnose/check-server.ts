@@ -97,7 +97,7 @@ async function inspect(
 ): Promise<boolean> {
   const isShadow = target.fact.shadowOf !== null;
   try {
-    // Of a shadow it only matters whether it works; a Sentinel has to be asked for the server behind it.
+    // For a shadow, it only matters whether it works. A Sentinel has to be asked for the server behind it.
     const isAsked = reached.connection !== null && (!isShadow || reached.speaks === 'sentinel');
     const isSampled = isAsked && reached.speaks === 'data' && context.options.sample === true;
     // The sample comes first, so that the rates don't measure what MONITOR costs.
@@ -138,8 +138,8 @@ async function seenByApplication(
 }
 
 /**
- * Checks `localhost` in a container from that container. Whether a server answers there; null where nobody here may
- * enter it.
+ * Checks `localhost` in a container from that container. Returns whether a server answers there, or null if the
+ * container can't be entered.
  */
 export async function checkInPlace(
   entries: readonly Endpoint[],

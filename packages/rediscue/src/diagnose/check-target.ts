@@ -123,7 +123,7 @@ class ServerGroup {
     );
   }
 
-  /** Servers that nobody has named before. */
+  /** Announced servers that weren't known before. */
   #announcedBy(endpoint: Endpoint): AnnouncedEndpoint[] {
     const { context } = this.#run;
     const added: AnnouncedEndpoint[] = [];

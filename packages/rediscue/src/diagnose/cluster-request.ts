@@ -9,7 +9,7 @@ export interface ClusterNames {
   namespace?: string | undefined;
 }
 
-/** The cluster that is to be read; null where nobody names a context: none is ever guessed. */
+/** The cluster to read. Null if no context is named, because one is never guessed. */
 export function kubernetesOf(
   { context, namespace }: ClusterNames,
   file: ClusterNames | undefined,

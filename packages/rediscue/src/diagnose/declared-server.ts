@@ -28,7 +28,7 @@ export function declaredServerOf(
   return { names: [], project: null, networks: users.flatMap(({ program }) => networksOf(program, model, root)) };
 }
 
-/** As the engine names them: compose puts the project before those that it makes itself. */
+/** The networks as the engine names them. Compose prefixes those that it creates with the project. */
 function networksOf({ group, networks }: Program, { objects }: ProjectModel, root: string): string[] {
   const project = originOf(group, root).name;
   return networks.map(({ name }) => {

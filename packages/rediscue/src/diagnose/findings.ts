@@ -128,7 +128,7 @@ function citations({ facts }: Facts) {
     // A target has one declaration, whichever endpoint cites it.
     if (probe === 'target' && best.length === 0)
       return facts.filter((fact) => fact.probe === 'target' && fact.target === target);
-    // Of a question that was asked again, the last answer counts.
+    // If a question was asked again, the last answer counts.
     return where === null ? best : best.slice(-1);
   };
   return (cited: readonly Citation[], target: string | null, subject: string | null): string[] => [

@@ -66,7 +66,7 @@ export async function gather(
   return facts;
 }
 
-/** Whether the work ends before the time is over and nobody stops it. Throws what the work throws. */
+/** Whether the work ends in time and isn't cancelled. Throws what the work throws. */
 async function endsWithin(work: Promise<unknown>, ms: number, signal: AbortSignal): Promise<boolean> {
   let timer: NodeJS.Timeout | undefined;
   const over = new Promise<false>((resolve) => {
@@ -98,7 +98,7 @@ async function checkWithRivals(target: Target, declared: DeclaredTarget | null, 
   await Promise.all(rivals.map((rival) => checkTarget(rival.target, rivalOf(declared, rival.target), run)));
 }
 
-/** The env file of the environment that somebody named beats the others on purpose: `.env.staging` beats `.env`. */
+/** The env file of the chosen environment beats the others on purpose: `.env.staging` beats `.env`. */
 const isMeant = (by: Rival['by'], named: string | undefined): boolean =>
   named !== undefined &&
   by?.kind === 'env-file' &&

@@ -18,7 +18,7 @@ import { type ChosenTargets, targetsOf } from './targets.ts';
 
 /** No target was given and none is declared: there is no server to check. */
 export class NoTarget extends Error {
-  /** What could not be read, and may have one. */
+  /** Files that couldn't be read, and may name one. */
   readonly notChecked: readonly NotChecked[];
   constructor(notChecked: readonly NotChecked[]) {
     super('no Redis URL found in the environment or in this project');
@@ -134,7 +134,7 @@ function requireLoggedError({ facts }: Facts, notChecked: readonly NotChecked[])
   throw new NoTarget([...unknown, ...notChecked]);
 }
 
-/** Of an application that runs elsewhere, only a log that was given is known. */
+/** For an application that runs elsewhere, only a given log is known. */
 async function logAlone(targets: readonly Target[], request: DiagnoseRequest): Promise<AppSettings | null> {
   return request.log === undefined ? null : settingsOf([], [], targets, { ...request, environment: {} });
 }

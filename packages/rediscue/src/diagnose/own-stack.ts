@@ -6,7 +6,7 @@ import type { ProjectModel } from './files/project/index.ts';
 
 /** The stack that `rediscue up` keeps in the project's folder. */
 export interface OwnStack {
-  /** As applications read it in `connect.env`, with the credentials of an administrator. */
+  /** The target as applications read it in `connect.env`, with the credentials of an administrator. */
   target: Target;
   fact: OwnStackFact;
   /**

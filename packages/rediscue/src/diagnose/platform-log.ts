@@ -7,7 +7,7 @@ import type { DiagnoseRequest } from './request.ts';
 
 interface PlatformLog {
   platform: NonNullable<AppLogFact['platform']>;
-  /** Those that the app may use there. */
+  /** The targets that the app may use there. */
   targets: Target[];
   notChecked: NotChecked[];
 }

@@ -28,7 +28,7 @@ export interface DiagnoseRequest {
   /** Whether one short-lived key of our own may be written. */
   write: boolean;
   environment: Readonly<Record<string, string | undefined>>;
-  /** The environment that somebody named, such as `staging`: what its own env file says is meant. */
+  /** The chosen environment, such as `staging`. The values of its own env file are intended. */
   named?: string;
   /** The stack that `rediscue up` keeps for the project. */
   ownStack?: OwnStack | null;

@@ -64,7 +64,7 @@ async function chooseTargets(
   const files = await readProjectFiles(request, cluster, signal);
   if (!config || configured.length === 0) {
     const hasApp = files.model.targets.some(({ consumers }) => consumers.some(({ program }) => cluster?.has(program)));
-    // Other commands change data, so they need a target that somebody has set.
+    // Other commands change data, so they need a target that was set explicitly.
     const servers = cluster && !hasApp && activeTunnel() === null ? await cluster.serverTargets(signal) : [];
     return servers.length > 0 ? { ...files, targets: servers } : declaredIn(files, cluster, ownStack);
   }

@@ -37,7 +37,7 @@ export interface TopDocument {
   target: string;
   at: string;
   windowMs: number;
-  /** The worst first. Traffic that hurts nobody is no finding. */
+  /** The worst first. Harmless traffic is no finding. */
   findings: Harm[];
   /** The most expensive first. */
   lines: TopLine[];

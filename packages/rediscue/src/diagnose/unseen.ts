@@ -60,7 +60,7 @@ function whyUnseen(endpoint: EndpointView, probe: AskedProbe, grant: string): st
   }
 }
 
-/** At a managed service, nobody can write an ACL rule into a file, and some commands are closed to every user. */
+/** At a managed service, ACL rules can't be written into a file, and some commands are closed to every user. */
 function rightsHint({ target }: EndpointView, grant: string): string {
   const managed = managedBy(target);
   if (managed === null) return `Use a user with ${grant} to check it`;

@@ -84,7 +84,7 @@ function programView(subject: string, data: FactData<'program'>, targets: readon
 
 /** Groups facts by server, target and project, as causes judge them. */
 export function projectView(facts: Facts): ProjectView {
-  // Of a question that was asked again (by the admin account, say) the last answer counts.
+  // If a question was asked again, by the admin account for example, the last answer counts.
   const byTarget = new Map<string | null, Map<string, Map<ProbeName, Fact>>>();
   const subjects = new Map<string, Set<string>>();
   for (const fact of facts.facts) {

@@ -129,7 +129,7 @@ const withTraced = (chosen: ChosenTargets, { used, unused }: TracedTargets): Cho
   },
 });
 
-/** Of the servers that were found on other ports, those that the project mentions. */
+/** The servers found on other ports that the project mentions. */
 const otherServers = ({ facts }: Facts, search: ProjectSearch): AppTraceFact['otherServers'] =>
   facts
     .filter((fact): fact is Fact<'elsewhere'> => fact.probe === 'elsewhere')

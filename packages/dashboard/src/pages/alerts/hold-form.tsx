@@ -7,14 +7,14 @@ const spans = [
   ['7d', '7 days'],
 ] as const;
 
-/** Whoever uses the keyboard goes on where the form was opened. */
+/** Returns the keyboard focus to the place where the form was opened. */
 function close(details: HTMLDetailsElement | null): void {
   details?.removeAttribute('open');
   details?.querySelector('summary')?.focus();
 }
 
 interface HoldForm {
-  /** What it does: the text of its button. */
+  /** The text of its button. */
   name: string;
   children?: ComponentChildren;
   onSend: (fields: Record<string, string>) => void;

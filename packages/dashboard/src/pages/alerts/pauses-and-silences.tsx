@@ -7,7 +7,7 @@ interface PausesAndSilences {
   change: (path: string, fields: Record<string, string | null>) => void;
 }
 
-/** What holds alerts back now, and what can. */
+/** The active pauses and silences, and forms to add one. */
 export const PausesAndSilences = ({
   alerts: { pauses, silences, groups, rules, runsPaused, hasAutomaticRuns },
   change,

@@ -10,7 +10,7 @@ import { Page } from '../../parts/loaded.tsx';
 import { duration, time } from '../../parts/time.ts';
 import { GoBack } from './go-back.tsx';
 
-/** What can be restored, and how far back one can go. */
+/** The backups that can be restored, and how far back they reach. */
 export function BackupsPage() {
   const loaded = useDocument<Backups>('backups', 5_000);
   return <Page loaded={loaded}>{(document) => <Content {...document} again={loaded.again} />}</Page>;

@@ -7,7 +7,7 @@ import { StateIcon, tones } from '../../parts/icon.tsx';
 import { Page } from '../../parts/loaded.tsx';
 import { time } from '../../parts/time.ts';
 
-/** Who uses which server as the primary. */
+/** Shows which server each party takes for the primary. */
 export function GroupPage({ group = '' }: Record<string, string>) {
   return (
     <Page loaded={useDocument<Group>(`groups/${encodeURIComponent(group)}`)}>

@@ -19,7 +19,7 @@ interface AcknowledgeProps {
   onDone: () => void;
 }
 
-/** Somebody takes care of it: nobody is reminded, and it stays open. */
+/** Acknowledges an incident: reminders stop, and it stays open. */
 function Acknowledge({ id, acknowledged, onDone }: AcknowledgeProps) {
   const [problem, setProblem] = useState<string | null>(null);
   const [isAsked, setAsked] = useState(false);
@@ -46,7 +46,7 @@ function Acknowledge({ id, acknowledged, onDone }: AcknowledgeProps) {
   );
 }
 
-/** What no event says: it becomes a line of the timeline, or a note below the report when the incident is over. */
+/** Adds a note. It becomes a line of the timeline, or goes below the report if the incident is over. */
 function Note({ incident, onDone }: { incident: string; onDone: () => void }) {
   const [problem, setProblem] = useState<string | null>(null);
   const add = async (form: HTMLFormElement) => {
@@ -81,7 +81,7 @@ function Note({ incident, onDone }: { incident: string; onDone: () => void }) {
   );
 }
 
-/** One incident from its first sign to its end. Messages lead here. */
+/** One incident from its first symptom to its end. Messages link here. */
 export function IncidentPage({ id = '' }: Record<string, string>) {
   const loaded = useDocument<IncidentStory>(`incidents/${encodeURIComponent(id)}/story`, 5_000);
   const report = useDocument<IncidentReport>(`incidents/${encodeURIComponent(id)}/report`, 5_000);
@@ -122,7 +122,7 @@ export function IncidentPage({ id = '' }: Record<string, string>) {
   );
 }
 
-/** Who could not do what is the headline of what is over, and its cause that of what is open. */
+/** The headline of a resolved incident says who was affected. That of an open one gives its cause. */
 const headingOf = (
   { sentence, lead }: Pick<IncidentStory, 'sentence' | 'lead'>,
   report: IncidentReport | null,

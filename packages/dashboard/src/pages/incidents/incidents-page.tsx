@@ -12,7 +12,7 @@ import { Page } from '../../parts/loaded.tsx';
 import { asSearch, useQuery } from '../../parts/query.ts';
 import { duration, time } from '../../parts/time.ts';
 
-/** What went wrong in the last 90 days. */
+/** The incidents of the last 90 days. */
 export function IncidentsPage() {
   const { query, change } = useQuery(['cause', 'group']);
   const loaded = useLast(useDocument<IncidentHistory>(`history${asSearch(query.value)}`));

@@ -11,7 +11,7 @@ interface ReportProps {
   onChange: () => void;
 }
 
-/** What to read the next morning, and what is left to do. */
+/** An incident's report and its follow-up tasks. */
 export const Report = ({ report, onChange }: ReportProps) => (
   <section class="panel report" aria-labelledby="report">
     <div class="head">

@@ -5,7 +5,7 @@ import { Long } from '../../parts/long.tsx';
 
 type NextStep = NonNullable<Overview['others'][number]['next']>;
 
-/** What to do first: with a plan where a runbook does it, and by hand. */
+/** The first step: with a plan if a runbook does it, and by hand. */
 export function Next({ next: { title, notes, runbook, target, commands } }: { next: NextStep }) {
   const about = target === null ? '' : `?${new URLSearchParams({ target })}`;
   const byHand = commands.length > 0 && <Commands lines={commands} />;

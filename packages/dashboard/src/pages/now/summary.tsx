@@ -111,7 +111,7 @@ export function Groups({ summary, group, choose }: SummarySelection) {
   );
 }
 
-/** What one group holds and does now, and its last 90 days. */
+/** The current numbers of one group, and its last 90 days. */
 export function Numbers({ summary }: Pick<SummarySelection, 'summary'>) {
   if (summary?.shown == null) return null;
   const { name, sentinelName, usage, availability } = summary.shown;

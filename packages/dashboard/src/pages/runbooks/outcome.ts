@@ -9,6 +9,6 @@ const states: Partial<Record<RunDocument['outcome'], State>> = {
   'not-verified': 'broken',
 };
 
-/** What was undone because it didn't help has left a problem. */
+/** A run that was undone because it didn't help has left the problem in place. */
 export const stateOf = ({ outcome, remaining }: Pick<RunDocument, 'outcome' | 'remaining'>): State =>
   outcome === 'undone' && remaining.length > 0 ? 'broken' : (states[outcome] ?? 'unknown');

@@ -18,7 +18,7 @@ type Runbook = RunbooksDocument['runbooks'][number];
 export function PlanPage({ name = '' }: Record<string, string>) {
   const { document, problem } = useDocument<RunbooksDocument>('runbooks', 60_000);
   if (document !== null) {
-    // What is no longer listed asks for nothing. The agent says whether there is a plan.
+    // A runbook that is no longer listed has no parameters. The agent says whether there is a plan.
     const runbook = document.runbooks.find((each) => each.name === name) ?? { name, what: name, parameters: [] };
     return <PlanProps runbook={runbook} targets={document.targets} />;
   }
@@ -45,7 +45,7 @@ function PlanProps({ runbook, targets }: PlanProps) {
   const needsValues = runbook.parameters.some(({ name, isRequired }) => isRequired && !given.values[name]);
 
   const attempt = async (work: () => Promise<void>) => {
-    // Who presses twice means once.
+    // Ignore a second click.
     if (isBusy.value) return;
     isBusy.value = true;
     problem.value = null;

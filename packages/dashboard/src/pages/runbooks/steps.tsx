@@ -11,7 +11,7 @@ const effects: Record<Step['effect'], string | null> = {
   destructive: 'Deletes data',
 };
 
-/** What is longer is a line of a file: the old one and the new one stand below each other. */
+/** A longer value is a line of a file. The old and the new one are shown below each other. */
 const maxInlineLength = 30;
 
 /** The steps of a plan, or of a run with their results. */

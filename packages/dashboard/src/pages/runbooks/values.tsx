@@ -3,7 +3,7 @@ import type { RunbooksDocument } from '../../../../rediscue/src/run/contract.ts'
 type Parameters = RunbooksDocument['runbooks'][number]['parameters'];
 type Targets = RunbooksDocument['targets'];
 
-/** What a plan is made of. */
+/** The target and values that a plan is made from. */
 export interface PlanInput {
   /** Null: the one that has the problem. */
   target: string | null;
@@ -26,7 +26,7 @@ interface Values {
   onDone: () => void;
 }
 
-/** What the runbook asks for, if it asks for anything. An empty value leaves the choice to it. */
+/** The form for a runbook's parameters, if it has any. An empty value lets the runbook choose. */
 export function Values({ parameters, targets, given, mustChoose, onDone }: Values) {
   const server = parameters.find(({ isServer }) => isServer);
   const places = server === undefined ? targets.length : targets.flatMap(({ servers }) => servers).length;

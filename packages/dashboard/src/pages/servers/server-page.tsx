@@ -177,7 +177,7 @@ interface FoundProps {
   children: ComponentChildren;
 }
 
-/** What was found, and when; or why there is no data. */
+/** A table of results with their time, or the reason why there is no data. */
 const Found = ({ title, found: { at, missing, note, rows }, columns, children }: FoundProps) => (
   <section class="found">
     <div class="head">

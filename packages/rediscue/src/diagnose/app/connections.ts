@@ -36,7 +36,7 @@ export interface Connection
   lastFailure: Order;
   failedAtMs: number | null;
   firstGoodAtMs: number | null;
-  /** Of its client object. Without one, the same as `place`. */
+  /** The successes of its client object. Without one, the same as `place`. */
   owner: Successes;
   place: Successes;
 }

@@ -197,7 +197,7 @@ function privateFolder(): string {
   return mkdtempSync(join(parent, 'rediscue-'));
 }
 
-/** Those that wrap the command come last. */
+/** Mechanisms that wrap the command come last. */
 const mechanisms: readonly Mechanism[] = [nodeHook, pythonHook, rubyHook, strace];
 
 async function prepare(

@@ -1,6 +1,6 @@
 /**
- * The text of a compose file with these services: of each its lines, of which `image: redis:7.4` may be left out.
- * `more` is what stands below the services.
+ * The text of a compose file with these services, each given by its lines. `image: redis:7.4` may be left out. `more`
+ * goes below the services.
  */
 export const services = (of: Readonly<Record<string, string>>, more = ''): string =>
   `services:\n${Object.entries(of)

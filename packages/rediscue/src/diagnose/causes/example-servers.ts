@@ -26,7 +26,7 @@ export const beforeLastStart = (log: LogFact): LogFact => ({
   events: log.events.map((event) => ({ ...event, afterLastStart: false })),
 });
 
-/** That something on this machine says a server should run at this endpoint. */
+/** A fact that a file on this machine expects a server at this endpoint. */
 export const expectedByFile: FactData<'expected'> = {
   by: [{ kind: 'redis.conf', place: { file: '/srv/app/redis.conf', line: 1 }, text: 'port 6379' }],
 };

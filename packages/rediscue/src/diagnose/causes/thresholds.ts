@@ -1,6 +1,6 @@
 /** Limits that causes and alert rules share, so that a diagnosis and an alert never disagree. */
 export const thresholds = {
-  /** Of `maxmemory`. */
+  /** A share of `maxmemory`. */
   memoryShare: 0.8,
   /** Reads that find their key, where keys are evicted. */
   hitShare: 0.9,
@@ -10,7 +10,7 @@ export const thresholds = {
   certificateDays: 30,
   /** A stall that people notice. */
   stallMs: 100,
-  /** Of one core, used by the thread that runs commands. */
+  /** The share of one core that the thread for commands uses. */
   mainThreadShare: 0.85,
   /** Resident memory against the memory in use. */
   fragmentation: 1.5,

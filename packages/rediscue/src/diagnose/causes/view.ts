@@ -44,7 +44,7 @@ export interface Outside {
 
 /** A cause's view of one target: the declaration and every endpoint behind it. */
 export interface TargetView {
-  /** As in the report; without secrets. */
+  /** Its name in the report, without secrets. */
   readonly name: string;
   readonly declared: FactData<'target'> | undefined;
   readonly endpoints: readonly EndpointView[];

@@ -37,15 +37,13 @@ export type Takes = string;
 
 /** A client library, or a package that makes clients, and how code makes them. */
 export interface ClientLibrary {
-  /** As reports name it; `*`: as the package is called. */
+  /** Its name in reports. `*` means the package's name. */
   id: string;
   /** The first major version that it is like this; where the project's is older or unknown, a later row counts. */
   since?: number;
   /** `QUEUE`, `CACHE`, …; none for a plain client. */
   use?: string | null;
-  /**
-   * What counts where code names no server: variables that the library reads, one behind the other, then an address.
-   */
+  /** The fallback if code names no server: variables that the library reads, in order, then an address. */
   alone?: { variable?: string; address: string };
   /** It logs in even with an empty password, which a server without one refuses. */
   sendsEmpty?: true;
@@ -53,7 +51,7 @@ export interface ClientLibrary {
   from?: RegExp;
   /** Functions and classes; `.name` is a method of anything, `*` is whatever else the package has. */
   calls?: Readonly<Record<string, Takes>>;
-  /** The same by a part of the name, for packages that nobody listed. */
+  /** The same by a part of the name, for packages that aren't listed. */
   like?: readonly (readonly [RegExp, Takes])[];
   /** Fields and setters of each type. */
   types?: Readonly<Record<string, Readonly<Record<string, Takes>>>>;

@@ -43,7 +43,7 @@ interface Call {
 
 /**
  * One call to a provider's API, which usually answers with JSON. Waits and tries again when the provider asks for it,
- * or has a fault for the moment. A redirect is not followed: it would hand the login to another server. Throws
+ * or has a temporary fault. A redirect is not followed: it would hand the credentials to another server. Throws
  * CallFailed.
  */
 export async function call(address: string | URL, request: Call): Promise<unknown> {
@@ -119,7 +119,7 @@ function waitOf(headers: HttpResponse['headers'] | undefined): number | null {
   return Number.isNaN(ms) ? null : Math.max(ms, 0);
 }
 
-/** What most providers' errors have in common. */
+/** The message of an error, from the fields that most providers use. */
 function errorMessageOf(status: number | null, answer: unknown): string {
   const said = [answer, inside(answer, 'error'), inside(answer, 'errors')]
     .flatMap((each) => [each, inside(each, 'message')])

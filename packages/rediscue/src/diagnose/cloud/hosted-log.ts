@@ -9,7 +9,7 @@ export interface HostedLog {
   secrets: readonly string[];
 }
 
-/** Of one revision, at most so many entries are read. */
+/** The most entries that are read for one revision. */
 export const maxEntries = 1000;
 /** Providers limit how often a log may be read. */
 export const maxLogs = 6;

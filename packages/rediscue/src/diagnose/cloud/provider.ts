@@ -5,18 +5,18 @@ import type { HostedLog } from './hosted-log.ts';
  * The scope to inspect, from `cloud` in rediscue.yaml. Missing values come from the settings of the provider's client.
  */
 export interface Scope {
-  /** Of Google or Railway. */
+  /** For Google or Railway. */
   project?: string | undefined;
   region?: string | undefined;
-  /** Of `~/.aws/config`. */
+  /** A profile of `~/.aws/config`. */
   profile?: string | undefined;
   /** The services that run the app, if its addresses don't identify them: `api`, or at AWS `cluster/api`. */
   services?: readonly string[] | undefined;
-  /** Of Azure. */
+  /** For Azure. */
   subscription?: string | undefined;
   /** A resource group of Azure. */
   group?: string | undefined;
-  /** Of a Railway project. */
+  /** For a Railway project. */
   environment?: string | undefined;
 }
 

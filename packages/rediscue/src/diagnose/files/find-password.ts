@@ -29,10 +29,7 @@ export function passwordsIn(file: string, text: string): WrittenPassword[] {
 /** With fewer characters in common, two passwords may be alike by chance. */
 const minCommon = 3;
 
-/**
- * What has happened to a written password on its way to the server. `other`: the two have nothing to do with each
- * other.
- */
+/** How the password that was sent differs from the written one. `other` means that they are unrelated. */
 export function comparePasswords(sent: string, written: string): Exclude<DeclaredPassword['sent'], 'not-sent'> {
   if (sent === written) return 'same';
   if (sent.trim() === written) return 'padded';

@@ -1,6 +1,6 @@
 /**
- * What a path says of a file: whether it is the project's own, and meant to be run as it is. The one list of such
- * names; a reader adds those of its language alone.
+ * Decides from its path whether a file is the project's own, and meant to be run as it is. This is the only list of
+ * such names. A reader adds only those of its language.
  */
 
 /** Names of folders as tools spell them: what they fetched or built, what they remember, documents. */
@@ -49,7 +49,7 @@ function foldersOf(path: string): string {
   return root ? folders.slice(0, root.index + 1) : folders;
 }
 
-/** It belongs to others, to an example, or to a test's data: nobody runs it as it is. */
+/** Third-party code, examples and test data, which aren't run as they are. */
 export const isForeign = (path: string): boolean => foreign.test(foldersOf(path));
 
 /** It lies below a folder of templates, or its own path is one: `{{ name }}/compose.yml`. */

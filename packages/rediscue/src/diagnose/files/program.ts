@@ -11,7 +11,7 @@ export interface Program {
   /** Reader that found it. */
   format: string;
   place: FilePlace;
-  /** What belongs together and sees each other by name: a compose project, a namespace, a pipeline's job, a folder. */
+  /** Programs of one group reach each other by name: a compose project, a namespace, a pipeline's job, a folder. */
   group: string;
   runs: 'host' | 'container' | 'pod';
   /**
@@ -26,9 +26,9 @@ export interface Program {
   workingFolder?: string;
   /** File that its image is built from. */
   dockerfile: string | null;
-  /** What the images are made from that its own begins with, if the project builds them, too. */
+  /** The sources of its base images, if the project builds them too. */
   bases?: { folder: string; dockerfile: string }[];
-  /** Of a Dockerfile: what its image takes from the folder that it is built from. */
+  /** For a Dockerfile: the paths that it copies from the build folder. */
   copied?: { source: string; target: string }[];
   /** The same of all stages: what the image is made from. */
   taken?: string[];
@@ -109,7 +109,7 @@ export interface Variable {
   /** As the file spells it. */
   name: string;
   /**
-   * As the program will see it, by the format's own rules. Null: it is set, but its value is elsewhere (a secret
+   * The value that the program sees, by the format's own rules. Null if it is set, but its value is elsewhere (a secret
    * store, another repository).
    */
   value: string | null;
@@ -119,7 +119,7 @@ export interface Variable {
    * leaves there.
    */
   unset?: string[];
-  /** What other lines give to the value: the host of `redis://${CACHE_HOST}:6379`. */
+  /** Parts of the value that come from other lines: the host of `redis://${CACHE_HOST}:6379`. */
   parts?: { name: string; value: string; place: FilePlace }[];
   /** The program reads another value than the file seems to say; `value` is what it reads. */
   altered?: AlteredValue;

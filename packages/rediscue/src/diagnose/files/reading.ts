@@ -32,9 +32,9 @@ export interface Reader {
 /** Files with texts that are made from templates. */
 export interface FilledTemplates {
   files: Files;
-  /** Where a place in such a text comes from. */
+  /** The original place for a place in such a text. */
   placeOf(place: FilePlace): FilePlace;
-  /** What runs with these files is only an example. */
+  /** Programs that run with these files are only examples. */
   variant?: string;
   /** Only what leads to a server of the project counts. */
   isGuess?: true;
@@ -66,7 +66,7 @@ export interface Files {
   lockText?(path: string): string | null;
   /** The file as it is saved, for formats whose programs don't read every encoding. */
   bytes(path: string): Buffer | null;
-  /** What is there, `..` and absolute paths included; null for nothing. */
+  /** The kind of entry at a path, which may have `..` or be absolute; null if there is none. */
   kind(path: string): 'file' | 'folder' | 'empty-folder' | null;
   /** Name of the project's folder: compose names a project after it. */
   readonly name: string;
@@ -77,17 +77,17 @@ export interface Files {
    * shell's.
    */
   readonly environment: Readonly<Record<string, string | undefined>>;
-  /** What the application's settings files say under these keys; null where they say nothing, or different things. */
+  /** The value under these keys in the application's settings files; null if they have none, or disagree. */
   setting?(keys: readonly string[]): Entry | null;
 }
 
 /** What the files of one format declare. */
 export interface Declarations {
-  /** What they start, or would have started. */
+  /** The programs that they start, or would have started. */
   programs?: Program[];
   /** Variables for whatever runs in a folder: env files. */
   variables?: FolderVariables[];
-  /** Where code or a framework's settings read what they connect to. */
+  /** The places where code or a framework's settings read connection settings. */
   uses?: Use[];
   /** Names that are used and declared nowhere. */
   dangling?: DanglingReference[];
@@ -97,7 +97,7 @@ export interface Declarations {
   profiles?: Profile[];
   /** ConfigMaps of Kubernetes with a configuration of Redis, or a script that starts it. */
   configMaps?: ConfigMap[];
-  /** What Kubernetes tells pods about the Services around them. */
+  /** The variables that Kubernetes gives pods for the Services around them. */
   serviceLinks?: ServiceLinks[];
   /** Further files without which an application doesn't start, such as those that choose a framework's drivers. */
   files?: string[];
@@ -116,13 +116,13 @@ export interface ReadingProblem {
    * `given`: it may come from elsewhere in the project, in a way that was not followed.
    */
   client?: 'given' | 'found';
-  /** The program that the file is for refuses it as well. Without it, only Rediscue could not read the file. */
+  /** The file's own program also refuses it. If absent, only Rediscue couldn't read the file. */
   refusal?: Refusal;
 }
 
-/** Who reads a file, and what for. */
+/** The program that reads a file, and its purpose. */
 export interface FileUser {
-  /** As people call the program: `Docker Compose`, `the application`. */
+  /** The program's usual name: `Docker Compose`, `the application`. */
   by: string;
   /** `YAML`, `JSON`, `TOML`, … */
   format: string;
@@ -139,7 +139,7 @@ export interface Refusal extends FileUser {
   meant?: string;
 }
 
-/** What can be wrong with a file, in any format. Causes have the words for it. */
+/** Faults of a file, in any format. Causes turn them into sentences. */
 export type SyntaxFault =
   | 'alias'
   | 'bad-check'
@@ -181,7 +181,7 @@ export interface FolderVariables {
    * examples are not given at all.
    */
   variant: string | null;
-  /** What reads the env files of this folder. */
+  /** The program that reads the env files of this folder. */
   readBy: EnvProgram;
   variables: Variable[];
 }
@@ -191,7 +191,7 @@ export type EnvFileKind = 'base' | 'local' | 'mode' | 'mode-local';
 
 /** A framework or library that reads the env files of its folder. */
 export interface EnvProgram {
-  /** As people call it. */
+  /** Its usual name. */
   name: string;
   syntax: SyntaxName;
   /** The files that it reads, the stronger first. */
@@ -215,14 +215,14 @@ export interface DanglingReference {
     | 'config-map'
     | 'extends';
   name: string;
-  /** Who refers to it. */
+  /** The program or object that refers to it. */
   by: string;
   place: FilePlace;
 }
 
 /**
- * What one profile of an application declares. Uses of a profile that nothing in the files switches on are given
- * nowhere else, so that staging's address is never taken for everybody's.
+ * The uses of one profile of an application. Those of a profile that no file activates appear nowhere else, so that
+ * staging's address is never taken as the common one.
  */
 export interface Profile {
   /** A name, names with commas or an expression such as `!prod`; null for what counts in all profiles. */

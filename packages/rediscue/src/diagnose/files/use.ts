@@ -6,8 +6,8 @@ export interface Use {
   /** Variable that is read; null: the value is fixed. */
   variable: string | null;
   /**
-   * What it is to the application, as the variable that would say the same: `REDIS_URL`, `REDIS_QUEUE_URL`,
-   * `REDIS_CACHE_HOST`, `REDIS_PASSWORD`, `REDIS_ENABLED`, ….
+   * Its meaning, as the standard variable for it: `REDIS_URL`, `REDIS_QUEUE_URL`, `REDIS_CACHE_HOST`, `REDIS_PASSWORD`,
+   * `REDIS_ENABLED`, ….
    */
   means: string;
   /** Value where the variable is not set, or the fixed one; null: none, the program fails or goes without. */
@@ -24,26 +24,26 @@ export interface Use {
   after?: readonly PreferredVariable[];
   /** An address that the client takes in one form alone: `host:port` without a scheme, or a URL with one. */
   form?: 'address' | 'url' | 'host';
-  /** The library connects to other kinds of servers as well: only a value that leads to a Redis counts. */
+  /** The library also connects to other kinds of servers, so only a value that leads to a Redis counts. */
   isOpen?: true | undefined;
   /** What is wrong with the form of a fixed address. */
   misfit?: Misfit;
-  /** Where code puts the address together, if its form is wrong there whatever the variables hold. */
+  /** The place where code builds the address, if its form is wrong whatever the variables hold. */
   misfitAt?: FilePlace;
-  /** Where the client gets an empty text as its password, and sends it. */
+  /** The place where the client gets an empty password, which it sends. */
   emptyPassword?: FilePlace;
   /** The client sends any password that it is given, even an empty one. */
   sendsEmpty?: true;
-  /** What is given to the client for its address, and it doesn't read. */
+  /** An address setting that the client is given, but doesn't read. */
   ignored?: IgnoredSetting;
   /**
-   * What isn't written at its place. `name`: the variable, which only the library asks for; `address`: the library's
-   * own default.
+   * The part that isn't written at its place. `name`: a variable that only the library reads; `address`: the library's
+   * default.
    */
   implicit?: 'name' | 'address' | undefined;
   /** The fixed value, or the fallback, is read otherwise than it is written. */
   altered?: AlteredValue;
-  /** What uses it, where the code shows: `bullmq`, `celery`, `ioredis`, `redis-py`, `spring`. */
+  /** The library that uses it, if the code shows: `bullmq`, `celery`, `ioredis`, `redis-py`, `spring`. */
   library: string | null;
   /**
    * The one environment in which it counts, where the reader knows: a section of a file. Where it is left out, the
@@ -74,7 +74,7 @@ export type Misfit = 'has-login' | 'has-scheme' | 'no-scheme' | 'no-port';
 export interface IgnoredSetting {
   name: string;
   place: FilePlace;
-  /** What the library reads in its place, as code or settings write it. */
+  /** The setting that the library reads instead, as code or settings write it. */
   instead?: string;
   /** The library with its release, where that matters. */
   by?: string;

@@ -1,9 +1,8 @@
 import { withoutEnvironment } from '../../common/without-environment.ts';
 
 /**
- * Calls a parser that makes an error object of each fault, which costs many times what finding it costs where every
- * sign of a torn text is one: nobody looks at where in the parser they were made. For what returns before anything else
- * can run.
+ * Calls a parser without stack traces. It creates an error for each fault, and in a broken text the traces cost far
+ * more than the parsing. Only for synchronous parsers.
  */
 export function withoutTraces<T>(parse: () => T): T {
   const before = Error.stackTraceLimit;

@@ -22,7 +22,7 @@ export interface ServerAddress {
 /** Something that only the person knows. It is asked for, never shown, and never part of an argument list. */
 export interface Secret {
   name: string;
-  /** What comes before it, such as `>` in an ACL rule. */
+  /** The text before it, such as `>` in an ACL rule. */
   prefix?: string;
 }
 
@@ -46,7 +46,7 @@ export type Step =
       method: 'GET' | 'POST' | 'PUT';
       url: string;
       login: readonly LoginLine[];
-      /** As JSON. A variable stands for its own text. */
+      /** The body as JSON. A variable is replaced by its value. */
       body?: readonly (string | { variable: string })[];
     }
   /** A file gets this text as its whole content. */

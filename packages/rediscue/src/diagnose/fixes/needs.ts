@@ -1,9 +1,9 @@
 import type { Action, Step } from './action.ts';
 
 /**
- * What a person needs for an action besides a shell. `password`, `admin-password`: in REDISCLI_AUTH. `editor`:
- * something is changed by hand. `root`: the rights of the machine's administrator. `cluster`, `cloud`: credentials for
- * the cluster or the provider.
+ * The requirements of an action, besides a shell. `password`, `admin-password`: in REDISCLI_AUTH. `editor`: something
+ * is changed by hand. `root`: the rights of the machine's administrator. `cluster`, `cloud`: credentials for the
+ * cluster or the provider.
  */
 export const needs = ['password', 'admin-password', 'root', 'editor', 'cluster', 'cloud'] as const;
 export type Need = (typeof needs)[number];

@@ -39,7 +39,7 @@ export function effectOf(step: Step): Effect {
       return worst([step.argv, ...(step.into ?? [])].map(effectOfProgram));
     case 'request':
       if (step.method === 'GET') return 'none';
-      // As `maxmemory-policy`: keys are thrown out from the moment that memory is full.
+      // As with `maxmemory-policy`, keys are evicted as soon as the memory is full.
       return /"dataEvictionPolicy":"(?!noeviction)/.test((step.body ?? []).join('')) ? 'destructive' : 'disruptive';
     default:
       return 'safe';
@@ -131,7 +131,7 @@ function settingsIn(words: readonly string[]): [string, string][] {
 }
 
 function effectOfSetting(name: string, value: string): Effect {
-  // Keys are thrown out from the moment that memory is full.
+  // Keys are evicted as soon as the memory is full.
   if (name === 'maxmemory-policy') return value === 'noeviction' ? 'disruptive' : 'destructive';
   if (name === 'appendonly') return value === 'yes' ? 'safe' : 'disruptive';
   if (name === 'save') return value === '' ? 'disruptive' : 'safe';

@@ -34,7 +34,7 @@ export interface ProbeOptions {
   /** The project's folder, which may also have configurations and logs. */
   project: string;
   environment: Readonly<Record<string, string | undefined>>;
-  /** The environment that somebody named, such as `staging`: what its own env file says is meant. */
+  /** The chosen environment, such as `staging`. The values of its own env file are intended. */
   named?: string;
   /** The user's settings for the application: its URLs, its log, its other servers. */
   app?: AppSettings | null;
@@ -104,7 +104,7 @@ export class ProbeContext {
 
   /**
    * Milliseconds until the end of a measurement that begins now. When another one has just begun, both end together, so
-   * that nobody waits twice. Rates are still exact, because their clocks are read.
+   * that the wait isn't doubled. Rates are still exact, because their clocks are read.
    */
   windowFromNow(): number {
     const { windowMs } = this.options;

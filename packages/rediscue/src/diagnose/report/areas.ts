@@ -18,7 +18,7 @@ export interface Area {
   figures: Measurement[];
 }
 
-/** The six areas that a report always covers. A value that nobody knows is `unknown`. */
+/** The six areas that a report always covers. A value that wasn't measured is `unknown`. */
 export function areas(at: EndpointFacts): Area[] {
   return [
     { name: 'connectivity', figures: connectivity(at) },
@@ -62,7 +62,7 @@ export function serverOf(at: EndpointFacts): string | undefined {
 /** Median round trip in milliseconds. */
 export const pingMs = (at: EndpointFacts): number | undefined => median(at.get('ping')?.rttMs ?? []);
 
-/** Of the lookups in the window; undefined when there were none. */
+/** The hit rate of the lookups in the window; undefined if there were none. */
 function hitRate(at: EndpointFacts): { ratio: number; over: string } | undefined {
   const hits = at.delta('keyspace_hits');
   const misses = at.delta('keyspace_misses');

@@ -27,7 +27,7 @@ export function endpointsOf(report: Report, target: string): EndpointFacts[] {
 export const isEntry = (each: EndpointFacts): boolean => each.get('learned')?.as === 'entry';
 
 function gatheredOf(evidence: readonly Evidence[], subject: string, target: string | null): EndpointFacts {
-  // Of a question that was asked again the last answer counts.
+  // If a question was asked again, the last answer counts.
   const last = (probe: string) =>
     evidence.findLast((entry) => entry.probe === probe && entry.subject === subject && entry.target === target);
   const get = <K extends ProbeName>(probe: K) => last(probe)?.data as FactData<K> | undefined;

@@ -31,7 +31,7 @@ export function itemsOf(report: Report, roots: readonly RootCause[]): CauseItem[
 const withoutAddress = (title = ''): string => title.replace(/\S+:\d+/g, '');
 
 /**
- * What distinguishes a cause from the same one elsewhere: the server that its sentence names, or else its place in a
+ * The name that distinguishes a cause from the same one elsewhere: the server in its sentence, or else its place in a
  * file.
  */
 function nameOf({ evidence }: Report, { evidence: ids, summary, where: [first], target }: RootCause): string | null {

@@ -30,7 +30,7 @@ const fetchMs = 35_000;
 const held = new Map<string, CachedToken>();
 
 /**
- * A valid token. Halfway to its expiry, the next one is fetched in the background, so nobody waits for it.
+ * A valid token. Halfway to its expiry, the next one is fetched in the background, so no caller waits for it.
  * `refused`: a token that a server has just refused. Throws `config/no-token`.
  */
 export async function tokenOf(source: TokenSource, signal: AbortSignal, refused: string | null = null) {

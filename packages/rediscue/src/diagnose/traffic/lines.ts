@@ -196,7 +196,7 @@ const fromSampleAlone = (senders: Senders, scale: number): Draft[] =>
     }),
   );
 
-/** Those commands whose time fits into that of the scripts or transactions. */
+/** The commands whose time fits into that of the scripts or transactions. */
 function fitting(commands: readonly CommandTraffic[], micros: number): CommandTraffic[] {
   let left = micros;
   return commands.filter((each) => {

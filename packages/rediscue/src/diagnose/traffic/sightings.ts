@@ -11,7 +11,7 @@ export interface Sighting {
   command: string;
   /** A key, a channel or a pattern, as text. */
   key: string | null;
-  /** As in CLIENT LIST. */
+  /** The address as in CLIENT LIST. */
   address: string;
   /** The name that its connection was seen to take. */
   clientName: string | null;

@@ -64,7 +64,7 @@ export class Agent {
   #hasHeard = false;
   #isStarted = false;
   #isStopped = false;
-  /** When somebody changed something that no diagnosis has seen yet. */
+  /** The time of a change that no diagnosis has seen yet. */
   #changedAt = Number.POSITIVE_INFINITY;
 
   constructor(options: AgentOptions) {

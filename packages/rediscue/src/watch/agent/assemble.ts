@@ -70,7 +70,7 @@ export interface AgentParts {
   around: ChannelContext;
   /** The runbooks of the project, for pages. */
   runs: ProjectRuns;
-  /** What else is wrong with the agent's own work. */
+  /** Other problems of the agent itself. */
   problems: OwnProblem[];
   home: string;
   /** Stops all parts. Messages that were not sent yet are kept. */

@@ -8,7 +8,7 @@ import type { Subject } from '../subject.ts';
 const roles = new Set(['replicaof', 'slaveof']);
 const sizes = new Set(['maxmemory', 'repl-backlog-size']);
 
-/** Settings and users that somebody changed between two diagnoses. The first one only learns how they are. */
+/** Finds settings and users that changed between two diagnoses. The first diagnosis only sets the baseline. */
 export class Changes {
   readonly #before = new Map<string, ReadonlyMap<string, string>>();
 
@@ -47,7 +47,7 @@ function settingsOf(fact: FactData<'config'>): ReadonlyMap<string, string> | nul
   const size = (name: string, value: string) => (sizes.has(name) && Number(value) > 0 ? bytes(Number(value)) : value);
   return new Map([
     ...Object.entries(values).flatMap(([name, value]) => (roles.has(name) ? [] : [[name, size(name, value)] as const])),
-    // Of a password, only that there is one is known.
+    // For a password, we only know whether it is set.
     ...Object.entries(secrets).map(([name, { set }]) => [name, set ? 'set' : 'not set'] as const),
   ]);
 }

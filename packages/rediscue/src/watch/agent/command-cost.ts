@@ -9,14 +9,14 @@ import type { PlannedServer } from './plan.ts';
 
 const monthMs = 30 * dayMs;
 
-/** What watching costs at a service that counts commands. */
+/** The cost of watching a service that bills by command. */
 export interface CommandCost {
   instance: string;
   kind: ServerKind;
   checkEveryMs: number;
   diagnoseEveryMs: number;
   perMonth: number;
-  /** Of these: PING and INFO of the checks. */
+  /** The share of the checks' PING and INFO. */
   checksPerMonth: number;
 }
 
@@ -37,7 +37,7 @@ export class DiagnosisCommands {
   }
 }
 
-/** What is sent in 30 days, if each routine is repeated as it was last sent. */
+/** The commands sent in 30 days, if each routine repeats at its last size. */
 export const perMonth = (routines: readonly Routine[]): number =>
   Math.round(routines.reduce((sum, { commands, everyMs }) => sum + (commands * monthMs) / everyMs, 0));
 

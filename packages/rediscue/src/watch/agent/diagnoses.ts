@@ -16,7 +16,7 @@ interface Options {
   session: Pick<Session, 'ask'>;
   folder: string;
   environment: Record<string, string>;
-  /** As typed, or none: what is declared. */
+  /** The targets as typed. If empty, the project's declared targets. */
   targets: readonly string[];
   everyMs: () => number;
   /** How many targets there are, as far as is known before they are found. */
@@ -24,7 +24,7 @@ interface Options {
   choose: Choose;
   /** Targets that a routine diagnosis leaves out for now, to save commands. */
   spared: () => ReadonlySet<string>;
-  /** What the agent remembers, and a diagnosis may not find by itself. */
+  /** Facts that the agent remembers, and that a diagnosis may not find by itself. */
   remembered: () => { lostReplicas: LostReplica[]; knownQueues: KnownQueues[] };
   /** The targets, where their diagnosis comes later or has failed. `at`: when the search for them began. */
   onTargets: (found: readonly ProjectTarget[], at: number) => void;

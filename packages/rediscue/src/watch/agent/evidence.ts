@@ -12,11 +12,11 @@ interface EvidenceRecords {
   /** Lines of the timeline. */
   events: TimelineEvent[];
   backups: Sample[];
-  /** Of the agent's own machine. */
+  /** Samples of the agent's own machine. */
   machine: Sample[];
 }
 
-/** What the timeline and the alert rules take from diagnoses, beside the causes. */
+/** Extracts events for the timeline, and samples for the alert rules, from diagnoses. */
 export class DiagnosedFacts {
   readonly #containers = new Containers();
   readonly #changes = new Changes();
@@ -30,13 +30,13 @@ export class DiagnosedFacts {
     return { events, backups: backupSamples(evidence), machine: machineSamples(evidence) };
   }
 
-  /** What a server's own answers don't say. */
+  /** Samples that the server itself doesn't report. */
   samplesOf(instance: string): Sample[] {
     return this.#containers.samplesOf(instance);
   }
 }
 
-/** Where there are no backups, there is no number. */
+/** Without backups, there is no sample. */
 function backupSamples(evidence: readonly Evidence[]): Sample[] {
   const found = evidence.find(({ probe }) => probe === 'backups')?.data as FactData<'backups'> | undefined;
   const sample = (name: string, moment: { at: string } | null | undefined) =>

@@ -16,7 +16,7 @@ export async function prepareHome(project: string): Promise<string> {
   return home;
 }
 
-/** What a person acknowledged on the command line: the agent need not run, and takes it when it does. */
+/** An acknowledgement from the command line. If the agent isn't running, it reads this at its next start. */
 export interface Acknowledgement {
   id: string;
   /** Null: an earlier release wrote it. */
@@ -46,7 +46,7 @@ export async function acknowledged(home: string): Promise<Acknowledgement[]> {
   return (await Promise.all(read)).filter((each) => each !== null);
 }
 
-/** Removes them, too. One that stays, as it belongs to somebody else, comes again: see `isTaken`. */
+/** Also removes them. A file that belongs to another user stays, and is read again: see `isTaken`. */
 export async function takeAcknowledged(home: string): Promise<Acknowledgement[]> {
   const all = await acknowledged(home);
   await Promise.all(all.map(({ id }) => rm(join(inbox(home), id), { force: true }).catch(() => undefined)));

@@ -4,7 +4,7 @@ import type { Subject } from '../subject.ts';
 import type { Member } from './members.ts';
 import type { PlannedServer } from './plan.ts';
 
-/** What a machine that is off or cut off looks like from here. A refused connection is an answer of its kernel. */
+/** Failures that a machine shows when it is off or cut off. A refused connection is an answer from its kernel. */
 const silences: ReadonlySet<FailureReason> = new Set(['unreachable', 'connect-timed-out']);
 
 /**
@@ -19,8 +19,8 @@ export function isHostUp(members: readonly Member[], machine: string): boolean {
 }
 
 /**
- * Whether these servers may be down because their machines are. Servers of one machine are found dead one after the
- * other: until another one there has answered since, nobody knows.
+ * Whether these servers may be down because their machines are. Servers on one machine are found dead one by one, so it
+ * stays open until another server there has answered.
  */
 export function mayFollowHost(servers: readonly PlannedServer[], members: Iterable<Member>, machine: string): boolean {
   const instances = new Set(servers.map(({ subject }) => subject.instance));

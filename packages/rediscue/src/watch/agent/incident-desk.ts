@@ -21,13 +21,13 @@ interface Options
   events: Events;
   waiting: NonNullable<BookOptions['waiting']>;
   who: NonNullable<BookOptions['who']>;
-  /** Of a server or a machine. */
+  /** Takes the name of a server or a machine. */
   isUnwatched: (name: string) => boolean;
   /** Puts `alerts` in the store's queue, for `restore` after a restart. */
   saveAlerts: () => void;
 }
 
-/** What the agent knows beside the alerts. */
+/** The agent's input for incidents, apart from the alerts. */
 type IncidentInput = Omit<
   Parameters<IncidentBook['update']>[0],
   'at' | 'alerts' | 'problems' | 'absorbs' | 'awaitsRecovery'
@@ -67,7 +67,7 @@ export class IncidentDesk {
     return this.#alerts;
   }
 
-  /** Of servers that are no longer in use. */
+  /** Drops the alerts of servers that are no longer in use. */
   forgetUnwatched(): void {
     this.#alerts = withoutUnwatched(this.#alerts);
   }
@@ -131,7 +131,7 @@ export class IncidentDesk {
     return news.incidents;
   }
 
-  /** Once it is over. Of one that began before this agent started, nobody knows how long writes failed. */
+  /** Adds the outage to a resolved incident. It is unknown if the incident began before this agent started. */
   #withOutage(incident: Incident, at: number): Incident {
     const isSeen = incident.resolved !== null && incident.opened >= this.#startedAt;
     const outageMs = isSeen ? this.#options.events.outageMs(incident, at) : null;

@@ -22,7 +22,7 @@ interface Options extends Pick<Required<AgentOptions>, 'shard' | 'store' | 'cloc
   onRemoved: (subject: Subject) => void;
 }
 
-/** Of one target, as in a diagnosis. */
+/** For each target, as in a diagnosis. */
 const maxAnnounced = 48;
 
 /** A server that ran here holds data in files of its own. */

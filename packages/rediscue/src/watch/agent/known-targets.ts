@@ -14,13 +14,13 @@ interface AnnouncedServer {
   at: number;
 }
 
-/** What a server was started with. */
+/** The program and configuration file that a server was started with. */
 interface StartCommand {
   program: string | null;
   configFile: string;
 }
 
-/** What diagnoses learned of the servers of one target. It outlives them: a dead server says nothing. Plain data. */
+/** What diagnoses learned about a target's servers, as plain data. It is kept because a dead server can't be asked. */
 export interface KnownTarget {
   /** When the last diagnosis began. */
   at: number;
@@ -35,7 +35,7 @@ export type KnownTargets = Readonly<Record<string, KnownTarget>>;
 
 export const nothingKnown: KnownTarget = { at: 0, announced: {}, runIds: {}, addresses: {}, started: {} };
 
-/** After this time, a server that nobody names any more was removed on purpose. */
+/** A server that no other one has named for this long was removed on purpose. */
 const missedForMs = dayMs;
 
 interface DiagnosisFacts {
@@ -51,7 +51,7 @@ interface DiagnosisFacts {
 export const hasLostPrimary = ({ samples }: Pick<ProbeResult, 'samples'>): boolean =>
   samples.some(({ name, value }) => name === 'redis_master_link_up' && value === 0);
 
-/** What is known after another diagnosis. */
+/** Updates the known targets with a diagnosis. */
 export function learn(before: KnownTargets, { at, targets, only, evidence, answers }: DiagnosisFacts): KnownTargets {
   const byTarget = Map.groupBy(evidence, ({ target }) => target);
   return Object.fromEntries(
@@ -61,7 +61,7 @@ export function learn(before: KnownTargets, { at, targets, only, evidence, answe
       const now = readEvidence(byTarget.get(target) ?? [], at);
       const missed = Object.entries(announced)
         .filter(([instance, each]) => !(instance in now.announced) && at - each.at < missedForMs)
-        // Who named it answers and no longer does, though it runs: it belongs to another group now.
+        // The server still runs, but the one that announced it no longer does. So it belongs to another group now.
         .filter(([instance, { by }]) => !(by in now.runIds && answers(instance)))
         // One that another took the place of, such as a new pod, is not missed.
         .slice(0, Math.max(0, Object.keys(announced).length - Object.keys(now.announced).length));

@@ -19,7 +19,7 @@ export interface Member {
   failures: number;
   /** When it was found dead; null while it answers. */
   lostAt: number | null;
-  /** Who was connected when it last said so: after a crash, that is who lost it. */
+  /** The clients in its last answer. After a crash, these are the ones that lost their connection. */
   connected?: readonly ClientGroup[];
   /** When its last failed probe ended. */
   failedAt?: number;
@@ -55,15 +55,15 @@ interface Options {
   /** There are answers again where a server was gone. */
   onReturned: () => void;
   clock: AgentClock;
-  /** Where the servers are. */
+  /** The connection to the servers. */
   network?: Network;
 }
 
 /** The time between two probes of a failing server, whatever the usual interval is. */
 const failingEveryMs = 1000;
 /**
- * For this many failures, the other servers of its group are probed as often: if one of them has become the primary,
- * nobody needs to be woken.
+ * For this many failures, the other servers of its group are probed just as often. If one of them has become the
+ * primary, no page is needed.
  */
 const failuresToFollow = 30;
 /** If more servers fail, each is probed less often, so that a network failure doesn't overload this machine. */
@@ -286,7 +286,7 @@ const nobody = (at: number): ProbeResult => ({
   samples: [{ name: 'redis_up', value: 0 }],
 });
 
-/** What decides how it is connected to: with another password or address it is another connection. */
+/** Identifies a connection. Another password or address needs a new one. */
 const connectionOf = ({ endpoint, target, isSentinel, isAbsent }: PlannedServer): string =>
   JSON.stringify([
     endpoint.via,

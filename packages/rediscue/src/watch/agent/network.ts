@@ -14,7 +14,7 @@ export interface Network {
   probeOf(planned: PlannedServer, clock: AgentClock, savesCommands?: boolean): Probe;
   /** Whether a connection opens. It sends nothing, so no credentials either. */
   isAnswering(planned: PlannedServer): Promise<boolean>;
-  /** What `top` would show now. `sample`: it may use MONITOR. `onAnswer`: the server has let it log in. */
+  /** The traffic that `top` would show now. `sample` allows MONITOR. `onAnswer` is called after the login succeeds. */
   measure?(planned: PlannedServer, sample: boolean, signal: AbortSignal, onAnswer: () => void): Promise<Traffic | null>;
 }
 

@@ -16,7 +16,7 @@ export interface Unclear {
 
 const nowId = 'now';
 
-/** What the agent knows beside its incidents. */
+/** The agent's current state, apart from its incidents. */
 export interface Now {
   status: Report['status'];
   found: DiagnosedFault[];

@@ -7,7 +7,7 @@ import { join } from 'node:path';
  * agent reads them.
  */
 
-/** What can't be read is left out. */
+/** Unreadable files are left out. */
 export async function readObjects(folder: string): Promise<object[]> {
   const names = await readdir(folder).catch(() => []);
   const read = names
@@ -25,7 +25,7 @@ export async function writeObject(folder: string, name: string, object: object):
   await rename(whole, join(folder, `${name}.json`));
 }
 
-/** One that stays, as it belongs to somebody else, does no harm: what is over no longer counts. */
+/** A file that belongs to another user stays. That does no harm, because expired objects don't count. */
 export const removeObject = (folder: string, name: string): Promise<void> =>
   rm(join(folder, `${name}.json`), { force: true }).catch(() => undefined);
 

@@ -9,12 +9,12 @@ import { type Network, network } from './network.ts';
 import type { Session } from './session.ts';
 import type { Shard } from './shard.ts';
 
-/** What a simulation replaces. */
+/** The parts that a simulation replaces. */
 export interface AgentEnvironment {
   /** Answers questions that need the command line: diagnoses above all. */
   session: Pick<Session, 'ask' | 'close'>;
   clock: AgentClock;
-  /** Where the servers are. */
+  /** The connection to the servers. */
   network: Network;
 }
 
@@ -27,9 +27,9 @@ export interface AgentOptions extends Partial<AgentEnvironment> {
   declared?: number;
   /** It watches a part of them; null: all. */
   shard?: Shard | null;
-  /** Where the project names no Redis, it waits for one instead of giving up. */
+  /** If the project names no Redis, wait for one instead of giving up. */
   waitsForTarget?: boolean;
-  /** Where applications expose metrics. */
+  /** The URLs at which applications expose metrics. */
   applications?: readonly string[];
   /** Between two probes of a server; null: by their number. */
   everyMs: number | null;
@@ -41,7 +41,7 @@ export interface AgentOptions extends Partial<AgentEnvironment> {
   store: Store;
   notices: Pick<Notices, 'tell'>;
   link?: (incident: string) => string | null;
-  /** What is wrong with the agent's own work. */
+  /** Problems of the agent itself. */
   problems?: () => readonly OwnProblem[];
   /** Whether work on a group is planned now. */
   isPaused?: (group: string) => boolean;

@@ -60,7 +60,7 @@ export class StoreProblem {
 const [busyShare, freeShare] = [0.9, 0.7];
 const measuredMs = 10_000;
 const lastingMs = 60_000;
-/** An overloaded machine has calm moments. */
+/** Even an overloaded machine is calm for short periods. */
 const calmMs = 120_000;
 /** With fewer servers, the number of probes isn't what slows an agent down. */
 const manyServers = 100;

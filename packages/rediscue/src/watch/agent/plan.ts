@@ -12,7 +12,7 @@ export interface PlannedServer {
   endpoint: Endpoint;
   target: Target;
   isSentinel: boolean;
-  /** Nothing of the project runs there: it is down, and nobody is asked. */
+  /** Nothing of the project runs there, so it counts as down and isn't probed. */
   isAbsent: boolean;
   /** Others named it once, and no longer do: another server may have its address by now. */
   isMissed: boolean;
@@ -20,7 +20,7 @@ export interface PlannedServer {
   targets: string[];
 }
 
-/** What is known of one server. */
+/** The identity of one server. */
 interface ServerIdentity extends Omit<PlannedServer, 'subject'> {
   runId: string | null;
   addresses: readonly string[];

@@ -2,7 +2,7 @@ import { isRediscueError } from '../../common/errors.ts';
 import { loadConfig } from '../../config/load.ts';
 import type { CommandEnvironment, Failure, Result } from './session-messages.ts';
 
-/** What the agent needs to know before it can probe: the settings, or the targets. */
+/** Reads the settings or the targets, which the agent needs before it can probe. */
 export async function readProject(question: CommandEnvironment & { targets?: readonly string[] }): Promise<Result> {
   const { folder, environment, targets } = question;
   if (targets === undefined) return { settings: (await loadConfig(folder))?.settings ?? {} };

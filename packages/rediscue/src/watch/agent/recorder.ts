@@ -62,7 +62,7 @@ export class Recorder {
   recordProbe({ subject }: Member['planned'], last: ProbeResult, before: ProbeResult | null): void {
     const more = last.isUp ? [...this.#facts.samplesOf(subject.instance), ...this.#ofQueues(subject, last)] : [];
     this.#options.store.record(last.at, subject, [...last.samples, ...more]);
-    // Who cannot connect anymore is not served, whatever an old connection still hears.
+    // A server that refuses new connections is down, even if an old connection still gets answers.
     this.series.record(subject, last.at, last.isUp ? last.samples : [{ name: 'redis_up', value: 0 }]);
     if (last.clients !== null && last.clients !== before?.clients)
       this.#firstSeen.see(subject.instance, last.clients, last.at);
@@ -70,7 +70,7 @@ export class Recorder {
     this.#recordHost(subject.host, last.at);
   }
 
-  /** What every server said last, as Prometheus reads it. */
+  /** The last samples of every server, for Prometheus. */
   *measured(): Iterable<TimedSamples> {
     for (const { planned, last } of this.#options.members()) {
       const { kind: _, ...labels } = planned.subject;
@@ -88,7 +88,7 @@ export class Recorder {
       };
   }
 
-  /** What Prometheus gets of a server. */
+  /** The samples of one server, for Prometheus. */
   #exposed({ subject }: Member['planned'], last: ProbeResult): readonly Sample[] {
     const queues = this.#ofQueues(subject, last);
     return queues.length === 0 ? last.samples : [...last.samples, ...queues];

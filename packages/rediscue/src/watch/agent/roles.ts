@@ -7,7 +7,7 @@ export class Roles {
   /** The replication ID that each server last had as a primary, until another server takes over from it. */
   readonly #primaries = new Map<string, string>();
 
-  /** What changed between two answers of a server. */
+  /** The events between two answers of a server. */
   update({ kind, group, host, instance }: Subject, before: ProbeResult | null, now: ProbeResult): TimelineEvent[] {
     if (kind !== 'server' || now.runId === null) return [];
     const isPromoted = now.role === 'primary' && (this.#tookOver(instance, now) || before?.role === 'replica');

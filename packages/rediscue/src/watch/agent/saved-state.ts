@@ -2,14 +2,14 @@ import type { Alerts } from '../series/alerts.ts';
 import type { Series } from '../series/series.ts';
 import type { KnownTargets } from './known-targets.ts';
 
-/** What the agent knows and needs after a restart, beside incidents and series. */
+/** The ID of the state that the agent needs after a restart, apart from incidents and series. */
 export const stateId = 'agent-state';
 
 /** When clients were first seen. It changes seldom, and is kept apart. */
 export const clientsId = 'clients';
 
 export interface SavedState {
-  /** What is watched, with all names that people may give it: its group, its address, and its targets. */
+  /** The watched servers, with all names that people may use: group, address and targets. */
   servers: { group: string; host?: string; names: string[] }[];
   alerts: Alerts;
   known: KnownTargets;

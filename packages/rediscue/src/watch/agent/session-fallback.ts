@@ -40,8 +40,8 @@ function within<T>(work: Promise<T>, ms: number): Promise<T | null> {
 const settingsLimitMs = 30_000;
 
 /**
- * What rediscue.yaml says. The process that diagnoses reads it, as it does for each diagnosis: the schema would take a
- * sixth of the agent's memory for as long as it runs.
+ * The settings of rediscue.yaml. The diagnosing process reads them, because the schema would permanently take a sixth
+ * of the agent's memory.
  */
 export async function settingsOf(session: Pick<Session, 'ask'>, surroundings: CommandEnvironment): Promise<Settings> {
   if ((await configFile(surroundings.folder)) === null) return {};

@@ -4,15 +4,15 @@ import type { SentCommands } from '../../redis/sent-commands.ts';
 import type { ProjectTarget } from '../../run/diagnose/find-targets.ts';
 import type { Answer as CallAnswer, RequestOf } from '../calls/contract.ts';
 
-// What the agent and the process that runs commands for it (`cli/session.ts`) say to each other.
+// Messages between the agent and the process that runs commands for it (`cli/session.ts`).
 
-/** Where a command runs. */
+/** The folder and variables that a command runs with. */
 export interface CommandEnvironment {
   folder: string;
   environment: Record<string, string>;
 }
 
-/** What a command prints, and its exit status. */
+/** A command's output and exit status. */
 export interface Answer {
   stdout: string;
   stderr: string;
@@ -38,7 +38,7 @@ export type Request = Question & { id: number };
 
 export interface Failure {
   error: string;
-  /** Of an error that is meant for people: only its fields arrive in another process. */
+  /** The fields of an error that is meant for people. An error object can't be sent to another process. */
   refusal?: Pick<RediscueError, 'code' | 'exit' | 'message' | 'hint'>;
 }
 

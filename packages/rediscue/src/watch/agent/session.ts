@@ -98,7 +98,7 @@ export class Session {
     });
     child.on('error', () => undefined);
     child.on('exit', () => this.#ended(child));
-    // It alone keeps nobody alive: who asks does.
+    // The child alone doesn't keep the agent running. A pending request does.
     child.unref();
     child.channel?.unref();
     return child;

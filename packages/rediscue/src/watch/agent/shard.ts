@@ -16,8 +16,9 @@ export function parseShard(text: string): Shard | null {
 export const shardText = ({ number, of }: Shard): string => `${number}/${of}`;
 
 /**
- * Who watches a target. Agents that know the same targets agree without a word: a group goes where the first of its
- * declared targets belongs, whoever is its primary. Another agent more, or another target, moves as little as possible.
+ * Whether this agent watches a target. Agents with the same targets agree without communicating: a group goes to the
+ * owner of its first declared target, whichever server is primary. Adding an agent or a target moves as few groups as
+ * possible.
  */
 export function ownership(shard: Shard | null, planned: readonly PlannedServer[]): (target: string | null) => boolean {
   if (shard === null) return () => true;
@@ -26,7 +27,7 @@ export function ownership(shard: Shard | null, planned: readonly PlannedServer[]
     const targets = group.flatMap((each) => each.targets).toSorted();
     for (const target of targets) keys.set(target, targets[0] as string);
   }
-  // What belongs to no target is reported once, by the first one.
+  // The first agent reports findings that belong to no target.
   return (target) => shard.number === (target === null ? 1 : shardOf(keys.get(target) ?? target, shard.of));
 }
 

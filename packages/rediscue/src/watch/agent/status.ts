@@ -12,7 +12,7 @@ import type { Member } from './members.ts';
 import type { PlannedServer } from './plan.ts';
 import { isBlindSpot, unwatchedOf } from './unwatched.ts';
 
-/** What the agent knows. */
+/** The agent's state, from which the status is derived. */
 export interface StatusInput {
   diagnosis: Diagnosis | null;
   open: readonly Incident[];
@@ -33,7 +33,7 @@ export function statusOf({ diagnosis, open: all, problem, members }: StatusInput
   return problem === null && !isBlind ? found : 'unknown';
 }
 
-/** Of many targets, each diagnosis checks some. The others count once they have answered a probe. */
+/** With many targets, each diagnosis checks only some. The others count once they have answered a probe. */
 export const isPartial = ({ diagnosis, members }: Pick<StatusInput, 'diagnosis' | 'members'>): boolean =>
   diagnosis?.only !== undefined && [...members].some(({ last, planned }) => last === null && !planned.isMissed);
 
@@ -44,9 +44,9 @@ export interface Wrong {
   step: Step | null;
   /** Users feel it now. */
   isDown: boolean;
-  /** Null: it was found a moment ago, and is no incident yet. */
+  /** Null if it was only just found, and isn't an incident yet. */
   incident: Incident | null;
-  /** What the last diagnosis says of it. Null: only probes have seen it, or the diagnosis sees it no longer. */
+  /** Its cause in the last diagnosis. Null if only probes have seen it, or the diagnosis no longer finds it. */
   rootCause: RootCause | null;
 }
 
@@ -62,7 +62,7 @@ function incidentsToShow(open: readonly Incident[]): Incident[] {
   return all.filter((incident, index) => !all.slice(0, index).some((other) => isSame(incident, other)));
 }
 
-/** Such an alert stands for whatever is wrong with the servers of its machine. */
+/** Such an alert covers all problems of the servers on its machine. */
 const deadMachine = new Set(
   Object.values(alertRules)
     .flat()
@@ -78,7 +78,7 @@ const symptoms = new Set(
 /** An alert whose message didn't wait for a diagnosis. On a busy machine, those take longer. */
 const isUnexplained = ({ cause, rule }: Incident): boolean => cause === null && symptoms.has(rule ?? '');
 
-/** What the last diagnosis sees comes first: a server that was full and then stopped is down. */
+/** Causes in the last diagnosis come first: a server that was full and then stopped is down. */
 const rank = ({ isDown, rootCause }: Wrong): number => (isDown && rootCause === null ? 1 : 0);
 
 /** A fault that the last diagnosis found, and the servers that have it. */
@@ -118,7 +118,7 @@ function isImplied({ group, rootCause: { code } }: DiagnosedFault, incident: Inc
 export const wrongNow = (agent: Pick<StatusInput, 'diagnosis' | 'open' | 'members' | 'startOf'>): Wrong[] =>
   wrongOf(agent.open, foundBy(agent));
 
-/** What is wrong now, the most urgent first, each thing once. */
+/** The current problems, each once, the most urgent first. */
 export function wrongOf(open: readonly Incident[], found: readonly DiagnosedFault[]): Wrong[] {
   const shown = incidentsToShow(open);
   const isOf =

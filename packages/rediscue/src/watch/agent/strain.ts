@@ -5,9 +5,9 @@ import type { Member } from './members.ts';
 /** How Redis refuses writes. In a script or a transaction, some of these refusals are counted as ERR. */
 const refusals = ['OOM', 'NOREPLICAS', 'NOPERM', 'READONLY', 'ERR'];
 const cpuSeconds = ['redis_cpu_user_main_thread_seconds_total', 'redis_cpu_sys_main_thread_seconds_total'];
-/** A sign counts when two probes or more have seen it for so long. */
+/** A symptom counts when at least two probes have seen it for this long. */
 const minDurationMs = 2_500;
-/** A sign that comes again within this time has the same reason. Diagnoses cost much more than probes. */
+/** A symptom that returns within this time has the same cause. Diagnoses cost much more than probes. */
 const sameReasonMs = 60_000;
 
 interface Sign {
@@ -21,7 +21,7 @@ interface Sign {
 export class Strain {
   readonly #signs = new WeakMap<Member, Map<string, Sign>>();
 
-  /** Whether a sign of it has just begun to last, for the first time in a while. */
+  /** Whether a symptom has just become persistent, for the first time in a while. */
   isNew(member: Member, before: ProbeResult | null): boolean {
     const { last } = member;
     if (before === null || last === null || last.role === 'sentinel') return false;

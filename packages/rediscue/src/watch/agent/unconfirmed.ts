@@ -55,6 +55,6 @@ const timed: ReadonlySet<string> = new Set(['resolve', 'connect', 'tls', 'speak'
 
 function hasTimedOut(facts: readonly Evidence[]): boolean {
   const get = ((probe) => facts.find((each) => each.probe === probe)?.data) as FactsOfServer;
-  // What an application's container sees may well differ from what the agent sees.
+  // An application's container may see something different from the agent.
   return get('connect')?.from === undefined && (neverAnswered(get) || stoppedAnswering(get));
 }

@@ -27,7 +27,7 @@ export interface Unwatched {
   why: string;
 }
 
-/** What this file reads of a server of `Members`. */
+/** The fields of a server in `Members` that this file reads. */
 interface Member {
   planned: PlannedServer;
   last: object | null;

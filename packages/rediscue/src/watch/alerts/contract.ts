@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-/** What the page about alerts says: who gets which, and what holds them back. */
+/** The data of the alerts page: who gets which alerts, and what holds them back. */
 
 const time = z.iso.datetime();
 const state = z.enum(['broken', 'risk', 'healthy', 'unknown']);

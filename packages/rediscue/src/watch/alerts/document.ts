@@ -11,16 +11,16 @@ import { ruleText } from './rule-text.ts';
 
 export interface AlertsInput {
   now: number;
-  /** Those that are open. */
+  /** The open incidents. */
   open: readonly Incident[];
-  /** Those of the last 30 days. */
+  /** The incidents of the last 30 days. */
   incidents: readonly Incident[];
   groups: readonly string[];
   quietHours: QuietHoursSettings | null;
   channels: readonly ChannelStatus[];
-  /** Of rediscue.yaml, and those that people made since. */
+  /** Silences from rediscue.yaml, and those that people added. */
   silences: readonly (SilenceSettings | Silence)[];
-  /** Of every kind. */
+  /** Pauses of every kind. */
   pauses: readonly Pause[];
   /** Some runbooks may start by themselves. */
   hasAutomaticRuns: boolean;
@@ -28,7 +28,7 @@ export interface AlertsInput {
 
 const urgency: readonly Wake[] = ['page', 'ticket', 'log'];
 
-/** Who gets which alerts, and what holds them back. */
+/** Builds the data of the alerts page. */
 export function alertsOf(known: AlertsInput): Alerts {
   const { now, open, incidents, groups, quietHours, channels, silences, pauses, hasAutomaticRuns } = known;
   const rules = Object.values(alertRules).flat();

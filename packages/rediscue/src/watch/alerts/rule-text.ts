@@ -11,7 +11,7 @@ const subjects: Record<Subject, string> = {
   target: 'a target',
 };
 
-/** What an alert names, where the rule speaks of any. */
+/** General words for the labels that a rule's sentence would fill in. */
 const others: Readonly<Record<string, string>> = {
   http_route: 'one address',
   service: 'a service',

@@ -1,6 +1,6 @@
 import type { Sample } from '../metrics/sample.ts';
 
-/** What an application says of its own failures. */
+/** The failures that an application reports about itself. */
 export interface ApplicationState {
   name: string;
   /** Null: it answers no more, or it was read only once. */

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { State } from '../overview/contract.ts';
 
-/** What can be restored, ready to be read. */
+/** The data of the backups page. */
 
 const time = z.iso.datetime();
 

@@ -4,7 +4,7 @@ import { type CallOptions, callInProcess } from '../calls/call.ts';
 import { runTask } from '../schedule/run-task.ts';
 import type { Task } from '../schedule/tasks.ts';
 
-/** What the agent reads of a backup in `rediscue backup list`. */
+/** The fields of a backup in `rediscue backup list` that the agent reads. */
 export type StoredBackup = Omit<ListDocument['backups'][number], 'server' | 'sourceBytes' | 'encryption'>;
 
 export interface BackupList extends Pick<ListDocument, 'store' | 'damaged' | 'archived'> {
@@ -28,7 +28,7 @@ export interface Listing {
 }
 
 interface Options extends Pick<CallOptions, 'folder' | 'environment'> {
-  /** What makes a backup of each server. */
+  /** The tasks that back up each server. */
   tasks: readonly Task[];
   log?: (text: string) => void;
   now?: () => number;
@@ -39,11 +39,11 @@ interface Options extends Pick<CallOptions, 'folder' | 'environment'> {
 /** A process of its own reads the store: its clients would take the agent's memory for as long as it runs. */
 const keptMs = 60_000;
 const limitMs = 120_000;
-/** Whoever asks gets an answer after this time. */
+/** A request is answered after this time at the latest. */
 const patienceMs = 2_000;
 const remembered = 5;
 
-/** Looks into the store when somebody asks, and makes backups when somebody wants one. */
+/** Lists the store and makes backups, both on request. */
 export class BackupDesk {
   readonly #options: Required<Options>;
   readonly #stopping = new AbortController();

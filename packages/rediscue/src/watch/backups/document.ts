@@ -17,7 +17,7 @@ import { type Names, pointsOf, watchedIn } from './points.ts';
 const maxShown = 200;
 /** An archive stores what it has every few seconds, and the store is read every minute. */
 const archivingMs = 180_000;
-/** What can be restored, and what the server itself has saved. */
+/** The backups that can be restored, and the server's own snapshots. */
 export function backupsDocument(
   { listed, why, makingSince, made }: Listing,
   { members, diagnosis }: Pick<Agent, 'members' | 'diagnosis'>,
@@ -101,7 +101,7 @@ function timeIn(id: string): string | null {
 
 const states: Readonly<Record<string, State>> = { critical: 'broken', error: 'risk', warning: 'risk' };
 
-/** What a diagnosis says of the backups comes first: only it judges. */
+/** A diagnosis's finding about backups comes first, because only causes judge. */
 function headline(
   { listed, why }: Pick<Listing, 'listed' | 'why'>,
   { names, watched }: { names: Names; watched: Names },
@@ -109,7 +109,7 @@ function headline(
   now: number,
 ): Pick<Backups, 'state' | 'sentence' | 'lead'> {
   const [newest] = listed?.backups ?? [];
-  // What a diagnosis found before the newest backup is old.
+  // A finding from before the newest backup is outdated.
   const isOld = diagnosis === null || (newest !== undefined && Date.parse(newest.createdAt) > diagnosis.at);
   const [found] = (isOld ? [] : diagnosis.report.rootCauses)
     .filter(({ code }) => code.startsWith('backup/'))
@@ -149,7 +149,7 @@ function headline(
   return { state: 'healthy', sentence: `You can go back to any second of the last ${length}`, lead: `${age}.` };
 }
 
-/** What can be brought back of each server, the one that would lose most first. Those of old servers don't count. */
+/** The recovery point of each server, the largest loss first. Servers that are no longer watched don't count. */
 function recoveryPoints({ backups, archived }: BackupList, watched: Names, now: number) {
   const all = newestOf(backups).map(({ target, createdAt }) => {
     const span = archived.find((each) => each.target === target);

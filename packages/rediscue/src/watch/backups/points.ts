@@ -5,10 +5,10 @@ import type { BackupList } from './desk.ts';
 
 const maxShown = 200;
 
-/** Of targets, by what backups call them. */
+/** The names of targets, by their origin in backups. */
 export type Names = ReadonlyMap<string, string>;
 
-/** What reports call the watched servers, by what backups call them. Several members may lead to the same data. */
+/** The names of the watched servers in reports, by their origin in backups. Several members may have the same data. */
 export const watchedIn = (members: Iterable<Pick<Member, 'planned'>>): Names =>
   new Map([...members].map(({ planned: { target } }) => [originOf(target), target.fact.name]));
 

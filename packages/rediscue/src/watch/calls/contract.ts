@@ -65,7 +65,7 @@ export type Handlers = {
 /** The fields of an error that cross a process boundary. */
 export type SentError = Pick<RediscueError, 'code' | 'exit' | 'message' | 'hint'>;
 
-/** What the called process answers. */
+/** The answer of the called process. */
 export type Answer<Name extends CallName> =
   | { kind: 'done'; document: DocumentOf<Name> }
   | { kind: 'failed'; error: SentError };

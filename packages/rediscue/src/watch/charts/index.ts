@@ -16,7 +16,7 @@ export interface Span {
   to: number;
 }
 
-/** What a row was before, from the lowest to the highest twentieth. */
+/** The usual range of a row, from the 5th to the 95th percentile. */
 interface Usual {
   low: number;
   middle: number;
@@ -67,16 +67,16 @@ export interface ChartedData extends Span {
   rows: readonly string[] | null;
   subject: Subject;
   series: readonly SeriesPoints[];
-  /** What was usual on the day before that, or before a problem that began earlier. */
+  /** The usual values of the day before, or before a problem that began earlier. */
   earlier: Earlier;
   events: readonly TimelineEvent[];
-  /** Those that were open at some time between `from` and `to`. */
+  /** The incidents that were open at some time between `from` and `to`. */
   incidents: readonly Incident[];
 }
 
 const rules = Object.values(alertRules).flat();
 
-/** Of this server's group or machine, those that a person has to know of. */
+/** The incidents of this server's group or machine that people need to know about. */
 const ofSubject = (incidents: readonly Incident[], { group, host }: Subject, { from, to }: Span): Incident[] =>
   incidents.filter(
     (incident) =>
@@ -100,7 +100,7 @@ const left: readonly TimelineEvent['kind'][] = [
   ...(['agent-stopped', 'store-damaged', 'deployment-unreadable'] as const),
 ];
 
-/** What happened to this server's group, or to everything. */
+/** The events of this server's group, and global ones. */
 const marksOf = (events: readonly TimelineEvent[], subject: Pick<Subject, 'group'>): Charts['marks'] =>
   events
     .filter(({ kind, group }) => !left.includes(kind) && (group === undefined || group === subject.group))
@@ -139,7 +139,7 @@ function rowOf(
   const { id, name, unit, metrics, matters, isOptional = false } = plan;
   const { values, ...more } = plan.draw(measured);
   if (isOptional && values.every((value) => value === null)) return null;
-  // The span of time in which it began counts as well.
+  // The slot in which it began also counts.
   const isBefore = (slot: number) => (measured.at[slot + 1] ?? Number.POSITIVE_INFINITY) <= since;
   // An agent that is new knows no day before.
   const usual = earlier.usual.get(id) ?? usualOf(values.filter((_, slot) => isBefore(slot)));
@@ -155,7 +155,7 @@ function rowOf(
   };
 }
 
-/** What the rules of an incident and of its cause measure. What they compare it with is not unusual itself. */
+/** The metrics that the rules of an incident and its cause measure, without the limits that they compare with. */
 const metricsOfIncident = ({ rule, cause }: Incident): string[] =>
   rules
     .filter((each) => each.id === rule || each.cause === cause)

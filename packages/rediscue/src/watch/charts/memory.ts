@@ -43,7 +43,7 @@ function limitsOf(measured: SeriesGrid, used: Values): Limit[] {
   ];
 }
 
-/** What is free on the machine is only asked now and then: until the next time, the limit stays where it was. */
+/** The machine's free memory is measured only now and then. In between, the limit keeps its last value. */
 function machine(measured: SeriesGrid, resident: Values): Values | null {
   const free = measured.gauge('node_memory_MemAvailable_bytes', { column: 'last' });
   if (free.every((value) => value === null)) return null;

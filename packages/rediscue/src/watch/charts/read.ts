@@ -32,7 +32,7 @@ export async function readCharts(
   };
   const [series, usual, events] = await Promise.all([
     read({ from, to }),
-    // What was usual before a minute is worked out once.
+    // The usual values are computed once for each minute.
     remembered(store, ['usual', subject.kind, subject.instance, Math.floor(before / minuteMs)], async () =>
       earlierOf(await read(earlier), earlier),
     ),

@@ -13,7 +13,7 @@ export interface RowPlan extends Pick<ChartRow, 'id' | 'name' | 'unit'> {
   metrics: readonly string[];
   /** A smaller difference to what is usual means nothing, whatever the ratio. */
   matters: number;
-  /** So many times what is usual is unusual. */
+  /** A value this many times the usual one is unusual. */
   factor?: number;
   /** Less than usual means something, too. */
   isBadBelow?: true;
@@ -159,7 +159,7 @@ function successOf(measured: SeriesGrid): Values {
   let share: number | null = null;
   return measured.gauge('redis_up').map((isMeasured, slot) => {
     const at = measured.at[slot] ?? 0;
-    // Where there is none, the next probe was not due yet.
+    // A slot has no probes if the next one wasn't due yet.
     const probes = all.get(at) ?? 0;
     if (probes > 0) share = (good.get(at) ?? 0) / probes;
     return isMeasured === null ? null : share;

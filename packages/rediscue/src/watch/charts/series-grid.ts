@@ -7,7 +7,7 @@ type Labels = Readonly<Record<string, string>>;
 interface SeriesQuery {
   column?: Column;
   labels?: Labels;
-  /** What several series of one metric are together. */
+  /** Combines several series of one metric. */
   together?: (one: number, other: number) => number;
 }
 
@@ -67,7 +67,7 @@ export class SeriesGrid {
     );
   }
 
-  /** What is unknown of one is left out. */
+  /** Unknown values are left out. */
   combine(all: readonly Values[], together: (one: number, other: number) => number): Values {
     return this.at.map((_, slot) => {
       const known = all.flatMap((values) => values[slot] ?? []);

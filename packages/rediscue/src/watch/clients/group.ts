@@ -11,12 +11,12 @@ export interface ClientGroup {
   /** Without the port; empty for a unix socket. */
   address: string;
   connections: number;
-  /** Of connections that are open now, since each was opened. null: this version of the server doesn't say. */
+  /** The total of the open connections, since each was opened. Null if this server version doesn't report it. */
   bytesReceived: number | null;
   bytesSent: number | null;
   commands: number | null;
   memoryBytes: number | null;
-  /** Of its oldest connection, in seconds. */
+  /** The age of its oldest connection. */
   ageSeconds: number;
 }
 
@@ -51,7 +51,7 @@ function kindOf({ name, flags }: ClientLine): ClientKind {
 /** No client can have this name: it has a space. */
 export const otherClients = 'all others';
 
-/** As people know them. */
+/** The name of a client group for people. */
 export function clientName({ name, address }: Pick<ClientGroup, 'name' | 'address'>): string {
   if (name === otherClients) return 'Other clients';
   return queueIn(name) ?? (name || `${unnamedClient}, ${address || 'on this machine'}`);

@@ -22,7 +22,7 @@ import { testChannels, testDocument } from './test-alert.ts';
 interface AddChannelRequest extends ProjectRequest, Progress {
   /** Default: the one that the URL belongs to. */
   service?: string | undefined;
-  /** Gives the URL of the webhook. It is called after the rest was checked, so that nobody types a secret in vain. */
+  /** Returns the URL of the webhook. It is called after all other checks, so that no secret is typed in vain. */
   readUrl(): Promise<string>;
 }
 

@@ -39,7 +39,7 @@ export async function exportIncident(request: ExportRequest, context: Context) {
     ...{ project, report, token, before: await exportedBefore(home, id, project.name), hide },
     ...{ signal: context.signal, now: Date.now, pause: (ms) => sleep(ms, undefined, { signal: context.signal }) },
   });
-  // Where it can't be written, the next export finds the issue by its text.
+  // If this can't be saved, the next export finds the issue by its text.
   await send(home, { type: 'exported', incident: report.incident, exported }).catch(() => undefined);
   return { document: { schema: 1, ...exported, isNew }, isUnlabelled };
 }

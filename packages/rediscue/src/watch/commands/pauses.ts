@@ -58,7 +58,7 @@ export async function endPauses(request: PauseScope, context: Context) {
 
 const documentOf = async (home: string) => ({ schema: 1, ...pausesDocument(await currentPauses(home, Date.now())) });
 
-/** Throws where a server is named as well. */
+/** Throws if a server is also named. */
 function onlyIn({ target, runs }: PauseScope): Pause['only'] {
   if (runs && target !== undefined)
     throw errors.conflictingOptions({ options: 'TARGET and --runs', why: 'A run may change any server.' });

@@ -27,7 +27,7 @@ export async function incidentReport(request: IncidentRequest, context: Context)
     const [incident] = store.incidents({ id });
     if (incident === undefined) throw incidentErrors.unknownId({ id: printable(id) });
     const waiting = await waitingIn(home);
-    // Who gets messages is in rediscue.yaml: here, it is only known who got one.
+    // The recipients are in rediscue.yaml. Here we only know who got a message.
     return await reportDocument({ store, incident, waiting, hasChannels: true, now: Date.now() });
   } finally {
     store.close();

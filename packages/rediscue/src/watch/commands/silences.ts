@@ -18,7 +18,7 @@ interface SilenceRequest extends ProjectRequest {
   reason?: string | undefined;
 }
 
-/** What is silenced now. */
+/** The current silences. */
 export interface SilencesDocument {
   schema: 1;
   silences: Awaited<ReturnType<typeof readSilences>>;

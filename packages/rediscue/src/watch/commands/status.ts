@@ -82,7 +82,7 @@ function worseOf(status: Report['status'], incidents: readonly Incident[]): Repo
   return status === 'down' || ofAgent === 'unknown' ? status : ofAgent;
 }
 
-/** What an agent knew when it stopped may no longer be true. */
+/** The incidents of a stopped agent may be outdated. */
 async function openIncidents({ note }: Progress, { folder }: Context): Promise<Incident[]> {
   try {
     const store = await readStore(homeOf(folder));

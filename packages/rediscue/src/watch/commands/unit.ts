@@ -32,8 +32,8 @@ interface Unit {
 }
 
 /**
- * What a diagnosis has to see stays visible: the project in a home folder, sockets in /tmp, other processes, the
- * kernel's log, containers. (ProtectClock would close /dev/kmsg.) A wrong configuration, status 2, is not tried again.
+ * The unit hides nothing that a diagnosis needs: the project in a home folder, sockets in /tmp, other processes, the
+ * kernel's log, containers. (ProtectClock would close /dev/kmsg.) A wrong configuration, status 2, is not retried.
  */
 export const unitText = ({ folder, node, program, user }: Unit): string => `\
 # rediscue watch unit | sudo tee /etc/systemd/system/rediscue-watch.service
@@ -73,7 +73,7 @@ SystemCallArchitectures=native
 WantedBy=multi-user.target
 `;
 
-/** Systemd replaces what follows a percent sign. */
+/** Systemd expands specifiers that begin with a percent sign. */
 const plain = (text: string): string => text.replaceAll('%', '%%');
 
 /** One word of a command line. */

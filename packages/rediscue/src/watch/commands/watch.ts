@@ -42,7 +42,7 @@ interface WatchRequest extends OnceRequest {
   onNews(news: News): void;
 }
 
-/** What the agent knows of its servers. */
+/** The state of the watched servers. */
 export interface WatchState {
   wrong: ReturnType<typeof wrongNow>;
   unwatched: ReturnType<typeof unwatchedOf>;
@@ -66,7 +66,7 @@ export async function watchOnce(request: OnceRequest, context: Context) {
     using _ = request.progress?.(() => 'checking your servers');
     await unlessCancelled(agent.start(), signal);
     await unlessCancelled(agent.settled(signal), signal);
-    // Without a channel, nobody waits for a message, and CI gets its answer at once.
+    // Without a channel there are no messages to wait for, so CI gets its answer at once.
     if (notices.status().length > 0) await unlessCancelled(confirmChanges(agent, agentClock, signal), signal);
     await notices.settled();
     const { rootCauses = [], notChecked = [] } = agent.diagnosis?.report ?? {};

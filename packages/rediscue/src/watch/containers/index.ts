@@ -9,7 +9,7 @@ type Change = { kind: TimelineEvent['kind']; time?: string | null; details?: Rec
 
 const isUp = ({ state }: Container): boolean => state === 'running' || state === 'paused';
 
-/** What happened to a container between two checks. */
+/** The changes of a container between two checks. */
 function changes(before: Container, now: Container): Change[] {
   const found: Change[] = [];
   const { id, state, exitCode, oomKilled, restartCount, health, startedAt: time, finishedAt, image } = now;
@@ -61,7 +61,7 @@ export class Containers {
     });
   }
 
-  /** What a server's own answers don't say. */
+  /** Samples that the server itself doesn't report. */
   samplesOf(instance: string): Sample[] {
     const limit = this.#limits.get(instance);
     return limit === undefined ? [] : [{ name: 'rediscue_memory_limit_bytes', value: limit }];

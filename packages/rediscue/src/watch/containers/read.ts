@@ -14,7 +14,7 @@ export interface Container extends Pick<Entry, ContainerField | 'startedAt' | 'f
 const proofs: readonly Entry['tiedBy'][number][] = ['published', 'address', 'name', 'process'];
 const holds = ({ part, tiedBy }: Entry): boolean => part === 'server' && tiedBy.some((tie) => proofs.includes(tie));
 
-/** Those that a diagnosis saw. Engines are asked by it alone. */
+/** The containers that a diagnosis saw. Only diagnoses ask container engines. */
 export function containersIn(evidence: readonly Evidence[]): Container[] {
   const found = new Map<string, Container>();
   for (const { probe, subject: instance, data } of evidence) {

@@ -3,11 +3,11 @@ import { hourMs } from '../../common/duration.ts';
 import type { Store } from '../store/index.ts';
 import type { TimelineEvent } from '../store/tables/events.ts';
 
-/** What a deployment has in the timeline: `application` where a line of the pipeline's file says it. */
+/** The details of a deployment in the timeline. `application` is set if a line of the pipeline's file names it. */
 interface Details {
   kind?: string;
   application?: string;
-  /** As a person or program called it: `web 2.31.0`. */
+  /** The name that a person or program gave it: `web 2.31.0`. */
   what?: string;
   result?: string;
   seconds?: number | null;

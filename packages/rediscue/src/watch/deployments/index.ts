@@ -33,7 +33,7 @@ export class Deployments {
     this.#options = options;
   }
 
-  /** Without a file, nobody knows of deployments. */
+  /** Without a file, deployments are unknown. */
   get isKnown(): boolean {
     return this.#position !== null && this.#problem === null;
   }

@@ -9,7 +9,7 @@ const fits =
   (value) =>
     typeof value === 'string' && pattern.test(value);
 
-/** As `DeploymentRecord` has it: the agent does without zod, which would take a sixth of its memory. */
+/** The same checks as `DeploymentRecord`. The agent avoids zod, which would take a sixth of its memory. */
 const checks: Readonly<Record<keyof DeploymentRecord, Check>> = {
   schema: (value) => value === 1,
   kind: fits(/^(?:deployment|migration)$/),
@@ -34,5 +34,5 @@ export function recordIn(line: string): DeploymentRecord | null {
   }
 }
 
-/** The pipeline was killed in the middle of a line, and the next record stands behind it. */
+/** If a pipeline was killed in the middle of a line, the next record follows on the same line. */
 export const restOf = (line: string): string => line.slice(Math.max(0, line.lastIndexOf('{"schema"')));

@@ -18,7 +18,7 @@ export const DeploymentRecord = z
     by: z.string().min(1),
     startedAt: z.iso.datetime(),
     seconds: z.int().min(0),
-    /** Where its log is. */
+    /** The URL of its log. */
     run: z.url(),
   })
   .meta({

@@ -5,7 +5,7 @@ import type { TrackedServer } from './server.ts';
 import { type Blackout, type Story, serversOf } from './story.ts';
 import { canElect } from './story-text.ts';
 
-/** What has to be known of an alert or a finding to see whether it only follows from a story. */
+/** The fields of an alert or a finding that show whether it only follows from a story. */
 type Consequence = Pick<Case, 'rule' | 'cause' | 'since' | 'affected'>;
 
 const ofLostServer =
@@ -44,7 +44,7 @@ export function follows(each: Consequence, story: Story, group: Group, now: numb
       isRefusing ||
       now - (absence === null ? story.since : (absence.to ?? now)) < rejoinMs,
   );
-  // What is still wrong long after their return has a cause of its own.
+  // A problem that remains long after the servers are back has a cause of its own.
   if (!isAway) return false;
   if (rule === 'server-down' || rule === 'host-down') {
     const told = [...group.stories, story].flatMap(serversOf);

@@ -15,7 +15,7 @@ export interface GroupUpdate {
   needsDiagnosis: boolean;
 }
 
-/** Writes that wait for less time than this wake nobody, as with three failed probes in a row. */
+/** Writes that wait less than this cause no page. It equals three failed probes in a row. */
 const noticeableMs = 3_000;
 /** A failover that was under way when the primary came back still belongs to its failure. */
 const lateFailoverMs = 10_000;
@@ -84,7 +84,7 @@ export class Group {
       heard.needsDiagnosis = events.isReconfigured || events.hasRestarted || events.lostKeys !== null;
       if (before.runId === reading.runId) this.outages.hear(instance, before, reading);
       const waitedMs = ended && waitedIn(ended);
-      // Nobody misses an empty server for a moment.
+      // A short restart of an empty server goes unnoticed.
       const isNoticed = (events.hasRestarted && keysIn(before) !== 0) || (waitedMs ?? 0) >= noticeableMs;
       if (events.lostKeys !== null) this.#lose(server, events.lostKeys, before, waitedMs);
       else if (wasPrimary && server.isPrimary && isNoticed && !this.#isInBlackout(instance)) {

@@ -13,7 +13,7 @@ const echoMs = 60_000;
 /** Failovers, restarts and full copies are counted over ten minutes. */
 const repeatedMs = 600_000 + 2 * echoMs;
 
-/** What the probes of each second show: failovers, restarts, lost keys, and for how long writes failed. */
+/** Derives events from the probes of each second: failovers, restarts, lost keys, and how long writes failed. */
 export class Events {
   readonly #groups = new Map<string, Group>();
   readonly #groupOf = new Map<string, Group>();

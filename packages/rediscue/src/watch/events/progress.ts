@@ -10,7 +10,7 @@ import type { Blackout, DataLoss, Failover, Story } from './story.ts';
 const followWaitMs = 5_000;
 /** Redis gives no answer for the first 5 s of a long script, and only then says BUSY. */
 const busyReplyMs = 7_000;
-/** As three failed probes in a row, and the time until a probe sees the new primary. */
+/** Three failed probes in a row, plus the time until a probe sees the new primary. */
 const briefMs = 4_500;
 /** After a failover that clients hardly noticed, a supervisor gets this long to start the old primary again. */
 const healMs = 8_000;
@@ -18,7 +18,7 @@ const healMs = 8_000;
 const settleMs = 3_000;
 /** A primary that has worked for this long after an interruption is back. */
 const steadyMs = 20_000;
-/** So many of the keys are back when a loss is over. */
+/** A loss is over when this share of the keys is back. */
 const refilled = 0.9;
 
 /** The old primary still runs, so no supervisor repairs it. */

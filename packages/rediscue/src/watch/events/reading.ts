@@ -9,7 +9,7 @@ export interface Reading extends Pick<ProbeResult, 'at' | 'role' | 'runId' | 're
   /** Keys that expired or were evicted since the server started. */
   droppedKeys: number | null;
   commands: number | null;
-  /** Of the commands in `counted`. */
+  /** The call counts of the commands in `counted`. */
   calls: ReadonlyMap<string, number> | null;
   /** The time in commands that have run for at least a second in all. */
   seconds: ReadonlyMap<string, number>;
@@ -24,7 +24,7 @@ export interface Reading extends Pick<ProbeResult, 'at' | 'role' | 'runId' | 're
   isSaveFailing: boolean;
   /** Addresses of the replicas that are connected. */
   replicas: readonly string[];
-  /** Those that INFO shows. Null where CONFIG GET works: a diagnosis then compares all settings. */
+  /** The settings that INFO shows. Null if CONFIG GET works, because a diagnosis then compares all settings. */
   settings: ReadonlyMap<string, string> | null;
 }
 

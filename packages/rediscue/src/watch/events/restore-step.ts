@@ -12,7 +12,7 @@ import type { DataLoss } from './story.ts';
 export type Backups = Pick<Listing, 'listed'>;
 
 export interface RestoreStep {
-  /** Where the keys still are, or that they are nowhere. */
+  /** A sentence that says where the keys still are, or that they are gone. */
   says: string;
   step: Step;
 }

@@ -2,7 +2,7 @@ import type { TimelineEvent } from '../store/tables/events.ts';
 import { deletedKeys, type LostKeys, missingKeys } from './lost-keys.ts';
 import { callsBetween, keysIn, type Reading } from './reading.ts';
 
-/** What happened to one server between two readings. */
+/** The events of one server between two readings. */
 interface ServerEvents {
   hasRestarted: boolean;
   lostKeys: LostKeys | null;

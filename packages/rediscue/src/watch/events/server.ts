@@ -68,7 +68,7 @@ export function namedIn(apps: readonly string[]): readonly string[] {
 export const waitedIn = ({ from, to, servedAt }: Absence): number | null =>
   to === null ? null : Math.round((servedAt ?? to) - from);
 
-/** What the probes of one server have shown lately. */
+/** The recent results of one server's probes. */
 export class TrackedServer {
   planned: PlannedServer;
   last: ProbeResult | null = null;
@@ -113,7 +113,7 @@ export class TrackedServer {
     return this.isAbsent && now - (this.last?.at ?? 0) < 6 * halfProbeMs;
   }
 
-  /** As it last said. A server that names no role, as at Upstash, takes writes. */
+  /** By its last answer. A server that reports no role, as at Upstash, takes writes. */
   get isPrimary(): boolean {
     return this.reading !== null && (this.reading.role ?? 'primary') === 'primary' && !this.isReplaced;
   }

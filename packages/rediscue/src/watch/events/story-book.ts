@@ -27,9 +27,9 @@ import {
 interface Options {
   events: Events;
   link: (id: string) => string | null;
-  /** Those of stories that were open when the agent stopped. */
+  /** The incidents of stories that were open when the agent stopped. */
   open?: readonly Incident[];
-  /** Who can't go on without these servers. */
+  /** The dependents that need these servers. */
   waiting: (outage: { group: string; servers: readonly PlannedServer[] }) => readonly string[];
   /** Whose traffic keeps these servers from answering. `isWaiting`: they are being measured. */
   who: (cause: string, servers: readonly PlannedServer[], since: number) => { who: string | null; isWaiting: boolean };
@@ -224,7 +224,7 @@ const withDetails = (incident: Incident, more: object): Incident => ({
   details: { ...(incident.details as object), ...more } as Incident['details'],
 });
 
-/** What changes while a story goes on. An application waits only until it is on the new primary. */
+/** The details that change during a story. An application waits only until it is on the new primary. */
 const factsOf = (story: Story): object => ({
   ...{ story: structuredClone(story), affected: serversOf(story), outageMs: waitedMsOf(story) },
   ...(story.kind === 'failover' && { waiting: story.missing }),

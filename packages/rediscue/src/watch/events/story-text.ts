@@ -13,16 +13,16 @@ import type { RestoreStep } from './restore-step.ts';
 import type { FailureMode, TrackedServer } from './server.ts';
 import { type Blackout, type DataLoss, type Departure, type Failover, type Interruption, waitedMsOf } from './story.ts';
 
-/** What people read of a story. */
+/** The texts of a story. */
 export interface StoryText extends Pick<Incident, 'rule' | 'cause' | 'severity' | 'wake'> {
   /** What happened. It stays true, and is the title of the report. */
   happened: string;
   /** How things are now. */
   state: string | null;
-  /** What explains it. */
+  /** The explanation, if there is one. */
   why: string | null;
   step: Step | null;
-  /** Of lost keys: every source that may have them was checked. */
+  /** For lost keys: every source that may have them was checked. */
   isSettled?: boolean;
 }
 
@@ -39,7 +39,7 @@ const modeTexts: Readonly<Record<FailureMode, { did: string; cause: string }>> =
   'cannot-save': { did: "couldn't save to its disk, and refused writes", cause: 'persistence/writes-blocked' },
   'locked-out': { did: 'refused logins', cause: 'auth/password-wrong' },
 };
-/** As the alert rule `no-replica`. */
+/** The same as in the alert rule `no-replica`. */
 const noReplicaPageMs = 60_000;
 
 const did = (mode: FailureMode, command: string | null): string =>

@@ -11,7 +11,7 @@ interface StorySubject {
   since: number;
 }
 
-/** What a diagnosis found on the server while it failed. */
+/** A diagnosis's finding on the server while it failed. */
 export interface Finding {
   code: string;
   summary: string;
@@ -29,7 +29,7 @@ export interface Failover extends StorySubject {
   promotedAt: number;
   /** The applications of the old primary. */
   apps: readonly string[];
-  /** Those of them that have not been seen on the new one. */
+  /** The ones that haven't been seen on the new primary. */
   missing: readonly string[];
   /** When the first of them was seen on the new one. */
   followedAt: number | null;

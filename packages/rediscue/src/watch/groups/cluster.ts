@@ -12,7 +12,7 @@ import type { FindServer } from './find-server.ts';
 type Cluster = NonNullable<Group['cluster']>;
 type Node = Answer<'cluster'>['nodes'][number];
 
-/** Which node has which slots, as most nodes see it. Null: it is no cluster, or nobody could be asked. */
+/** The slots of each node, as most nodes see them. Null if it isn't a cluster, or no node answered. */
 export function clusterOf(members: readonly Member[], evidence: readonly Evidence[], find: FindServer): Cluster | null {
   const own = new Map(members.map((member) => [member.planned.subject.instance, member]));
   const views = evidence.flatMap(({ probe, subject, at, data }) => {

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { State } from '../overview/contract.ts';
 
-/** Who uses which server of a group as the primary, ready to be read. */
+/** The data of a group's page: which server each party takes for the primary. */
 
 const time = z.iso.datetime();
 const instance = z.string().meta({ description: '`host:port`, or the path of a unix socket.' });

@@ -41,7 +41,7 @@ export async function groupDetails(
   return groupOf(name, agent, new Map(refused), now);
 }
 
-/** Of a counter that begins at 0 with each start of the server. */
+/** The growth of a counter that restarts at 0 with the server. */
 function growthOf(counts: readonly (number | null)[]): number {
   const known = counts.filter((count) => count !== null);
   return known.slice(1).reduce((sum, count, index) => {
@@ -113,7 +113,7 @@ function primaryOf(servers: readonly Member[], votes: readonly RawOpinion[]): st
   return first;
 }
 
-/** What the files say of an application, and where it is connected under the same name, is one opinion. */
+/** An application's files and its connections under the same name are merged into one opinion. */
 function together(said: readonly RawOpinion[]): RawOpinion[] {
   return [...Map.groupBy(said, ({ who, believes }) => JSON.stringify([who, believes])).values()].map((all) => ({
     ...(all[0] as RawOpinion),

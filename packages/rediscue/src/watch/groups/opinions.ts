@@ -7,7 +7,7 @@ import type { Member } from '../agent/members.ts';
 import type { Opinion } from './contract.ts';
 import type { FindServer } from './find-server.ts';
 
-/** What somebody says, before it is compared with what the others say. */
+/** One party's opinion, before it is compared with the others. */
 export interface RawOpinion extends Pick<Opinion, 'who' | 'kind' | 'believes' | 'says'> {
   /** It may use a replica: it only reads, as far as is known. */
   mayRead?: boolean;
@@ -47,7 +47,7 @@ export function replicaOpinions(members: readonly Member[], find: FindServer): R
   });
 }
 
-/** What the files of the project tell applications. Who asks the Sentinels follows them. */
+/** The primary that the project's files give applications. An application that asks the Sentinels follows them. */
 export function configuredOpinions(
   members: readonly Member[],
   evidence: readonly Evidence[],
@@ -79,8 +79,8 @@ export function configuredOpinions(
 }
 
 /**
- * Where applications are connected. One that only has a replica may do nothing but read, unless that replica refuses
- * writes: `refused` has how many, by server.
+ * The servers that applications are connected to. An application with only a replica may just be reading, unless that
+ * replica refuses writes. `refused` counts those by server.
  */
 export function connectedOpinions(
   members: readonly Member[],
@@ -102,7 +102,7 @@ export function connectedOpinions(
     const others = applications.filter(([, each]) => placeOf(each)?.at === believes).length - 1;
     const writes = believes === primary ? 0 : (refused.get(believes) ?? 0);
     const said = { who, kind: 'application', believes, says: plural(count, 'connection') } as const;
-    // Of several applications there, any may be the one that writes.
+    // If several applications are connected there, any of them may be the one that writes.
     return [writes === 0 || others > 0 ? { ...said, mayRead: writes === 0 } : { ...said, refused: writes }];
   });
 }

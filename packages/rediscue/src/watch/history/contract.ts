@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-/** What went wrong, as people read it: the dashboard's pages of incidents have no sentences of their own. */
+/** The data of the dashboard's incident pages, which have no sentences of their own. */
 
 const time = z.iso.datetime();
 const State = z.enum(['broken', 'risk', 'healthy']).meta({ description: 'healthy: it is over.' });

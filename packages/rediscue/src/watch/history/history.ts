@@ -12,7 +12,7 @@ export interface HistoryFilter {
   group: string | null;
 }
 
-/** What went wrong. The sentence is about everything, also where a part of the list is asked for. */
+/** The history of incidents. The summary sentence covers all of them, even if the list is filtered. */
 export function historyOf(
   incidents: readonly Incident[],
   { cause, group }: HistoryFilter,
@@ -58,7 +58,7 @@ function leadOf(all: readonly Incident[], now: number): string {
   return `${counts.join(' and ')} in the last 90 days.${last}`;
 }
 
-/** What a list can be filtered by, the most frequent first. */
+/** The values that a list can be filtered by, the most frequent first. */
 function choices(values: readonly (string | null)[]): IncidentHistory['causes'] {
   const counts = Map.groupBy(values, (value) => value);
   return [...counts]

@@ -2,11 +2,11 @@ import { dayMs } from '../../common/duration.ts';
 import { storyIn } from '../events/story.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 
-/** Users felt it: somebody was woken for it. */
+/** An outage is an incident that users noticed and that caused a page. */
 export const isOutage = (incident: Incident): boolean =>
   incident.wake === 'page' && (incident.severity === 'critical' || storyIn(incident)?.kind === 'failover');
 
-/** What neither wakes a person nor makes a ticket is for programs. */
+/** Incidents that cause neither a page nor a ticket are only for programs. */
 export const isForPeople = ({ wake }: Incident): boolean => wake !== 'log';
 
 export function stateOf(incident: Incident): 'broken' | 'risk' | 'healthy' {
@@ -22,7 +22,7 @@ export function calmDaysBefore(incident: Incident, all: readonly Incident[]): nu
   const before = all.filter(({ id, opened }) => id !== incident.id && opened <= incident.opened);
   if (!isOutage(incident) || before.length === 0) return null;
   const ends = before.filter(isOutage).map(({ resolved, opened }) => resolved ?? opened);
-  // The oldest incident shows that somebody watched already.
+  // The oldest incident shows since when the agent has been watching.
   const since = ends.length > 0 ? Math.max(...ends) : Math.min(...before.map(({ opened }) => opened));
   const days = Math.floor((incident.opened - since) / dayMs);
   return days >= 2 ? days : null;

@@ -19,7 +19,7 @@ export const lookOnMs = 600_000;
 
 interface StoryInput {
   incident: Incident;
-  /** What happened from an hour before it began, in any order. */
+  /** The events from an hour before it began, in any order. */
   events: readonly TimelineEvent[];
   /** Others of the last 90 days. */
   all: readonly Incident[];
@@ -27,7 +27,7 @@ interface StoryInput {
   now: number;
 }
 
-/** One incident from its first sign to its end. */
+/** One incident from its first symptom to its end. */
 export function storyOf({ incident, events, all, hasChannels, now }: StoryInput): IncidentStory {
   const { id, headline, opened, resolved, acknowledged, cause, group } = incident;
   const { symptom, next, step, value, limit, affected } = detailsOf(incident);
@@ -53,7 +53,7 @@ export function storyOf({ incident, events, all, hasChannels, now }: StoryInput)
   };
 }
 
-/** Those that an earlier release stored may lack parts. */
+/** Incidents that an earlier release stored may lack fields. */
 
 type TimedEntry = Omit<StoryEntry, 'at'> & { at: number };
 
@@ -79,7 +79,7 @@ function timelineOf({ incident, events, all, now }: Omit<StoryInput, 'hasChannel
   }
   const end = (resolved ?? now) + lookOnMs;
   const others = onePerMessage(events)
-    // What people write about it later belongs to it, too.
+    // Notes that people add later also belong to it.
     .filter((event) => concerns(event, incident) && (event.at <= end || event.kind === 'note'))
     .filter((event) => !isInHeadline(event, incident))
     .map((event) => ({ at: event.at, ...eventWords(event), tone: null }));

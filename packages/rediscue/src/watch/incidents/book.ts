@@ -29,11 +29,11 @@ import { oneForEachFault } from './same-fault.ts';
 import { stepFields } from './step.ts';
 
 interface Options {
-  /** Where people read more of an incident; null where nobody else could open it. */
+  /** The URL of an incident's page; null if other people couldn't open it. */
   link?: (id: string) => string | null;
-  /** Those that were open when the agent stopped. */
+  /** The incidents that were open when the agent stopped. */
   open?: readonly Incident[];
-  /** Who can't go on without these servers. */
+  /** The dependents that need these servers. */
   waiting?: (outage: Pick<Case, 'group' | 'servers'>) => readonly string[];
   /** Whose traffic is behind a cause on these servers. `isWaiting`: they are being measured. */
   who?: (
@@ -55,7 +55,7 @@ export interface Situation {
   absorbs?: (each: Case) => boolean;
   /** Whether the probes have yet to see the recovery, although its alert has ended. */
   awaitsRecovery?: (incident: Incident) => boolean;
-  /** Of the agent itself. */
+  /** Problems of the agent itself. */
   problems?: readonly OwnProblem[];
   /** The command that starts a server as it was started before. */
   startOf?: (server: PlannedServer) => string | null;
@@ -79,15 +79,15 @@ const patienceMs = 6_000;
 const longPatienceMs = 15_000;
 /** How long it waits until another server of the same machine answers, or the machine is known to be down. */
 const hostPatienceMs = 10_000;
-/** A probe sees what was counted a moment after it happened. */
+/** A probe sees a counter shortly after it grew. */
 const countedLateMs = 2_000;
-/** A page that nobody acknowledged is repeated. */
+/** An unacknowledged page is repeated after this time. */
 const remindMs = 4 * hourMs;
 const mostMoments = 20;
 /** Their servers may only be too busy to answer. */
 const silentRules: readonly (string | null)[] = ['unavailable', 'server-down'];
 
-/** What is wrong, since when, and what people know of it. It decides nothing by a clock or a network of its own. */
+/** Tracks the open incidents, and what was reported about them. It uses no clock or network of its own. */
 export class IncidentBook {
   readonly #open = new Map<string, Incident>();
   readonly #link: (id: string) => string | null;
@@ -120,7 +120,7 @@ export class IncidentBook {
     return this.keep({ ...found, acknowledged: at }, { acknowledgedBy: by, acknowledgedAt: at });
   }
 
-  /** It became more urgent than what somebody acknowledged. */
+  /** Reopens an incident that became more urgent after it was acknowledged. */
   reopen(incident: Incident): Incident {
     const { acknowledged } = incident;
     if (acknowledged === null) return incident;
@@ -201,13 +201,13 @@ export class IncidentBook {
     return true;
   }
 
-  /** What follows from a cause still shows for a while when that is fixed: it stays explained. */
+  /** A consequence outlasts its cause for a while, and stays explained. */
   #explained(each: Case, diagnosis: Diagnosis | null): Case {
     if (isFollowing(each, diagnosis)) this.#following.add(each.key);
     return this.#following.has(each.key) ? { ...each, isExplained: true } : each;
   }
 
-  /** What nothing is known of is not over: its alert is not judged yet after a restart, or no diagnosis was made. */
+  /** An incident without data isn't over: after a restart its alert isn't judged yet, or no diagnosis has run. */
   #isOver(incident: Incident, { alerts, awaitsRecovery }: Situation): boolean {
     if (incident.rule !== null) return alerts.at > 0 && !awaitsRecovery?.(incident);
     return incident.group === null || this.#causes.isOver(incident);
@@ -254,7 +254,7 @@ export class IncidentBook {
     const isNews = hasNewCause || (mayNameCulprit && who !== undefined);
     const isReady = (isExplained || isLate) && !traffic?.isWaiting;
     if (!isExplained && !isLate) news.isWaiting = true;
-    // That it got worse is said with its cause, too.
+    // The message that it got worse also waits for its cause.
     if (!isReady && known?.isTold) return;
     const event = isReady ? (due ?? (isNews ? 'reminder' : null)) : null;
     const { key, rule, group, host, subject, symptom, value, limit, affected } = each;
@@ -336,7 +336,7 @@ function eventOf({ severity, wake }: Case, before: Incident | undefined, at: num
   return next !== null && at >= next ? 'reminder' : null;
 }
 
-/** When a page is repeated if nobody acknowledges it; null for anything else. */
+/** The time at which an unacknowledged page is repeated; null for other incidents. */
 export const remindedNext = (incident: Incident): number | null =>
   incident.wake === 'page' && incident.acknowledged === null ? detailsOf(incident).remindedAt + remindMs : null;
 

@@ -26,7 +26,7 @@ export interface Case {
   host: string | null;
   since: number;
   subject: string;
-  /** What is noticed. */
+  /** The symptom that people notice. */
   symptom: string;
   value: string | null;
   limit: string | null;
@@ -38,9 +38,9 @@ export interface Case {
   isSymptom: boolean;
   /** A bigger fault covers it: no message is sent about it, not even when it is over. */
   isExplained: boolean;
-  /** Of an alert: the code of the root cause that the last diagnosis has for it. */
+  /** For an alert: the code of its root cause in the last diagnosis. */
   root?: string | null;
-  /** Of an alert that counts: when it last counted something. */
+  /** For an alert on a counter: when the counter last grew. */
   countedAt?: number;
   /** The keys of further alerts of the same fault. */
   joined?: readonly string[];
@@ -111,7 +111,7 @@ function caseOf(same: string, all: readonly Alert[], planned: readonly PlannedSe
     host,
     since: Math.min(...worst.map(({ since }) => since)),
     subject,
-    // What else the sentence names, such as a replica, belongs to one server.
+    // Other things that the sentence names, such as a replica, belong to one server.
     symptom: say(rule, keptBy(rule.measure).length > 0 ? (first.labels.instance ?? subject) : subject, first),
     value: valueText(first.value, rule.unit),
     limit: valueText(limit, rule.unit),
@@ -160,7 +160,7 @@ export function dependsOnDiagnosis({ rule }: Case): boolean {
 /** Whether nothing can be said about the servers of this alert while it lasts. */
 export const hidesOthers = ({ rule }: Case): boolean => rules.get(rule ?? '')?.silences !== undefined;
 
-/** What a diagnosis says about a cause that refuses writes, although no alert sees it now. Null for other incidents. */
+/** Whether a diagnosis still finds a cause that refuses writes, although no alert fires. Null for other incidents. */
 export function causeState(
   { rule, cause, group }: Incident,
   diagnosis: Diagnosis | null,

@@ -8,7 +8,7 @@ import { nextStep, symptomStep, usualStep } from './next-step.ts';
 import { type Diagnosis, rootCausesOf } from './root-cause.ts';
 import { advice, commandStep, type Step, stepText } from './step.ts';
 
-/** What people read of a case. */
+/** The texts of a case. */
 export interface Description {
   headline: string;
   cause: string | null;
@@ -43,7 +43,7 @@ export function describe(each: Case, { diagnosis, startOf }: Situation, before: 
   const needsDiagnosis = each.isSymptom || dependsOnDiagnosis(each);
   const causes = isFresh(diagnosis, each.since) ? rootCausesOf(diagnosis, each.servers) : [];
   const root = isFresh(diagnosis, each.since) ? rootOf(each, diagnosis) : undefined;
-  // Of a machine with several groups, no cause of one of them says it all.
+  // On a machine with several groups, one group's cause doesn't describe the whole incident.
   const saysAll = each.host === null || new Set(causes.map(({ summary }) => summary)).size === 1;
   const hasOneFix = saysAll || new Set(causes.map((cause) => stepText(nextStep(cause)))).size === 1;
   const isSame = before !== undefined && before.severity === each.severity && before.rule === each.rule;

@@ -4,10 +4,10 @@ import { storedStep } from '../store/earlier-records.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import type { Step } from './step.ts';
 
-/** What became known of an incident, and when. */
+/** An entry in an incident's history. */
 export type Moment = { at: number; kind: 'symptom' | 'cause' | 'worse' | 'acknowledged'; says: string };
 
-/** What an incident holds beside its columns. */
+/** The data of an incident beyond its columns. */
 export interface Details {
   symptom: string | null;
   value: string | null;
@@ -18,26 +18,26 @@ export interface Details {
   /** The key of the finding that the headline states. */
   finding?: string | null;
   affected: string[];
-  /** Of a machine: all groups that it hits. */
+  /** For a machine: all affected groups. */
   groups?: string[];
   /** People know of it: a message went out. */
   isTold: boolean;
   remindedAt: number;
   history: Moment[];
-  /** Of an outage: who can't go on. */
+  /** For an outage: the dependents that are blocked. */
   waiting?: readonly string[];
   /** Which client or command is behind it, as a sentence. */
   who?: string;
   acknowledgedBy?: Acknowledger | null;
   /** The last time: it stays when the incident becomes more urgent. */
   acknowledgedAt?: number;
-  /** The keys of further alerts that it stands for. */
+  /** The keys of other alerts that it covers. */
   joined?: readonly string[];
-  /** Of the rota. */
+  /** The calls to people of the rota. */
   calls?: Calls;
 }
 
-/** What was stored by an earlier release may lack parts. */
+/** Incidents that an earlier release stored may lack fields. */
 export const detailsOf = ({ details }: Incident): Details => ({
   symptom: null,
   value: null,

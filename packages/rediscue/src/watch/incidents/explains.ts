@@ -71,7 +71,7 @@ export function rootOf(each: Symptom, diagnosis: Diagnosis): RootCause | undefin
     return server !== undefined && affected.length > 0 && !affected.includes(server.subject.instance);
   };
   const roots = rootCausesOf(diagnosis, servers);
-  // What causes a fault on one server may be on another, but only the diagnosis can say so.
+  // The cause of a fault may be on another server, but only the diagnosis can link them.
   const linked = roots.filter((root) => leadsTo(root, cause, diagnosis.report));
   const own = linked.filter((root) => root.code !== cause || !isElsewhere(root));
   if (!isSymptom) return own[0];
@@ -82,7 +82,7 @@ export function rootOf(each: Symptom, diagnosis: Diagnosis): RootCause | undefin
     if (root.code === 'latency/slow-command') return longestRecentMs(root, diagnosis) >= probeLimitMs;
     return fitsKind(rule, root.code);
   });
-  // Whatever stops an app explains that its endpoint fails, also where no probe would notice it.
+  // Any fault that stops an app explains its failing endpoint, even one that no probe would notice.
   const isVague = cause?.startsWith('app/') === true;
   return (isVague ? undefined : (fitting.find((root) => own.includes(root)) ?? own[0])) ?? fitting[0];
 }

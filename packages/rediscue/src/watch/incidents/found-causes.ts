@@ -9,9 +9,9 @@ import { confirmMs, isAcute } from './urgency.ts';
 interface Situation {
   diagnosis: Diagnosis | null;
   planned: readonly PlannedServer[];
-  /** Those that are open. */
+  /** The open incidents. */
   open: readonly Incident[];
-  /** What alerts say now. */
+  /** The current alerts. */
   alerts: readonly Case[];
   hasErrors: HasErrors;
 }
@@ -47,7 +47,7 @@ export class FoundCauses {
     );
   }
 
-  /** Those that are certain. */
+  /** Returns the confirmed causes. */
   update({ diagnosis, planned, open, alerts, hasErrors }: Situation): Case[] {
     const isCovered = (group: string | null, cause: string | null) =>
       alerts.some(
@@ -79,7 +79,7 @@ export class FoundCauses {
         if (rule !== null) continue;
         const servers = planned.filter(({ subject }) => subject.group === group);
         if (now.has(key) || isQueueUnchanged(diagnosis, { key, cause }, servers)) this.#clearMisses(key);
-        // While a server is down, nobody sees what else is wrong with it.
+        // While a server is down, its other problems can't be seen.
         else if (isLookedAt(group) && diagnosis.report.status !== 'unknown' && !isCovered(group, cause)) {
           const since = this.#unansweredSince.get(key) ?? diagnosis.at;
           this.#unansweredSince.set(key, since);
@@ -91,7 +91,7 @@ export class FoundCauses {
     // Such an alert goes on with the incident.
     const isSame = (found: Case) => alerts.some((alert) => isAbout(alert, found));
     const isOpen = (key: string) => open.some((incident) => incident.key === key);
-    // What belongs to an alert is over with it, and not when the next diagnosis says so.
+    // A cause that belongs to an alert ends with the alert, and not at the next diagnosis.
     for (const [key, found] of this.#found)
       if ((!isOpen(key) && isCovered(found.group, found.cause)) || isSame(found)) this.#forget(key);
     return [...this.#found.values()].filter((each) => this.#isConfirmed(each) || isOpen(each.key));

@@ -6,7 +6,7 @@ import type { Description } from './describe.ts';
 /** Diagnoses have to name another cause for so long. The last seconds of a fault often look like another one. */
 const otherCauseMs = 10_000;
 
-/** What diagnoses see, one after the other, of a server that dies and is started again. */
+/** The causes that diagnoses find in turn while a server dies and is started again. */
 const stagesOfRestart: readonly string[] = [...lostServer, ...failedStart, 'process/loading'];
 
 /** Decides when people get another cause than the one in their message. Nothing else changes its words. */

@@ -10,7 +10,7 @@ import { advice, commandStep, runbookStep, type Step } from './step.ts';
 
 type Cause = Pick<RootCause, 'remedies' | 'question'> & Partial<Pick<RootCause, 'target'>>;
 
-/** What to do first: a runbook with its target where there is one. */
+/** The first step: a runbook with its target, if there is one. */
 export function nextStep(cause: Cause, servers: readonly PlannedServer[] = []): Step | null {
   const remedy = firstFix(cause);
   if (remedy === undefined) return cause.question ? advice(cause.question.text) : null;
@@ -96,7 +96,7 @@ export const usualSteps: Partial<Record<CauseCode, Step>> = {
   ),
 };
 
-/** What helps with a cause that an alert has named, while no diagnosis says more. Null if it has no usual step. */
+/** The usual step for a cause that an alert names, until a diagnosis knows more. Null if it has none. */
 export function usualStep(cause: string | null, servers: readonly PlannedServer[]): Step | null {
   const step = usualSteps[cause as CauseCode];
   return step === undefined ? null : withTarget(step, servers);
@@ -122,7 +122,7 @@ interface Symptom {
   servers: readonly PlannedServer[];
 }
 
-/** What to do about a symptom whose cause isn't known. The agent has already run a diagnosis. */
+/** The step for a symptom with an unknown cause. The agent has already run a diagnosis. */
 export function symptomStep({ rule, host, affected, servers }: Symptom): Step {
   if (host !== null)
     return advice(`Check that the machine ${host} is running, and the network and firewall on the way to it`);

@@ -47,7 +47,7 @@ function joined<T extends { key: string }>(now: readonly T[], before: readonly T
   return [...now, ...before.filter(({ key }) => !known.has(key))];
 }
 
-/** What it says of some targets. */
+/** The part of a diagnosis that is about some targets. */
 export function partOf(diagnosis: Diagnosis, isMeant: (target: string | null) => boolean): Diagnosis {
   const { report } = diagnosis;
   const isOfTarget = ({ target }: { target: string | null }) => isMeant(target);

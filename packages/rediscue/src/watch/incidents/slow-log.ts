@@ -20,7 +20,7 @@ const entriesOf = ({ evidence: cited }: RootCause, { report }: Diagnosis) =>
 export const longestRecentMs = (root: RootCause, diagnosis: Diagnosis): number =>
   Math.max(0, ...entriesOf(root, diagnosis).map((each) => (each.ageSeconds <= recentSeconds ? each.micros / 1000 : 0)));
 
-/** What people notice. On a busy machine, the short scripts of a job queue take 100 ms now and then. */
+/** Durations that people notice. On a busy machine, the short scripts of a job queue sometimes take 100 ms. */
 const noticeableMs = { command: thresholds.stallMs, script: 250, inFiveSeconds: 500 };
 
 /**

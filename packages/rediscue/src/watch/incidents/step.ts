@@ -1,4 +1,4 @@
-/** What to do next: a sentence, a command, or a sentence that leads to a command. */
+/** The next step: a sentence, a command, or a sentence that leads to a command. */
 export interface Step {
   text: string | null;
   command: string | null;
@@ -10,7 +10,7 @@ export const advice = (text: string, command: string | null = null): Step => ({ 
 export const commandStep = (command: string): Step => ({ text: null, command });
 export const runbookStep = (text: string, command: string): Step => ({ text, command, isRunbook: true });
 
-/** As one line, for messages and JSON. */
+/** A step as one line, for messages and JSON. */
 export function stepText(step: Step | null): string | null {
   if (step === null) return null;
   const { text, command, isRunbook } = step;

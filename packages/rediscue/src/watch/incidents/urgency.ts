@@ -9,8 +9,8 @@ import { isStillSlow } from './slow-log.ts';
 const usualConfirmMs = 30_000;
 
 /**
- * Faults that begin and end from one second to the next. While one is new, diagnoses follow each other closely. The
- * number says for how long they have to agree: longer for what a deployment or a failover shows for a moment.
+ * Faults that begin and end within seconds. While one is new, diagnoses follow each other closely. The number is how
+ * long they must agree. It is higher for faults that a deployment or a failover shows briefly.
  */
 const acute: Readonly<Partial<Record<CauseCode, number>>> = {
   'auth/command-denied': 10_000,
@@ -40,7 +40,7 @@ interface Circumstances {
   hasErrors: boolean;
 }
 
-/** Who learns of a cause that no alert covers. */
+/** The urgency of a cause that no alert covers. */
 export function wakeFor(root: RootCause, diagnosis: Diagnosis, { isUnprobed, hasErrors }: Circumstances): Wake {
   const { code, severity, target, remedies } = root;
   if (severity === 'warning' || severity === 'info') return 'log';

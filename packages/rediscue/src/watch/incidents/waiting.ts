@@ -1,5 +1,5 @@
 import type { Incident } from '../store/tables/incidents.ts';
 
-/** Who can't go on because of an incident. Those that an earlier release stored don't say it. */
+/** The dependents that an incident blocks. Incidents of earlier releases don't have them. */
 export const waitingFor = ({ details }: Pick<Incident, 'details'>): readonly string[] =>
   (details as { waiting?: readonly string[] } | null)?.waiting ?? [];

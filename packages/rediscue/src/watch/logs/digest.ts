@@ -20,12 +20,12 @@ export interface Digest {
 }
 
 const maxLineLength = 500;
-/** Of more different lines at once, only the newest are searched for causes. The others are counted as left out. */
+/** With more distinct lines at once, only the newest are searched for causes. The others are counted as left out. */
 const maxSearchedLines = 500;
 
 /**
- * What is stored of new lines: the same ones once, with their number, and each known error with its cause. Of more than
- * `most`, those that name a cause come first. Nothing leaves it with a password.
+ * Condenses new lines for the store: identical ones once, with their count, and each known error with its cause. Above
+ * `maxLines`, lines with a cause come first. Passwords are masked.
  */
 export function digest(raw: readonly RawLine[], source: LogSource, maxLines: number, known: MaskingInput): Digest {
   const exact = alike(raw);

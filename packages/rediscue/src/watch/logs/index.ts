@@ -17,7 +17,7 @@ interface Options {
   folder: string;
   environment: Readonly<Record<string, string | undefined>>;
   clock: AgentClock;
-  /** What the agent knows now. */
+  /** The agent's current state. */
   seen: () => { diagnosis: Diagnosis | null; planned: readonly PlannedServer[] };
   /** Logs that no diagnosis finds. */
   others?: () => readonly LogSource[];
@@ -31,7 +31,7 @@ export interface LogStatus {
 }
 
 type Position = FilePosition | OutputPosition;
-/** `skipped`: lines that were left out unread; null if nobody knows how many. */
+/** `skipped` counts the lines that were left out unread; null if their number is unknown. */
 type New = { lines: RawLine[]; position: Position; skipped: number | null };
 
 const everyMs = 2_000;
@@ -153,7 +153,7 @@ export class Logs {
     const isLeft = (source: LogSource) => !keys.has(keyOf(source)) && !this.#gone.has(keyOf(source));
     const before = this.#sources.filter((source) => isLeft(source) && isWatched(source));
     this.#sources = [...found, ...before].slice(0, maxSources);
-    // Those of a server that is down for a while are needed again.
+    // Keep extra positions, because a server that is down for a while needs its own again.
     this.#positions = Object.fromEntries(Object.entries(this.#positions).slice(-2 * maxSources));
   }
 
@@ -206,7 +206,7 @@ function secretsOf(planned: readonly PlannedServer[]): string[] {
   return secrets;
 }
 
-/** What the agent itself says about a log. */
+/** A line that the agent itself adds about a log. */
 const ownLine = ({ name, group, instance }: LogSource, at: number, text: string, count = 1): LogLine => ({
   ...{ at, until: at, count, source: name, group, instance, cause: null, text },
 });

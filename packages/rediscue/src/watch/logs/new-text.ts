@@ -19,19 +19,19 @@ export interface NewText {
 
 /** More than this is not read at once: a log that is written faster loses its older lines. */
 const maxReadBytes = 256 * 1024;
-/** Of what is left out, so much is counted, and the rest estimated. */
+/** Lines in this many skipped bytes are counted. The rest is estimated. */
 const countedBytes = 64 * 1024 * 1024;
 const lastBytes = 64;
 /** A program that has written nothing for so long doesn't go on with its line. */
 const finishedMs = 10_000;
 
 /**
- * What came into a file since it was last read: null if that is nothing. Of a new file, its end. Throws the system's
- * error if it can't be read.
+ * The text added to a file since the last read, or null. For a new file, its end. Throws the system's error if the file
+ * can't be read.
  */
 export async function readNewText(path: string, before: FilePosition | null): Promise<NewText | null> {
   const renamed = before === null ? null : await renamedTo(path, before);
-  // What came before it was renamed, or since: some programs go on there.
+  // Read the rest of the renamed file, because some programs keep writing to it.
   const rest = renamed === null ? null : await readFile(renamed, before);
   if (rest !== null) return rest;
   return readFile(path, before).catch((error: NodeJS.ErrnoException) => {
@@ -41,7 +41,7 @@ export async function readNewText(path: string, before: FilePosition | null): Pr
   });
 }
 
-/** Where a log was rotated to that had this name. */
+/** The new path of a log that was rotated. */
 async function renamedTo(path: string, { inode }: FilePosition): Promise<string | null> {
   const inodeOf = async (file: string) => (await stat(file).catch(() => null))?.ino;
   if ((await inodeOf(path)) === inode) return null;

@@ -13,7 +13,7 @@ export interface RawLine {
 
 interface LogOrigin {
   isServer: boolean;
-  /** Of each line, where the engine of a container says it. */
+  /** The time of each line, if the container engine gives it. */
   times?: readonly (string | null)[];
   /** When the last line was written: lines without a time are as old, and it shows in which time zone others are. */
   writtenAt: number;
@@ -35,7 +35,7 @@ export function readLines(text: string, { isServer, times, writtenAt }: LogOrigi
     .filter(({ text: said }) => isReadable(said));
 }
 
-/** Of each entry, its message and the last cause of its stack trace. */
+/** Each entry's message, and the last cause of its stack trace. */
 const appLines = (text: string): { index: number; at: string | null; text: string }[] =>
   entriesOf(text).map(({ index, time, message, causes }) => ({
     index,

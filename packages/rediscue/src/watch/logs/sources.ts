@@ -10,7 +10,7 @@ import type { Subject } from '../subject.ts';
 
 /** A log that the agent follows. */
 export interface LogSource {
-  /** As people know it: the server, the container, or the file of an application. */
+  /** The name for people: the server, the container, or the file of an application. */
   name: string;
   /** Its lines are those of a Redis or Valkey server. */
   isServer: boolean;
@@ -38,7 +38,7 @@ export function sourcesIn({ at, report }: Diagnosis, watched: readonly Subject[]
     if (probe === 'containers') found.push(...inContainers(data as FactData<'containers'>, about, at));
     if (probe !== 'log') continue;
     const { file } = data as FactData<'log'>;
-    // What a container printed is named by the command that shows it.
+    // For a container's output, `file` holds the command that shows it.
     if (!isAbsolute(file)) continue;
     const root = rootOf(evidence, subject);
     found.push({ ...about, name: server.instance, isServer: true, place: { file: join(root, file) } });
@@ -66,7 +66,7 @@ const inContainers = (
       return { name, isServer, group, instance: isServer ? instance : null, place: { container: name, seenAt } };
     });
 
-/** That an image or a port looks like Redis does not show that it is this one. */
+/** An image or a port that looks like Redis doesn't prove that it is this server. */
 const isProven = (tiedBy: readonly string[]): boolean =>
   tiedBy.some((tie) => ['published', 'address', 'name', 'process'].includes(tie));
 

@@ -3,8 +3,8 @@ import type { FactData } from '../../facts/index.ts';
 import type { Sample } from '../metrics/sample.ts';
 
 /**
- * What a diagnosis saw of its own machine, by the names of node exporter: the memory, and the disks that hold data of
- * Redis. Nothing where no server runs on it.
+ * Samples of the agent's machine from a diagnosis, with node exporter's names: the memory, and the disks that hold
+ * Redis data. Empty if no server runs on it.
  */
 export function machineSamples(evidence: readonly Evidence[]): Sample[] {
   const samples = new Map<string, Sample>();

@@ -2,7 +2,7 @@ import { residentBytes } from '../../common/os/own-process.ts';
 import { version } from '../../common/version.ts';
 import type { Sample } from './sample.ts';
 
-/** What the agent says of itself, by the names that every Prometheus client uses. */
+/** The agent's own metrics, with the names that every Prometheus client uses. */
 export function ownSamples(): Sample[] {
   const { user, system } = process.cpuUsage();
   const resident = residentBytes();

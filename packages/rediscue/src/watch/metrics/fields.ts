@@ -31,7 +31,7 @@ const counters = [
   'lazyfreed_objects aof_delayed_fsync',
 ];
 
-/** Those that redis_exporter calls otherwise. */
+/** Fields that redis_exporter renames. */
 const renamedGauges = {
   maxclients: 'max_clients',
   client_recent_max_output_buffer: 'client_recent_max_output_buffer_bytes',

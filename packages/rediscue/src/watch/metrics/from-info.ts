@@ -4,10 +4,7 @@ import { replicationSamples } from './replication.ts';
 import type { Sample } from './sample.ts';
 import { sentinelSamples } from './sentinel.ts';
 
-/**
- * What each field means, worked out once for all servers: nearly every line comes again with each INFO of each server,
- * and shares its labels with the last one.
- */
+/** The reader of each field, cached for all servers. Nearly every line repeats in each INFO, and reuses its labels. */
 const readers = new Map<string, FieldReader>();
 /** A cluster of servers with every command and many errors has about 1,500. */
 const maxReaders = 10_000;

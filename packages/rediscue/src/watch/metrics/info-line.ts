@@ -11,7 +11,7 @@ interface CommandTotals {
   microseconds: number;
 }
 
-/** What reading one INFO gathers. */
+/** The result of reading one INFO. */
 export interface ParsedInfo {
   samples: Sample[];
   /** Values that are text, or that several metrics need. */

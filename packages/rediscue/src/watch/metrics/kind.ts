@@ -1,7 +1,7 @@
 import { upperFirst } from '../../common/text/letter-case.ts';
 import { oddlyNamed } from './fields.ts';
 
-/** What a metric is, as Prometheus and OpenTelemetry tell them apart. */
+/** The type of a metric in Prometheus and OpenTelemetry. */
 type MetricKind = 'counter' | 'gauge' | 'summary';
 
 export interface Family {

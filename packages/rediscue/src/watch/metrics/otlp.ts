@@ -6,7 +6,7 @@ import type { Sample } from './sample.ts';
 export interface TimedSamples extends SubjectSamples {
   /** When they were measured, in ms since 1970. */
   at: number;
-  /** Since when its counters count; null where nobody knows. */
+  /** The start time of its counters; null if it is unknown. */
   countersSince: number | null;
 }
 

@@ -2,7 +2,7 @@ import { infoParts } from '../../redis/index.ts';
 import { numberIn } from './info-line.ts';
 import type { Sample } from './sample.ts';
 
-/** Of a primary about its replicas, and of a replica about its primary. */
+/** A primary's samples about its replicas, and a replica's about its primary. */
 export function replicationSamples(texts: ReadonlyMap<string, string>): Sample[] {
   const samples: Sample[] = [];
   const add = (name: string, labels: Record<string, string>, written: string | undefined) => {

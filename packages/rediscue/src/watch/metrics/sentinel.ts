@@ -45,7 +45,7 @@ export function sentinelSamples(texts: ReadonlyMap<string, string>): Sample[] {
   });
 }
 
-/** What has to be asked for each primary. SENTINEL SLAVES works everywhere, Valkey 9 too. */
+/** The commands to send for each primary. SENTINEL SLAVES works everywhere, Valkey 9 too. */
 export const questionsOf = (name: string): string[][] => [
   ['SENTINEL', 'CKQUORUM', name],
   ['SENTINEL', 'SENTINELS', name],

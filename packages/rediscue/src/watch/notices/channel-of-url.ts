@@ -23,7 +23,7 @@ export interface NewChannel {
   secret: { key: 'url' | 'key' | 'password'; value: string } | null;
 }
 
-/** The channel that an address stands for. Throws `watch/channel-url`, which never repeats the address. */
+/** The channel for an address. Throws `watch/channel-url`, which never repeats the address. */
 export function channelOfUrl(written: string, service?: string): NewChannel {
   const text = written.trim();
   const url = URL.canParse(text) && !/\s/.test(text) ? new URL(text) : null;
@@ -54,7 +54,7 @@ function pagerDutyChannel({ host, pathname }: URL): NewChannel {
 function mailChannel({ protocol, hostname, port, username, password, searchParams }: URL): NewChannel {
   const [user, secret] = [percentDecoded(username), percentDecoded(password)];
   for (const form of [password, secret]) rememberSecret(form);
-  // In a query, a plus sign stands for a space, but an e-mail address has no spaces.
+  // In a query, a plus sign means a space, but an e-mail address has no spaces.
   const addressesIn = (name: string) => searchParams.getAll(name).flatMap((all) => all.replaceAll(' ', '+').split(','));
   const to = addressesIn('to');
   const [from = user.includes('@') ? user : to[0]] = addressesIn('from');

@@ -17,7 +17,7 @@ const maxEntries = 1_000;
 
 export const ownIncidents = 'notifications:';
 
-/** What happens around one channel. */
+/** The dependencies and callbacks of one channel's queue. */
 export interface QueueEnvironment {
   clock: Clock;
   random: () => number;
@@ -35,15 +35,15 @@ export interface QueueEnvironment {
   sent(queue: ChannelQueue, notice: Notice, at: number): void;
   /** It never arrives here. */
   lost(queue: ChannelQueue, notice: Notice): void;
-  /** So many were left out, as too many came at once. */
+  /** Called with the number of notices dropped because too many came at once. */
   leftOut(queue: ChannelQueue, count: number): void;
-  /** Where one person can acknowledge a page; null: there is no such page. */
+  /** The link with which one person can acknowledge a page; null if there is no such page. */
   acknowledgeLink(person: string, incident: string): string | null;
 }
 
 type HoldTimes = Pick<QueueEnvironment, 'silencedUntil' | 'quietUntil'>;
 
-/** How long a notice is held back. What was told is over soon enough: a silence does not hide that. */
+/** How long a notice is held back. A silence doesn't hide the end of an incident that was already reported. */
 export function heldFor(notice: Notice, now: number, by: HoldTimes, quietUntil = by.quietUntil(now)): number {
   const { event, wake } = notice;
   if (event === 'test' || isNoIncident(event)) return 0;
@@ -79,7 +79,7 @@ export class ChannelQueue {
     this.#by = surroundings;
   }
 
-  /** A pager has no use for a summary, and nobody learns from a channel that it fails. */
+  /** A pager has no use for a summary, and a failing channel can't report its own failure. */
   canTake({ event, incident }: Notice): boolean {
     return !(isNoIncident(event) && this.channel.service.incidentsOnly) && incident !== this.ownIncident;
   }
@@ -90,12 +90,12 @@ export class ChannelQueue {
     );
   }
 
-  /** What is said of the channel itself. */
+  /** The ID of the incident about the channel itself. */
   get ownIncident(): string {
     return `${ownIncidents}${this.channel.name}`;
   }
 
-  /** It failed before a restart, and others were told: they have to learn when it works. */
+  /** The channel failed before a restart, and other channels reported it. They must also report its recovery. */
   resumeFailing(why: string, since: number): void {
     this.problem = why;
     this.#failures = 1;
@@ -124,7 +124,7 @@ export class ChannelQueue {
     this.schedule();
   }
 
-  /** Nobody learned that it began, so nobody has to learn that it is over. After quiet hours people want to know it. */
+  /** If the start was never sent, the end isn't either. After quiet hours, people still want to know. */
   #isNeverTold(last: Notice, now: number): boolean {
     return this.channel.service.incidentsOnly === true || this.#by.silencedUntil(last, now) !== null;
   }
@@ -138,13 +138,15 @@ export class ChannelQueue {
     this.#by.changed();
   }
 
-  /** Of a page: its reader can acknowledge it without a login. The link is a secret, and nowhere else. */
+  /**
+   * Adds a link with which a page's reader can acknowledge it without a login. The link is a secret, and isn't stored.
+   */
   #withLink(notice: Notice): Notice {
     const { wake, event, incident } = notice;
     const { person = null } = this.channel;
     if (person === null || wake !== 'page' || event === 'resolved' || event === 'test' || isNoIncident(event))
       return notice;
-    // Messages of its procedure are `3f9a01c2/procedure`, and have null once somebody acknowledged.
+    // Messages of its procedure are `3f9a01c2/procedure`, and have null once it is acknowledged.
     if (notice.acknowledge === null) return notice;
     return { ...notice, acknowledge: this.#by.acknowledgeLink(person, incident.replace(/\/.*$/, '')) };
   }
@@ -232,7 +234,7 @@ export class ChannelQueue {
   #works(now: number): void {
     const wasFailing = this.#failures > 0;
     this.#failures = 0;
-    // What waits for its next try need not wait any longer.
+    // Notices that wait for a retry can go now.
     if (wasFailing) for (const entry of this.entries.values()) entry.notBefore = 0;
     if (this.problem !== null) {
       this.problem = null;
@@ -248,13 +250,13 @@ export class ChannelQueue {
       if (waiting === null && !isOpen(sent) && now - sentAt > hourMs) this.entries.delete(incident);
   }
 
-  /** Random, so that many agents don't come back at the same moment. */
+  /** Randomised, so that many agents don't retry at the same time. */
   #backoff(failures: number): number {
     const maxMs = Math.min(secondMs * 2 ** (failures - 1), maxBackoffMs);
     return maxMs * (0.5 + this.#by.random() / 2);
   }
 
-  /** The least important goes first: what has arrived, then the oldest that wakes nobody. */
+  /** Drops the least important entries first: delivered ones, then the oldest that aren't pages. */
   #makeRoom(now: number): void {
     const all = [...this.entries].filter(([, entry]) => entry !== this.#current);
     const waiting = all.filter(([, entry]) => entry.waiting !== null);
@@ -293,13 +295,13 @@ export class ChannelQueue {
   }
 }
 
-/** It needs nobody, and is of use only now. */
+/** Such a notice needs no action, and is only useful now. */
 const isNoIncident = (event: Notice['event']): boolean => event === 'summary' || event === 'ready';
 
 const isOpen = (sent: Notice | null): boolean =>
   sent !== null && !['resolved', 'ready', 'summary', 'test'].includes(sent.event);
 
-/** As the reader sees it: what was replaced while it waited was never told. */
+/** The event as the reader sees it. A notice that was replaced while it waited was never sent. */
 function eventFor({ event }: Notice, sent: Notice | null): Notice['event'] {
   if (event === 'opened') return isOpen(sent) ? 'reminder' : event;
   return (event === 'worse' || event === 'reminder') && !isOpen(sent) ? 'opened' : event;
@@ -317,7 +319,7 @@ function isNews(notice: Notice, last: Notice | null): boolean {
   if (event === 'resolved') return last !== null && last.event !== 'resolved';
   if (last === null) return true;
   if (event === 'opened') return last.event === 'resolved' && at >= last.at;
-  // Whatever the clock says: it may have been set back.
+  // Ignore the clock here, because it may have been set back.
   if (event === 'worse' && urgencyOf(notice) > urgencyOf(last)) return true;
   // Told again after a crash, it is the same, even if its reader saw it as the first one.
   return at > last.at || (at === last.at && event !== last.event && notice.headline !== last.headline);

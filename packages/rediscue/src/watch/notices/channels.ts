@@ -9,20 +9,20 @@ import type { Wake } from '../../diagnose/causes/alerts/index.ts';
 import { services } from './generated/services.ts';
 import type { Service } from './service.ts';
 
-/** Where messages go, ready to be used. Holds secrets: lives in memory only. */
+/** A channel that is ready for use. It holds secrets, so it stays in memory. */
 export interface Channel {
-  /** As messages about it call it; unique. */
+  /** Its unique name in messages. */
   name: string;
   service: Service;
   settings: object;
   wake: readonly Wake[];
-  /** Of the rota: it gets only what is for them. Null: it is for everybody. */
+  /** The person of the rota whose messages it gets. Null if it is for everybody. */
   person?: string | null;
   /** Why nothing can be sent there, as a part of a sentence; null where nothing is known against it. */
   problem: string | null;
 }
 
-/** What the settings of a channel may refer to. */
+/** The folder and variables that a channel's settings may refer to. */
 export interface ChannelContext {
   /** The folder of rediscue.yaml, from which its paths count. */
   folder: string;
@@ -50,7 +50,7 @@ export function channelsOf(entries: NotifySettings, around: ChannelContext): Cha
   });
 }
 
-/** Channels that get tickets because nobody has set `wake`, at services that wake somebody for those too. */
+/** Warns of channels that get tickets because `wake` isn't set, at services that also page for tickets. */
 export function wakeWarnings(entries: NotifySettings): string[] {
   const names = channelNames(entries);
   return entries.flatMap(({ service, wake }, index) =>
@@ -61,7 +61,7 @@ export function wakeWarnings(entries: NotifySettings): string[] {
   );
 }
 
-/** Where the heartbeat goes, or why there is none: without it, the agent still has to watch. */
+/** The heartbeat's address, or the reason why there is none. The agent still has to watch without it. */
 export function heartbeatOf(
   settings: HeartbeatSettings,
   around: ChannelContext,

@@ -4,7 +4,7 @@ export type Size = (text: string) => number;
 /** UTF-16 units: never fewer than the characters that a service may count instead. */
 export const characters: Size = (text) => text.length;
 export const bytes: Size = (text) => Buffer.byteLength(text);
-/** As JSON writes it, without the quotation marks: a line break takes two bytes there, other control characters six. */
+/** The size in JSON, without the quotes: a line break takes two bytes there, other control characters six. */
 export const jsonBytes: Size = (text) => Buffer.byteLength(JSON.stringify(text)) - 2;
 
 const ellipsis = '…';

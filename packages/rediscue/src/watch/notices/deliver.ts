@@ -13,13 +13,13 @@ interface Secrets {
 }
 
 /**
- * What a service answers, without the secrets of its channel. `hideSecrets` knows those that look random; here the
- * exact values are known, so that plain words are hidden too.
+ * Removes a channel's secrets from a service's answer. `hideSecrets` knows those that look random; here the exact
+ * values are known, so that plain words are hidden too.
  */
 function hideSettings(text: string, settings: Secrets): string {
   const { url, username = '', key = '', token = '', password = '' } = settings;
   const secrets = [key, token, password, ...(url === undefined ? [] : secretsOfUrl(url))];
-  // As SMTP sends them.
+  // Also in the form in which SMTP sends them.
   if (password !== '') secrets.push(base64(password), base64(`\0${username}\0${password}`));
   return secrets
     .filter((secret) => secret !== '')
@@ -39,9 +39,7 @@ function secretsOfUrl(address: string): string[] {
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
 
-/**
- * Makes the message and sends it once. Never throws. `before` is what the service was told last of the same incident.
- */
+/** Builds the message and sends it once. Never throws. `before` is the service's last notice of the same incident. */
 export async function deliver(
   { service, settings, problem }: Channel,
   notice: Notice,

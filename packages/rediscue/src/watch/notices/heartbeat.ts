@@ -12,8 +12,8 @@ interface Options {
 }
 
 /**
- * Requests the address every minute, so that somebody else notices a dead agent. Returns what ends it. A failure is
- * only logged: who waits for the heartbeat tells people.
+ * Requests the address every minute, so that another service notices a dead agent. Returns a function that stops it. A
+ * failure is only logged, because that service alerts people.
  */
 export function startHeartbeat({
   address,

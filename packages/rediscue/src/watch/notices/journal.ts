@@ -1,7 +1,7 @@
 import type { Store } from '../store/index.ts';
 import type { Notice } from './notice.ts';
 
-/** What is known of one incident on one channel. */
+/** The state of one incident on one channel. */
 export interface Entry {
   channel: string;
   /** The newest that has to be sent; null where everything has arrived. */
@@ -10,7 +10,7 @@ export interface Entry {
   since: number;
   attempts: number;
   notBefore: number;
-  /** What arrived last, and when. */
+  /** The last notice that was delivered. */
   sent: Notice | null;
   sentAt: number;
 }

@@ -2,8 +2,8 @@ import type { Wake } from '../../diagnose/causes/alerts/index.ts';
 import type { Step } from '../incidents/step.ts';
 
 /**
- * What people are told, before it takes the form of any service. Texts come from servers, clients and files too: each
- * service writes them as text, never as markup.
+ * A message to people, independent of any service. Texts come from servers, clients and files too: each service writes
+ * them as text, never as markup.
  */
 export interface Notice {
   /** The same for everything that is said of one incident, so that a service can update its message. */
@@ -16,7 +16,7 @@ export interface Notice {
   since: number;
   /** One sentence: the cause where it is known, or else the symptom. */
   headline: string;
-  /** What is noticed of it, where the headline is the cause. */
+  /** The symptom, if the headline is the cause. */
   symptom: string | null;
   /** The target as people know it. */
   subject: string;
@@ -24,22 +24,22 @@ export interface Notice {
   group: string | null;
   /** All groups that it concerns, where one fault hits several: a machine that died with all that ran on it. */
   groups?: readonly string[];
-  /** Of the catalogue: `rediscue explain CODE`. */
+  /** A code of the catalogue: `rediscue explain CODE`. */
   cause: string | null;
   /** The rule that fired; null for a finding of a diagnosis. */
   rule: string | null;
-  /** As it reads in a message: `93 %`, and the limit that it passed. */
+  /** The value as a message shows it, `93 %`, and the limit that it passed. */
   value: string | null;
   limit: string | null;
   /** One command or sentence that helps. */
   next: string | null;
   /** The parts of `next`, in a message about an incident. */
   step?: Step | null;
-  /** Where to read more: the agent's page of the incident. */
+  /** The agent's page of the incident. */
   link: string | null;
-  /** Where its reader, and nobody else, can acknowledge it. A secret. */
+  /** A secret link with which only this reader can acknowledge it. */
   acknowledge?: string | null;
-  /** Everything that this one message stands for: the 30 servers of a dead machine. */
+  /** Everything that this one message covers, such as the 30 servers of a dead machine. */
   affected: readonly string[];
   /** Further sentences, the most important first: what a summary lists. */
   details?: readonly string[];

@@ -4,7 +4,7 @@ import { hideSecrets } from '../../common/secrets/known-secrets.ts';
 import type { Delivery, SendOptions } from './service.ts';
 import { plain } from './words.ts';
 
-/** Slow services take seconds; one that takes longer is down, and another channel has to be told soon. */
+/** Slow services take seconds. One that takes longer is down, and another channel must take over soon. */
 const limitMs = 10_000;
 /** Nobody needs more of an answer, and some never end. */
 const maxBytes = 4_096;
@@ -19,8 +19,8 @@ interface Call {
 }
 
 /**
- * One request. Its address is often the whole secret: it appears in no text, and a redirect is not followed, as that
- * would hand the message to somebody else.
+ * Sends one request. Its address is often the whole secret, so it appears in no text. A redirect isn't followed,
+ * because that would hand the message to another party.
  */
 export async function post(
   address: string,
@@ -59,7 +59,7 @@ function judgedByStatus({ status, ok, headers }: HttpResponse, answer: string, u
 /** A service under maintenance sends people elsewhere for a while. */
 const temporaryRedirects: ReadonlySet<number> = new Set([302, 303, 307]);
 
-/** What the service asks for: seconds or a date, or that a window is used up. */
+/** The wait that the service asks for: seconds, a date, or the end of a rate limit's window. */
 function waitOf(headers: HttpResponse['headers'], now: number): number | null {
   const after = headers.get('retry-after');
   const seconds = after === null || after.trim() === '' ? Number.NaN : Number(after);

@@ -20,11 +20,11 @@ interface Options {
   clock?: Clock;
   /** From 0 to 1, for the spread of retries. */
   random?: () => number;
-  /** What an operator should read in the agent's own log. */
+  /** Writes to the agent's own log. */
   log?: (text: string) => void;
   /** Gets every notice about an incident that has arrived somewhere. */
   onSent?: (sent: SentNotice) => void;
-  /** Who is on call at a time, and then those who follow. */
+  /** The person on call at a time, and then the escalation order. */
   onCall?: (at: number) => readonly string[];
   acknowledgeLink?: QueueEnvironment['acknowledgeLink'];
 }
@@ -115,7 +115,7 @@ export class Notices {
     this.#lost(undefined, withoutSecrets(notice));
   }
 
-  /** What has not arrived there need not. */
+  /** Drops this person's undelivered notices of an incident. */
   withdraw(person: string, incident: string): void {
     for (const queue of this.#queuesOf(person)) queue.withdraw(incident);
   }
@@ -187,7 +187,7 @@ export class Notices {
     return isOfIncident(notice) ? [] : this.#onCallFor(notice);
   }
 
-  /** Who is on call, and the next one who can be reached. */
+  /** The person on call, and the next one who can be reached. */
   #onCallFor(notice: Notice): string[] {
     const order = this.#onCall(this.#clock.now());
     const [first] = order;
@@ -196,8 +196,8 @@ export class Notices {
   }
 
   /**
-   * Who takes it, and who knows of the incident already. When all who take it fail, or nobody takes it, what matters
-   * goes to everybody else.
+   * The channels that take a notice, and those that already know its incident. If all takers fail, or there is none, an
+   * important notice goes to all other channels.
    */
   #receivers(notice: Notice, people: readonly string[], except?: ChannelQueue): ChannelQueue[] {
     const isFor = ({ channel: { person = null }, entries }: ChannelQueue) =>
@@ -227,7 +227,7 @@ export class Notices {
     for (const page of pages) this.#lost(queue, page);
   }
 
-  /** What would reach nobody goes to the others. Once: they may fail as well. */
+  /** A notice that would reach nobody goes to the other channels, but only once, because they may fail too. */
   #lost(queue: ChannelQueue | undefined, notice: Notice): void {
     for (const other of this.#receivers(notice, this.#peopleFor(notice), queue))
       if (!other.entries.has(notice.incident)) other.accept(notice);
@@ -311,7 +311,7 @@ export class Notices {
     try {
       this.#journal.save(this.#queues.flatMap(({ entries }) => [...entries.values()]));
     } catch (error) {
-      // People are told all the same.
+      // The notices are still sent.
       this.#log(`Can't save waiting notifications: ${hideSecrets(String(error))}`);
     }
   }
@@ -320,7 +320,7 @@ export class Notices {
 const isOfIncident = ({ event, incident }: Notice): boolean =>
   event !== 'summary' && event !== 'test' && !incident.startsWith(ownIncidents);
 
-/** What clients and logs say may hold a password that this run knows. */
+/** Texts from clients and logs may hold a password that this run knows. */
 function withoutSecrets(notice: Notice): Notice {
   const clean = (value: unknown): unknown => {
     if (typeof value === 'string') return hideSecrets(value);

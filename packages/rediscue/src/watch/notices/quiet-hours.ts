@@ -12,7 +12,7 @@ export function quietUntil({ from, to, timeZone }: QuietHoursSettings, now: numb
   const isQuiet = (current - minutes(from) + day) % day < (end - minutes(from) + day) % day;
   if (!isQuiet) return null;
   const expected = now - (now % minuteMs) + ((end - current + day) % day) * minuteMs;
-  // Where the clocks change in between, the end comes an hour earlier or later.
+  // If the clocks change in between, the end comes an hour earlier or later.
   const off = ((minuteAt(expected) - end + 1.5 * day) % day) - day / 2;
   return Math.max(expected - off * minuteMs, now + minuteMs);
 }

@@ -1,23 +1,23 @@
 import type { Notice } from './notice.ts';
 
 /**
- * One way to tell people. Each is a file in `services/`; `npm run docs` puts it into the index. The message is made
- * without sending it, so that it can be checked alone.
+ * A service that delivers notices. Each is a file in `services/`; `npm run docs` puts it into the index. The message is
+ * made without sending it, so that it can be checked alone.
  */
 export interface Service<Settings = object, Message = unknown> {
   name: string;
-  /** What it accepts at most; the file says where that is documented. */
+  /** Its limits. Each service's file says where they are documented. */
   limits: {
     /** The least time between two messages, in milliseconds. */
     everyMs: number;
   };
-  /** It knows incidents alone: a summary would wake somebody. */
+  /** It only handles incidents, so a summary would page someone. */
   incidentsOnly?: true;
   /** Each message opens an incident that calls people, and escalates until it is resolved. */
   pages?: true;
   /** An incident that is open is sent again after this time: the service takes silence for its end. */
   repeatMs?: number;
-  /** `before` is what it was told last of the same incident. */
+  /** `before` is the last notice that it got of the same incident. */
   message(notice: Notice, before: Notice | null): Message;
   send(message: Message, settings: Settings, sending: SendOptions): Promise<Delivery>;
 }
@@ -32,7 +32,7 @@ export type Delivery = { ok: true; waitMs?: number } | Refusal;
 
 export interface Refusal {
   ok: false;
-  /** As a part of a sentence, without any secret: `the connection was refused`. */
+  /** A clause without secrets: `the connection was refused`. */
   why: string;
   /** Whether the same message may arrive later: not with a wrong key. */
   mayRetry: boolean;

@@ -13,7 +13,7 @@ export function silencedUntil(silences: readonly SilenceSettings[], notice: Noti
   return ends.length === 0 ? null : Math.max(...ends);
 }
 
-/** What hits several groups is silenced where all of them are. */
+/** A notice about several groups is only silenced if all of them are. */
 const matches = (silence: SilenceSettings, notice: Notice): boolean =>
   (['group', 'subject', 'rule', 'cause'] as const).every((key) => {
     const pattern = silence[key];
@@ -23,7 +23,7 @@ const matches = (silence: SilenceSettings, notice: Notice): boolean =>
     return key === 'rule' && notice.rule !== null && fits(pattern, alertName({ id: notice.rule }));
   });
 
-/** `*` stands for any text. The parts between the stars have to follow one another: no pattern takes long. */
+/** `*` matches any text. The parts between the stars are searched in order, so no pattern takes long. */
 export function fits(pattern: string, text: string): boolean {
   const [first = '', ...rest] = pattern.split('*');
   const last = rest.pop();

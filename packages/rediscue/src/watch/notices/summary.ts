@@ -1,19 +1,19 @@
 import type { Notice } from './notice.ts';
 import { time } from './words.ts';
 
-/** What happened since the last summary, and what comes until the next one. Times are milliseconds since 1970. */
+/** The events since the last summary, and those due before the next. Times are milliseconds since 1970. */
 export interface Period {
   part: 'morning' | 'evening';
   at: number;
   from: number;
-  /** Everything that people were told of in that time, or that is still open. */
+  /** The alerts that were sent in that time, or are still open. */
   alerts: readonly {
     headline: string;
     since: number;
     /** null: it is still open. */
     resolvedAt: number | null;
   }[];
-  /** Planned work, of which nobody was told while it lasted. */
+  /** Planned work, during which no alerts were sent. */
   pauses: readonly { what: string; from: number; until: number; by: string; reason: string | null }[];
   backups: { made: number; verified: number; failed: number };
   /** Backups, drills and other runs with a time. */

@@ -37,8 +37,8 @@ function deliverAll(channels: readonly Channel[], notice: Notice): Promise<Sent>
 }
 
 /**
- * Sends one message through every channel, past queue, silences and quiet hours, as somebody waits for it. That a
- * service accepts it does not prove that it was shown: only a person can tell.
+ * Sends one message through every channel at once, ignoring queue, silences and quiet hours. A service's acceptance
+ * doesn't prove that the message was shown. Only a person can confirm that.
  */
 export function sendTestAlert(channels: readonly Channel[], now = Date.now()): Promise<Sent> {
   return deliverAll(channels, testNotice(now));

@@ -2,7 +2,7 @@ import type { Notice } from './notice.ts';
 
 export type Tone = 'bad' | 'warning' | 'good' | 'neutral';
 
-/** What a message looks like before anybody has read it. */
+/** The colour class of a message. */
 export function toneOf({ event, severity }: Notice): Tone {
   if (event === 'resolved' || event === 'ready') return 'good';
   if (event === 'summary' || event === 'test' || severity === 'info') return 'neutral';

@@ -3,17 +3,17 @@ import { characters, cut } from './cut.ts';
 import type { Notice } from './notice.ts';
 
 /**
- * What a notice says, in words and in the order in which they matter: a message that is too long loses its end.
- * Services add their markup and escape these texts.
+ * The texts of a notice, the most important first, because a long message is cut at its end. Services add their markup
+ * and escape these texts.
  */
 export interface Words {
   /** The cause in one sentence, or else the symptom. */
   title: string;
-  /** Where to read more; null where there is no link that everybody could open. */
+  /** The link to more details; null if there is none that everybody could open. */
   link: string | null;
-  /** Where its reader can acknowledge it; null where there is nothing to acknowledge. */
+  /** The link to acknowledge it; null if there is nothing to acknowledge. */
   acknowledge: string | null;
-  /** What is known beyond the title. */
+  /** The details below the title. */
   points: readonly Point[];
 }
 

@@ -1,6 +1,6 @@
 import type { Incident } from '../store/tables/incidents.ts';
 
-/** Who takes care of an incident, and how they said so. The web page knows no names. */
+/** The person who acknowledged an incident, and how. The web page knows no names. */
 export interface Acknowledger {
   name: string | null;
   how: keyof typeof ways;
@@ -13,7 +13,7 @@ const ways = {
   'command-line': 'on the command line',
 };
 
-/** Null: nobody yet, or an earlier release stored it. */
+/** Null if it isn't acknowledged, or an earlier release stored it. */
 export const acknowledgerOf = ({ details }: Pick<Incident, 'details'>): Acknowledger | null =>
   (details as { acknowledgedBy?: Acknowledger } | null)?.acknowledgedBy ?? null;
 

@@ -6,11 +6,11 @@ export interface Calls {
   wake: Wake;
   /** In the order in which they were called. `at`: when a message arrived; null while none has. */
   people: readonly { person: string; at: number | null }[];
-  /** Who is woken at that time, unless somebody acknowledges. */
+  /** The next person to page, and when, unless the incident is acknowledged. */
   next: { person: string; at: number } | null;
 }
 
-/** How a person can be told of an incident. */
+/** How a person can be notified of an incident. */
 export interface Contact {
   /** One of their channels takes such messages, and one of these works. */
   takes: boolean;
@@ -27,20 +27,20 @@ export interface Situation {
   /** When it last became worse. */
   worse: number | null;
   isAcknowledged: boolean;
-  /** Who is on call when a message can go out, and then those who follow. */
+  /** The person on call when a message can go out, and then the escalation order. */
   order: readonly string[];
   /** A silence or the quiet hours hold messages back now. */
   isHeld: boolean;
-  /** How long the next person waits for an answer of the last one, and nobody is woken before `notBefore`. */
+  /** How long to wait for an answer before the next person is paged. No page goes out before `notBefore`. */
   afterMs: number;
   notBefore: number;
   contact(person: string): Contact;
 }
 
-/** Who is called by now. Somebody is called as soon as a name is new, and no longer when it is missing. */
+/** The people called so far. A person is called when their name is added, and no longer once it is removed. */
 export function callsAfter(before: Calls | null, situation: Situation): Calls {
   const { at, wake, worse, isAcknowledged, order, isHeld, afterMs, notBefore, contact } = situation;
-  // Who doesn't want tickets hands them to nobody else.
+  // If the person on call takes no tickets, the tickets aren't passed on.
   const [first] = order;
   const willing = first !== undefined && contact(first).takes ? order.filter((name) => contact(name).takes) : [];
   const known = before?.wake === wake ? before.people : [];

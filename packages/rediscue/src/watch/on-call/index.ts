@@ -10,7 +10,7 @@ import { calledBefore, callsOf } from './words.ts';
 
 type Messages = Pick<Notices, 'tell' | 'wake' | 'passOn' | 'withdraw' | 'contact' | 'goesOutAt'>;
 
-/** What was over while the agent was stopped wakes nobody: it first has to see that. */
+/** After a start, wait this long before paging: incidents may have ended while the agent was stopped. */
 const settleMs = 30_000;
 
 /** Wakes people in turn. What it knows is kept with the incidents: it goes on after a restart. */
@@ -50,7 +50,7 @@ export class OnCall {
 
   #call(book: IncidentBook, given: Incident, at: number): Incident | null {
     const before = callsOf(given);
-    // Who takes care of a ticket may be asleep when it becomes urgent.
+    // The person who took a ticket may be asleep when it becomes urgent.
     const isMoreUrgent = given.wake === 'page' && before !== null && before.wake !== 'page';
     const incident = isMoreUrgent ? book.reopen(given) : given;
     const { id, wake, worse, acknowledged } = incident;

@@ -5,7 +5,7 @@ import { acknowledgerOf } from './acknowledged.ts';
 import type { ReadLink } from './links.ts';
 import { nextWords } from './words.ts';
 
-/** What a person sees who follows a link of a message. Texts are no HTML. */
+/** The page behind a message's link. Its texts are plain, not HTML. */
 export interface LinkPage {
   status: 200 | 404 | 410;
   title: string;

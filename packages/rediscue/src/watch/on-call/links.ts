@@ -2,9 +2,9 @@ import { createHmac, timingSafeEqual } from 'node:crypto';
 import { hourMs } from '../../common/duration.ts';
 
 interface Options {
-  /** Whoever knows it can make links. The same after a restart. */
+  /** The secret that signs links. It stays the same after a restart. */
   key: string;
-  /** Where people open the agent, without a slash at the end. */
+  /** The agent's URL, without a slash at the end. */
   site: string;
   people: readonly string[];
 }
@@ -39,7 +39,7 @@ export class AcknowledgeLinks {
     );
   }
 
-  /** Null: nobody got such a link. */
+  /** Null if no such link was issued. */
   read(code: string, now: number): ReadLink | null {
     const [, incident = '', end = '', signature = ''] = /^(\w{1,64})\.(\w{1,10})\.([\w-]{43})$/.exec(code) ?? [];
     const given = Buffer.from(signature, 'base64url');

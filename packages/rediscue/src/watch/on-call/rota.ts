@@ -8,11 +8,11 @@ const days = ['sunday', 'monday', 'tuesday', 'wednesday', 'thursday', 'friday', 
 export interface Shift {
   from: number;
   until: number;
-  /** Who is on call, and then those who follow. Each once. */
+  /** The person on call, and then the escalation order. Each person appears once. */
   order: readonly string[];
 }
 
-/** Who is on call when. Weeks begin at the same time on the clock, in summer and in winter. */
+/** The on-call schedule. Weeks begin at the same local time in summer and in winter. */
 export class Rota {
   readonly #people: readonly string[];
   readonly #since: number;

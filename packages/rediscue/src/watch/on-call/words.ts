@@ -3,14 +3,14 @@ import { isoTime } from '../notices/words.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import type { Calls } from './calls.ts';
 
-/** Null: the project has no rota, or nobody was called yet. */
+/** Null if the project has no rota, or no one was called yet. */
 export const callsOf = (incident: Pick<Incident, 'details'> | undefined): Calls | null =>
   (incident?.details as { calls?: Calls } | null | undefined)?.calls ?? null;
 
 const were = (names: readonly string[]): string =>
   `${listed(names, names.length)} ${names.length === 1 ? 'was' : 'were'}`;
 
-/** What the next person reads of those before. */
+/** Sentences for the next person about those who were called before. */
 export function calledBefore(people: Calls['people']): string[] {
   const reached = people.filter(({ at }) => at !== null).map(({ person }) => person);
   const lost = people.filter(({ at }) => at === null).map(({ person }) => person);

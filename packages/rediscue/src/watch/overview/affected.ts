@@ -27,7 +27,7 @@ interface Observations {
 const maxRows = 6;
 const order: readonly State[] = ['broken', 'risk', 'unknown', 'healthy'];
 
-/** Who is affected: applications, clients by their names, and the servers of a dead machine. */
+/** The affected applications, clients by their names, and servers of a dead machine. */
 export function affectedBy(wrong: Wrong, { members, report, applications }: Observations): Affected[] {
   const hit = hitBy(wrong, members);
   const story = wrong.incident && storyIn(wrong.incident);
@@ -50,7 +50,7 @@ export function affectedBy(wrong: Wrong, { members, report, applications }: Obse
   return [...all.slice(0, maxRows), { name: `${left} more`, state: all[maxRows]?.state ?? 'unknown', ...nothing }];
 }
 
-/** `web and checkout can read, but not write`; null where nobody is known by name. */
+/** `web and checkout can read, but not write`; null if no client is known by name. */
 export function affectedText(affected: readonly Affected[]): string | null {
   const broken = affected.filter(
     ({ state, effect }) => state === 'broken' && effect !== null && effect !== 'own-settings',
@@ -98,7 +98,7 @@ const server = (member: Member): Affected => ({
   says: member.last?.role ?? null,
 });
 
-/** What a fault means for those who are connected. Its server's last answer says more than a cause. */
+/** The effect of a fault on connected clients. The server's last answer is better evidence than a cause. */
 const effects: readonly (readonly [fault: RegExp, state: State, effect: Effect | null])[] = [
   [
     /^(?:cannot-save|memory\/full|persistence\/writes-blocked|replication\/(?:not-enough|write-to))/,
@@ -121,7 +121,7 @@ function clientsOf(hit: readonly Member[], { rootCause, incident }: Wrong): Affe
     const row = effectOf(member);
     if (row === undefined) return [];
     const [, known, effect] = row;
-    // Who is connected now is only known of a server that answers.
+    // The current clients are only known for a server that answers.
     const state = known === 'healthy' && !isAnswering(member.last) ? 'unknown' : known;
     // An application that is on a working primary doesn't need the server that failed.
     const isServed = (name: string) => member.last?.isUp === false && served.includes(name);

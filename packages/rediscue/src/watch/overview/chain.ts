@@ -37,7 +37,7 @@ export function chainOf(
     ...links.map(({ code, why, evidence }, index): Link => {
       const isRoot = index === links.length - 1;
       const began = beginningOf(code, since, events);
-      // What several links cite is shown once, where it proves most: nearest to the root cause.
+      // Evidence that several links cite is shown once, nearest to the root cause.
       const ids = evidence.filter((id) => !links.slice(index + 1).some((later) => later.evidence.includes(id)));
       const facts = ids.flatMap((id) => report.evidence.find((each) => each.id === id) ?? []);
       const sentences = facts.flatMap((fact) => evidenceSentence(fact) ?? []);
@@ -80,7 +80,7 @@ const sentence = (text: string): string => {
   return /^[a-z]+(?:'[a-z]+)?[ ,]/.test(plain) ? upperFirst(plain) : plain;
 };
 
-/** What the timeline has of the beginning of a cause. */
+/** The timeline events that mark the beginning of a cause. */
 const beginnings: readonly (readonly [code: RegExp, kinds: readonly TimelineEvent['kind'][]])[] = [
   [
     /^container\/|^process\/(?:not-running|crashed)|^network\/nothing-listening/,

@@ -23,13 +23,13 @@ interface CheckInput {
   members: readonly Member[];
   report: Report | null;
   first: Wrong;
-  /** Of the last 90 days. */
+  /** The incidents of the last 90 days. */
   past: readonly Incident[];
 }
 
 const unknown = (says: string): CheckResult => ({ state: 'unknown', says });
 
-/** Nothing can be asked of a server that is down, or that lets nobody in. */
+/** A server that is down, or refuses all clients, can't be checked. */
 function silence(members: readonly Member[]): string | null {
   const silent = members.filter((member) => member.planned.subject.kind === 'server' && !isAnswering(member.last));
   const [first] = silent;
@@ -42,7 +42,7 @@ function silence(members: readonly Member[]): string | null {
   return `No data${who}${reason === undefined ? '' : `: ${failureText({ reason })}`}`;
 }
 
-/** What some servers say is not all: those that are silent may be the reason. */
+/** A healthy result is incomplete while some servers are silent, because they may be the cause. */
 function ofAll(said: CheckResult, members: readonly Member[]): CheckResult {
   const silent = said.state === 'healthy' ? silence(members) : null;
   return silent === null ? said : unknown(silent);
@@ -158,7 +158,7 @@ function backup({ report, now }: CheckInput): CheckResult {
   return { state, says: `${made}, the last verified one ${duration(now - Date.parse(proven.at))}` };
 }
 
-/** What the log of a healthy server says, too. */
+/** Lines that a healthy server also logs. */
 const usualLines: ReadonlySet<LogKind> = new Set<LogKind>([
   'started',
   'ready',

@@ -2,9 +2,9 @@ import { z } from 'zod';
 import { FilePlace } from '../../facts/shared.ts';
 
 /**
- * What the first page of the dashboard says, ready to be read: the page has no sentences of its own. Any other program
- * can show the same. Times in sentences are ISO 8601 (`2026-12-22T03:04:18.000Z`), so that readers see their own, and
- * commands stand between backticks.
+ * The data of the dashboard's first page, which has no sentences of its own. Any other program can show the same. Times
+ * in sentences are ISO 8601 (`2026-12-22T03:04:18.000Z`), so that readers see their own, and commands are between
+ * backticks.
  */
 
 const time = z.iso.datetime();

@@ -1,4 +1,4 @@
-/** What a fault means for a client: as the first page says it, and as a report says it afterwards. */
+/** The effect of a fault on a client: in the present tense for the first page, and in the past tense for reports. */
 export const effectTexts = {
   unreachable: { now: "Can't reach Redis", past: "couldn't reach Redis" },
   'read-only': { now: 'Can read, but not write', past: "couldn't write to Redis" },

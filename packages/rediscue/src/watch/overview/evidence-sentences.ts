@@ -23,8 +23,8 @@ const attempts: Record<FactData<'connect'>['attempts'][number]['state'], string>
 };
 
 /**
- * The facts that help somebody who was just woken. Lists of settings and counters have no sentence, and neither has a
- * check that went well: `rediscue diagnose -v` shows them.
+ * Sentences for the facts that help a person who was just paged. Settings, counters and passed checks have none:
+ * `rediscue diagnose -v` shows them.
  */
 const sentences: { [K in ProbeName]?: Sentence<K> } = {
   resolve: ({ host, state }) => {
@@ -129,7 +129,7 @@ const sentences: { [K in ProbeName]?: Sentence<K> } = {
   },
 };
 
-/** What one check saw, as a whole sentence; null where it has none. */
+/** The result of one check as a sentence; null if it has none. */
 export function evidenceSentence({ probe, data, subject }: Evidence): string | null {
   const say = sentences[probe as ProbeName] as ((data: unknown, server: string) => string | null) | undefined;
   const text = say?.(data, subject) ?? null;

@@ -35,24 +35,24 @@ export interface OverviewInput {
   };
   /** The newest first. */
   events: readonly TimelineEvent[];
-  /** Of the last 90 days. */
+  /** The incidents of the last 90 days. */
   incidents: readonly Incident[];
   channels: readonly ChannelStatus[];
   pauses: readonly Pause[];
   /** The project has a record of its deployments. */
   knowsDeployments: boolean;
-  /** What the schedule runs next. */
+  /** The next scheduled tasks. */
   due: readonly Due[];
   /** Dependents that wait until checks have passed. */
   waiting?: readonly string[];
-  /** When the agent started: nobody knows of outages while it was stopped. */
+  /** When the agent started. Outages while it was stopped are unknown. */
   startedAt: number;
 }
 
 const states = { down: 'broken', degraded: 'risk', healthy: 'healthy', unknown: 'unknown' } as const;
 const iso = (at: number): string => new Date(at).toISOString();
 
-/** What the first page says. */
+/** Builds the data of the first page. */
 export function overviewOf(seen: OverviewInput): Overview {
   const { now, host, command, agent, events, incidents, channels, pauses, due, knowsDeployments } = seen;
   const members = [...agent.members];
@@ -159,7 +159,7 @@ const problemFor =
 /** A headline has no full stop. */
 const sentence = (text: string): string => clean(text).replace(/(?<!\.)\.$/, '');
 
-/** What the last diagnosis found stays until another one succeeds. */
+/** The findings of the last diagnosis stay until another one succeeds. */
 const outdated = ({ diagnosis, problem }: OverviewInput['agent']): string[] =>
   diagnosis === null || problem === null
     ? []

@@ -20,7 +20,7 @@ const planned = (runbook: string): string => {
 };
 const careful = 'Careful: this can delete data.';
 
-/** What to do first, as `rediscue diagnose` and `rediscue alerts` say it. */
+/** The first step, as `rediscue diagnose` and `rediscue alerts` give it. */
 export function nextOf({ step, rootCause }: Wrong, hit: readonly Member[]): Next | null {
   const remedy = rootCause === null ? undefined : firstFix(rootCause);
   const servers = hit.map(({ planned }) => planned);
@@ -55,7 +55,7 @@ export function nextOf({ step, rootCause }: Wrong, hit: readonly Member[]): Next
   };
 }
 
-/** Who uses up the connections. */
+/** The clients that hold the most connections. */
 function holders(hit: readonly Member[]): string[] {
   const [first, ...others] = hit
     .flatMap(holdersOf)

@@ -23,11 +23,11 @@ interface Past {
 }
 
 const maxShown = 8;
-/** So long before a problem, a change may have to do with it. */
+/** A change this shortly before a problem may be related to it. */
 const justBeforeMs = 10 * minuteMs;
 /** They follow from a problem, or only say what the agent did. */
 const left: readonly TimelineEvent['kind'][] = ['notified', 'paused', 'resumed', 'runs-paused', 'runs-resumed'];
-/** What somebody did to the servers or the app. */
+/** Events that people cause, on the servers or the app. */
 const ofPeople: readonly TimelineEvent['kind'][] = [
   ...(['deployment', 'change', 'settings-changed', 'users-changed', 'application-changed', 'run'] as const),
 ];
@@ -72,11 +72,11 @@ function suspectOf({ events, from, brokenSince, shown, cause }: Past): TimelineE
   );
 }
 
-/** What happened around the servers since `from`, the newest first. */
+/** The events around the servers since `from`, the newest first. */
 export function changedSince(past: Past): RecentChange[] {
   const { events, incidents, from, brokenSince, shown } = past;
   const suspect = suspectOf(past);
-  // What ended while the same servers have a problem became a part of it, and is no good news.
+  // An incident that ended while the same servers have a problem was merged into it, and isn't good news.
   const isPart = ({ group, resolved }: Incident) =>
     group !== null && group === shown?.group && brokenSince !== null && (resolved ?? 0) >= brokenSince;
   const lines = [
@@ -116,7 +116,7 @@ interface ChangeSources {
   knowsDeployments: boolean;
 }
 
-/** Changes that nobody would see: many services don't show their settings or users. */
+/** The kinds of changes that can't be seen. Many services don't show their settings or users. */
 function hiddenIn({ report, knowsDeployments }: ChangeSources): readonly TimelineEvent['kind'][] {
   const evidence = report?.evidence ?? [];
   const settings = evidence.flatMap(({ probe, data }) =>
@@ -131,7 +131,7 @@ function hiddenIn({ report, knowsDeployments }: ChangeSources): readonly Timelin
   ];
 }
 
-/** What did not change, although it often explains a fault; or since when the agent was there to see it. */
+/** The usual suspects that didn't change, or since when the agent has been watching. */
 export function unchangedSince(
   events: readonly TimelineEvent[],
   from: number,

@@ -8,7 +8,7 @@ const symptoms = new Set(
     .flatMap(({ id, isSymptom }) => (isSymptom ? [id] : [])),
 );
 
-/** What applications can't do, by the cause. Of others, the alert says it. */
+/** What applications can't do, by cause. For other causes, the alert says it. */
 const effects: readonly (readonly [cause: RegExp, effect: string])[] = [
   [/^auth\//, "can't log in to"],
   [/^network\/connection-limit|^process\/open-files/, "can't open new connections to"],
@@ -16,7 +16,7 @@ const effects: readonly (readonly [cause: RegExp, effect: string])[] = [
   [/^(?:tls|network|config|container|process)\//, "can't connect to"],
 ];
 
-/** What users notice of an incident. Null where the headline says it, perhaps with an older number. */
+/** The symptom that users notice. Null if the headline says it, perhaps with an older number. */
 export function symptomOf(incident: Incident | null): string | null {
   const { symptom = null } = (incident?.details ?? {}) as { symptom?: string | null };
   if (incident === null || symptom === null || !symptoms.has(incident.rule ?? '')) return null;

@@ -18,7 +18,7 @@ const maxShown = 6;
 /** Nobody plans further ahead for a certificate. */
 const soonMs = 90 * dayMs;
 
-/** What will happen or need somebody, by its date: scheduled tasks, certificates, and what a diagnosis warns of. */
+/** Upcoming items by date: scheduled tasks, expiring certificates, and the warnings of a diagnosis. */
 export function comingUp(report: Report | null, due: readonly Due[], now: number): UpcomingItem[] {
   const warnings = (report?.rootCauses ?? []).filter(
     ({ severity, code }) => severity === 'warning' && code !== 'tls/expires-soon',

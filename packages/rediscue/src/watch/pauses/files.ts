@@ -2,18 +2,18 @@ import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { readObjects, removeObject, writeObject } from '../agent/object-files.ts';
 
-/** Planned work: nobody is notified, and no scheduled task or automatic run starts. It ends by itself. */
+/** Planned work: no alerts are sent, and no scheduled task or automatic run starts. It ends by itself. */
 export interface Pause {
   /** Only automatic runs wait, of everything: a run may change any server. Null: alerts and tasks wait, too. */
   only: 'runs' | null;
-  /** As `Subject` has it; null: everything that is watched. */
+  /** The group as in `Subject`; null for everything that is watched. */
   group: string | null;
   /** Milliseconds since 1970. */
   from: number;
   until: number;
   by: string;
   reason: string | null;
-  /** Who ended it before its time. */
+  /** The person who ended it early. */
   endedBy: string | null;
 }
 
@@ -30,7 +30,7 @@ const nameOf = ({ group }: Pick<Pause, 'group'>): string =>
 export const readPauses = async (home: string, only: Pause['only'] = null): Promise<Pause[]> =>
   (await readObjects(folderIn(home, only))).flatMap((object) => pauseIn(object, only) ?? []);
 
-/** Those that count now, of every kind. */
+/** The active pauses of every kind. */
 export const currentPauses = async (home: string, now: number): Promise<Pause[]> =>
   [...(await readPauses(home)), ...(await readPauses(home, 'runs'))].filter((pause) => isPausedAt(now, pause));
 
@@ -41,7 +41,7 @@ export const writePause = (home: string, pause: Pause): Promise<void> =>
 export const removePause = (home: string, pause: Pause): Promise<void> =>
   removeObject(folderIn(home, pause.only), nameOf(pause));
 
-/** What is no pause silences nobody. */
+/** Null for an invalid object, which must not silence anything. */
 function pauseIn(object: Partial<Pause>, only: Pause['only']): Pause | null {
   const { group = null, from, until, by, reason = null, endedBy = null } = object;
   const isWhole = typeof from === 'number' && typeof until === 'number' && typeof by === 'string';

@@ -12,7 +12,7 @@ interface Options {
 const lookEveryMs = 1_000;
 const entryId = 'pauses';
 
-/** What people paused, as the agent knows it. The timeline says when each began and ended. */
+/** The pauses that the agent knows. The timeline records when each began and ended. */
 export class Pauses {
   readonly #options: Required<Options>;
   /** Called when something was paused, or is over. */
@@ -25,13 +25,13 @@ export class Pauses {
     this.#options = { now: Date.now, ...options };
   }
 
-  /** Those that count now, also those of automatic runs alone. */
+  /** The active pauses, including those of automatic runs only. */
   get all(): readonly Pause[] {
     const now = this.#options.now();
     return this.#known.filter((pause) => isPausedAt(now, pause));
   }
 
-  /** Those that count now, and hold alerts and scheduled tasks back. */
+  /** The active pauses that hold back alerts and scheduled tasks. */
   get current(): readonly Pause[] {
     return this.all.filter(({ only }) => only === null);
   }
@@ -92,7 +92,7 @@ const about = (group: string | null) => (group === null ? {} : { group });
 const kinds = (only: Pause['only']) =>
   only === null ? (['paused', 'resumed'] as const) : (['runs-paused', 'runs-resumed'] as const);
 
-/** Of the same kind, and of the same group: the later one takes the place of the earlier one. */
+/** A pause replaces an earlier one of the same kind and group. */
 const isOfSame = (one: Pause, other: Pause): boolean => one.only === other.only && one.group === other.group;
 
 const isSame = (one: Pause, other: Pause): boolean =>

@@ -2,7 +2,7 @@ import { dayAndTime } from '../../common/local-time.ts';
 import { clean } from '../../common/text/layout.ts';
 import type { Pause } from './files.ts';
 
-/** What a pause holds back, as the beginning of a sentence. */
+/** The start of a sentence that names what is paused. */
 export const pausedThing = ({ only, group }: Pick<Pause, 'only' | 'group'>): string =>
   only === null ? `${clean(group ?? 'Everything')} is` : 'Automatic runs are';
 

@@ -2,7 +2,7 @@ import { isTooManyClients, replyClass } from '../../redis/errors/reply.ts';
 
 /** Why a server does not count as up. `failure-text.ts` has the words for people. */
 export type FailureReason =
-  // The agent was too slow to tell: the server is neither up nor down
+  // The agent itself was too slow, so the server is neither up nor down
   | 'not-checked'
   // On the way to it
   | 'name-unknown'
@@ -38,7 +38,7 @@ export type FailureReason =
 
 export interface ProbeFailure {
   reason: FailureReason;
-  /** What the system, OpenSSL or the server calls it: `ECONNREFUSED`, `CERT_HAS_EXPIRED`, `LOADING`. */
+  /** The code from the system, OpenSSL or the server: `ECONNREFUSED`, `CERT_HAS_EXPIRED`, `LOADING`. */
   code: string | null;
   /** The server's own words, where the reason doesn't say it all. */
   reply?: string;

@@ -133,7 +133,7 @@ const known = new Map<string, { at: number; own: Promise<OwnTls | OwnFileProblem
 /** Renewed certificates count after this. */
 const keptMs = 60_000;
 
-/** What the application would bring to a handshake, read again once a minute. */
+/** The application's own TLS files, read again once a minute. */
 function ownTls(files: TlsFiles): Promise<OwnTls | OwnFileProblem> {
   const key = JSON.stringify(files);
   const found = known.get(key);

@@ -21,7 +21,7 @@ class OwnDelay {
     return Math.max(this.#lateMs(), ...this.#recent.flatMap(({ at, lateMs }) => (at > since ? [lateMs] : [])));
   }
 
-  /** Of the tick that is due. */
+  /** How late the current tick is. */
   #lateMs(): number {
     if (this.#tickAt === null) {
       this.#tickAt = performance.now();

@@ -20,7 +20,7 @@ const rejectedMs = 300_000;
 /** The app's own password is tried sooner, or its fix would go unnoticed. The pause doubles with each rejection. */
 const retryLoginMs = { first: 5_000, longest: 60_000 };
 
-/** With these, a server lets nobody in; with all others it answers INFO. */
+/** With these failures, a server refuses all clients. With all others, it answers INFO. */
 const turnsAway: ReadonlySet<FailureReason> = new Set(['password-missing', 'too-many-clients', 'protected-mode']);
 
 /**
@@ -36,7 +36,7 @@ export class ProbeConnection {
   #rejected: { failure: ProbeFailure; until: number } | null = null;
   #retryLoginMs = retryLoginMs.first;
   #adminRejectedUntil = 0;
-  /** Of the last login. */
+  /** The password of the last login. */
   #password: string | null;
   /** How long the last connecting took. */
   connectMs: number | null = null;

@@ -12,7 +12,7 @@ interface Entry {
   dueAt: number;
   isAllowed: boolean;
   samples: Sample[];
-  /** As it was last put. */
+  /** The size and interval with which it was last sent. */
   routine?: Routine;
 }
 

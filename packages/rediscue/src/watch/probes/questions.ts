@@ -15,20 +15,20 @@ import type { Sample } from '../metrics/sample.ts';
 import { primariesOf, primarySamples, questionsOf } from '../metrics/sentinel.ts';
 import type { ServerState } from './server-state.ts';
 
-/** What questions depend on, and what their answers add. */
+/** The input of questions, and the fields that their answers fill in. */
 export interface QuestionContext {
   state: ServerState;
   /** Text fields of the last INFO. */
   texts: ReadonlyMap<string, string>;
   /** How many databases there are: one, as far as is known. */
   databases: number;
-  /** As configured. INFO says it only since 7.0. */
+  /** The configured limit. INFO reports it only since 7.0. */
   maxClients?: number | undefined;
   /** Its commands are billed or limited, so it is asked less often. */
   isSparing?: boolean;
   /** It has just become the primary, or restarted as one, so applications are about to connect. */
   isNewPrimary?: boolean;
-  /** Who is connected; null: nothing is known. These are no metrics: each name would be another series. */
+  /** The connected clients; null if unknown. They aren't metrics, because each name would be another series. */
   clients: readonly ClientGroup[] | null;
   /** The fewest connections that were seen since they were last listed. */
   listedClients?: number;
@@ -159,5 +159,5 @@ const sentinel: Question = {
   },
 };
 
-/** Those that restricted accounts may ask come first. */
+/** Questions that restricted accounts may ask come first. */
 export const questions: readonly Question[] = [clusterInfo, sentinel, slowlog, latency, clients, config, aclLog];

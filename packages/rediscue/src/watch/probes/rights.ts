@@ -9,8 +9,8 @@ type ProbeRequest = 'name' | 'ping' | 'info' | 'key';
 export const refusedMs = hourMs;
 
 /**
- * What this account may not do, or the server doesn't have. It is not tried again with each probe: servers count
- * refusals.
+ * Commands that this account may not run, or the server lacks. They aren't retried with each probe, because servers
+ * count refusals.
  */
 export class Rights {
   /** By the monotonic clock, in ms. */

@@ -24,12 +24,12 @@ export interface ProbeResult extends ServerState {
   at: number;
   /** It takes commands, and new clients can connect. */
   isUp: boolean;
-  /** Of a PING alone, on a connection that was open before. */
+  /** The time of a single PING on a connection that was already open. */
   latencyMs: number | null;
   failure: ProbeFailure | null;
-  /** As of the last minute; null: nothing is known. */
+  /** The clients of the last minute; null if unknown. */
   clients: readonly ClientGroup[] | null;
-  /** What is known now: after a failure, little more than `redis_up`. */
+  /** The current samples. After a failure, there is little more than `redis_up`. */
   samples: readonly Sample[];
   /** Only at a service that bills or limits commands. */
   billing?: Billing;
@@ -41,13 +41,13 @@ interface Billing {
   kind: ServerKind;
   /** How many commands each probe sends. */
   checks: number;
-  /** What is sent besides, at most once in each probe. */
+  /** Additional commands, each sent at most once in a probe. */
   routines: readonly Routine[];
 }
 
 export interface ServerProbeOptions {
   endpoint: Endpoint;
-  /** Where its credentials and certificates are declared; they go only to servers that they belong to. */
+  /** The target that declares its credentials and certificates. They go only to servers that they belong to. */
   target: Target;
   /** By default, the servers that a `sentinel://` target names are. */
   isSentinel?: boolean;
@@ -60,7 +60,7 @@ export interface ServerProbeOptions {
   now?: () => number;
 }
 
-/** Failures that a restart shows for a moment. */
+/** Failures that a restart shows briefly. */
 const passing: ReadonlySet<FailureReason> = new Set(['refused', 'connect-failed', 'no-socket', 'connection-closed']);
 const retryMs = 50;
 /** On an overloaded machine, a server gets up to so many times its time limit. */
@@ -69,7 +69,7 @@ const maxTimeoutFactor = 4;
 const usualOwnMs = 2;
 /** For so long after a failover, a restart or refused logins, each probe lists the clients of the primary. */
 const followMs = 30_000;
-/** As often as clients are listed. */
+/** The same interval at which clients are listed. */
 const trafficWindowMs = 60_000;
 
 const isTimeout = (failure: ProbeFailure | null): boolean =>
@@ -94,14 +94,14 @@ class AnswerTimes {
   samples(): Sample[] {
     const sorted = Float64Array.from(this.#seconds).sort();
     return quantiles.map(({ share, labels }) => {
-      // Of a hundred, the second highest: a single slow answer says nothing.
+      // The second highest of a hundred, because a single slow answer means nothing.
       const rank = Math.floor(share * (sorted.length - 1));
       return { name: 'rediscue_answer_seconds', labels, value: sorted[rank] ?? Number.NaN };
     });
   }
 }
 
-/** Asks one server, Sentinel or cluster node how it is, on one lasting connection. */
+/** Probes one server, Sentinel or cluster node over one persistent connection. */
 export class ServerProbe {
   readonly #host: string;
   readonly #savesCommands: boolean;
@@ -296,7 +296,7 @@ export class ServerProbe {
     this.#traffic = this.#meter.read(performance.now(), info, clientLines, windowMs);
   }
 
-  /** What redis_exporter says of its own work. */
+  /** The samples that redis_exporter has about its own work. */
   #ownSamples({ failure, latencyMs, samples }: Attempt, seconds: number): Sample[] {
     const exporter = 'redis_exporter_last_scrape';
     const { connectMs, certificateUntil } = this.#connection;

@@ -3,7 +3,7 @@ import { type InfoReplica, parseInfoReplicas } from '../../redis/index.ts';
 import { numberIn } from '../metrics/info-line.ts';
 import { type MonitoredPrimary, monitoredPrimaries } from '../metrics/sentinel.ts';
 
-/** What a server last said of itself. */
+/** The state that a server last reported. */
 export interface ServerState {
   role: 'primary' | 'replica' | 'sentinel' | null;
   version: string | null;
@@ -13,11 +13,11 @@ export interface ServerState {
   replicationId: string | null;
   /** Before its last failover or restart: that of the primary whose data it continues. */
   formerReplicationId: string | null;
-  /** Of a replica. */
+  /** Only for a replica. */
   primary: { host: string; port: number } | null;
-  /** Of a primary. */
+  /** Only for a primary. */
   replicas: readonly InfoReplica[];
-  /** Of a Sentinel. */
+  /** Only for a Sentinel. */
   monitored: readonly MonitoredPrimary[];
   /** In ms since 1970, by our clock. */
   startedAt: number | null;
@@ -43,7 +43,7 @@ export interface Earlier {
   commands: number | undefined;
 }
 
-/** The state that the texts of INFO tell. `earlier` is from the last INFO. */
+/** The state in the fields of INFO. `earlier` is from the previous INFO. */
 export function stateOf(texts: ReadonlyMap<string, string>, at: number, earlier: Earlier): Earlier {
   const number = (field: string) => numberIn(texts.get(field) ?? '');
   const isSentinel = (texts.get('redis_mode') ?? texts.get('server_mode')) === 'sentinel';

@@ -8,10 +8,10 @@ import { type deeds, progressStates } from './states.ts';
 
 const priorities = ['P0', 'P1', 'P2'] as const;
 
-/** What somebody does, as the API and the command line take it. */
+/** A person's action, as the API and the command line take it. */
 export interface PersonAction {
   do: (typeof deeds)[number];
-  /** What they do now, or the name or priority. */
+  /** Their current work, or the name or priority. */
   text: string | null;
   status: string | null;
   next: string | null;
@@ -21,7 +21,7 @@ export interface PersonAction {
   by: string;
 }
 
-/** What the agent takes, or what would be right. */
+/** The event for the agent, or a sentence that says what would be right. */
 export function eventOfAction(deed: PersonAction, now: number): PersonEvent | string {
   const [by, text] = [fit(deed.by), fit(deed.text ?? '')];
   const orNull = (given: string | null) => fit(given ?? '') || null;

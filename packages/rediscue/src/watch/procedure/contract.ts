@@ -2,7 +2,7 @@ import { z } from 'zod';
 
 const time = z.iso.datetime();
 
-/** Where the full procedure of an incident stands: the page, the API and the command line show the same. */
+/** The state of an incident's full procedure. The page, the API and the command line all show it. */
 export const ProcedureDocument = z
   .object({
     schema: z.literal(1),

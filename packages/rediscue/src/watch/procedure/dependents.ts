@@ -20,7 +20,7 @@ export interface Situation {
   open: readonly Incident[];
   /** The newest one of each Redis. */
   proofs: readonly Proof[];
-  /** Where to read more of an incident. */
+  /** The URL of an incident's page. */
   link: (incident: string) => string | null;
 }
 
@@ -30,7 +30,7 @@ export interface Step {
   ready: { name: string; notice: Notice }[];
 }
 
-/** What each dependent needs in the end: names of targets. Null: all of them. */
+/** The targets that a dependent needs, directly or indirectly. Null means all of them. */
 function targetsOf(name: string, dependents: DependentsSettings): readonly string[] | null {
   const needs = dependents[name]?.needs;
   if (needs === undefined) return null;
@@ -51,7 +51,7 @@ export const dependentsOn = (
     proofs.some((proof) => targets.includes(proof.target) && isNeeded(name, dependents, proof)),
   );
 
-/** Who waits after this moment, and who can go on. */
+/** Updates which dependents wait, and which can continue. */
 export function nextWaiters(before: readonly Waiter[], dependents: DependentsSettings, situation: Situation): Step {
   const { at, open, proofs } = situation;
   const step: Step = { waiters: [], ready: [] };
@@ -65,7 +65,7 @@ export function nextWaiters(before: readonly Waiter[], dependents: DependentsSet
     } else if (known !== undefined) {
       const waiter = { ...known, overAt: known.overAt ?? at };
       const needed = proofs.filter((proof) => isNeeded(name, dependents, proof));
-      // What was wrong before the outage keeps nobody from going on as before.
+      // A problem that began before the outage doesn't keep a dependent waiting.
       const old = open.filter(({ opened }) => opened < known.since).map(({ cause }) => cause);
       const isWorking = (proof: Proof) =>
         proof.at >= waiter.overAt && proof.hasAnswered && proof.errors.every((code) => old.includes(code));
@@ -77,7 +77,7 @@ export function nextWaiters(before: readonly Waiter[], dependents: DependentsSet
   return step;
 }
 
-/** Everything that somebody needs who has waited. */
+/** The message that a waiting dependent can continue, with all that it needs to know. */
 function readyNotice(
   { name, since, incident, overAt }: Waiter & { overAt: number },
   proofs: readonly Proof[],

@@ -26,7 +26,7 @@ interface Options {
   dependents: DependentsSettings;
   /** Null: no procedure is followed. */
   procedure: ProcedureSettings | null;
-  /** Where progress reports go. */
+  /** The folder for progress reports. */
   reports: string;
   agent: () => Pick<Agent, 'open' | 'diagnosis' | 'lookAgain' | 'members'>;
   store: Pick<Store, 'entries' | 'saveEntry' | 'events'>;
@@ -48,14 +48,14 @@ export interface SavedProcedures {
   procedures: readonly Procedure[];
   /** The last ones. They are sent again after a restart: who has them gets nothing. */
   sent: readonly Sent[];
-  /** What people said last, by its id. */
+  /** The IDs of the last requests from people. */
   heard: readonly string[];
 }
 
 export const procedureId = 'procedure';
 const everyMs = 1_000;
 
-/** Knows who waits for Redis, tells them when it works again, and follows the full procedure where that is wanted. */
+/** Tracks who waits for Redis, notifies them when it works again, and runs the full procedure if it is configured. */
 export class ProcedureDesk {
   readonly #options: Options;
   readonly #proofs = new Map<string, Proof>();
@@ -88,7 +88,7 @@ export class ProcedureDesk {
     return this.#saved.waiters.map(({ name }) => name);
   }
 
-  /** Those that need one of these targets. */
+  /** The dependents that need one of these targets. */
   dependentsOn(targets: readonly string[]): string[] {
     this.#learn();
     return dependentsOn(targets, this.#options.dependents, [...this.#proofs.values()]);
@@ -104,7 +104,7 @@ export class ProcedureDesk {
     });
   }
 
-  /** What somebody says. Returns why it is refused, or null. */
+  /** Takes a person's action. Returns why it is refused, or null. */
   async take(incident: Incident, deed: PersonAction): Promise<string | null> {
     const { procedure: settings, clock, home } = this.#options;
     const found = procedureFor(this.#saved.procedures, incident);
@@ -164,7 +164,7 @@ export class ProcedureDesk {
     if (waiters.some(({ overAt }) => isOlder(overAt)) || procedures.some(isUnsure)) agent().lookAgain();
   }
 
-  /** What may be evidence that somebody works on it. */
+  /** The events that may show that someone is working on it. */
   async #events() {
     const active = this.#saved.procedures.filter(({ state }) => state !== 'OPERATIONAL');
     if (active.length === 0) return [];
@@ -236,7 +236,7 @@ export const procedureFor = (
   procedures.find((each) => each.key === key && each.state !== 'OPERATIONAL') ??
   procedures.findLast((each) => each.incident === id || each.key === key);
 
-/** What people said, in its order. What is refused changes nothing: who said it was told. */
+/** Applies people's requests in order. A refused one changes nothing, and its sender already got the reason. */
 function hear(
   before: readonly Procedure[],
   letters: readonly QueuedRequest[],

@@ -12,7 +12,7 @@ import {
   type State,
 } from './table.ts';
 
-/** Something that people are told. */
+/** A message to people. */
 export interface Effect {
   /** It grows by one with each. */
   number: number;
@@ -59,7 +59,7 @@ export interface Next {
 
 const maxEntries = 500;
 
-/** What the procedure is after something has happened. It knows no clock: `at` is the time. */
+/** The procedure after an event. It uses no clock: `at` is the time. */
 export function after(
   before: Procedure | null,
   happening: ProcedureEvent,
@@ -213,7 +213,7 @@ class Step {
     this.#log(by, `Progress, ${status}: ${doing}`);
     this.#tell('progress', null, doing, null);
     procedure.nextProgress = this.#at + progressMinutes * minuteMs;
-    // What people say doesn't end an outage: a diagnosis does.
+    // Only a diagnosis ends an outage. A person's report doesn't.
     if (status !== 'BLOCKED') this.#move('RESOLVING', by, 'somebody works on it');
     else if (!procedure.done.over) this.#move('BLOCKED', by, said.blockers ?? doing);
   }

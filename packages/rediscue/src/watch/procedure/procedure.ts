@@ -1,7 +1,7 @@
 import type { ProcedureSettings } from '../../config/schema/watch-procedure.ts';
 import { type Evidence, evidence, ownerOf, type Priority, type Role, type State } from './table.ts';
 
-/** Who writes what nobody said. */
+/** The author of automatic entries. */
 export const own = 'rediscue watch';
 
 interface Entry {
@@ -10,7 +10,7 @@ interface Entry {
   says: string;
 }
 
-/** What somebody said last. */
+/** The last progress report of a person. */
 export interface Progress {
   at: number;
   by: string;
@@ -40,12 +40,12 @@ export interface Procedure {
   passed: string[];
   progress: Progress | null;
   nextProgress: number;
-  /** Times that somebody tried to fix it. */
+  /** The number of attempts to fix it. */
   cycles: number;
   /** Redis servers that it is about, as reports name them. */
   targets: readonly string[];
   group: string | null;
-  /** Who can't go on. */
+  /** The dependents that are blocked. */
   waiting: readonly string[];
   /** The last event that was taken as evidence. */
   evidenceAt: number;
@@ -58,17 +58,17 @@ const standard: Readonly<Record<string, string>> = {
   ...{ infrastructure: 'Infrastructure', security: 'Security', platform: 'Platform', management: 'Management' },
 };
 
-/** Who has a role in this incident. */
+/** The person who has a role in this incident. */
 export function whoIs(role: Role, procedure: Procedure, settings: ProcedureSettings): string {
   if (role === 'commander') return procedure.commander ?? settings.commander ?? whoIs('owner', procedure, settings);
   if (role !== 'owner') return settings.owners?.[role] ?? standard[role] ?? role;
   return procedure.owner ?? whoIs(ownerOf(procedure.cause), procedure, settings);
 }
 
-/** Those who may sign off; nobody has to where there are none. */
+/** The people who may sign off. If there are none, no sign-off is needed. */
 export const signers = ({ signOff = [] }: ProcedureSettings): string[] => [signOff].flat();
 
-/** What every phase needs, and what of it is done. */
+/** The items of a phase, and whether each is done. */
 export const itemsOf = (phase: number, { done }: Procedure, settings: ProcedureSettings) =>
   Object.entries(evidence)
     .filter(([name, each]) => each.phase === phase && (name !== 'signedOff' || signers(settings).length > 0))

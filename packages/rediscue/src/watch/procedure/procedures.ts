@@ -18,7 +18,7 @@ export interface ProcedureInput {
   members: Iterable<Pick<Member, 'planned'>>;
   /** The newest one of each Redis. */
   proofs: readonly Proof[];
-  /** What happened since the oldest evidence, in any order. */
+  /** The events since the oldest evidence, in any order. */
   events: readonly TimelineEvent[];
 }
 
@@ -35,7 +35,7 @@ export interface Step {
 /** Finished ones are kept for as long as people read them. */
 const keptMs = 30 * dayMs;
 
-/** What somebody did that may help. */
+/** Events that show an attempt to fix it. */
 const helping: ReadonlySet<string> = new Set([
   'run',
   'restart',
@@ -45,7 +45,7 @@ const helping: ReadonlySet<string> = new Set([
   'change',
 ]);
 
-/** What one look at everything means for all procedures. */
+/** Advances each procedure with the newest status. */
 export function look(before: readonly Procedure[], seen: ProcedureInput, settings: ProcedureSettings): Step {
   const { at, open, events, proofs } = seen;
   const step: Step = { procedures: before.filter(({ opened }) => at - opened < keptMs), told: [] };
@@ -135,7 +135,7 @@ const isHelp = ({ kind, group, details }: TimelineEvent, about: Pick<Procedure, 
   (group === undefined || about.group === null || group === about.group) &&
   (kind !== 'run' || (details as { outcome?: string } | null)?.outcome !== 'stopped');
 
-/** One message of everything that one person is told at once. */
+/** Merges everything for one person into one message. */
 export function noticeOf(
   told: readonly [ProcedureEffect, ...ProcedureEffect[]],
   link: (id: string) => string | null,

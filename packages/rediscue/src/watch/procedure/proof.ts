@@ -3,11 +3,11 @@ import { median } from '../../diagnose/report/endpoint-facts.ts';
 import type { FactData, ProbeName } from '../../facts/index.ts';
 import type { Diagnosis } from '../incidents/root-cause.ts';
 
-/** What a diagnosis showed of one Redis that the project uses. */
+/** A diagnosis's result for one Redis that the project uses. */
 export interface Proof {
   /** When that diagnosis began. */
   at: number;
-  /** As the report names it. */
+  /** Its name in the report. */
   target: string;
   /** Its names in rediscue.yaml. */
   names: string[];

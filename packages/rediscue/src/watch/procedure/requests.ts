@@ -5,7 +5,7 @@ import { readObjects, removeObject, writeObject } from '../agent/object-files.ts
 import type { ProcedureEvent } from './machine.ts';
 import { progressStates } from './states.ts';
 
-/** What people say. The command line writes a file for each, and the agent takes it. */
+/** Events from people. The command line writes a file for each, and the agent reads it. */
 export type PersonEvent = Extract<ProcedureEvent, { type: 'progress' | 'assigned' | 'priority' | 'signed-off' }>;
 
 export interface QueuedRequest {

@@ -1,7 +1,7 @@
 import type { ProcedureSettings } from '../../config/schema/watch-procedure.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 
-/** What the full procedure consists of, as data. Times are minutes from the beginning of an incident. */
+/** The full procedure as data. Times are minutes from the beginning of an incident. */
 
 export type State = 'BLOCKED' | 'RESOLVING' | 'OPERATIONAL';
 
@@ -14,7 +14,7 @@ export const moves: Readonly<Record<State, readonly State[]>> = {
 
 export type Priority = 'P0' | 'P1' | 'P2' | 'P3' | 'P4';
 
-/** Whatever else they do, data may be lost or in the wrong hands. */
+/** Causes by which data may be lost or exposed, whatever else they do. */
 const dataAtRisk: ReadonlySet<string | null> = new Set([
   'persistence/data-missing',
   'persistence/snapshot-corrupt',
@@ -43,7 +43,7 @@ interface Plan {
   /** Somebody has to take care of it by then. */
   answer: number;
   phases: readonly Phase[];
-  /** What is left until the target. */
+  /** The time left until the target. */
   slack: number;
 }
 
@@ -56,7 +56,7 @@ export const plans: Readonly<Partial<Record<Priority, Plan>>> = {
 
 export type Role = keyof NonNullable<ProcedureSettings['owners']> | 'owner' | 'commander';
 
-/** What counts as done, and by which evidence. */
+/** The items of each phase, and the evidence that completes them. */
 export const evidence = {
   answered: { phase: 0, what: 'Take care of it' },
   explained: { phase: 0, what: 'Find the cause' },

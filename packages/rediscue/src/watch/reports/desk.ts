@@ -24,7 +24,7 @@ interface Options {
   tell: (notice: Notice) => void;
   log?: (text: string) => void;
   link?: (incident: string) => string | null;
-  /** By name; null: nobody is known. */
+  /** The name of the person on call; null if unknown. */
   onCall?: (at: number) => string | null;
   /** All follow-ups of the full procedure. */
   isFull?: boolean;
@@ -33,7 +33,7 @@ interface Options {
 /** An incident that is over, and whose report may still get better. */
 interface Ended {
   incident: Incident;
-  /** What the report was last written from. */
+  /** The input from which the report was last written. */
   seen: string | null;
   lookedAt: number;
 }
@@ -47,7 +47,7 @@ export class ReportDesk {
   readonly #options: Required<Options>;
   readonly #open = new Map<string, { incident: Incident; record: ReportRecord; diagnosis: Watched['diagnosis'] }>();
   readonly #ended = new Map<string, Ended>();
-  /** Those with something left to do. */
+  /** Reports with open tasks. */
   readonly #unfinished = new Map<string, { incident: Incident; record: ReportRecord }>();
   #remindedAt = 0;
   /** The last error, so that one that stays is logged once, and not every second. */
@@ -108,7 +108,7 @@ export class ReportDesk {
   async #look(): Promise<void> {
     const { home, clock } = this.#options;
     const errors: unknown[] = [];
-    /** What fails keeps nothing else waiting. */
+    /** One failure doesn't hold up the other steps. */
     const attempt = (work: Promise<void>) => work.catch((error) => void errors.push(error));
     for (const letter of await waitingIn(home)) await attempt(this.#take(letter).then(() => remove(home, letter)));
     const now = clock.now();
@@ -131,7 +131,7 @@ export class ReportDesk {
     if (open !== undefined) open.record = record;
   }
 
-  /** What a diagnosis sees of a fault is gone with it. */
+  /** Records the diagnosis of open incidents now, because its evidence disappears with the fault. */
   async #watchOpen(): Promise<void> {
     const { agent, store } = this.#options;
     const seen = agent();
@@ -193,7 +193,7 @@ export class ReportDesk {
     for (const { incident, record } of this.#unfinished.values()) {
       const reminder = reminderOf(incident, record, now, link(incident.id));
       if (reminder === null) continue;
-      // Told first: a message that is told again after a crash is the same one, and sent once.
+      // Send before saving. After a crash, the repeated message is identical, and goes out once.
       tell(reminder.notice);
       await this.#save(incident, { ...record, remindedOn: reminder.day });
     }

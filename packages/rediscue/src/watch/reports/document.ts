@@ -93,7 +93,7 @@ function testPlanOf({ witnessed }: ReportRecord, { opened, cause }: Incident): s
   return [`\`rediscue diagnose\` ${found}`, ...own].map((each) => prose(each, isoTime(opened)));
 }
 
-/** What people knew better the next morning. What they wrote before the end is a part of the timeline. */
+/** Notes written after the end. Earlier notes are part of the timeline. */
 function notesAfter({ resolved }: Incident, events: readonly TimelineEvent[]): Section[] {
   const notes = events
     .filter(({ kind, at }) => kind === 'note' && resolved !== null && at > resolved)

@@ -11,7 +11,7 @@ const effects: readonly (readonly [start: string, effect: Effect])[] = [
   ['It uses', 'own-settings'],
 ];
 
-/** What was recorded while an incident lasted. */
+/** Adds the fields that earlier releases didn't record during an incident. */
 export function storedWitnessed(stored: Witnessed): Witnessed {
   if (stored.server !== undefined) return stored;
   return {

@@ -7,7 +7,7 @@ import { dayAfter, lasted } from './times.ts';
 import type { Fix, Left } from './witness.ts';
 import { changesBefore } from './write.ts';
 
-/** What is left to do, as it is stored. */
+/** A follow-up task, as it is stored. */
 export interface Task {
   /** The same whenever the report is written again. */
   key: string;
@@ -27,7 +27,7 @@ const lastingFixes = /^(?:memory|persistence|replication|latency|host|cluster)\/
 const settingsOfOthers = /^(?:auth|tls|config)\//;
 const stopped = /^(?:network\/nothing-listening|process\/(?:not-running|crashed)|container\/(?:exited|oom-killed))/;
 
-/** What would keep it from happening again, the most useful first. */
+/** Tasks that would prevent a repeat, the most useful first. */
 function proposals(known: Known): Proposal[] {
   const { incident, witnessed, left, hasChannels, events } = known;
   const cause = witnessed?.cause ?? incident.cause;
@@ -35,7 +35,7 @@ function proposals(known: Known): Proposal[] {
   const changed = changedSettings(known);
   const remaining =
     left.find(({ code }) => isRelated(code, cause)) ??
-    // What was set by hand is lost with the next start.
+    // A setting changed by hand is lost at the next start.
     left.find(({ code }) => code === 'config/drift' && changed.length > 0);
   const ran = new Set(
     events.filter(({ kind }) => kind === 'run').map(({ details }) => (details as { runbook?: string }).runbook),
@@ -62,7 +62,7 @@ function proposals(known: Known): Proposal[] {
   const [earlier] = earlierAlerts(known);
   const backup = left.find(({ code }) => code.startsWith('backup/'));
   const isUnknown = cause === null || stopped.test(cause);
-  // It worked before: somebody changed something.
+  // It worked before, so something was changed.
   const isUnexplained = settingsOfOthers.test(cause ?? '') && changesBefore(known).length === 0;
   return [
     ...(remaining === undefined ? [] : [{ key: 'left', ...taskFor(remaining), days: 2 }]),
@@ -117,7 +117,7 @@ function proposals(known: Known): Proposal[] {
   ];
 }
 
-/** What people or runbooks changed while it lasted. */
+/** The settings that people or runbooks changed during the incident. */
 function changedSettings({ incident: { opened }, events }: Known): string[] {
   return events
     .filter(({ kind, at }) => kind === 'settings-changed' && at > opened)
@@ -156,7 +156,7 @@ const always: readonly Proposal[] = [
 const most = 3;
 
 interface Around {
-  /** Those of an earlier version of the report. */
+  /** The tasks of an earlier version of the report. */
   before: readonly Task[];
   onCall: string | null;
   isFull: boolean;

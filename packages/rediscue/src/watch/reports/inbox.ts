@@ -7,8 +7,8 @@ import type { Entry } from './record.ts';
 import type { Reported } from './reported.ts';
 
 /**
- * What people and programs report is a file each, so that it works while the agent is stopped. The agent takes them
- * into its store.
+ * Each entry from a person or program is a file, so that reporting works while the agent is stopped. The agent moves
+ * them into its store.
  */
 export type Letter = { id: string } & ({ type: 'event'; event: Reported } | Entry);
 

@@ -54,7 +54,7 @@ export function earlierAlerts({ incident, witnessed, all }: Pick<Known, 'inciden
         isRelated(other.cause, witnessed?.cause ?? incident.cause) &&
         other.opened < incident.opened &&
         incident.opened - other.opened < announcedMs &&
-        // What was over long before has nothing to do with it.
+        // An incident that ended long before is unrelated.
         (other.resolved ?? incident.opened) >= incident.opened - overMs,
     )
     .toSorted((one, other) => other.opened - one.opened);

@@ -2,7 +2,7 @@ import type { Store } from '../store/index.ts';
 import type { SeriesPoints } from '../store/series/read.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 
-/** What was measured while it lasted. */
+/** The measurements during an incident. */
 export interface Numbers {
   probes: number;
   failedProbes: number;
@@ -72,8 +72,8 @@ export function countedIn(series: readonly SeriesPoints[], from: number, to: num
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, each) => total + each, 0);
 
 /**
- * How much a counter grew since then. After a restart it begins at 0. One that is new was 0 before, unless nobody had
- * asked that server before.
+ * The growth of a counter since `from`. A restart resets it to 0. A new counter was 0 before, unless that server wasn't
+ * probed before.
  */
 function growth({ at, last, stepMs }: SeriesPoints, from: number, isNewToUs: boolean): number {
   const values = last.flatMap((value, index) => (value === null ? [] : [{ at: at[index] ?? 0, value }]));

@@ -13,7 +13,7 @@ export type Readable = {
 
 const keptMs = 90 * dayMs;
 
-/** What happened around an incident, and what people wrote about it later. `waiting`: not in the store yet. */
+/** The events around an incident, and later notes about it. `waiting` are events that aren't in the store yet. */
 export async function eventsAround(
   store: Pick<Readable, 'events'>,
   incident: Incident,

@@ -4,7 +4,7 @@ import { storedWitnessed } from './earlier-records.ts';
 import type { Task } from './follow-ups.ts';
 import type { Witnessed } from './witness.ts';
 
-/** What the store has of an incident beside the incident itself. A later release may add parts. */
+/** The stored data of an incident's report. A later release may add fields. */
 export interface ReportRecord {
   witnessed: Witnessed | null;
   /** Null: it isn't over, or was not written yet. */
@@ -14,7 +14,7 @@ export interface ReportRecord {
   exported: Exported[];
   /** The day on which people were last reminded of what is overdue. */
   remindedOn: string | null;
-  /** IDs of the last entries. One whose file belongs to somebody else can't be removed, and comes again. */
+  /** The IDs of the last entries. A file that belongs to another user can't be removed, and is read again. */
   heard: string[];
 }
 
@@ -47,7 +47,7 @@ export function storedRecord(stored: unknown): ReportRecord {
   return { ...record, witnessed: record.witnessed && storedWitnessed(record.witnessed) };
 }
 
-/** What people do, on the page or on the command line. */
+/** An action from the page or the command line. */
 export type Entry =
   | { type: 'done'; incident: string; number: number; isDone: boolean; by: string; at: number }
   | { type: 'exported'; incident: string; exported: Exported };

@@ -41,7 +41,7 @@ export function reminderOf(
     ({ number, what, who, due }) => `${number}. ${what} (${who === null ? '' : `${who}, `}${due})`,
   );
   const event = remindedOn === null ? 'opened' : 'reminder';
-  // The same time for the whole day: told again, it is the same message.
+  // A fixed time for the whole day, so that a repeated message is identical.
   const at = morning.setHours(firstHour, 0, 0, 0);
   const next = `rediscue incidents done ${incident.id} ${first.number}`;
   return { notice: { ...about, event, at, headline, details, next }, day };

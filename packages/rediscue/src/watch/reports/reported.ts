@@ -18,7 +18,7 @@ export interface Reported {
   at: number;
   seconds: number | null;
   result: (typeof reportedResults)[number];
-  /** Of a deployment: they tell whether another report is about the same. */
+  /** For a deployment: these fields show whether another report is about the same one. */
   commit: string | null;
   run: string | null;
   group: string | null;
@@ -28,7 +28,7 @@ export interface Reported {
 
 const longest = 2_000;
 
-/** What others write may hold a password. */
+/** Text from others may hold a password. */
 export const fit = (text: string): string => hideSecrets(maskSecrets(hidePasswords(clean(text)))).slice(0, longest);
 
 /** A line of the timeline. */

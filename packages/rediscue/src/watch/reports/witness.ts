@@ -11,14 +11,14 @@ import { type Affected, affectedBy, hitBy } from '../overview/affected.ts';
 import { chainOf } from '../overview/chain.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 
-/** What can only be seen while it lasts: a diagnosis of a healthy server has none of it. Plain data. */
+/** Evidence that is only visible during an incident, as plain data. A diagnosis of a healthy server has none of it. */
 export interface Witnessed {
   cause: string | null;
   /** The root cause in one sentence; without one, what is noticed. */
   summary: string;
   /** The watched server that it is about. */
   server: string | null;
-  /** What proves it: the most important of each step from the symptom to the root cause. */
+  /** The most important evidence of each step from the symptom to the root cause. */
   evidence: string[];
   where: string[];
   /** Who was affected, and how. */
@@ -30,7 +30,7 @@ export interface Fix {
   title: string;
   commands: string[];
   runbook: string | null;
-  /** What shows that it helped: a command, or what a person should see. */
+  /** A command, or an observation, that shows that the fix helped. */
   verify: string;
   isCommand: boolean;
   /** It helps only in the case that its title names. */
@@ -42,7 +42,7 @@ export interface Watched extends Omit<StatusInput, 'members'> {
   applications: readonly ApplicationState[];
 }
 
-/** What is known of an open incident now. */
+/** Captures the current evidence of an open incident. */
 export function witness(incident: Incident, agent: Watched): Witnessed {
   const members = [...agent.members];
   const wrong = wrongNow(agent).find((each) => each.incident?.id === incident.id) ?? alone(incident);
@@ -82,7 +82,7 @@ export const isBetter = (now: Witnessed, before: Witnessed | null, { cause }: In
   (now.cause === cause && before.cause !== cause) ||
   (before.cause === now.cause && before.affected.length === 0 && now.affected.length > 0);
 
-/** What is still wrong with the same servers when it is over: it may happen again. */
+/** A problem that the same servers still have after the incident, so that it may recur. */
 export interface Left {
   code: string;
   summary: string;
@@ -99,5 +99,5 @@ export function leftAfter(incident: Incident, { diagnosis, members }: Watched): 
     .map((cause) => ({ code: cause.code, summary: clean(cause.summary), step: nextStep(cause) }));
 }
 
-/** A diagnosis that ended an incident began a moment before. */
+/** A diagnosis that ended an incident began shortly before that end. */
 const graceMs = 5_000;

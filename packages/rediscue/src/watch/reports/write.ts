@@ -18,7 +18,7 @@ import { earlierAlerts, endOf, isOwn, type Known } from './known.ts';
 import { aside } from './markdown.ts';
 import { lasted } from './times.ts';
 
-/** What the report says, written from what was recorded. What is not known is left out, or said to be unknown. */
+/** The sections of the report, from the recorded data. Unknown things are left out, or called unknown. */
 export function sectionsOf(known: Known): Section[] {
   return [
     { title: 'What happened', lines: happened(known) },
@@ -71,7 +71,7 @@ function happened(known: Known): string[] {
       ? `since ${isoTime(opened)}`
       : `from ${isoTime(opened)} to ${isoTime(resolved)} (${lasted(resolved - opened)})`;
   const who = whoOf(known, true);
-  // As it was at first: later words may have other numbers.
+  // Use the first wording, because later ones may have other numbers.
   const noticed = sentence(toldOf(incident).happened ?? history[0]?.says ?? symptom ?? headline);
   const lines = [...firstLines(who, span, noticed, outageMsOf(incident)), ...storyLines(incident)];
   if (numbers === null) return lines;
@@ -98,7 +98,7 @@ function firstLines(who: string | null, span: string, noticed: string, outageMs:
   return [`${who} for ${lasted(outageMs)}. The incident was open ${span}.`, noticed];
 }
 
-/** What an incident that is made of events says of itself. */
+/** The texts of an incident that is made of events. */
 const toldOf = ({ details }: Incident) =>
   (details ?? {}) as { happened?: string; why?: string | null; ended?: string | null };
 
@@ -170,7 +170,7 @@ const changes: ReadonlySet<TimelineEvent['kind']> = new Set([
   ] as const),
   ...(['container-started', 'container-restarted'] as const),
 ]);
-/** What a diagnosis compares was changed before it looked. */
+/** Changes that a diagnosis finds by comparison happened before it ran. */
 const noticedLate: ReadonlySet<TimelineEvent['kind']> = new Set([
   ...(['settings-changed', 'users-changed', 'application-changed'] as const),
 ]);
@@ -185,7 +185,7 @@ function isBefore({ kind, at }: TimelineEvent, { opened, details }: Incident): b
   return !history.some((moment) => moment.kind === 'cause' && moment.at < at);
 }
 
-/** What may have led to it, the oldest first. */
+/** The changes that may have led to it, the oldest first. */
 export const changesBefore = ({ incident, events }: Pick<Known, 'incident' | 'events'>): TimelineEvent[] =>
   events
     .filter(({ at, kind }) => at > incident.opened - hourMs && changes.has(kind))
@@ -212,7 +212,7 @@ function words(event: TimelineEvent): string {
   return more === null ? sentence(says) : `${clean(says).replace(/\.$/, '')} (${aside(clean(more))}).`;
 }
 
-/** What happened between the beginning and the end, and may have helped. */
+/** Events during the incident that may have helped. */
 function helped(known: Known): string[] {
   const { incident, events } = known;
   const end = endOf(known);
@@ -231,7 +231,7 @@ function helped(known: Known): string[] {
   return incident.resolved === null ? [] : ['Nothing that was recorded: it ended without a fix, restart or change.'];
 }
 
-/** How soon somebody should take care of an outage. */
+/** How soon an outage should be acknowledged. */
 const answerMs = 5 * minuteMs;
 
 function wentBadly(known: Known): string[] {

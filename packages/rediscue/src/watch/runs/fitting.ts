@@ -25,7 +25,7 @@ export function fittingFirst({ runbooks, ...document }: RunbooksDocument, report
   };
 }
 
-/** What a plan can be about, as the agent knows it. */
+/** The targets and servers that a plan can be made for. */
 export function targetsOf(planned: readonly PlannedServer[]): RunbooksDocument['targets'] {
   const names = [...new Set(planned.flatMap(({ targets }) => targets))];
   return names.map((name) => ({

@@ -14,7 +14,7 @@ import { fittingFirst, targetsOf } from './fitting.ts';
 interface Options {
   folder: string;
   environment: Record<string, string>;
-  /** What is wrong now. */
+  /** The newest diagnosis. */
   report: () => Report | null;
   /** The servers that are watched. */
   planned: () => readonly PlannedServer[];
@@ -37,8 +37,8 @@ const planMs = 10 * minuteMs;
 const listedForMs = 60_000;
 
 /**
- * What a page can do with the runbooks of a project. It calls the functions of the command line, so both have the same
- * rights and journal. A run goes on without the agent, which finds it again in the journal.
+ * Runs a project's runbooks for the dashboard. It calls the functions of the command line, so both have the same rights
+ * and journal. A run goes on without the agent, which finds it again in the journal.
  */
 export class ProjectRuns {
   readonly #options: Options;
@@ -50,7 +50,7 @@ export class ProjectRuns {
     this.#runs = runsOf(options.folder);
   }
 
-  /** Those for the present problems first. */
+  /** Runbooks for the current problems come first. */
   async runbooks(): Promise<RunbooksDocument> {
     const { folder, environment, report, planned } = this.#options;
     if (this.#listed === null || performance.now() - this.#listed.at > listedForMs) {

@@ -31,7 +31,7 @@ interface Options {
   log?: (text: string) => void;
 }
 
-/** What `rediscue watch` runs regularly, as the settings say. */
+/** The scheduler for the regular tasks of `rediscue watch`, from the settings. */
 export function scheduleOf(options: Options): Scheduler {
   const { settings, project, folder, environment, memory, tell, link = null, clock = systemClock, log } = options;
   const { isPaused = () => false, silence, commands } = options;
@@ -43,7 +43,7 @@ export function scheduleOf(options: Options): Scheduler {
     isPaused: ({ kind, target }) => kind !== 'summary' && isPaused(target),
     async run(task, planned, signal) {
       if (task.kind !== 'summary') {
-        // What a drill does on purpose wakes nobody.
+        // Faults that a drill causes on purpose send no alerts.
         await using _ = task.isDisturbing && task.target !== null ? await silence?.(task.target) : undefined;
         return await runTask(task, { folder, environment, ...commands, signal });
       }

@@ -1,11 +1,11 @@
-// What a schedule needs of the agent's memory. `watch/store` has it.
+// The part of the agent's store that a schedule needs. `watch/store` implements it.
 
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
 /** One time that a task was due. Without an outcome it is still running, or was killed. */
 export type ScheduledRun = {
   id: string;
-  /** Of the task. */
+  /** The name of the task. */
   name: string;
   planned: number;
   /** Null: missed. */
@@ -35,10 +35,10 @@ export interface Memory {
   saveRun(run: ScheduledRun): Promise<void>;
   /** The newest planned time first. */
   runs(query: { name?: string; limit?: number }): Promise<readonly ScheduledRun[]>;
-  /** What the schedule has to know after a restart, under one id. */
+  /** Saves the schedule's state for a restart, under one ID. */
   saveEntry(entry: { id: string; entry: Json }): Promise<void>;
   entries(): Promise<readonly { id: string; entry: Json }[]>;
-  /** Those that were open at this time or later. */
+  /** The incidents that were open at this time or later. */
   incidents(query: { since: number }): Promise<readonly PastIncident[]>;
   events(query: { from: number; to: number }): Promise<readonly PastEvent[]>;
 }

@@ -1,11 +1,11 @@
 import type { Json } from './record.ts';
 
-/** What came of a run. */
+/** The result of a run. */
 export interface Result {
   ok: boolean;
   /** One sentence: what was done, or why it failed, as it reads behind a colon. */
   summary: string;
-  /** Of the catalogue, where one fits. */
+  /** A code of the catalogue, if one fits. */
   cause?: string | null;
   /** One command that helps. */
   next?: string | null;

@@ -118,7 +118,7 @@ async function disturb(what: ScheduledDrill['what'], { target, options }: Task, 
 }
 
 const missingStore = 'store/missing';
-/** That backups are missing is found by each diagnosis. */
+/** Each diagnosis already reports missing backups. */
 const nothingYet: Result = { ok: true, summary: 'There is no backup yet.', details: { backups: [] } };
 /** Servers that were given up have old backups for a long time. */
 const currentMs = 31 * dayMs;

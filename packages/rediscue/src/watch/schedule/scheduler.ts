@@ -16,7 +16,7 @@ interface Options {
   /** A person holds it back: it starts when that is over. */
   isPaused?: (task: Task) => boolean;
   clock?: Clock;
-  /** What an operator should read in the agent's own log. */
+  /** Writes to the agent's own log. */
   log?: (text: string) => void;
 }
 
@@ -29,14 +29,14 @@ interface ScheduledTask {
 
 /** The clock is read so often: timers stand still while the machine sleeps. */
 const lookMs = 60_000;
-/** What starts later than that was missed. */
+/** A run that starts later than this was missed. */
 const graceMs = 5 * minuteMs;
-/** After a start or a sleep, the network and the servers need a moment too. */
+/** After a start or a sleep, the network and the servers also need some time. */
 const settleMs = 30_000;
 /** After the first failure, the second …; then it waits for its next time. */
 const retriesMs = [5 * minuteMs, 30 * minuteMs, 2 * hourMs];
 
-/** What a task that never runs leads to. */
+/** The cause that results if a task never runs. */
 const causesOfMissed: Partial<Record<Task['kind'], string>> = { backup: 'backup/stale', verify: 'backup/unverified' };
 
 const entryId = 'schedule';
@@ -51,7 +51,7 @@ export class Scheduler {
   readonly #stopping = new AbortController();
   readonly #lanes = new Map<string, Promise<void>>();
   #all: ScheduledTask[] = [];
-  /** What the clock said last. */
+  /** The last reading of the clock. */
   #seen = 0;
   #cancel: () => void = () => undefined;
 
@@ -81,7 +81,7 @@ export class Scheduler {
     await Promise.all(this.#lanes.values());
   }
 
-  /** What failed or was missed, until it has worked again. */
+  /** Tasks that failed or were missed, until they succeed again. */
   problems(): Problem[] {
     return this.#all.flatMap(({ state }) => state.problem ?? []);
   }
@@ -209,7 +209,7 @@ export class Scheduler {
     this.#options.memory.saveRun(run).catch(() => undefined);
   }
 
-  /** What cannot be saved now is part of the next try. */
+  /** If saving fails, the next save includes this state. */
   #save(): void {
     const tasks: SavedSchedule['tasks'] = Object.fromEntries(
       this.#all.map(({ task, state }) => [task.name, { ...state }]),

@@ -8,14 +8,14 @@ export type Problem = {
   task: string;
   since: number;
   headline: string;
-  /** Of the catalogue. */
+  /** A code of the catalogue. */
   cause: string | null;
   /** One command or sentence that helps. */
   next: string | null;
   isCommand?: boolean;
 };
 
-/** What is known of a task, also after a restart. */
+/** The state of a task, which survives a restart. */
 export type TaskState = {
   /** The schedule that it had. */
   schedule: string;

@@ -17,7 +17,7 @@ interface Request {
   link: string | null;
 }
 
-/** What happened since the last summary that was sent, and what comes until the next one. */
+/** The summary of events since the last one that was sent, and of those due before the next. */
 export async function summaryNotice(request: Request): Promise<Notice> {
   const { tasks, upcoming, memory, summary, planned, part, now: at, link } = request;
   const sent = (await memory.runs({ name: summary.name, limit: 20 })).find(

@@ -21,7 +21,7 @@ export interface Task {
   lane: string;
   /** For the command, by their names. */
   options: TaskOptions;
-  /** Of rediscue.yaml; null: what the command chooses. */
+  /** The target in rediscue.yaml; null lets the command choose. */
   target: string | null;
   timeoutMs: number;
   /** It disturbs apps: it runs at its time or not at all, and never again after a failure. */
@@ -76,7 +76,7 @@ export function tasksOf(settings: ScheduleSettings, project: Project, folder: st
   return withOwnNames([...tasks, ...summaryOf(settings)]);
 }
 
-/** What makes a backup of each server now: as it is scheduled, or else as the project is described. */
+/** The tasks that back up each server now: from the schedule, or else from the project's description. */
 export function backupTasks(settings: ScheduleSettings | undefined, project: Project, folder: string): Task[] {
   const scheduled = tasksOf({ backup: settings?.backup }, project, folder);
   return scheduled.length > 0 ? scheduled : tasksOf({ backup: '00:00' }, project, folder);

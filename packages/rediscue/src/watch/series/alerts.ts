@@ -18,7 +18,7 @@ export interface Alert {
   value: number;
   /** When the condition began to hold. */
   since: number;
-  /** Of a rule that counts: when it last counted something. */
+  /** For a rule on a counter: when the counter last grew. */
   countedAt?: number;
   /** Since when nothing is known of it. It stays as it is until data says more. */
   noDataSince: number | null;
@@ -28,13 +28,13 @@ export interface Alert {
    * The `key` of a bigger fault that this one belongs to: a message on that one names it, and it gets none of its own.
    */
   explainedBy: string | null;
-  /** As the rule's levels. */
+  /** In the order of the rule's levels. */
   levels: readonly (HeldLevel | null)[];
 }
 
 interface HeldLevel {
   since: number;
-  /** How long the condition was seen to hold. Time in which nobody judged doesn't count. */
+  /** How long the condition was seen to hold. Time without evaluation doesn't count. */
   heldMs: number;
   failures: number;
   failedAt: number;
@@ -54,7 +54,7 @@ export interface Alerts {
 const maxStepMs = 60_000;
 /** Two probes that are closer together are the same try. */
 const apartMs = 500;
-/** An alert that doesn't fire yet is dropped after so long without data. Any is, when nobody watches its subject. */
+/** A pending alert is dropped after this long without data. So is any alert whose subject is no longer watched. */
 const forgottenAfterMs = 300_000;
 
 /** One subject of one rule, and what was said of it before and now. */
@@ -85,7 +85,7 @@ export function nextAlerts(before: Alerts, judgement: Judgement): Alerts {
   return { at: judgement.at, alerts };
 }
 
-/** Those that explain others come first, machines before groups. */
+/** Cases that explain others come first, machines before groups. */
 function casesOf({ alerts }: Alerts, { rules, passed, outcomeOf }: Judgement): Case[] {
   const cases = new Map<string, Case & { passed: ExceededLimit[] }>();
   for (const each of passed) {

@@ -3,8 +3,8 @@ import type { Labels, WatchedSubject } from './family.ts';
 
 /**
  * `rediscue:unavailable`: 1 while no server of a group says that it is the primary (in a cluster: and that all keys are
- * served), as in the rules for Prometheus. Nothing while a server that may be the primary has not been heard: missing
- * data alone wakes nobody.
+ * served), as in the rules for Prometheus. It has no value while a possible primary hasn't been probed, because missing
+ * data alone must not page.
  */
 export function unavailable(servers: ReadonlySet<WatchedSubject>, at: number): 0 | 1 | undefined {
   let [isKnown, isAnyDown, hasLink] = [true, false, false];
@@ -20,7 +20,7 @@ export function unavailable(servers: ReadonlySet<WatchedSubject>, at: number): 0
     );
   }
   if (!isKnown) return undefined;
-  // A replica that is connected to its primary, or copies from it, proves that there is one, even if nobody watches it.
+  // A replica that is connected to its primary, or syncs from it, proves that one exists, even an unwatched one.
   return isAnyDown || !hasLink ? 1 : 0;
 }
 
@@ -49,7 +49,7 @@ const outdatedMs = 500;
 export class Group {
   /** With its Sentinels. */
   readonly members = new Set<WatchedSubject>();
-  /** Those that said whether they answer. */
+  /** The servers that are known to be up or down. */
   readonly servers = new Set<WatchedSubject>();
   /** In this round, and when. */
   readonly #heard = new Map<WatchedSubject, number>();

@@ -17,7 +17,7 @@ import type { WindowNeed } from './window.ts';
 /** The number of one subject. It is NaN where there is data but no number: no limit is set, or nothing grows. */
 export interface Value {
   watched: WatchedSubject;
-  /** Of the series, beyond those of the subject. */
+  /** The labels of the series, beyond those of the subject. */
   labels: Labels;
   value: number;
   /** When the newest part of it was measured. */
@@ -121,7 +121,7 @@ export class Evaluation {
     }
   }
 
-  /** Of each series that is selected; those of one subject are added up. */
+  /** The value of each selected series. Values of one subject are added up. */
   #leaf(
     selection: Selection,
     about: About,
@@ -163,7 +163,7 @@ export class Evaluation {
 }
 
 /**
- * A number for each subject, as the rendered PromQL gives it, with the labels that tell them apart. No number where
+ * A number for each subject, as the rendered PromQL gives it, with the labels that distinguish them. No number where
  * there is no data, where the whole of a share is 0, and for a trend before nine tenths of its window are measured.
  * Time without data counts as available. Unlike Prometheus, growth is not extrapolated to the ends of its window.
  */
@@ -177,7 +177,7 @@ export const valuesOf = (
     .filter(({ value }) => !Number.isNaN(value))
     .map((each) => ({ labels: labelsOf(each, about, keptBy(measure)), value: each.value }));
 
-/** What an alert says of its subject. */
+/** The labels that identify an alert's subject. */
 export function labelsOf({ watched, labels }: Value, about: About, by: readonly string[]): Labels {
   const named = [
     ...subjectLabels[about].map((name) => [name, watched.labels[name]]),

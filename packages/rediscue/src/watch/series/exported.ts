@@ -4,7 +4,7 @@ import type { Family, Labels } from './family.ts';
 import { needs } from './needs.ts';
 import type { WindowNeed } from './window.ts';
 
-/** What a restarted agent needs to go on with one metric of one subject: plain data. */
+/** The saved state of one metric of one subject, as plain data for a restart. */
 export interface ExportedFamily {
   subject: Subject;
   metric: string;

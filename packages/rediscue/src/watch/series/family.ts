@@ -11,13 +11,13 @@ export type Labels = Readonly<Record<string, string>>;
 export interface WatchedSubject {
   readonly subject: Subject;
   readonly labels: Labels;
-  /** What an alert about each kind of subject calls it. */
+  /** Its key in an alert, for each kind of subject. */
   readonly keys: Readonly<Record<keyof typeof subjectLabels, string>>;
   readonly families: Map<string, Family>;
 }
 
 export interface OneSeries {
-  /** Of its labels. */
+  /** The key made of its labels. */
   readonly key: string;
   readonly labels: Labels;
   at: number;
@@ -65,10 +65,10 @@ export class Family {
     this.#longestMs = needs.get(metric)?.longestMs ?? 0;
   }
 
-  /** What is planned is judged now, and is 0 in all windows. */
+  /** Planned samples count as current values, and as 0 in all windows. */
   add(at: number, samples: readonly Sample[], isPlanned = false): void {
     const longestMs = this.#longestMs;
-    // After a gap that is longer than all windows, nobody knows when a counter grew: it begins again.
+    // After a gap longer than all windows, it is unknown when a counter grew. So it starts over.
     const isNew = longestMs > 0 && at - this.at > Math.max(longestMs, longestEveryMs);
     if (isNew) this.since = at;
     for (const { labels = none, value } of samples) {

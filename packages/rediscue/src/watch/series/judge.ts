@@ -24,11 +24,11 @@ export interface ExceededLimit {
   measuredAt: number;
   /** Machines of servers that don't answer, where that explains it: if all of these are dead, nothing else is wrong. */
   lostHosts: readonly string[];
-  /** Of the counter of a rule with `quietSeconds`. */
+  /** The growth of the counter, for a rule with `quietSeconds`. */
   growth?: Growth;
 }
 
-/** What has become of an alert whose condition doesn't hold now. Missing data is not good news. */
+/** The outcome of an alert whose condition doesn't hold now. Missing data is not good news. */
 export type Outcome = 'good' | 'no-data' | 'not-watched';
 
 export interface Judgement {
@@ -99,7 +99,7 @@ const holds = (condition: Condition, value: Value | undefined): boolean =>
 
 const isPresent = (value: Value | undefined): boolean => value !== undefined && !Number.isNaN(value.value);
 
-/** What another measure says of the same subject, and of the same disk or route if it tells them apart too. */
+/** Another measure's value for the same subject, and for the same disk or route if it has those labels too. */
 function joined({ about }: AlertRule, measure: Measure, labels: Labels, now: Evaluation): Value | undefined {
   const names = [...subjectLabels[about], ...keptBy(measure)];
   return now.valuesOf(measure, about).get(keyOf(names.map((name) => labels[name] ?? '')));

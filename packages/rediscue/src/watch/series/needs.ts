@@ -9,7 +9,7 @@ interface SeriesNeeds {
   longestMs: number;
 }
 
-/** What the alert rules read of each metric. Nothing else is remembered. */
+/** The windows that the alert rules read of each metric. Nothing else is kept. */
 export const needs: ReadonlyMap<string, SeriesNeeds> = new Map(
   [...collect()].map(([metric, windows]) => {
     return [metric, { windows, longestMs: Math.max(0, ...windows.map(({ seconds }) => seconds * 1000)) }];

@@ -39,7 +39,7 @@ export class RunningTotal {
     this.add(at, value);
   }
 
-  /** What was added in the window that ends now. Nothing where it has no two points. */
+  /** The growth in the window that ends now. Undefined if it has fewer than two points. */
   growth(at: number): number | undefined {
     const { points } = this;
     const last = points.length - 2;
@@ -56,7 +56,7 @@ export class RunningTotal {
     if (growth === undefined) return undefined;
     const { points } = this;
     const [first, start] = [this.#start(at), at - this.#span];
-    // What did not grow for long has the same total at the start of the window.
+    // A total that hasn't grown for a long time was the same at the start of the window.
     const isLevel = points[first + 1] === points[first + 3];
     const from = isLevel ? Math.max(timeOf(points, first), start) : timeOf(points, first);
     const isCovered = timeOf(points, first) <= start && isCurrent;

@@ -8,7 +8,7 @@ import { Family } from './family.ts';
 import { needs } from './needs.ts';
 import { newWatched } from './watched.ts';
 
-/** What `INFO` says in one role only: with the next `INFO` that lacks it, it is gone. */
+/** Metrics that `INFO` has in only one role. They are dropped with the next `INFO` that lacks them. */
 const ofOneRole: readonly MetricName[] = [
   'redis_master_link_up',
   'redis_master_sync_in_progress',
@@ -35,7 +35,7 @@ export class Series {
   record(subject: Subject, at: number, samples: readonly Sample[]): void {
     const watched = this.#watchedAs(subject);
     const byName = new Map<string, Sample[]>();
-    // The agent itself is no target: nobody measures it from outside.
+    // The agent itself isn't a scraped target, so it has no `up`.
     if (subject.kind !== 'agent') byName.set('up', [{ name: 'up', value: 1 }]);
     for (const sample of samples) {
       if (!needs.has(sample.name) || !Number.isFinite(sample.value)) continue;
@@ -98,7 +98,7 @@ export class Series {
     return size;
   }
 
-  /** What takes long to measure again: the error budget, and how memory and disks grow. */
+  /** Exports the series that take long to measure again: the error budget, and the growth of memory and disks. */
   export(): ExportedFamily[] {
     return [...this.#restored.values(), ...[...this.#all()].flatMap(exportFamily)];
   }
@@ -153,7 +153,7 @@ export class Series {
   }
 }
 
-/** What is known of a group as a whole has no machine and no address. */
+/** A group as a whole has no machine and no address. */
 const asGroup = (group: string): Subject => ({ kind: 'agent', group, host: '', instance: '' });
 
 const subjectKey = ({ kind, group, host, instance }: Subject): string => [kind, group, host, instance].join('\n');

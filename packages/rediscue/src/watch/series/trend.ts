@@ -2,7 +2,7 @@ import { dropFirst } from './numbers.ts';
 import type { Window } from './window.ts';
 
 const parts = 60;
-/** Of the window. A trend of the first minutes after a start says nothing about days. */
+/** The share of the window that must be measured. A trend of the first minutes says nothing about days. */
 const neededShare = 0.9;
 
 /**

@@ -11,7 +11,7 @@ export function newWindow({ kind, seconds }: WindowNeed): Window {
 }
 
 interface Sum {
-  /** What a new value adds. */
+  /** The amount that a new value adds. */
   growth(value: number, at: number, before: Measurement): number;
   read(total: RunningTotal, at: number, isCurrent: boolean, seconds: number): number | undefined;
 }
@@ -23,8 +23,8 @@ const counter: Sum = {
 };
 
 /**
- * A value stands for the time since the one before it, but not for a gap in which nobody measured. Nobody knows when a
- * fault began between two values: one failed probe must not count as a minute, where that is the interval.
+ * A value covers the time since the previous one, but not a gap without measurements. A fault may have begun at any
+ * time in between, so one failed probe must not count as a whole interval of a minute.
  */
 const coveredMs = ({ value, everyMs }: Measurement): number =>
   value === 0 ? Math.min(everyMs, 1000 * probeSeconds) : everyMs;

@@ -5,7 +5,7 @@ export interface Measurement {
   everyMs: number;
 }
 
-/** What is remembered of one series, for one kind of measure over one length of time. */
+/** The kept state of one series, for one kind of measure over one length of time. */
 export interface Window {
   add(at: number, value: number, before: Measurement | undefined): void;
   /** Nothing where the data does not suffice. */

@@ -2,7 +2,7 @@ import { plainAddress } from '../../common/own-machine.ts';
 
 const usualPort = '6379';
 
-/** What names one server, whichever way it is written: without scheme, login, path and options. */
+/** A server's address in comparable form: without scheme, credentials, path and options. */
 function comparable(written: string): string {
   const rest = written.trim().replace(/^[a-z][a-z0-9+.-]*:\/\//i, '');
   const address = rest.slice(rest.lastIndexOf('@') + 1);

@@ -122,7 +122,7 @@ export function handler({ login, router, door, isLocal, onError }: HandlerOption
       if (!(error instanceof Problem) && !response.destroyed) onError(error);
       if (isGone) response.destroy();
       else {
-        // What is left of the content is not read.
+        // The rest of the body isn't read.
         if (!request.complete) response.setHeader('connection', 'close');
         await send(response, answerTo(error instanceof Problem ? error : problems.internal()), over.signal);
       }

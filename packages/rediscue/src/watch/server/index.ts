@@ -23,10 +23,10 @@ export interface ServerOptions {
   routes: readonly Route[];
   /** Names under which people reach the agent. */
   hosts?: readonly string[];
-  /** Where people open it, if that is not the address on which it listens. */
+  /** The URL that people open, if it differs from the address on which it listens. */
   url?: string;
   tls?: TlsFiles | null;
-  /** IP addresses of proxies that encrypt: nobody else may connect then. */
+  /** The IP addresses of proxies that encrypt. If set, only they may connect. */
   proxies?: readonly string[] | null;
   /** Gets the agent's own failures. Clients see no details. */
   onError?: (error: unknown) => void;
@@ -35,7 +35,7 @@ export interface ServerOptions {
 
 export interface AgentServer {
   port: number;
-  /** Where people open it. */
+  /** The URL that people open. */
   url: string;
   /** A new address that logs a browser in, once. */
   loginUrl(): string;

@@ -40,7 +40,7 @@ export function openedAgain(path: string, query: URLSearchParams) {
   return html(`<!doctype html><title>Rediscue</title><meta http-equiv="refresh" content="0;url=${address}">`);
 }
 
-/** A page that somebody wanted to open before the login: a message leads to its incident. */
+/** The cookie with the page that was requested before the login, such as the incident that a message links to. */
 const wantedName = (headers: IncomingHttpHeaders): string => `rediscue_wanted_${portIn(headers)}`;
 /** Without what would lead to another host. */
 const ownPath = /^\/(?!\/)[\w.~%/-]{0,500}$/;
@@ -52,7 +52,7 @@ function wantedBefore(headers: IncomingHttpHeaders): { path: string; forget: str
   return { path: ownPath.test(path) ? path : '/', forget: `${name}=; Path=/login; Max-Age=0` };
 }
 
-/** What a person sees who is not logged in. The login link then leads to the page that was wanted. */
+/** The page for a person who isn't logged in. The login link then leads to the requested page. */
 export function loginPage(path: string, headers: IncomingHttpHeaders): Answer {
   const page = html(
     '<!doctype html><html lang="en"><title>Rediscue</title><h1>You are not logged in</h1>' +

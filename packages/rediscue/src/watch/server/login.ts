@@ -18,7 +18,7 @@ interface LoginOptions {
   now: () => number;
 }
 
-/** What a request shows of who asks. */
+/** The parts of a request that identify its sender. */
 export type Asker = Pick<IncomingMessage, 'headers' | 'socket'>;
 
 /**

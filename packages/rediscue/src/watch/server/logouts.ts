@@ -24,7 +24,7 @@ export class Logouts {
       if (Number(name) < now) await rm(join(this.#folder, name), { force: true });
   }
 
-  /** Also true if the folder can't be read: nobody is let in on a guess. */
+  /** Also true if the folder can't be read, so that an error never lets anyone in. */
   async has(expiry: number): Promise<boolean> {
     if (this.#own.has(expiry)) return true;
     return stat(join(this.#folder, String(expiry))).then(

@@ -18,7 +18,7 @@ const metrics = (measured: Iterable<SubjectSamples>, { headers }: RouteRequest):
   return { status: 200, type: contentTypes[format], body: exposition(measured, format) };
 };
 
-/** What Prometheus and other programs of the machine read. */
+/** Routes for Prometheus and other programs on the machine. */
 export const monitoringRoutes = ({ all, targets, notReady }: MonitoringOptions): Route[] => {
   const route = (path: string, answer: Route['answer']): Route => ({
     method: 'GET',

@@ -4,7 +4,7 @@ import { endianness } from 'node:os';
 import { procPath } from '../../common/os/proc.ts';
 import { plainAddress } from '../../common/own-machine.ts';
 
-/** Asked once for each connection: the kernel needs a moment to write its list. */
+/** Looked up once for each connection, because the kernel takes a while to write its list. */
 const known = new WeakMap<Socket, Promise<string | null>>();
 
 /**

@@ -1,4 +1,4 @@
-/** What a client did wrong, or may not do. Clients get it as JSON. */
+/** An invalid or forbidden request. Clients get it as JSON. */
 export class Problem extends Error {
   readonly status: number;
   /** Stable, for programs. */

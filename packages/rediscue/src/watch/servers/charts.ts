@@ -9,7 +9,7 @@ import { limitsOf } from './limits.ts';
 import { historiesOf } from './measurements.ts';
 import { dayIn } from './times.ts';
 
-/** What the charts call the limits of memory. */
+/** The names of the memory limits in charts. */
 const names: Partial<Record<Limit['id'], string>> = {
   memory: 'maxmemory',
   container: 'memory of the container',
@@ -27,7 +27,7 @@ export async function serverCharts(
   const { subject } = member.planned;
   const charts = await readCharts(store, subject, wanted);
   const memory = charts.rows.find(({ id, limitName }) => id === 'memory' && limitName !== null);
-  // What is expected now says nothing about a time that is over.
+  // A forecast doesn't apply to a past time span.
   if (memory === undefined || now - wanted.to > minuteMs) return charts;
   const histories = await historiesOf(store, subject, now);
   const limits = limitsOf({ member, evidence: diagnosis?.report.evidence ?? [], histories, now });
@@ -37,7 +37,7 @@ export async function serverCharts(
   };
 }
 
-/** Of the limit that the row shows. */
+/** The forecast for the limit that the row shows. */
 export function soonFull(
   { limitName }: Pick<ChartRow, 'limitName'>,
   limits: readonly Pick<Limit, 'id' | 'fullAt'>[],

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { State } from '../overview/contract.ts';
 
-/** What the pages about servers say, ready to be read. */
+/** The data of the pages about servers. */
 
 const time = z.iso.datetime();
 const instance = z.string().meta({ description: '`host:port`, or the path of a unix socket.' });
@@ -77,7 +77,7 @@ const Fact = z.object({
 });
 export type ServerFact = z.infer<typeof Fact>;
 
-/** What a diagnosis, or a question of the last minute, found. */
+/** The rows that a diagnosis, or a probe of the last minute, found. */
 const found = <T extends z.ZodType>(rows: T) =>
   z.object({
     at: time.nullable().meta({ description: 'When it was measured.' }),

@@ -46,7 +46,7 @@ export function detailsOf(member: Member, agent: AgentState, histories: Historie
 
 const shown = ({ headline: _, lead: __, freeUntil: ___, ...limit }: DescribedLimit): Limit => limit;
 
-/** The one that needs somebody first, or for how long none will. Null: none is known. */
+/** The limit that needs attention first, or how long none will. Null if no limit is known. */
 function firstLimit(limits: readonly DescribedLimit[], now: number): { sentence: string; lead: string | null } | null {
   const first = limits.find(({ headline }) => headline !== null);
   if (first?.headline) return { sentence: first.headline, lead: first.lead };

@@ -16,7 +16,7 @@ const fact = (name: string, says: string, more: Partial<ServerFact> = {}): Serve
   ...more,
 });
 
-/** What somebody who doesn't know this server wants to know first. */
+/** The basic facts for a reader who doesn't know this server. */
 export function factsOf(
   { planned, last }: Pick<Member, 'planned' | 'last'>,
   evidence: readonly Evidence[],

@@ -6,7 +6,7 @@ export const spans = [hourMs, 6 * hourMs, 3 * dayMs, 30 * dayMs] as const;
 /** A trend counts for so many times its own span: that of an hour says nothing about next week. */
 const reach = 12;
 
-/** What was measured over one of the spans, in order. */
+/** The measurements over one of the spans, in order. */
 export interface History {
   spanMs: number;
   points: readonly (readonly [at: number, value: number])[];

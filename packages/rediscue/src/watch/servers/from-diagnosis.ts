@@ -15,7 +15,7 @@ const notAsked = 'The last diagnosis has no answer from this server.';
 /** They have no keys, and few clients. */
 export const notOfSentinels = { ...none, missing: 'Sentinels are not asked for this.' };
 
-/** Who is connected, by name. */
+/** The connected clients, by name. */
 export function clientsOf(
   { planned, last }: Pick<Member, 'planned' | 'last'>,
   firstSeen: Agent['firstSeen'],
@@ -80,7 +80,7 @@ export function slowCommandsOf(evidence: readonly Evidence[], instance: string):
 /** A diagnosis measures only a few keys. Smaller ones explain no memory. */
 const bigKeyBytes = 100 * 1024;
 
-/** What the last diagnosis knows of the memory. It is shown where no sample of keys can be taken. */
+/** The memory breakdown from the last diagnosis. It is shown if no sample of keys can be taken. */
 export function memoryOf(evidence: readonly Evidence[], instance: string): ServerDetails['memory'] {
   const found = factOf(evidence, 'keys', instance);
   if (found === null) return { ...none, missing: notAsked };

@@ -30,7 +30,7 @@ interface Sample {
   memory: Memory | null | undefined;
 }
 
-/** Runs `rediscue keys --sample` while somebody has the page of a server open: one at a time, and not often. */
+/** Runs `rediscue keys --sample` while the page of a server is open: one at a time, and not often. */
 export class KeySamples {
   readonly #options: Required<Options>;
   readonly #stopping = new AbortController();
@@ -41,10 +41,10 @@ export class KeySamples {
     this.#options = { run: callInProcess, ...options };
   }
 
-  /** What takes the memory of a server's group. Null: no sample can be taken. */
+  /** The memory use of a server's group, by key. Null if no sample can be taken. */
   async of({ planned, last }: Pick<Member, 'planned' | 'last'>, now: number): Promise<Memory | null> {
     const [target] = planned.targets;
-    // Where commands are billed, only the user decides on a few thousand more.
+    // If commands are billed, only the user may decide to send a few thousand more.
     if (target === undefined || planned.isSentinel || !last?.isUp || last.billing !== undefined) return null;
     if (this.#running === null && now >= (this.#samples.get(target)?.until ?? 0)) {
       this.#running = this.#take(target, now).finally(() => {

@@ -33,7 +33,7 @@ interface LimitUsage {
   /** The headline: what happens, and what has. */
   will: string;
   is: string;
-  /** What follows then. */
+  /** The consequence of reaching it. */
   follows: string;
 }
 

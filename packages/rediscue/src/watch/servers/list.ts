@@ -11,7 +11,7 @@ import { type Rates, usageOf } from './usage.ts';
 
 const roleOrder = ['primary', 'replica', 'sentinel'];
 
-/** Every server by group. What needs somebody comes first. */
+/** Every server by group. Servers that need attention come first. */
 export function serverList(
   agent: Pick<Agent, 'members' | 'open' | 'diagnosis' | 'problem'>,
   now: number,

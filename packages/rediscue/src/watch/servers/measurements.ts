@@ -22,7 +22,7 @@ interface TimedFact<K extends ProbeName> {
   data: FactData<K>;
 }
 
-/** What the last diagnosis learned of something; null: it didn't ask, or was not there. */
+/** A fact from the last diagnosis; null if the probe didn't run, or there is no diagnosis. */
 export function factOf<K extends ProbeName>(
   evidence: readonly Evidence[],
   probe: K,
@@ -32,7 +32,7 @@ export function factOf<K extends ProbeName>(
   return found === undefined ? null : { at: found.at, data: found.data as FactData<K> };
 }
 
-/** What limits are compared with, over each of the spans. */
+/** The measurements that limits are compared with, over each of the spans. */
 export interface Histories {
   memory: readonly History[];
   resident: readonly History[];

@@ -4,7 +4,7 @@ import type { Diagnosis } from '../incidents/root-cause.ts';
 import type { State } from '../overview/contract.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 
-/** What is known of something now, in a few words. */
+/** The current state of something, in a few words. */
 export interface Condition {
   state: State;
   says: string;
@@ -22,7 +22,7 @@ const order: readonly State[] = ['broken', 'risk', 'unknown', 'healthy'];
 export const byState = (one: { state: State }, other: { state: State }): number =>
   order.indexOf(one.state) - order.indexOf(other.state);
 
-/** What is open, and what the last diagnosis found a moment ago; the worst first. */
+/** Open incidents, and new findings of the last diagnosis, the worst first. */
 export function problemsOf({ open, diagnosis, members }: Pick<Agent, 'open' | 'diagnosis' | 'members'>): Problem[] {
   const groups = new Map<string, string>();
   for (const { planned } of members) for (const target of planned.targets) groups.set(target, planned.subject.group);
@@ -50,7 +50,7 @@ export function problemsOf({ open, diagnosis, members }: Pick<Agent, 'open' | 'd
   return [...found, ...others].filter(({ state }) => state !== 'healthy').toSorted(byState);
 }
 
-/** What is only worth a line in the log needs nobody. */
+/** A problem that is only logged needs no action. */
 function stateOf(wake: Incident['wake'], isBroken: boolean): State {
   if (wake === 'log') return 'healthy';
   return isBroken ? 'broken' : 'risk';

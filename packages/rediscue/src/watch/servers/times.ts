@@ -7,7 +7,7 @@ function dayOf(at: number): { short: string; long: string } {
   return { short: `${date.getDate()} ${month.slice(0, 3)}`, long: `${date.getDate()} ${month}` };
 }
 
-/** `40 min`, `3 h`, `42 days`, `6 months`: nobody needs it more exactly. */
+/** `40 min`, `3 h`, `42 days`, `6 months`. More precision isn't useful. */
 export function spanText(ms: number): string {
   if (ms >= 90 * dayMs) return `${Math.round(ms / dayMs / 30.4)} months`;
   return ms >= 5_400_000 && ms < 2 * dayMs ? `${Math.round(ms / hourMs)} h` : duration(ms);

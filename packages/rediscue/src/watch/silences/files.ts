@@ -10,12 +10,12 @@ export interface Silence extends SilenceSettings {
   by: string;
 }
 
-/** What an alert has to match. */
+/** The fields by which a silence matches an alert. */
 export const matchers = ['group', 'subject', 'rule', 'cause'] as const;
 
 const folderIn = (home: string): string => join(home, 'silenced');
 
-/** Those that count now; the others go. The first to end comes first. */
+/** The active silences, the first to end first. Expired ones are deleted. */
 export async function readSilences(home: string, now: number): Promise<Silence[]> {
   const all = (await readObjects(folderIn(home))).filter(isSilence);
   const current = all.filter(({ until }) => instantOf(until) > now);
@@ -31,7 +31,7 @@ export async function makeSilence(home: string, silence: Omit<Silence, 'id'>): P
 
 export const endSilence = (home: string, id: string): Promise<void> => removeObject(folderIn(home), id);
 
-/** What isn't one silences nobody. */
+/** An invalid object must not silence anything. */
 const isSilence = (object: object): object is Silence => {
   const { id, until, by, ...rest } = object as Partial<Silence>;
   return (

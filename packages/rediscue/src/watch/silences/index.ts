@@ -5,7 +5,7 @@ const lookEveryMs = 1_000;
 /** If the agent is killed meanwhile, alerts are sent after this time. */
 const drillMs = 15 * minuteMs;
 
-/** What people silence while the agent runs. */
+/** The silences that people add while the agent runs. */
 export class Silences {
   readonly #home: string;
   /** Called when one was made, or is over. */

@@ -13,7 +13,7 @@ import { matchers } from './files.ts';
 type Matcher = (typeof matchers)[number];
 export type Matching = Pick<SilenceSettings, Matcher>;
 
-/** What the agent has stored. */
+/** The agent's stored state and incidents. */
 export interface History {
   entries: readonly { id: string; entry: unknown }[];
   incidents: readonly Incident[];

@@ -81,7 +81,7 @@ function rescue(database: Database, damaged: string): void {
       const names = columns.map(({ name }) => name).join();
       database.exec(`INSERT OR IGNORE INTO ${table} (${names}) SELECT ${names} FROM damaged.${table}`);
     } catch {
-      // What cannot be read stays in the file.
+      // Unreadable data stays in the file.
     } finally {
       detach(database);
     }

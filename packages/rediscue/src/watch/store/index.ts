@@ -22,7 +22,7 @@ type Asynchronous<T> = {
     : never;
 };
 
-/** What the agent remembers. Nothing here waits for a disk: a thread of its own writes the file. */
+/** The agent's store. No method blocks on the disk, because a separate thread writes the file. */
 export interface Store extends Changes, Asynchronous<Queries> {
   /** Written within five seconds. */
   record(at: number, subject: Subject, samples: readonly Sample[]): void;
@@ -33,7 +33,7 @@ export interface Store extends Changes, Asynchronous<Queries> {
   readonly state: StoreState;
 }
 
-/** What may wait for the thread while its disk hangs. */
+/** The most records that may wait for the thread while its disk hangs. */
 const waitingRecords = 10_000;
 /** A message for each record would cost as much as the record. */
 const sendEveryMs = 1000;

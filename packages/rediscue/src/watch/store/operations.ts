@@ -8,7 +8,7 @@ import { reports, saveReport } from './tables/reports.ts';
 import { runs, saveRun } from './tables/runs.ts';
 import { addTraffic, traffic } from './tables/traffic.ts';
 
-/** What is remembered beside the series, by name: the names are sent between threads. */
+/** The write operations other than series, by the names that are sent between threads. */
 export const changes = {
   saveIncident,
   addEvent,

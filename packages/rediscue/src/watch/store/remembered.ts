@@ -1,8 +1,8 @@
-/** Of every minute, while somebody looks at a few servers. */
+/** Enough for the results of each minute while the pages of a few servers are open. */
 const maxKept = 200;
 const kept = new WeakMap<object, Map<string, Promise<unknown>>>();
 
-/** What was worked out from a store. Open pages ask every few seconds, and share one answer. `key` says what for. */
+/** Caches a result computed from a store under `key`. Open pages ask every few seconds, and share one answer. */
 export function remembered<T>(store: object, key: readonly unknown[], make: () => Promise<T>): Promise<T> {
   const all = kept.get(store) ?? new Map<string, Promise<unknown>>();
   kept.set(store, all);

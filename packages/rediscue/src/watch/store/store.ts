@@ -34,10 +34,10 @@ export interface SubjectSamples {
   samples: readonly Sample[];
 }
 
-/** What may wait in memory while nothing can be written: some hours of a few servers, some minutes of a thousand. */
+/** The most that may wait in memory while nothing can be written: hours for a few servers, minutes for a thousand. */
 const waitingBytes = 16 * 1024 * 1024;
 const waitingChanges = 5000;
-/** So much is written before its time: a few seconds of thousands of servers. */
+/** This much data is written early. It is a few seconds of thousands of servers. */
 const flushedBytes = 1024 * 1024;
 
 /** The only writer of the agent's file. It waits for the disk, and therefore runs in a thread of its own. */
@@ -104,7 +104,7 @@ export class Store {
     if (this.state.problem === null) this.#attempt(() => this.#recorder.fold(this.#database));
   }
 
-  /** What waits is in the answer, also while nothing can be written. */
+  /** The answer includes unwritten data, even while nothing can be written. */
   read<T>(query: (database: Database, recorder: Recorder) => T): T {
     try {
       this.flush();

@@ -33,7 +33,7 @@ export class StoreThread {
     });
     this.#worker = this.#start();
     this.isReady = this.#expect(0);
-    // Where the first one can't begin, no other will.
+    // If the first thread can't start, no other one will.
     this.isReady.catch(() => {
       this.#isClosing = true;
     });

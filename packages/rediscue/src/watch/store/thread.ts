@@ -13,7 +13,7 @@ export interface Call {
 }
 
 export interface Answer {
-  /** Null when nobody asked. */
+  /** Null if no answer is expected. */
   id: number | null;
   result?: unknown;
   /** An error of ours has to be made again on the other side: only its fields arrive there. */

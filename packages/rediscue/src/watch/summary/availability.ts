@@ -12,7 +12,7 @@ const shownDays = 90;
 /** The store keeps old samples in steps of this length. */
 const { stepMs } = coarse;
 
-/** What the probes of one group say of a day. */
+/** The result of one group's probes on one day. */
 export interface ProbedDay {
   from: number;
   watchedMs: number;

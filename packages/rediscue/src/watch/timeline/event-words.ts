@@ -6,10 +6,10 @@ import type { Outcome } from '../../run/records.ts';
 import { listed } from '../incidents/say.ts';
 import type { TimelineEvent } from '../store/tables/events.ts';
 
-/** What happened, for people. */
+/** The description of an event, for people. */
 export interface EventWords {
   says: string;
-  /** What explains it, where something does. */
+  /** The explanation, if there is one. */
   more: string | null;
 }
 
@@ -69,7 +69,7 @@ function deploymentWords(details: Details, { group }: EventSubject): EventText {
   ];
 }
 
-/** Nobody has to be told that a first message says that it began. */
+/** A first message needs no addition: it always says that the incident began. */
 const noticeTexts: Readonly<Record<string, string>> = {
   worse: 'that it became worse',
   reminder: 'again',

@@ -6,7 +6,7 @@ export const notifiedEvent = ({ channel, person, notice, at }: SentNotice): Time
   ...{ at, kind: 'notified' },
   ...(notice.group !== null && { group: notice.group }),
   details: {
-    // What those read who have waited is named after the incident.
+    // The IDs of messages to waiting dependents begin with the incident's ID.
     incident: notice.incident.replace(/\/.*$/s, ''),
     ...{ channel, event: notice.event, ...(person !== null && { person }) },
   },
@@ -20,7 +20,7 @@ interface Sent {
   event?: string;
   channel?: string;
   person?: string;
-  /** Everybody who got it, in a line that stands for several. */
+  /** All recipients, in a line that merges several messages. */
   all?: string[];
 }
 

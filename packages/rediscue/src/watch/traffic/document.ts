@@ -10,7 +10,7 @@ import type { TrafficWindow } from './window.ts';
 interface RecordedTraffic {
   instance: string | null;
   servers: readonly string[];
-  /** Those around `at`, the newest first. */
+  /** The windows around `at`, the newest first. */
   windows: readonly TrafficWindow[];
   /** Null: now. */
   at: number | null;

@@ -3,7 +3,7 @@ import { numberText, shortNumber } from '../../common/number-text.ts';
 import type { Traffic } from '../../facts/traffic.ts';
 import { type Onset, type StoredLine, shortName, type TrafficWindow } from './window.ts';
 
-/** What a fault uses up. */
+/** The resource that a fault uses up. */
 export type Resource = 'time' | 'data' | 'buffers' | 'connections';
 
 const resources: readonly (readonly [RegExp, Resource])[] = [
@@ -51,7 +51,7 @@ export interface Usage extends Pick<Traffic, 'totals' | 'clients'> {
 const isFilling = ({ growthBytes, usedBytes, evictedKeys }: Traffic['totals'], seconds: number): boolean =>
   Boolean(evictedKeys) || (growthBytes !== null && usedBytes !== null && growthBytes / seconds > usedBytes / 36_000);
 
-/** Who uses most of a resource, as a sentence. Null if nobody stands out: then nobody is named. */
+/** A sentence that names the heaviest user of a resource. Null if no client stands out. */
 export function whoUses(resource: Resource, { window, totals, clients }: Usage): string | null {
   const { instance, from, until, lines, micros } = window;
   const seconds = (until - from) / 1000;

@@ -125,7 +125,7 @@ function samplesOf({ at, all, labelled }: QueuesInput, open: OpenProblems): Samp
   const done = new Set<string>();
   const seen = all.flatMap((queues) => {
     const problems = queueProblems(queues);
-    // Those with a problem get the free places first.
+    // Queues with a problem get the free places first.
     return [...problems.map(({ queue }) => queue), ...queues.queues].flatMap((queue): Sample[] => {
       const labels = labelsOf(queue);
       const id = JSON.stringify(labels);

@@ -39,7 +39,7 @@ const patienceMs = 4_000;
 const busyPatienceMs = 20_000;
 /** An older window may not show the fault. */
 const freshMs = 90_000;
-/** What kept a server busy so long before it fell silent doesn't explain that. */
+/** Load from longer than this before a server fell silent doesn't explain the silence. */
 const blockedMs = 20_000;
 
 /** Keeps the top lines of each server until they are stored, and says who is behind a fault. */
@@ -70,7 +70,9 @@ export class TrafficRecorder {
     this.#servers.delete(instance);
   }
 
-  /** Who is behind a fault of these servers. The first call measures them, and `isWaiting` until that is done. */
+  /**
+   * The client behind a fault of these servers. The first call starts measuring, and `isWaiting` is true until it ends.
+   */
   who(
     cause: string | null,
     all: readonly PlannedServer[],

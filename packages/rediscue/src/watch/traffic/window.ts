@@ -21,7 +21,7 @@ export interface StoredLine {
   onset: Onset | null;
 }
 
-/** What one server did in about a minute, or in the seconds after an alert. Times are in ms since 1970. */
+/** The traffic of one server in about a minute, or in the seconds after an alert. Times are in ms since 1970. */
 export interface TrafficWindow {
   instance: string;
   from: number;

@@ -15,7 +15,7 @@ const fromHostConfig = [
 const picked = (from: Fields, names: readonly string[]): Fields =>
   Object.fromEntries(names.flatMap((name) => (from[name] == null ? [] : [[name, from[name]]])));
 
-/** What creates a copy of an inspected container, and the networks that it has to join afterwards. */
+/** The request that creates a copy of an inspected container, and the networks that it has to join afterwards. */
 export function copySettings(original: Fields, environment: readonly string[]): { body: object; networks: string[] } {
   const [config, host] = [asObject(original.Config), asObject(original.HostConfig)];
   const id = text(original.Id) ?? '';

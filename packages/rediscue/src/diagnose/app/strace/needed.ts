@@ -34,7 +34,7 @@ export async function needsStrace(command: readonly string[], program: string, c
   return withoutHook.test(text) || isolatedPython.test(text) || !hooked.test(text);
 }
 
-/** Of a script in another language, only the first line counts. */
+/** For a script in another language, only the first line counts. */
 function shellLines(text: string): string {
   const [firstLine = ''] = text.split('\n', 1);
   return firstLine.startsWith('#!') && !/sh\b/.test(firstLine) ? firstLine : text.replace(/^\s*#.*$/gm, '');

@@ -10,8 +10,8 @@ import { probeSeconds } from './metrics.ts';
 export type Subject = 'group' | 'server' | 'sentinel' | 'host' | 'application' | 'target';
 
 /**
- * Who learns of it. `page` wakes a person, and is for symptoms alone: probes fail, the error budget burns, data is at
- * risk. `ticket` can wait for the morning. `log` is shown beside a fault.
+ * The urgency of an alert. `page` wakes a person, and is for symptoms alone: probes fail, the error budget burns, data
+ * is at risk. `ticket` can wait for the morning. `log` is shown beside a fault.
  */
 export type Wake = 'page' | 'ticket' | 'log';
 
@@ -20,7 +20,7 @@ export interface Level {
   limit: number;
   /** How long the limit must be passed before the alert fires. */
   holdSeconds: number;
-  /** Of a probe, where it is repeated every second: how many failures in a row it takes, instead of `holdSeconds`. */
+  /** For a probe that is repeated every second: the number of failures in a row, instead of `holdSeconds`. */
   failures?: number;
   wake: Wake;
 }
@@ -102,7 +102,7 @@ export const minutes = (count: number): number => count * 60;
 export const hours = (count: number): number => count * hourSeconds;
 export const days = (count: number): number => count * daySeconds;
 
-/** Three probes in a row see it. What heals before that, such as a failover, wakes nobody. */
+/** Fires after three failed probes in a row. A fault that heals sooner, such as a failover, causes no page. */
 export const threeProbes = (limit: number): Level => ({
   severity: 'critical',
   limit,

@@ -35,7 +35,7 @@ export const isAddedUp = (measure: Measure, about: Subject): boolean =>
     return split !== undefined || (isWhole && source !== 'probe' && source !== 'agent' && source !== 'host');
   });
 
-/** Of measures that were read before: the agent judges all rules every second. */
+/** A cache for each measure, because the agent judges all rules every second. */
 const known = new WeakMap<Measure, readonly Selection[]>();
 
 /** All metrics that a measure reads, and which of their series. */

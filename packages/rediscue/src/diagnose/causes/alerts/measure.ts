@@ -19,7 +19,7 @@ export type Measure =
   | (Selection & { kind: 'count' })
   /** Growth of a counter in a second, or as a whole. */
   | (Selection & { kind: 'rate' | 'increase'; seconds: number })
-  /** Of a value that goes up and down. */
+  /** For a value that goes up and down. */
   | (Selection & { kind: 'average' | 'p99' | 'changes'; seconds: number })
   /** Share of the time in which a switch that is measured every `probeSeconds` was 1. Time without data counts as 0. */
   | (Selection & { kind: 'share-of-time'; seconds: number })

@@ -56,7 +56,7 @@ export function stateOf(target: TargetView): 'healthy' | 'failing' | 'unknown' {
   if (target.consumers.length > 0 && target.consumers.every(({ looked }) => looked === 'not')) return 'unknown';
   const served = servedOf(target);
   if (served.some((at) => isUsable(at) && !stops(at))) return 'healthy';
-  // The application can reach the server from where it runs, but nobody tried its login there.
+  // The application can reach the server from where it runs, but its credentials weren't tried there.
   if (served.some((at) => isReachedInPlace(at) && at.get('auth')?.outcome === 'not-judged')) return 'unknown';
   if (served.some(wasChecked)) return 'failing';
   return problems.some(({ kind, tolerated }) => !tolerated && kind !== 'tls-conflict') ? 'failing' : 'unknown';

@@ -75,7 +75,7 @@ const freshSeconds = 300;
 /** The user that the application logs in as. */
 export const userOf = (at: EndpointView): string => at.target.declared?.username ?? 'default';
 
-/** What the server refused to the application's own user lately and would refuse again, the newest first. */
+/** Recent denials of the application's own user that would happen again, the newest first. */
 export function denials(at: EndpointView, reason: 'command' | 'key' | 'channel'): Denial[] {
   const acl = at.get('acl');
   if (acl?.log.state !== 'ok') return [];
@@ -98,7 +98,7 @@ export function denials(at: EndpointView, reason: 'command' | 'key' | 'channel')
 export const isRepeated = (refused: readonly Denial[]): boolean =>
   refused.some(({ count, object }) => count > 1 || refused.filter((other) => other.object === object).length > 1);
 
-/** What an application needs: all but what administers the server. Clients ask INFO whether the server is ready. */
+/** The rights that an application needs: all but administration. Clients ask INFO whether the server is ready. */
 export const applicationRules = ['on', '~*', '&*', '+@all', '-@dangerous', '+info'] as const;
 
 /** Users are no part of what replicas copy: each server has its own. */
@@ -106,7 +106,7 @@ export const onEach = (at: EndpointView): string => (at.target.endpoints.length 
 
 /** The application's user is allowed what it was refused, for good. */
 export function allow(at: EndpointView, what: string, rules: readonly string[]): Action {
-  // Whoever may not read the user's rules goes by what the log still says.
+  // If the user's rules can't be read, a diagnosis goes by the log, so the log must be reset.
   const forget = at.get('acl')?.self.state === 'ok' ? [] : [administer(at, 'ACL', 'LOG', 'RESET')];
   const user = userOf(at);
   const rights = { user, rules: [...rules] };
@@ -134,7 +134,7 @@ export const denialsText = (refused: readonly Denial[]): string =>
     )
     .join('; ');
 
-/** What an account with rights could see of the application's user; null when none could. */
+/** The application's user as an account with enough rights saw it; null if none could. */
 export function seenUser(at: EndpointView): { exists: boolean; enabled: boolean; by: string } | null {
   const seen = at.get('auth')?.userSeen;
   if (seen) return seen;

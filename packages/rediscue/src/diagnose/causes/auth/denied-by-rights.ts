@@ -4,7 +4,7 @@ import { hurt, quoted } from '../live/index.ts';
 import { allow, denials, denialsText, isRepeated, userOf } from './acl-rules.ts';
 import { loggedDenials } from './logged-commands.ts';
 
-/** Whoever may run one of these can take over the server. */
+/** Any of these commands lets a user take over the server. */
 const administration: ReadonlySet<string> = new Set(
   (
     'acl acl|setuser acl|deluser acl|load acl|save config config|set config|rewrite debug module module|load ' +
@@ -67,7 +67,7 @@ function lacksWrites(at: EndpointView, commands: readonly string[]): boolean {
   return isTakenAway && commands.length > 0 && commands.every((each) => categories?.[each]?.includes('@write'));
 }
 
-/** What the rules of the application's user leave out. */
+/** Commands that the rules of the application's user don't allow. */
 export function deniedByRights(at: EndpointView): CauseFinding | null {
   const other = deniedDatabase(at);
   if (other !== null)
@@ -80,7 +80,7 @@ export function deniedByRights(at: EndpointView): CauseFinding | null {
     };
   const refused = denials(at, 'command');
   const logged = refused.length === 0 ? loggedDenials(at) : [];
-  // What the application needs is known: whether it also writes is only a guess.
+  // The application's needs are known here. That it also writes would only be a guess.
   const write = logged.length === 0 ? ownWrite(at) : null;
   const select = deniesSelect(at);
   if (refused.length === 0 && logged.length === 0 && write === null && !select) return null;

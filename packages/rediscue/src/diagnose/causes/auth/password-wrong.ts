@@ -15,14 +15,14 @@ const unquoted = problem('altered-value', 'password', 'without quotes, YAML read
   place: { file: 'src/main/resources/application.yaml', line: 5 },
 });
 
-/** Of `Qm4Tz81xVb7s`. */
+/** The digest of `Qm4Tz81xVb7s`. */
 const digest = 'bc6e59a413ffd6760272391ba32d6aeb08f5b86e3c5b19bd672260d8dd091342';
 const composeWithConf =
   'services:\n  app:\n    image: shop:1\n    environment:\n      REDIS_URL: redis://:Qm4Tz81xVb7s@redis:6379\n' +
   '  redis:\n    image: redis:7.2\n    command: redis-server /etc/redis.conf\n' +
   '    volumes: [./redis.conf:/etc/redis.conf]\n';
 
-/** As the program that reads the file takes it for what it is. */
+/** Writes the password so that the program that reads the file gets it unchanged. */
 const writtenOtherwise = ({ corrected, place }: Problem, target: TargetView): Action =>
   correct(target, corrected === null ? 'Choose a password without this character' : `Write the password ${corrected}`, {
     part: 'password',

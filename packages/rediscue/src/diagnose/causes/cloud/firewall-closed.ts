@@ -6,7 +6,7 @@ import { concerning, describe, instanceFor, isSeenWorking, look, targetsOf, titl
 import { closedFirewalls, openFirewalls } from './firewall-examples.ts';
 import { closedByRules } from './firewall-rules.ts';
 
-/** Instances without public access and without an entrance in any network: nobody reaches them. */
+/** Instances without public access and without an endpoint in any network, which makes them unreachable. */
 const withoutEntrance = (project: ProjectView): Verdict =>
   project.cloud.instances.map((instance): Verdict => {
     const { reach, network, privateEndpoints, name, place } = instance;

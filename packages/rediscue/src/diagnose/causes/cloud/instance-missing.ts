@@ -61,7 +61,7 @@ function fixesFor(refusal: MissingInstance, project: ProjectView): Action[] {
 
 function answeredMissing(project: ProjectView): Verdict {
   const { instances, refusals } = project.cloud;
-  // Then nobody asked for a certain instance.
+  // In that case, no particular instance was asked for.
   const isListed = wholeList(project) !== undefined;
   return refusals
     .filter(({ is, kind, api }) => is === 'not-found' && kind === 'instance' && !(isListed && api !== null))

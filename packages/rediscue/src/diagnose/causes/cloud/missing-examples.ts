@@ -29,7 +29,7 @@ const gone = (subject: string, over: Parameters<typeof aside>[1]): ExampleFacts 
   },
 });
 
-/** No name server answers, so that nobody knows. */
+/** No name server answers, so the result is unknown. */
 const unresolved = (subject: string, over: Parameters<typeof aside>[1]): ExampleFacts => ({
   ...aside(subject, over),
   endpoints: {

@@ -23,7 +23,7 @@ export const byRunbook = (
   given: Readonly<Record<string, string>> = {},
 ) => ({ runbook, given: { cloud: provider, service: name, ...given } });
 
-/** Of a list, as gcloud spells it. */
+/** The region with which gcloud lists all regions. */
 export const allRegions = '-';
 
 /** The provider says that this does not exist. */

@@ -25,7 +25,7 @@ export const announcedBy = (node: ClusterNode, askedAt: EndpointView): Address =
   port: node.port,
 });
 
-/** An owner of slots that nobody can find: the server that had this identity has another one now. */
+/** An owner of slots that can't be found, because the server that had this ID has another one now. */
 export const isWithoutAddress = (node: ClusterNode): boolean => node.flags.includes('noaddr') && node.slots > 0;
 
 /**

@@ -37,7 +37,7 @@ export function without(ranges: readonly Range[], taken: readonly Range[]): Rang
 export const countOf = (ranges: readonly Range[]): number =>
   ranges.reduce((sum, [first, last]) => sum + last - first + 1, 0);
 
-/** As arguments of CLUSTER ADDSLOTSRANGE. */
+/** The arguments of CLUSTER ADDSLOTSRANGE. */
 export const rangeWords = (ranges: readonly Range[]): string[] => ranges.flatMap((range) => range.map(String));
 
 /** Slots without an owner among these nodes. */

@@ -62,7 +62,7 @@ function placesOf({ client, part, place }: Problem, target: TargetView): CauseFi
 /** The value is right for others, but the program that reads the file takes it for another one. */
 function alteredValues(target: TargetView): CauseFinding[] {
   if (works(target)) return [];
-  // Of a password, `auth/password-wrong` says it.
+  // For a password, `auth/password-wrong` reports it.
   const altered = problemsOf(target, 'altered-value').filter(({ part }) => part !== 'password');
   return altered.map((problem) => {
     const part = problem.part === 'url' ? 'URL' : problem.part;

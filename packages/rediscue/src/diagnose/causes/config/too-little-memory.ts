@@ -10,7 +10,7 @@ export function withTooLittleMemory(at: EndpointView, different: readonly Differ
   if (live === undefined) return [];
   const wanted = limit === undefined ? live : (bytesIn(limit.file) ?? 0);
   const isLower = limit !== undefined && (live === 0 || wanted < live);
-  // A higher limit may still be below what is used, but it harms nobody.
+  // A higher limit may still be below the memory in use, but it does no harm.
   const isLimitBad = isLower && isNearlyFull(at, wanted);
   const isPolicyBad = policy?.file.toLowerCase() === 'noeviction' && isNearlyFull(at, isLimitBad ? live : wanted);
   return different.filter((each) => (each === limit && isLimitBad) || (each === policy && isPolicyBad));

@@ -61,7 +61,7 @@ function correction({ name, place, data }: SeparateClient): Action {
     : change(
         `Read ${others.join(' or ')} there, or set ${variable} as well`,
         place,
-        // That one holds more than an address.
+        // That variable holds more than an address.
         more.length === 0 && only !== 'VCAP_SERVICES' ? { find: variable, replace: only } : null,
       );
 }

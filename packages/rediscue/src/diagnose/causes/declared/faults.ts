@@ -179,7 +179,7 @@ export const inSentinels = (
 
 type Chart = ObjectOf<'helm-release'>['data'];
 
-/** As people call it. */
+/** The usual names of the publishers. */
 const publishers: Readonly<Record<Chart['publisher'], string>> = {
   bitnami: 'Bitnami',
   cloudpirates: 'CloudPirates',

@@ -3,7 +3,7 @@ import type { ProgramView, ProjectView } from '../define.ts';
 import { isUsable } from '../live/reach.ts';
 import { declaredSentinels, declaredServers } from './connections.ts';
 
-/** A compose file or a manifest in a folder for tests: nobody's application runs on it. */
+/** A compose file or a manifest in a folder for tests. No real application runs on it. */
 export const isForTests = (file = ''): boolean =>
   /(^|\/)(?:(?:tests?|testing|e2e|integration[-_]tests?)\/|\.github\/(?!workflows\/|actions\/)).*\.ya?ml$/i.test(file);
 

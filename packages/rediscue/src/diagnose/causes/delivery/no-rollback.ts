@@ -119,7 +119,7 @@ const takesBack = anyPattern(
 );
 /** Clusters that live as long as the job. */
 const passing = /\b(kind|minikube|k3d|k3s|microk8s|kwok|localstack|ephemeral)\b/i;
-/** Places where a bad release hurts nobody. */
+/** Environments in which a bad release does no harm. */
 const forTrial = anyPattern(
   /\b(tests?|e2e|integration|smoke|preview|review|pr|pull[\s-]?requests?|dev(elopment)?|sandbox|ephemeral)\b/i,
   /\b(demo|playground|nightly|bench(mark)?s?|cleanup|teardown|destroy|bootstrap|github-pages)\b/i,

@@ -12,7 +12,7 @@ import { type Action, administer, declaredStart, fix, losingData, type Step } fr
 const keysOf = (at: EndpointView): number => keyCounts(at)?.keys ?? 0;
 const offsetOf = (at: EndpointView): number => at.infoNumber('slave_repl_offset') ?? -1;
 
-/** Of the replicas that wait for this primary and have data, the one with the newest. */
+/** The replica with the newest data, among those that wait for this primary and have any. */
 const fullReplicaOf = (primary: EndpointView): EndpointView | undefined =>
   primary.target.project.targets
     .flatMap(({ endpoints }) => endpoints)
@@ -29,7 +29,7 @@ function dataAtStart(at: EndpointView): 'all' | 'none' | 'unknown' {
   if (appendOnlyOn(at) === true || declared?.setting('appendonly') === 'yes')
     return data === undefined || data.appendOnly?.present ? 'all' : 'unknown';
   const isUnsaved = declared ? savesNothing(declared) : /^("")?$/.test(directive(at, 'save') ?? 'default');
-  // It loads a snapshot that somebody has saved by hand.
+  // It loads a snapshot that was saved by hand.
   if (isUnsaved) return data?.snapshot?.state === 'ok' ? 'unknown' : 'none';
   return at.get('log')?.ended === 'shutdown' && data?.snapshot?.state === 'ok' ? 'all' : 'unknown';
 }

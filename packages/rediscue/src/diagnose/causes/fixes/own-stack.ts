@@ -43,10 +43,7 @@ export function stoppedStack(at: EndpointView): CauseFinding | null {
 export const configurationOf = (at: EndpointView): string | undefined =>
   at.get('configFile')?.file ?? at.get('expected')?.by.find(({ kind }) => kind === 'redis.conf')?.place.file;
 
-/**
- * One of the servers that `rediscue up` keeps running, here or for another folder: its supervisor starts it, and nobody
- * else.
- */
+/** One of the servers that `rediscue up` keeps running, here or for another folder: only its supervisor starts it. */
 export const isOfStack = (at: EndpointView): boolean =>
   ownStackOf(at) !== null ||
   /\/\.rediscue\/(node|sentinel)-\d+\/(redis|sentinel)\.conf$/.test(configurationOf(at) ?? '');

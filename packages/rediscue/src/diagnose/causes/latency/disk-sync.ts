@@ -35,7 +35,7 @@ export default defineCause({
       (event) => event.kind === 'aof-fsync-slow' && (eventAge(at, event) ?? Number.POSITIVE_INFINITY) <= recentSeconds,
     );
     const mode = at.config('appendfsync');
-    // Of a setting that was changed since, the monitor remembers the effects.
+    // The monitor still remembers the effects of a setting that has since changed.
     const isOver = (event: string) => event === 'aof-fsync-always' && mode !== undefined && mode !== 'always';
     const seen = at
       .value('latency')

@@ -37,7 +37,7 @@ export function stoppedContainer(at: EndpointView): Container | undefined {
   if (answersRedis(at)) return undefined;
   const own = servingContainers(at);
   if (own.some(({ state }) => state === 'running' || state === 'paused' || state === 'restarting')) return undefined;
-  // Of several the one that ran last.
+  // If there are several, take the one that ran last.
   return own.toSorted(
     (a, b) =>
       (Date.parse(b.finishedAt ?? b.createdAt ?? '') || 0) - (Date.parse(a.finishedAt ?? a.createdAt ?? '') || 0),

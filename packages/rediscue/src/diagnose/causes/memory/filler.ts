@@ -33,7 +33,7 @@ const minWindowMs = 2000;
 const minGrowthBytes = 128 * 1024;
 
 export interface Growth {
-  /** Of the window. */
+  /** The bytes in the window. */
   bytes: number;
   fullInSeconds: number;
   /** A sentence after a space. */

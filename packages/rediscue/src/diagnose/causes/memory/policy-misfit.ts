@@ -35,7 +35,7 @@ function evictionText(at: EndpointView): string {
 }
 
 function stopEvicting(at: EndpointView): Action[] {
-  // Without INFO, nobody knows how full it is.
+  // Without INFO, the memory in use is unknown.
   if (at.infoNumber('used_memory') === undefined)
     return [fix('Move caches to a server of their own. Then set `noeviction`, if the memory is far from full')];
   const title = isAbove(at.infoNumber('evicted_keys'), 0)

@@ -144,7 +144,7 @@ export default defineCause({
           fix('See its command', run(engine(at), 'inspect', '--format', '{{json .Config.Cmd}}', shut.name)),
         ],
       };
-    // What was refused is another machine, or a part of this one where the server is not meant to be.
+    // The refused address is another machine, or an address of this one where the server isn't meant to be.
     if (failure !== 'refused' || misledByHostsFile(at, hostOf(at)) !== undefined) return null;
     const attempts = at.get('connect')?.attempts ?? [];
     const tried = attempts.filter((attempt) => !isOwnMachine(attempt.address));

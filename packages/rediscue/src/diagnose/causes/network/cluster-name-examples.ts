@@ -85,7 +85,7 @@ export const lostInCluster: FileExample[] = [
   },
 ];
 
-/** Names that exist there, or that nobody can judge. */
+/** Names that exist there, or that can't be judged. */
 export const foundInCluster: FileExample[] = [
   {
     name: 'Kubernetes: nginx in the image gets the full name',

@@ -17,7 +17,7 @@ function declaredLimit(at: EndpointView): number | undefined {
   return Number.isNaN(limit) ? undefined : limit;
 }
 
-/** Connections by the address of the client. The kernel knows them: the server lets nobody in who could ask. */
+/** Counts connections by client address. It asks the kernel, because the server accepts no connection. */
 const countClients = (port: number): Step =>
   through(
     { do: 'run', argv: ['ss', '-Htn', 'state', 'established', `sport = :${port}`] },

@@ -54,7 +54,7 @@ const cluster = (network: string): Record<string, string> => ({
     '  data = {\n    REDIS_HOST = google_redis_instance.cache.host\n  }\n}\n',
 });
 
-/** An application and its Redis in a namespace that lets nobody in but by this rule. */
+/** An application and its Redis in a namespace that admits traffic only by this rule. */
 const closed = (from: string): Record<string, string> => {
   const pod = (name: string, container: string) =>
     `apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: ${name}\nspec:\n  template:\n    metadata:\n` +

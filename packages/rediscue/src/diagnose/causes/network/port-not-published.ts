@@ -288,7 +288,7 @@ export default defineCause({
 });
 
 /**
- * The one server of compose that can be meant and is seen by nobody on the host. Null: something else may answer there.
+ * The only compose server that can be meant, and that the host can't reach. Null if something else may answer there.
  */
 /** A guide of the project has this server started by itself, for an application on the host. */
 const isStartedApart = ({ name }: ProgramView, project: ProjectView): boolean =>

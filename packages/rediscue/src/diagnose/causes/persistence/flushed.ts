@@ -12,11 +12,11 @@ type LoggedFlush = NonNullable<NonNullable<DataFact['appendOnly']>['flushed']>;
 
 /** A log without data begins with the choice of a database. */
 const emptyBytes = 64;
-/** Who deletes everything so often between two rewrites does it on purpose, as tests do. */
+/** This many flushes between two rewrites are deliberate, as in tests. */
 const routineCount = 3;
-/** After so long without a write, nobody misses the data. */
+/** After this long without a write, the data isn't missed. */
 const recentMs = dayMs;
-/** What was written since is less than this part of what was deleted. */
+/** The data written since is less than this share of the deleted data. */
 const refilled = 1 / 4;
 
 const folder = '/var/lib/redis/appendonlydir';

@@ -69,7 +69,7 @@ const keepJobs = (queue: Queue): string =>
 
 function noWorker(queue: Queue, all: Queues): QueueMessage | null {
   const { workers, growthPerSecond: growth, outPerSecond: out, workersListenTo: others, group } = queue;
-  // It takes two readings to see that nobody takes jobs.
+  // It takes two readings to see that no worker takes jobs.
   if (workers !== 0 || !hasWaiting(queue) || (growth ?? out) === null || (growth ?? 0) < 0 || out) return null;
   const isGrowing = grows(growth, all);
   const start =

@@ -145,7 +145,7 @@ export default defineCause({
   },
 });
 
-/** As a clause, with the replica's own words first. */
+/** The reason as a clause, with the replica's own words first. */
 function reason(at: EndpointView, primary: EndpointView | undefined): string {
   const event = lastEvent(
     at,

@@ -202,7 +202,7 @@ function isOver(at: EndpointView, copies: readonly LogEvent[]): boolean {
   return ages.length > 0 && (ages.at(-1) ?? 0) > Math.max(quietSeconds, 3 * Math.max(0, ...pauses));
 }
 
-/** As large as the remedy makes them: the reason of the former copies is gone. */
+/** The buffers are as large as the fix makes them, so the reason for the earlier full syncs is gone. */
 function hasRoom(at: EndpointView): boolean {
   const hard = /(?:replica|slave) (\d+)/.exec(at.config('client-output-buffer-limit') ?? '')?.[1];
   const backlog = at.infoNumber('repl_backlog_size');

@@ -20,7 +20,7 @@ export default defineCause({
   detect: (at) => {
     const acl = at.get('acl');
     if (acl?.log.state !== 'ok' || at.get('auth')?.outcome === 'rejected') return null;
-    // Those have a code of their own.
+    // Failed logins of replicas have a code of their own.
     const replicas = at.target.endpoints.filter((other) => {
       const source = sourceOf(other);
       return other.info('master_link_status') === 'down' && source !== undefined && standsAt(at, source);

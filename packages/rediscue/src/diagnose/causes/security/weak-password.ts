@@ -61,7 +61,7 @@ export default defineCause({
     const given = passwordOf(server);
     if (!given?.secret || given.secret.variable !== null || isForTrial(server) || !isOwn(project, server)) return null;
     const { weak, placeholder } = given.secret;
-    // A placeholder that nobody sends may be a template's still.
+    // A placeholder that no client sends may still belong to a template.
     const isSent = declaredConnections(project).some(
       ({ server: other, link }) => other?.subject === server.subject && link?.password === 'same',
     );

@@ -32,7 +32,7 @@ export default defineCause({
     const { at, primary } = first;
     const gone = primary.sentinelList.filter(isFlaggedDown);
     const uptime = at.infoNumber('uptime_in_seconds');
-    // All that are declared know each other: there is nobody left to be found.
+    // All declared Sentinels know each other, so there are no more to find.
     const isComplete =
       target.entries.length > 1 &&
       watchers.every(

@@ -31,7 +31,7 @@ function byServer(at: EndpointView): Failover[] {
   return turns.slice(1).map((event) => ({ atMs: timeOf(event), wasAlive: true }));
 }
 
-/** Those of the last minutes, from the log that shows most of them. */
+/** The failovers of the last minutes, from the log that shows most of them. */
 function recentFailovers(target: TargetView): FailoverHistory | null {
   const name = target.declared?.primaryName;
   const sentinels = target.endpoints.filter((at) => roleOf(at) === 'sentinel' && at.get('log') !== undefined);

@@ -15,7 +15,7 @@ interface Service {
   host?: string;
   /** In signatures. */
   signs?: string;
-  /** Of the API that answers in XML. */
+  /** The version of an API that answers in XML. */
   version?: string;
   /** Before the names of operations of the API that answers in JSON. */
   target?: string;
@@ -33,7 +33,7 @@ const services = {
   iam: { version: '2010-05-08' },
 } as const satisfies Record<string, Service>;
 
-/** Where the accounts of each part of AWS are managed, for all its regions. */
+/** The IAM endpoint of each AWS partition, which serves all its regions. */
 const accounts: Readonly<Record<string, { region: string; host: string }>> = {
   aws: { region: 'us-east-1', host: 'iam.amazonaws.com' },
   'aws-cn': { region: 'cn-north-1', host: 'iam.cn-north-1.amazonaws.com.cn' },
@@ -74,7 +74,7 @@ export class Client {
     return region === this.region ? this : new Client(region, this.#login, this.#environment, this.#signal);
   }
 
-  /** An operation that takes and gives JSON. `changes`: it is not sent again when nobody knows whether it arrived. */
+  /** An operation that takes and gives JSON. With `changes`, it isn't retried if it may have arrived. */
   json(name: ServiceName, operation: string, input: Json, { changes = false } = {}): Promise<Json> {
     const { target }: Service = services[name];
     const headers = { 'content-type': 'application/x-amz-json-1.1', 'x-amz-target': `${target}.${operation}` };

@@ -57,7 +57,7 @@ export async function readEcs(
   );
   const active = described.flat().filter((service) => text(service, 'status') !== 'INACTIVE');
   const definitions = new Map<string, Promise<Json | null>>();
-  /** A family stands for its newest revision. */
+  /** A family means its newest revision. */
   const definition = (name: string) => {
     const known = definitions.get(name);
     if (known !== undefined) return known;

@@ -18,11 +18,11 @@ function errorIn(answer: unknown): { code: string; message: string } {
 export const isBusy = (answer: unknown): boolean =>
   /^(Throttl|TooManyRequests|RequestLimitExceeded|SlowDown|PriorRequestNotComplete)/.test(errorIn(answer).code);
 
-/** What a failed call means. */
+/** A failed call, classified. */
 export interface Fault {
   is: 'login' | 'denied' | 'not-found' | 'other';
   code: string;
-  /** As the provider says it. */
+  /** The provider's own message. */
   message: string;
   /** A clause for people. */
   why: string;

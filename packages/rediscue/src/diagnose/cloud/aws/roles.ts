@@ -19,7 +19,7 @@ export async function checkRoles(
     const isSecret = isOfSecretsManager(from);
     const resource = isSecret ? from.split(':').slice(0, 7).join(':') : parameterArn(from, role, inquiry.client.region);
     const permission = isSecret ? 'secretsmanager:GetSecretValue' : 'ssm:GetParameters';
-    // Of another account: its own policy has a say.
+    // A resource of another account also depends on its own policy.
     if (resource.split(':')[4] !== role.split(':')[4]) return;
     const simulated = await inquiry.try(`whether ${role.split('/').at(-1)} may read ${name}`, () =>
       inquiry.client.query('iam', 'SimulatePrincipalPolicy', {
@@ -63,7 +63,7 @@ const parameterArn = (from: string, role: string, region: string): string => {
     : `arn:${partition}:ssm:${region}:${account}:parameter/${from.replace(/^\//, '')}`;
 };
 
-/** True also where nobody knows. */
+/** Also true if it is unknown. */
 async function hasOwnPolicy(inquiry: Inquiry, id: string): Promise<boolean> {
   const ask = () => inquiry.client.json('secrets_manager', 'GetResourcePolicy', { SecretId: id });
   const answer = await inquiry.try(`the policy of the secret ${id.split(':')[6]}`, ask);

@@ -10,7 +10,7 @@ export interface Runner {
   name: string;
   kind: 'ecs' | 'lambda';
   service: Part<'services'> | null;
-  /** Of all its task definitions that count. */
+  /** The variables of all its relevant task definitions. */
   variables: readonly Variable[];
   /** Secrets of its variables as they are referred to, by their names. */
   references: ReadonlyMap<string, string>;
@@ -19,7 +19,7 @@ export interface Runner {
   answers: { command: string; says: Json; definition?: string | null }[];
   /** Task definitions that it is set to run, or still runs. */
   runs: readonly string[];
-  /** Of ECS. */
+  /** Only for ECS. */
   cluster: string | null;
   /** It doesn't run as it should. */
   isStuck: boolean;

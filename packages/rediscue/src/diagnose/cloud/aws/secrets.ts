@@ -71,7 +71,7 @@ async function readSecret(inquiry: Inquiry, reference: Reference): Promise<strin
   return text(value, 'SecretString');
 }
 
-/** As its variables name it. */
+/** Gives a secret the name that its variables use. */
 const named = (value: Json, name: string): Json => ({ ...value, Name: name });
 
 async function readParameter(inquiry: Inquiry, reference: Reference): Promise<string | null> {

@@ -45,6 +45,6 @@ export async function signedLogin(
   return `${cache}/?${pairs.join('&')}`;
 }
 
-/** As signatures escape it: also `!'()*`. */
+/** Escapes a text as signatures do, including `!'()*`. */
 const escaped = (text: string): string =>
   encodeURIComponent(text).replace(/[!'()*]/g, (sign) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`);

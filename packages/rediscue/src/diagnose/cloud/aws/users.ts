@@ -13,7 +13,7 @@ export interface User {
   runner: Runner;
   references: Reference[];
   secrets: ReadSecret[];
-  /** Of the Redis. Empty: nobody knows. */
+  /** The hosts of the Redis. Empty if they are unknown. */
   hosts: ReadonlySet<string>;
 }
 
@@ -27,8 +27,8 @@ interface App {
 }
 
 /**
- * The services that run this app. They lead to its Redis; or nobody knows where they lead, and only their names or
- * their number say it. Secrets of others are not read.
+ * The services that run this app: those that lead to its Redis or, if that is unknown, those chosen by their names or
+ * their number. Secrets of other services aren't read.
  */
 export async function usersOf(
   inquiry: Inquiry,

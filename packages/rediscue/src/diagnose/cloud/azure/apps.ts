@@ -39,7 +39,7 @@ export const redisVariablesOf = (app: Json, hosts: readonly string[]): Variable[
 export async function appsOf(
   { resources, root }: Place,
   { hosts: own, folder, scope: { group } }: CloudContext,
-  /** Of all instances. */
+  /** The hosts of all instances. */
   known: readonly string[],
   listener: Listener,
 ): Promise<Json[]> {

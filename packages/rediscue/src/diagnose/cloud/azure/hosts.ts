@@ -19,7 +19,7 @@ export function mentions(text: string, host: string): boolean {
   return false;
 }
 
-/** Names that mean the same server everywhere: `redis` and `localhost` are somebody else's for another app. */
+/** Names that mean the same server everywhere. For another app, `redis` and `localhost` are other servers. */
 export const publicHosts = (hosts: readonly string[]): string[] =>
   hosts
     .map((host) => host.toLowerCase().replace('.privatelink.', '.'))

@@ -84,7 +84,7 @@ export const codeOf = (error: unknown): string | null =>
 
 /** Why something is not known, as a clause that says what to do. */
 export function whyOf(error: unknown): string {
-  // An answer in a form that nobody expected ends one question, and not the diagnosis.
+  // An answer in an unexpected form fails one question, and not the diagnosis.
   if (!(error instanceof CallFailed)) return `its answer can't be read: ${error instanceof Error ? error.message : ''}`;
   const action = /action '([^']+)'/.exec(text(error.answer, 'error', 'message') ?? '')?.[1];
   return error.status === 403

@@ -32,7 +32,7 @@ export async function sitesOf(
 /** Tells of an app and the secrets of its Redis settings. Returns what these are set to. */
 export async function reportSite(
   site: Json,
-  /** Of all instances. */
+  /** The hosts of all instances. */
   known: readonly string[],
   place: Place,
   context: CloudContext,

@@ -21,7 +21,7 @@ function stateOf(status: string | null): Part<'instances'>['state'] {
   return /^(modifying|rebooting|updating)/i.test(status) ? 'changing' : 'unknown';
 }
 
-/** What caches of all kinds say alike. */
+/** The fields that all kinds of caches share. */
 const cacheOf = (document: Json, status: string | null) => ({
   ...own(text(document, 'ARN')),
   status,
@@ -215,7 +215,7 @@ function ecsService(document: Json, into: Keeper): boolean {
         : [{ name: revision, percent: Math.round(((number(each, 'runningCount') ?? 0) / whole) * 100) }];
     }),
   });
-  // Events tell of the past too: those of before the newest deployment are over.
+  // Events include old ones. Those from before the newest deployment are over.
   const since = text(primary, 'createdAt') ?? '';
   const events = list(document, 'events').toSorted(byNewest);
   const current = state === 'COMPLETED' ? [] : events.filter((each) => (text(each, 'createdAt') ?? since) >= since);

@@ -104,7 +104,7 @@ const serverOfDotNet = (value: string): string | null => ofDotNet.exec(value.tri
 
 const ofPassword = /(PASS|PASSWD|PASSWORD|ACCESS_?KEY|PRIMARY_?KEY|REDIS_?KEY|AUTH|AUTH_?TOKEN|SECRET)$/i;
 
-/** What a variable says of its connection, without the password itself. */
+/** The connection settings in a variable, without the password itself. */
 function connectionOf(name: string, value: string | null): { tls: boolean | null; hasPassword: boolean } {
   const text = value?.trim() ?? '';
   const scheme = /^(?:redis|valkey)(s?):\/\//i.exec(text);

@@ -163,7 +163,7 @@ function knative(document: Json, into: Keeper): boolean {
   const interfaces = interfacesIn(text(annotations, 'run.googleapis.com/network-interfaces'));
   const condition = list(status, 'conditions').find((each) => text(each, 'type') === 'Ready');
   const identity = text(template, 'spec', 'serviceAccountName');
-  // What is observed is older than what was asked for while the platform is at it.
+  // While the platform applies a change, the observed generation is older than the requested one.
   const isBehind = (number(status, 'observedGeneration') ?? 0) < (number(document, 'metadata', 'generation') ?? 0);
   into.keep('services', {
     provider: 'google',

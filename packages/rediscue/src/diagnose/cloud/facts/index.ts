@@ -1,5 +1,4 @@
-// What is needed to read the providers' documents: their shapes, and zod for the own schema. Loaded only where some are
-// given: see decision 5.
+// Reads the providers' documents, and our own schema with zod. Loaded only if documents are given: see decision 5.
 import { isObject } from '../../../common/json.ts';
 import type { CloudFact } from '../../../facts/index.ts';
 import { aws } from './aws.ts';
@@ -19,7 +18,7 @@ export { CloudFacts } from './schema.ts';
 const maxDepth = 6;
 
 interface Source {
-  /** As reports name it. */
+  /** Its name in reports. */
   file: string;
   text: string;
 }
@@ -38,8 +37,7 @@ export interface Answer {
 }
 
 /**
- * What all these files and answers say together, without secrets. Throws what `toError` makes of a NotUnderstood in a
- * file.
+ * Merges these files and answers, without secrets. For a file that isn't understood, it throws the result of `toError`.
  */
 export function readCloudFacts(
   sources: readonly Source[],

@@ -19,15 +19,15 @@ const denied = anyPattern(
   /\bAuthorizationFailed\b|\bForbidden(?:By\w+)?\b|\bdoes not have authorization\b/i,
   /\bdoes not have (?:secrets )?get permission\b|Access to KMS is not allowed/i,
 );
-/** An account that nobody may use, or that is not logged in, says nothing about what was asked for. */
+/** An account that is disabled, or isn't logged in, says nothing about the requested resource. */
 export const isOfLogin = anyPattern(
   /\b(UNAUTHENTICATED|ExpiredToken|InvalidClientTokenId|gcloud auth login|az login)\b/i,
   /\b(credentials were not found|could not find default credentials|Unable to locate credentials)\b/i,
 );
 
 /**
- * What a client says instead of a document: `ERROR: (gcloud.redis.instances.describe) NOT_FOUND: …`. False where it is
- * no refusal.
+ * Reads the error that a client prints instead of a document: `ERROR: (gcloud.redis.instances.describe) NOT_FOUND: …`.
+ * False if it isn't a refusal.
  */
 export function refusedText(said: string, into: Keeper): boolean {
   const message = said.slice(0, 8000);
@@ -39,7 +39,7 @@ export function refusedText(said: string, into: Keeper): boolean {
 
 /** A version that is switched off is refused as a failed precondition. */
 const switchedOff = /\bis (?:in )?(?:a )?(?:state )?(?:DISABLED|DESTROYED)\b|\b(?:DISABLED|DESTROYED) state\b/i;
-/** Where the service itself was never switched on, nothing can be there. */
+/** If the service itself was never enabled, it has no resources. */
 const neverEnabled = /SERVICE_DISABLED|API has not been used in project|API \[[\w.]+\] not enabled/i;
 
 function kindOf(message: string): 'not-found' | 'denied' | null {
@@ -60,7 +60,7 @@ interface RefusedCall {
   identity?: string | null;
 }
 
-/** What a platform says of why a service does not start: its own identity was refused, or a secret is missing. */
+/** Reads a platform's reason why a service doesn't start: its own identity was refused, or a secret is missing. */
 export function refusedIn(message: string, about: RefusedCall, into: Keeper): void {
   const is = kindOf(message);
   const isSecret = /secret|ssm|parameter|key ?vault/i.test(message);

@@ -51,8 +51,8 @@ export const servicesWithRedis = (documents: readonly Json[], managed: ReadonlyS
   });
 
 /**
- * Those that belong to the app: a project may hold the services of many. Null: nothing shows which they are, because
- * they use several Redis.
+ * The app's services, because a project may hold those of many apps. Null if they use several Redis, and nothing shows
+ * which are the app's.
  */
 export function servicesOfApp(
   services: Service[],

@@ -12,9 +12,9 @@ export interface Login {
   /** Null: neither gcloud nor the environment names one. */
   project: string | null;
   account: string | null;
-  /** Where gcloud finds each API, if not at its usual address. */
+  /** The address of each API that gcloud uses instead of the usual one. */
   endpoints: Readonly<Record<string, string>>;
-  /** Who pays for calls of an application default login. */
+  /** The project that pays for calls with application default credentials. */
   quotaProject: string | null;
 }
 

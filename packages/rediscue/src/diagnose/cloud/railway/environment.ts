@@ -19,9 +19,9 @@ export interface Service {
   image: string | null;
   repo: string | null;
   latest: Deployment | null;
-  /** Those that run. */
+  /** The running deployments. */
   active: readonly Deployment[];
-  /** Where its volumes are mounted. */
+  /** The mount paths of its volumes. */
   volumes: readonly string[];
 }
 

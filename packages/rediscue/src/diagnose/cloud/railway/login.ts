@@ -7,7 +7,7 @@ import { readClientJson } from '../client-program.ts';
 import { number, text } from '../facts/json.ts';
 import type { CloudContext } from '../provider.ts';
 
-/** What `railway link` has chosen for a folder. All are ids. */
+/** The IDs that `railway link` has chosen for a folder. */
 interface LinkedProject {
   project: string;
   environment: string | null;
@@ -16,7 +16,7 @@ interface LinkedProject {
 export interface Login {
   api: string;
   headers: Readonly<Record<string, string>>;
-  /** What a person does when Railway refuses it. */
+  /** The advice for when Railway refuses it. */
   renew: string;
   /** The token belongs to one environment, which Railway names. */
   isOfEnvironment: boolean;

@@ -17,7 +17,7 @@ const referencesIn = (written: string): Reference[] =>
 
 export interface ServiceVariables {
   service: Service;
-  /** As they were written, by the id of a service. Those of other services may not be known. */
+  /** The values as written, by the ID of a service. Those of other services may be unknown. */
   values: ReadonlyMap<string, Values>;
   environment: Environment;
 }
@@ -75,7 +75,7 @@ function stateOf(service: string, variable: string, environment: Environment): R
   return isSystem || variableOf(environment, found, variable) ? 'there' : 'no-variable';
 }
 
-/** When a value last changed: the variable itself, or one that it refers to. As an ISO time; null: nobody says it. */
+/** When a value last changed: the variable itself, or one that it refers to. It is an ISO time, or null if unknown. */
 export function changedAt(name: string, at: ServiceVariables, depth = 0): string | null {
   const { service, values, environment } = at;
   const own = variableOf(environment, service.id, name)?.updatedAt ?? null;

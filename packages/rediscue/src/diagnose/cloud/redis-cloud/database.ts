@@ -6,7 +6,7 @@ import type { GivenFacts } from '../facts/schema.ts';
 
 type Instance = NonNullable<GivenFacts['instances']>[number];
 
-/** Of a database: github.com/RedisLabs/rediscloud-go-api, service/databases/model.go. */
+/** The states of a database: github.com/RedisLabs/rediscloud-go-api, service/databases/model.go. */
 function stateOf(status: string | null): Instance['state'] {
   if (status === 'active') return 'ready';
   if (status === 'error') return 'failed';
@@ -65,7 +65,7 @@ function endpointsOf(database: Json, isClosed: boolean): NonNullable<Instance['e
 
 const mebibyte = 1024 ** 2;
 
-/** What is used counts replicas, as the limit of the memory does. */
+/** The memory in use includes replicas, as the limit does. */
 function memoryOf(database: Json): NonNullable<Instance['limits']> {
   const used = number(database, 'memoryUsedInMb');
   const copies = flag(database, 'replication') === true ? 2 : 1;

@@ -22,7 +22,7 @@ interface Subscription {
   document: Json;
 }
 
-/** As the provider of Terraform has it. Both keys are needed. */
+/** The same names as in Terraform's provider. Both keys are needed. */
 const names = { access: 'REDISCLOUD_ACCESS_KEY', secret: 'REDISCLOUD_SECRET_KEY' } as const;
 
 /** The headers of a login; otherwise a clause that says what to do. */

@@ -12,8 +12,8 @@ export interface Login {
 }
 
 /**
- * As the client `upstash` finds it: the environment, a `.env` in the folder, and the file of `upstash login`. An email
- * without its key is not completed from another of these. Otherwise a clause that says what to do.
+ * Finds credentials as the client `upstash` does: in the environment, a `.env` in the folder, and the file of `upstash
+ * login`. Email and key must come from the same place. Without any, it returns a clause that says what to do.
  */
 export async function loginOf({
   environment,

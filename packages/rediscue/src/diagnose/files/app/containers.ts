@@ -9,8 +9,8 @@ interface PublishedAddress {
 }
 
 /**
- * Where this machine reaches what a container calls `host:port`; `same` for what everybody calls so, null for what is
- * not published.
+ * The address on this machine for a container's `host:port`: `same` if it is valid here too, null if the port isn't
+ * published.
  */
 function publishedAt(
   host: string,
@@ -32,10 +32,7 @@ function publishedAt(
   return { host: address, port: own.outside };
 }
 
-/**
- * What files that start an application tell it of itself: its URLs as this machine reaches them. Paths inside a
- * container mean nothing here.
- */
+/** The app's URLs from the files that start it, as this machine reaches them. Paths inside a container are left out. */
 export function programLayers(applications: readonly Program[], all: readonly Program[]): SettingsLayer[] {
   return applications
     .filter(

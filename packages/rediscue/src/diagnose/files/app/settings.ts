@@ -6,7 +6,7 @@ import type { FilePlace } from '../../../facts/index.ts';
 import type { ProjectOrigin } from '../../../redis/target/compose-origin.ts';
 
 export interface AppUrl extends Pick<AppLook, 'name' | 'place' | 'from' | 'role'> {
-  /** As declared: may hold a login. Lives in memory only. */
+  /** The URL as declared. It may hold credentials, so it stays in memory. */
   url: string;
 }
 
@@ -17,7 +17,7 @@ export interface Neighbour {
   host: string;
   port: number;
   user: string;
-  /** Where it is reached from here when its name only means something among containers. */
+  /** The address to connect to from here, if the URL's host only resolves among containers. */
   via?: { host: string; port: number };
 }
 
@@ -30,13 +30,13 @@ export interface AppService {
   image?: string | null;
 }
 
-/** What is to be looked at of the application itself. Holds secrets: lives in memory only. */
+/** The settings for checking the application itself. They hold secrets, so they stay in memory. */
 export interface AppSettings {
   urls: AppUrl[];
   neighbours: Neighbour[];
   /** The log that was asked for, as read, or the name of a file to read. */
   log: { file: string; read: LogTail | null; from?: AppLogFact['from'] } | null;
-  /** Where no log is given, the one of these that says most counts. */
+  /** If no log is given, the most informative of these is used. */
   podLogs?: FoundLog[];
   /** Services of compose that use a Redis: where no log is given, that of their containers counts. */
   services: AppService[];
@@ -131,7 +131,7 @@ function isPush(text: string): boolean {
   return heartbeatHosts.test(hostname) || /\/(api\/push|ping|heartbeat)\/[\w-]{8,}/i.test(pathname);
 }
 
-/** Where the application's other ports are; null behind a public name, which leads to something before it. */
+/** The host of the application's other ports. Null for a public name, which leads to a proxy in front of it. */
 function ownHost([first]: readonly AppUrl[]): string | null {
   if (first === undefined) return '127.0.0.1';
   const { hostname } = new URL(first.url);

@@ -13,7 +13,7 @@ const readWithDefault = String.raw`\((?:or\s+\()?(?:${variableRead})\)(?:\s+"([^
 /** `:host "cache"`, `:port 6379`, `:uri (System/getenv "REDIS_URL")`, `:uri (or (env :redis-url) "redis://h")`. */
 const entry = new RegExp(String.raw`:([\w-]+)\s+(?:"([^"\n]*)"|(\d+)|${readWithDefault}|\S)`, 'g');
 
-/** Where Clojure code tells Carmine its Redis. */
+/** Reads the Redis settings that Clojure code gives to Carmine. */
 export const clojureReader: Reader = {
   id: 'clojure',
   detect: (path) => /\.cljc?$/.test(path) && isOwnSource(path) && !/_test\.cljc?$/.test(path),

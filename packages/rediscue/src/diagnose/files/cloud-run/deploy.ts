@@ -12,7 +12,7 @@ export interface CallWord {
 /** A command with its arguments. */
 export interface Call {
   words: CallWord[];
-  /** What is known of the variables in its words. */
+  /** The known values of variables in the command. */
   known: ReadonlyMap<string, string>;
 }
 

@@ -3,7 +3,7 @@ import { type ClientPart, orElse, textValue, type Value, variablesIn } from '../
 import { withAddress } from './client-uses.ts';
 import { type Call, type Node, placeOf, type Source } from './syntax/tree.ts';
 
-/** What a client is given that may be one of several ways to connect. */
+/** One of several ways in which a client may be set up to connect. */
 interface ConnectionForm {
   library: ClientLibrary;
   parts: ClientPart[];

@@ -124,13 +124,13 @@ const isUri = (node: Node): boolean => node.kind === 'call' && /^URI(?:\.create)
 
 function isAddress(value: Value): boolean {
   if (value.kind === 'text') return value.text.includes('://') || /^[^:/]+:\d+$/.test(value.text);
-  // What counts without a variable shows what it holds, whatever its name is.
+  // A fixed value shows its kind, whatever its name is.
   if (value.kind === 'joined' || fixedText(value)?.includes('://')) return true;
   const [name] = variablesIn(value);
   return name !== undefined && meaningOf(name)?.setting === 'URL';
 }
 
-/** What is declared elsewhere shows its kind by its name alone. */
+/** A value that is declared elsewhere shows its kind only by its name. */
 const names: readonly [RegExp, Kind][] = [
   [/port$|timeout|database$|(?:^|_)db$|index$/i, 'number'],
   [/ssl$|tls$/i, 'switch'],

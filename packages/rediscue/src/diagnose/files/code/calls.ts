@@ -41,7 +41,7 @@ function formatted({ given, ...call }: Call, ask: Ask): Value {
   return joinedValue(parts, text.place);
 }
 
-/** What a call reads from the environment. `block`: what that gives where the variable is not set. */
+/** The variable that a call reads from the environment. `block` is the fallback if the variable isn't set. */
 function variableRead(call: Call, { key, otherwise, usual }: Reader, block: Shape | null, ask: Ask): Shape {
   const named = call.given[key];
   const name = named || usual === undefined ? ask.value(named?.value) : textValue(usual, placeOf(call));
@@ -52,7 +52,7 @@ function variableRead(call: Call, { key, otherwise, usual }: Reader, block: Shap
   return orElse(variableValue(read.name, name.place), given ? ask.value(given.value) : read.otherwise, 'unset');
 }
 
-/** What a call gives: a variable that it reads, a client, or what a function of the project returns. */
+/** The result of a call: a variable that it reads, a client, or the return value of a project's function. */
 export function called(ask: AskOfCalls, call: Call): Shape {
   const path = ask.origins.calledPath(call);
   const [first, second] = call.given;

@@ -4,9 +4,9 @@ import { isOwn } from './names-of.ts';
 import { laidOver, type Table } from './shape.ts';
 import type { Argument, Binding, Node, Scope, Source } from './syntax/tree.ts';
 
-/** What code does to the table that a name stands for, after it was made. */
+/** A change that code makes to a named table after creating it. */
 interface Change {
-  /** What leads to the part that is changed: `socket` of `options.socket.host = …`. */
+  /** The path to the changed part: `socket` in `options.socket.host = …`. */
   keys: readonly string[];
   given: readonly Argument[];
   scope: Scope;
@@ -71,7 +71,7 @@ function changesIn(source: Source): ReadonlyMap<Binding, readonly Change[]> {
   return found;
 }
 
-/** What gives its value to the name that a target begins with; `keys` gets what leads from there to the target. */
+/** The binding of the name that a target begins with. `keys` is filled with the path from there to the target. */
 function changedBy(target: Node, keys: string[]): Binding | undefined {
   let at = target;
   for (let steps = 0; steps < 8; steps += 1) {

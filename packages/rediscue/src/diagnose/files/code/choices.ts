@@ -4,7 +4,7 @@ import type { Ask } from './language.ts';
 import { asValue, isValue, laidOver, oneOf, type Shape } from './shape.ts';
 import type { Node } from './syntax/tree.ts';
 
-/** What one of several names gets of a value: `broker, cache = …`; a value that is none of several is the first's. */
+/** The part of a value that one of several names gets: `broker, cache = …`. A single value goes to the first name. */
 export function partAt(shape: Shape, index: number | null): Shape[] {
   if (index !== null && shape.kind === 'address')
     return [{ kind: 'part', of: shape.of, setting: index === 0 ? 'HOST' : 'PORT' }];
@@ -58,7 +58,7 @@ export function eitherOf(ask: Ask, { test, met, unmet }: Extract<Node, { kind: '
   if (shape.kind !== 'table' || !test || !shapes.some(isEmpty)) return shape;
   const [first = none, second = none] = shapes;
   const isGivenIfMet = first.kind === 'table' && isEmpty(second) && !(isEmpty(first) && second.kind === 'table');
-  // A switch stands for its settings only if they are given where it is on: not in `disabled ? {} : { tls }`.
+  // A switch only counts if its settings are given when it is on: not in `disabled ? {} : { tls }`.
   return { ...shape, isOpen: true, test: isGivenIfMet === asksIfOff(ask, test) ? unknown : ask.value(test) };
 }
 
@@ -66,7 +66,7 @@ export function eitherOf(ask: Ask, { test, met, unmet }: Extract<Node, { kind: '
 const asksIfOff = (ask: Ask, test: Node): boolean =>
   test.kind === 'compared' && test.sign.startsWith('=') && no.test(fixedText(ask.value(test.right)) ?? '');
 
-/** What a function gives that returns one of several. */
+/** The result of a function that has several return values. */
 export function returned(shapes: readonly Shape[]): Shape {
   const [only] = shapes;
   if (only && shapes.length === 1) return only;

@@ -17,7 +17,7 @@ import { fixedText } from '../settings/value.ts';
 
 const addresses = new Set<string>(['URL', 'HOST', 'SENTINELS', 'CLUSTER_NODES']);
 
-/** What a client of a library connects to. `holder`: the name of what holds it. */
+/** The connection settings of a library's client. `holder` is the name that the client is assigned to. */
 export function usesOfFound(client: {
   library: Pick<ClientLibrary, 'use' | 'alone' | 'sendsEmpty'> & { id: string | null };
   parts: readonly ClientPart[];
@@ -44,13 +44,13 @@ export function usesOfFound(client: {
   return found.map((each) => ({ ...each, ...seen }));
 }
 
-/** Where the password is an empty text as long as no variable sets another one. */
+/** The place of a password that is empty unless a variable sets it. */
 function emptyPasswordIn(parts: readonly ClientPart[]): FilePlace | null {
   const value = parts.find(({ setting }) => setting === 'PASSWORD')?.value;
   return value && 'place' in value && fixedText(value) === '' ? value.place : null;
 }
 
-/** What a client isn't given of a URL that code takes apart for it. */
+/** The parts of a URL that are lost when code takes it apart for a client. */
 function lostIn(parts: readonly ClientPart[]): Use['lost'] | null {
   const taken = parts.flatMap((part) => part.taken ?? []);
   const place = taken.findLast((part) => part.place)?.place;
@@ -153,7 +153,7 @@ function useOfParts(parts: readonly ClientPart[]): string | null {
   return null;
 }
 
-/** What is set again may have either value; nodes are added one by one. */
+/** A setting that is set twice may have either value. Nodes are added one by one. */
 export function setParts(parts: ClientPart[], given: readonly ClientPart[]): void {
   for (const part of given) {
     const isAdded = part.setting === 'SENTINELS' || part.setting === 'CLUSTER_NODES';

@@ -58,7 +58,7 @@ export class ClientReader {
   readonly #names: Libraries;
   /** Names of all fields and setters. */
   readonly #setters: ReadonlySet<string>;
-  /** What is found in the source that is read. */
+  /** The clients in the source that is being read. */
   #clients = new Map<Node, FoundClient>();
   #inner = new Set<Node>();
   /** Clients of which no file shows what they connect to. */
@@ -104,7 +104,7 @@ export class ClientReader {
     });
   }
 
-  /** A client that is made for a queue or a store is that one's; what others may use as well stays one of its own. */
+  /** A client created for a queue or a store belongs to it. A client that others may also use stays separate. */
   #handOver(): void {
     for (const [user, { library, given, parts }] of this.#clients)
       for (const node of exclusive.has(library.use ?? '') && parts.length > 0 ? (given ?? []) : [])
@@ -148,7 +148,7 @@ export class ClientReader {
     return client;
   }
 
-  /** What arguments say; with settings by name, in tables or beside the others. */
+  /** The settings in a call's arguments, including named ones, in tables or among the other arguments. */
   #givenTo(
     given: readonly Argument[],
     takes: Takes,
@@ -158,7 +158,7 @@ export class ClientReader {
     const { options, marked } = of.library;
     if (marked && !isMarked(given, marked)) return { parts: [], isOpen: true };
     const words = takes.split(' ');
-    // Whatever it is given may hold an address, except for empty settings that are made there.
+    // Any argument may hold an address, except empty settings that are created in place.
     const isEmpty = (value: Node) =>
       value.kind === 'call' && value.given.length === 0 && this.#nameIn(value)?.library.id === of.library.id;
     const isGiven =
@@ -277,10 +277,10 @@ export class ClientReader {
     for (const { target, value, scope } of source.stores) {
       const client = target.kind === 'member' ? this.#behind(target.of, scope, known) : null;
       const takes = client && target.kind === 'member' ? fieldOf(client.fields, target.name) : undefined;
-      // What switches TLS on may be behind a condition.
+      // The call that switches TLS on may be behind a condition.
       if (client && takes && takes !== 'tls') setParts(client.parts, partsOf(takes, [argument(value)], this.#own));
     }
-    // Of a chain the inner calls end first: in their order, each one's receiver is known.
+    // In a chain, inner calls end first. In that order, each call's receiver is already known.
     for (const call of source.calls.toSorted((a, b) => a.to - b.to)) {
       const { callee } = call;
       if (callee.kind !== 'member') continue;

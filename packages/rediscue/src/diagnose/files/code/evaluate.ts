@@ -65,7 +65,7 @@ export class Evaluator {
   #nested = 0;
   /** Something was asked for that depends on itself. */
   #isRing = false;
-  /** What was evaluated for the same question, as long as the parameters are the same. */
+  /** Results for the current question. They are valid while the parameters stay the same. */
   #known = new Map<Node, Shape>();
   readonly #turns = new Turns();
   /** Clients that came up. */
@@ -131,7 +131,7 @@ export class Evaluator {
         // `getenv('REDIS_TLS') == 'true'` is that switch; other comparisons are conditions.
         return compared(this, node);
       case 'each':
-        // What is known of this turn says nothing of the next one.
+        // A value from this iteration of a loop says nothing about the next one.
         this.#isRing ||= this.#turns.isActive;
         return this.#turns.itemOf(node, this.shape(node.of));
       case 'import':
@@ -207,7 +207,7 @@ export class Evaluator {
     return result;
   }
 
-  /** What a name was given. One of a whole file means the same for all who ask: it is evaluated once, by itself. */
+  /** The value of a name. A file-level name is the same for all callers, so it is evaluated once. */
   ofBindings(bindings: readonly Binding[]): Shape {
     const isShared = bindings[0]?.scope.kind === 'file';
     // Within something else, what is asked for there already counts as unknown.
@@ -257,7 +257,7 @@ export class Evaluator {
     return value;
   }
 
-  /** What the callers of a function give it, and its default where one gives none. */
+  /** The values that callers pass for a parameter, and its default if a caller passes none. */
   #parameter(scope: Scope, name: string, bindings: readonly Binding[]): Shape {
     const fallback = () => this.ofBindings(bindings);
     if (this.#isLocal || this.#calls >= maxCalls || scope.name === '' || this.#busy.has(scope)) return fallback();

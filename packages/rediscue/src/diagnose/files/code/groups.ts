@@ -20,7 +20,7 @@ const plain = anyPattern(
 const isGroup = (name: string): boolean =>
   /redis|valkey/i.test(name) && wordsOf(name).every((word) => plain.test(word) || usedFor(word) !== null);
 
-/** Of sections for several environments no file shows which counts. */
+/** Sections named after an environment. No file shows which of them is in use. */
 const section = /^(?:production|prod|development|dev|staging|stage|local|qa|uat|docker|preview)$/i;
 
 /** Names of the tables around a place, the inner first. */

@@ -10,7 +10,7 @@ import type { Argument } from './syntax/tree.ts';
 interface IgnoredOption {
   given: Argument;
   variables: string[];
-  /** What the library reads, as code writes it. */
+  /** The setting that the library does read, as it is written in code. */
   instead: string;
 }
 
@@ -19,7 +19,7 @@ type Settings = Readonly<Record<string, Takes>>;
 /** Tables and names within each other. */
 const maxDepth = 8;
 
-/** The first setting that a library doesn't read, in tables of settings as well, with the variables of all of them. */
+/** The first setting that a library ignores, also inside tables, with the variables of all ignored settings. */
 export function ignoredIn(
   given: readonly Argument[],
   library: ClientLibrary,

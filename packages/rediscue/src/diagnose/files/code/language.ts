@@ -6,7 +6,7 @@ import type { Shape } from './shape.ts';
 import type { Grammar } from './syntax/grammar.ts';
 import type { Binding, Call, Node, Table } from './syntax/tree.ts';
 
-/** Where a function that reads a variable is given its name, and what counts where it is not set. */
+/** For a function that reads a variable: which arguments are the name and the fallback. */
 export interface Reader {
   key: number;
   otherwise?: number;
@@ -19,9 +19,9 @@ export interface Language {
   grammar: Grammar;
   /** Functions that read the environment. */
   readers: Readonly<Record<string, Reader>>;
-  /** What a reader adds to what its call says: a prefix, and what counts where the variable is not set. */
+  /** A prefix and a fallback that a reader adds to the arguments of its call. */
   read?(call: Call, name: string, ask: Ask): { name: string; otherwise: Value };
-  /** What holds all variables: `process.env`, `ENV`. */
+  /** The object that holds all variables: `process.env`, `ENV`. */
   environment?: RegExp;
   /** Functions that give what they are given, in another form. */
   passing: RegExp;
@@ -34,19 +34,19 @@ export interface Language {
   /** Files import names from each other, and functions are known by their full names, whatever a file calls them. */
   importsNames?: true;
   imported: ImportResolver;
-  /** What an annotation, or the tag of a field, fills in; null for others. */
+  /** The value that an annotation or a field's tag fills in; null for other annotations. */
   annotated?(annotation: Node, ask: Ask): Shape | null;
-  /** What a declaration means beyond its value: a field of a class of settings. */
+  /** The extra meaning of a declaration, such as a field of a settings class. */
   declared?(binding: Binding, ask: Ask): Shape | null;
   /** Names of settings in tables that only this language's frameworks have, in lower case. */
   settings?: Readonly<Record<string, Takes>>;
-  /** What a package calls so, where that is known; the package's usual name. */
+  /** The meaning of a name that a package exports, if it is known; also of the package's usual name. */
   packaged?(from: string, name: string, at: Node): Shape | null;
   /** The setting that a table only describes: `{ env: 'REDIS_HOST', default: 'localhost' }`; null for others. */
   described?(node: Table, table: Extract<Shape, { kind: 'table' }>): Shape | null;
-  /** What a member of something means that cannot be followed. */
+  /** The meaning of a member of something that can't be followed. */
   opaque?(node: Extract<Node, { kind: 'member' }>): Shape | null;
-  /** What a name, or a path of them, means that no code declares. */
+  /** The meaning of a name or dotted path that no code declares. */
   named?(name: string, ask: Ask): Shape | null;
   /** Forms of settings that only this language has, by their words in the table of libraries. */
   forms?: Forms;
@@ -58,7 +58,7 @@ export interface Language {
   known?(call: Call, path: string, ask: Ask): Shape | null;
 }
 
-/** What a setting in a form of its own says of a connection. */
+/** Readers for settings that have a format of their own. */
 export type Forms = Readonly<Record<string, (shape: Shape) => ClientPart[]>>;
 
 /** Evaluates what is within. */
@@ -70,7 +70,7 @@ export interface Ask {
   value(node: Node | null | undefined): Value;
   ofBindings(bindings: readonly Binding[]): Shape;
   table(node: Pick<Table, 'entries' | 'from' | 'scope'>): Shape;
-  /** Of a function, what it returns. */
+  /** For a function, its return value. */
   handed(node: Node | null | undefined): Shape;
   /** Null where the same is being evaluated already: it depends on itself. */
   once<T>(subject: unknown, evaluate: () => T): T | null;

@@ -7,7 +7,7 @@ import { lastName, type Node, pathOf } from './syntax/tree.ts';
 export interface LibrarySymbol {
   library: ClientLibrary;
   name: string;
-  /** What a call of it is given. */
+  /** The arguments that it takes. */
   takes?: Takes | undefined;
 }
 

@@ -7,11 +7,11 @@ import { argumentFor, isOwn } from './names-of.ts';
 import type { Shape } from './shape.ts';
 import { lastName, type Node, pathOf, type Scope } from './syntax/tree.ts';
 
-/** What code calls the whole of its settings, and calls that read them from a file. */
+/** Usual names for the whole settings object, and for calls that read it from a file. */
 const whole = /^_?(?:\w*(?:conf|config|configuration|settings|cfg)|viper|props|properties)$/i;
 const loader = /(?:load|parse|read|decode|config|settings|dynaconf)\w*$/i;
 const getter = /^(?:get\w*|fetch|dig|string|int|str|require|value|read)$/i;
-/** What many things have says nothing without the name of a table around it. */
+/** These common keys only mean something with the name of a table around them. */
 const common = /^(?:host|hostname|port|url|uri|address|addr|password|user|username|name|db|database)$/i;
 
 const maxDepth = 12;
@@ -28,7 +28,7 @@ export function loaded(node: Node, ask: Ask): Shape | null {
   return null;
 }
 
-/** What callers hand on as a parameter: `NewCache(cfg.Storage.Redis)`. */
+/** The keys that callers pass as a parameter: `NewCache(cfg.Storage.Redis)`. */
 function givenKeys({ name, scope }: Extract<Node, { kind: 'name' }>, ask: Ask, depth: number): string[][] {
   for (let at: Scope | null = scope; at !== null; at = at.parent)
     if (at.parameters.includes(name)) {

@@ -6,7 +6,7 @@ import { isOwn, rootOf, typeOf } from './names-of.ts';
 import type { Shape } from './shape.ts';
 import { lastName, type Node, placeOf, type Scope, type Source } from './syntax/tree.ts';
 
-/** What another file, or a package, calls so. */
+/** The value of a name that is imported from another file or a package. */
 export function imported(ask: Ask, node: Extract<Node, { kind: 'import' }>): Shape {
   const { module, name } = node;
   const own = ask.project.module(module, node.source);

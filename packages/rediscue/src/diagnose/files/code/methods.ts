@@ -32,12 +32,12 @@ const parts = new Map<string, Setting>([
   ['protocol', 'TLS'],
   ['path', 'DB'],
   ['scheme', 'TLS'],
-  // What `split(":")` makes of a host and a port.
+  // The parts of `split(":")` on a host and a port.
   ['0', 'HOST'],
   ['1', 'PORT'],
 ]);
 
-/** What a method makes of its receiver. */
+/** The result of calling a method on a value. */
 export function applyMethod(
   receiver: Shape,
   method: string,
@@ -109,7 +109,7 @@ function ofValue(value: Value, method: string, values: readonly Shape[]): Shape 
   // `nil.presence || 'x'` and the like stay nothing.
   if (value.kind === 'none') return none;
   if (defaults.test(method) && values[0]) return orElse(value, asValue(values[0]));
-  // What is cut or changed is still read from there, but what counts without it is not known.
+  // A cut or changed value still comes from the same variable, but its fallback is unknown.
   return method.endsWith('?') ? unknown : cut(value);
 }
 

@@ -1,7 +1,7 @@
 import type { Project } from './project.ts';
 import { type Argument, type Binding, type Call, lastName, type Node, type Scope } from './syntax/tree.ts';
 
-/** What stands for the object, or the class, that code is in. */
+/** Names for the current object or class. */
 export const isOwn = /^(?:\$?this|self|cls|static)$/;
 
 /** The name that an expression begins with. */
@@ -25,7 +25,7 @@ export function typeOf(name: string, scope: Scope): string | null {
   return null;
 }
 
-/** What a call gives a parameter: by its name (PHP's has a `$` before it), or by its place among those without one. */
+/** The argument for a parameter: by name (with `$` in PHP), or by position among the unnamed arguments. */
 export function argumentFor(name: string, { parameters }: Scope, { given }: Call): Argument | undefined {
   const named = given.find(({ key }) => key !== null && (key === name || `$${key}` === name));
   const placed = given[parameters.indexOf(name)];

@@ -14,8 +14,7 @@ import { isForTests } from './groups.ts';
 import { lastName, type Node, type Source } from './syntax/tree.ts';
 
 /**
- * What shows by a name alone: variables of the environment that are called after Redis, and others that are given to
- * something of that name.
+ * Uses that only a name shows: variables named after Redis, and others that are assigned to something of such a name.
  */
 export function usesOfNames(own: Evaluator, source: Source): Use[] {
   const found: { from: number; uses: Use[] }[] = [];
@@ -49,7 +48,7 @@ export function usesOfNames(own: Evaluator, source: Source): Use[] {
       add('', value, node.from);
   }
   const all = found.toSorted((a, b) => a.from - b.from).flatMap(({ uses }) => uses);
-  // Of a variable that is read in several places, the one that says what counts without it.
+  // If a variable is read in several places, keep the one that has a fallback.
   return all.filter(
     (use) =>
       use.fallback !== null ||
@@ -99,7 +98,7 @@ function nameOf(target: Node): string | null {
   return keys.length === 0 ? null : keys.join('.');
 }
 
-/** What falls back to an address of Redis is one, whatever it is called. */
+/** A value that falls back to a Redis address is a Redis address, whatever its name. */
 const isRedisAddress = (value: Value): boolean =>
   /^(?:redis|valkey)s?:\/\//i.test(fixedText(value) ?? '') &&
   !variablesIn(value).some((name) => /redis|valkey|test/i.test(name));

@@ -27,7 +27,7 @@ export const commonFields: Readonly<Record<string, Takes>> = {
   sentinels: 'sentinels',
 };
 
-/** What a table of settings says of a connection. `fields`: by their names in lower case. */
+/** The connection settings in a table of options. The keys of `fields` are in lower case. */
 export function optionParts(
   table: Table,
   fields: Readonly<Record<string, Takes>>,
@@ -65,7 +65,7 @@ export function withNested(forms: Forms = {}, nested: Readonly<Record<string, Ta
   return { ...forms, nested: read, settings: read };
 }
 
-/** What one part of a URL says is what the whole says, as far as the others are given, too. */
+/** One part of a URL counts as the whole URL, provided that the other parts are given too. */
 export const partOfUrl = ({ of, setting, place }: Extract<Shape, { kind: 'part' }>): ClientPart => ({
   setting: 'URL',
   value: of,
@@ -82,7 +82,7 @@ const isText = (shape: Shape): boolean =>
     ? meaningOf(shape.name)?.setting === 'URL'
     : shape.kind === 'text' || shape.kind === 'joined';
 
-/** What a client that was made before connects to; of several, the first. */
+/** The connection settings of an existing client, or of the first of several. */
 export function clientParts(shape: Shape): ClientPart[] | null {
   const client = shape.kind === 'items' ? shape.items.find(({ kind }) => kind === 'client') : shape;
   return client?.kind === 'client' ? [...client.parts] : null;

@@ -32,7 +32,7 @@ export class Origins {
     return this.#language.importsNames ? (this.of(node)?.path ?? null) : pathOf(node);
   }
 
-  /** What a call calls: `os.getenv`; `.get` where something else than names is before it. */
+  /** The path that a call calls: `os.getenv`, or `.get` if the receiver isn't a plain name. */
   calledPath(call: Call): string {
     return this.#language.importsNames ? (this.pathOf(call.callee) ?? `.${lastName(call.callee)}`) : calledPath(call);
   }
@@ -49,7 +49,7 @@ export class Origins {
     return binding ? this.#ofBinding(binding, depth + 1) : null;
   }
 
-  /** What a module or a type, or one that it derives from, gives a name. */
+  /** The bindings of a name in a module or a type, including its base types. */
   membersOf(scope: Scope, name: string, depth = 0): readonly Binding[] {
     const own = scope.names.get(name);
     if (own || depth > 8) return own ?? [];
@@ -61,7 +61,7 @@ export class Origins {
     return [];
   }
 
-  /** What a type derives from. */
+  /** The base types of a type. */
   basesOf(scope: Scope): Origin[] {
     return scope.given.slice(0, 8).flatMap(({ key, value }) => (key === null ? (this.of(value) ?? []) : []));
   }
@@ -104,7 +104,7 @@ export class Origins {
     );
   }
 
-  /** What a call gives: an instance, or what a function of the project returns. */
+  /** The result of a call: an instance, or the return value of a project's function. */
   #made(callee: Origin | null, depth: number): Origin | null {
     if (!callee?.scope) return callee && { ...callee, path: `${callee.path}()` };
     if (callee.scope.kind !== 'function') return callee;

@@ -5,7 +5,7 @@ import { lastName } from './syntax/tree.ts';
 /** All sources of one language, with what is looked up beyond a file. */
 export interface Project {
   sources: readonly Source[];
-  /** What a name means that its own file does not declare. `owner`: what is before it, as it is written. */
+  /** The bindings of a name that its own file doesn't declare. `owner` is its qualifier, as written. */
   find(name: string, owner: string | null, from: Source): readonly Binding[];
   /** The file that a name stands for, where files import each other by name. */
   moduleOf(name: string, from: Source): Source | null;
@@ -19,7 +19,7 @@ export interface Project {
   callsOf(name: string): readonly Call[];
   /** Values that any code gives to a field: by `owner.field` or `.field`, in lower case. */
   fieldsOf(key: string): readonly Node[];
-  /** What the application's settings files say under these keys. */
+  /** The value under these keys in the application's settings files. */
   setting(keys: readonly string[]): Entry | null;
 }
 
@@ -31,7 +31,7 @@ export type ImportResolver = (part: string, source: Source) => { from: string; n
 /** How files import names from each other. */
 export interface Modules {
   imported: ImportResolver;
-  /** The project's own file that a module is; null: it is somebody else's. */
+  /** The project's file for a module; null for a third-party module. */
   fileOf(module: string, from: string): string | null;
   /** Modules all of whose names a file has: `from .base import *`. */
   stars(source: Source): readonly string[];
@@ -158,7 +158,7 @@ export function scriptModules(module: Project['module']): Pick<Project, 'module'
     known.set(source, own);
     const before = own.get(name);
     if (before !== undefined) return before;
-    // What leads back to itself has none.
+    // A circular reference has no value.
     own.set(name, null);
     for (const { value } of source.scope.names.get('*') ?? []) {
       const next = value?.kind === 'import' ? module(value.module, source) : null;

@@ -36,7 +36,7 @@ export interface CodeReader {
   more?(source: Source, own: Evaluator): Use[];
 }
 
-/** Where sources read what they connect to: the surest first, and nothing twice. */
+/** Finds the connection settings in source files: the most certain first, and each once. */
 export function readCode(
   paths: readonly string[],
   files: Files,

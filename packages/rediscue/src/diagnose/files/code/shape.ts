@@ -7,7 +7,7 @@ import type { Node, Scope, Source } from './syntax/tree.ts';
 /** The result of an expression: a value, or a collection of several. */
 export type Shape =
   | Value
-  /** `test`: it is only given where that is so. */
+  /** `test` is the condition under which the table is given. */
   | { kind: 'table'; entries: Map<string, Shape>; isOpen: boolean; place: FilePlace; test?: Value }
   | { kind: 'items'; items: Shape[]; place: FilePlace }
   /** An address that was taken apart: `URI.parse(ENV['REDIS_URL'])`. */
@@ -114,8 +114,8 @@ export function oneOf(shapes: readonly Shape[]): Shape {
 }
 
 /**
- * A table with another one over it. `perhaps`: what was there before may count as well. Whatever is not known may have
- * any name: then nothing that is fixed below it is known.
+ * Merges a table over another. `perhaps` keeps the earlier values as alternatives. An unknown table may have any key,
+ * so it makes the fixed values below it unknown.
  */
 export function laidOver(below: Table, over: Shape, how: 'surely' | 'perhaps' = 'surely'): Table {
   if (over.kind === 'none') return below;

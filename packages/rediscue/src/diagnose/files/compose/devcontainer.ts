@@ -31,7 +31,7 @@ export function devcontainerFiles(files: Files, folder: string): string[] | null
   return paths.length > 0 && paths.every((path) => files.kind(path) === 'file') ? paths : null;
 }
 
-/** What the description gives to programs in its own service, the strongest first. */
+/** The variables that devcontainer.json gives to programs in its service, the strongest first. */
 export function devcontainerLayers(files: Files, folder: string, service: string): VariableLayer[] {
   const setting = settingsIn(files, folder);
   if (setting?.('service')?.value !== service) return [];

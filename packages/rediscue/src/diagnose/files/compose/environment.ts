@@ -7,7 +7,7 @@ import { firstOf, mapScope, type Scope, type ScopedValue } from './scope.ts';
 import { isTrue, quietText, type Session, textOf } from './session.ts';
 import { childOf, type Entry, entryOf, itemsOf, type MapNode, type Node, placeIn, placeOf } from './tree.ts';
 
-/** What a service is given: `environment` beats its env files, of which the last one wins. */
+/** The variables of a service. `environment` beats its env files, of which the last one wins. */
 export function layersOf(session: Session, service: MapNode, name: string, project: Scope): VariableLayer[] {
   const environment = childOf(service, 'environment');
   const own = environment ? ownVariables(session, environment) : [];

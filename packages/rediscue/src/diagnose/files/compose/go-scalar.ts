@@ -2,7 +2,7 @@ const integer = /^[-+]?(?:0[xX][0-9a-fA-F]+|0[bB][01]+|0[oO]?[0-7]+|0|[1-9][0-9]
 const float = /^[-+]?(?:\.[0-9]+|[0-9]+(?:\.[0-9]*)?)(?:[eE][-+]?[0-9]+)?$/;
 
 /**
- * What compose makes of a scalar without quotes: it reads numbers as numbers and writes them again, so that `0123`
+ * An unquoted scalar as Compose reads it. Compose reads numbers as numbers and writes them again, so that `0123`
  * becomes `83`, `1_000` becomes `1000` and `1e6` becomes `1e+06`. Null for YAML's null.
  */
 export function goScalar(text: string): string | null {
@@ -21,7 +21,7 @@ function wholeNumber(text: string): string {
   return fits ? value.toString() : floatText(Number(value));
 }
 
-/** As Go prints a float in its shortest form. */
+/** Formats a float as Go does, in its shortest form. */
 function floatText(value: number): string {
   if (!Number.isFinite(value)) return value > 0 ? '+Inf' : '-Inf';
   if (value === 0) return Object.is(value, -0) ? '-0' : '0';

@@ -16,7 +16,7 @@ export const composeReader: Reader = {
     const { own, byVariant } = stacksOf(session, paths);
     const loaded = own.map((stack) => loadProject(session, stack));
     const includes = new Map(loaded.map(({ stack, loading }) => [stack.paths[0] ?? '', loading.included]));
-    // What another project includes is a part of that one: alone it may lack what it refers to.
+    // An included file is part of the including project. Alone, it may lack things that it refers to.
     const isPart = (path: string) =>
       [...includes].some(
         ([other, included]) => other !== path && included.has(path) && !includes.get(path)?.has(other),

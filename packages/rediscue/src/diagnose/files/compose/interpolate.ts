@@ -8,11 +8,11 @@ export interface InterpolatedValue {
   unset: string[];
   /** A clause, where compose refuses the text. */
   problem: string | null;
-  /** Whatever the variables are: the text itself is wrong. */
+  /** The text itself is wrong, whatever the variables are. */
   isInvalid: boolean;
   /** Values that files give to references in the text. */
   parts: NonNullable<Variable['parts']>;
-  /** Where the whole text is one reference with a value: where that value comes from. */
+  /** The origin of the value, if the whole text is one reference that has a value. */
   from: ScopedValue['from'] | null;
 }
 

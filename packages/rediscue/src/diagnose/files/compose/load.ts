@@ -32,7 +32,7 @@ export function loadFiles(
   return merged;
 }
 
-/** What the file includes lies under what it says itself. */
+/** Merges the included files under the file's own content. */
 function included(loading: LoadState, own: MapNode, trail: readonly string[]): MapNode {
   const list = itemsOrOne(childOf(own, 'include'));
   let result = own;

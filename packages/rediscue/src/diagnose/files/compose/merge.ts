@@ -18,7 +18,7 @@ const whole = (item: Node): string => quietText(item) ?? '';
 const mountKey = (folder: string) => (item: Node) =>
   quietText(childOf(item, 'target')) ?? `${folder}/${quietText(childOf(item, 'source')) ?? whole(item)}`;
 
-/** What is special about a service's keys; maps of others are merged key by key, lists appended, texts replaced. */
+/** Merge rules for special keys of a service. For other keys, maps are merged, lists appended and strings replaced. */
 const rules: Readonly<Record<string, Rule>> = {
   command: 'replace',
   entrypoint: 'replace',

@@ -26,5 +26,5 @@ export function splitMount(spec: string): MountSpec | null {
 /** Compose takes what begins so for a path and anything else for a volume's name. */
 export const isPath = (source: string): boolean => /^(?:[./~]|\\\\|[A-Za-z]:[\\/])/.test(source);
 
-/** Where a short volume ends up: of two with the same, the stronger file's counts. */
+/** The target of a volume in short syntax. For the same target, the stronger file wins. */
 export const volumeTarget = (spec: string): string => splitMount(spec)?.target ?? spec;

@@ -7,7 +7,7 @@ import { isElsewhere, resolvePath } from './paths.ts';
 import { isTrue, quietText, type Session, textOf } from './session.ts';
 import { childOf, entryOf, itemsOf, type MapNode, type Node, placeOf } from './tree.ts';
 
-/** What a project declares beside its services. */
+/** The resources that a project declares beside its services. */
 export interface DeclaredResources {
   volumes: MapNode;
   secrets: MapNode;

@@ -8,7 +8,7 @@ type Networks = Program['networks'];
 export interface Attachment {
   networks: Networks;
   hostNetwork: boolean;
-  /** Where it says whose network it shares, if it has none of its own. */
+  /** The node that names whose network it shares, if it has none of its own. */
   shared: Node | null;
 }
 
@@ -66,7 +66,7 @@ function byMode(
     return { networks: theirs?.networks ?? [], hostNetwork: theirs?.hostNetwork ?? false, shared: node };
   }
   if (mode.startsWith('container:')) return { networks: [], hostNetwork: false, shared: node };
-  // `none` is a network of its own that nobody else is in; any other name is a network of the engine.
+  // `none` is an isolated network. Any other name is a network of the engine.
   return {
     networks: [{ name: mode === 'none' ? `none of ${name}` : mode, aliases: [], place: placeOf(node) }],
     hostNetwork: false,

@@ -13,7 +13,9 @@ export interface Stack {
   /** The base first. */
   paths: string[];
   folder: string;
-  /** Where references get their values, the stronger first: the folder's `.env`, unless a call says otherwise. */
+  /**
+   * The files that supply values for references, the stronger first: the folder's `.env`, unless a call names others.
+   */
   envFiles: string[];
   /** Name and profiles that a call gives it. */
   project?: string;

@@ -40,7 +40,7 @@ export const refusedAt = (
 ): ReadingProblem[] =>
   refusal(source.file, text, userOf(source.file), { line, column, fault, ...(meant != null && { meant }) });
 
-/** What keeps Docker Compose from starting anything of this file; at most one problem. */
+/** The problem, if any, that keeps Docker Compose from starting anything in this file. */
 export function refusedFile(file: string, { text, documents, problems }: YamlFile): ReadingProblem[] {
   const name = composeName(file);
   // Other tools have files of such names, too.

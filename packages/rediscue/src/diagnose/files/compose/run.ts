@@ -30,7 +30,7 @@ function wordsOf(session: Session, node: Node | undefined): PlacedValue<string[]
     const variable = needsQuotes(read.node.text ?? '', read.node.source.scope);
     session.problem(node, why, variable === null ? 'unclosed' : 'unquoted-variable', variable);
   }
-  // What was meant, so that nothing else seems to be wrong.
+  // Use the intended words, so that no second problem is reported.
   return { value: words ?? read.value.trim().split(/\s+/), place: placeOf(node) };
 }
 

@@ -20,7 +20,7 @@ const maxEntries = 50_000;
 const maxAll = 300_000;
 const maxProblems = 200;
 
-/** What one call of the reader keeps: parsed files, and what was found. */
+/** The state of one call of the reader: parsed files, and results. */
 export interface Session {
   files: Files;
   programs: Program[];
@@ -95,7 +95,7 @@ export function sessionOf(files: Files): Session {
       left = Math.max(0, Math.min(maxEntries, leftOfAll));
     },
     reading: () => {
-      // What is wrong with a file as a whole comes first: it explains the rest.
+      // Problems of a whole file come first, because they explain the rest.
       const ofFiles = [...yamls].flatMap(([file, read]) =>
         (read?.problems ?? []).map(
           ({ line, column, ...problem }): ReadingProblem => ({ ...problem, place: { file, line, column } }),
@@ -133,7 +133,7 @@ export function placedText(session: Session, node: Node | undefined): PlacedValu
   return read === null || read.value === '' ? null : { value: read.value, place: placeOf(read.node) };
 }
 
-/** The text without telling anything: for comparing. */
+/** The interpolated text, for comparisons. It reports no problems. */
 export const quietText = (node: Node | undefined): string | null =>
   node?.kind === 'scalar' && node.text !== null ? interpolate(node.text, node.source.scope).value : null;
 

@@ -1,10 +1,7 @@
 import type { FilePlace } from '../../../facts/index.ts';
 import type { Scope } from './scope.ts';
 
-/**
- * What a file's nodes have in common: the folder of relative paths (`base`), and the variables for references
- * (`scope`).
- */
+/** Shared by a file's nodes: the folder of relative paths (`base`), and the variables for references (`scope`). */
 export interface Source {
   file: string;
   base: string;

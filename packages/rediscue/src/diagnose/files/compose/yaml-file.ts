@@ -14,7 +14,7 @@ export interface YamlFile extends Omit<ParsedYaml, 'problems'> {
 const maxBytes = 512 * 1024;
 const maxProblems = 20;
 
-/** What they do to an entry of the file below, where files are laid over each other. */
+/** The effect of these tags on an entry of the file below, when files are merged. */
 const tags = new Map<string | null, NonNullable<Node['tag']>>([
   ['!reset', 'reset'],
   ['!override', 'override'],
@@ -46,7 +46,7 @@ export function treesOf(file: YamlFile, source: Source): Node[] {
     {
       place: (line, column) => ({ file: source.file, line, column }),
       scalar: ({ text, style, tag, from, place }) => {
-        // Of a tag that it doesn't know compose leaves an empty text.
+        // Compose turns a value with an unknown tag into an empty string.
         const isText = style !== 'plain' || tag?.endsWith(':str') || (tag?.startsWith('!') && !tags.has(tag));
         const first = from + (style === 'quoted' ? 1 : 0);
         // Escapes and folded lines move what is behind them.

@@ -54,7 +54,9 @@ export function callsIn(path: string, files: Files): Call[] {
   });
 }
 
-/** Of the same length, so that places stay: one line for each command, and variables as a shell writes them. */
+/**
+ * Rewrites a script with one line for each command, and variables in shell syntax. The length stays, so offsets do too.
+ */
 function plain(text: string, isOfMake: boolean): string {
   const hidden = (whole: string) => foreign.repeat(whole.length);
   const joined = text.replace(/\\\r?\n/g, (whole) => ' '.repeat(whole.length)).replace(/\$\{\{.*?\}\}/g, hidden);

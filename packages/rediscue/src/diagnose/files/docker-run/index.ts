@@ -13,7 +13,7 @@ import { type ParsedOptions, parsed } from './options.ts';
 /** All containers of one engine see each other, whatever starts them. */
 const group = 'docker run';
 
-/** What an image of the project is made from. */
+/** The folder and Dockerfile that an image is built from. */
 interface Build {
   folder: string;
   dockerfile: string;

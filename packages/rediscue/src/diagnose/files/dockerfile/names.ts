@@ -3,7 +3,7 @@ import { anyPattern } from '../../../common/any-pattern.ts';
 import { isCopyName, isForeign, isTemplate, isTemplateName } from '../path-kinds.ts';
 
 const names = /^(?:(.+)\.)?(?:docker|container)file(?:[.-](.+))?$/i;
-/** What such a name ends in and is no Dockerfile: documents, other languages, lists of what to leave out. */
+/** Endings of names that aren't Dockerfiles: documents, other languages, ignore lists. */
 const others = anyPattern(
   /^(?:.*\.)?(?:md|txt|rst|html?|dockerignore|containerignore|j2|jinja2?|erb|ejs|hbs|mustache|in|m4|swp|tar|gz|lock)$/i,
   /^(?:.*\.)?(?:json|ya?ml|toml|sh|py|js|mjs|ts|go|rb|php|java|rs|c|h|cs|lua|vim|snap|patch|diff|svg|png)$/i,
@@ -23,7 +23,7 @@ export function isDockerfile(path: string): boolean {
   );
 }
 
-/** What is before or behind the word. */
+/** The parts of the name before and after `Dockerfile`. */
 function partsOf(path: string): string[] {
   const [, before, behind] = names.exec(basename(path)) ?? [];
   return [before, behind].flatMap((part) => part?.split(/[.-]/) ?? []);
@@ -31,7 +31,7 @@ function partsOf(path: string): string[] {
 
 export const variantOf = (path: string): string | null => partsOf(path).find((part) => variants.test(part)) ?? null;
 
-/** What is built, by the file's own name or its folder's. */
+/** The name of the program that is built, from the file's name or its folder's. */
 export function programName(path: string, project: string): string {
   const own = partsOf(path).filter((part) => !variants.test(part));
   const folder = dirname(path);

@@ -51,10 +51,10 @@ export function readDockerfile(file: string, text: string): Dockerfile | null {
   return { stages: reading.stages, problems: reading.problems };
 }
 
-/** A builder of somebody else's may know more. */
+/** A third-party builder may know more instructions. */
 const hasOwnSyntax = /^#[ \t]*syntax[ \t]*=(?![ \t]*docker\/dockerfile\b)/im;
 
-/** What is nearly an instruction is meant as one, and ends the build. */
+/** A near miss is a misspelt instruction, and it fails the build. */
 function unknownInstruction(file: string, { name, line }: Instruction, isSure: boolean): ReadingProblem {
   const meant = isSure ? nearestWord(name, known, name.length <= 4 ? 1 : 2) : null;
   const user = { by: 'docker build', format: 'Dockerfile', starts: true, variant: null };
@@ -140,7 +140,7 @@ function argument(reading: OpenDockerfile, instruction: Instruction, stage: Stag
   }
 }
 
-/** What an instruction says of its stage. */
+/** The effect of each instruction on its stage. */
 const settings: Readonly<Record<string, (reading: OpenDockerfile, instruction: Instruction, stage: Stage) => void>> = {
   ENV: environment,
   SHELL: (_, { text }, stage) => {
@@ -236,7 +236,7 @@ function variableOf(
   return { name, value: read.value, place, ...(read.unset.length > 0 ? { unset: [...new Set(read.unset)] } : {}) };
 }
 
-/** Where a value comes from that the file does not hold. */
+/** The origin of a value that the file doesn't hold. */
 function originOf(stage: Stage, name: string): { what: string; place: FilePlace | null } {
   const argument = stage.args.get(name);
   return (

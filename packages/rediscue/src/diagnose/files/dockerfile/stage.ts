@@ -65,7 +65,7 @@ export function childStage(
   };
 }
 
-/** What a container of the stage runs; null where the image's own command counts. */
+/** The command that a container of the stage runs; null if the base image's command applies. */
 export function startedBy(stage: Stage): PlacedValue<string[]> | null {
   const { entrypoint, command } = stage;
   if (entrypoint === null) return command === null ? null : { value: command.value, place: command.place };

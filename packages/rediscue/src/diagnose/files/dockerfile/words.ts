@@ -14,9 +14,7 @@ export interface ExpandedValue {
 const maxLength = 64 * 1024;
 const maxDepth = 16;
 
-/**
- * What the builder makes of a word: quotes and escapes are taken away, references outside of single quotes expanded.
- */
+/** Expands a word as the builder does: it removes quotes and escapes, and expands references outside single quotes. */
 export function expandWord(word: string, escapeSign: string, lookup: Lookup, depth = 0): ExpandedValue {
   const result: ExpandedValue = { value: '', unset: [], elsewhere: [] };
   const parts: string[] = [];
@@ -91,7 +89,7 @@ export interface Word {
   start: number;
 }
 
-/** Words between blanks, with their quotes: a blank in quotes or behind the escape sign belongs to its word. */
+/** Splits at blanks, and keeps quotes. A quoted or escaped blank belongs to its word. */
 export function wordsOf(text: string, escapeSign: string): Word[] {
   const words: Word[] = [];
   let start = -1;
@@ -108,7 +106,7 @@ export function wordsOf(text: string, escapeSign: string): Word[] {
     else if (quote === null && (sign === '"' || sign === "'")) quote = sign;
     else if (sign === quote) quote = null;
   }
-  // A last escape sign goes beyond the end.
+  // A trailing escape character moves past the end.
   if (start !== -1 && start < text.length) words.push({ text: text.slice(start), start });
   return words;
 }

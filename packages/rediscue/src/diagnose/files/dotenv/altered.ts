@@ -6,7 +6,7 @@ import { type EnvSyntax, syntaxes } from './syntax.ts';
 /** A `#` in the login tears a URL for every reader: it has to be escaped there, whatever the quotes are. */
 const tornUrl = /^[a-z][a-z0-9+.-]*:\/\/[^@]*#.*@/i;
 
-/** What the program gets, as `value` of a variable. Of a torn URL the whole text, so that the fault can be shown. */
+/** The `value` that the program gets. For a URL that was cut, the whole text, so that the fault can be shown. */
 export const gotValue = (value: string, meant: string): string => (tornUrl.test(meant) ? meant : value);
 
 /** Why `value` is read, though `meant` is written; null where they are the same, or only a reference is left. */

@@ -5,7 +5,7 @@ export type Lookup = (name: string) => string | undefined;
 
 export interface ExpandedValue {
   value: string;
-  /** Names without a value and a default. Their references stay in the value, so that it can be told what was meant. */
+  /** Names without a value or a default. Their references stay in the value, to show what was meant. */
   unset: string[];
 }
 

@@ -1,7 +1,7 @@
 import { basename, dirname, join } from 'node:path/posix';
 import { isTemplateName, templateWords } from '../path-kinds.ts';
 
-/** What an env file's path says of it. */
+/** The folder and variant that an env file's path shows. */
 export interface EnvFileName {
   /** Folder whose programs read it. */
   folder: string;

@@ -4,9 +4,9 @@ import { type EnvSyntax, usual } from './syntax.ts';
 export interface Assignment {
   name: string;
   value: string;
-  /** Of its beginning; counts from 1. */
+  /** The line on which it begins, from 1. */
   line: number;
-  /** Of its value; counts from 1. */
+  /** The column of its value, from 1. */
   column: number;
   /** `${NAME}` means a variable; in single quotes and backticks it usually doesn't. */
   expands: boolean;
@@ -64,7 +64,7 @@ function endOf(text: string): number {
 
 type ParsedValue = Pick<Assignment, 'value' | 'expands' | 'quoted'>;
 
-/** A quoted value with nothing but a comment behind it; null when it is none, so that its signs belong to the value. */
+/** A quoted value followed by at most a comment. Otherwise null, and the quotes belong to the value. */
 function readQuoted(text: string, syntax: EnvSyntax): { read: ParsedValue; length: number } | null {
   const sign = text[0];
   if (sign === undefined || !syntax.quotes.includes(sign)) return null;
@@ -82,17 +82,14 @@ function withoutQuotes(inner: string, sign: string, syntax: EnvSyntax): ParsedVa
   const { escapes, otherEscapes, escapesInSingle, braces, literal } = syntax;
   const meant = (whole: string, escaped: string): string => {
     if (sign === "'") return escapesInSingle.includes(escaped) ? escaped : whole;
-    // A dollar sign behind a backslash is for whatever replaces variables.
+    // An escaped dollar sign is left for the expansion of variables.
     return escapes[escaped] ?? (otherEscapes === 'dropped' && escaped !== '$' ? escaped : whole);
   };
   const value = sign === '`' ? inner : inner.replace(/\\(.)/gs, meant);
   return { value, expands: braces && !literal.includes(sign), quoted: true };
 }
 
-/**
- * Where a quoted text ends: a backslash takes the meaning from the sign behind it, in double quotes also from another
- * one.
- */
+/** The end of a quoted text. A backslash escapes the closing quote, and in double quotes any character. */
 function closing(text: string, sign: string, hasEscapes: boolean): number {
   let at = 1;
   while (at < text.length && text[at] !== sign)
@@ -100,7 +97,7 @@ function closing(text: string, sign: string, hasEscapes: boolean): number {
   return at;
 }
 
-/** Quotes around a value that holds the same sign, as in `"x"y"`, do not belong to it. */
+/** Quotes around a value that contains the same quote, as in `"x"y"`, don't belong to it. */
 function readBare(text: string, syntax: EnvSyntax): ParsedValue {
   const cut = text.replace(syntax.comment, '');
   const value = syntax.blank === 'any' ? cut.trim() : cut.replace(/^[ \t]+|[ \t\r]+$/g, '');

@@ -6,7 +6,7 @@ const modeFirst = ['mode-local', 'mode', 'local', 'base'] as const;
 const baseOnly = ['base'] as const;
 const ofNode = { variable: 'NODE_ENV', usual: 'development' };
 
-/** Where nothing shows who reads the files. */
+/** Used if nothing shows which program reads the files. */
 export const anyProgram: EnvProgram = { name: 'the application', syntax: 'usual', order: localFirst };
 
 interface Manifest {
@@ -99,8 +99,8 @@ const manifests: readonly Manifest[] = [
 ];
 
 /**
- * What reads the env files of a folder, by the manifests there or in the nearest folder above. Of several languages the
- * one counts that has a client of Redis. If that doesn't tell either, it is `anyProgram`.
+ * The program that reads a folder's env files, by the manifests there or in the nearest folder above. With several
+ * languages, the one with a Redis client wins. If that doesn't decide it, the result is `anyProgram`.
  */
 export function envProgramOf(folder: string, files: Files): EnvProgram {
   const own = files.paths.filter((path) => dirname(path) === folder);

@@ -18,9 +18,9 @@ const maxProblems = 20;
 interface EnvFile extends EnvFileName {
   file: string;
   text: string;
-  /** As its program reads them. */
+  /** The assignments as their program reads them. */
   assignments: Map<string, Assignment>;
-  /** As a person means them. */
+  /** The assignments as their author meant them. */
   meant: Map<string, Assignment>;
 }
 

@@ -8,7 +8,7 @@ const maxDepth = 64;
 const budget = 16 * 1024 * 1024;
 
 export interface Resolver {
-  /** What an assignment of one of the files means. */
+  /** The intended value of an assignment in one of the files. */
   meant(own: Assignment): ExpandedValue;
   /** Values grew beyond what is kept: those that came later stay as they are written. */
   isExhausted(): boolean;

@@ -1,12 +1,12 @@
 /** How a program reads an env file, where programs differ. */
 export interface EnvSyntax {
-  /** What ends a value without quotes. A blank between `=` and the value is part of the text. */
+  /** The comment that ends an unquoted value. A blank between `=` and the value is part of the text. */
   comment: RegExp;
   /** Quotes that protect everything in them. */
   quotes: string;
   /** `NAME: value` is an assignment, too. */
   colon: boolean;
-  /** What a backslash and a character mean in double quotes. */
+  /** Escape sequences in double quotes. */
   escapes: Readonly<Record<string, string>>;
   /** A backslash before any other character there. */
   otherEscapes: 'kept' | 'dropped';
@@ -20,9 +20,7 @@ export interface EnvSyntax {
   literal: string;
   /** White space at the ends that doesn't belong to the value. */
   blank: 'any' | 'ascii';
-  /**
-   * What a byte order mark does: nothing, or the program takes it for a part of the first line, or refuses the file.
-   */
+  /** The effect of a byte order mark: it is skipped, taken as part of the first line, or the file is refused. */
   mark: 'skipped' | 'first-line-lost' | 'refused';
 }
 
@@ -31,8 +29,8 @@ const common = { ...lines, t: '\t', '"': '"', '\\': '\\' };
 const anywhere = /#.*$/;
 
 /**
- * What most programs agree on. Where they don't, this is what a person means: `#` belongs to a password, `\\` is one
- * backslash, and `$` is a dollar sign unless a variable has that name.
+ * The syntax that most programs agree on. Where they differ, it follows the author's intent: `#` belongs to a password,
+ * `\\` is one backslash, and `$` is a dollar sign unless a variable has that name.
  */
 export const usual: EnvSyntax = {
   comment: /(^|[^\S\n])#.*$/,
@@ -61,7 +59,7 @@ const ruby: EnvSyntax = {
   blank: 'ascii',
 };
 
-/** As the programs themselves answer; the answers are in `syntax.test.ts`. */
+/** The syntax of each program. `syntax.test.ts` has the programs' own answers. */
 export const syntaxes = {
   usual,
   /** `node --env-file`. */

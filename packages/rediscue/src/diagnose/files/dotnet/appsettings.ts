@@ -40,7 +40,7 @@ export function applicationsIn(paths: readonly string[], files: Files, problems:
   return [...byFolder.values()];
 }
 
-/** What counts in an environment: its own file is laid over the one for all. */
+/** The settings of an environment: its own file, merged over the common one. */
 export const settingsFor = ({ files }: Application, environment: string): Settings =>
   new Map([...(files.get('') ?? []), ...(files.get(environment) ?? [])]);
 

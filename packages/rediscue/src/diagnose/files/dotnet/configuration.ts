@@ -33,7 +33,7 @@ export class Configuration {
     this.asked = asked;
   }
 
-  /** What a member, an item or a call gives; null where it is no setting. */
+  /** The value of a member, an item or a call; null if it isn't a setting. */
   valueAt(node: Node, ask: Ask): Shape | null {
     if (node.kind === 'call') return this.#called(node, ask);
     if (node.kind !== 'member' && node.kind !== 'item') return null;

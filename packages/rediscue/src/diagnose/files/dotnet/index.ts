@@ -14,10 +14,10 @@ import { misnamedKeys } from './misnamed.ts';
 import { environmentOfFile, isSettingsFile } from './settings-file.ts';
 
 const about = /redis|valkey/i;
-/** What names and binds settings is in files that know nothing of Redis. */
+/** Settings are often named and bound in files that don't mention Redis. */
 const helper = /GetEnvironmentVariable\(|\bConfigure<|\bBindConfiguration\(|\.Bind\(|\bGetSection\(/;
 
-/** Where C# sources and `appsettings.json` read what they connect to. */
+/** Reads connection settings from C# sources and `appsettings.json`. */
 export const dotnetReader: Reader = {
   id: 'dotnet',
   detect: (path) =>
@@ -37,7 +37,7 @@ export const dotnetReader: Reader = {
       const isNeeded = index === 0 || own.some((path) => nearest.get(path) && about.test(files.text(path) ?? ''));
       const base =
         isNeeded || code.asksFor(settingsFor(application, '')) ? code.usesIn(own, settingsFor(application, '')) : [];
-      // What an environment's own file says comes first.
+      // An environment's own file comes first.
       const others = [...application.files].filter(([name, settings]) => name !== '' && code.asksFor(settings));
       return [...others.flatMap(([name]) => code.usesIn(own, settingsFor(application, name))), ...base];
     });

@@ -10,7 +10,7 @@ const connectionString = /^(?:CUSTOM|REDISCACHE|SQL|SQLAZURE|MYSQL)CONNSTR_/i;
 export const keyOfVariable = (name: string): string =>
   name.replace(connectionString, 'ConnectionStrings:').replaceAll('__', ':').toLowerCase();
 
-/** What a key says of a Redis: `ConnectionStrings:Redis`, `Redis:Configuration`, `RedisSettings:Host`. */
+/** The Redis setting that a key names: `ConnectionStrings:Redis`, `Redis:Configuration`, `RedisSettings:Host`. */
 export function meaningOfKey(key: string): Meaning | null {
   const parts = key.split(/:|__/);
   const last = parts.at(-1) ?? '';

@@ -6,10 +6,10 @@ import type { Application } from './appsettings.ts';
 import type { RequestedKey } from './configuration.ts';
 import { meaningOfKey, variableOfKey } from './keys.ts';
 
-/** What only reads settings, or isn't run. */
+/** Files that only read settings, or aren't run. */
 const others = /\.(?:cs|md|csproj)$/;
 
-/** Keys that code needs and no file sets, where the settings have the same under another key that nobody asks for. */
+/** Keys that code needs and no file sets, while the same setting is under another key that no code reads. */
 export function misnamedKeys(
   asked: ReadonlyMap<string, RequestedKey>,
   applications: readonly Application[],

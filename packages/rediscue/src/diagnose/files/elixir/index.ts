@@ -8,7 +8,7 @@ import { isConfig, usesOfAttributes, usesOfConfig } from './settings.ts';
 const about = /redis|redix|valkey|\bexq\b/i;
 const helper = /\bSystem\.(?:get|fetch)_env|^\s*config :/m;
 
-/** Where Elixir sources and `config/*.exs` read what they connect to. */
+/** Reads connection settings from Elixir sources and `config/*.exs`. */
 export const elixirReader: Reader = {
   id: 'elixir',
   detect: (path) =>

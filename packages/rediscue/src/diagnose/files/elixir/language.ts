@@ -7,7 +7,7 @@ import { applicationSetting } from './settings.ts';
 
 const hole = /#\{/y;
 const grammar: Grammar = {
-  // A single sign as a number: `?"`.
+  // Also skips character literals such as `?"`.
   comments: [/#[^\n]*/y, /\?\\?["'#()[\]{}](?=[\s),;\]]|$)/y],
   texts: [
     { open: /(?:~[a-z])?"""/y, close: '"""', escapes: 'all', hole, isLong: true },

@@ -30,7 +30,7 @@ const rankOf = ({ source }: Call): number => {
 
 const known = new WeakMap<Project, ReadonlyMap<string, Node>>();
 
-/** What `config` calls set, by application and key. */
+/** The values that `config` calls set, by application and key. */
 function settingsIn(project: Project): ReadonlyMap<string, Node> {
   const found = known.get(project);
   if (found) return found;

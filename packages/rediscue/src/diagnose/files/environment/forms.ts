@@ -5,8 +5,8 @@ import { partsOfHost, passwordOf, type Reader, sourcesOf, switchOf } from './rea
 import { isSameServer, sharesHost } from './same-server.ts';
 
 /**
- * What host, port and login of a group say where it has a URL too: a declaration of its own. What they leave open is
- * the URL's where both mean the same server: silence contradicts nothing. Null when they say nothing.
+ * The host, port and credentials of a group that also has a URL, as a separate declaration. If both mean the same
+ * server, missing parts come from the URL. Null if none of them is set.
  */
 function partsBesideUrl(url: Parts, reader: Reader): Parts | null {
   const host = reader.value('HOST') === null ? null : partsOfHost(reader);
@@ -48,7 +48,7 @@ export function formsOf(reader: Reader): Parts[] {
     .map((parts) => ({ ...parts, use: isReadOnlyUse(use) ? 'read' : use, readOnly: isReadOnlyUse(use) }));
 }
 
-/** What the group declares; null when it names no server. */
+/** The connection that the group declares; null if it names no server. */
 export const partsOfGroup = (reader: Reader): Parts | null => formsOf(reader)[0] ?? null;
 
 function partsOfUrl(reader: Reader): Parts | null {

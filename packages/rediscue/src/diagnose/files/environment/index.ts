@@ -37,7 +37,7 @@ export function targetsFromLayers(layers: readonly Layer[]): Target[] {
   return withShadowNames(distinct(targets));
 }
 
-/** Where the application's Redis is switched off, also when no variable names one; null where it is not. */
+/** The source that switches the application's Redis off, even if no variable names one; null if it is on. */
 export function offSwitchIn(layers: readonly Layer[]): Source | null {
   const { environment, sourceOf } = scopeOf(layers);
   const switches = groupsOf(environment).flatMap((group) => offSwitchOf(readerOf(group, environment, sourceOf)) ?? []);

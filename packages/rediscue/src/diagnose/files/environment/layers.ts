@@ -6,21 +6,21 @@ import type { AlteredValue, Use, Variable } from '../reading.ts';
 export interface Layer {
   origin: VariableOrigin;
   values: Environment;
-  /** Where a variable of it was set; null for a process. */
+  /** The place that sets a variable; null for the environment of a process. */
   place(name: string): FilePlace | null;
   /**
    * The name under which it was set there, where code reads it under another one: `CACHE_URL` for `REDIS_CACHE_URL`.
    */
   shown?(name: string): string;
-  /** What isn't written at the place of a variable. */
+  /** The part of a variable that isn't written at its place. */
   implicit?(name: string): Use['implicit'];
   /**
    * Names that the value of a variable refers to, that are set nowhere, and that its format has left out of the value.
    */
   leftOut?(name: string): readonly string[];
-  /** What other lines give to the value of a variable. */
+  /** The parts of a variable's value that come from other lines. */
   parts?(name: string): NonNullable<Variable['parts']>;
-  /** What the program reads differently than it is written, by the place of the variable. */
+  /** Values that the program reads differently than they are written, by the variable's place. */
   altered?: ReadonlyMap<FilePlace, AlteredValue>;
   /**
    * Variables that values of this layer refer to and that are set nowhere: the values keep those references as text.

@@ -14,7 +14,7 @@ export interface Group {
 
 const readers = new Set(['read', 'readonly', 'read_only', 'replica', 'reader']);
 
-/** What one variable says, and of which Redis. */
+/** The setting that a variable holds, and the Redis that it belongs to. */
 interface VariableMeaning {
   flavour: string;
   use: string | null;
@@ -31,7 +31,7 @@ const foreignName =
 /** A URL that only a Redis has; `rediscache://` is that of django-environ. */
 const redisUrl = /^\s*["']?(redis|valkey)s?(cache)?([+-](sentinel|socket|unix|cluster))?:\/\//i;
 
-/** Where .NET has its connection strings: `ConnectionStrings__Redis`. */
+/** The prefixes of .NET's connection strings: `ConnectionStrings__Redis`. */
 const connectionStrings = /^(?:ConnectionStrings(?:__|:)|[A-Z]+CONNSTR_)/i;
 
 /** Behind the address are options: `cache:6379,ssl=true`. */
@@ -74,7 +74,7 @@ function variableMeaning(name: string, value: string): VariableMeaning | null {
   return { flavour: 'REDIS', use: useOf(own.filter((word) => !/^(REDIS|VALKEY)$/.test(word))), setting: 'URL' };
 }
 
-/** What is called an address may hold the host alone, and `REDIS_HOST_PORT` the port. */
+/** A variable named as an address may hold only the host, and `REDIS_HOST_PORT` only the port. */
 function settingWith({ setting, isAddress }: NameParts, value: string): Setting {
   if (!isAddress) return setting;
   if (/^\d+$/.test(value)) return 'PORT';
@@ -90,7 +90,7 @@ export function groupsOf(environment: Environment): Group[] {
     const { flavour, use, setting } = said;
     const key = `${flavour} ${use}`;
     const group = groups.get(key) ?? { flavour, use, names: new Map<Setting, string>() };
-    // Of two names for the same, the usual one counts.
+    // If two names mean the same setting, the usual one wins.
     if (!group.names.has(setting) || name.endsWith(`_${setting}`)) group.names.set(setting, name);
     groups.set(key, group);
   }

@@ -8,7 +8,7 @@ import { isSameServer } from './same-server.ts';
 /** Each of them is checked, so their number is limited. */
 const maxRivals = 3;
 
-/** What the loser says otherwise; null when both agree, when it is silent there, or when it names no server. */
+/** The part in which the loser differs. Null if both agree, or the loser lacks that part or names no server. */
 function difference(winner: Target, loser: Target): Rival['differs'] | null {
   const [a, b] = [winner.fact, loser.fact];
   if (b.addresses.length === 0 && b.path === null) return null;

@@ -13,7 +13,7 @@ interface App {
   experimental?: { cmd?: unknown; entrypoint?: unknown };
 }
 
-/** What starts a server otherwise than its image does by itself, and so on another port. */
+/** Signs that a server isn't started with its image's defaults, and so may use another port. */
 const startsOtherwise = /^\s*(?:CMD|ENTRYPOINT)\b|--port\b|\.conf\b/im;
 
 /** Redis servers on Fly.io whose services lead to other ports than theirs. */

@@ -3,7 +3,7 @@ import { callsOf, literalOf, type ShellCall } from '../shell/index.ts';
 
 type Command = NonNullable<ObjectOf<'pipeline-step'>['data']['commands']>[number];
 
-/** What a step's script runs, command by command. */
+/** The commands in a step's script. */
 export function commandsOf(script: string): Command[] {
   const text = script.replace(/\$\{\{(?:(?!\$\{\{).)*?\}\}/gs, 'x');
   return callsOf(text).map((call) => ({

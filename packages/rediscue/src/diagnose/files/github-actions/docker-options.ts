@@ -2,7 +2,7 @@ import { anyPattern } from '../../../common/any-pattern.ts';
 import type { FilePlace } from '../../../facts/index.ts';
 import { literalOf, parseShell } from '../shell/index.ts';
 
-/** What options of `docker run` or `docker create` say. */
+/** The options of `docker run` or `docker create`. */
 export interface DockerOptions {
   healthCommand: { text: string; at: number } | null;
   noHealthCheck: boolean;

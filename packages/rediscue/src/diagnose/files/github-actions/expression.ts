@@ -1,6 +1,6 @@
 import { foreign } from '../shell/index.ts';
 
-/** What expressions of a pipeline may refer to, as far as the file shows it. */
+/** The values that a pipeline's expressions may refer to, as far as the file shows them. */
 export interface Context {
   env: ReadonlyMap<string, string | null>;
   /** Port of the runner that a service's port is published on. */
@@ -8,7 +8,7 @@ export interface Context {
   matrix: ReadonlyMap<string, string>;
 }
 
-/** What a text with expressions comes to; null, with where it comes from, if only a run shows it. */
+/** Evaluates a text with expressions. If only a run shows the value, it returns null and the value's origin. */
 export function evaluate(text: string, context: Context): { value: string | null; from: string | null } {
   let value = '';
   let at = 0;

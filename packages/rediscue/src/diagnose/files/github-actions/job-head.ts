@@ -5,7 +5,7 @@ import type { YamlNode } from './yaml.ts';
 
 type JobData = ObjectOf<'pipeline-job'>['data'];
 
-/** What a job says before its steps. */
+/** The settings of a job, without its steps. */
 export interface JobHead extends JobData {
   shell: string | null;
   /** Relative to the project; null if only a run shows it. */

@@ -10,7 +10,7 @@ import { readStep, type Step } from './steps.ts';
 import { rawText, textsIn, variablesIn, withVariables } from './variables.ts';
 import type { YamlNode } from './yaml.ts';
 
-/** Of one job; more is nothing that anybody wrote. */
+/** For one job. A longer one wasn't written by hand. */
 const maxSteps = 1000;
 
 export const isInherited = ({ origin }: VariableLayer, file: string): boolean =>

@@ -56,7 +56,7 @@ export function readRun(
   if (!/redis|valkey|keydb/i.test(run.text)) return nothing;
   const text = withoutExpressions(run.text);
   const calls = callsOf(text);
-  // What is in a block may never come to pass; a server that may be started is one to reckon with.
+  // A command in a block may never run. A server that may be started still counts.
   const certain = calls.filter(({ command }) => command.depth === 0);
   const lookup = (name: string) => known.get(name) ?? undefined;
   const own = variablesOf(

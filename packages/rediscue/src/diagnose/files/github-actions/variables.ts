@@ -2,7 +2,7 @@ import type { Variable } from '../reading.ts';
 import { type Context, evaluate } from './expression.ts';
 import type { YamlNode } from './yaml.ts';
 
-/** Of one place; more is nothing that anybody wrote. */
+/** For one place. More weren't written by hand. */
 const maxVariables = 1000;
 
 /** The variables of an `env:` mapping. */

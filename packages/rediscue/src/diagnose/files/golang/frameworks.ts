@@ -5,7 +5,7 @@ import type { Call, Node, Table } from '../code/syntax/tree.ts';
 import { none, orElse, textValue, unknown, type Value, variableValue } from '../settings/index.ts';
 import { fixedText, isNoPort } from '../settings/value.ts';
 
-/** A flag of the command line, or a key of the settings, with what it is where nobody sets it. */
+/** A command-line flag or a settings key, with its default. */
 export interface NamedValue {
   name: string;
   value: Value;
@@ -43,7 +43,7 @@ function textsIn(value: Value): Extract<Value, { kind: 'text' }>[] {
   return value.kind === 'text' ? value.text.split(',').map((text) => ({ ...value, text: text.trim() })) : [];
 }
 
-/** What the project says of its settings by keys, for viper. */
+/** The defaults and variables that a project gives its viper keys. */
 class Viper {
   readonly #project: Project;
   readonly #defaults = new Map<string, Node>();

@@ -14,7 +14,7 @@ const about = /redis|valkey|rueidis|asynq|redigo|mediocregopher\/radix/i;
 /** Helpers that read the environment, and what sets up settings, are in files that know nothing of Redis. */
 const helper = /\b(?:Getenv|LookupEnv|AutomaticEnv|SetEnvPrefix)\(/;
 
-/** Where Go sources read what they connect to. */
+/** Reads connection settings from Go sources. */
 export const golangReader: Reader = {
   id: 'go',
   detect: (path) =>

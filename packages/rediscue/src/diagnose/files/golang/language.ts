@@ -44,7 +44,7 @@ function packagesOf(source: Source): ReadonlyMap<string, string> {
   const before = packages.get(source);
   if (before) return before;
   const all = source.imports.flatMap(({ text }) => [...text.matchAll(/(?:(\w+)\s+)?"([^"\n]+)"/g)]);
-  // Of two with one name, the first counts.
+  // If two imports have the same name, the first wins.
   const byName = new Map(all.toReversed().map(([, alias, path = '']) => [alias ?? packageName(path), path]));
   packages.set(source, byName);
   return byName;

@@ -2,7 +2,7 @@ import type { Project } from '../code/project.ts';
 import type { Source } from '../code/syntax/tree.ts';
 import { type Meaning, meaningOf, textValue, type Value, variableValue } from '../settings/index.ts';
 
-/** What the tag of a struct's field says: a variable of the environment with its default. */
+/** A struct field whose tag names an environment variable and its default. */
 export interface TaggedField {
   field: string;
   owner: string;
@@ -46,7 +46,7 @@ function prefixesOf(sources: readonly Source[]): Map<string, string> {
         const [tag] = binding?.annotations ?? [];
         const prefix = tag?.kind === 'text' ? prefixIn(pairsIn(tag.text)) : null;
         const type = binding?.type === 'struct' ? field : (binding?.type.replace(/^.*[*.]/, '') ?? '');
-        // Of a type that is used with two prefixes none is known.
+        // A type that is used with two prefixes has no known prefix.
         if (prefix !== null && type !== '')
           prefixes.set(type, prefixes.has(type) && prefixes.get(type) !== prefix ? '' : prefix);
       }

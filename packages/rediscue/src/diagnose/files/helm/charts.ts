@@ -1,16 +1,16 @@
 import type { FilePlace } from '../../../facts/index.ts';
 import type { Values } from './values.ts';
 
-/** Who publishes a chart of Redis or Valkey. They share names of values, and mean different things by some. */
+/** Publishers of Redis and Valkey charts. They share names of values, but some mean different things. */
 export type Publisher = 'bitnami' | 'cloudpirates' | 'valkey';
 
-/** What the values of a chart describe, whoever publishes it. Null where its default counts. */
+/** A chart's values in one form for all publishers. Null means the chart's default. */
 export interface ChartRelease {
   publisher: Publisher;
   topology: 'standalone' | 'replicated' | 'cluster';
   /** All servers. */
   servers: number;
-  /** Of a cluster. */
+  /** Only for a cluster. */
   replicasOfEach: number;
   sentinels: number;
   quorum: number | null;

@@ -12,7 +12,7 @@ import { Values } from './values.ts';
 /** A chart of Redis or Valkey that another chart brings along, with the values that it gets. */
 export interface Dependency {
   name: string;
-  /** What the other chart calls it. */
+  /** Its name in the parent chart. */
   alias: string;
   publisher: Publisher | null;
   known: KnownChart | null;

@@ -1,6 +1,6 @@
 import type { Values } from './values.ts';
 
-/** What a published chart calls its Services, and which values it reads. */
+/** The names of a published chart's Services, and the values that it reads. */
 export interface KnownChart {
   /** Its name, and the repository by any of its addresses or names. */
   chart: string;

@@ -72,7 +72,7 @@ function linesOf(file: string, text: string, isOwn: RegExp): Line[] {
   return found;
 }
 
-/** Where the project installs the chart with another Redis than its own. */
+/** The place that installs the chart with an external Redis. */
 function offIn(condition: string, folder: string, files: Files): FilePlace | null {
   for (const file of files.paths) {
     if (

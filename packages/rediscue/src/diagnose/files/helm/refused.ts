@@ -1,6 +1,6 @@
 import type { ReadingProblem } from '../reading.ts';
 import { yamlRefusal } from '../refusal/yaml.ts';
 
-/** What keeps Helm from installing a chart or its values. */
+/** Problems that keep Helm from installing a chart or its values. */
 export const refusedByHelm = (file: string, text: string): ReadingProblem[] =>
   yamlRefusal(file, text, { by: 'Helm', starts: true, variant: null });

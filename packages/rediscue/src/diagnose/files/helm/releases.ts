@@ -7,7 +7,7 @@ import { fullName, type KnownChart, knownChart, servicesOf } from './known-chart
 import { secretOf } from './secret-key.ts';
 import { Values } from './values.ts';
 
-/** What the release of a published chart will be: its Services, and the values that it doesn't read. */
+/** The Services of a published chart's release, and the values that it doesn't read. */
 export function releaseObjects(install: Install, files: Files): DeclaredObject[] {
   const { release, chart, repository, version, namespace, isWhole, place } = install;
   const known = knownChart(chart, repository, version);

@@ -11,7 +11,7 @@ interface BundledRedis {
   services: string[];
 }
 
-/** Where the templates of a chart name a Service of the Redis that the chart brings along. */
+/** Places where a chart's templates name a Service of its bundled Redis. */
 export function templateHosts(folder: string, redis: readonly Dependency[], files: Files): ObjectOf<'chart-host'>[] {
   const known = redis.flatMap(({ alias, known: chart, values }): BundledRedis[] =>
     chart === null || values.text('fullnameOverride', ...(chart.isNamedAfterRelease?.unless ?? [])) !== null
@@ -90,7 +90,7 @@ const escaped = (text: string): string => text.replace(/[^\w]/g, '\\$&');
 const isOfRedis = (lines: readonly string[], index: number): boolean =>
   /redis|valkey/i.test(lines.slice(/^\s*value:/.test(lines[index] ?? '') ? index - 1 : index, index + 1).join('\n'));
 
-/** What stands before an address. */
+/** Keys that are followed by an address. */
 const names = /(^|[\W_])(host(name)?|url|uri|addr(ess)?|server|endpoint|dsn|connection|broker)s?$/i;
 
 /** By the scheme or port around it, or by the name that it is given to. */

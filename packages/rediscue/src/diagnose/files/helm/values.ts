@@ -30,7 +30,7 @@ export class Values {
     return text === null ? null : text === 'true';
   }
 
-  /** Where the first of these is set. */
+  /** The place of the first of these paths that is set. */
   place(...paths: readonly string[]): FilePlace | null {
     return (
       paths.map((path) => scalarAt(this.root, ...path.split('.'))?.place).find((place) => place !== undefined) ?? null

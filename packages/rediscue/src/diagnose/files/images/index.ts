@@ -22,8 +22,8 @@ export interface ImageReading {
 type ContainerVariables = readonly Pick<Variable, 'name' | 'value'>[];
 
 /**
- * What is known of an image; null for any other. `given`: its variables and options, the stronger first. `isWhole`:
- * there are no others, so what it does without them counts.
+ * The settings that a known image reads; null for other images. `given` has its variables and options, the stronger
+ * first. `isWhole` means that there are no others, so the image's defaults apply.
  */
 export function readingOfImage(
   image: PlacedValue<string>,
@@ -56,7 +56,7 @@ export function readingOfImage(
   return { uses, isOff: false, lacks: lacks ?? null };
 }
 
-/** What the program of a package reads that `package.json` asks for. */
+/** The variables that a known package reads, if `package.json` depends on it. */
 export const usesOfPackage = (name: string, place: FilePlace): Use[] =>
   knownImages
     .filter((row) => row.package === name)
@@ -71,7 +71,7 @@ export const usesOfPackage = (name: string, place: FilePlace): Use[] =>
 
 const useIn = (text: string): string | null => text.split('@')[1] ?? null;
 
-/** What a variable says by default; of a URL beside a host, the host. */
+/** The default of a variable. For a URL beside a host, the host. */
 function fallbackOf({ setting, form }: ImageVariable, address: string, hasHost: boolean): string | null {
   const [host = '', port = ''] = address.split(':');
   if (hasHost) return { HOST: host, PORT: port }[setting as string] ?? null;
@@ -132,7 +132,7 @@ interface ImageVariable {
   variable: string;
   setting: Setting;
   use: string | null;
-  /** Of an address. */
+  /** Only for an address. */
   form: AddressForm | null;
 }
 

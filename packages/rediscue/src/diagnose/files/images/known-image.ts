@@ -5,12 +5,12 @@ export interface KnownImage {
   /** The package of npm that is the same program. */
   package?: string;
   /**
-   * The variables that it reads. `A_{HOST,PORT}` are two. What one means follows from its end, or stands behind `=`;
-   * behind `@` is the use that it is for. It reads no other variable for its Redis.
+   * The only variables that it reads for its Redis. `A_{HOST,PORT}` means two. A variable's meaning follows from its
+   * ending, or is written after `=`. Its use is written after `@`.
    */
   reads: string;
   /**
-   * What it tries if nothing names a server, with `@` and the use for each further one: `localhost:6379
+   * The addresses that it tries if nothing names a server, with `@` and the use for each further one: `localhost:6379
    * redis:6379@QUEUE`. Absent: nothing, or that depends on its other files.
    */
   without?: string;

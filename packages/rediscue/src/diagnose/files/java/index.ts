@@ -15,7 +15,7 @@ const about = /redis|valkey|jedis|lettuce/i;
 /** Helpers that read the environment are in files that know nothing of Redis. */
 const helper = /\bgetenv\(/;
 
-/** Where Java, Kotlin and Scala sources read what they connect to. */
+/** Reads connection settings from Java, Kotlin and Scala sources. */
 export const javaReader: Reader = {
   id: 'java',
   detect: (path) =>

@@ -137,7 +137,7 @@ function imported(part: string, source: Source): { from: string; name: string } 
   return { from: isOwn ? '' : '*', name: part };
 }
 
-/** What counts where no property is set. */
+/** The defaults for properties that aren't set. */
 const defaults: Readonly<Record<string, string>> = { host: 'localhost', port: '6379', database: '0' };
 
 /**

@@ -27,7 +27,7 @@ const clusterLogins = (source: Source, own: Evaluator): DeclaredObject[] =>
       const options = own.shape(first?.value);
       const nodes = entry(options, 'rootnodes');
       const [node = none] = nodes.kind === 'items' ? nodes.items : [];
-      // What is spread there may hold the login of all.
+      // Spread options may hold the credentials for all nodes.
       if (options.kind !== 'table' || options.isOpen || entry(options, 'defaults').kind !== 'none') return [];
       const [password, url] = [entry(node, 'password'), entry(node, 'url')].map((each) => asValue(each));
       const hasLogin = url && (variablesIn(url).length > 0 || /\/\/[^/]*@/.test(fixedText(url) ?? ''));

@@ -41,7 +41,7 @@ const grammar: Grammar = {
   imports: words('-'),
 };
 
-/** Where the environment is, and modules that frameworks make of it. */
+/** Objects that hold the environment, including those of frameworks. */
 const environments = /^(?:(?:globalThis|global)\.)?(?:process|Deno|Bun|import\.meta)\.env$/;
 const variables = /^(?:\$env\/(?:static|dynamic)\/(?:private|public)|astro:env\/server)$/;
 

@@ -9,7 +9,7 @@ import { tooDeepJsonAt } from '../settings/index.ts';
 /** A library for Redis that a `package.json` asks for. */
 interface CodeLibrary {
   object: ObjectOf<'code-library'>;
-  /** What is asked for: a range, a tag, an address of a repository. */
+  /** The requested version: a range, a tag, or the address of a repository. */
   version: string;
 }
 

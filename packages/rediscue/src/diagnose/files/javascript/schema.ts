@@ -11,7 +11,7 @@ const libraries = anyPattern(
 );
 const usual = /^(?:z|zod|Joi|joi|yup|v|Type|Schema|Env)$/;
 const variable = /^[A-Z][A-Z0-9_]{1,99}$/;
-/** What only describes one setting. */
+/** Keys that only describe a setting. */
 const keys = anyPattern(
   /^(?:type|default|format|doc|env|required|pattern|enum|description|minlength|minimum)$/,
   /^(?:maximum|optional|sensitive|nullable|examples?|arg|coerce|transform|parse)$/,
@@ -28,7 +28,7 @@ function chainOf(call: Call): { calls: Call[]; root: Node } {
   return { calls, root: at };
 }
 
-/** What a name was given, by its place alone. */
+/** The value of a name, from its scope alone. */
 function givenTo({ name, scope }: Extract<Node, { kind: 'name' }>): Node | null {
   for (let at: Scope | null = scope; at !== null; at = at.parent) {
     const bindings = at.names.get(name);
@@ -48,7 +48,7 @@ function isSchema(root: Node, ask: Ask): boolean {
   return shape.kind === 'package' ? libraries.test(shape.from) : shape.kind === 'unknown' && usual.test(root.name);
 }
 
-/** What a library for schemas checks: variables with their defaults, and tables of them. */
+/** The variables and defaults that a schema library checks, and tables of them. */
 export function checked(call: Call, ask: Ask): Shape | null {
   const { calls, root } = chainOf(call);
   const [last] = calls;
@@ -84,14 +84,14 @@ function flat(table: Extract<Shape, { kind: 'table' }>): Extract<Shape, { kind: 
   return parts.length === 0 ? table : { ...table, entries: new Map([...table.entries, ...parts]) };
 }
 
-/** What comes out of a check holds the variables, some libraries put it into `data` or `value`. */
+/** The result of a check holds the variables. Some libraries put them under `data` or `value`. */
 const withResult = (table: Extract<Shape, { kind: 'table' }>): Shape => ({
   ...table,
   isOpen: true,
   entries: new Map<string, Shape>([['data', table], ['value', table], ['env', table], ...table.entries]),
 });
 
-/** What a schema falls back to. */
+/** The default of a schema. */
 function defaultIn(calls: readonly Call[], ask: Ask): Value {
   for (const { callee, given } of calls) {
     const [first, second] = given.map(({ value }) => value);

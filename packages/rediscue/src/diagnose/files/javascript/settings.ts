@@ -55,7 +55,7 @@ const partOf = (shape: Shape, keys: readonly string[]): Shape =>
 /** node-config's file of the names of variables. */
 export const isNames = (file: string): boolean => /^custom-environment-variables\./.test(basename(file));
 
-/** What a file exports. */
+/** The default export of a file. */
 const exportedBy = ({ scope, file, ...source }: Source, ask: Ask): Shape =>
   ask.shape({
     kind: 'import',

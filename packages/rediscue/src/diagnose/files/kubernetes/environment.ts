@@ -17,14 +17,14 @@ export interface ContainerEnvironment {
 
 interface EnvironmentState {
   look: Lookup;
-  /** Who it is for, as a report names it. */
+  /** The program that it is for, as a report names it. */
   by: string;
   known: Map<string, string | null>;
   /** One of the sources has unknown keys: a missing variable may come from there. */
   isOpen: boolean;
 }
 
-/** What Kubernetes takes as the name of a variable; keys that are none are left out of `envFrom`. */
+/** Valid names of variables in Kubernetes. `envFrom` leaves out other keys. */
 const variableName = /^[-._a-zA-Z][-._a-zA-Z0-9]*$/;
 
 /**
@@ -168,7 +168,7 @@ function fromElsewhere(name: string, fallback: FilePlace, from: Node, gathering:
       return {
         name,
         value,
-        // Where a person changes it.
+        // The place to edit.
         place: value === null ? place : entry.place,
         from: fromStore({ kind: store.by, name: store.name, key: key.text }, entry.place),
       };

@@ -20,7 +20,7 @@ const madeByCluster = anyPattern(
   /[-.](tls|cert|certs|certificate|ca)$|^(default-token|builder-|deployer-)/,
 );
 
-/** What is known of the whole project when a set is judged. */
+/** Lookups in the whole project, for checking one set. */
 export interface ProjectLookup {
   /** Whether any manifest, of any set or an example, declares or makes it. */
   isDeclared(kind: string, name: string): boolean;
@@ -42,9 +42,8 @@ export const makesStores = (running: readonly WorkloadPrograms[]): boolean =>
   );
 
 /**
- * References to nothing. Much is made outside of manifests: by hand, by operators, by charts. So a name is only called
- * dangling where the set shows that it declares such things itself, and nobody in the project is seen to make it
- * otherwise.
+ * Dangling references. Many objects are created by hand, by operators or by charts. So a reference only counts as
+ * dangling if the set declares such objects itself, and nothing in the project creates this one another way.
  */
 export function danglingOf(
   missing: readonly MissingReference[],

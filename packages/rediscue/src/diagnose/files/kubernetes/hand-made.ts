@@ -9,9 +9,7 @@ const commandFiles = anyPattern(
 );
 const maxFiles = 300;
 
-/**
- * What the project's scripts and notes say of what is done around its manifests. Read only when something hangs on it.
- */
+/** Objects that the project's scripts and notes create by hand. The files are only read when needed. */
 export class HandMade {
   readonly #files: Files;
   #texts: string[] | null = null;

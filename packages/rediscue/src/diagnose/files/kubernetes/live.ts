@@ -20,7 +20,7 @@ import { readSet } from './read-set.ts';
 import { storesOf } from './stores.ts';
 import type { Node } from './tree.ts';
 
-/** What a cluster has in one namespace, as its API gives it. Holds secrets: lives in memory only. */
+/** The objects of one namespace, from the cluster's API. They hold secrets, so they stay in memory. */
 export interface LiveObjects {
   context: string;
   namespace: string;
@@ -30,7 +30,7 @@ export interface LiveObjects {
   pods: ReadonlyMap<string, LiveObject>;
   /** Whether an object of that kind and name would have been seen, were it there. */
   isSeen(kind: string, name: string): boolean;
-  /** What a container has at a path, from a mounted Secret or ConfigMap. Null: not known. */
+  /** The content of a container's file, from a mounted Secret or ConfigMap. Null if it is unknown. */
   mountedFile(program: Omit<LiveProgram, 'subject'>, path: string): string | null;
 }
 
@@ -70,7 +70,7 @@ export function readersWithCluster(
 
 /** A program of the cluster, and the workload that starts it. */
 export interface LiveProgram {
-  /** As the facts name it. */
+  /** Its subject in facts. */
   subject: string;
   workload: { kind: string; name: string };
   /** Null: its only one. */
@@ -125,7 +125,7 @@ function joined(
       layers === null
         ? { kind: 'running', what: workload?.kind ?? 'workload', name: workloadName(program.name) }
         : { kind: 'running', what: 'pod', name: layers.pod };
-    // What the pod has beats what its workload would give a new one.
+    // The running pod's variables beat those that its workload would give a new pod.
     const effective = layers === null ? program : { ...program, layers: stacked(runs, layers.layers, program.layers) };
     const twin = twinOf(program, written.programs ?? [], live.namespace);
     const whole =
@@ -151,7 +151,7 @@ function joined(
   });
   const liveNames = new Set(running.map(({ name }) => name));
   const workloads = new Set((written.programs ?? []).map(({ name }) => workloadName(name)));
-  // What a Service selects is known from the cluster's own.
+  // The cluster's own Services show which pods they select.
   const isOfService = ({ kind, by }: DanglingReference) => kind === 'service' && !workloads.has(by);
   return {
     reading: {
@@ -170,7 +170,7 @@ function joined(
   };
 }
 
-/** What the cluster has is not said again from a file that may be older. */
+/** An object in the cluster replaces the same one in a file, which may be older. */
 function renewed<T>(live: readonly T[], written: readonly T[] = [], keyOf: (one: T) => string): T[] {
   const known = new Set(live.map(keyOf));
   return [...live, ...written.filter((each) => !known.has(keyOf(each)))];
@@ -194,7 +194,7 @@ function stacked(
 ): VariableLayer[] {
   const [above, below] = [effectiveOf(strong), effectiveOf(weak)];
   const other = [...above.values()].filter((variable) => !isSame(variable, below.get(variable.name)));
-  // What only the weaker ones set, the program does not have.
+  // The program doesn't have variables that only the weaker layers set.
   const gone = [...below.values()].flatMap((variable) =>
     above.has(variable.name) || variable.value === ''
       ? []
@@ -264,7 +264,7 @@ const single = (containers: readonly Program[], { image }: Program): Program | u
   return alike.length === 1 ? alike[0] : undefined;
 };
 
-/** What of an object declares something. Its status, its history and who made it do not. */
+/** The declaring parts of an object, without its status, history and owners. */
 function manifestOfObject(object: LiveObject, { context, namespace }: LiveObjects): Manifest | null {
   const { metadata, apiVersion, kind } = object;
   const { name, labels, namespace: own } = (metadata ?? {}) as LiveObject;

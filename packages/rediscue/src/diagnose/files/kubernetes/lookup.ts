@@ -12,7 +12,7 @@ export interface MissingReference {
   isCertain?: boolean;
 }
 
-/** What reading a pod may ask of the manifests around it, and where it reports problems. */
+/** Gives a pod's reader the manifests around it, and takes its problems. */
 export interface Lookup {
   store(kind: Store['kind'], name: string): Store | null;
   /** Services that the pod sees. */

@@ -10,7 +10,7 @@ export interface ManifestSet {
   /** Parts of it cannot be seen here (remote bases, charts, operators that make objects of their own). */
   open: boolean;
   manifests: readonly Manifest[];
-  /** Of a set that a cluster has: whether an object of that kind and name would have been seen. */
+  /** For a set from a cluster: whether an object of that kind and name would have been seen. */
   live?: (kind: string, name: string) => boolean;
   /** Namespace of what names none, where the set says so. */
   namespace: string | null;

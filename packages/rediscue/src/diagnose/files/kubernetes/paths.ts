@@ -1,6 +1,6 @@
 import { anyPattern } from '../../../common/any-pattern.ts';
 
-/** What the path of a manifest shows: whether it is one, what it is for, and what it belongs to. */
+/** Decides from a path whether a file is a manifest, what it is for, and what it belongs to. */
 
 import { isForeign, isTemplateName } from '../path-kinds.ts';
 

@@ -8,7 +8,7 @@ import { at, entriesAt, itemsAt, labelsAt, type Node, textAt, textsAt } from './
 export const isNetworkPolicy = ({ kind, apiVersion }: Manifest): boolean =>
   kind === 'NetworkPolicy' && /^(networking\.k8s\.io|extensions)\//.test(apiVersion);
 
-/** Addresses of a Redis that pods are given, while the policies around it let nobody in, or only others. */
+/** Redis addresses that pods are given, while network policies don't let those pods in. */
 export function filteredClients(
   manifests: readonly Manifest[],
   running: readonly WorkloadPrograms[],
@@ -67,7 +67,7 @@ function isolates({ root, namespace }: Manifest, { workload }: WorkloadPrograms)
   );
 }
 
-/** What can't be compared here may let it in. */
+/** A rule that can't be evaluated here may let the client in. */
 const mayLetIn = ({ root }: Manifest, client: WorkloadPrograms, service: Service): boolean =>
   itemsAt(root, 'spec', 'ingress').some((rule) => {
     const [from, ports] = [itemsAt(rule, 'from'), itemsAt(rule, 'ports')];

@@ -27,7 +27,7 @@ interface Context {
   isSubstituted(text: string): boolean;
 }
 
-/** What the manifests of one set declare together. */
+/** Reads the manifests of one set together. */
 export function readSet(
   set: ManifestSet,
   inProject: ProjectLookup,

@@ -35,9 +35,7 @@ export function linkVariables(service: Service): Variable[] {
   return pairs.map(([name, value]) => ({ name, value, place, from: { what: `Service ${service.name}`, place } }));
 }
 
-/**
- * What `$(NAME)` means where a Service's link has that name: null where only the cluster knows, undefined for no link.
- */
+/** The value of `$(NAME)` for a Service link. Null if only the cluster knows it, undefined if there is no such link. */
 export function linkedValue(name: string, services: readonly Service[]): string | null | undefined {
   for (const service of services) {
     if (!name.startsWith(`${prefixOf(service.name)}_`)) continue;

@@ -3,7 +3,7 @@ import { shapeOfSecret } from '../../../facts/secret-shape.ts';
 import type { ConfigMap, ConfigText } from '../reading.ts';
 import type { Entry, Store } from './stores.ts';
 
-/** What may be known of a Secret outside of memory: no value. */
+/** A Secret as facts may hold it: without values. */
 export const secretObject = ({
   name,
   place,

@@ -45,7 +45,7 @@ function holds(text: string, open: string, close: string): boolean {
   return start !== -1 && text.includes(close, start);
 }
 
-/** Where other kinds name the Secret that they make. */
+/** The paths at which other kinds name the Secret that they create. */
 const makers: Readonly<Record<string, readonly (readonly string[])[]>> = {
   VaultStaticSecret: [['spec', 'destination', 'name']],
   VaultDynamicSecret: [['spec', 'destination', 'name']],
@@ -217,5 +217,5 @@ function textEntries(root: Node, field: 'data' | 'stringData'): StoreContents {
   return { entries, problems };
 }
 
-/** What YAML makes of an unquoted `{{ name }}`: a mapping whose only key is a mapping. */
+/** YAML reads an unquoted `{{ name }}` as a mapping whose only key is a mapping. */
 export const isUnquotedTemplate = (node: Node | undefined): boolean => node?.is === 'map' && node.entries.size === 0;

@@ -2,7 +2,7 @@ import { ownEntry } from '../own-entry.ts';
 import { groupOf, type Manifest } from './manifest.ts';
 import { at, itemsAt, labelsAt, type Node, numberAt, textAt } from './tree.ts';
 
-/** What starts pods. */
+/** An object that starts pods. */
 export interface Workload {
   manifest: Manifest;
   kind: string;

@@ -73,7 +73,7 @@ function lackOf(config: Tree, kind: string, global: Tree | null): string | null 
   return need.global[0] ?? null;
 }
 
-/** The part of an address that nobody filled in. Never a key itself. */
+/** The placeholder in an address that wasn't filled in. It never returns a real key. */
 function placeholderOf(config: Tree, kind: string, global: Tree | null): string | null {
   const own = names(config).filter((name) => addresses.test(name));
   const inherited = need(kind, config) ? (ownEntry(needs, kind)?.global ?? []).filter((name) => has(global, name)) : [];

@@ -19,7 +19,7 @@ const others = anyPattern(
   /^pnpm-lock\.yaml$|\.(schema|min)\.json$|(docker-)?compose[^/]*\.ya?ml$/i,
 );
 
-/** Words without which a file is nothing of this reader's. Cheap: most files are left after one look. */
+/** A file without these words is not for this reader. This cheap test rules out most files. */
 const yamlWords =
   /^(?:scrape_configs|rule_files|groups|receivers|providers|datasources|spec)\s*:|^[ \t]+groups[ \t]*:/m;
 const jsonWords = /"(?:panels|rows)"\s*:/;
@@ -149,7 +149,7 @@ function dashboardIn(path: string, content: string, posted: boolean, problems: R
     if (broken) problems.push({ place: broken, why: 'this is no JSON' });
     return [found];
   }
-  // What is broken from its beginning on is known by its folder alone.
+  // A file that is broken from its start can only be recognised by its folder.
   if (!broken || !/(grafana|dashboards?)\//i.test(path)) return [];
   problems.push({ place: broken, why: 'this is no JSON' });
   const data = { file: path, title: null, wrapped: false, posted, inputs: [], variables: [], panels: [], broken };

@@ -7,7 +7,7 @@ type Rules = ObjectOf<'prometheus-rules'>;
 export function rulesOf(file: string, tree: Tree): Rules | null {
   const operator = /^(PrometheusRule|VMRule)$/.test(text(child(tree, 'kind')) ?? '');
   const groups = child(tree, ...(operator ? ['spec', 'groups'] : ['groups']));
-  // Files that test rules name them as well.
+  // Files that test rules also name them.
   if (groups?.kind !== 'list' || has(tree, 'tests') || (!operator && (has(tree, 'kind') || has(tree, 'apiVersion'))))
     return null;
   const rules = groups.items.flatMap((group) => items(child(group, 'rules')).flatMap((rule) => ruleOf(rule)));

@@ -67,7 +67,7 @@ function treeOf(text: string, errors: ParseError[]) {
   }
 }
 
-/** Where a character of a JSON string's value is in its text. */
+/** Maps an offset in a JSON string's value to the offset in its source text. */
 function rawOffsets(raw: string): (offset: number) => number {
   let offsets: number[] | null = null;
   return (offset) => {

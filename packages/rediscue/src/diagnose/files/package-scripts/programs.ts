@@ -14,7 +14,7 @@ import {
 } from '../shell/index.ts';
 import type { PackageFile, Script } from './package-file.ts';
 
-/** Of one script: more are no script that anybody wrote. */
+/** For one script. More weren't written by hand. */
 const maxServers = 20;
 const modes = new Set([
   'test',
@@ -116,7 +116,7 @@ function layersOf(script: Script, calls: readonly ShellCall[], own: PackageFile,
     variables.length === 0 ? [] : [{ origin: { kind: 'entry', name: `script ${script.name}`, of: null }, variables }];
   for (const path of new Set(calls.flatMap(envFilesOf))) {
     const file = join(own.folder, path);
-    // What is not there is mostly not committed, and the tools pass over it.
+    // A missing file usually just isn't committed, and the tools skip it.
     const text = path.startsWith('/') || file.startsWith('..') ? null : files.text(file);
     if (text === null) continue;
     const assignments = new Map(parseDotenv(text).map((each): [string, Assignment] => [each.name, each]));

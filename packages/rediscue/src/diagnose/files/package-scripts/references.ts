@@ -10,11 +10,11 @@ interface Reference {
   name: string;
   /** Folder or name of the package whose script it is; null: the one that the line is in. */
   workspace: string | null;
-  /** What is no script may be a program of that name. */
+  /** If there is no such script, it may be a program of that name. */
   orProgram: boolean;
 }
 
-/** Bounds for texts that nobody writes. */
+/** Limits for unrealistic input. */
 const maxReferences = 200;
 const maxPath = 1000;
 const maxGlobbed = 2000;
@@ -79,7 +79,7 @@ export function missingScripts(
   return missing;
 }
 
-/** As the tools do it: one star means anything but a colon, two for anything. */
+/** As in the tools, one star matches anything but a colon, and two match anything. */
 const wildcards = new Map([
   ['?', '.'],
   ['*', '[^:]*'],

@@ -29,7 +29,9 @@ const maxLength = 4_000;
 /** Processors that leave an address what it is. */
 const keeps = /^(resolve|string|trim|url|urlencode|int|bool|csv|not)$/;
 
-/** What a scalar of Symfony's settings means: `%env(int:REDIS_PORT)%`, `%redis.host%`, texts with such in them. */
+/**
+ * The value of a scalar in Symfony's settings: `%env(int:REDIS_PORT)%`, `%redis.host%`, or a text that contains them.
+ */
 export function parameterValue(text: string, place: FilePlace, parameters: Parameters): Value {
   if (!text.includes('%')) return textValue(text, place);
   const pieces = text.split(/(%%|%[^%\s]{1,200}%)/).filter((piece) => piece !== '');

@@ -8,7 +8,7 @@ import { readSources } from './source.ts';
 import { readSymfony, symfonyFile } from './symfony.ts';
 import { cacheWithoutHost, dropIn } from './wordpress.ts';
 
-/** What frameworks keep beside the application. */
+/** Folders that frameworks keep beside the application. */
 const aside = anyPattern(
   /(^|\/)(dependencies|factories|var\/cache|storage\/framework)\//i,
   /(^|\/)(bootstrap\/cache|migrations|wp-includes|wp-admin|lang)\//i,
@@ -66,7 +66,7 @@ function withEmptyLogins(uses: Use[], files: Files): Use[] {
   return uses.map((use) => (isPredis(use) ? { ...use, sendsEmpty: true } : use));
 }
 
-/** The newest patch, which `*` stands for, has the correction. */
+/** `*` means the newest patch, which has the fix. */
 const isOld = ([major = 0, minor = 0, patch = 0]: readonly number[]): boolean =>
   major < 1 || (major === 1 && (minor < 1 || (minor === 1 && patch < 4)));
 
@@ -102,7 +102,7 @@ export const phpReader: Reader = {
       files,
       symfony.bound,
     );
-    // What a client does with a variable says more than the variable's name.
+    // A client's use of a variable is better evidence than the variable's name.
     const known = new Set(code.uses.flatMap(({ library, variable }) => (library === null ? [] : variable)));
     const settings = symfony.uses.filter(({ library, variable }) => library !== null || !known.has(variable));
     const uses: Use[] = [

@@ -73,7 +73,7 @@ export const php: Language = {
   known,
 };
 
-/** What a class's short name means in a file. */
+/** Resolves the short name of a class in a file. */
 function imported(part: string, source: Source): { from: string; name: string } {
   const [first = '', ...rest] = part.replace(/^\\/, '').split('\\');
   const full = (path: string) => [path, ...rest].join('\\');

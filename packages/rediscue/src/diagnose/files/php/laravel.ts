@@ -17,7 +17,7 @@ import { namesServer, partsOf, useOfName, usesOfParts, usesOfShape } from './set
 interface Driver {
   /** Variables that choose it, the stronger first. */
   variables: string[];
-  /** What counts when none is set. */
+  /** The fallback if none is set. */
   fallback: string | null;
   /** Names of the stores or connections that are Redis'. */
   redis: string[];
@@ -99,7 +99,7 @@ const unused = ({ variable, place, means }: Use): Use[] =>
         },
       ];
 
-/** What the file returns, when that is an array. */
+/** The file's return value, if that is an array. */
 function returned(path: string, text: string, problems: ReadingProblem[]): Table | null {
   const source = parse(path, text, php.grammar);
   if (source.tooDeepAt !== null)
@@ -138,7 +138,7 @@ function readDatabase(table: Table, application: Application): boolean {
 
 const connectionUse = (name: string): string | null => (name === 'default' ? null : useOfName(name));
 
-/** Of the default connection the names of its variables say no other use. */
+/** For the default connection, the names of its variables don't imply another use. */
 const neutral = (use: Use, name: string): Use =>
   name === 'default'
     ? { ...use, means: use.means.replace(/^REDIS_(?:.*_)?(URL|HOST|PORT|DB|USERNAME|PASSWORD|TLS)$/, 'REDIS_$1') }

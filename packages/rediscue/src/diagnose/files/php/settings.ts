@@ -6,7 +6,7 @@ import { type ClientPart, useOf, type Value, wordsOf } from '../settings/index.t
 import { fixedText } from '../settings/value.ts';
 import { forms } from './forms.ts';
 
-/** What a client is to the application, where it shows. */
+/** The library and purpose of a client, if they are known. */
 export interface ClientKind {
   library: string | null;
   use: string | null;

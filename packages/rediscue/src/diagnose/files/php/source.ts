@@ -5,7 +5,7 @@ import { php } from './language.ts';
 import type { Bound } from './symfony.ts';
 import { definedSettings } from './wordpress.ts';
 
-/** What PHP code connects to. `bound`: what a framework gives the parameters of constructors. */
+/** Reads connection settings from PHP code. `bound` has the values that a framework injects into constructors. */
 export const readSources = (
   paths: readonly string[],
   files: Files,

@@ -27,7 +27,7 @@ interface EnvironmentUse {
   use: Use;
 }
 
-/** What settings give the parameters of constructors, by their names with `$`; null: not always the same. */
+/** Values that settings inject into constructors, by parameter name with `$`. Null if the value varies. */
 export type Bound = ReadonlyMap<string, Value | null>;
 
 /** The environment that `APP_ENV` names counts, else `prod`. */
@@ -212,12 +212,10 @@ class Application {
   }
 }
 
-/** Where a service may get its arguments. */
+/** Keys from which a service may get its arguments. */
 const givesArguments = ['arguments', 'factory', 'parent', 'bind'];
 
-/**
- * What Predis takes where it is made without an address. Its `connect` takes none, unlike the one of PHP's extension.
- */
+/** Predis's default address. Its `connect` takes no address, unlike that of the PHP extension. */
 const predis = { id: 'predis', use: null, alone: { address: 'redis://127.0.0.1:6379' } };
 
 function firstIn(given: Shape): Shape | undefined {

@@ -26,7 +26,7 @@ const definers = /(?:^|\/)(?:[^/]+\.(?:php|ya?ml|sh|tpl|conf)|\.env[^/]*|Dockerf
 const loads = /^[ \t]*(?:require|include)(?:_once)?\b.*$/gm;
 const unset = { id: 'wordpress', use: 'CACHE', alone: { address: 'redis://127.0.0.1:6379' } };
 
-/** The object cache of a site that nothing tells where Redis is. Where wp-config.php loads more, that may tell it. */
+/** The object cache of a site that sets no Redis host. If wp-config.php loads other files, they may set one. */
 export function cacheWithoutHost(files: Files): Use[] {
   return files.paths.flatMap((path) => {
     const folder = path.replace(dropIn, '');

@@ -14,7 +14,7 @@ export interface ContainerJob {
   name: string;
   place: FilePlace;
   image: PlacedValue<string> | null;
-  /** What it is given, the stronger first. */
+  /** Its variables, the stronger first. */
   layers: VariableLayer[];
   /** The first variable of its own that has a line to itself. */
   variableLine: VariableLine | null;
@@ -27,7 +27,7 @@ export interface ContainerJob {
 }
 
 export interface JobService {
-  /** What reports call it. */
+  /** Its name in reports. */
   name: string;
   /** Hosts by which the job finds it, the best first. */
   names: string[];

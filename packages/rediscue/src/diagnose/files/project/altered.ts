@@ -3,7 +3,7 @@ import { problem, type Target } from '../../../redis/target/index.ts';
 import type { Layer } from '../environment/layers.ts';
 import type { AlteredValue } from '../reading.ts';
 
-/** What an application reads differently than its files seem to say, by the place of the variable. */
+/** Values that an application reads differently than they are written, by the variable's place. */
 export const alteredIn = (stack: readonly Layer[]): ReadonlyMap<FilePlace, AlteredValue> =>
   new Map(stack.flatMap(({ altered }) => [...(altered ?? [])]));
 

@@ -22,7 +22,7 @@ const maxDepth = 4;
 export function withArguments(layers: readonly RawLayer[], command: PlacedValue<string[]> | null): readonly RawLayer[] {
   if (command === null) return layers;
   const variables = layers.flatMap((layer) => layer.variables);
-  // What is left empty here, such as `${REDIS_CACHE:-}`, is given from outside or by another file.
+  // A variable left empty here, such as `${REDIS_CACHE:-}`, is set from outside or by another file.
   const lookup = (name: string) => variables.find((variable) => variable.name === name)?.value || undefined;
   const given = optionsIn(command.value, lookup, 0).map((each): RawVariable => ({ ...each, place: command.place }));
   if (given.length === 0) return layers;

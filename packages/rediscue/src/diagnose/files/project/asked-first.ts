@@ -1,11 +1,11 @@
 import type { PreferredVariable, Use, Variable, Yields } from '../reading.ts';
 
-/** What one layer sets. */
+/** The variables that one layer sets. */
 interface Setting {
   variables: readonly Pick<Variable, 'name' | 'value' | 'unset'>[];
 }
 
-/** What code gets where it asks for a variable: the strongest layer decides. */
+/** The state of a variable when code reads it. The strongest layer decides. */
 type State = 'text' | 'empty' | 'elsewhere' | 'unset';
 
 function stateOf(name: string, layers: readonly Setting[]): State {
@@ -13,7 +13,7 @@ function stateOf(name: string, layers: readonly Setting[]): State {
     for (const variable of variables) {
       if (variable.name !== name) continue;
       if (variable.value !== null) return variable.value === '' ? 'empty' : 'text';
-      // With no value and a reference that nobody sets, nothing is known to be given.
+      // With no value and an unset reference, it isn't known to be set.
       if ((variable.unset ?? []).length === 0) return 'elsewhere';
     }
   return 'unset';

@@ -6,7 +6,7 @@ import { hostIn } from './given-servers.ts';
 import { searchedOnce } from './searched-once.ts';
 import { isOptional } from './without-addon.ts';
 
-/** Where files bind a Redis to an application on Cloud Foundry, which then has the address in one variable alone. */
+/** Files that bind a Redis to an application on Cloud Foundry. The address is then in only one variable. */
 const bindings: readonly { file: RegExp; says: RegExp; binds: RegExp }[] = [
   { file: /\.tf$/, says: /"?cloudfoundry_app"?/, binds: /^\s*service(?:_instance)?\s*=.*(?:redis|valkey)/i },
   {
@@ -17,7 +17,7 @@ const bindings: readonly { file: RegExp; says: RegExp; binds: RegExp }[] = [
 ];
 const variable = 'VCAP_SERVICES';
 
-/** What only people, tests and other platforms read. */
+/** Files that only people, tests and other platforms read. */
 const elsewhere =
   /(?:^|\/)(?:[^/]*compose[^/]*\.ya?ml|\.env[^/]*|[^/]+\.md|\.(?:github|circleci|devcontainer)\/.*|app\.json)$/;
 const source = /\.(?:[cm]?[jt]sx?|py|rb|ru|go|java|kt|php|cs)$/;

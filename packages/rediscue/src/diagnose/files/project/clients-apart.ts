@@ -9,7 +9,7 @@ import { type Client, clientsOf, platformsIn, tools } from './clients-of-code.ts
 import { type Consumer, lacksEnvFile } from './consumers.ts';
 import { searchedOnce } from './searched-once.ts';
 
-/** What the files show of a target, its declared server and who uses it. */
+/** A target from the files, with its declared server and its consumers. */
 interface DeclaredConnection {
   target: Target;
   server: unknown;
@@ -70,7 +70,7 @@ export function clientsApart(
       // Another cause says it of a container beside its Redis.
       if (told.some(({ isLocal }) => isLocal)) return [];
       if (reported.some((other) => other.kind === 'localhost-client' && other.place === place)) return [];
-      // Who writes down an address may mean another server, such as a cache beside each process.
+      // A fixed address may deliberately name another server, such as a cache beside each process.
       if (isWritten && !told.some((each) => each.address !== null && each.group === group)) return [];
       const data = {
         variable,
@@ -104,7 +104,7 @@ function lostIn({ addresses, place }: Client, { given, uses }: Consumer, files: 
     return source.test(first.place.file)
       ? { variable, readAt: place, address, isWritten: implicit !== 'address', group }
       : null;
-  // Another variable of the same Redis counts as well.
+  // Another variable of the same Redis also counts.
   const alike = uses.filter((use) => use.variable !== null && aboutOf(use).group === group);
   const isKnown = alike.some(
     (use) =>
@@ -116,7 +116,7 @@ function lostIn({ addresses, place }: Client, { given, uses }: Consumer, files: 
   return isKnown || isAdded ? null : { variable, readAt: first.place, address, isWritten: false, group };
 }
 
-/** Where a client gets its address: from a variable, or from a text that leads elsewhere. */
+/** The source of a client's address: a variable, or a fixed address that isn't this machine. */
 function addressOf(
   { addresses, place }: Client,
   consumer: Consumer,
@@ -169,7 +169,7 @@ const mentioning = searchedOnce((variable, { paths, text }): string[] => {
   return found;
 });
 
-/** What a template of a chart gives a variable. */
+/** The value that a chart's template gives a variable. */
 const setInChart = searchedOnce((variable, { paths, text }): { value: string; place: FilePlace } | null => {
   const set = new RegExp(`^\\s*(?:${variable}:|(?:- )?value:)\\s*["']?([^\\s"'{}]+)`);
   for (const file of paths.filter((path) => /(?:^|\/)templates\/.*\.ya?ml$/.test(path))) {

@@ -22,7 +22,7 @@ const platforms: readonly { name: string; file: RegExp; says?: RegExp }[] = [
   },
 ];
 
-/** What people run by hand, on their own machine. */
+/** Folders of scripts that people run by hand, on their own machine. */
 export const tools = /(?:^|\/)(?:scripts?|tools?|dev|bench\w*|seeds?)\//;
 
 /** The services that the project's files set up; none where something starts a Redis there. */
@@ -40,7 +40,7 @@ const startsServer = (path: string, files: Files): boolean =>
   /(?:^|\/)(?:[^/]*Dockerfile[^/]*|[^/]+\.sh|supervisord?\.conf)$/.test(path) &&
   /\b(?:redis|valkey)-server\b/.test(files.text(path) ?? '');
 
-/** What code gives one client. */
+/** The settings that code gives one client. */
 export interface Client {
   place: FilePlace;
   addresses: readonly Use[];

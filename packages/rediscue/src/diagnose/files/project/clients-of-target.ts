@@ -16,14 +16,14 @@ const isRead = ({ name, place }: Source, use: Use): boolean =>
 const isAt = (place: Source['place'], use: Use): boolean =>
   place?.file === use.place.file && place.line === use.place.line;
 
-/** What the code shows of the library that is given this target's address. */
+/** The client library that code gives this target's address to. */
 export function clientOf(target: Target, uses: readonly Use[]): NonNullable<ConsumerFact['client']> | null {
   const own = readersOf(target, uses).filter(({ library }) => library !== null);
   const ending = target.fact.sources[0]?.part === 'host' ? '_HOST' : '_URL';
   const use = own.find(({ means }) => means.endsWith(ending)) ?? own[0];
   if (use?.library == null) return null;
   const { library, place, form, lost, mayUseTls } = use;
-  // Where another place says the address, the default doesn't count.
+  // If another place sets the address, the default doesn't count.
   const isDefault = target.fact.sources.some((source) => isAt(source.place, use));
   const ignored = isDefault ? use.ignored : undefined;
   return {
@@ -69,7 +69,7 @@ function isUnchecked(use: Use, uses: readonly Use[]): boolean {
   );
 }
 
-/** As what a client takes the text that it is given. */
+/** The form in which a client expects its address. */
 const takenAs = ({ means, form }: Use): string => (means.endsWith('_HOST') ? 'host' : (form ?? 'either'));
 
 const reasons: Readonly<Record<Misfit, string>> = {
@@ -86,7 +86,7 @@ const plainAddress = (text: string | null): string | null =>
 /** Readers write a fixed address as a URL. */
 const asWritten = (text: string | null): string | null => text?.replace(/^rediss?:\/\//, '') ?? null;
 
-/** What is wrong with the address for the very clients that are given it. */
+/** Records an address whose form doesn't fit the clients that read it. */
 function markAddressForm({ fact }: Target, readers: readonly Use[], stack: readonly Layer[]): void {
   const [source] = fact.sources;
   if (source === undefined) return;
@@ -104,7 +104,7 @@ function markAddressForm({ fact }: Target, readers: readonly Use[], stack: reado
     const misfit = isFixed || use.misfitAt ? use.misfit : misfitOf(text ?? '', use.form);
     return misfit ? [{ use, misfit }] : [];
   });
-  // Who takes a host and a port misses no scheme, and every scheme is one too many.
+  // A client that takes a host and a port needs no scheme, and accepts none.
   const isPlain = clients.length > 0 && clients.every(({ form }) => form === 'address' || form === 'host');
   if (misfits.length > 0 || isPlain)
     fact.problems = fact.problems.filter(({ part, tolerated }) => part !== 'scheme' || !(tolerated || isPlain));

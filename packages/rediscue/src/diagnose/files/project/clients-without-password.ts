@@ -17,7 +17,7 @@ interface Client {
 /** Code that logs in later, or wherever the client is made. */
 const logsIn = /["'`.]auth["'`(]/i;
 
-/** What the files show of a target, its declared server and who uses it. */
+/** A target from the files, with its declared server and its consumers. */
 interface DeclaredConnection {
   target: Target;
   server: unknown;

@@ -117,7 +117,7 @@ const mayRunCode = ({ folder, image, command }: Program): boolean =>
   runtime.test(image?.value ?? '') ||
   (command?.value ?? []).some((word) => word.split(/\s+/).some((each) => starter.test(each)));
 
-/** Where the command starts in a mounted folder, such as an application of a whole repository. */
+/** The mounted folders in which the command starts, such as one application of a monorepo. */
 const startFolders = ({ mounts, workingFolder }: Program): string[] =>
   workingFolder === undefined
     ? []
@@ -157,7 +157,7 @@ function envFilesIn(program: Program, folder: string | null, { variables, images
 
 export const settingsFile = /\.(ya?ml|toml|json|ini|cfg|conf|env|properties)$/;
 
-/** Settings that a container of a published image reads are for nobody on the host. */
+/** Settings that are mounted into a published image don't apply on the host. */
 export const isMountedInto = (program: Program, { place: { file } }: Use): boolean =>
   program.folder === null &&
   settingsFile.test(file) &&

@@ -12,16 +12,16 @@ interface Connection {
   isFixed: boolean;
 }
 
-/** What one connection of the application sees. */
+/** The uses and variables of one connection of the application. */
 interface ConnectionInputs {
   uses: readonly Use[];
   layers: readonly RawLayer[];
 }
 
 /**
- * Splits what code reads where its clients connect to different servers under the same name, as with two hosts that no
- * word tells apart. A password that one client is given must not go to the server of another. `isUnset`: nothing can
- * set this variable, so a client elsewhere that reads it alone takes its default.
+ * Splits uses whose clients connect to different servers under the same name, such as two hosts with no distinguishing
+ * word. One client's password must not go to another's server. `isUnset` says that nothing can set a variable, so a
+ * client that reads only this variable takes its default.
  */
 export function connectionsOf(
   all: readonly Use[],
@@ -52,7 +52,7 @@ export function connectionsOf(
   });
 }
 
-/** The connections of each Redis that names tell apart. An address that nothing sets is none. */
+/** The connections of each Redis, distinguished by their names. An address that nothing sets doesn't count. */
 function clientsByAddress(uses: readonly Use[], layers: readonly RawLayer[]): Map<string, Connection[]> {
   const groups = new Map<string, Connection[]>();
   const byAddress = new Map<string, Connection>();

@@ -26,7 +26,7 @@ import { isDeployed, isFoundInContainer, isGivenByCompose, isStartedElsewhere } 
 
 /** An application that connects to a Redis: a service, a workload, a unit, or what runs from a folder. */
 export interface Consumer {
-  /** As reports name it: `api in docker-compose.yml`, `the application in backend`. */
+  /** Its name in reports: `api in docker-compose.yml`, `the application in backend`. */
   name: string;
   /** Null for what runs from a folder without a file that starts it. */
   program: Program | null;
@@ -42,7 +42,7 @@ export interface Consumer {
   unknown: ReadonlySet<string>;
   /** Env files that it, or the tool that starts it, reads. */
   envFiles: string[];
-  /** Where its code reads what it connects to. */
+  /** The places where its code reads connection settings. */
   uses: readonly Use[];
   /** The variable without which its published image doesn't start, and which nothing sets. */
   lacks: Use | null;
@@ -106,7 +106,7 @@ function ofProgram(
     : [];
   const written: RawLayer[] = [...program.layers, ...links, ...(image?.layers ?? [])];
   const layers: RawLayer[] = [...runningLayer(program, written, running, files), ...written];
-  // What runs on the host from a folder reads the folder's env files itself; an image rarely has them.
+  // A program on the host reads its folder's env files itself. An image rarely contains them.
   layers.push(...code.envFiles);
   if (program.runs === 'host' && folder !== null) layers.push(...envFiles(folder, program.variant, variables));
   const uses = ofLoadedSettings(
@@ -129,7 +129,7 @@ function ofProgram(
   );
   const given = withHostList(withArguments(layers, command), program.image);
   const from = program.image ?? image?.image ?? null;
-  // What it does without a variable counts only where everything that it is given is known.
+  // A default only counts if all of the program's variables are known.
   const lacksFile = lacksEnvFile(program);
   const isWhole =
     given === layers &&
@@ -144,7 +144,7 @@ function ofProgram(
     ofImage?.uses ?? (lacksFile ? chosen.map(withoutDefault) : chosen),
     files,
     folder,
-    // Of several programs with the same code, each may run only a part of it.
+    // If several programs share the code, each may run only a part of it.
     (variable) => isWhole && !programs.some((each) => sets(each, variable)),
   );
   return {
@@ -174,7 +174,7 @@ const givesSecrets = /(?:^|[\s/])(?:(?:doppler|infisical|op|teller) run|chamber 
 export const lacksEnvFile = ({ layers, command }: Program): boolean =>
   layers.some(({ isUnread }) => isUnread) || givesSecrets.test(command?.value.join(' ') ?? '');
 
-/** What code falls back to says nothing where the variable may be set. */
+/** The code's fallback means nothing if the variable may be set. */
 const withoutDefault = (use: Use): Use => (use.variable === null ? use : { ...use, fallback: null });
 
 /**

@@ -3,7 +3,10 @@ import type { Files } from '../reading.ts';
 import { isWithin } from './app-root.ts';
 import type { Consumer } from './consumers.ts';
 
-/** What only Redis clients call their providers: Lettuce, Jedis, go-redis, StackExchange.Redis, GLIDE, Entra's packages. */
+/**
+ * Names of credential providers that only Redis clients have: Lettuce, Jedis, go-redis, StackExchange.Redis, GLIDE,
+ * Entra.
+ */
 const ofRedis =
   /RedisCredentialsProvider|AuthXManager|(?:Streaming)?CredentialsProviderContext|StreamingCredentialsProvider|ConfigureForAzure\w*Async|[iI]amAuthConfig|iam_config|iamConfig|EntraIdCredentialsProvider|redis_entraid/;
 /** The SDKs of the clouds have this name too, so it counts only where the client is made. */

@@ -10,7 +10,7 @@ import type { Consumer } from './consumers.ts';
 
 type AddressForm = ObjectOf<'address-form'>;
 
-/** What these platforms set is a URL with a login. */
+/** These platforms set a URL with credentials. */
 const givesUrl = /Heroku|Scalingo/;
 
 /**
@@ -35,7 +35,7 @@ export function documentedForms(consumers: readonly Consumer[], files: Files): A
   return found.filter(({ place }, index) => found.findIndex((each) => each.place === place) === index);
 }
 
-/** What the nearest template of an env file gives a variable. */
+/** The value of a variable in the nearest template of an env file. */
 function inTemplate(variable: string, file: string, files: Files): { text: string; place: FilePlace } | null {
   const line = new RegExp(`^\\s*(?:export\\s+)?${variable}\\s*=\\s*(["']?)([^\\s"'#]+)\\1`);
   const templates = files.paths

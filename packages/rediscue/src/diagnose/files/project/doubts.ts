@@ -12,14 +12,14 @@ import { isLibraryModule } from './library-modules.ts';
 
 type Doubt = NonNullable<ConsumerFact['doubt']>;
 
-/** What in the files could keep an application from ever using this address. Undefined if nothing could. */
+/** A reason in the files why an application may never use this address. Undefined if there is none. */
 export function doubtAbout(target: Target, consumer: Consumer, files: Files): Doubt | undefined {
   const sources = target.fact.sources.filter(({ part }) => part === undefined || part === 'host' || part === 'port');
   const places = sources.flatMap(({ place }) => place ?? []);
   const [first] = places;
   if (first === undefined || places.length < sources.length) return undefined;
   const { program, folder, uses } = consumer;
-  // Whoever sets a variable means it. Only what code and its own settings say is in doubt.
+  // A variable that is set is intended. Only addresses from code and its own settings are in doubt.
   if (!places.every(({ file }) => uses.some(({ place }) => place.file === file && file !== program?.place.file)))
     return undefined;
   if (program === null && places.every(({ file }) => isWithin(file, folder)) && isLibraryModule(folder, files))
@@ -38,7 +38,7 @@ const mountedSettings = ({ program, uses }: Consumer, files: Files): string | un
     .flatMap(({ kind, source, target }) => (kind === 'bind' && source && settingsFile.test(target) ? [source] : []))
     .find((file) => /redis|valkey/i.test(files.text(file) ?? '') && !uses.some(({ place }) => place.file === file));
 
-/** Where a condition decides whether the client is made, unless a variable of the application turns it on. */
+/** The condition that decides whether the client is created, unless a variable of the application turns it on. */
 function switchOf(use: Use, { given }: Consumer, files: Files): FilePlace | undefined {
   const isOn = (name: string) => {
     const value = given.flatMap(({ variables }) => variables).find((each) => each.name === name)?.value;
@@ -68,7 +68,7 @@ function namedSwitch({ variable, place: { file } }: Use, files: Files): Conditio
 const authority =
   /\b(?:ssl_ca_(?:certs|data|path)|ca_?(?:file|path)|cacerts?(?:file)?|RootCAs|root_cert|load_verify_locations|TrustIssuer|CertificateValidation|trust_?(?:store|manager)|NODE_EXTRA_CA_CERTS|SSL_CERT_(?:FILE|DIR))\b|\bca["']?\s*[:=]/i;
 
-/** Where the code that connects to a target names an authority that Rediscue wasn't given. */
+/** The place where a target's client code names a certificate authority that Rediscue wasn't given. */
 export function ownAuthority(target: Target, { uses }: Consumer, files: Files): FilePlace | undefined {
   if (!target.fact.tls || target.fact.authority.given) return undefined;
   for (const file of new Set(

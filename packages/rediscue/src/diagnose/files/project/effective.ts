@@ -71,8 +71,7 @@ export function effectiveLayers(
     const literals = fixedIn.map(literal);
     const own = fixedLayer([file, fixedIn]);
     const others = layers.map((layer) => withoutRivalForms(layer, literals));
-    // What a file of settings says is what a variable of the same meaning replaces, and what the code falls back to
-    // does not.
+    // A variable replaces a settings file's value of the same meaning. A fallback in code does not.
     const set = others.filter(({ origin }) => origin.kind !== 'default');
     stacks.push(isSettings(file) ? [...set, own, ...others.slice(set.length)] : [own, ...others]);
   }
@@ -116,7 +115,7 @@ function seenLayers(
       )
       .map(({ means }) => means),
   );
-  // What the code calls `STORE_URL`, or gives to its queue alone, counts under what it means.
+  // A variable that the code calls `STORE_URL`, or gives only to its queue, counts under its standard name.
   const isRenamed = (name: string) =>
     all.some(({ variable }) => variable === name) &&
     !all.some(({ variable, means }) => variable === name && means === name);
@@ -131,7 +130,7 @@ function seenLayers(
   return { layers: [...layers, ...defaultsOf(all.filter(({ means }) => !hidden(means)))], unknown };
 }
 
-/** What a file fixes, as if it were set under the names that say the same. */
+/** A file's fixed values, as a layer of variables with the standard names. */
 const fixedLayer = ([file, uses]: readonly [string, readonly Use[]]): Layer =>
   layerOf({ kind: isSettings(file) ? 'settings' : 'code', file }, uses.map(literal));
 
@@ -177,10 +176,7 @@ export const matters = (name: string): boolean => isOfRedis(name) || meaningOf(n
 
 type LayerVariable = Omit<Variable, 'place'> & { place: FilePlace | null; shown?: string; implicit?: Use['implicit'] };
 
-/**
- * What the code reads under a name of its own, under the name that says the same. The first of several that the code
- * asks for wins.
- */
+/** Gives the code's own variables their standard names. If the code asks for several, the first wins. */
 function renamed(read: RawLayer['variables'], uses: readonly Use[], nextOf: FallbackRule): LayerVariable[] {
   const own = new Set(uses.filter((use) => use.variable === use.means).map((use) => use.means));
   const done = new Set<string>();
@@ -211,7 +207,7 @@ function unknownNames(layers: readonly { variables: readonly LayerVariable[] }[]
   return unknown;
 }
 
-/** Where a part of an address is unknown, what weaker places and defaults say of that Redis is not what counts. */
+/** If part of an address is unknown, weaker layers and defaults for that Redis don't count. */
 function hiddenBy(unknown: ReadonlySet<string>): (name: string) => boolean {
   const keyOf = (name: string) => groupsOf({ [name]: 'x' })[0];
   const groups = new Set(
@@ -231,7 +227,7 @@ function hiddenBy(unknown: ReadonlySet<string>): (name: string) => boolean {
   };
 }
 
-/** What the code falls back to, one layer a file, so that a report can say whose default it is. */
+/** The code's fallbacks, one layer for each file, so that a report can say whose default it is. */
 function defaultsOf(uses: readonly Use[]): Layer[] {
   // The usual port alone would be taken for a server on this machine.
   const withFallback = uses.filter(({ fallback, needsHost }) => fallback && !(needsHost && fallback === '6379'));

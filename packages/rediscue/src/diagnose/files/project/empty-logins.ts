@@ -6,7 +6,7 @@ import type { Consumer } from './consumers.ts';
 import { subjectOf } from './program-fact.ts';
 import { compareLogin, type ServerSettings } from './server-settings.ts';
 
-/** What the files show of a target, its declared server and who uses it. */
+/** A target from the files, with its declared server and its consumers. */
 interface DeclaredConnection {
   target: Target;
   server: Program | null;
@@ -21,7 +21,7 @@ const asks =
 const isMounted = ({ place: { file } }: Use, program: Program | null): boolean =>
   program?.folder === null && program.mounts.some(({ source }) => source !== null && isWithin(file, source));
 
-/** Where a variable is set to nothing, as it is written: Laravel takes `null` for no value at all. */
+/** The place that sets a variable to an empty value, as written: Laravel takes `null` for no value at all. */
 function emptiedAt(name: string, given: Consumer['given']): FilePlace | null {
   const first = given.flatMap(({ variables }) => variables.filter((each) => each.name === name))[0];
   return first?.value === '' ? first.place : null;

@@ -1,10 +1,10 @@
 import type { Target } from '../../../redis/target/index.ts';
 import type { Layer } from '../environment/index.ts';
 
-/** What `REDIS_HOST` and `REDIS_PASSWORD` have in common. */
+/** The common prefix of names such as `REDIS_HOST` and `REDIS_PASSWORD`. */
 const subjectOf = (name: string | null | undefined): string | undefined => name?.replace(/_[^_]+$/, '');
 
-/** Where no password is set, the line with its empty variable is the one to fill in. */
+/** If no password is set, the line with its empty variable is the one to fill in. */
 export function markEmptyPassword({ fact, credentials }: Target, stack: readonly Layer[]): void {
   if (credentials.password !== null) return;
   const subject = subjectOf(fact.sources[0]?.name);

@@ -13,11 +13,11 @@ function kindOf({ file, variant }: FolderVariables): EnvFileKind {
 
 /** The smaller is the stronger; null: the program doesn't read the file. */
 function weakness(own: FolderVariables, { order }: EnvProgram, hasBase: boolean): number | null {
-  // What a shell exports is there before any program reads a file.
+  // A shell's exports are set before any program reads a file.
   if (basename(own.file) === '.envrc') return -2;
   const at = order.indexOf(kindOf(own));
   if (at !== -1) return at;
-  // Without an `.env` somebody reads the file under its own name, and whoever runs the variant names it.
+  // Without an `.env`, the file is read under its own name, which the variant's command gives.
   return kindOf(own) === 'local' && hasBase ? null : -1;
 }
 

@@ -22,7 +22,7 @@ const modeVariables = [
   'STAGE',
 ];
 
-/** The variables of somebody who works in that environment. */
+/** The variables that select that environment. */
 export const environmentNamed = (name: string): Readonly<Record<string, string>> =>
   Object.fromEntries(modeVariables.map((variable) => [variable, name]));
 
@@ -85,7 +85,7 @@ const environmentOf = (use: Use): string | null =>
 /** It counts in every environment. */
 export const isForAll = (use: Use): boolean => environmentOf(use) === null;
 
-/** A settings file for containers, such as `config.docker.yml`, is for nobody on the host. */
+/** A settings file for containers, such as `config.docker.yml`, doesn't apply on the host. */
 export const isForContainers = (use: Use): boolean => environmentOf(use) === 'docker';
 
 /** Environments for which some of the uses are. */

@@ -5,7 +5,7 @@ import type { Use, Variable } from '../reading.ts';
 import { type Meaning, meaningOf, meansOf } from '../settings/meaning.ts';
 import { wordsOf } from '../settings/name-parts.ts';
 
-/** What a program reads, and nothing sets, in the place of a variable that is set and that it doesn't read. */
+/** An unset variable that a program reads, while a similar one is set that it doesn't read. */
 export interface ExpectedVariable {
   name: string;
   means: string;

@@ -115,7 +115,7 @@ export function filesIn(folder: string, { stop = () => false, environment = {} }
       const at = normalize(path);
       if (!isInside(at)) return null;
       const known = texts.get(at);
-      // What is long takes long to be understood, however often it was read.
+      // Long files take long to parse, even when their text is cached.
       if (known !== undefined && ((known?.length ?? 0) < longLength || !isOver())) return known;
       // Files that aren't read by now are reported as skipped, so that all readers end soon.
       if (!topEnvFile.test(at) && isOver()) {
@@ -172,7 +172,7 @@ function mayMatter(path: string, search: () => string | null): boolean {
   return text === null || namesRedis.test(text);
 }
 
-/** What no program reads its settings from: pictures, fonts, sounds, archives, compiled code. */
+/** Files that hold no settings: pictures, fonts, sounds, archives, compiled code. */
 const data = new RegExp(
   '\\.(?:png|jpe?g|gif|svg|webp|avif|ico|bmp|tiff?|heic|psd|woff2?|ttf|otf|eot|mp[34]|m4[av]|mov|avi|mkv|webm|ogg|' +
     'wav|flac|pdf|docx?|xlsx?|pptx?|zip|gz|tgz|bz2|xz|zst|7z|rar|jar|war|class|pyc|o|a|so|dylib|dll|exe|wasm|bin|' +

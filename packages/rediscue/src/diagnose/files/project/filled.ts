@@ -30,7 +30,7 @@ export function withFilled(
 
 function ofTemplate({ server, ...target }: DeclaredTarget, placeOf: FilledTemplates['placeOf'], variant?: string) {
   const own: DeclaredTarget = { ...asWritten(target, placeOf), server, ...(variant !== undefined && { variant }) };
-  // What has to be filled in is no fault of a template, and no address either.
+  // A placeholder is not a fault in a template, and not an address either.
   const { fact } = own.target;
   fact.problems = fact.problems.filter(({ kind }) => kind === 'disabled' || kind === 'tls-conflict');
   return own;

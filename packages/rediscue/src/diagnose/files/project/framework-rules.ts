@@ -3,7 +3,7 @@ import type { Files, Use } from '../reading.ts';
 import { withDotnetNames } from './dotnet-rules.ts';
 import type { RawLayer } from './effective.ts';
 
-/** What a framework makes of the variables that it is given, beyond what its files say. */
+/** Applies a framework's own rules for variables, which its files don't show. */
 export function asFrameworkReads(
   layers: readonly RawLayer[],
   uses: readonly Use[],
@@ -15,7 +15,7 @@ export function asFrameworkReads(
   const isPhpredis =
     uses.some(({ library }) => library === 'phpredis') ||
     (isLaravel && !layers.some(({ variables }) => variables.some(isPredis)));
-  // Of an image without sources, nothing shows whose it is: `null` is hardly ever a password.
+  // An image without sources may be Laravel, and `null` is hardly ever a real password.
   const plain =
     isLaravel || (folder === null && uses.length === 0) ? layers.map(asLaravelReads) : withDotnetNames(layers, uses);
   const read = isPhpredis ? plain.map(withSchemeOfHost) : plain;
@@ -49,7 +49,7 @@ function withSchemeOfHost({ origin, variables }: RawLayer): RawLayer {
 
 const switchOf = (host: string): string => host.replace('HOST', 'TLS');
 
-/** What the scheme of a host says counts where the host does. */
+/** The scheme in a host variable applies wherever the host does. */
 const withSwitches = (uses: readonly Use[], layers: readonly RawLayer[]): readonly Use[] => [
   ...uses,
   ...uses.flatMap((use): Use[] => {

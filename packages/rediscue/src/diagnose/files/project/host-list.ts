@@ -31,7 +31,7 @@ export function withHostList(layers: readonly RawLayer[], image: PlacedValue<str
 
 /** Entries are numbered from `first`: a label such as `queue` or `test` says nothing of how a server is used. */
 function entriesOf({ value, place, unset = [] }: RawVariable, first: number): RawVariable[] {
-  // What is left out of an entry moves its other parts.
+  // A missing value shifts the other parts of an entry.
   if (value === null || unset.length > 0) return [];
   const entries = value.split(/[\s,]+/).filter((entry) => entry !== '');
   return entries.slice(0, maxEntries).flatMap((entry, index) => {

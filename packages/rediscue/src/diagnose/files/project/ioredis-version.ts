@@ -1,7 +1,7 @@
 import { dirname, join } from 'node:path/posix';
 import type { Files } from '../reading.ts';
 
-/** Where npm, Yarn, pnpm and Bun write down which version is installed. */
+/** The lock files of npm, Yarn, pnpm and Bun. */
 const locks = ['package-lock.json', 'yarn.lock', 'pnpm-lock.yaml', 'bun.lock'];
 const installed =
   /(?<!types\/)\bioredis(?:@[^\n]*:\s+version:?\s+"?|[@/]|":\s*\{\s*"version":\s*")(\d+)\.(\d+)\.(\d+)/g;

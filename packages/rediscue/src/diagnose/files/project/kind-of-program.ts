@@ -10,7 +10,7 @@ const neighbours =
 /** Whether the name of an image, without its registry, is the one of such a program. */
 export const isNeighbour = (name: string): boolean => neighbours.test(name);
 
-/** What a program is, by the command that it runs and by its image. */
+/** The kind of a program, by its command and its image. */
 export function kindOfProgram(program: Program): ProgramKind {
   const words = (program.command?.value ?? []).flatMap((word) => word.split(/\s+/));
   if (

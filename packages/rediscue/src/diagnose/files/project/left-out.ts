@@ -3,7 +3,7 @@ import type { FilePlace } from '../../../facts/index.ts';
 import { problem, type Target } from '../../../redis/target/index.ts';
 import type { Layer } from '../environment/index.ts';
 
-/** A variable whose value refers to others that nobody sets. */
+/** A variable whose value refers to unset variables. */
 interface LeftOut {
   own: string;
   shown: string;
@@ -22,7 +22,7 @@ export const leftOutIn = (stack: readonly Layer[]): LeftOut[] =>
     }),
   );
 
-/** Compose leaves a reference empty that nobody sets: the text does not show any more what is missing. */
+/** Compose replaces an unset reference with nothing, so the text no longer shows what is missing. */
 export function markLeftOut({ fact, credentials }: Target, all: readonly LeftOut[]): void {
   if (all.length === 0) return;
   for (const { name, place } of [...fact.sources]) {

@@ -22,10 +22,7 @@ export interface LiteralSecret {
 const secretName = /(^|_)(REDIS|VALKEY|KEYDB|REDISCLI|SENTINEL)\w*?(PASS(WORD|WD|PHRASE)?|AUTH|PWD|SECRET)$/i;
 const inUrl = /^(?:rediss?|valkeys?|redis\+?-?sentinel|unix)[\w+]*:\/\/[^\s/@:]*:([^\s@]+)@/i;
 const obvious = /(^|[^a-z])(dev|test|local|example|dummy|sample|demo|fake|mock)/i;
-/**
- * What a format puts something else in place of. None goes over the beginning of another, so that torn ones cost no
- * more than their length.
- */
+/** References that a format substitutes. No match runs over the start of another, so unclosed ones take linear time. */
 const references = /\$\{[^{}]*\}|\$\([^()]*\)|\{\{(?:(?!\{\{).)*?\}\}|<%(?:(?!<%).)*?%>|#\{[^{}]*\}/g;
 /** How many lines below its beginning a command may continue. */
 const maxCommandLines = 60;
@@ -92,8 +89,8 @@ const lineAt = ({ file, line }: FilePlace, lines: Lines): string =>
   line === undefined ? '' : (lines(file)[line - 1] ?? '');
 
 /**
- * Where the value itself is: at the variable, or in the object of the cluster that it comes from; null: it is inserted
- * there from elsewhere.
+ * The place of the value itself: at the variable, or in the cluster object that it comes from. Null if it is inserted
+ * from elsewhere.
  */
 function placeOfLiteral({ name, value, place, from }: Variable, secret: string, lines: Lines): FilePlace | null {
   const at = from === undefined ? place : from.place;
@@ -108,7 +105,7 @@ function placeOfLiteral({ name, value, place, from }: Variable, secret: string, 
     : null;
 }
 
-/** What masking takes out of the words. */
+/** The parts of these words that masking hides. */
 function secretWords(words: readonly string[]): string[] {
   const { shown, hasSecret } = maskValues(words);
   if (!hasSecret) return [];

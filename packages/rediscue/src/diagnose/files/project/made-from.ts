@@ -28,7 +28,7 @@ export function madeFrom({ kind, name, place }: DanglingReference, files: Files)
   return template ?? ignoredBy(name, folder, files);
 }
 
-/** Adds to a variable that nobody sets the template that has it, where no `.env` was made of that yet. */
+/** For an unset variable, adds the template that has it, if no `.env` was created from that template yet. */
 export function withTemplate(object: DeclaredObject, files: Files): DeclaredObject {
   if (object.kind !== 'compose-unset') return object;
   const dotenv = join(dirname(object.place.file), '.env');
@@ -39,7 +39,7 @@ export function withTemplate(object: DeclaredObject, files: Files): DeclaredObje
   return template === undefined ? object : { ...object, data: { ...object.data, template } };
 }
 
-/** What compose files declare by name. */
+/** Kinds of things that compose files declare by name. */
 const ofCompose: ReadonlySet<DanglingReference['kind']> = new Set(['network', 'volume', 'secret', 'config', 'service']);
 
 /** A template of a compose file beside this one that declares the name: `compose.override.yaml.example`. */

@@ -8,7 +8,7 @@ const setting = /^\s*COMPOSE_COMPATIBILITY\s*=\s*["']?(?:1|true)\b/im;
 const call =
   /\bpodman-compose\b|\bcompose\b[^\n]*\s--compatibility\b|\bcompose\/releases\/download\/v?1\.|\bdocker-compose==1\./;
 
-/** What makes compose call containers `shop_redis_1`, and not `shop-redis-1`. */
+/** Settings and calls that make Compose name containers `shop_redis_1`, and not `shop-redis-1`. */
 export const oldContainerNames = (files: Files): ObjectOf<'compose-old-names'>[] =>
   [
     ...files.paths.filter((path) => basename(path) === '.env').map((file) => ({ file, sign: setting })),

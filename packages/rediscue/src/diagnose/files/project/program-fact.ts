@@ -8,14 +8,14 @@ import type { Files, Mount, Program, Variable } from '../reading.ts';
 import { kindOfProgram } from './kind-of-program.ts';
 import type { ServerSettings } from './server-settings.ts';
 
-/** What facts of a program are about: its name alone may be another one's too. */
+/** The subject of a program's facts. Its name alone may not be unique. */
 export const subjectOf = (program: Program): string => `${program.name} in ${program.place.file}`;
 
 /** Settings whose values may be shown, unless they have the shape of a secret. */
 const plain =
   /^(true|false|yes|no|on|off|null|none|\d{1,7}|[a-z][a-z0-9-]{0,40}|[a-z0-9.-]+\.(internal|local|com|net|io|cluster\.local)|\d{1,3}(\.\d{1,3}){3}|localhost)$/i;
 
-/** Hosts and other names are shown everywhere, even if somebody uses one as a password, too. */
+/** Hosts and other names are always shown, even if one is also used as a password. */
 const forNames = /(HOST|NAME|MASTER)$/i;
 
 const isPlain = (name: string, value: string): boolean =>

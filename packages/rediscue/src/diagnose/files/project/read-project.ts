@@ -4,7 +4,7 @@ import { settingsByKeys } from '../tables/by-keys.ts';
 import { withAbsentSettings } from './absent-settings.ts';
 import { laterFiles, withoutOverridden } from './built-in-defaults.ts';
 
-/** What all readers together found. */
+/** The combined results of all readers. */
 export type ProjectReading = { [K in keyof Required<Declarations>]: Required<Declarations>[K] };
 
 /** Reads every file that a reader knows. If a reader fails, its files are reported, and the others continue. */

@@ -36,7 +36,7 @@ export function scriptAddresses(programs: readonly Program[], files: Files): Obj
     });
 }
 
-/** What a container starts with: its command, and the project's own scripts that this names. */
+/** A container's command, and the project's scripts that it names. */
 function scriptsOf(program: Program, image: Program | undefined, { paths, text }: Files): Script[] {
   const { command, folder } = program;
   const words = [command, image?.command].flatMap((each) => each?.value ?? []).flatMap((word) => word.split(/\s+/));

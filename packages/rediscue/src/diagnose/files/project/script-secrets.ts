@@ -16,7 +16,7 @@ const isPipeline = (path: string): boolean =>
 const call = /\b(?:redis|valkey)-cli\b(?:\\\r?\n|[^\n|;&#]){0,2000}/g;
 const login =
   /\s(?:-a|--pass(?:word)?)(?:\s*\\?\r?\n\s*|\s+|=)(?:"([^"\n]{1,400})"|'([^'\n]{1,400})'|([^\s"'\\]{1,400}))|\s-u\s+["']?\w{3,40}:\/\/[^\s/@:"']{0,200}:([^\s@"']{1,400})@/g;
-/** What a line hands on to later steps: a URL, or the value of a name that says password. */
+/** A secret that a line passes to later steps: in a URL, or in a variable named as a password. */
 const handedOn =
   /^[^\n]*?(?:\w{3,40}:\/\/[^\s/@:"']{0,200}:([^\s@"']{1,400})@|\b(?:REDIS|VALKEY)\w{0,60}(?:PASS(?:WORD|WD)?|AUTH|PWD|SECRET)=["']?([^\s"']{1,400}))[^\n]{0,400}>>\s*["']?\$\{?GITHUB_(?:ENV|OUTPUT)/gm;
 /** Values that are inserted from elsewhere, also in part, and texts that ask the reader to insert one. */

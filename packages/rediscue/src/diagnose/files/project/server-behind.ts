@@ -55,7 +55,7 @@ export function compareLogins(
   server: ServerSettings | undefined,
   { program, unread }: Consumer,
 ): ReturnType<typeof compareLogin> {
-  // What is given beside Sentinels is for the primary that they name.
+  // Credentials given with Sentinels are for their primary.
   if (server === undefined || fact.kind === 'sentinel') return { password: null };
   const compared = compareLogin(server, credentials);
   if (compared.password !== 'none-given') return compared;

@@ -17,10 +17,7 @@ import {
 } from '../redis-conf/index.ts';
 import { serverCommand } from '../redis-conf/server-arguments.ts';
 
-/**
- * What a declared server will run with, as far as files say: its mounted configuration, then its command, the later one
- * winning.
- */
+/** The settings of a declared server, as far as files show: its mounted configuration, overridden by its command. */
 export interface ServerSettings {
   conf: RedisConf;
   shown: NonNullable<ProgramFact['server']>['settings'];
@@ -102,7 +99,7 @@ function sourceOf(program: Program, path: string): string | null {
 const isTemplate = (text: string): boolean =>
   text.split(/[\s>]+/).some((word) => variableIn(word) !== null || placeholderIn(word) !== null);
 
-/** What the files say of a user. An ACL file beats all that the configuration says. */
+/** The rules of a user. An ACL file beats the configuration. */
 const rulesOf = ({ conf, acl }: ServerSettings, user: string): UserRules | null => {
   if (conf.setting('aclfile') === undefined) return rulesInConf(conf, user);
   return acl && rulesInAcl(acl, user);

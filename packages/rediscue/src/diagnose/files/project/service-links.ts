@@ -7,7 +7,7 @@ import type { ProjectReading } from './read-project.ts';
 /** Variables that Kubernetes adds to a pod and that code of the project takes for its own. */
 export interface LinkedVariables {
   variables: Variable[];
-  /** What that code reads. */
+  /** The variables that this code reads. */
   uses: Use[];
 }
 

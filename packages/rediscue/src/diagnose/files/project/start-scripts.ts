@@ -3,7 +3,7 @@ import type { ConfigMap, Program } from '../reading.ts';
 
 type StartScript = ObjectOf<'start-script'>;
 
-/** What start scripts do that a chart's values don't tell: in commands, and in ConfigMaps that pods run. */
+/** Behaviour of start scripts that a chart's values don't show: in commands, and in ConfigMaps that pods run. */
 export function startScripts(programs: readonly Program[], configMaps: readonly ConfigMap[]): StartScript[] {
   const commands = programs.flatMap(({ name, command }) =>
     command === null ? [] : scriptObject(name, command.value.join('\n'), command.place),

@@ -23,7 +23,7 @@ export function isStartedElsewhere(
   const around = applications.filter((program) => program.format === 'compose' && program.variant === null);
   const isForCompose = (name: string): boolean =>
     around.some((program) => takesFromEnvFile(files.text(program.place.file) ?? '', name));
-  // What is started from this shell uses what the shell sets, unless it is set for compose.
+  // A program started from this shell uses the shell's variables, unless they are set for Compose.
   const isOfShell = uses.some(
     ({ variable }) =>
       variable !== null && addressName.test(variable) && files.environment[variable] && !isForCompose(variable),

@@ -39,7 +39,7 @@ export function unsetAddresses(consumers: readonly Consumer[], files: Files): Un
   });
 }
 
-/** Where the variable is left empty, or the service that nothing gives it; null where it may have a value. */
+/** The place that leaves the variable empty, or the service that lacks it. Null if it may have a value. */
 function placeOfNothing({ program, given }: Consumer, variable: string, files: Files): UnsetAddress['place'] | null {
   const set = given.flatMap(({ variables }) => variables).find(({ name }) => isSameName(name, variable));
   if (set) return set.value === '' ? (set.from?.place ?? set.place) : null;

@@ -3,12 +3,12 @@ import type { Target } from '../../../redis/target/index.ts';
 import { settingsFile } from './code-of-program.ts';
 import type { Consumer } from './consumers.ts';
 
-/** Where the address is the default of a published image, or of code, the variables that would replace it. */
+/** The variables that would replace an address that is the default of a published image or of code. */
 export function unsetOf({ fact }: Target, { program, uses }: Consumer): ConsumerFact['unset'] {
   const image = program?.image?.place;
   const unset = fact.sources.flatMap(({ name, place }): ConsumerFact['unset'] => {
     const use = uses.find(({ variable }) => variable === name);
-    // What only the library asks for doesn't explain what code fixes.
+    // A variable that only the library reads doesn't explain an address that is fixed in code.
     if (name === null || !use || use.implicit === 'name') return [];
     const isOfImage = place?.file === image?.file && place?.line === image?.line;
     if (isOfImage) return use.form ? [{ name, form: use.form }] : [];

@@ -18,7 +18,7 @@ export function arqWorkers(source: Source, own: Evaluator): Use[] {
   return workers.flatMap((scope) => {
     const lineage = lineageOf(scope, own);
     const names = lineage.flatMap((each) => [...each.names]);
-    // What it derives from may be somebody else's.
+    // Its base class may be third-party code.
     const isOpen = lineage.some(
       (each) => own.origins.basesOf(each).filter((base) => base.scope).length < each.given.length,
     );

@@ -27,7 +27,7 @@ const configurations = anyPattern(
   /^(?:REDIS|VALKEY)[_.](?:CONNECTIONS?|CONN|CONNECTION_KWARGS|SERVERS?|CLUSTERS?|HOSTS)$/i,
 );
 
-/** What a settings module declares in tables. */
+/** The connection settings in the tables of a settings module. */
 export function tablesIn(source: Source, own: Evaluator): Use[] {
   const scopes = source.scopes.filter(({ kind }) => kind !== 'function');
   // `OPTIONS["redis.clusters"] = {…}`.

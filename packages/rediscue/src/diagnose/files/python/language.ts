@@ -112,7 +112,7 @@ export function importsOf(source: Source): Imports {
   return imports;
 }
 
-/** What a call reads: with the prefix around it, and what its object says of variables that are not set. */
+/** The variable that a call reads, with its prefix, and the fallback that its object declares. */
 function read(call: Call, variable: string, ask: Ask): { name: string; otherwise: Value } {
   const path = ask.origins.calledPath(call);
   // `Env(CACHE_URL=(str, "redis://cache"))`, or the same in a table: `Env(**defaults)`.

@@ -1,9 +1,9 @@
 import { type Meaning, meaningOf, wordsOf } from '../settings/index.ts';
 
-/** What a name of a setting says. */
+/** The meaning of a setting's name. */
 export interface NamedSetting extends Meaning {
   library: string | null;
-  /** The setting may be for another kind of server as well: only an address of a Redis counts, or a variable. */
+  /** The setting may also be for another kind of server, so only a Redis address or a variable counts. */
   isOpen: boolean;
 }
 
@@ -49,7 +49,7 @@ const tests = new Set(['TEST', 'TESTS', 'TESTING', 'PYTEST', 'MOCK', 'FAKE', 'EX
 export const isTestClass = (name: string): boolean =>
   /^Test|Tests?(?:Config|Settings|ing\w*)?$|Testing|Mock|Fake|Dummy/.test(name);
 
-/** What a variable, a constant, a field or a key of that name says of a Redis; null: nothing. */
+/** The Redis setting that a variable, constant, field or key of that name holds; null if none. */
 export function namedSetting(name: string): NamedSetting | null {
   const upper = name.toUpperCase();
   const own = frameworks.get(upper);

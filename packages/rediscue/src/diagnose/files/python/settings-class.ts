@@ -55,7 +55,7 @@ function fieldsOfType(type: string, project: Project): readonly Binding[] {
   return made.get(type) ?? [];
 }
 
-/** What the variables of a class's fields begin with; null where its fields are none. */
+/** The prefix of the variables for a class's fields; null if its fields aren't variables. */
 function prefixOf(scope: Scope, ask: Ask, depth = 0): string | null {
   if (isSettingsClass(scope, ask)) return fixedText(ask.value(optionOf(scope, 'env_prefix', ask))) ?? '';
   const [holder, ...others] = depth > 4 ? [] : fieldsOfType(scope.name, ask.project);
@@ -104,7 +104,7 @@ function aliasesOf({ value, type, scope, name }: Binding, ask: Ask): string[] {
 const textsOf = (value: Value): string[] =>
   (value.kind === 'list' ? value.items : [value]).flatMap((each) => fixedText(each) ?? []);
 
-/** What a field has by itself: `Field("x")`, `field(default_factory=lambda: …)`, or the value. */
+/** The default of a field: `Field("x")`, `field(default_factory=lambda: …)`, or the value. */
 function defaultOf(value: Node | null, ask: Ask): Value {
   if (!isField(value)) return ask.value(value);
   const given = givenTo(value.given, 'default') ?? value.given.find(({ key }) => key === null)?.value;

@@ -25,8 +25,8 @@ interface SettingDeclaration {
 }
 
 /**
- * Settings by their names: constants, fields of classes, keys of a framework's configuration. `isOpen`: those that may
- * name another kind of server as well.
+ * Settings by their names: constants, fields of classes, keys of a framework's configuration. `isOpen` selects those
+ * that may also name another kind of server.
  */
 export function settingsIn(source: Source, own: Evaluator, isOpen: boolean): Use[] {
   const scopes = source.scopes.filter(({ kind, name }) => kind === 'file' || (kind === 'type' && !isTestClass(name)));
@@ -43,7 +43,7 @@ const celeryVariables = new Map([
   ['RESULT', 'CELERY_RESULT_BACKEND'],
 ]);
 
-/** What belongs to one connection is judged together. */
+/** Settings of one connection are read together. */
 function usesOf(named: readonly SettingDeclaration[]): Use[] {
   const groups = Map.groupBy(named, ({ setting }) => `${setting.use} ${setting.library}`);
   const primary = named.flatMap(({ setting, shape }) =>
@@ -55,7 +55,7 @@ function usesOf(named: readonly SettingDeclaration[]): Use[] {
       if (setting === 'SENTINEL_PASSWORD' && shape.kind === 'table') return sentinelLogin(shape);
       const takes = isOpen && setting === 'URL' ? 'any' : setting.toLowerCase();
       const variable = setting === 'URL' && library === 'celery' ? celeryVariables.get(use ?? '') : undefined;
-      // What the code fixes counts where its variable is not set.
+      // The value in the code applies if its variable isn't set.
       const value =
         variable && shape.kind === 'text'
           ? { ...variableValue(variable, shape.place, shape), isSilent: true as const }
@@ -110,7 +110,7 @@ const dsn = (name: string): NamedSetting => ({
   isOpen: false,
 });
 
-/** What a class of settings says of its fields by its own name: `RedisSettings.host`. */
+/** The context that a settings class's name gives its fields: `RedisSettings.host`. */
 const contextOf = (name: string): string[] | null =>
   /redis|valkey/i.test(name) && /(?:Config|Configuration|Settings|Options|Conf|Params|Parameters)$/i.test(name)
     ? wordsOf(name)

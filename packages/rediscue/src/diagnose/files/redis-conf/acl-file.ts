@@ -32,9 +32,7 @@ export async function readAclFile(file: string): Promise<AclFile> {
   }
 }
 
-/**
- * What servers refuse: they take lines of `user NAME rules…` and nothing else, not even a comment (since 6.0).
- */
+/** The lines that a server refuses. It accepts only `user NAME rules…`, not even a comment (since 6.0). */
 export function parseAclFile(file: string, content: Buffer): RefusedLine[] {
   const { text } = decodeText(content);
   const names = new Set<string>();

@@ -7,12 +7,12 @@ export interface RefusedRule {
   correction?: { find: string; replace: string };
 }
 
-/** Whatever the case. Selectors know the second line alone; databases have rules since Valkey 9.1. */
+/** Case-insensitive. Selectors accept only the second pattern. Valkey 9.1 added rules for databases. */
 const ofUsers = /^(?:on|off|nopass|resetpass|reset|clearselectors|(?:skip-)?sanitize-payload)$/i;
 const ofSelectors =
   /^(?:allkeys|resetkeys|allchannels|resetchannels|allcommands|nocommands|alldbs|resetdbs|db=[\d,]+)$/i;
 const command = /^[\w.:-]+(?:\|[\w.:*-]+)?$/;
-/** Those of modules and of newer versions too. */
+/** Includes the categories of modules and of newer versions. */
 const categories = (
   'keyspace read write set sortedset list hash string bitmap hyperloglog geo stream pubsub admin fast slow blocking ' +
   'dangerous connection transaction scripting all array bloom cms cuckoo json search tdigest timeseries topk ' +

@@ -11,7 +11,7 @@ const modulePrefixes = /^(search|ts|bf|cf|cms|topk|tdigest|json|vset|graph|gears
 export const isModuleSetting = (name: string): boolean =>
   !knownDirectives.has(name) && (name.includes('.') || modulePrefixes.test(name));
 
-/** What people write for a directive and what is far from its name. No version will ever know these. */
+/** Wrong names that people write for a directive, too different for a spelling check. No version will have them. */
 const meantBy: Readonly<Record<string, string>> = { auth: 'requirepass', password: 'requirepass' };
 
 const plural = (count: number) => (count === 1 ? '1 value' : `${count} values`);
@@ -24,7 +24,7 @@ export function checkDirective(name: string, values: readonly string[], hasModul
   return { ...problem, directive: words.join(' ').toLowerCase() };
 }
 
-/** What can be repeated: an included file may be anything. */
+/** Only such names are safe to print, because an included file may hold anything. */
 const isName = /^[a-z][a-z0-9_.-]{0,60}$/;
 
 function checkNamed(name: string, values: readonly string[], hasModules: boolean): DirectiveProblem | null {

@@ -1,7 +1,7 @@
 import { unknownPrimary } from './check-sentinel.ts';
 import type { Directive, RedisConf } from './conf.ts';
 
-/** What a server refuses for what other lines say, those of included files too. */
+/** Directives that a server refuses because of other lines, including those of included files. */
 export function checkWhole({ directives }: RedisConf): RedisConf['problems'] {
   const problems: RedisConf['problems'] = [];
   const refuse = ({ place }: Directive, directive: string, reason: string) =>

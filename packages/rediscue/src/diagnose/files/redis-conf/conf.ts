@@ -7,10 +7,7 @@ export interface Directive {
   place: FilePlace;
 }
 
-/**
- * What is wrong with a directive as far as every version would say so. `our-limit`: a newer version or a module might
- * know it.
- */
+/** A problem that every version would have with a directive. `our-limit`: a newer version or a module might know it. */
 export interface DirectiveProblem {
   kind: 'unknown' | 'count' | 'value' | 'our-limit';
   reason: string;

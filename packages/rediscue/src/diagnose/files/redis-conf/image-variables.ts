@@ -3,7 +3,7 @@ import type { FilePlace } from '../../../facts/index.ts';
 import type { Variable } from '../reading.ts';
 import type { Directive } from './conf.ts';
 
-/** What an image makes of its variables. */
+/** The configuration that an image derives from its variables. */
 export interface ImageVariables {
   directives: Directive[];
   /** Words for the server's command line in one variable. */

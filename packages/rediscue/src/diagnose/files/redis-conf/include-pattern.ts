@@ -1,4 +1,4 @@
-/** What a pattern of `include` matches: `*`, `?` and `[…]`, none of them across a `/`. */
+/** Compiles a pattern of `include`: `*`, `?` and `[…]`, none of which matches a `/`. */
 export function matcher(pattern: string): RegExp {
   const source = pattern
     .replace(/[.+^${}()|\\]/g, '\\$&')

@@ -4,10 +4,10 @@ import { decodeText } from '../../../common/text-file.ts';
 import type { FilePlace } from '../../../facts/index.ts';
 import type { RedisConf } from './conf.ts';
 
-/** What a file says of one user, in the server's order. The rules hold passwords and stay in memory. */
+/** A user's rules in a file, in the server's order. They hold passwords, so they stay in memory. */
 export interface UserRules {
   rules: readonly string[];
-  /** Of the last line that says something of the user. */
+  /** The last line about this user. */
   place: FilePlace;
 }
 
@@ -40,7 +40,7 @@ export function rulesInAcl({ file, text }: { file: string; text: string }, usern
 
 export type Right = 'commands' | 'keys' | 'channels';
 
-/** What a user with these rules may use nothing of. The rules of a selector may allow anything. */
+/** The rights that these rules don't grant at all. The rules of a selector may allow anything. */
 export function missingRights(rules: readonly string[]): Right[] {
   const has: Record<Right, boolean> = { commands: false, keys: false, channels: false };
   for (const rule of rules.map((each) => each.toLowerCase())) {

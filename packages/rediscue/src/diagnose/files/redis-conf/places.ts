@@ -4,7 +4,7 @@ import { knownDirectives } from '../../../common/known-directives.ts';
 import { isCopyName, isForeign, isTemplate, isTemplateName } from '../path-kinds.ts';
 import type { RedisConf } from './conf.ts';
 
-/** Where servers' own sources, and tests, keep a configuration that none of the project's reads. */
+/** Folders in which tests and the servers' own sources keep configurations that the project doesn't use. */
 const aside = /(^|\/)(spec|testenv|deps|dependencies)\//i;
 const otherEnding = /\.(templ|default|erb|j2|jinja2?|ejs|hbs|mustache|save|swp|in|md|rst|txt|log)$/i;
 const otherTool = anyPattern(

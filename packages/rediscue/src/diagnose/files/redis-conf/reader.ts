@@ -25,7 +25,7 @@ export const redisConfReader: Reader = {
       isRedisConf(path) && !isProgrammed(files.text(path)) ? (readWholeConf(path, files, parsed) ?? []) : [],
     );
     const servers = wholes.filter(({ conf }) => isServerConfig(conf));
-    // What another file of the same kind includes is a part of that one, and no server of its own.
+    // A file that another one of the same kind includes is part of that one, and not a separate server.
     const includers = new Map<string, RedisConf[]>();
     for (const { conf } of servers)
       for (const file of conf.included) includers.set(file, [...(includers.get(file) ?? []), conf]);

@@ -3,7 +3,7 @@ import { checkDirective, directiveMeantBy } from './check-directive.ts';
 import type { DirectiveProblem } from './conf.ts';
 import { secretDirectives } from './secrets.ts';
 
-/** What the next line may be: more of a secret, or all of a secret that is missing so far. */
+/** The next line may hold the rest of a secret, or a whole secret that is missing so far. */
 export type OpenSecret = 'begun' | 'missing' | null;
 
 /** Ordinary words are often one letter away from a shorter directive, such as `kind` from `bind`. */
@@ -17,7 +17,7 @@ export function isAboutDirective(name: string, values: readonly string[]): boole
   return meant.length >= longName || values.every((value) => /^(?:[\d.:]+|yes|no)$/.test(value));
 }
 
-/** What a line leaves open. `problem`: the kind of what is wrong with it. */
+/** Whether a secret may continue after this line. `problem` is the kind of the line's fault. */
 export function openSecretAfter(line: string, problem: DirectiveProblem['kind'] | 'quotes' | undefined): OpenSecret {
   const [name = '', option = ''] = line.trim().toLowerCase().split(/\s+/, 2);
   const start = name.replace(/[=:].*/, '');

@@ -13,7 +13,7 @@ export const secretDirectives = new Set([
 ]);
 const hidden = '***';
 
-/** What no version knows may be a misspelt `requirepas`. */
+/** An unknown directive may be a misspelt `requirepass`. */
 const looksSecret = (name: string) => secretDirectives.has(name) || !knownDirectives.has(name);
 
 /** A word that is no rule is the rest of a password with a space in it, or a password without its `>`. */
@@ -62,7 +62,7 @@ export function shownDirectives(conf: RedisConf): ConfigFileFact['directives'] {
     ['primaryauth', username],
     ['requirepass', 'default'],
   ]);
-  // What no server knows may be a line of any file that is included: it is reported as a problem, without its values.
+  // An unknown directive may be a line of any included file. It is reported as a problem, without its values.
   return conf.directives
     .filter(({ name }) => knownDirectives.has(name))
     .map((directive) => ({

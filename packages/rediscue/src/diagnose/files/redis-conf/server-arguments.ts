@@ -8,7 +8,7 @@ import { meaningOf, parseShell } from '../shell/index.ts';
 import type { Directive } from './conf.ts';
 import { directivesOfImage, imageVariables } from './image-variables.ts';
 
-/** What a declared server's command and variables say, in the order in which the server takes it: the last one wins. */
+/** The settings in a declared server's command and variables, in the server's order: the last one wins. */
 export interface ServerCommand {
   /** Configuration that it reads, as its path is inside; null: none is named. */
   file: string | null;
@@ -127,7 +127,7 @@ function readLine(line: string, context: Context, result: ServerCommand): boolea
 }
 
 /**
- * What is behind the server's name: a configuration first, then `--name value…`; a word may also hold a whole line.
+ * Reads the server's arguments: a configuration file first, then `--name value…`. A word may also hold a whole line.
  */
 function readWords(words: readonly string[], place: FilePlace, result: ServerCommand): void {
   let current: Directive | null = null;

@@ -8,7 +8,7 @@ interface Program extends Omit<FileUser, 'variant'> {
   /** Its files among those of the reader; left out: all. */
   files?: RegExp;
   refuses: readonly Encoding[];
-  /** What makes it read another encoding than UTF-8. */
+  /** A setting that makes it read an encoding other than UTF-8. */
   unless?: RegExp;
 }
 
@@ -23,8 +23,8 @@ const application = { by: 'the application', starts: true };
 const yaml = { format: 'YAML', refuses: ['not-utf-8'], files: /\.(?:ya?ml|rules)$/i } as const;
 
 /**
- * What programs don't read, by reader. YAML may be UTF-16, and kubectl takes everything. Programs that are left out
- * take what isn't UTF-8 as well, or it isn't known.
+ * The encodings that programs refuse, by reader. YAML may be UTF-16, and kubectl takes everything. Programs that aren't
+ * listed accept other encodings, or their behaviour is unknown.
  */
 const programs: Readonly<Record<string, readonly Program[]>> = {
   compose: [{ ...yaml, by: 'Docker Compose', starts: true }],

@@ -14,7 +14,7 @@ const faults: Readonly<Record<string, SyntaxFault>> = {
   InvalidUnicode: 'escape',
   UnexpectedEndOfString: 'unclosed',
 };
-/** What JSON5 has beside JSON: names and texts without double quotes, more forms of numbers. */
+/** Syntax that only JSON5 has: names and strings without double quotes, and more forms of numbers. */
 const json5 = /^(?:'|[\p{L}$_][\p{L}\p{N}$_]*\s*:|[+-]?(?:Infinity|NaN|0?x[\da-f]|\.\d)|\+|\\)/iu;
 /** The same, by the parser's names: other escapes, texts over several lines, tabs in them, `5.`. */
 const json5Errors = new Set(['InvalidEscapeCharacter', 'InvalidCharacter', 'UnexpectedEndOfNumber']);

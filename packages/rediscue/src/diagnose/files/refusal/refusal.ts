@@ -22,7 +22,7 @@ const block = /^[ \t]*(?:#[ \t]*)?(?:\{\{|\{%|<%|<#)/m;
 const placeholder = /\{\{|\{%|<%|@[\w.-]+@|%%?\w+%|__\w+__|\$\(\w+\)/;
 const conflict = /^<{7}(?: .*)?$/m;
 
-/** The problem of a program that refuses its file. None for a template: nobody reads that as it is. */
+/** The problem of a program that refuses its file. None for a template, which isn't read as it is. */
 export function refusal(file: string, text: string, user: FileUser, found: Fault | null): ReadingProblem[] {
   if (found === null) return [];
   const merged = /^>{7}(?: |$)/m.test(text) ? conflict.exec(text) : null;

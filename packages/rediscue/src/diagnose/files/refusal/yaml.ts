@@ -21,7 +21,7 @@ const ours = new Set(['RESOURCE_EXHAUSTION', 'MULTIPLE_DOCS']);
 /** Beyond what people write. */
 const maxLength = 512 * 1024;
 const maxRounds = 20;
-/** Of all rounds together. */
+/** The limit for all rounds together. */
 const maxParsed = 2 * 1024 * 1024;
 const indentation = ' '.repeat(80);
 
@@ -42,8 +42,8 @@ export const yamlRefusal = (
 ): ReadingProblem[] => refusal(file, text, { ...user, format: 'YAML' }, yamlFault(text, options));
 
 /**
- * What makes the parsers of other programs refuse a YAML text (those of Go, Python, Ruby and Java are all made after
- * libyaml); null where they accept it.
+ * The fault for which other programs refuse a YAML text, or null. The parsers of Go, Python, Ruby and Java all follow
+ * libyaml.
  */
 export function yamlFault(text: string, options: Options = {}): Fault | null {
   if (text.length > maxLength) return null;
@@ -112,9 +112,7 @@ const isInline = (node: Node): boolean =>
 const closingOf = (text: string, open: number): string | undefined =>
   ({ '"': '"', "'": "'", '[': ']', '{': '}' })[text[open] ?? ''];
 
-/**
- * The text with more space before the lines up to the next sign that may close what is open; null where there is none.
- */
+/** Indents the lines up to the next character that may close the open bracket or quote; null if there is none. */
 function indentedFrom(text: string, open: number, at: number): string | null {
   const closing = closingOf(text, open);
   const end = closing === undefined ? -1 : text.indexOf(closing, at);

@@ -12,13 +12,13 @@ interface Tag {
   to: number;
 }
 
-/** A text in which ERB's tags are covered by as many other signs, so that offsets stay what they are. */
+/** A text whose ERB tags are replaced by filler of the same length, so that offsets stay. */
 export interface TextWithoutTags {
   text: string;
   tags: readonly Tag[];
 }
 
-/** Stand for a tag: the first sign and those behind it, of the private area. */
+/** The filler for a tag's first and following characters, from Unicode's private use area. */
 const first = '\uE000';
 const more = '\uE001';
 const maxTags = 2_000;
@@ -43,7 +43,7 @@ export function coverErb(text: string): TextWithoutTags {
   return { text: covered + text.slice(at), tags };
 }
 
-/** What a scalar means, its tags evaluated. `from` and `to` are its offsets, quotes included. */
+/** The value of a scalar, with its tags evaluated. `from` and `to` are its offsets, quotes included. */
 export function erbValue(
   source: Source,
   { tags, text }: TextWithoutTags,

@@ -41,7 +41,7 @@ export function impliedUses(
   });
 }
 
-/** Where `gem 'sidekiq'` is code, and not text. */
+/** The offset of `gem 'sidekiq'` in code, and not in a string or comment. */
 function gemOffset(text: string): number | null {
   const { calls } = parse('Gemfile', text.slice(0, 100_000), grammar);
   for (const call of calls) {

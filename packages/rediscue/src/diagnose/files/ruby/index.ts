@@ -24,7 +24,7 @@ export const rubyReader: Reader = {
       problems.push(...found.problems);
       return found.uses;
     });
-    // What code reads from settings by their keys is in their files.
+    // Settings that code reads by key have their place in a settings file.
     told.push(...code.uses.filter(({ place }) => !isSource(place.file)));
     const uses = [...told, ...impliedUses(paths.filter(isGemfile), paths.filter(isSource), told, files)];
     return { uses, problems };

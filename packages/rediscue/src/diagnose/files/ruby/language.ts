@@ -11,7 +11,7 @@ export const grammar: Grammar = {
     /#[^\n]*/y,
     /(?<=^|\n)=begin\b[\s\S]*?(?:\n=end\b[^\n]*|$)/y,
     /(?<=^|\n)__END__(?=\r?\n|$)[\s\S]*/y,
-    // A single sign as a text, and variables that are called like one.
+    // Character literals, and variables whose name is punctuation.
     /\?["'`()[\]{}](?=[\s),;]|$)/y,
     /\$["'`]/y,
   ],
@@ -75,7 +75,7 @@ const variable = /^[A-Z][A-Z0-9]*(?:_[A-Z0-9]+)+$/;
 function variableOf(node: Node, ask: Ask): Shape | null {
   if ((node.kind !== 'member' && node.kind !== 'item') || !/^[A-Z]\w*[a-z]/.test(pathOf(node.of) ?? '')) return null;
   const name = node.kind === 'member' ? node.name : (textIn(node.key) ?? '');
-  // What a class declares is its constant.
+  // A name that a class declares is its constant.
   if (
     !variable.test(name) ||
     (node.kind === 'member' && !/^\w*E(?:nv|NV)(?:[A-Z_]\w*|ied)?$/.test(pathOf(node.of) ?? ''))

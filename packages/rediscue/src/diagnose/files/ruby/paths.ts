@@ -3,7 +3,7 @@ import { anyPattern } from '../../../common/any-pattern.ts';
 import { isOwnSource, isShowcase } from '../path-kinds.ts';
 import type { Files } from '../reading.ts';
 
-/** What Rails and Cucumber keep beside the application. */
+/** Folders that Rails and Cucumber keep beside the application. */
 const aside = /(^|\/)(features|generators|tmp|migrate|dummy)\//i;
 const foreignName = anyPattern(
   /(_spec|_test|_steps|\.example|\.sample|\.template|\.dist|\.erb\.rb)\./i,

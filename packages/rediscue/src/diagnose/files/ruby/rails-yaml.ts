@@ -25,7 +25,7 @@ function readYaml(file: string, text: string): ParsedYaml {
   return readDialect({ text: covered.text, scalar, key: (name) => name.replace(/^:/, '').toLowerCase() }, lines);
 }
 
-/** What a settings file of a Ruby application connects to. */
+/** Reads connection settings from a settings file of a Ruby application. */
 export function readSettings(file: string, files: Files): { uses: Use[]; problems: ReadingProblem[] } {
   const text = files.text(file);
   const name = settingsName(file);
@@ -66,7 +66,7 @@ function isLeftOver(application: string, files: Files): boolean {
 
 const within = (environment: string, uses: readonly Use[]): Use[] => uses.map((use) => ({ ...use, environment }));
 
-/** What all environments take from one section is reported once, and for all. */
+/** A section that all environments share is reported once, for all of them. */
 function joined(found: readonly Use[], count: number): Use[] {
   const groups = Map.groupBy(found, ({ variable, means, place }) =>
     JSON.stringify([variable, means, place.line, place.column]),

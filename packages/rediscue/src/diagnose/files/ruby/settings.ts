@@ -6,7 +6,7 @@ import type { Use } from '../reading.ts';
 import { none, type Value } from '../settings/index.ts';
 import { fixedText } from '../settings/value.ts';
 
-/** What a settings file says of a client, beyond its options. */
+/** The library and purpose that a settings file implies for a client. */
 export interface ClientKind {
   library: string | null;
   use: string | null;
@@ -31,7 +31,7 @@ const fields: Readonly<Record<string, Takes>> = {
   redis_server: 'inner',
 };
 const addresses = /^(?:url|uri|redis_url|host|hostname|sentinels|cluster|servers|redis_server)$/;
-/** What a client without an address reads. */
+/** The variables and the default of a client without an address. */
 const aloneOf = (library: string | null): NonNullable<ClientLibrary['alone']> => ({
   variable: library === 'anycable' ? 'ANYCABLE_REDIS_URL REDIS_URL' : 'REDIS_URL',
   address: 'redis://localhost:6379',
@@ -53,7 +53,7 @@ export function usesOfOptions(table: Table, kind: ClientKind, holder: string | n
 /** The uses of a client whose one setting is its address. */
 export function usesOfAddress(shape: Shape, kind: ClientKind): Use[] {
   if (shape.kind === 'table') return usesOfOptions(shape, kind);
-  // Of several servers of one client the first speaks for all.
+  // If a client has several servers, the first represents all.
   const value = shape.kind === 'items' ? asValue(shape.items[0] ?? none) : asValue(shape);
   if (!('place' in value)) return [];
   const library = { id: kind.library, use: kind.use };

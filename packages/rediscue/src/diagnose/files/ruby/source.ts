@@ -6,7 +6,7 @@ import type { Files, ReadingProblem, Use } from '../reading.ts';
 import { meaningOf, usesOfSetting } from '../settings/index.ts';
 import { ruby } from './language.ts';
 
-/** What Ruby code connects to. */
+/** Reads connection settings from Ruby code. */
 export const readSources = (paths: readonly string[], files: Files): { uses: Use[]; problems: ReadingProblem[] } =>
   readCode(paths, files, {
     language: ruby,

@@ -47,7 +47,7 @@ function attributed({ name, annotations }: Binding, own: Evaluator): Value | nul
 const named = ({ name, from, scope }: Binding, prefix: string | null): Value | null =>
   prefix === null ? null : variableValue(`${prefix}${name}`.toUpperCase(), scope.source.at({ from }), none);
 
-/** What is before the names of a struct's fields in the environment; null where nothing reads it from there. */
+/** The prefix of the variables for a struct's fields; null if the struct isn't read from the environment. */
 function readsAll(source: Source, own: Evaluator, type: string): string | null {
   if (!new RegExp(`Deserialize[^{;]{0,400}\\bstruct\\s+${type}\\b`).test(source.text)) return null;
   const call = own.project.callsOf('from_env').find((each) => isFor(each, type));

@@ -8,7 +8,7 @@ import { rust } from './language.ts';
 const about = /redis|valkey|\bfred::/i;
 const helper = /\benv::var|\bfrom_env\b|\bEnv::prefixed|\bwith_prefix\b/;
 
-/** Where Rust sources read what they connect to. */
+/** Reads connection settings from Rust sources. */
 export const rustReader: Reader = {
   id: 'rust',
   detect: (path) =>

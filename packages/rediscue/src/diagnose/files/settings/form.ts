@@ -1,7 +1,7 @@
 import { isTorn } from '../../../redis/target/index.ts';
 import type { Misfit, Use } from '../reading.ts';
 
-/** What is wrong with a text for a client that takes one form alone; null where it fits. */
+/** How an address misses the only form that a client takes; null if it fits. */
 export function misfitOf(text: string, form: Use['form']): Misfit | null {
   const address = text.trim();
   const hasScheme = /^[a-z][a-z0-9+.-]*:\/\//i.test(address) || /^(?:unix:)?\//i.test(address);

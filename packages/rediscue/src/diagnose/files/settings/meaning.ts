@@ -1,7 +1,7 @@
 import type { Setting } from '../environment/names.ts';
 import { partsOfName, wordsOf } from './name-parts.ts';
 
-/** What a setting is to the application: one part of how it reaches a Redis, for one use. */
+/** The meaning of a setting: one part of a connection to a Redis, for one use. */
 export interface Meaning {
   setting: Setting;
   /** `CACHE`, `QUEUE`, …; null for the application's one Redis. */
@@ -32,7 +32,7 @@ const plurals: Readonly<Record<string, string>> = {
   QUEUES: 'QUEUE',
 };
 
-/** What a name that holds `redis` or `valkey` says of one; null where it says nothing of a connection. */
+/** The meaning of a name that contains `redis` or `valkey`; null if it isn't about a connection. */
 export function meaningOf(name: string): Meaning | null {
   const parts = partsOfName(name);
   if (parts === null) return null;

@@ -1,4 +1,4 @@
-/** What a variable, or an option of a client, says of one Redis. */
+/** The part of a connection that a variable or a client's option sets. */
 export type Setting =
   | 'URL'
   | 'HOST'
@@ -21,7 +21,7 @@ export type Setting =
   | 'SENTINEL_PASSWORD'
   | 'CLUSTER_NODES';
 
-/** What a name such as `CACHE_REDIS_SENTINEL_HOSTS` says, in words. */
+/** The words of a name such as `CACHE_REDIS_SENTINEL_HOSTS`. */
 export interface NameParts {
   flavour: string;
   before: string[];
@@ -79,7 +79,7 @@ const otherWords = new Set(
   ).split(' '),
 );
 
-/** What Kubernetes and Docker add to the name of a service: `REDIS_SERVICE_HOST`, `REDIS_PORT_6379_TCP_PORT`. */
+/** Words that Kubernetes and Docker add to the name of a service: `REDIS_SERVICE_HOST`, `REDIS_PORT_6379_TCP_PORT`. */
 const linkWords = new Set(['TCP', 'SERVICE']);
 
 /** Uses that a switch may be for: `REDIS_CACHE_ENABLED`. */
@@ -107,7 +107,7 @@ function splitFlavour(word: string): string[] {
 
 const known = new Map<string, NameParts | null>();
 
-/** What a name says of a Redis; null where it says nothing of a connection. */
+/** Splits the name of a Redis setting; null if it isn't about a connection. */
 export function partsOfName(name: string): NameParts | null {
   const before = known.get(name);
   if (before !== undefined) return before;

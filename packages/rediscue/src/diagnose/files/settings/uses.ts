@@ -6,7 +6,7 @@ import { type Meaning, meaningOf, meansOf } from './meaning.ts';
 import { splitRow } from './split-row.ts';
 import { type ClientPart, fixedText, hasLogin, isNoPort, type Value } from './value.ts';
 
-/** What one constructor, or one set of settings, gives a client. */
+/** The settings that one constructor, or one group of settings, gives a client. */
 export interface Client {
   parts: readonly ClientPart[];
   use: string | null;
@@ -33,7 +33,7 @@ export function usesOfClient({ parts, use, library }: Client): Use[] {
     usesOf({ setting, use }, value, { library, isTls, hasPort }).map((given): Use => {
       const each = isDefault ? { ...given, implicit: 'address' as const, ...(ignored && { ignored }) } : given;
       if (value.kind === 'variable' && value.isCut) return each;
-      // What is called a URL may be one, and no client looks for a host of that name.
+      // A variable named URL may hold a URL, which no client can resolve as a host.
       if (setting === 'HOST' && each.means.endsWith('_URL'))
         return { ...each, form: 'host', ...misfitIn(value, 'host') };
       if (form === undefined || hasScheme(value) || !/_(?:URL|HOST)$/.test(each.means)) return each;
@@ -61,9 +61,7 @@ function misfitIn(value: Value, form: Use['form']): Pick<Use, 'misfit'> {
 export const usesOfSetting = (meaning: Meaning, value: Value, library: string | null): Use[] =>
   usesOf(meaning, value, { library, isTls: false });
 
-/**
- * What a variable's name calls a host is a whole address where its default shows a port: the code hands it on as one.
- */
+/** A variable named as a host is a whole address if its default has a port, because the code passes it on as one. */
 export function meaningBeside(meaning: Meaning, value: Value): Meaning {
   const text = meaning.setting === 'HOST' ? fixedText(value) : null;
   return text !== null && /^[^:/]*:\d+$|:\/\//.test(text) ? { ...meaning, setting: 'URL' } : meaning;
@@ -74,7 +72,7 @@ interface Context {
   isTls: boolean;
   /** The port is set apart: a host is no whole address, whatever its name says. */
   hasPort?: boolean;
-  /** What the same expression asks before. */
+  /** Variables that the same expression tries first. */
   after?: readonly PreferredVariable[];
 }
 

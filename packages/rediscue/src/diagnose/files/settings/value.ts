@@ -33,11 +33,11 @@ export interface ClientPart {
   value: Value;
   form?: Use['form'];
   isOpen?: Use['isOpen'];
-  /** Of a URL that code takes apart, this alone is given here. */
+  /** The only part given here of a URL that code takes apart. */
   taken?: { setting: Setting; place: FilePlace | null };
   /** It is the library's own default. */
   isDefault?: true;
-  /** That counts because the library doesn't read what it is given. */
+  /** This value applies because the library ignores the one that it is given. */
   ignored?: Use['ignored'];
 }
 
@@ -152,7 +152,7 @@ export function variablesIn(value: Value): string[] {
   return names;
 }
 
-/** As the default of a port, these numbers mean "not given". */
+/** As a port's default, these numbers mean "not given". */
 export const isNoPort = (text: string | null): boolean => text === '0' || text === '-1';
 
 /** The text that counts when no variable is set; null when there is none. */

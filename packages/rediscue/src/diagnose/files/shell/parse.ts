@@ -10,13 +10,13 @@ const closers: Readonly<Record<string, readonly string[]>> = {
 };
 /** Behind these a command begins. */
 const introducers = new Set(['if', 'then', 'elif', 'else', 'while', 'until', 'do', '{', '!', 'time']);
-/** What follows these is no command, up to the line's end. */
+/** After these words, the rest of the line is not a command. */
 const headers = new Set(['for', 'case', 'select', 'function']);
 const operator = /&&|\|\||;;&?|;&|\|&|&>>?|<<<|<<-?|<&|>&|>>|>\||<>|[;|&<>()\n]/y;
 
 /**
- * Splits a shell's text into its simple commands, with offsets. Commands within blocks are given too, with their depth;
- * here-documents and comments are none. Never throws, and looks at each sign once.
+ * Splits a shell script into simple commands, with offsets. Commands in blocks are included, with their depth.
+ * Here-documents and comments are not. It never throws, and reads each character once.
  */
 export function parseShell(text: string): ShellCommand[] {
   const commands: ShellCommand[] = [];

@@ -10,7 +10,7 @@ const wrappers = new Set(['env', 'cross-env', 'cross-env-shell']);
 /** Commands that run the one behind them. */
 const carriers = new Set(['exec', 'npx', 'nohup', 'sudo', 'time', 'command', 'bunx', 'nice']);
 
-/** What a simple command runs, behind the assignments and what only carries it. */
+/** The program that a simple command runs, after assignments and wrappers. */
 export interface ShellCall {
   command: ShellCommand;
   assignments: ShellAssignment[];
@@ -46,7 +46,7 @@ function callOf(text: string, command: ShellCommand): ShellCall {
   return { command, assignments, isExport: false, words: command.words.slice(index) };
 }
 
-/** Assignments as variables; `place` tells where an offset of the text is. */
+/** Turns assignments into variables. `place` maps an offset of the text to its place. */
 export function variablesOf(
   text: string,
   assignments: readonly ShellAssignment[],

@@ -22,7 +22,7 @@ export interface ShellAssignment {
 
 /** A simple command: what is between `;`, `&&`, `|`, line ends and their like. */
 export interface ShellCommand {
-  /** Those in front of its words. */
+  /** The assignments before its words. */
   assignments: ShellAssignment[];
   words: ShellWord[];
   redirects: { operator: string; target: ShellWord }[];
@@ -32,6 +32,6 @@ export interface ShellCommand {
   to: number;
   /** How many blocks (`if`, loops, functions, subshells) it is in: in some it may never run. */
   depth: number;
-  /** What ends it: `&&`, `||`, `|`, `;`, `&`, a line end, or nothing. */
+  /** Its terminator: `&&`, `||`, `|`, `;`, `&`, a line end, or nothing. */
   end: string;
 }

@@ -2,7 +2,7 @@ import { isVariableName } from '../../../common/secrets/placeholder.ts';
 import type { ShellWord } from './types.ts';
 import { readWord } from './word.ts';
 
-/** What a shell makes of a word. */
+/** A word after the shell's expansions. */
 export interface ShellValue {
   /** Null if only a run shows it. */
   value: string | null;
@@ -50,13 +50,13 @@ export function meaningOf(word: ShellWord, lookup: (name: string) => string | un
   return { value, from: null };
 }
 
-/** What follows a `$` may be the rest of a password. */
+/** The text after a `$` may be the rest of a password. */
 const variableText = (name: string): string =>
   name.length < 6 || /^[A-Z0-9_]+$/.test(name) || isVariableName(name) ? `the variable ${name}` : 'a variable';
 
-/** A default holds blanks and signs of the shell as text. */
+/** In a default, blanks and the shell's operators are plain text. */
 function wholeWord(whole: string, isQuoted = false): ShellWord {
-  // In double quotes a single one is a sign like others, so that it stays: `"${REDIS_URL:-'redis://cache'}"`.
+  // In double quotes, a single quote is an ordinary character and stays: `"${REDIS_URL:-'redis://cache'}"`.
   const text = isQuoted && !whole.includes('"') ? whole.replaceAll("'", "\\'") : whole;
   const parts: ShellWord['parts'] = [];
   for (let at = 0; at < text.length; ) {

@@ -26,15 +26,12 @@ const openingBrace = 0x7b;
 const closingBrace = 0x7d;
 
 /**
- * What an outer format puts into a shell's line before a shell sees it: `${{ … }}` of a pipeline, by this sign as often
- * as it is long.
+ * Filler of the same length for text that an outer format inserts before the shell runs, such as a pipeline's `${{ …
+ * }}`.
  */
 export const foreign = '\uE000';
 
-/**
- * Reads the word that begins at an offset; it ends before the next unquoted sign of the shell. Each sign is checked
- * once.
- */
+/** Reads the word at an offset, up to the next unquoted blank or operator. Each character is read once. */
 export function readWord(text: string, from: number): ShellWord {
   const parts: Part[] = [];
   let at = from;
@@ -82,7 +79,7 @@ export function readWord(text: string, from: number): ShellWord {
   return { from, to: Math.min(at, text.length), parts };
 }
 
-/** Where the text of a word begins, behind an opening quote. */
+/** The offset of a word's text, after an opening quote. */
 export const startOf = (text: string, word: ShellWord): number =>
   /["']/.test(text[word.from] ?? '') && word.to > word.from + 1 ? word.from + 1 : word.from;
 
@@ -154,7 +151,7 @@ function backquoteEnd(text: string, from: number): number {
   return at + 1;
 }
 
-/** Where `${` closes, over what is nested; the end of the text when it does not. */
+/** The offset at which `${` closes, skipping nested ones; the end of the text if it doesn't. */
 function braceEnd(text: string, from: number): number {
   let depth = 1;
   for (let at = from; at < text.length; at += 1) {
@@ -167,9 +164,9 @@ function braceEnd(text: string, from: number): number {
   return text.length;
 }
 
-/** Where `$(` closes, over quotes and what is nested; the end of the text when it does not. */
+/** The offset at which `$(` closes, skipping quotes and nested ones; the end of the text if it doesn't. */
 function commandEnd(text: string, from: number): number {
-  // What is open, the innermost last. In double quotes only a command of its own opens anything.
+  // Open brackets and quotes, the innermost last. Inside double quotes, only a nested command opens one.
   const opened = ['('];
   for (let at = from; at < text.length; at += 1) {
     const sign = text[at];

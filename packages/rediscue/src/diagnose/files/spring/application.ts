@@ -183,7 +183,7 @@ export function activeProfiles(documents: readonly SettingsDocument[]): string[]
   return [...active, ...listAt(base, 'spring.profiles.include')].filter((name) => /^[\w.+-]+$/.test(name));
 }
 
-/** What the properties of an application give for a name; for `${other.key}` and `@Value`. */
+/** Looks up a name in an application's properties, for `${other.key}` and `@Value`. */
 export function lookupIn(
   properties: ReadonlyMap<string, Property>,
   dash: '' | '_' = '_',

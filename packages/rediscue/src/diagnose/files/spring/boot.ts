@@ -6,7 +6,7 @@ import { linesOf } from '../settings/index.ts';
 export interface Boot {
   /** Null where it is unknown, or where a migrator reads the settings of other releases, too. */
   version: { major: number; minor: number } | null;
-  /** Where the starter for Redis is asked for: the application has a client, also without any setting. */
+  /** The dependency on the Redis starter. With it, the application has a client even without any setting. */
   starter: FilePlace | null;
 }
 

@@ -50,7 +50,7 @@ const misplaced = [
   new RegExp(`^(spring)\\.(?:${otherParts})\\.(${settings})`),
 ];
 
-/** Where a setting belongs that is below another section, in which Spring doesn't look for it; null for any other. */
+/** The right key for a setting that is under a section where Spring doesn't read it; null for other keys. */
 export function rightKey(key: string): string | null {
   const [, section = '', own = ''] =
     misplaced.map((pattern) => pattern.exec(key)).find((match) => match !== null) ?? [];

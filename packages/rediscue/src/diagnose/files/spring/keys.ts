@@ -5,7 +5,7 @@ import { type Meaning, meaningOf, useOf, wordsOf } from '../settings/index.ts';
 /** Keys are the same in any spelling that Spring binds: `client-name`, `clientName`, `client_name`, `CLIENT_NAME`. */
 export const canonical = (key: string): string => key.toLowerCase().replace(/[-_]/g, '');
 
-/** What a key says of a Redis, and the framework that reads it. */
+/** The Redis setting that a key names, and the framework that reads it. */
 export interface KeyMeaning extends Meaning {
   library: string;
 }
@@ -41,10 +41,7 @@ const others = anyPattern(
   /^(resilience4j|server|quarkus\.(log|health|micrometer|datasource|cache))\b/,
 );
 
-/**
- * What a key in its canonical form, without indexes, says of a Redis; null for nothing. `spelled` is the key as
- * written.
- */
+/** The Redis setting that a canonical key without indexes names, or null. `spelled` is the key as written. */
 export function meaningOfKey(key: string, spelled: string): KeyMeaning | null {
   if (!/redis|valkey/.test(key) || others.test(key)) return null;
   const spring = /^spring\.(?:data\.)?(?:redis|valkey)\.(.+)$/.exec(key);

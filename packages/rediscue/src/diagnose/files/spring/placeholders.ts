@@ -8,7 +8,7 @@ const maxDepth = 12;
 const maxReferences = 64;
 
 /**
- * What a value with `${name:default}` means. A name is a property of the application, which a variable of the
+ * Evaluates a value with `${name:default}`. A name is a property of the application, which a variable of the
  * environment may set too, or a variable itself. `style` shows how a default is written: Spring's `:`, Redisson's `:-`.
  */
 export function valueIn(
@@ -18,7 +18,7 @@ export function valueIn(
   style: 'spring' | 'redisson' = 'spring',
   depth = 0,
 ): Value {
-  // Jasypt and Spring Cloud keep secrets enciphered, Maven fills names between signs in while it builds.
+  // Jasypt and Spring Cloud keep secrets encrypted, and Maven replaces `@name@` during the build.
   if (/^(ENC\(.*\)|\{cipher\}.*|@[\w.-]+@)$/s.test(text.trim()) || text.includes('#{')) return unknown;
   if (!text.includes('${')) return textValue(text, place);
   if (depth > maxDepth) return unknown;

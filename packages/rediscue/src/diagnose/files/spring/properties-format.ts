@@ -4,7 +4,7 @@ import type { AlteredValue } from '../reading.ts';
 export interface Entry {
   key: string;
   value: string;
-  /** Where the value begins; where it is empty, where the key does. */
+  /** The offset of the value, or of the key if the value is empty. */
   at: number;
   /** The program reads another value than is written. */
   altered?: AlteredValue;
@@ -75,7 +75,7 @@ function logicalLine(text: string, from: number): { chars: Char[]; next: number 
   return { chars, next: Math.max(at, from + 1) };
 }
 
-/** The key ends at the first `=`, `:` or white space; one sign and white space around it are no part of either. */
+/** The key ends at the first `=`, `:` or white space. One separator and the white space around it are skipped. */
 function entryOf(chars: readonly Char[], start: number): Entry {
   const isSpace = (index: number) => chars[index]?.escaped === false && /[ \t\f]/.test(chars[index]?.char ?? '');
   const isSign = (index: number) => chars[index]?.escaped === false && /[=:]/.test(chars[index]?.char ?? '');

@@ -4,9 +4,8 @@ const fraction =
   /^[-+]?(?:[0-9][0-9_]*\.[0-9_]*(?:[eE][-+]?[0-9]+)?|[0-9][0-9_]*[eE][-+]?[0-9]+|\.[0-9][0-9_]*(?:[eE][-+]?[0-9]+)?)$/;
 
 /**
- * What Java programs get for a scalar without quotes: SnakeYAML reads numbers and switches as YAML 1.1 has them, and
- * they are written again, so that `000415` becomes `269`, `1_000` becomes `1000`, `1.10` becomes `1.1` and `no` becomes
- * `false`.
+ * An unquoted scalar as Java programs get it. SnakeYAML reads numbers and booleans as in YAML 1.1, and they are printed
+ * again, so that `000415` becomes `269`, `1_000` becomes `1000`, `1.10` becomes `1.1` and `no` becomes `false`.
  */
 export function snakeScalar(text: string): string {
   if (/^(?:yes|true|on)$/i.test(text)) return 'true';
@@ -31,7 +30,7 @@ function sexagesimal(text: string): string {
   return (text.startsWith('-') ? -value : value).toString();
 }
 
-/** As `Double.toString` prints it. */
+/** Formats a number as `Double.toString` does. */
 function javaDouble(value: number): string {
   const size = Math.abs(value);
   const withPoint = (text: string) => (text.includes('.') ? text : `${text}.0`);

@@ -95,19 +95,19 @@ function listValue(items: readonly Property[], lookup: ReturnType<typeof lookupI
 
 const addressed = ['URL', 'HOST', 'SENTINELS', 'CLUSTER_NODES'] as const;
 
-/** Whether any of the uses tells where the application's one Redis is. */
+/** Whether any of the uses gives the address of the application's main Redis. */
 export const hasAddress = (uses: readonly Use[]): boolean =>
   addressed.some((setting) => uses.some(({ means }) => means === meansOf({ setting, use: null })));
 
 const settings = { URL: 'URL', HOST: 'HOST', PORT: 'PORT', DB: 'DATABASE', USERNAME: 'USERNAME', PASSWORD: 'PASSWORD' };
 
 /**
- * What Spring reads where no setting says an address: variables, and then `localhost`. `ignored`: settings that another
+ * Spring's fallbacks if no setting has an address: variables, then `localhost`. `ignored` are settings that another
  * release would read.
  */
 export function impliedUses(place: FilePlace, boot: Boot, ignored: readonly Property[]): Use[] {
   const names = readPrefixes(boot);
-  // What says the default does no harm.
+  // An ignored setting with the default value does no harm.
   const first = ignored.find(({ value }) => !/^(?:localhost|127\.0\.0\.1|6379|0|)$/.test(value.trim()));
   const right = first && rightKey(first.key);
   const unread = first && {
@@ -134,7 +134,7 @@ export function impliedUses(place: FilePlace, boot: Boot, ignored: readonly Prop
   );
 }
 
-/** Where Redis is switched on. */
+/** The setting that switches Redis on. */
 export function switchedOnAt(properties: ReadonlyMap<string, Property>): FilePlace | null {
   const on = ['spring.cache.type', 'spring.session.storetype']
     .flatMap((key) => properties.get(key) ?? [])

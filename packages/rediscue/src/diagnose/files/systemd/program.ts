@@ -61,7 +61,7 @@ export function programOf(unit: Unit, files: Files, problems: ReadingProblem[]):
   });
 }
 
-/** With `PrivateTmp`, nobody else sees what it writes there, and it sees nothing of others. */
+/** With `PrivateTmp`, the service's temporary folders are isolated from all others. */
 function ownFolders(settings: Settings): Mount[] {
   const isPrivate = settings.last('Service', 'PrivateTmp');
   if (isPrivate === null || !/^(?:yes|true|on|1|disconnected)$/i.test(isPrivate.value)) return [];

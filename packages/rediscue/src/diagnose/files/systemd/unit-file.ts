@@ -6,7 +6,7 @@ export interface Entry {
   section: string;
   key: string;
   value: string;
-  /** Place of a sign of the value. */
+  /** The place of a character of the value. */
   at(offset: number): { file: string; line: number; column: number };
 }
 

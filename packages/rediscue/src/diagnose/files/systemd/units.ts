@@ -24,7 +24,7 @@ export function readUnits(paths: readonly string[], files: Files): { units: Unit
   const problems: ReadingProblem[] = [];
   const entriesOf = (path: string): Entry[] | null => {
     const text = files.kind(path) === 'file' ? files.text(path) : null;
-    // Services of D-Bus and Avahi have the same ending, and there is no other sign of a unit than its section.
+    // Services of D-Bus and Avahi have the same ending. Only the section identifies a unit.
     if (text === null || text.includes('\0') || !/^[ \t]*\[Service\][ \t]*\r?$/m.test(text)) return null;
     const read = readUnitFile(path, text);
     problems.push(...read.problems);

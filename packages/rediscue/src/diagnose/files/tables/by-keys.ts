@@ -13,8 +13,8 @@ const variants = /(?:^|[/._-])(?:prod|production|staging|stage|qa|uat)(?:[/._-]|
 const idOf = (keys: readonly string[]): string => keys.join('.').toLowerCase().replace(/[-_]/g, '');
 
 /**
- * Finds what an application reads from its own settings files by keys alone, in any format. A name that speaks of Redis
- * is found wherever it stands.
+ * Finds what an application reads from its own settings files by keys alone, in any format. A name that mentions Redis
+ * is found at any depth.
  */
 export function settingsByKeys(readers: readonly Reader[], files: Files): NonNullable<Files['setting']> {
   let known: Map<string, Entry[]> | null = null;

@@ -17,17 +17,17 @@ import {
   wordsOf,
 } from '../settings/index.ts';
 
-/** What has more is data. */
+/** A file with more entries is data. */
 export const maxEntries = 100_000;
 
-/** Where reading a file stopped; none where it was read whole. */
+/** The place at which reading a file stopped, unless it was read whole. */
 export function cutOff(entries: readonly Entry[]): ReadingProblem[] {
   const last = entries[maxEntries - 1];
   const why = `only the first ${maxEntries} values of a file are read: keep the settings of Redis in a smaller one`;
   return last ? [{ place: last.place, why, isLeftOut: true }] : [];
 }
 
-/** What a file of settings says of a Redis: tables that are called after it, and keys that are. */
+/** The Redis settings in a settings file: tables and keys that are named after Redis. */
 export function usesOfEntries(entries: readonly Entry[]): Use[] {
   const groups = new Map<string, { use: string | null; parts: ClientPart[] }>();
   for (const { path, text, place } of entries) {
@@ -56,7 +56,7 @@ const withWholeAddress = (parts: readonly ClientPart[]): readonly ClientPart[] =
 
 const address = /^\s*(?:\$\{\w+:?-)?(?:redis|valkey)s?:\/\//i;
 
-/** Whatever its key is called, an address of a Redis is one: `celery.broker: redis://cache`. */
+/** A Redis address counts whatever its key is called: `celery.broker: redis://cache`. */
 function meaningOfAddress(path: readonly string[], text: string): Meaning | null {
   if (!address.test(text)) return null;
   const name = path.join('_');
@@ -84,7 +84,7 @@ const isOfOtherServer = (path: readonly string[], text: string): boolean => {
   );
 };
 
-/** What formats read as no value: `${REDIS_PASSWORD:-~}` sets none. */
+/** Texts that formats read as no value: `${REDIS_PASSWORD:-~}` sets none. */
 const nothing = /^\s*(?:~|null|''|"")?\s*$/i;
 
 /** `${REDIS_URL}` and `${REDIS_URL:-redis://h}` mean a variable, as most programs that read such files take it. */

@@ -5,8 +5,8 @@ const names = /(?:^|\/)(?:[^/]*Dockerfile[^/]*|Makefile|Procfile|package\.json|[
 const escaped = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 
 /**
- * Who reads a file of settings; null where sources are here and none of them names the file, its folder or its name
- * without the ending: then nobody may read it at all.
+ * The program that reads a settings file. Null if the project has sources and none of them names the file, its folder
+ * or its stem: the file may be unused.
  */
 export function settingsUser(file: string, files: Files): Omit<FileUser, 'format'> | null {
   const [name = '', folder = ''] = file.split('/').toReversed().map(escaped);

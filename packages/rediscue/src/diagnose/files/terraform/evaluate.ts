@@ -17,7 +17,7 @@ import {
   unknown,
 } from './values.ts';
 
-/** Where an expression is: its module as it runs, its file, and the names that blocks and loops around it give. */
+/** The context of an expression: its module instance, its file, and the names from blocks and loops around it. */
 export interface Scope {
   instance: Instance;
   source: Source;
@@ -37,7 +37,7 @@ export const scopeOf = (instance: Instance, source: Source): Scope => ({
   depth: 0,
 });
 
-/** What an expression comes to. Never throws; what is not known here, or grows without end, is unknown. */
+/** Evaluates an expression. It never throws: values that aren't known here, or grow without limit, are unknown. */
 export function evaluate(expression: Expression, scope: Scope): TerraformValue {
   const { root } = scope.instance;
   const place = placeAt(scope.source, expression.from);
@@ -182,7 +182,7 @@ export function pairsOf(of: TerraformValue): [TerraformValue, TerraformValue][] 
 
 function path(root: string, steps: readonly Step[], scope: Scope, place: TerraformValue['place']): TerraformValue {
   const bound = scope.names.get(root);
-  // What a loop hands on keeps its own place: that is where a person changes it.
+  // A value from a loop keeps its own place, which is the one to edit.
   if (bound) return walk(bound, steps, scope);
   const [first, ...others] = steps;
   const { instance } = scope;
@@ -207,7 +207,7 @@ function path(root: string, steps: readonly Step[], scope: Scope, place: Terrafo
   return root.includes('_') ? at(resourceValue('managed', root, name, others, scope), place) : unknown({ place });
 }
 
-/** The same value, used elsewhere: where it stands becomes its origin. */
+/** The same value at another place of use. */
 function at(value: TerraformValue, place: TerraformValue['place']): TerraformValue {
   return { ...value, place };
 }
@@ -287,7 +287,7 @@ function resourceValue(
   return reference(to, { place });
 }
 
-/** What a block says of an attribute, through nested blocks: `metadata[0].name`. */
+/** The expression of an attribute in a block, through nested blocks: `metadata[0].name`. */
 function writtenAt(block: Block, steps: readonly Step[]): Expression | null {
   let { body } = block;
   for (const [index, step] of steps.entries()) {

@@ -60,7 +60,7 @@ function readAll(paths: readonly string[], files: Files): Declarations {
   ];
   let plans = 0;
   for (const module of modules.values()) {
-    // What another module calls runs only as a part of that.
+    // A module that another one calls only runs as part of it.
     if (called.has(module.folder) || !concerned.has(module.folder)) continue;
     for (const { variant, given } of variantsOf(module, values.get(module.folder) ?? [])) {
       plans += 1;

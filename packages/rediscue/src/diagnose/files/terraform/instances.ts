@@ -5,13 +5,13 @@ import type { TerraformValue } from './values.ts';
 /** A module as one plan runs it: the root's, with its values, or one that a module block calls. */
 export interface Instance {
   module: Module;
-  /** Of addresses: empty for the root, `module.redis.` for what it calls. */
+  /** The prefix of addresses: empty for the root, `module.redis.` for a module that it calls. */
   prefix: string;
   root: Root;
-  /** Who calls it, with what the call's block says. */
+  /** The calling instance, and the arguments of the call. */
   caller: { instance: Instance; values: Map<string, Definition> } | null;
   children: Map<string, Instance>;
-  /** What was worked out, by name; null while it is being worked out: a ring. */
+  /** Evaluated values by name. Null during evaluation, which detects cycles. */
   cache: Map<string, TerraformValue | null>;
 }
 

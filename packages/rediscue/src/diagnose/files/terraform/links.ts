@@ -125,7 +125,7 @@ function networkOfConnector(connector: PlannedResource, plan: Plan): DeclaredNet
   return to ? networkOf(plan.at(to.resource)?.attributes.get('network'), plan) : null;
 }
 
-/** What is not written is the network `default` for Memorystore for Redis. */
+/** If no network is written, Memorystore for Redis uses `default`. */
 export function networkOfInstance({ resource, network }: ManagedRedis, plan: Plan): DeclaredNetwork | null {
   if (network) return networkOf(network, plan);
   const isDefault =

@@ -81,7 +81,7 @@ const encryption: Readonly<Record<string, readonly [attribute: string, on: RegEx
   aws_memorydb_cluster: ['tls_enabled', /^true$/, true],
 };
 
-/** Where it says, or leaves it to a default, that it takes no connection without TLS; null where it may take one. */
+/** The setting or default by which it requires TLS; null if it may accept connections without. */
 export function onlyTls(resource: PlannedResource): ObjectOf<'managed-redis'>['data']['onlyTls'] {
   const { type, mode, names, place } = resource;
   if (mode !== 'managed') return null;

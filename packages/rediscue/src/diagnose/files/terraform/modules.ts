@@ -188,8 +188,8 @@ function variantName(text: string): string {
 }
 
 /**
- * Of a tfvars file that is given by hand: `staging.tfvars`, `staging/terraform.tfvars`. Null: it is read by itself in
- * `folder`.
+ * The variant of a tfvars file that is passed by hand: `staging.tfvars`, `staging/terraform.tfvars`. Null if Terraform
+ * loads it automatically in `folder`.
  */
 export function variantOfValues(path: string, folder: string): string | null {
   const name = basename(path).replace(/\.tfvars(\.json)?$/, '');

@@ -153,7 +153,7 @@ function serviceObject(
   };
 }
 
-/** What may be a password is never kept. */
+/** A value that may be a password is never kept. */
 const hostIn = (variable: string, text: string | null): string | null =>
   text !== null && /^[\w.-]+$/.test(text) && !mayBeSecretName(variable) ? text : null;
 

@@ -7,7 +7,7 @@ export function truth(value: TerraformValue): boolean | null {
   return text === 'true' || text === 'false' ? text === 'true' : null;
 }
 
-/** As Terraform has it; unknown as soon as a side that counts is. */
+/** Applies an operator as Terraform does. The result is unknown if a relevant operand is. */
 export function operate(
   operator: string,
   left: TerraformValue,

@@ -45,7 +45,7 @@ export function outsideNetwork(redis: readonly ManagedRedis[], plan: Plan): Obje
   });
 }
 
-/** The subnets that the project makes or names are those of the default network, where AWS puts the cache as well. */
+/** The project's subnets are those of the default network, where AWS also puts the cache. */
 const usesDefaultNetwork = (plan: Plan): boolean =>
   plan.ofTypes('aws_default_vpc', 'aws_default_subnet').length > 0 ||
   plan.ofTypes('aws_vpc').some((each) => plainText(given(each, 'default')) === 'true');

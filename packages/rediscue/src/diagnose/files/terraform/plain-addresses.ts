@@ -4,7 +4,7 @@ import type { Plan } from './plan.ts';
 import type { TerraformBlock } from './types.ts';
 import { addressOf, plainText, type TerraformValue } from './values.ts';
 
-/** What a resource calls its host. */
+/** Names of the attribute that holds a resource's host. */
 const host = /\.(?:\w*(?:endpoint|address|host)\w*)(?:\[\d+\]|\.|$)/;
 const maxDepth = 8;
 

@@ -47,11 +47,11 @@ function counter(index: number | null, { block, source }: ResourceBlock): Terraf
   return structure(new Map(index === null ? [] : [['index', known(index, { place })]]), { place });
 }
 
-/** Of a set, the key is the value itself. */
+/** In a set, the key is the value itself. */
 const keyOf = (key: TerraformValue, value: TerraformValue): TerraformValue =>
   key.is === 'known' && typeof key.value === 'number' ? value : key;
 
-/** What `each` is in a copy. */
+/** The value of `each` in one copy of a resource. */
 function pair(key: TerraformValue, value: TerraformValue): TerraformValue {
   // biome-ignore format: a pair to read
   return structure(new Map([['key', keyOf(key, value)], ['value', value]]), { place: value.place });

@@ -79,7 +79,7 @@ function versionOf(resource: PlannedResource): SecretVersion {
   };
 }
 
-/** As facts may keep it: of its values only the shape. */
+/** A secret as facts may hold it: only the shapes of its values. */
 export function secretObject({ resource, id, versions }: StoredSecret): ObjectOf<'cloud-secret'> {
   const { root, variant, mode, address, place } = resource;
   const shown = versions.map(({ value, enabled, ignored, place: at }) => {
@@ -137,7 +137,7 @@ function secretBehind(id: TerraformValue, secrets: readonly StoredSecret[]): Sto
 /** `projects/p/secrets/redis-url/versions/3` names the secret `redis-url`. */
 const lastPart = (name: string): string => /\/secrets\/([^/]+)/.exec(name)?.[1] ?? name;
 
-/** What a variable of a service reads from a store. */
+/** The stored secret that a service's variable reads. */
 export function secretUse(
   { name: variable, place }: ContainerVariable,
   id: TerraformValue,

@@ -8,7 +8,7 @@ import { addressOf, knownNumber, plainText, type TerraformValue } from './values
 
 type Holder = Pick<TerraformBlock, 'attributes' | 'blocks'>;
 
-/** What lets others into a security group: addresses, lists of them, or a group. */
+/** Sources that a security group's rule lets in: addresses, lists of them, or a group. */
 const sources = {
   anything: /^(?:cidr_blocks|ipv6_cidr_blocks|prefix_list_ids|cidr_ipv4|cidr_ipv6|prefix_list_id)$/,
   groups: ['security_groups', 'source_security_group_id', 'referenced_security_group_id'],
@@ -28,7 +28,7 @@ function groupsIn(value: TerraformValue | null, plan: Plan): string[] | null {
   return found.length === 0 || found.includes(null) ? null : found.filter((each) => each !== null);
 }
 
-/** Where a rule leads to a port, the groups that it lets in; null: addresses or groups that are not known. */
+/** The groups that a rule lets in at a port. Null for addresses or unknown groups. */
 function letIn(rule: Holder, port: number, own: string, plan: Plan): string[] | null {
   const [from, to] = ['from_port', 'to_port'].map((name) => knownNumber(given(rule, name)));
   const isForAll = /^(?:-1|all)$/.test(plainText(given(rule, 'protocol', 'ip_protocol')) ?? '');

@@ -37,7 +37,7 @@ export interface TerraformResource extends PlanScope {
 
 /** How a service reaches private addresses. */
 export interface NetworkAccess {
-  /** `none`: nothing gives it a way; `maybe`: files do not tell. */
+  /** `none`: it has no route; `maybe`: the files don't show it. */
   state: 'none' | 'connector' | 'direct' | 'maybe';
   connector: TerraformValue | null;
   network: TerraformValue | null;

@@ -1,6 +1,6 @@
 import type { FilePlace } from '../../../facts/index.ts';
 
-/** Where a value stands when that is not where it is used: a variable's default, a tfvars file, a local. */
+/** The place of a value that is defined elsewhere than it is used: a variable's default, a tfvars file, a local. */
 export interface Origin {
   what: string;
   place: FilePlace;
@@ -42,7 +42,7 @@ interface Unknown {
   is: 'unknown';
 }
 
-/** What an expression comes to, as far as files show. Values may be secrets: they stay in memory. */
+/** The value of an expression, as far as files show. Values may be secrets, so they stay in memory. */
 export type TerraformValue = (KnownValue | Reference | Text | List | Structure | EncodedValue | Unknown) & {
   place: FilePlace;
   /** Addresses of resources and of variables without a value that it was made from, directly or not. */

@@ -9,7 +9,7 @@ const parts = new RegExp(word, 'g');
 const namesOf = (text: string): string[] => (text.match(parts) ?? []).map((each) => each.replace(/^["']|["']$/g, ''));
 const keyOf = (path: readonly string[]): string => JSON.stringify(path);
 
-/** Where the values of a TOML file are, since its parser shows none of it: the place of a path. */
+/** Finds the place of each path in a TOML file, because the parser gives no positions. */
 export function placesOf(file: string, text: string): (path: readonly string[]) => FilePlace {
   const known = new Map<string, { place: FilePlace & { column: number }; rest: string }>();
   let table: string[] = [];
@@ -48,7 +48,7 @@ export function placesOf(file: string, text: string): (path: readonly string[]) 
   };
 }
 
-/** Where a key's value is in a table on one line: `{ host = "h", port = 1 }`. */
+/** The offset of a key's value in an inline table: `{ host = "h", port = 1 }`. */
 function offsetIn(rest: string, path: readonly string[]): number {
   let at = 0;
   for (const name of path) {

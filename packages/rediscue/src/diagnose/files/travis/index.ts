@@ -37,7 +37,7 @@ export const travisReader: Reader = {
   },
 };
 
-/** What a job has, with what the file says for all; null where it may start a Redis by itself. */
+/** A job's settings, merged with those for all jobs; null if it may start a Redis by itself. */
 function buildOf(job: YamlNode, root: YamlNode, files: Files) {
   const given = (key: string) => textsIn(job.get(key) ?? root.get(key));
   const steps = ['before_install', 'install', 'before_script', 'script'].flatMap(given);

@@ -38,13 +38,13 @@ const starts = anyPattern(
 const startsInScript =
   /redis|valkey|keydb|memurai|\bdocker\b|\bpodman\b|\bmake\b|\b(?:source|bash|sh)\s+\S+\.(?:sh|bash)\b/i;
 
-/** What a variable holds starts nothing, nor does a package of a client. */
+/** Neither a variable's value nor the installation of a client package starts a server. */
 const harmless = /\b\w+=\S*|\b(?:pip3?|npm|yarn|gem|composer)\s.*$/g;
 
 export const startsServer = ({ text, isInScript }: Line): boolean =>
   isInScript ? startsInScript.test(text.replace(harmless, ' ')) : starts.test(text);
 
-/** What tools run before or with the tests. */
+/** Files that tools run before or with the tests. */
 const withTests = anyPattern(
   /(?:^|\/)(?:Rakefile|tox\.ini|noxfile\.py|conftest\.py|composer\.json)$/i,
   /(?:^|\/)(?:[\w.-]*(?:helper|setup|bootstrap)[\w.-]*\.(?:rb|py|php|[cm]?[jt]s))$/i,

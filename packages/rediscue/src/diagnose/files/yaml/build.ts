@@ -30,7 +30,7 @@ export interface Nodes<T> {
   scalar(scalar: YamlScalar): T;
   list(items: readonly T[], at: YamlAt): T;
   map(entries: ReadonlyMap<string, YamlEntry<T>>, at: YamlAt): T;
-  /** Where an offset is, for a text that is a part of a file. */
+  /** The place in the file, for a text that is only a part of it. */
   place(line: number, column: number): FilePlace;
   /** A key that is in one map twice; the last one counts. */
   repeated?(name: string, key: FilePlace, before: FilePlace): void;
@@ -38,7 +38,7 @@ export interface Nodes<T> {
   tags?: ReadonlySet<string>;
   /** `<<` is a key like any other. */
   hasNoMerge?: true;
-  /** Who walks over these nodes counts what aliases repeat. */
+  /** The code that walks these nodes counts the repetitions of aliases itself. */
   isCounted?: true;
 }
 
@@ -61,7 +61,7 @@ class Builder<T extends object> {
   #mergesLeft = maxNodes;
   /** Null while it is being made: an alias inside of what it names. */
   readonly #anchors = new Map<string, T | null>();
-  /** What merge keys take their entries from, and how many nodes each is. */
+  /** The maps that merge keys take their entries from, and the number of nodes in each. */
   readonly #maps = new Map<T, ReadonlyMap<string, YamlEntry<T>>>();
   readonly #lists = new Map<T, readonly T[]>();
   readonly #sizes = new Map<T, number>();

@@ -21,7 +21,7 @@ const foreign = anyPattern(
   /(?:^|\/)(?:charts?|helm|templates|k8s|kubernetes|manifests|ansible|playbooks|roles|group_vars)\//i,
   /(?:^|\/)(?:host_vars|packages|routes|locales|conf\.d|monitoring|provisioning)\//i,
 );
-/** What the top of a tool's file says: a manifest, a compose file, a pipeline, a collector. */
+/** Top-level keys of a tool's file: a manifest, a compose file, a pipeline, a collector. */
 const toolsKeys = anyPattern(
   /^(?:apiVersion|kind|services|jobs|stages|steps|pipeline|receivers|scrape_configs|groups)(?:[.[]|$)/,
   /^(?:providers|datasources|openapi|swagger|hosts|tasks|resources|AWSTemplateFormatVersion)(?:[.[]|$)/,

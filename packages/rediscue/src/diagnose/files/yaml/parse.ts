@@ -10,7 +10,7 @@ export interface ParsedYaml {
   problems: YamlProblem[];
 }
 
-/** What is wrong, as a clause without a word of the text, which may hold a secret. */
+/** A fault, as a clause that quotes none of the text, which may hold a secret. */
 interface YamlProblem {
   from: number;
   why: string;

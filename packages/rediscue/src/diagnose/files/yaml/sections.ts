@@ -4,14 +4,14 @@ const minLength = 100_000;
 const isAboutRedis = (section: string): boolean => /redis|valkey|^---/i.test(section);
 
 /**
- * Covers the top-level sections of a long file that say nothing of Redis, with as many signs, so that places stay what
- * they are: the parser takes seconds for a megabyte of other data.
+ * Blanks the top-level sections of a long file that don't mention Redis, keeping all offsets. The parser takes seconds
+ * for a megabyte of other data.
  */
 export function withoutOtherSections(text: string): string {
   if (text.length < minLength) return text;
   const starts = [...text.matchAll(/^(?:[\w"'].*:|---)/gm)].map(({ index }) => index);
   const sections = starts.map((from, index) => text.slice(from, starts[index + 1] ?? text.length));
-  // What is merged in may be anywhere.
+  // A section that is merged in by an alias may be anywhere.
   const aliases = new Set(
     sections.filter(isAboutRedis).flatMap((section) => [...section.matchAll(/\*([\w-]+)/g)].map(([, name]) => name)),
   );

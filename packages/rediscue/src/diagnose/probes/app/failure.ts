@@ -13,7 +13,7 @@ const states: Readonly<Record<string, AppLook['state']>> = {
   EADDRNOTAVAIL: 'unreachable',
 };
 
-/** What made a request fail. */
+/** The state of a failed request. */
 export function stateOf(error: Error): AppLook['state'] {
   const { code = '' } = error as NodeJS.ErrnoException;
   if (code in states) return states[code] as AppLook['state'];

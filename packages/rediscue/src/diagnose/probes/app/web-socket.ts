@@ -6,7 +6,7 @@ import { stateOf } from './failure.ts';
 
 export interface SocketAnswer {
   state: AppLook['state'];
-  /** Of a response that is no upgrade. */
+  /** The status of a response that isn't an upgrade. */
   status: number | null;
   close: { code: number; reason: string | null } | null;
 }

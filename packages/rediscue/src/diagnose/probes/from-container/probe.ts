@@ -19,7 +19,7 @@ export type SeenFrom = Omit<PlaceLook, 'reaches'>;
 
 /** A little more than all steps together at their slowest. */
 const timeoutMs = 4000;
-/** Of a service with several containers, one is used. */
+/** For a service with several containers, one is used. */
 const maxContainers = 3;
 const maxInspected = 40;
 

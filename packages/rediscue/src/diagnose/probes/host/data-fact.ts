@@ -12,7 +12,7 @@ import { unreadLogs } from './unread-logs.ts';
 import { writtenLog } from './written-log.ts';
 
 export interface DataSearch {
-  /** As the kernel names it: the name of a removed folder ends in ` (deleted)`, and does not exist. */
+  /** The path as the kernel gives it. That of a removed folder ends in ` (deleted)`, and doesn't exist. */
   directory: string;
   /** `dir` of the configuration file. */
   configured: string | undefined;

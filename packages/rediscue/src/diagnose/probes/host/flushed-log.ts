@@ -6,16 +6,16 @@ import type { FileCheck } from '../../../redis/rdb/index.ts';
 
 type LoggedFlush = NonNullable<NonNullable<DataFact['appendOnly']>['flushed']>;
 
-/** So much of the end of a log is searched. If more was written since, the server has data again. */
+/** The size of a log's end that is searched. If more was written since, the server has data again. */
 const searchedBytes = 16 * mebibyte;
-/** As a command in a log, and not as a part of a text. */
+/** Matches a flush as a command in a log, and not as a part of a text. */
 const flush = /\*\d\r\n\$[78]\r\n(FLUSH(?:ALL|DB))\r\n(?:\$\d\r\nA?SYNC\r\n)?/gi;
 
 const select = /\*2\r\n\$6\r\nSELECT\r\n\$\d+\r\n(\d+)\r\n/gi;
 
 /**
- * The last command in a log that deleted everything, and how much stands before and behind it. Null without one, or if
- * a restore of ours was the last to do so. `parts`: what the server's next start reads, in its order.
+ * The last command in a log that deleted everything, and how much data is before and after it. Null without one, or if
+ * a restore of ours was the last to do so. `parts` are the files that the server's next start reads, in order.
  */
 export async function flushIn(parts: readonly FileCheck[]): Promise<LoggedFlush | null> {
   const last = parts.at(-1);

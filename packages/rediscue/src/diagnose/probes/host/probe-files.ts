@@ -61,7 +61,7 @@ class Settings {
 /** A server whose files are checked. */
 interface Server {
   endpoint: Endpoint;
-  /** Of its target. */
+  /** The name of its target. */
   name: string;
   context: ProbeContext;
   /** Null: it should be running. */

@@ -17,8 +17,8 @@ import { sharedState } from './shared-state.ts';
 const answersMs = 600;
 
 /**
- * What can be known of an endpoint on this machine where processes and ports can't be seen, as on macOS: the
- * configuration file that the server itself names, or the files of a server that doesn't answer.
+ * Probes a local endpoint on systems where processes and ports can't be seen, as on macOS. It reads the configuration
+ * file that the server names, or the files of a server that doesn't answer.
  */
 async function probeWithoutProc(
   endpoint: Endpoint,

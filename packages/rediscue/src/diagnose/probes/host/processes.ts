@@ -9,7 +9,10 @@ export interface ServerProcess {
   name: string;
   startedAtMs: number | null;
   innerPid: number | null;
-  /** Those in another namespace are read when first needed: the kernel takes milliseconds for each namespace. */
+  /**
+   * Listeners in another namespace are read when first needed, because the kernel takes milliseconds for each
+   * namespace.
+   */
   readonly listeners: readonly Listener[];
   /** It runs in another network namespace. */
   isElsewhere: boolean;

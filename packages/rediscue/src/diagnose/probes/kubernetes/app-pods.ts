@@ -17,7 +17,7 @@ export interface App {
   /** The pod whose settings count, or the workload if none runs. */
   settings: Json;
   container: Json;
-  /** Those that aren't ready come first. */
+  /** Pods that aren't ready come first. */
   pods: Json[];
 }
 
@@ -51,7 +51,7 @@ export function takeTlsFiles(target: Target, app: App, stores: Stores): NotCheck
   );
 }
 
-/** What the pods of an app get for a target, and since when they run. */
+/** The settings that an app's pods get for a target, and since when they run. */
 export function appFact(app: App, target: Target, context: string, space: Namespace, stores: Stores): AppFact {
   const { workload, container, pods } = app;
   const own = new PodContainer(app.settings, container, stores);

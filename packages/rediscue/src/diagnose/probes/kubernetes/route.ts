@@ -146,7 +146,7 @@ function serviceFact(context: string, service: Json, { space, targetPort }: Dest
   };
 }
 
-/** Those that have the pods, or would create them. */
+/** The workloads that have the pods, or would create them. */
 function workloadsBehind({ space, pods, service, leads }: Destination): KubernetesFact['workloads'] {
   const selector = asObject(asObject(service?.spec).selector);
   const behind =

@@ -69,7 +69,7 @@ export async function serverTargets(
   return targets.flat();
 }
 
-/** Of the Service that leads to a workload's data port. */
+/** The address of the Service that leads to a workload's data port. */
 function addressOf(workload: Json, container: Json, { services, name: namespace }: Namespace): string | null {
   const own = list(container.ports).flatMap((port) => [asObject(port).containerPort, asObject(port).name]);
   const addresses = (services ?? []).flatMap((service) => {

@@ -56,7 +56,7 @@ export function lastLineOf(log: string, own: PodContainer): string | undefined {
   return line && masker(secrets)(line.replace(/^\d+:[A-Z] \d+ \w+ \d+ [\d:.]+ . /, ''), 160);
 }
 
-/** Where the directive is written that a server refuses: in its arguments, or in a mounted file. */
+/** The place of a directive that a server refuses: in its arguments, or in a mounted file. */
 export function refusedDirective(log: string, container: Json, own: PodContainer): PodTrouble['directive'] {
   const name = />>> '([\w-]+)/.exec(log)?.[1];
   if (name === undefined) return undefined;

@@ -13,7 +13,7 @@ export class EngineUnavailable extends Error {
 
 const maxBytes = 4 * 1024 * 1024;
 const tooLong = 'ANSWER_TOO_LONG';
-/** So many of the longest lines still fit. */
+/** This many lines still fit, even of the greatest length. */
 const fewLines = 60;
 
 interface EngineResponse {

@@ -106,7 +106,7 @@ export const secretsOf = (environment: readonly string[]): string[] =>
 function endOfEarlierRuns(entry: InspectedContainer['entry'], nowMs: number): number {
   const started = Date.parse(entry.startedAt ?? '');
   if (entry.state === 'restarting' || (entry.restartCount > 0 && nowMs - started < settledMs)) return Number.NaN;
-  // Of a container that has stopped, the engine no longer knows when the run before the last one ended.
+  // For a stopped container, the engine no longer knows when the run before the last one ended.
   return entry.state === 'running' ? Date.parse(entry.finishedAt ?? '') : started - lateStartMs;
 }
 

@@ -23,7 +23,7 @@ export interface Candidate extends Address {
   library: Library;
 }
 
-/** A key that somebody has seen anyway. */
+/** A key that another probe has already seen. */
 export interface SeenKey {
   key: string;
   type?: string;

@@ -19,7 +19,7 @@ export function queueBetween(before: State | undefined, after: State, windowMs: 
     count === null || !windowMs ? null : Math.round((count / windowMs) * 100_000) / 100;
   const growth = change(before?.waiting, after.waiting);
   const taken = before === undefined ? null : takenBetween(before, after, growth);
-  // Somebody takes the jobs without registering, or the worker was seen only a moment ago.
+  // A worker takes the jobs without registering, or one was seen only just now.
   const isDoubtful = before !== undefined && (Boolean(taken) || hasMoved(before, after) || before.workers !== 0);
   return {
     library: after.library,

@@ -72,7 +72,7 @@ export class QueueReader {
     return finder.candidates.length > 0;
   }
 
-  /** `info` is of this moment. `clients` lists all connections, and is only called if a library needs them. */
+  /** `info` must be fresh. `clients` lists all connections, and is only called if a library needs them. */
   async read(info: Info, clients: Source['clients']): Promise<Queues> {
     const atMs = performance.now();
     const earlier = this.#earlier;

@@ -70,7 +70,7 @@ export default defineService({
       port: at,
       secure: tls && at === implicitTlsPort,
       requireTLS: tls,
-      // On this machine it often has a certificate that nobody trusts.
+      // A mail server on this machine often has an untrusted certificate.
       ignoreTLS: !tls,
       ...(username === undefined ? {} : { auth: { user: username, pass: password ?? '' } }),
       connectionTimeout: limitMs,
@@ -106,9 +106,9 @@ export default defineService({
 
 interface MailError extends Error {
   code?: string;
-  /** Of the network or of TLS, where `code` only says that the connection failed. */
+  /** The network's or TLS's code, if `code` only says that the connection failed. */
   originalCode?: string;
-  /** What the server answered. */
+  /** The server's reply code. */
   responseCode?: number;
   response?: string;
   /** One for each recipient that was refused. */

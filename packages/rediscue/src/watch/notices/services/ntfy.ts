@@ -39,7 +39,7 @@ export default defineService({
         : { actions: [{ action: 'view', label: 'Acknowledge', url: words.acknowledge }] }),
     };
   },
-  /** As JSON: headers take no other letters than those of English. The topic is the last part of the address. */
+  /** Sent as JSON, because headers only take ASCII. The topic is the last part of the address. */
   send(message, { url, token }: { url: string; token?: string }, sending) {
     const server = new URL(url);
     const topic = server.pathname.replace(/\/+$/, '').replace(/^.*\//, '');

@@ -10,7 +10,7 @@ const summaryLength = 1_024;
 const keyLength = 255;
 const detailBytes = 100_000;
 
-/** The severity sets the urgency only in a service with dynamic notifications. Others wake somebody for each. */
+/** The severity sets the urgency only in a service with dynamic notifications. Others page for every severity. */
 const severities = { page: 'critical', ticket: 'warning', log: 'info' } as const;
 
 export default defineService({

@@ -10,7 +10,7 @@ import { linesOf, wordsOf } from '../words.ts';
  */
 const titleBytes = 2_000;
 const textBytes = 16_000;
-/** What a line takes besides its text. */
+/** The size of a line without its text. */
 const lineBytes = 120;
 
 const styles: Readonly<Record<Tone, string>> = {

@@ -5,7 +5,7 @@ import { defineService } from '../service.ts';
 
 /**
  * `X-Rediscue-Signature: sha256=` and the HMAC-SHA256, in hexadecimal digits, of the timestamp, a dot and the body. The
- * timestamp, in seconds, is in `X-Rediscue-Timestamp`: a receiver refuses an old one, so that nobody can send it again.
+ * timestamp, in seconds, is in `X-Rediscue-Timestamp`: a receiver refuses an old one, which prevents replays.
  */
 function signature(key: string, body: string, now: number): Record<string, string> {
   const timestamp = String(Math.floor(now / 1000));

@@ -15,13 +15,13 @@ export interface Project {
   kind: 'github' | 'gitlab';
   /** `github:example/shop`: the same wherever it is typed. */
   name: string;
-  /** Where its API begins. */
+  /** The base URL of its API. */
   api: string;
   /** `example/shop` */
   path: string;
 }
 
-/** What differs between them. */
+/** The differences between code hosts. */
 export interface CodeHost {
   title: string;
   tokenName: string;

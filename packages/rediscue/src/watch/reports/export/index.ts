@@ -12,13 +12,13 @@ interface Request extends Around {
   report: IncidentReport;
   /** The issue of an earlier export. */
   before: Exported | null;
-  /** Takes out what nobody else may read. */
+  /** Removes secrets from a text. */
   hide: (text: string) => string;
 }
 
 export interface Result extends Exported {
   isNew: boolean;
-  /** The host left our label out: from another machine, nobody finds the issue again. */
+  /** The host dropped our label, so an export from another machine won't find the issue. */
   isUnlabelled: boolean;
 }
 

@@ -27,7 +27,7 @@ interface AlertsRoutesOptions
 /** The page has no names of people. */
 const by = 'the dashboard';
 
-/** Who gets which alerts; silences, pauses and test messages. Each does what the command of the same name does. */
+/** Routes for alerts, silences, pauses and test messages. Each does what the command of the same name does. */
 export function alertsRoutes({
   agent,
   store,

@@ -4,7 +4,7 @@ import { backupsDocument } from '../../backups/document.ts';
 import { json } from '../answer.ts';
 import type { Route } from '../route.ts';
 
-/** What can be restored, and one more backup. */
+/** Routes that list the backups, and make a new one. */
 export function backupRoutes(agent: Agent, desk: BackupDesk): Route[] {
   const answer = async () => json(backupsDocument(await desk.listing(), agent, Date.now()));
   return [

@@ -16,7 +16,7 @@ import { ServerTraffic } from '../../traffic/contract.ts';
 import * as contract from './contract.ts';
 import * as requests from './requests.ts';
 
-/** What requests and answers consist of, by the names that clients see. */
+/** The schemas of requests and answers, by the names that clients see. */
 export const components = {
   Overview,
   Summary,

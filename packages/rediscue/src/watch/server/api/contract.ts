@@ -2,8 +2,8 @@ import { z } from 'zod';
 import { Report } from '../../../diagnose/report/contract.ts';
 
 /**
- * What the agent's API answers. The OpenAPI description is generated from it, and a test holds real answers against
- * that. The agent takes types from here and nothing else: it has no need of zod to answer.
+ * The schemas of the API's answers. The OpenAPI description is generated from them, and a test checks real answers
+ * against it. The agent imports only types from here, so that it doesn't load zod.
  */
 
 const time = z.iso.datetime();

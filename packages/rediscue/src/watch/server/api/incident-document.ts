@@ -4,7 +4,7 @@ import { callsOf } from '../../on-call/words.ts';
 import type { Incident as Stored } from '../../store/tables/incidents.ts';
 import type { Incident } from './contract.ts';
 
-/** What everybody who reads the API or `--json` gets of an incident. */
+/** An incident as the API and `--json` show it. */
 export function incidentDocument(incident: Stored): Incident {
   const { id, key, headline, severity, wake, cause, rule, subject, group, host, opened, worse } = incident;
   const { symptom = null, next = null, value = null, limit = null, affected = [], waiting = [] } = detailsOf(incident);
@@ -30,7 +30,7 @@ function onCallOf(incident: Stored): Incident['onCall'] {
   return notified.length === 0 ? null : { notified, next: next && { ...next, at: iso(next.at) } };
 }
 
-/** Those that an earlier release stored may lack parts. */
+/** Incidents that an earlier release stored may lack fields. */
 const detailsOf = ({ details }: Stored) => (details ?? {}) as Partial<Incident>;
 
 export const iso = (at: number): string => new Date(at).toISOString();

@@ -19,7 +19,7 @@ interface Operation {
   /** The content of the request. */
   takes?: keyof typeof components;
   answers: keyof typeof components;
-  /** Of the answer; 200 where nothing is said. */
+  /** The status of the answer. Default: 200. */
   status?: number;
 }
 

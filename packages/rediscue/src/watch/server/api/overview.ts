@@ -12,7 +12,7 @@ const patienceMs = 1_000;
 /** Forecasts read a month of several series: of many servers, those of the first ones have to do. */
 const forecastServers = 10;
 
-/** Where systemd started it, its unit knows more. */
+/** If systemd started the agent, its unit has more details. */
 const command =
   process.env.INVOCATION_ID === undefined
     ? startCommand(process.cwd(), process.argv.slice(2))

@@ -2,7 +2,7 @@ import type { Pause as Stored } from '../../pauses/files.ts';
 import type { Pause, Status } from './contract.ts';
 import { iso } from './incident-document.ts';
 
-/** What everybody who reads the API or `--json` gets of the pauses. */
+/** The pauses as the API and `--json` show them. */
 export function pausesDocument(all: readonly Stored[]): Pick<Status, 'pauses' | 'runsPaused'> {
   const ofRuns = all.find(({ only }) => only !== null);
   return {

@@ -6,7 +6,7 @@ export class Query {
   readonly #query: URLSearchParams;
   readonly #now: number;
 
-  /** `known`: what the address takes; `labels` stands for `labels[NAME]`. */
+  /** `known` lists the parameters that the route takes. `labels` means `labels[NAME]`. */
   constructor(query: URLSearchParams, now: number, known: readonly string[]) {
     this.#query = query;
     this.#now = now;
@@ -40,7 +40,7 @@ export class Query {
     if (given === null) return this.#now - usualAgoMs;
     const ago = parseDuration(given);
     if (ago !== null) return this.#now - ago;
-    // In an address, a plus that nobody escaped is a space.
+    // In a URL, an unescaped plus becomes a space.
     const written = given.replace(/ (?=\d\d:\d\d$)/, '+');
     const time = /^\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:\d\d)$/.test(written)
       ? Date.parse(written)

@@ -27,7 +27,7 @@ const keptMs = 90 * dayMs;
 const slackMs = 300_000;
 const known = ['kind', 'what', 'who', 'at', 'duration', 'result', 'commit', 'run', 'group', 'incident'] as const;
 
-/** What people report and tick, and the reports. Each does what the command of the same name does. */
+/** Routes for reported events, follow-up tasks and reports. Each does what the command of the same name does. */
 export function reportRoutes({ watching, home, desk }: ReportRoutesOptions): Route[] {
   const existing = async (id: string) => {
     const incident = await findIncident(watching, id);

@@ -3,7 +3,7 @@ import { RunDocument } from '../../../run/contract.ts';
 import { deeds, progressStates } from '../../procedure/states.ts';
 import { reportedKinds, reportedResults } from '../../reports/kinds.ts';
 
-/** What requests have to contain, for the description of the API: `Fields` checks it. */
+/** The schemas of requests, for the description of the API. `Fields` does the actual checking. */
 
 export const Runs = z.object({ schema: z.literal(1), runs: z.array(RunDocument) });
 

@@ -41,7 +41,7 @@ const description = new URL(
   import.meta.url,
 );
 
-/** What the dashboard and other programs use: docs/reference/openapi.json describes it. */
+/** The routes for the dashboard and other programs. docs/reference/openapi.json describes them. */
 export function apiRoutes(watching: Watching, keySamples: KeySamples): Route[] {
   const { agent, store } = watching;
   const get = (
@@ -151,7 +151,7 @@ export function apiRoutes(watching: Watching, keySamples: KeySamples): Route[] {
       path: '/api/v1/incidents/:id/acknowledge',
       answer: async (request) => {
         const { id = '' } = request.params;
-        // What is resolved needs nobody any more: it stays as it is.
+        // A resolved incident needs no acknowledgement, and stays as it is.
         return json(
           existing(agent.acknowledge(id, await acknowledgerIn(request)) ?? (await findIncident(watching, id))),
         );

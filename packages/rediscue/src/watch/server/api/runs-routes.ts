@@ -5,7 +5,7 @@ import { Problem } from '../problems.ts';
 import type { Route, RouteRequest } from '../route.ts';
 import { Fields } from './fields.ts';
 
-/** What is missing or wrong in the request. Everything else doesn't fit how things are now. */
+/** The statuses of errors in the request. All other errors are conflicts with the current state. */
 const statuses: Readonly<Record<string, number>> = {
   'run/unknown-run': 404,
   'run/unknown-plan': 404,
@@ -13,10 +13,10 @@ const statuses: Readonly<Record<string, number>> = {
   'run/bad-parameter': 400,
 };
 
-/** Where a page has a field, and the command line an argument. */
+/** Hints for cases in which a page has a field, and the command line an argument. */
 const hints: Readonly<Record<string, string>> = { 'cli/several-targets': 'Choose one of them.' };
 
-/** What the command line refuses, the API refuses in the same words. */
+/** The API refuses a request in the same words as the command line. */
 const problemOf = ({ code, message, hint }: RediscueError): Problem =>
   new Problem(statuses[code] ?? 409, code, message, hints[code] ?? hint);
 

@@ -5,19 +5,19 @@ import type { Due } from '../../overview/upcoming.ts';
 import type { Pause } from '../../pauses/files.ts';
 import type { Store } from '../../store/index.ts';
 
-/** What the API and the pages show. */
+/** The data sources of the API and the pages. */
 export interface Watching {
   agent: Agent;
   store: Pick<Store, 'incidents' | 'events' | 'reports' | 'series' | 'logLines' | 'logCauses' | 'traffic' | 'state'>;
   channels(): readonly ChannelStatus[];
   /** The logs that are followed. */
   logs(): readonly LogStatus[];
-  /** Those that count now, of every kind. */
+  /** The active pauses of every kind. */
   pauses(): readonly Pause[];
   /** Whether the project has a record of its deployments. */
   knowsDeployments(): boolean;
   /** Dependents that wait until checks have passed. */
   waiting(): readonly string[];
-  /** What the schedule runs until then. */
+  /** The scheduled tasks that are due until then. */
   due(until: number): readonly Due[];
 }

@@ -2,8 +2,8 @@ import { constants, deflateRawSync, inflateRawSync } from 'node:zlib';
 import { releaseBuffer } from '../../../common/release-buffer.ts';
 
 /**
- * What a series did in each of some equal spans of time, as columns. A slot without samples has the count 0, and its
- * other numbers mean nothing.
+ * The statistics of a series in equal slots of time, as columns. A slot without samples has the count 0, and its other
+ * numbers mean nothing.
  */
 export class Block {
   readonly count: Uint32Array;

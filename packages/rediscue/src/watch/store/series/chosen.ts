@@ -1,6 +1,6 @@
 import { metrics } from '../../../diagnose/causes/alerts/metrics.ts';
 
-/** What charts show beside the numbers that alert rules judge. */
+/** Metrics that charts show, beyond those of the alert rules. */
 const forCharts = [
   'rediscue_answer_seconds',
   'rediscue_queue_waiting_jobs',

@@ -19,7 +19,7 @@ export interface KnownSubject extends Subject {
   series: Map<string, NamedSeries>;
 }
 
-/** Whoever puts a new text into a label each time would fill any disk. */
+/** Without a limit, a label with a new value each time would fill any disk. */
 const seriesOfSubject = 500;
 
 /**

@@ -10,7 +10,7 @@ import { unpackSamples } from './raw.ts';
 import { coarse, fine, rowOf, spanOf, type Tier } from './tiers.ts';
 
 export interface SeriesQuery {
-  /** What is left out matches everything. */
+  /** A field that is left out matches everything. */
   subject: Partial<Subject>;
   /** One metric, or several that are read together. */
   name: string | readonly string[];
@@ -97,7 +97,7 @@ function readSubject(
 /** An hour of a server is several megabytes, of which few are needed at a time. */
 const rowsAtOnce = 100;
 
-/** As they came; `isAll`: also those that are in blocks by now. */
+/** The raw samples. `isAll` includes those that are already folded into blocks. */
 function* samplesOf(database: Database, subject: KnownSubject, isAll: boolean, from: number, to: number) {
   const [{ folded = 0 } = {}] = isAll
     ? []

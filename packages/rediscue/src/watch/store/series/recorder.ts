@@ -14,7 +14,7 @@ interface Unwritten {
   samples: Uint8Array;
 }
 
-/** What a row takes in memory beside its samples. */
+/** The memory that a row takes, without its samples. */
 const rowBytes = 200;
 
 /** Enough for 7,000 subjects, when there is a flush every five seconds. */
@@ -60,7 +60,7 @@ export class Recorder {
   /** Says how many samples are not kept, because their subject has too many series. */
   add(at: number, subject: Subject, samples: readonly Sample[]): number {
     const known = this.names.subject(subject);
-    // What is no number says nothing, and is not 0.
+    // A value that isn't a number is unknown, and not 0.
     const numbers = samples.filter(({ value }) => Number.isFinite(value));
     const kept = numbers.flatMap((sample) => {
       const series = this.names.series(known, sample, at);

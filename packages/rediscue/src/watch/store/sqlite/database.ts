@@ -17,7 +17,7 @@ export interface Statement {
   finalize(): void;
 }
 
-/** What an engine provides. */
+/** The interface of an SQLite engine. */
 export interface Connection {
   exec(sql: string): void;
   prepare(sql: string): Statement;

@@ -11,8 +11,8 @@ const isBuiltIn = process.getBuiltinModule('node:sqlite') !== undefined;
 export const ownEngine: Engine = isBuiltIn ? 'built-in' : 'webassembly';
 
 /**
- * Opens a file, and creates it where there is none. `mayFree` answers whether a lock that nobody releases may be
- * removed: one that WebAssembly leaves when it is killed.
+ * Opens a file, and creates it if needed. `mayFree` decides whether a stale lock may be removed. WebAssembly leaves one
+ * when it is killed.
  */
 export type OpenSqlite = (file: string, mayFree: () => boolean) => Database;
 

@@ -47,9 +47,9 @@ export function open(file: string, mayFree: () => boolean): Database {
 }
 
 /**
- * After a crash, SQLite undoes a half-written transaction only if nobody else has a lock. This engine takes its own
- * lock for somebody else's, and would leave the file damaged. Its locks are all exclusive, so while `work` runs, that
- * question is answered with no.
+ * After a crash, SQLite undoes a half-written transaction only if no other process has a lock. This engine takes its
+ * own lock for another process's, and would leave the file damaged. Its locks are all exclusive, so while `work` runs,
+ * that question is answered with no.
  */
 function undoingHalfWritten<T>(lock: string, work: () => T): T {
   const fs = process.getBuiltinModule('node:fs');

@@ -15,7 +15,7 @@ export const replaces = (later: Change, earlier: Change): boolean =>
 
 export const apply = (database: Database, { sql, values }: Change): void => database.run(sql, ...values);
 
-/** What others wrote into a message or a log is stored as JSON, and comes back as it was. */
+/** Text from messages and logs is stored as JSON, and comes back unchanged. */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
 /**

@@ -1,7 +1,7 @@
 import type { Database } from '../sqlite/index.ts';
 import { type Change, change, type Json } from './change.ts';
 
-/** What a part of the agent goes on with after a restart, such as notifications that have not arrived. */
+/** State that a part of the agent needs after a restart, such as undelivered notifications. */
 export interface Entry {
   id: string;
   entry: Json;

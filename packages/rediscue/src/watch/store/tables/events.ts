@@ -36,7 +36,7 @@ type EventKind =
 export interface TimelineEvent {
   at: number;
   kind: EventKind;
-  /** What it is about, as far as it is about something that is watched. */
+  /** Its subject, if it is about something that is watched. */
   group?: string;
   host?: string;
   instance?: string;

@@ -5,7 +5,7 @@ import { type Change, change, type Json, prune } from './change.ts';
 /** Times are in ms since 1970, and null as long as it has not happened. */
 export interface Incident {
   id: string;
-  /** Of the finding or alert: the same when it comes again, which is another incident. */
+  /** The key of the finding or alert. If it comes again, the new incident has the same key. */
   key: string;
   rule: string | null;
   cause: string | null;

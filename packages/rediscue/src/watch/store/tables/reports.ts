@@ -1,9 +1,9 @@
 import type { Database } from '../sqlite/index.ts';
 import { type Change, change, type Json, prune } from './change.ts';
 
-/** What is written down of an incident beside the incident itself: its report, and what is left to do. */
+/** The stored report of an incident, with its follow-up tasks. */
 export interface StoredReport {
-  /** Of the incident. */
+  /** The ID of the incident. */
   id: string;
   /** When it was opened. */
   at: number;

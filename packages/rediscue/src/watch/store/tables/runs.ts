@@ -7,7 +7,7 @@ import { type Change, change, type Json, prune } from './change.ts';
  */
 export interface ScheduledRun {
   id: string;
-  /** Of the schedule. */
+  /** The name of the scheduled task. */
   name: string;
   planned: number;
   /** Null: missed. */

@@ -26,7 +26,7 @@ export function addTraffic(windows: readonly TrafficWindow[], now: number, limit
 
 interface TrafficQuery {
   instance?: string;
-  /** Those that ended between these times. */
+  /** Only windows that ended between these times. */
   from?: number;
   to?: number;
   limit?: number;

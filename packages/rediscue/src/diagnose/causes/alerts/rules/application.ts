@@ -3,7 +3,7 @@ import { type Measure, rate, ratio, value } from '../measure.ts';
 import type { MetricName } from '../metrics.ts';
 
 const window = minutes(5);
-/** Of a histogram: what one took on average. */
+/** The average duration in a histogram. */
 const averageOf = (name: 'db_client_connection_create_time' | 'db_client_operation_duration'): Measure =>
   ratio(rate(`${name}_seconds_sum`, window), rate(`${name}_seconds_count`, window));
 

@@ -22,7 +22,7 @@ const hits = rate('redis_keyspace_hits_total', minutes(5));
 const misses = rate('redis_keyspace_misses_total', minutes(5));
 const reads = sum(hits, misses);
 
-/** Of a server with a limit of 1,000 bytes. */
+/** Example metrics of a server with a limit of 1,000 bytes. */
 const memoryOf = ({ used = 0, uncounted = 0, limit = 1000, policy = 'noeviction', role = 'master' }): Example => ({
   redis_memory_used_bytes: used,
   redis_mem_not_counted_for_eviction_bytes: uncounted,
@@ -89,7 +89,7 @@ export const memory = defineRules([
   },
   {
     id: 'writes-refused',
-    // Whatever the policy: nothing can be evicted, or not fast enough.
+    // With any policy, this means that nothing can be evicted, or not fast enough.
     ...refusing('OOM'),
     worsens: 'memory-near-limit',
     says: '{subject} refused {value} writes in a minute: the memory is full.',

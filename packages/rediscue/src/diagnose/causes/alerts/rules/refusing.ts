@@ -2,7 +2,7 @@ import { thresholds } from '../../thresholds.ts';
 import { type AlertRule, critical } from '../define.ts';
 import { increase } from '../measure.ts';
 
-/** Applications keep getting this error for their writes. A few at once, and none after them, wake nobody. */
+/** Applications keep getting this error for their writes. A single short burst causes no page. */
 export function refusing(
   err: string,
 ): Pick<AlertRule, 'measure' | 'unit' | 'bad' | 'only' | 'levels' | 'quietSeconds' | 'endsWithCause'> {

@@ -110,7 +110,7 @@ export interface ProviderClient {
   /** Takes back that it was deleted. */
   restoreSecret(secret: SecretAt): Some<Step>;
 
-  /** Gives somebody the right that they lack. */
+  /** Grants the missing right. */
   grant(refusal: Refusal): Some<Step>;
   showRights(refusal: Refusal): Step | null;
   /** Switches on the API for things of this kind, if that is why there are none. */

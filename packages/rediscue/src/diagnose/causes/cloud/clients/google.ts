@@ -61,7 +61,7 @@ export const google: ProviderClient = {
   terraformType: 'google_redis_instance',
   otherAccount: 'set cloud.google.project in rediscue.yaml to the project that has it',
 
-  // Without a name, somebody looks for it in all regions.
+  // Without a name, list the instances of all regions.
   show: ({ name, project, region }) =>
     name === null
       ? run('gcloud', 'redis', 'instances', 'list', ...where({ region: '-', project: project ?? null }))

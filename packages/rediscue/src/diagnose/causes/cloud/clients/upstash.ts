@@ -38,7 +38,7 @@ export const upstash: ProviderClient = {
       run('upstash', 'redis', 'change-plan', '--db-id', id, '--plan', 'payg'),
     );
   },
-  // As the provider of Terraform does it; the client can't.
+  // The same call as in Terraform's provider. The command-line client can't do it.
   letIn: ({ id, allowed }, _, addresses) => {
     if (id === null) return null;
     const all = [...(allowed ?? []), ...addresses].map((range) => JSON.stringify(range));

@@ -5,7 +5,7 @@ interface Measure {
   direction: 'good' | 'bad';
   /** `switch`: 1 is healthy and 0 is not; `share`: of 1, or of `scale`; `count`: of something that should not be. */
   kind: 'switch' | 'share' | 'count';
-  /** Of a share: 1, or 100; 0: not known. */
+  /** The value that means all of a share: 1 or 100. 0 if it is unknown. */
   scale: number;
   what: string;
 }

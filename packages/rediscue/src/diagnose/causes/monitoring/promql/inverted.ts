@@ -51,7 +51,7 @@ function compared(side: Query, operator: string, bound: number): string | null {
     return operator === '<' && bound > 0 ? `${what} is low when all is healthy` : null;
   }
   if (!isBelow && !operator.startsWith('>')) return null;
-  // Of a measure whose scale is not known, 1 divides the two that are usual.
+  // If the scale is unknown, a bound above 1 is taken as a percentage.
   const share = bound / (scale || (bound > 1 ? 100 : 1));
   if (direction === 'good') return !isBelow && share > 0 && share < 1 ? `${what} is high when all is healthy` : null;
   // Next to nothing in use may be a fault of its own; below a high bound nearly everything is healthy.

@@ -16,7 +16,7 @@ export function parseArguments(c: Cursor, isLine = false): Argument[] {
       const given = givenAt(c);
       if (found.length < maxGiven) found.push(given);
     }
-    // What is not understood is passed over; whatever is called in it still counts.
+    // Skip syntax that isn't understood. Calls inside it still count.
     if (isLine && !isSign(peek(c), ',')) break;
     while (!isDone() && !isSign(peek(c), ',') && c.at > start) {
       const at = c.at;

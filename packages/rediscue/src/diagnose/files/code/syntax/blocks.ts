@@ -64,7 +64,7 @@ function byIndentation(tokens: readonly Token[], text: string): Token[] {
 
 function byWords(tokens: readonly Token[], opens: NonNullable<Grammar['opens']>): Token[] {
   const found: Token[] = [];
-  /** Depth of brackets at which a head stands whose block has not begun. */
+  /** The bracket depth of a header whose block hasn't begun yet. */
   let head: number | null = null;
   let depth = 0;
   for (const [index, token] of tokens.entries()) {

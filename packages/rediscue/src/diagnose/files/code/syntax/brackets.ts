@@ -42,7 +42,7 @@ export function withClosers(
   return { tokens: closed, openAt: tokens[open[0]?.index ?? 0]?.from ?? null };
 }
 
-/** Each costs a look at the rest of the file. */
+/** Each open bracket costs a scan of the rest of the file. */
 const maxOpen = 50;
 
 const closerAt = (sign: string, at: number): Token => ({

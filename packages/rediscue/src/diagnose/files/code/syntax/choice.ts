@@ -15,10 +15,10 @@ import { within } from './functions.ts';
 import { lastName, type Node } from './tree.ts';
 
 const maxArms = 20;
-/** What ends the program gives no value. */
+/** A call that ends the program has no value. */
 const ends = /^(?:panic|unreachable|todo|unimplemented|exit|raise|bail|return)$/;
 
-/** Behind its word: `x { Ok(url) => url, Err(_) => "redis://…" }`. A name in a pattern stands for the value. */
+/** The rest of a match: `x { Ok(url) => url, Err(_) => "redis://…" }`. A name in a pattern is the value. */
 export function choice(c: Cursor, from: number): Node {
   const outer = c.isHead;
   c.isHead = true;

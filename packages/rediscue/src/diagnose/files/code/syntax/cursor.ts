@@ -5,7 +5,7 @@ import type { Binding, Node, Scope, Source } from './tree.ts';
 /** Deeper brackets are passed over, so that nothing that walks a tree goes too deep. */
 export const maxDepth = 160;
 
-/** Where the parser is. */
+/** The parser's position and state. */
 export interface Cursor {
   readonly source: Source;
   readonly grammar: Grammar;
@@ -24,7 +24,7 @@ export interface Cursor {
   isDeclaring: boolean;
   /** The name that gets the value which is parsed. */
   holder: string | null;
-  /** Those before the declaration that follows. */
+  /** The annotations of the next declaration. */
   annotations: Node[];
   /** The parts of the parser need each other; `minimum`: operators that hold together less strongly end it. */
   expression(minimum?: number): Node;
@@ -34,7 +34,7 @@ export interface Cursor {
   statement(): Node | null;
   /** All statements up to the end; the last value of them. */
   statements(): Node | null;
-  /** What is put into a text. */
+  /** Parses an expression that is interpolated into a string. */
   inserted(tokens: readonly Token[]): Node;
 }
 
@@ -58,7 +58,7 @@ export function partnersOf(tokens: readonly Token[]): Int32Array {
     let last = open.length - 1;
     while (last >= 0 && open.length - last < maxDepth * 4 && open[last]?.text !== wanted) last -= 1;
     if (open[last]?.text !== wanted) continue;
-    // What was left open inside ends here too.
+    // Brackets left open inside end here too.
     for (const each of open.splice(last)) partner[each.index] = index;
   }
   return partner;
@@ -91,7 +91,7 @@ export function skipGroup(c: Cursor): void {
 export function isOver(c: Cursor): boolean {
   const token = peek(c);
   if (!token || isSign(token, ';')) return true;
-  // Where calls need no brackets, a list goes on behind a comma.
+  // In languages whose calls need no brackets, a list continues after a comma.
   const goesOn = c.grammar.bareCalls && isSign(c.tokens[c.at - 1], ',');
   return token.isFirst && c.grammar.endsWithLine && !c.isGrouped && !goesOn;
 }

@@ -169,7 +169,7 @@ export function parametersAt(c: Cursor): void {
       let to = first;
       while (to < c.end && !/^[,=:]$/.test(c.tokens[to]?.text ?? '')) to = behindGroup(c, to);
       const names = c.tokens.slice(first, to).filter(({ kind }) => kind === 'word');
-      // Where the type is first, the name is the last word before the value.
+      // If the type comes first, the name is the last word before the value.
       const dollar = names.find(({ text }) => text.startsWith('$'));
       const found =
         dollar ?? (c.grammar.typeFirst ? names.at(-1) : names.find(({ text }) => !c.grammar.modifiers.has(text)));

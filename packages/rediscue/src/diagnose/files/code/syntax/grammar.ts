@@ -2,13 +2,15 @@
 export interface TextForm {
   /** Sticky. Named groups: `id` ends a text that begins in the next line. */
   open: RegExp;
-  /** What ends it; a bracket stands for the one that fits to what opened it. Empty: it ends as `id` says. */
+  /** The closing delimiter. A bracket means the one that matches the opening bracket. If empty, `id` decides. */
   close: string;
-  /** `all`: `\n` and its like; `quotes`: the closing sign and the backslash alone; `doubled`: `""` is one quote. */
+  /** `all`: `\n` and its like; `quotes`: the closing quote and the backslash alone; `doubled`: `""` is one quote. */
   escapes: 'all' | 'quotes' | 'doubled' | 'none';
   /** Sticky: begins an expression that goes on to the brace that fits: `${`, `#{`. */
   hole?: RegExp;
-  /** Sticky: a name that is put in without brackets: `$host`; its first group, where a sign before it is none of it. */
+  /**
+   * Sticky: a name that is interpolated without brackets, such as `$host`. The first group, if any, omits the prefix.
+   */
   name?: RegExp;
   /** It may go on in the next line. */
   isLong?: true;
@@ -20,14 +22,14 @@ export interface TextForm {
 
 type Words = ReadonlySet<string>;
 
-/** What differs between languages. Everything else is understood alike. */
+/** The syntax that differs between languages. Everything else is parsed the same way. */
 export interface Grammar {
   /** Sticky. */
   comments: readonly RegExp[];
   texts: readonly TextForm[];
-  /** Sticky: a name, with the signs that belong to it. */
+  /** Sticky: a name, with the punctuation that belongs to it. */
   word: RegExp;
-  /** Code stands only between these: `<?php` and `?>`. */
+  /** Code is only between these markers: `<?php` and `?>`. */
   island?: { open: RegExp; close: string };
   /** How statements are held together: `{ … }`, by indentation, or up to `end`. */
   blocks: 'braces' | 'indentation' | 'end';
@@ -57,7 +59,7 @@ export interface Grammar {
   /** `new Type { Name = value }` sets its members. */
   initializers?: true;
   /**
-   * As JavaScript has it: `x => …` is a function, `{ a }` a table with that name, files are modules with `import` and
+   * As in JavaScript: `x => …` is a function, `{ a }` a table with that name, files are modules with `import` and
    * `export`, and names are only seen in their own file.
    */
   isScript?: true;

@@ -6,7 +6,7 @@ type Piece = string | Token[];
 
 export interface Token {
   kind: 'word' | 'number' | 'text' | 'words' | 'symbol' | 'other' | 'sign';
-  /** The word, the digits, or the sign. */
+  /** The word, the digits, or the punctuation. */
   text: string;
   pieces: readonly Piece[];
   from: number;
@@ -19,12 +19,12 @@ export interface Token {
 
 export interface Tokens {
   tokens: Token[];
-  /** Where a text begins that nothing ends; null: nowhere. */
+  /** The offset of an unterminated string; null if there is none. */
   unclosedAt: number | null;
 }
 
 const maxDepth = 24;
-/** How often a quote that nothing closes may be passed over: each costs a look at the rest of the file. */
+/** How many unclosed quotes may be skipped. Each costs a scan of the rest of the file. */
 const maxRecoveries = 6;
 const number = /0[xX][\da-fA-F_]+|0[bB][01_]+|\d[\d_]*(?:\.\d[\d_]*)?(?:[eE][+-]?\d+)?/y;
 /** Longer operators come first. */
@@ -181,7 +181,7 @@ class Lexer {
     return found === null ? null : make('sign', found);
   }
 
-  /** What is between quotes; null when nothing closes them: nothing is read then. */
+  /** The text between quotes. If nothing closes them, it returns null and consumes nothing. */
   #quoted(opening: string, form: TextForm): Piece[] | null {
     const start = this.#at;
     this.#at += opening.length;
@@ -203,7 +203,7 @@ class Lexer {
     return null;
   }
 
-  /** Up to `close`, or to the end where that is empty. `open`: the same sign nests. */
+  /** Reads up to `close`, or to the end if that is empty. `open` is the delimiter that nests. */
   #pieces(close: string, open: string, form: TextForm): Piece[] | null {
     const pieces: Piece[] = [];
     let text = '';
@@ -288,7 +288,7 @@ class Lexer {
   }
 }
 
-/** Whether a sign behind the token would take it as its left side. */
+/** Whether an operator after the token would take it as its left operand. */
 export function endsValue(token: Token | undefined): boolean {
   if (!token) return false;
   if (token.kind === 'word') return !beforeValue.has(token.text);

@@ -20,7 +20,7 @@ export function loopAt(c: Cursor, body: Span): void {
   const written = isReversed ? head.slice(at + 1, c.end - c.at) : head.slice(0, Math.max(0, at));
   if (at < 1 || written.some(({ kind, text }) => kind !== 'word' && !/^(?:[(),[\]<>&:=]|:=|=>)$/.test(text))) return;
   const names = written.filter(({ kind, text }) => kind === 'word' && !declares.test(text));
-  // Of a key and its value, or a type and a name, the last is the item.
+  // In a key and its value, or a type and a name, the item comes last.
   const isLast = isReversed || isWord(head[at], 'range') || isSign(head[at], ':');
   if (!isReversed) c.at += at + 1;
   const of = c.expression();

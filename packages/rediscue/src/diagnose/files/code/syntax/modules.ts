@@ -22,7 +22,7 @@ export function moduleStatement(c: Cursor): boolean {
   return true;
 }
 
-/** What a file exports by default is called `default`; nothing else can be. */
+/** A default export gets the name `default`, which nothing else can have. */
 function exported(c: Cursor, name = 'default'): true {
   c.at += 2;
   const { from } = peek(c) ?? { from: 0 };
@@ -39,7 +39,7 @@ function exported(c: Cursor, name = 'default'): true {
   return true;
 }
 
-/** What an assignment to `module.exports` or `exports.name` makes known to others: `exports` is all of it. */
+/** The name that an assignment to `module.exports` or `exports.name` exports. `exports` means the whole module. */
 export function exportedName(target: Node): string | null {
   const path = target.kind === 'member' ? pathOf(target) : null;
   return path === 'module.exports' ? 'exports' : (/^(?:module\.)?exports\.([\w$]+)$/.exec(path ?? '')?.[1] ?? null);

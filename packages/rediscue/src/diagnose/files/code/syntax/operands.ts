@@ -16,7 +16,7 @@ const branches = /^(?:begin|case|for|if|loop|match|switch|unless|when|while)$/;
 const signs = /^(?:[%&*@+~#]|::|\.\.\.|\*\*|\.\.)$/;
 const maxParts = 200;
 
-/** What an expression begins with, without what is behind it. */
+/** The start of an expression, without members, calls or operators. */
 export function primary(c: Cursor): Node {
   const token = peek(c);
   const from = token?.from ?? c.source.text.length;

@@ -61,7 +61,7 @@ export function expression(c: Cursor, minimum = 0): Node {
   return left;
 }
 
-/** The whole operation behind its left side; null where the sign is none here. */
+/** The rest of an operation after its left operand; null if the token is no operator here. */
 function operation(c: Cursor, left: Node, sign: string, power: number): Node | null {
   const { from } = left;
   if (power === assigns) return assignment(c, left, sign);
@@ -108,7 +108,7 @@ function operation(c: Cursor, left: Node, sign: string, power: number): Node | n
   }
 }
 
-/** What has gone through so many functions is no address any more. */
+/** A value that has passed through this many functions is no longer an address. */
 function isLongPipe(node: Node): boolean {
   let at: Node | undefined = node;
   for (let steps = 0; steps < 8; steps += 1) {
@@ -147,7 +147,7 @@ function assignment(c: Cursor, left: Node, sign: string): Node {
   return value;
 }
 
-/** What a name has behind `name = right`, `name ||= right` or `name += right`. */
+/** The value of a name after `name = right`, `name ||= right` or `name += right`. */
 function assigned(c: Cursor, left: Node, sign: string, right: Node): Node {
   if (sign === '=' || sign === ':=') return right;
   if (sign !== '||=' && sign !== '??=') return grown(c, left.from, right);

@@ -16,7 +16,7 @@ export function parse(file: string, text: string, grammar: Grammar): Source {
   const last = parsePart(source, grammar, source.scope);
   // A file of data is one value.
   if (last && file.endsWith('.json')) source.scope.names.set('exports', [exportOf(last, source.scope)]);
-  // What is called within a call is known before it.
+  // Sort calls and tables by position, outer ones first.
   for (const list of [source.calls, source.tables]) list.sort((a, b) => a.from - b.from || b.to - a.to);
   return source;
 }

@@ -55,7 +55,7 @@ const madeAlone = (c: Cursor, node: Node): Node =>
 
 const isPath = (node: Node): boolean => node.kind === 'name' || node.kind === 'member';
 
-/** Null where the sign does not belong to the value. */
+/** Null if the token doesn't continue the value. */
 function behind(c: Cursor, node: Node, token: Token): Node | null {
   const { text } = token;
   if (c.grammar.member.has(text) || text === '?.' || text === '&.') return memberOf(c, node);
@@ -156,7 +156,7 @@ function isBareArgument(c: Cursor, node: Node, token: Token): boolean {
   if (!c.grammar.bareCalls || !isPath(node) || token.isClose) return false;
   if (token.kind !== 'sign') return !(token.kind === 'word' && between.test(token.text));
   if (/^(?:[(%[]|::|->)$/.test(token.text)) return true;
-  // `a * b` stands apart on both sides, `f *all` does not.
+  // `a * b` has spaces on both sides, `f *all` does not.
   return /^(?:\*\*?|&|-|:)$/.test(token.text) && peek(c, 1)?.isClose === true;
 }
 

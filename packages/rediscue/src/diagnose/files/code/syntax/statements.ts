@@ -116,7 +116,7 @@ function declarations(c: Cursor, first: Token): Node | null {
     if (isSign(peek(c), ',')) c.at += 1;
     const { kind, text = '', from = 0 } = peek(c) ?? {};
     last = kind === 'sign' ? takenApart(c) : statement(c);
-    // What is only declared may get its value anywhere.
+    // A name declared without a value may get one anywhere.
     if (last?.kind === 'name' && last.from === from) bind(c, text, { from });
   } while (isSign(peek(c), ','));
   return last;
@@ -174,7 +174,7 @@ function imported(c: Cursor): null {
   const from = peek(c, 1)?.from ?? c.end;
   c.at += 1;
   while (peek(c) && !isOver(c)) {
-    // What is in the namespace follows.
+    // The body of the namespace follows.
     if (isNamespace && isSign(peek(c), '{')) break;
     if (isSign(peek(c), '(') || isSign(peek(c), '{')) skipGroup(c);
     else c.at += 1;
@@ -224,7 +224,7 @@ function headed(c: Cursor): null {
       if (isLoop) loopAt(c, body);
       while (peek(c)) asks(c);
     });
-  // What follows is a statement of its own.
+  // The rest is a statement of its own.
   if (c.grammar.bracketedHeads) {
     body.to = blockEnd(c);
     return null;
@@ -240,7 +240,7 @@ function headed(c: Cursor): null {
   return null;
 }
 
-/** A part of what stands between a word and its block. */
+/** Parses one part of the header between a keyword and its block. */
 function asks(c: Cursor): void {
   const { at } = c;
   if (declares.test(peek(c)?.text ?? '')) statement(c);

@@ -74,14 +74,14 @@ export interface Argument extends Span {
   isSpread: boolean;
 }
 
-/** What gives a name its value. */
+/** An assignment or declaration that gives a name its value. */
 export interface Binding {
   name: string;
   /** Null: it is declared without a value. */
   value: Node | null;
-  /** As written; empty where none is. */
+  /** The type as written; empty if there is none. */
   type: string;
-  /** Of several names that get the parts of one value, which. */
+  /** The name's position in a destructuring assignment. */
   index: number | null;
   annotations: readonly Node[];
   scope: Scope;
@@ -128,11 +128,11 @@ export interface Source {
   items: Extract<Node, { kind: 'item' | 'member' }>[];
   stores: Store[];
   imports: Import[];
-  /** What conditions ask for. */
+  /** The expressions that conditions test. */
   asked: Span[];
-  /** Where a text or a bracket begins that nothing ends. */
+  /** The offset of an unclosed string or bracket. */
   unclosedAt: number | null;
-  /** Where it is nested too deeply to be read further in. */
+  /** The offset at which nesting is too deep to read further. */
   tooDeepAt: number | null;
   at(span: { from: number }): FilePlace;
 }
@@ -157,7 +157,7 @@ export function pathOf(node: Node): string | null {
   return at.kind === 'name' ? [at.name, ...names.toReversed()].join('.') : null;
 }
 
-/** What a call calls: `os.Getenv`; `.get` where something else than names is before it. */
+/** The path that a call calls: `os.Getenv`, or `.get` if the receiver isn't a plain name. */
 export function calledPath({ callee }: Call): string {
   const path = pathOf(callee) ?? `.${lastName(callee)}`;
   return path.includes('\\') ? path.replace(/^\\/, '').replaceAll('\\', '.') : path;

@@ -1,7 +1,7 @@
 import { type Cursor, isOver, isSign, peek, skipGroup, spanTo } from './cursor.ts';
 import type { Node } from './tree.ts';
 
-/** Passes over a type: names, brackets, and signs that stand in types. */
+/** Skips a type: names, brackets, and the punctuation of types. */
 export function skipType(c: Cursor): void {
   for (let token = peek(c); token; token = peek(c)) {
     if (isSign(token, '<')) {

@@ -9,12 +9,12 @@ export type Expression =
   /** A field that is a function: `.Capabilities.APIVersions.Has "v1"`. */
   | { is: 'method'; of: Expression; given: readonly Expression[] };
 
-/** What can't be read, or isn't known here: then the whole file is left out. */
+/** Thrown for syntax that can't be read or isn't supported. The whole file is then left out. */
 export class NotRendered extends Error {}
 
 interface Token {
   text: string;
-  /** Nothing stands between it and the one before. */
+  /** No space separates it from the previous token. */
   isGlued: boolean;
 }
 

@@ -6,12 +6,12 @@ import { NotRendered } from './expression.ts';
 
 type Table = Record<string, unknown>;
 
-/** What `if` takes for true. */
+/** Truthiness, as in a template's `if`. */
 export function isTrue(value: unknown): boolean {
   return value !== null && typeof value === 'object' ? Object.keys(value).length > 0 : Boolean(value);
 }
 
-/** As a template prints it. */
+/** Formats a value as a template does. */
 export function textOf(value: unknown): string {
   if (value === null || value === undefined) return '';
   return typeof value === 'object' ? JSON.stringify(value) : String(value);
@@ -96,7 +96,7 @@ export const functions: Readonly<Record<string, (...given: never[]) => unknown>>
   default: (otherwise: unknown, value: unknown) => (isTrue(value) ? value : otherwise),
   coalesce: (...given: unknown[]) => given.find(isTrue),
   ternary: (yes: unknown, no: unknown, test: unknown) => (isTrue(test) ? yes : no),
-  // What only a person can fill in is left empty.
+  // A value that a person must fill in stays empty.
   required: (_: unknown, value: unknown) => value ?? '',
   fail: () => '',
   index: (value: unknown, ...keys: unknown[]) => keys.reduce(memberOf, value),
@@ -169,7 +169,7 @@ export const functions: Readonly<Record<string, (...given: never[]) => unknown>>
   fromYaml: (text: unknown) => withoutEnvironment(() => parse(textOf(text), { maxAliasCount: 100 })) ?? {},
   b64enc: (text: unknown) => Buffer.from(textOf(text)).toString('base64'),
   b64dec: (text: unknown) => Buffer.from(textOf(text), 'base64').toString(),
-  // As good as random, and the same in each run.
+  // Looks random, but is the same in each run.
   randAlphaNum: (count: unknown) => digest('random').slice(0, Number(count)),
   sha256sum: digest,
   // Nothing is installed yet.

@@ -8,7 +8,7 @@ const maxSteps = 200_000;
 const maxLength = 1024 * 1024;
 const maxDepth = 60;
 
-/** What charts begin names with. Nearly all define it alike, also those that are only fetched when one is installed. */
+/** The usual prefix of a chart's names. Nearly all charts define it alike, even those only fetched at installation. */
 const fullName = partsOf(
   '{{ $name := default .Chart.Name .Values.nameOverride }}' +
     '{{ if .Values.fullnameOverride }}{{ .Values.fullnameOverride }}' +
@@ -163,7 +163,7 @@ class Output {
   #text = '';
   readonly #lines: (number | undefined)[] = [undefined];
 
-  /** What an action writes is all of its own line; a text goes on from line to line. */
+  /** The output of an action maps to the action's line. Plain text advances line by line. */
   add(text: string, from: number, isText: boolean): void {
     if (this.#text.length + text.length > maxLength) throw new NotRendered('length');
     for (const [index, line] of text.split('\n').entries()) {

@@ -9,7 +9,7 @@ import { rename } from './rename.ts';
 import { transform } from './transform.ts';
 import { type FieldVariable, substituteVariables, variablesOf } from './variables.ts';
 
-/** What a kustomization makes. */
+/** The output of a kustomization. */
 export interface BuildResult {
   manifests: Manifest[];
   /** It has parts that cannot be seen here. */
@@ -47,7 +47,7 @@ export function build(
   return own;
 }
 
-/** What a kustomization, or a component with the objects so far, comes to. */
+/** Applies a kustomization, or a component, to the objects so far. */
 function apply(
   kustomization: Kustomization,
   before: BuildResult,
@@ -119,7 +119,7 @@ function followed(
 ): Kustomization | null {
   if (isRemote(text)) return null;
   const path = pathFrom(folder, text);
-  // What lies outside of the project cannot be seen.
+  // Files outside the project can't be read.
   if (path.startsWith('..') || /[{$]/.test(path)) return null;
   const file = kustomizationIn(path, building.files);
   const found = file === null ? undefined : building.kustomizations.get(file);

@@ -10,7 +10,7 @@ const templatePaths: Readonly<Record<string, readonly string[]>> = {
 };
 const pathOfTemplate = (kind: string): readonly string[] => ownEntry(templatePaths, kind) ?? ['spec', 'template'];
 
-/** What a kustomization changes in all its objects beside their names: namespace, labels, images, replicas. */
+/** Applies a kustomization's namespace, labels, images and replicas to all its objects. */
 export function transform({ root }: Kustomization, manifests: readonly Manifest[]): Manifest[] {
   const namespace = textAt(root, 'namespace');
   const images = itemsAt(root, 'images');

@@ -1,6 +1,6 @@
 import type { Token } from './tokens.ts';
 
-/** What is there is no expression. Never leaves the parser. */
+/** Thrown for an invalid expression. It never leaves the parser. */
 export class SyntaxFault extends Error {
   readonly at: number;
   readonly isLimit: boolean;

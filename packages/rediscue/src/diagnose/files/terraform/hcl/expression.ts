@@ -91,7 +91,7 @@ function readName(cursor: Cursor): Expression {
   });
 }
 
-/** What follows a value: `.name`, `[…]`, `.0`, `.*`. */
+/** Reads the steps after a value: `.name`, `[…]`, `.0`, `.*`. */
 function readSteps(cursor: Cursor, of: Expression): Expression {
   const steps: Step[] = [];
   let to = of.to;

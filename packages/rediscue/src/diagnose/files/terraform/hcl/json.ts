@@ -16,8 +16,8 @@ const labelled: Readonly<Record<string, number>> = {
 };
 
 /**
- * Parses a `*.tf.json` into the same shape. Blocks appear as attributes there: only a provider's schema tells them
- * apart.
+ * Parses a `*.tf.json` into the same shape. Blocks appear as attributes there: only a provider's schema distinguishes
+ * them.
  */
 export function parseTerraformJson(text: string): ParsedFile {
   const body: Body = { attributes: [], blocks: [] };

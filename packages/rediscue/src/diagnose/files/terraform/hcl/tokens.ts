@@ -23,10 +23,7 @@ export interface Token {
   text: string;
 }
 
-/**
- * Where the scanner is: in code, in the code of a `${…}` with its open braces, in a quoted text, in a
- * here-document.
- */
+/** The scanner's mode: in code, in the code of a `${…}` with its open braces, in a quoted text, in a here-document. */
 type Mode =
   | { kind: 'code' }
   | { kind: 'insert'; braces: number }

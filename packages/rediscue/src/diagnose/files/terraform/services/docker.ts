@@ -72,7 +72,7 @@ function checkOf(words: string[]): string[] | null {
 
 const itemsOf = (value: TerraformValue | null): readonly TerraformValue[] => (value?.is === 'list' ? value.items : []);
 
-/** `REDIS_HOST=cache`: the value behind the sign, with references kept. */
+/** `REDIS_HOST=cache`: the value after the `=`, with references kept. */
 function variableOf(entry: TerraformValue): ContainerVariable[] {
   const { place, through, origin } = entry;
   const text = plainText(entry) ?? (entry.is === 'text' && typeof entry.parts[0] === 'string' ? entry.parts[0] : '');

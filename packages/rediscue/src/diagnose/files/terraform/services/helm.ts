@@ -4,7 +4,7 @@ import type { TerraformBlock } from '../types.ts';
 import { plainText, type TerraformValue } from '../values.ts';
 import { type ContainerVariable, type Service, valued } from './service.ts';
 
-/** What charts call the Redis that they are pointed at. */
+/** Names that charts use for an external Redis. */
 const externalRedis = String.raw`(?:global\.)?(?:externalRedis|redis\.external|redis\.externalRedis|externalValkey)`;
 const external = new RegExp(String.raw`^${externalRedis}\.(host|port|password|username|database|tls\.enabled|url)$`);
 const means: Readonly<Record<string, string>> = {

@@ -151,7 +151,7 @@ function variableOf(given: ContainerVariable, plan: Plan, secretValue: SecretVal
   return [{ name, value: plainText(value), place, ...(from ? { from } : {}) }];
 }
 
-/** Where a value comes from that is not at its place. */
+/** The origin of a value that isn't written at its place. */
 function sourceOf(value: TerraformValue | null, plan: Plan): Variable['from'] | null {
   if (plainText(value) !== null) return value?.origin ? { what: value.origin.what, place: value.origin.place } : null;
   const [to] = value?.through ?? [];
