@@ -28,7 +28,8 @@ export function configurationPage(): Generated {
       '| --- | --- |',
       '| `~/backups` in a path | In your home folder. Other paths count from this file. |',
       '| `${NAME}` or `${NAME:-default}` in a path | The variable, from the environment, .env.local or .env. Without a ' +
-        'value, the file is refused. A file or folder that really has such a name is used as it is. |',
+        'value, `watch` and the commands that need this path fail. A file or folder that really has such a name is ' +
+        'used as it is. |',
       '| `${NAME}` in an address, such as `host`, `port` or `context` | The variable, if it is set. |',
       '| `url: ${NAME}`, `password: ${NAME}` | `urlEnv: NAME`, `passwordEnv: NAME`, and so for all secrets. A variable ' +
         "that is only a part of them isn't replaced. |",

@@ -16,7 +16,7 @@ const store = (path: string) => read(`backup:\n  store: ${JSON.stringify(path)}`
 
 function refusal(text: string): string {
   try {
-    read(text);
+    JSON.stringify(read(text));
   } catch (error) {
     if (isRediscueError(error)) return `${error.message} ${error.hint}`;
     throw error;
@@ -48,6 +48,22 @@ test.each([
 ])('the path %s is refused', (written, why) => {
   expect(refusal(`backup:\n  store: ${written}`)).toMatch(/^rediscue.yaml:2\S* in backup.store, /);
   expect(refusal(`backup:\n  store: ${written}`)).toContain(why);
+});
+
+test('a variable without a value fails only what reads its path', () => {
+  const settings = read(`
+targets: { cache: { host: a, passwordFile: '\${SECRETS}/pw' } }
+backup: { store: '\${BACKUPS}/\${STAGE}', newestWithin: 12h }
+diagnose: { cloudFacts: $FACTS/aws.json, budget: 5s }
+watch:
+  notify: [{ service: file, path: '\${LOGS}/alerts' }]
+`);
+  expect(settings.targets).toEqual({ cache: { host: 'a', passwordFile: '${SECRETS}/pw' } });
+  expect([settings.backup?.newestWithin, settings.diagnose?.budget]).toEqual(['12h', '5s']);
+  expect(() => settings.backup?.store).toThrow('in backup.store, BACKUPS has no value');
+  expect(() => ({ ...settings.backup })).toThrow('BACKUPS has no value');
+  expect(() => settings.diagnose?.cloudFacts).toThrow('has no value');
+  expect(() => JSON.stringify(settings.watch)).toThrow('LOGS has no value');
 });
 
 test('a folder that really has such a name keeps its backups', () => {

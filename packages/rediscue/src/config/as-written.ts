@@ -38,12 +38,16 @@ const addressKeys = new Set(
   ).split(' '),
 );
 
-/** Replaces `~` and variables in paths and addresses. Throws `NotExpanded`. */
-export function expanded(settings: unknown, context: FileContext): unknown {
+/**
+ * Replaces `~` and variables in paths and addresses. A path whose variable has no value stays as it is written, and is
+ * added to `unset`. Throws `NotExpanded` for one that is written wrongly.
+ */
+export function expanded(settings: unknown, context: FileContext, unset: NotExpanded[]): unknown {
   const whole = mapValues(settings, [], (value, path) => withEnvKeys(value, path, settings));
   return mapValues(whole, [], (value, path) => {
     if (typeof value !== 'string' || !/^~|\$/.test(value)) return value;
-    if (formsOf(wholeNodeAt(path, whole)).some(({ isPath }) => isPath)) return expandedPath(value, path, context);
+    if (formsOf(wholeNodeAt(path, whole)).some(({ isPath }) => isPath))
+      return expandedPath(value, path, context, unset);
     if (!isAddress(path, whole)) return value;
     // Without the variable, only what uses this address fails, and shows the reference.
     return value.replace(reference, (...[written, name, operator, fallback]: string[]) => {
@@ -79,15 +83,17 @@ function valueOfReference(variables: Variables, name = '', operator?: string, fa
   return value === undefined || (value === '' && operator !== '-') ? fallback : value;
 }
 
-function expandedPath(written: string, path: Path, { folder, variables }: FileContext): string {
+function expandedPath(written: string, path: Path, { folder, variables }: FileContext, unset: NotExpanded[]): string {
   // A folder that is really named so may hold the backups.
   if (!written.includes('://') && existsSync(resolve(folder, written))) return written;
+  const before = unset.length;
   const replace = (name = '', operator?: string, fallback?: string): string => {
     const value = valueOfReference(variables(), name, operator, fallback);
     if (value !== undefined) return value;
     // It may be a password in the place of its file.
     const shown = written.includes('${') || isVariableName(name) ? name : 'its variable';
-    throw new NotExpanded(path, `${shown} has no value in the environment, .env.local or .env`);
+    unset.push(new NotExpanded(path, `${shown} has no value in the environment, .env.local or .env`));
+    return '';
   };
   if (written.replace(reference, '').includes('${'))
     throw new NotExpanded(path, 'a variable must be written as ${NAME} or ${NAME:-default}');
@@ -95,6 +101,7 @@ function expandedPath(written: string, path: Path, { folder, variables }: FileCo
     new RegExp(`${reference.source}|${bareReference.source}`, 'g'),
     (...[, name, operator, fallback, bare]: string[]) => replace(name ?? bare, operator, fallback),
   );
+  if (unset.length > before) return written;
   if (/^~[\w.-]+\//.test(text)) throw new NotExpanded(path, "another user's home folder must be written in full");
   return /^~(?:[/\\]|$)/.test(text) ? join(variables().HOME || homedir(), text.slice(1)) : text;
 }

@@ -57,7 +57,10 @@ function rememberUrls(text: string): void {
 function* textsIn(value: unknown, key: string): Generator<[key: string, text: string]> {
   if (typeof value === 'string') yield [key, value];
   else if (typeof value === 'object' && value !== null)
-    for (const [name, each] of Object.entries(value)) yield* textsIn(each, Array.isArray(value) ? key : name);
+    for (const name of Object.keys(value)) {
+      const each: unknown = attempt(() => Reflect.get(value, name));
+      yield* textsIn(each, Array.isArray(value) ? key : name);
+    }
 }
 
 const oneLine = (text: string): string => (text.includes('\n') ? '' : text);

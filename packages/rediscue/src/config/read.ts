@@ -44,7 +44,7 @@ const startOf = (node: unknown): number | undefined => (isNode(node) ? (node as 
 
 /**
  * Without `context`, `~` and variables stay as they are. Throws `config/not-yaml`, `config/unknown-key`,
- * `config/wrong-value` or `config/bad-path`.
+ * `config/wrong-value` or `config/bad-path`. A path whose variable has no value throws the last one when it is read.
  */
 export function readConfig(text: string, file: string, context?: FileContext): Config {
   const { document, lines } = parsed(text, file);
@@ -63,12 +63,13 @@ export function readConfig(text: string, file: string, context?: FileContext): C
   }
   // An empty file, or one of comments alone, says nothing.
   value ??= {};
+  const unset: NotExpanded[] = [];
+  const badPath = ({ path, message }: NotExpanded) =>
+    errors.configBadPath({ place: at(path), key: shownPath(path), why: message });
   try {
-    if (context !== undefined && /[~$]/.test(text)) value = expanded(value, context);
+    if (context !== undefined && /[~$]/.test(text)) value = expanded(value, context, unset);
   } catch (error) {
-    if (!(error instanceof NotExpanded)) throw error;
-    const [place, key] = [at(error.path), shownPath(error.path)];
-    throw errors.configBadPath({ place, key, why: error.message });
+    throw error instanceof NotExpanded ? badPath(error) : error;
   }
   let checked = Settings.safeParse(value);
   // The settings of a channel are only checked when its service is known.
@@ -76,8 +77,30 @@ export function readConfig(text: string, file: string, context?: FileContext): C
     value = asMeant(checked.error.issues, value) ?? value;
     checked = Settings.safeParse(value);
   }
-  if (!checked.success) throw firstProblem(checked.error.issues, value, at);
+  if (!checked.success) throw unset[0] ? badPath(unset[0]) : firstProblem(checked.error.issues, value, at);
+  // A diagnosis only reads the files of targets and of the app, and reports the one that it can't find.
+  const refused = unset.filter(({ path }) => path[0] !== 'targets' && path[0] !== 'app');
+  for (const each of refused) failOnRead(checked.data, each.path, () => badPath(each));
   return { file, settings: checked.data, place: at };
+}
+
+/**
+ * Only commands that use this setting fail. It stays enumerable, so that a copy of its section fails too, and nothing
+ * is written to a default path instead.
+ */
+function failOnRead(parent: object, [key = '', ...rest]: readonly PropertyKey[], error: () => Error): void {
+  const own = Object.getOwnPropertyDescriptor(parent, key);
+  if (own?.get) return;
+  const inner: unknown = own?.value;
+  if (rest[0] !== undefined && typeof inner === 'object' && inner !== null && rest[0] in inner)
+    failOnRead(inner, rest, error);
+  else
+    Object.defineProperty(parent, key, {
+      enumerable: true,
+      get() {
+        throw error();
+      },
+    });
 }
 
 function parsed(text: string, file: string): { document: Document.Parsed; lines: LineCounter } {

@@ -20,15 +20,17 @@ export async function readBackups(
   withinMs: number,
   context: Context,
 ): Promise<BackupsFact> {
-  const { store = '', newestWithin = '24h', provenWithin = '7d' } = settings.backup ?? {};
+  const { newestWithin = '24h', provenWithin = '7d' } = settings.backup ?? {};
+  const { store = '', unreadable } = ownStore(settings);
   const declared = {
     store,
     place: place(['backup', 'store']),
     newestWithinMs: parseDuration(newestWithin) ?? dayMs,
     provenWithinMs: parseDuration(provenWithin) ?? 7 * dayMs,
   };
-  const found = await readStore(store, project, withinMs, context, conditionOf);
   const nothing = { oldest: null, newest: null, proven: null, failure: null, damaged: [], emptied: [] };
+  if (unreadable !== undefined) return { ...declared, store: 'backup.store', unreadable, ...nothing };
+  const found = await readStore(store, project, withinMs, context, conditionOf);
   return { ...declared, store: found.store, unreadable: found.unreadable, ...(found.value ?? nothing) };
 }
 
@@ -43,7 +45,7 @@ export async function readOtherStores(
   context: Context,
 ): Promise<OtherStoresFact | undefined> {
   const addressOf = (store: string) => (store.includes('://') ? store.replace(/\/+$/, '') : resolve(project, store));
-  const own = config?.settings.backup?.store;
+  const own = ownStore(config?.settings ?? {}).store;
   const addresses = [...new Set(['redis-backups', ...notedStores(project)].map(addressOf))]
     .filter((address) => own === undefined || address !== addressOf(own))
     .filter((address) => address.includes('://') || existsSync(address));
@@ -52,6 +54,16 @@ export async function readOtherStores(
     .map(({ store, unreadable, value }) => ({ store, unreadable, damaged: value ?? [] }))
     .filter(({ unreadable, damaged }) => unreadable !== null || damaged.length > 0);
   return stores.length === 0 ? undefined : { stores };
+}
+
+/** A variable in its path may have no value. That must not stop a diagnosis. */
+function ownStore({ backup }: Config['settings']): { store?: string | undefined; unreadable?: string } {
+  try {
+    return { store: backup?.store };
+  } catch (error) {
+    if (!isRediscueError(error)) throw error;
+    return { unreadable: error.message };
+  }
 }
 
 async function readStore<T>(

@@ -5,7 +5,8 @@ import type { CommandEnvironment, Failure, Result } from './session-messages.ts'
 /** Reads the settings or the targets, which the agent needs before it can probe. */
 export async function readProject(question: CommandEnvironment & { targets?: readonly string[] }): Promise<Result> {
   const { folder, environment, targets } = question;
-  if (targets === undefined) return { settings: (await loadConfig(folder))?.settings ?? {} };
+  // The copy reads every setting, so a path with an unset variable is refused here, and not while it is sent.
+  if (targets === undefined) return { settings: structuredClone((await loadConfig(folder))?.settings ?? {}) };
   const { findTargets } = await import('../../run/diagnose/find-targets.ts');
   return { targets: await findTargets({ folder, environment, targets }, { mayLackToken: true }) };
 }
