@@ -34,6 +34,7 @@ test('the step restores the last backup of this server that has keys, and only t
     ...{ incident: false, bytes: 1, verifiedAt: null, fullerBefore: null },
   });
   const backups = [backup('old', 90, 5), backup('last', 30, 50_100), backup('empty', 5, 0), backup('other', 1, 9, 'x')];
+  backups.push({ ...backup('before-an-undo', 10, 700), incident: true });
   group.backups = { listed: { store: '', backups, damaged: [], archived: [] } };
   server.set({ db3: undefined, cmdstat_flushdb: calls(1) });
   expect(await group.run(10)).toEqual([

@@ -49,9 +49,11 @@ export function restoreStep(story: DataLoss, { servers, backups, diagnosis, isCl
     return { says: 'Its append-only file still has them, but only until the next rewrite.', step: commandStep(next) };
   }
 
-  const [backup] = (backups?.listed?.backups ?? [])
+  const before = (backups?.listed?.backups ?? [])
     .filter((each) => isOwn(each) && each.keys > 0 && Date.parse(each.createdAt) < story.since)
     .toSorted((one, other) => Date.parse(other.createdAt) - Date.parse(one.createdAt));
+  // A restore or its undo saves the data that somebody wanted to get rid of.
+  const backup = before.find(({ incident }) => !incident) ?? before[0];
   const mayBeInFile = isFlush && story.hadAppendOnlyFile;
   const file = mayBeInFile ? ' Its append-only file may still have them, until the next rewrite.' : '';
   if (backup !== undefined) {
