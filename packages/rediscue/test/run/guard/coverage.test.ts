@@ -31,9 +31,10 @@ test('the commands that the live test leaves out call the guard', () => {
 });
 
 test('the manual has a row for every command that changes something', () => {
+  // The older names of `undo` share a sentence below the table.
   const rows =
     read('../../docs/safety.md')
-      .match(/^\| `[^|]*/gm)
+      .match(/^\| `[^|]*|^.* are checked like `undo`/gm)
       ?.join('') ?? '';
   const commands = [...guarded, ...Object.keys(guardedIn)].filter((name) => commandNames.includes(name));
   expect(commands.filter((name) => !rows.includes(`\`${name}`))).toEqual([]);
