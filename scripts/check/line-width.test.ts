@@ -8,8 +8,6 @@ const maxColumns = 120;
 const exemptFiles = [
   /\.test\.tsx?$/,
   /\/generated\//,
-  /\/diagnose\/(files\/project|causes\/monitoring\/promql)\//,
-  /\/watch\/(incidents|reports)\//,
 ];
 const folders = ['common', 'config', 'data', 'facts', 'redis', 'stack', 'verify'];
 

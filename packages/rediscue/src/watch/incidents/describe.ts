@@ -28,8 +28,8 @@ interface Situation {
 }
 
 /**
- * A failed probe takes so long: a diagnosis that began meanwhile has seen the fault. One that began earlier may have seen
- * how the server went down, and would take that for the cause.
+ * A failed probe takes this long. A diagnosis that began meanwhile has seen the fault. One that began earlier may have
+ * seen how the server went down, and would take that for the cause.
  */
 const noticedLateMs = 1_000;
 

@@ -15,7 +15,9 @@ export interface Diagnosis {
 export const covers = ({ only }: Diagnosis, servers: readonly PlannedServer[]): boolean =>
   only === undefined || servers.some(({ targets }) => targets.some((target) => only.has(target)));
 
-/** Whether one of these servers, or this one, answered its INFO. On a busy machine, its time may be over before that. */
+/**
+ * Whether one of these servers, or this one, answered its INFO. On a busy machine, its time may be over before that.
+ */
 export const hasInfoOf = ({ report }: Diagnosis, servers: readonly PlannedServer[], instance?: string): boolean =>
   report.evidence.some(
     ({ probe, subject, target, data }) =>

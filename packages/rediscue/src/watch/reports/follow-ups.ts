@@ -97,7 +97,9 @@ function proposals(known: Known): Proposal[] {
       : [
           {
             key: 'alert',
-            what: `Decide who acts on such alerts: ${clean(earlier.headline).replace(/\.$/, '')} (${lasted(incident.opened - earlier.opened)} before)`,
+            what:
+              `Decide who acts on such alerts: ${clean(earlier.headline).replace(/\.$/, '')} ` +
+              `(${lasted(incident.opened - earlier.opened)} before)`,
             command: null,
             days: 3,
           },

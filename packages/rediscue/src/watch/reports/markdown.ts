@@ -56,8 +56,10 @@ function clock(at: string, opened: string): string {
 }
 
 /** Times, commands between backticks, and what a code host would turn into a link or a mention. */
-const special =
-  /(`[^`]+`|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?Z|[^\s()]*(?:@|:\/\/|\bwww\.|(?:#|!|&|\$|GH-)\d|[~%^]\w)[^\s()]*[^\s().,;:!?'"])/;
+const special = new RegExp(
+  '(`[^`]+`|\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(?:\\.\\d+)?Z|' +
+    '[^\\s()]*(?:@|://|\\bwww\\.|(?:#|!|&|\\$|GH-)\\d|[~%^]\\w)[^\\s()]*[^\\s().,;:!?\'"])',
+);
 
 export function prose(text: string, opened: string): string {
   const parts = clean(text).split(special);

@@ -252,7 +252,8 @@ function wentBadly(known: Known): string[] {
     ...(earlier === undefined
       ? []
       : [
-          `${lasted(opened - earlier.opened)} before, an alert said: ${sentence(earlier.headline)} It woke nobody${earlier.acknowledged === null ? ', and nobody acknowledged it' : ''}.`,
+          `${lasted(opened - earlier.opened)} before, an alert said: ${sentence(earlier.headline)} It ` +
+            `woke nobody${earlier.acknowledged === null ? ', and nobody acknowledged it' : ''}.`,
         ]),
     ...(hasChannels || wake === 'log'
       ? []

@@ -4,8 +4,11 @@ import type { Files } from '../reading.ts';
 /**
  * Files at the top of an application: everything below belongs to it, so that the parts of a monorepo are kept apart.
  */
-const manifest =
-  /^(package\.json|pyproject\.toml|requirements.*\.txt|setup\.(py|cfg)|Pipfile|manage\.py|pom\.xml|build\.gradle(\.kts)?|build\.sbt|go\.mod|Gemfile|composer\.json|Cargo\.toml|mix\.exs|Procfile.*|Dockerfile.*|.*\.csproj|deno\.jsonc?|\.env(\..+)?)$/;
+const manifest = new RegExp(
+  String.raw`^(package\.json|pyproject\.toml|requirements.*\.txt|setup\.(py|cfg)|Pipfile|manage\.py|` +
+    String.raw`pom\.xml|build\.gradle(\.kts)?|build\.sbt|go\.mod|Gemfile|composer\.json|Cargo\.toml|` +
+    String.raw`mix\.exs|Procfile.*|Dockerfile.*|.*\.csproj|deno\.jsonc?|\.env(\..+)?)$`,
+);
 /** Folders with these names are parts of an application, whatever they contain. */
 const parts =
   /(^|\/)(src|app|config|configs|settings|lib|packages|env|envs|docker|deploy|deployment|infra|ops|k8s|scripts|bin)$/;

@@ -7,7 +7,8 @@ const maxDepth = 3;
 
 /**
  * Files below a folder named `build` that say how the project's images are made, with those beside them: in Go projects
- * they are in `build/package`. Everything else there was built. Empty where the project's `.gitignore` names the folder.
+ * they are in `build/package`. Everything else there was built. Empty where the project's `.gitignore` names the
+ * folder.
  */
 export function imageFilesIn(folder: string, root: string, isIgnored: (path: string) => boolean): string[] {
   if (isIgnored(folder)) return [];

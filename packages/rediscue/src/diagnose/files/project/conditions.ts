@@ -1,3 +1,4 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import type { FilePlace } from '../../../facts/index.ts';
 import type { Files } from '../reading.ts';
 
@@ -27,8 +28,10 @@ export function conditionsAround({ file, line = 0 }: FilePlace, files: Files): C
   return found;
 }
 
+const usuallyMet = anyPattern(
+  /^\(?\s*(?:!|not\b)|!==?\s*["'`]\w|(?:[^!=]===?|\bis)\s*(?:None|nil|null|undefined)\b/,
+  /\.nil\?|is_null|\.is_none|__name__|require\.main/,
+);
+
 /** `if (!client)`, `if client is None`, `if err == nil`, `if __name__ == …`: the body runs in the ordinary case. */
-export const isUsuallyMet = ({ test }: Condition): boolean =>
-  /^\(?\s*(?:!|not\b)|!==?\s*["'`]\w|(?:[^!=]===?|\bis)\s*(?:None|nil|null|undefined)\b|\.nil\?|is_null|\.is_none|__name__|require\.main/.test(
-    test,
-  );
+export const isUsuallyMet = ({ test }: Condition): boolean => usuallyMet.test(test);

@@ -7,8 +7,11 @@ import type { Consumer } from './consumers.ts';
  * Names of credential providers that only Redis clients have: Lettuce, Jedis, go-redis, StackExchange.Redis, GLIDE,
  * Entra.
  */
-const ofRedis =
-  /RedisCredentialsProvider|AuthXManager|(?:Streaming)?CredentialsProviderContext|StreamingCredentialsProvider|ConfigureForAzure\w*Async|[iI]amAuthConfig|iam_config|iamConfig|EntraIdCredentialsProvider|redis_entraid/;
+const ofRedis = new RegExp(
+  'RedisCredentialsProvider|AuthXManager|(?:Streaming)?CredentialsProviderContext|' +
+    String.raw`StreamingCredentialsProvider|ConfigureForAzure\w*Async|[iI]amAuthConfig|` +
+    'iam_config|iamConfig|EntraIdCredentialsProvider|redis_entraid',
+);
 /** The SDKs of the clouds have this name too, so it counts only where the client is made. */
 const common = /\b(?:credentialsProvider|credential_provider|CredentialsProvider)\b(?! *\(\))/;
 const madeWith = /createC(?:lient|luster)|createSentinel|[Rr]edis|[Vv]alkey|ConnectionPool/;

@@ -65,8 +65,12 @@ function namedSwitch({ variable, place: { file } }: Use, files: Files): Conditio
 }
 
 /** Options by which clients and runtimes are given a certificate authority. */
-const authority =
-  /\b(?:ssl_ca_(?:certs|data|path)|ca_?(?:file|path)|cacerts?(?:file)?|RootCAs|root_cert|load_verify_locations|TrustIssuer|CertificateValidation|trust_?(?:store|manager)|NODE_EXTRA_CA_CERTS|SSL_CERT_(?:FILE|DIR))\b|\bca["']?\s*[:=]/i;
+const authority = new RegExp(
+  String.raw`\b(?:ssl_ca_(?:certs|data|path)|ca_?(?:file|path)|cacerts?(?:file)?|RootCAs|` +
+    'root_cert|load_verify_locations|TrustIssuer|CertificateValidation|trust_?(?:store|manager)|' +
+    String.raw`NODE_EXTRA_CA_CERTS|SSL_CERT_(?:FILE|DIR))\b|\bca["']?\s*[:=]`,
+  'i',
+);
 
 /** The place where a target's client code names a certificate authority that Rediscue wasn't given. */
 export function ownAuthority(target: Target, { uses }: Consumer, files: Files): FilePlace | undefined {

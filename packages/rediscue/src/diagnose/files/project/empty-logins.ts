@@ -14,8 +14,12 @@ interface DeclaredConnection {
 }
 
 /** Code that asks whether there is a password before it gives the client one. */
-const asks =
-  /passw(?:or)?d.*(?:isEmpty|isBlank|isNot|hasText|hasLength|isNullOrEmpty|length\(\)|equals\(|[!=]=)|(?:isEmpty|isBlank|isNot\w+|hasText|hasLength|isNullOrEmpty|emptyToNull|trimToNull|equals)\(.*passw(?:or)?d/i;
+const asks = new RegExp(
+  String.raw`passw(?:or)?d.*(?:isEmpty|isBlank|isNot|hasText|hasLength|isNullOrEmpty|length\(\)|equals\(|[!=]=)|` +
+    String.raw`(?:isEmpty|isBlank|isNot\w+|hasText|hasLength|isNullOrEmpty|emptyToNull|trimToNull|equals)` +
+    String.raw`\(.*passw(?:or)?d`,
+  'i',
+);
 
 /** Settings in code that a published image finds in a mounted folder. */
 const isMounted = ({ place: { file } }: Use, program: Program | null): boolean =>

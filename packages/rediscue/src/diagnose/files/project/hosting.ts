@@ -12,8 +12,11 @@ const code = /\.(?:[cm]?[jt]sx?|py|rb|ru|go|java|kt|php|cs|exs?|rs)$/;
 /** Heroku signs the certificates of its Redis itself; the one within a test's dyno has none. */
 const herokuRedis = /\bheroku-(?:redis|kvs)\b(?!:in-dyno)/;
 const setsUpHeroku = /(?:^|\/)(?:app\.json|heroku\.yml|[^/]+\.tf)$/;
-const checksNothing =
-  /VERIFY_NONE|verify_mode|rejectUnauthorized|cert_reqs|InsecureSkipVerify|verify_peer|verifyPeer|ca_file|ca_certs|disable_ssl_peer/i;
+const checksNothing = new RegExp(
+  'VERIFY_NONE|verify_mode|rejectUnauthorized|cert_reqs|InsecureSkipVerify|verify_peer|' +
+    'verifyPeer|ca_file|ca_certs|disable_ssl_peer',
+  'i',
+);
 /** Switches the check off for all that Node.js connects to. */
 const nodeChecksNothing = 'NODE_TLS_REJECT_UNAUTHORIZED';
 

@@ -4,8 +4,13 @@ import type { Program } from '../reading.ts';
 export type ProgramKind = 'redis' | 'sentinel' | 'neighbour' | 'application';
 
 /** Programs around an application that use no Redis of their own, or only what their own settings name. */
-const neighbours =
-  /^(postgres(ql)?|postgis|timescaledb.*|mysql|mariadb|percona.*|mongo(db)?|memcached|rabbitmq|kafka|zookeeper|nats|elasticsearch|opensearch|kibana|minio|nginx|traefik|haproxy|caddy|envoy|prometheus|alertmanager|grafana|loki|promtail|jaeger|all-in-one|tempo|otel.*|mailhog|mailpit|maildev|mailcatcher|playwright.*|cypress.*|browserless.*|adminer|pgadmin4?|localstack|vault|consul|etcd|busybox|registry|portainer(-ce)?|watchtower|certbot|pgbouncer|keycloak|sonarqube|selenium.*)$/;
+const neighbours = new RegExp(
+  '^(postgres(ql)?|postgis|timescaledb.*|mysql|mariadb|percona.*|mongo(db)?|memcached|rabbitmq|kafka|' +
+    'zookeeper|nats|elasticsearch|opensearch|kibana|minio|nginx|traefik|haproxy|caddy|envoy|prometheus|' +
+    'alertmanager|grafana|loki|promtail|jaeger|all-in-one|tempo|otel.*|mailhog|mailpit|maildev|mailcatcher|' +
+    'playwright.*|cypress.*|browserless.*|adminer|pgadmin4?|localstack|vault|consul|etcd|busybox|' +
+    'registry|portainer(-ce)?|watchtower|certbot|pgbouncer|keycloak|sonarqube|selenium.*)$',
+);
 
 /** Whether the name of an image, without its registry, is the one of such a program. */
 export const isNeighbour = (name: string): boolean => neighbours.test(name);

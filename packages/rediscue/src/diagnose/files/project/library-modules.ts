@@ -5,7 +5,10 @@ import { isWithin } from './app-root.ts';
 
 const jvm = { manifest: /^(?:pom\.xml|build\.gradle(?:\.kts)?)$/, source: /\.(?:java|kt|scala|groovy)$/ };
 
-/** Build tools whose modules are programs or libraries, and what makes one a program. The first that a project has counts. */
+/**
+ * Build tools whose modules are programs or libraries, and what makes one a program. The first that a project has
+ * counts.
+ */
 const kinds = [
   // Beside Spring Boot, other `main` methods are small tools that don't read its settings.
   { ...jvm, main: /^[ \t]*(?:@[\w.]*SpringBootApplication\b|[\w .]*\bSpringApplication\.run\()/m },

@@ -130,7 +130,8 @@ function standsInCommand(place: FilePlace, secret: string, lines: Lines): boolea
     .replace(references, '\0');
   const escaped = secret.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
   return new RegExp(
-    `(?:requirepass|masterauth|primaryauth|pass(?:word)?|token|secret|\\s-a|://[^\\s/@:]*:)[\\s"',=>|\\[\\]\\\\-]*${escaped}(?![\\w$])`,
+    '(?:requirepass|masterauth|primaryauth|pass(?:word)?|token|secret|\\s-a|' +
+      `://[^\\s/@:]*:)[\\s"',=>|\\[\\]\\\\-]*${escaped}(?![\\w$])`,
     'i',
   ).test(text);
 }

@@ -7,7 +7,8 @@ export const isAskedFor = (variable: string, files: Files): boolean =>
   hasLine(
     files,
     variable,
-    `(?:\\b(?:if|unless|isset|empty|when)\\b|&&|\\|\\||!).*\\b${variable}\\b|\\b${variable}\\b["'\\])]*\\s*(?:\\?|&&|\\|\\||[!=]==?)`,
+    `(?:\\b(?:if|unless|isset|empty|when)\\b|&&|\\|\\||!).*\\b${variable}\\b|` +
+      `\\b${variable}\\b["'\\])]*\\s*(?:\\?|&&|\\|\\||[!=]==?)`,
   );
 
 /** Whether code says that it gets nothing if the variable is not set: `os.environ.get("REDIS_URL", None)`. */
@@ -15,7 +16,8 @@ export const mayBeNothing = (variable: string, files: Files): boolean =>
   hasLine(
     files,
     variable,
-    `\\b${variable}\\b["'\\])]*\\s*,(?:\\s*:\\w+\\s*,)?\\s*(?:default\\s*[=:]\\s*)?(?:None|nil|null|undefined|""|'')\\s*(?:[,)]|$)`,
+    `\\b${variable}\\b["'\\])]*\\s*,(?:\\s*:\\w+\\s*,)?\\s*(?:default\\s*[=:]\\s*)?(?:None|` +
+      'nil|null|undefined|""|\'\')\\s*(?:[,)]|$)',
   );
 
 function hasLine(files: Files, variable: string, pattern: string): boolean {

@@ -12,8 +12,11 @@ import type { ServerSettings } from './server-settings.ts';
 export const subjectOf = (program: Program): string => `${program.name} in ${program.place.file}`;
 
 /** Settings whose values may be shown, unless they have the shape of a secret. */
-const plain =
-  /^(true|false|yes|no|on|off|null|none|\d{1,7}|[a-z][a-z0-9-]{0,40}|[a-z0-9.-]+\.(internal|local|com|net|io|cluster\.local)|\d{1,3}(\.\d{1,3}){3}|localhost)$/i;
+const plain = new RegExp(
+  String.raw`^(true|false|yes|no|on|off|null|none|\d{1,7}|[a-z][a-z0-9-]{0,40}|` +
+    String.raw`[a-z0-9.-]+\.(internal|local|com|net|io|cluster\.local)|\d{1,3}(\.\d{1,3}){3}|localhost)$`,
+  'i',
+);
 
 /** Hosts and other names are always shown, even if one is also used as a password. */
 const forNames = /(HOST|NAME|MASTER)$/i;

@@ -7,8 +7,11 @@ import { kindOfProgram } from './kind-of-program.ts';
 import { subjectOf } from './program-fact.ts';
 
 /** `redis-cli -h cache`; `wait-for-it.sh cache:6379`, `nc -z cache 6379`, `dockerize -wait tcp://cache:6379`. */
-const calls =
-  /\b(?:redis|valkey)-cli(?:\s+-[\w-]+(?:\s+[\w./][\w./-]*)?)*?\s+-h\s+["']?([a-z][\w.-]*)|(?:\b(?:wait-for[\w.-]*|nc)(?:\s+-\w+)*\s+|\btcp:\/\/)([a-z][\w.-]*)[: ]6379\b/gi;
+const calls = new RegExp(
+  String.raw`\b(?:redis|valkey)-cli(?:\s+-[\w-]+(?:\s+[\w./][\w./-]*)?)*?\s+-h\s+["']?([a-z][\w.-]*)|` +
+    String.raw`(?:\b(?:wait-for[\w.-]*|nc)(?:\s+-\w+)*\s+|\btcp://)([a-z][\w.-]*)[: ]6379\b`,
+  'gi',
+);
 
 interface Script {
   text: string;

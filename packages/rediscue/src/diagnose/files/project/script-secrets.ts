@@ -1,3 +1,4 @@
+import { anyPattern } from '../../../common/any-pattern.ts';
 import type { FilePlace } from '../../../facts/index.ts';
 import type { Files } from '../reading.ts';
 
@@ -7,18 +8,25 @@ export interface ScriptSecret {
   place: FilePlace;
 }
 
+const pipelineFile = anyPattern(
+  /^\.github\/(workflows|actions)\/.+\.ya?ml$|(^|\/)\.gitlab-ci\.ya?ml$/,
+  /^\.circleci\/config\.ya?ml$|(^|\/)(azure|bitbucket)-pipelines\.ya?ml$/,
+);
 /** Files whose scripts are run for the project: pipelines. */
-const isPipeline = (path: string): boolean =>
-  /^\.github\/(workflows|actions)\/.+\.ya?ml$|(^|\/)\.gitlab-ci\.ya?ml$|^\.circleci\/config\.ya?ml$|(^|\/)(azure|bitbucket)-pipelines\.ya?ml$/.test(
-    path,
-  );
+const isPipeline = (path: string): boolean => pipelineFile.test(path);
 /** A call of a client up to what ends the command; a backslash carries it to the next line. */
 const call = /\b(?:redis|valkey)-cli\b(?:\\\r?\n|[^\n|;&#]){0,2000}/g;
-const login =
-  /\s(?:-a|--pass(?:word)?)(?:\s*\\?\r?\n\s*|\s+|=)(?:"([^"\n]{1,400})"|'([^'\n]{1,400})'|([^\s"'\\]{1,400}))|\s-u\s+["']?\w{3,40}:\/\/[^\s/@:"']{0,200}:([^\s@"']{1,400})@/g;
+const login = new RegExp(
+  String.raw`\s(?:-a|--pass(?:word)?)(?:\s*\\?\r?\n\s*|\s+|=)(?:"([^"\n]{1,400})"|'([^'\n]{1,400})'|` +
+    String.raw`([^\s"'\\]{1,400}))|\s-u\s+["']?\w{3,40}://[^\s/@:"']{0,200}:([^\s@"']{1,400})@`,
+  'g',
+);
 /** A secret that a line passes to later steps: in a URL, or in a variable named as a password. */
-const handedOn =
-  /^[^\n]*?(?:\w{3,40}:\/\/[^\s/@:"']{0,200}:([^\s@"']{1,400})@|\b(?:REDIS|VALKEY)\w{0,60}(?:PASS(?:WORD|WD)?|AUTH|PWD|SECRET)=["']?([^\s"']{1,400}))[^\n]{0,400}>>\s*["']?\$\{?GITHUB_(?:ENV|OUTPUT)/gm;
+const handedOn = new RegExp(
+  String.raw`^[^\n]*?(?:\w{3,40}://[^\s/@:"']{0,200}:([^\s@"']{1,400})@|\b(?:REDIS|VALKEY)\w{0,60}(?:PASS(?:WORD|` +
+    String.raw`WD)?|AUTH|PWD|SECRET)=["']?([^\s"']{1,400}))[^\n]{0,400}>>\s*["']?\$\{?GITHUB_(?:ENV|OUTPUT)`,
+  'gm',
+);
 /** Values that are inserted from elsewhere, also in part, and texts that ask the reader to insert one. */
 const isReference = (text: string): boolean => /[$`]|\{\{|^-|^<.*>$/.test(text);
 

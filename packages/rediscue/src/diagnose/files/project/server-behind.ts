@@ -47,8 +47,11 @@ function shareNetwork(one: Program, other: Program): boolean {
 }
 
 /** Variables under which an application may get its password by a name of its own. */
-const ownPassword =
-  /(REDIS|VALKEY|CACHE|BROKER|QUEUE|SESSION|KV).*(AUTH|PASS|PWD|SECRET|TOKEN|CREDENTIAL)|^(REDISCLI_AUTH|REDIS_CONN.*|REDIS_OPT.*)$/i;
+const ownPassword = new RegExp(
+  '(REDIS|VALKEY|CACHE|BROKER|QUEUE|SESSION|KV).*(AUTH|PASS|PWD|SECRET|TOKEN|CREDENTIAL)|' +
+    '^(REDISCLI_AUTH|REDIS_CONN.*|REDIS_OPT.*)$',
+  'i',
+);
 
 export function compareLogins(
   { credentials, fact }: Target,

@@ -12,8 +12,8 @@ export interface LinkedVariables {
 }
 
 /**
- * For a Service `redis`, Kubernetes sets `REDIS_PORT=tcp://…` in every pod around it. That matters where code reads this
- * very name, and the pod sets no value of its own.
+ * For a Service `redis`, Kubernetes sets `REDIS_PORT=tcp://…` in every pod around it. That matters where code reads
+ * this very name, and the pod sets no value of its own.
  */
 export function linkedVariables(program: Program, { serviceLinks, uses }: ProjectReading): LinkedVariables | null {
   if (program.format !== 'kubernetes') return null;
@@ -32,8 +32,8 @@ export function linkedVariables(program: Program, { serviceLinks, uses }: Projec
 const tools = /(?:^|\/)redis-commander$/;
 
 /**
- * The same for published images: they take the port from `REDIS_PORT`, where Kubernetes puts a URL for a Service that is
- * called `redis`.
+ * The same for published images: they take the port from `REDIS_PORT`, where Kubernetes puts a URL for a Service that
+ * is called `redis`.
  */
 export const takenPorts = ({ programs, serviceLinks }: ProjectReading): DeclaredObject[] =>
   programs.flatMap((program): DeclaredObject[] => {

@@ -12,8 +12,12 @@ const documents = ['README', 'DEVELOPMENT', 'development', 'CONTRIBUTING', 'cont
 );
 
 const up = /\bdocker[ -]compose\s+(?:-\S+\s+\S+\s+)*(up|start|run|exec)\b([^\n;&|`]*)/;
-const onHost =
-  /^[\s$>]*(?:python3? \S*manage\.py|flask run|uvicorn|gunicorn|celery|(?:npm|yarn|pnpm|bun) (?:run |start|dev|test)|(?:bundle exec |bin\/)?rails|go run|cargo run|mix phx|php artisan|dotnet run|\.\/(?:gradlew|mvnw))/m;
+const onHost = new RegExp(
+  String.raw`^[\s$>]*(?:python3? \S*manage\.py|flask run|uvicorn|gunicorn|celery|` +
+    '(?:npm|yarn|pnpm|bun) (?:run |start|dev|test)|(?:bundle exec |bin/)?rails|go run|cargo run|' +
+    String.raw`mix phx|php artisan|dotnet run|\./(?:gradlew|mvnw))`,
+  'm',
+);
 
 /** Servers that people start by themselves, because the application runs on the host. */
 export function startedApart(programs: readonly Program[], files: Files): StartedApart[] {

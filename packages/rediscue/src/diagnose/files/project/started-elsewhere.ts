@@ -48,7 +48,10 @@ const isService = (host: string | undefined, programs: readonly Program[]): bool
     ({ format, reachedAs }) => format === 'compose' && reachedAs.some((name) => name.toLowerCase() === host),
   );
 
-/** A container reads an address in the file, and nothing stronger says another one. On the host, `localhost` is right, too. */
+/**
+ * A container reads an address in the file, and nothing stronger says another one. On the host, `localhost` is right,
+ * too.
+ */
 export const isFoundInContainer = (file: string, codes: ReadonlyMap<Program, Code>): boolean =>
   [...codes].some(([{ layers }, { envFiles: found }]) =>
     found.some(

@@ -6,8 +6,11 @@ import type { Files, Variable } from '../reading.ts';
  * `password="…"`, `'password' => '…'`, `REDIS_PASSWORD=…`, `getenv("REDIS_PASSWORD") or "…"`: a name of a secret, and
  * soon behind it a word.
  */
-const assigned =
-  /(?:pass(?:word|wd|phrase)?|secret|token|auth)\w{0,20}["'`]?[\])]{0,2}\s{0,4}(?:=>|[=:,]|\bor\b|\|\||\?\?|\?:)\s{0,4}["'`]?([A-Za-z0-9]{10,64})(?![A-Za-z0-9])/gi;
+const assigned = new RegExp(
+  '(?:pass(?:word|wd|phrase)?|secret|token|auth)\\w{0,20}["\'`]?[\\])]{0,2}\\s{0,4}' +
+    '(?:=>|[=:,]|\\bor\\b|\\|\\||\\?\\?|\\?:)\\s{0,4}["\'`]?([A-Za-z0-9]{10,64})(?![A-Za-z0-9])',
+  'gi',
+);
 
 /**
  * No host has such a name: names have no upper case, and none has a part as long as a digest. Anything else that looks

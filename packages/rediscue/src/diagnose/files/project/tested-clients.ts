@@ -6,11 +6,16 @@ import type { DeclaredObject, Files, Use } from '../reading.ts';
 const test = /(?:^|\/)(?:tests?|specs?|__tests__)\/|[._-](?:test|spec)\.\w+$|(?:^|\/)test_[^/]*\.py$/;
 const source = /\.(?:[cm]?[jt]sx?|py|rb|php)$/;
 /** Servers that tests start themselves, and mocks of one. */
-const standIn =
-  /(?:redis|valkey)[-_]?(?:mock|memory)|(?:mock|fake|mini|embedded)[-_]?(?:redis|valkey)|testcontainers|(?:\bmock|patch(?:\.object)?|\.setattr)\([^\n]{0,200}redis/i;
+const standIn = new RegExp(
+  '(?:redis|valkey)[-_]?(?:mock|memory)|(?:mock|fake|mini|embedded)[-_]?(?:redis|valkey)|testcontainers|' +
+    String.raw`(?:\bmock|patch(?:\.object)?|\.setattr)\([^\n]{0,200}redis`,
+  'i',
+);
 /** Scripts that run the tests in containers, which have a network of their own. */
-const inContainers =
-  /\bdocker(?:-|\s+)compose\b[^\n]{0,200}\s(?:run|exec|--exit-code-from|--abort-on-container-exit)\b|\bdocker\s+(?:run|exec)\b/;
+const inContainers = new RegExp(
+  String.raw`\bdocker(?:-|\s+)compose\b[^\n]{0,200}\s(?:run|exec|--exit-code-from|--abort-on-container-exit)\b|` +
+    String.raw`\bdocker\s+(?:run|exec)\b`,
+);
 const imports = /\b(?:require|require_relative|import|from)\b/;
 
 /**

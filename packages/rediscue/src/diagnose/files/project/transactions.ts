@@ -8,8 +8,12 @@ const begins = /\b(?:TxPipelined|TxPipeline|multi|MULTI|transaction|pipeline)\b\
 /** Its end, for clients that have no block for it. */
 const ends = /\.exec(?:ute|Async)?\b|^\s*(?:\}\)|end\b)/i;
 /** A command that has a key as its first argument; in Go, the context comes before it. */
-const command =
-  /\.(?:set(?:ex|nx)?|get(?:set|del)?|del|unlink|expire|persist|incr(?:by)?|decr(?:by)?|append|h(?:m?set|del|incrby)|[lr](?:push|pop)|ltrim|[sz](?:add|rem)|zincrby|xadd)\(\s*(?:\w*ctx\s*,|context\.\w+\(\)\s*,)?\s*((?:"[^"]*"|'[^']*'|`[^`]*`|[^,()"'`])+)/gi;
+const command = new RegExp(
+  '\\.(?:set(?:ex|nx)?|get(?:set|del)?|del|unlink|expire|persist|incr(?:by)?|decr(?:by)?|' +
+    'append|h(?:m?set|del|incrby)|[lr](?:push|pop)|ltrim|[sz](?:add|rem)|zincrby|xadd)\\(\\s*' +
+    '(?:\\w*ctx\\s*,|context\\.\\w+\\(\\)\\s*,)?\\s*((?:"[^"]*"|\'[^\']*\'|`[^`]*`|[^,()"\'`])+)',
+  'gi',
+);
 /** The first text that a name stands for in the file. */
 const definition = /(\w+)\s*(?::?=|:)\s*([a-z]?["'`].*)/;
 const maxLines = 20;

@@ -3,8 +3,11 @@ import { isWithin } from './app-root.ts';
 import type { Consumer } from './consumers.ts';
 
 /** Calls of the clients for Pub/Sub, and libraries that use it by themselves. */
-const calls =
-  /\.p?subscribe\(|\.publish\(|\.pubsub\(|\bPSubscribe\(|\.Subscribe\(|\.Publish\(|GetSubscriber\(|PublishAsync\(|RedisMessageListenerContainer|convertAndSend\(|Redix\.PubSub|Redis::p?subscribe|Redis::publish|socket\.io-redis|@socket\.io\/redis|RedisPubSub|from celery import|adapter: redis/;
+const calls = new RegExp(
+  String.raw`\.p?subscribe\(|\.publish\(|\.pubsub\(|\bPSubscribe\(|\.Subscribe\(|\.Publish\(|GetSubscriber\(|` +
+    String.raw`PublishAsync\(|RedisMessageListenerContainer|convertAndSend\(|Redix\.PubSub|Redis::p?subscribe|` +
+    String.raw`Redis::publish|socket\.io-redis|@socket\.io/redis|RedisPubSub|from celery import|adapter: redis`,
+);
 const source = /\.(?:py|[cm]?[jt]sx?|java|kt|scala|rb|php|go|cs|rs|exs?|ya?ml)$/;
 
 /** Its code publishes messages by Redis, or waits for them. */

@@ -56,7 +56,8 @@ const local = /\b(?:redis|valkey):\/\/(?:localhost|127\.0\.0\.1)/;
 /** Code asks whether the variable is set, and doesn't fall back to this machine. */
 export const isOptional = searchedOnce((variable, files): boolean => {
   const asked = new RegExp(
-    `(?:\\b(?:if|unless|isset|empty|when)\\b|&&|!).*\\b${variable}\\b|\\b${variable}\\b["'\\])]*\\s*(?:\\?(?!\\?)|&&|[!=]==?)`,
+    `(?:\\b(?:if|unless|isset|empty|when)\\b|&&|!).*\\b${variable}\\b|` +
+      `\\b${variable}\\b["'\\])]*\\s*(?:\\?(?!\\?)|&&|[!=]==?)`,
   );
   return files.paths.some((path) => {
     const text = source.test(path) ? (files.text(path) ?? '') : '';

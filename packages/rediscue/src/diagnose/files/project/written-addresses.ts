@@ -3,8 +3,11 @@ import { isOwnSource } from '../path-kinds.ts';
 import type { DeclaredObject, Files } from '../reading.ts';
 
 /** Names that only the managed Redis of Azure and AWS has, with a port. */
-const address =
-  /(?:\b(rediss?):\/\/(?:[^\s"'`/@]*@)?)?\b((?:[a-z0-9-]+\.){1,6}(?:redis\.cache\.windows\.net|cache\.amazonaws\.com)):(\d{1,5})\b/gi;
+const address = new RegExp(
+  '(?:\\b(rediss?)://(?:[^\\s"\'`/@]*@)?)?\\b' +
+    '((?:[a-z0-9-]+\\.){1,6}(?:redis\\.cache\\.windows\\.net|cache\\.amazonaws\\.com)):(\\d{1,5})\\b',
+  'gi',
+);
 const isComment = /^\s*(?:#|\/\/|\*|--|;)/;
 
 /**

@@ -11,8 +11,10 @@ interface Measure {
 }
 
 /** Measures that are 1 when all is healthy. */
-const switches =
-  /^(redis_up|valkey_up|up|probe_success|redis_master_link_up|redis_rdb_last_bgsave_status|redis_aof_last_bgrewrite_status|redis_aof_last_write_status|redis_cluster_state|redis_sentinel_master_status)$/;
+const switches = new RegExp(
+  '^(redis_up|valkey_up|up|probe_success|redis_master_link_up|redis_rdb_last_bgsave_status|' +
+    'redis_aof_last_bgrewrite_status|redis_aof_last_write_status|redis_cluster_state|redis_sentinel_master_status)$',
+);
 const hits = /(^|[_:])(keyspace_)?(cache_)?hits?(_total)?($|[_:])/;
 const misses = /(^|[_:])(keyspace_)?(cache_)?miss(es)?(_total)?($|[_:])/;
 const hitShare = /(^|[_:])hit_?(rate|ratio|percent(age)?|share)($|[_:])/;
@@ -31,8 +33,10 @@ const limited: readonly [RegExp, RegExp, string][] = [
 ];
 
 /** Functions that leave the meaning of a share or a switch as it is. */
-const keeping =
-  /^(sum|avg|min|max|(avg|min|max|last)_over_time|i?rate|increase|delta|round|floor|ceil|clamp_(max|min)|sort|abs|label_replace)$/;
+const keeping = new RegExp(
+  '^(sum|avg|min|max|(avg|min|max|last)_over_time|i?rate|increase|delta|round|floor|' +
+    'ceil|clamp_(max|min)|sort|abs|label_replace)$',
+);
 
 /** Names of all metrics in an expression. */
 export function metricsOf(query: Query): string[] {
