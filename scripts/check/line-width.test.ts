@@ -5,10 +5,7 @@ import { expect, test } from 'vitest';
 const packages = join(import.meta.dirname, '../../packages');
 const maxColumns = 120;
 
-const exemptFiles = [
-  /\.test\.tsx?$/,
-  /\/generated\//,
-];
+const exemptFiles = [/\.test\.tsx?$/, /\/generated\//];
 const folders = ['common', 'config', 'data', 'facts', 'redis', 'stack', 'verify'];
 
 /** The path of an import cannot be split. */

@@ -59,7 +59,7 @@ export class StoreProblem {
 
 const [busyShare, freeShare] = [0.9, 0.7];
 const measuredMs = 10_000;
-const lastingMs = 60_000;
+const minBusyMs = 60_000;
 /** Even an overloaded machine is calm for short periods. */
 const calmMs = 120_000;
 /** With fewer servers, the number of probes isn't what slows an agent down. */
@@ -110,6 +110,6 @@ export class BusyProblem {
   }
 
   #isLasting(): boolean {
-    return this.#since !== null && this.#busyUntil - this.#since >= lastingMs;
+    return this.#since !== null && this.#busyUntil - this.#since >= minBusyMs;
   }
 }

@@ -1,6 +1,6 @@
 import { upperFirst } from '../../common/text/letter-case.ts';
 import type { AlertRule, Subject } from '../../diagnose/causes/alerts/index.ts';
-import { valueText } from '../incidents/say.ts';
+import { valueText } from '../incidents/rule-sentence.ts';
 
 const subjects: Record<Subject, string> = {
   group: 'a primary',

@@ -2,7 +2,7 @@ import { numberText } from '../../common/number-text.ts';
 import { plural } from '../../common/plural.ts';
 import type { PlannedServer } from '../agent/plan.ts';
 import { redisCli } from '../incidents/next-step.ts';
-import { listed } from '../incidents/say.ts';
+import { listed } from '../incidents/rule-sentence.ts';
 import { advice, commandStep, type Step } from '../incidents/step.ts';
 import { lasted } from '../reports/times.ts';
 import type { Incident } from '../store/tables/incidents.ts';

@@ -1,6 +1,6 @@
 import { duration, hourMs } from '../../common/duration.ts';
 import { outageMsOf, storyIn } from '../events/story.ts';
-import { detailsOf, type Moment as KnownMoment } from '../incidents/details.ts';
+import { detailsOf, type HistoryEntry as KnownMoment } from '../incidents/details.ts';
 import { waitingFor } from '../incidents/waiting.ts';
 import { isoTime } from '../notices/words.ts';
 import { acknowledgedWords, acknowledgerOf } from '../on-call/acknowledged.ts';

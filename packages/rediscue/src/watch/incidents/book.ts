@@ -83,7 +83,7 @@ const hostPatienceMs = 10_000;
 const countedLateMs = 2_000;
 /** An unacknowledged page is repeated after this time. */
 const remindMs = 4 * hourMs;
-const mostMoments = 20;
+const maxHistoryEntries = 20;
 /** Their servers may only be too busy to answer. */
 const silentRules: readonly (string | null)[] = ['unavailable', 'server-down'];
 
@@ -285,7 +285,7 @@ export class IncidentBook {
         ...(headline !== symptom && headline !== before?.headline
           ? [{ at, kind: 'cause' as const, says: headline }]
           : []),
-      ].slice(0, mostMoments),
+      ].slice(0, maxHistoryEntries),
     };
     const incident: Incident = {
       ...{ id: before?.id ?? idOf(key, opened), key, rule, cause, severity, wake, subject, group, host, headline },

@@ -8,7 +8,7 @@ import type { Incident } from '../store/tables/incidents.ts';
 import { rootOf } from './explains.ts';
 import { nextStep } from './next-step.ts';
 import { covers, type Diagnosis, hasInfoOf, rootCausesOf } from './root-cause.ts';
-import { listed, say, valueText } from './say.ts';
+import { listed, ruleSentence, valueText } from './rule-sentence.ts';
 import { advice, commandStep, type Step } from './step.ts';
 import { isCurrent, wakeFor } from './urgency.ts';
 
@@ -112,7 +112,7 @@ function caseOf(same: string, all: readonly Alert[], planned: readonly PlannedSe
     since: Math.min(...worst.map(({ since }) => since)),
     subject,
     // Other things that the sentence names, such as a replica, belong to one server.
-    symptom: say(rule, keptBy(rule.measure).length > 0 ? (first.labels.instance ?? subject) : subject, first),
+    symptom: ruleSentence(rule, keptBy(rule.measure).length > 0 ? (first.labels.instance ?? subject) : subject, first),
     value: valueText(first.value, rule.unit),
     limit: valueText(limit, rule.unit),
     step: stepOf(rule, subject, first),
@@ -128,7 +128,7 @@ function stepOf(rule: AlertRule, subject: string, alert: Alert): Step | null {
   if (rule.next === undefined) return null;
   return 'command' in rule.next
     ? commandStep(rule.next.command)
-    : advice(say({ ...rule, says: rule.next.text }, subject, alert));
+    : advice(ruleSentence({ ...rule, says: rule.next.text }, subject, alert));
 }
 
 /** Whether this alert is about what a diagnosis found earlier: the same cause, or why the server doesn't answer. */

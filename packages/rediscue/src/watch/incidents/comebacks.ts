@@ -6,7 +6,7 @@ import { detailsOf } from './details.ts';
 const lookBackMs = hourMs;
 const calmMs = 600_000;
 /** A fault that was over so often within the last hour is not believed to be over at once. */
-const mostEnds = 2;
+const maxEnds = 2;
 
 /** One rule sees many faults: a full disk is no comeback of a crash. */
 export const faultName = ({ cause, finding }: Pick<Description, 'cause' | 'finding'>): string => `${cause} ${finding}`;
@@ -41,7 +41,7 @@ export class Comebacks {
     const fault = `${key} ${faultOf(incident)}`;
     const ends = this.#endsOf(fault, at);
     // The clock may have been set back.
-    if (ends.length >= mostEnds && Math.abs(at - (this.#seenAt.get(key) ?? 0)) < calmMs) {
+    if (ends.length >= maxEnds && Math.abs(at - (this.#seenAt.get(key) ?? 0)) < calmMs) {
       this.#resting.add(key);
       return false;
     }

@@ -5,7 +5,7 @@ import type { Incident } from '../store/tables/incidents.ts';
 import type { Step } from './step.ts';
 
 /** An entry in an incident's history. */
-export type Moment = { at: number; kind: 'symptom' | 'cause' | 'worse' | 'acknowledged'; says: string };
+export type HistoryEntry = { at: number; kind: 'symptom' | 'cause' | 'worse' | 'acknowledged'; says: string };
 
 /** The data of an incident beyond its columns. */
 export interface Details {
@@ -23,7 +23,7 @@ export interface Details {
   /** People know of it: a message went out. */
   isTold: boolean;
   remindedAt: number;
-  history: Moment[];
+  history: HistoryEntry[];
   /** For an outage: the dependents that are blocked. */
   waiting?: readonly string[];
   /** Which client or command is behind it, as a sentence. */

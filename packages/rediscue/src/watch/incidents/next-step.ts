@@ -5,7 +5,7 @@ import { runbookCommand, withoutPassword } from '../../diagnose/report/run-comma
 import { firstFix } from '../../diagnose/report/same-cause.ts';
 import { configuredName } from '../../facts/source-name.ts';
 import type { PlannedServer } from '../agent/plan.ts';
-import { listed } from './say.ts';
+import { listed } from './rule-sentence.ts';
 import { advice, commandStep, runbookStep, type Step } from './step.ts';
 
 type Cause = Pick<RootCause, 'remedies' | 'question'> & Partial<Pick<RootCause, 'target'>>;

@@ -9,7 +9,7 @@ import type { ApplicationState } from '../applications/errors.ts';
 import { connectedTo } from '../clients/connected.ts';
 import { clientName, isUnnamed } from '../clients/group.ts';
 import { storyIn } from '../events/story.ts';
-import { listed } from '../incidents/say.ts';
+import { listed } from '../incidents/rule-sentence.ts';
 import { waitingFor } from '../incidents/waiting.ts';
 import { isAnswering } from '../probes/answering.ts';
 import type { Overview, State } from './contract.ts';

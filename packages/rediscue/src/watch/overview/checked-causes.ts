@@ -6,7 +6,7 @@ import type { FactData } from '../../facts/index.ts';
 import type { LogKind } from '../../facts/log-kinds.ts';
 import type { Member } from '../agent/members.ts';
 import type { Wrong } from '../agent/status.ts';
-import { listed } from '../incidents/say.ts';
+import { listed } from '../incidents/rule-sentence.ts';
 import { isAnswering } from '../probes/answering.ts';
 import { failureText } from '../probes/failure-text.ts';
 import type { Incident } from '../store/tables/incidents.ts';

@@ -5,7 +5,7 @@ import { clean, milliseconds, plural } from '../../common/text/layout.ts';
 import type { Evidence } from '../../diagnose/report/contract.ts';
 import type { FactData, ProbeName } from '../../facts/index.ts';
 import { queueLabel } from '../../facts/queue-names.ts';
-import { listed } from '../incidents/say.ts';
+import { listed } from '../incidents/rule-sentence.ts';
 
 type Sentence<K extends ProbeName> = (data: FactData<K>, server: string) => string | null;
 

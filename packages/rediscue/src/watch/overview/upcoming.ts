@@ -4,7 +4,7 @@ import { upperFirst } from '../../common/text/letter-case.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import { type CauseItem, itemsOf } from '../../diagnose/report/same-cause.ts';
 import type { FactData } from '../../facts/index.ts';
-import { listed } from '../incidents/say.ts';
+import { listed } from '../incidents/rule-sentence.ts';
 import type { Overview } from './contract.ts';
 
 type UpcomingItem = Overview['coming'][number];

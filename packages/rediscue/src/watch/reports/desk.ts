@@ -7,12 +7,12 @@ import type { Incident } from '../store/tables/incidents.ts';
 import { knownOf, recordOf, write } from './document.ts';
 import { tasksOf } from './follow-ups.ts';
 import { type Letter, remove, waitingIn } from './inbox.ts';
-import { isOwn } from './known.ts';
-import { eventsAround } from './past.ts';
+import { isOwn } from './input.ts';
 import { apply, type ReportRecord, storedRecord } from './record.ts';
+import { eventsAround } from './related-events.ts';
 import { reminderOf } from './reminder.ts';
 import { addReported } from './reported.ts';
-import { isBetter, leftAfter, type Watched, witness } from './witness.ts';
+import { isBetter, remainingProblems, type Watched, witness } from './witness.ts';
 
 interface Options {
   /** The agent's folder. */
@@ -31,7 +31,7 @@ interface Options {
 }
 
 /** An incident that is over, and whose report may still get better. */
-interface Ended {
+interface ResolvedIncident {
   incident: Incident;
   /** The input from which the report was last written. */
   seen: string | null;
@@ -46,7 +46,7 @@ const remindEveryMs = 60_000;
 export class ReportDesk {
   readonly #options: Required<Options>;
   readonly #open = new Map<string, { incident: Incident; record: ReportRecord; diagnosis: Watched['diagnosis'] }>();
-  readonly #ended = new Map<string, Ended>();
+  readonly #ended = new Map<string, ResolvedIncident>();
   /** Reports with open tasks. */
   readonly #unfinished = new Map<string, { incident: Incident; record: ReportRecord }>();
   #remindedAt = 0;
@@ -154,7 +154,7 @@ export class ReportDesk {
   }
 
   /** Once it is over, and again when more became known within minutes. */
-  async #write(ended: Ended, now: number): Promise<void> {
+  async #write(ended: ResolvedIncident, now: number): Promise<void> {
     if (ended.seen !== null && Math.abs(now - ended.lookedAt) < lookAgainMs) return;
     const { store, agent, hasChannels, onCall, isFull } = this.#options;
     const [incident] = await store.incidents({ id: ended.incident.id });
@@ -164,7 +164,7 @@ export class ReportDesk {
       return;
     }
     const events = await eventsAround(store, incident, now);
-    const left = leftAfter(incident, agent());
+    const left = remainingProblems(incident, agent());
     const seen = JSON.stringify([events.length, left.map(({ code }) => code)]);
     if (seen !== ended.seen) {
       const record = await recordOf(store, incident.id);

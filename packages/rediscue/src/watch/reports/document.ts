@@ -7,14 +7,14 @@ import type { Incident } from '../store/tables/incidents.ts';
 import type { FollowUp, IncidentReport, Section } from './contract.ts';
 import type { Task } from './follow-ups.ts';
 import type { Letter } from './inbox.ts';
-import type { Known } from './known.ts';
+import type { ReportInput } from './input.ts';
 import { markdownOf, prose } from './markdown.ts';
 import { numbersOf } from './numbers.ts';
-import { eventsAround, incidentsBefore, type Readable } from './past.ts';
-import { apply, type ReportRecord, storedRecord, type Written } from './record.ts';
+import { apply, type ReportRecord, storedRecord, type WrittenReport } from './record.ts';
+import { eventsAround, incidentsBefore, type Readable } from './related-events.ts';
 import { eventOf } from './reported.ts';
 import { isPast } from './times.ts';
-import type { Left } from './witness.ts';
+import type { RemainingProblem } from './witness.ts';
 import { sectionsOf, titleOf } from './write.ts';
 
 interface Request {
@@ -55,19 +55,19 @@ export async function reportDocument({ store, incident, waiting, hasChannels, no
 export const recordOf = async (store: Pick<Readable, 'reports'>, id: string): Promise<ReportRecord> =>
   storedRecord((await store.reports({ id }))[0]?.report);
 
-interface Seen extends Omit<Request, 'waiting'> {
+interface ReportSources extends Omit<Request, 'waiting'> {
   events: readonly TimelineEvent[];
   record: ReportRecord;
-  left: readonly Left[];
+  left: readonly RemainingProblem[];
 }
 
 /** All that a report is written from. */
-export async function knownOf({ store, incident, events, record, now, ...more }: Seen): Promise<Known> {
+export async function knownOf({ store, incident, events, record, now, ...more }: ReportSources): Promise<ReportInput> {
   const [all, numbers] = await Promise.all([incidentsBefore(store, now), numbersOf(store, incident, now)]);
   return { ...more, incident, witnessed: record.witnessed, numbers: numbers, events, all, now };
 }
 
-export function write(known: Known): Omit<Written, 'at'> {
+export function write(known: ReportInput): Omit<WrittenReport, 'at'> {
   const { incident, events, all, hasChannels, now } = known;
   const { timeline } = storyOf({ incident, events, all, hasChannels, now });
   return { title: titleOf(known), sections: sectionsOf(known), timeline };

@@ -2,9 +2,9 @@ import { hourMs } from '../../common/duration.ts';
 import { clean } from '../../common/text/layout.ts';
 import type { TimelineEvent } from '../store/tables/events.ts';
 import { eventWords } from '../timeline/event-words.ts';
-import { earlierAlerts, isRelated, type Known } from './known.ts';
+import { earlierAlerts, isRelated, type ReportInput } from './input.ts';
 import { dayAfter, lasted } from './times.ts';
-import type { Fix, Left } from './witness.ts';
+import type { Fix, RemainingProblem } from './witness.ts';
 import { changesBefore } from './write.ts';
 
 /** A follow-up task, as it is stored. */
@@ -23,12 +23,12 @@ export interface Task {
 type Proposal = Pick<Task, 'key' | 'what' | 'command'> & { days: number; isStrict?: true };
 
 /** Their first fix brings a server back. The others stay useful when it is over. */
-const lastingFixes = /^(?:memory|persistence|replication|latency|host|cluster)\//;
+const preventiveFixes = /^(?:memory|persistence|replication|latency|host|cluster)\//;
 const settingsOfOthers = /^(?:auth|tls|config)\//;
 const stopped = /^(?:network\/nothing-listening|process\/(?:not-running|crashed)|container\/(?:exited|oom-killed))/;
 
 /** Tasks that would prevent a repeat, the most useful first. */
-function proposals(known: Known): Proposal[] {
+function proposals(known: ReportInput): Proposal[] {
   const { incident, witnessed, left, hasChannels, events } = known;
   const cause = witnessed?.cause ?? incident.cause;
   const subject = incident.group ?? incident.subject;
@@ -42,7 +42,7 @@ function proposals(known: Known): Proposal[] {
   );
   const isDone = ({ runbook, commands }: Fix) =>
     (runbook !== null && ran.has(runbook)) || changed.some((name) => commands.join(' ').includes(` ${name} `));
-  const [fix, ...others] = (lastingFixes.test(cause ?? '') ? (witnessed?.fixes ?? []) : [])
+  const [fix, ...others] = (preventiveFixes.test(cause ?? '') ? (witnessed?.fixes ?? []) : [])
     .toSorted((one, other) => Number(one.isConditional) - Number(other.isConditional))
     .flatMap((each, index) =>
       isDone(each)
@@ -120,14 +120,14 @@ function proposals(known: Known): Proposal[] {
 }
 
 /** The settings that people or runbooks changed during the incident. */
-function changedSettings({ incident: { opened }, events }: Known): string[] {
+function changedSettings({ incident: { opened }, events }: ReportInput): string[] {
   return events
     .filter(({ kind, at }) => kind === 'settings-changed' && at > opened)
     .flatMap(({ details }) => (details as { changes?: { name: string }[] } | null)?.changes ?? [])
     .map(({ name }) => name);
 }
 
-function taskFor({ summary, step }: Left): Pick<Proposal, 'what' | 'command'> {
+function taskFor({ summary, step }: RemainingProblem): Pick<Proposal, 'what' | 'command'> {
   const what = clean(summary).replace(/\.$/, '');
   return { what: step?.text ? `${what}. ${clean(step.text)}` : what, command: step?.command ?? null };
 }
@@ -155,9 +155,9 @@ const always: readonly Proposal[] = [
   { key: 'runbooks', what: 'Update the runbooks', command: null, days: 7 },
 ];
 
-const most = 3;
+const maxTasks = 3;
 
-interface Around {
+interface TaskOptions {
   /** The tasks of an earlier version of the report. */
   before: readonly Task[];
   onCall: string | null;
@@ -165,14 +165,14 @@ interface Around {
 }
 
 /** At most three, or all of the full procedure with what is known of the cause. What is done stays. */
-export function tasksOf(known: Known, { before, onCall, isFull }: Around): Task[] {
+export function tasksOf(known: ReportInput, { before, onCall, isFull }: TaskOptions): Task[] {
   const { incident, now } = known;
   const end = incident.resolved ?? now;
   const found = proposals(known);
   const prevention = found.find(({ key }) => key === 'left' || key.startsWith('fix'));
   const wanted = isFull
     ? always.map((each) => (each.key === 'prevention' && prevention ? { ...prevention, key: each.key } : each))
-    : found.slice(0, most);
+    : found.slice(0, maxTasks);
   const kept = before.filter((task) => task.done !== null && !wanted.some(({ key }) => key === task.key));
   let last = Math.max(0, ...before.map(({ number }) => number));
   const tasks = wanted.map(({ days, isStrict = false, ...about }) => {

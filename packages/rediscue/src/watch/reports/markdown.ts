@@ -13,12 +13,12 @@ interface Content {
   timeline: IncidentStory['timeline'];
 }
 
-const mostMoments = 60;
+const maxTimelineEntries = 60;
 
 /** One page, with times in UTC. Nothing in a text of others becomes a link, a mention or a heading. */
 export function markdownOf({ title, about, opened, sections, followUps, timeline }: Content): string {
   const say = (text: string) => prose(text, opened);
-  const left = timeline.length - mostMoments;
+  const left = timeline.length - maxTimelineEntries;
   const blocks = [
     `# ${say(title)}`,
     `${say(about)}, ${opened.slice(0, 10)}. All times are UTC.`,
@@ -28,7 +28,7 @@ export function markdownOf({ title, about, opened, sections, followUps, timeline
       : ['## Follow-up', list(...followUps.map((each) => `${tick(each)} ${task(each, say)}`))]),
     '## Timeline',
     list(
-      ...timeline.slice(0, mostMoments).map(({ at, says, more }) => {
+      ...timeline.slice(0, maxTimelineEntries).map(({ at, says, more }) => {
         const [when, what, detail] = [clock(at, opened), say(says), more === null ? '' : ` (${say(aside(more))})`];
         return `${when} ${what}${detail}`;
       }),

@@ -8,7 +8,7 @@ import type { Witnessed } from './witness.ts';
 export interface ReportRecord {
   witnessed: Witnessed | null;
   /** Null: it isn't over, or was not written yet. */
-  written: Written | null;
+  written: WrittenReport | null;
   tasks: Task[];
   /** Issues on code hosts. */
   exported: Exported[];
@@ -18,7 +18,7 @@ export interface ReportRecord {
   heard: string[];
 }
 
-export interface Written {
+export interface WrittenReport {
   at: number;
   title: string;
   sections: Section[];
@@ -52,12 +52,12 @@ export type Entry =
   | { type: 'done'; incident: string; number: number; isDone: boolean; by: string; at: number }
   | { type: 'exported'; incident: string; exported: Exported };
 
-const mostHeard = 100;
+const maxEntryIds = 100;
 
 /** The same record, if it has the entry. */
 export function apply(record: ReportRecord, entry: Entry & { id: string }): ReportRecord {
   if (record.heard.includes(entry.id)) return record;
-  return { ...changed(record, entry), heard: [...record.heard, entry.id].slice(-mostHeard) };
+  return { ...changed(record, entry), heard: [...record.heard, entry.id].slice(-maxEntryIds) };
 }
 
 function changed(record: ReportRecord, entry: Entry): ReportRecord {

@@ -26,10 +26,10 @@ export interface Reported {
   incident: string | null;
 }
 
-const longest = 2_000;
+const maxLength = 2_000;
 
 /** Text from others may hold a password. */
-export const fit = (text: string): string => hideSecrets(maskSecrets(hidePasswords(clean(text)))).slice(0, longest);
+export const fit = (text: string): string => hideSecrets(maskSecrets(hidePasswords(clean(text)))).slice(0, maxLength);
 
 /** A line of the timeline. */
 export function eventOf({ kind, at, group, incident, seconds, result, ...about }: Reported): TimelineEvent {

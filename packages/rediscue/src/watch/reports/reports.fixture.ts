@@ -1,6 +1,6 @@
 import type { TimelineEvent } from '../store/tables/events.ts';
 import type { Incident } from '../store/tables/incidents.ts';
-import type { Known } from './known.ts';
+import type { ReportInput } from './input.ts';
 import type { Numbers } from './numbers.ts';
 import type { Witnessed } from './witness.ts';
 
@@ -57,7 +57,7 @@ const numbers: Numbers = {
   ],
 };
 
-export const known = (more: Partial<Known> = {}): Known => ({
+export const known = (more: Partial<ReportInput> = {}): ReportInput => ({
   ...{ incident: incident(), witnessed, numbers, events: [], all: [], left: [], hasChannels: true },
   ...{ now: opened + 5 * minute, ...more },
 });

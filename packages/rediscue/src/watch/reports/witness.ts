@@ -83,14 +83,14 @@ export const isBetter = (now: Witnessed, before: Witnessed | null, { cause }: In
   (before.cause === now.cause && before.affected.length === 0 && now.affected.length > 0);
 
 /** A problem that the same servers still have after the incident, so that it may recur. */
-export interface Left {
+export interface RemainingProblem {
   code: string;
   summary: string;
   step: Step | null;
 }
 
 /** Warnings that no incident needs: of the backups at any time, of the rest since it is over. */
-export function leftAfter(incident: Incident, { diagnosis, members }: Watched): Left[] {
+export function remainingProblems(incident: Incident, { diagnosis, members }: Watched): RemainingProblem[] {
   if (diagnosis === null) return [];
   const isAfter = incident.resolved !== null && diagnosis.at >= incident.resolved - graceMs;
   const targets = new Set(hitBy(alone(incident), [...members]).flatMap(({ planned }) => planned.targets));

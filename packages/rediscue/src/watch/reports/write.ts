@@ -6,20 +6,20 @@ import { upperFirst } from '../../common/text/letter-case.ts';
 import { alertRules } from '../../diagnose/causes/alerts/index.ts';
 import { isUnnamed } from '../clients/group.ts';
 import { outageMsOf, storyIn } from '../events/story.ts';
-import type { Moment } from '../incidents/details.ts';
-import { listed } from '../incidents/say.ts';
+import type { HistoryEntry } from '../incidents/details.ts';
+import { listed } from '../incidents/rule-sentence.ts';
 import { isoTime } from '../notices/words.ts';
 import { effectTexts } from '../overview/effects.ts';
 import type { TimelineEvent } from '../store/tables/events.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import { eventWords } from '../timeline/event-words.ts';
 import type { Section } from './contract.ts';
-import { earlierAlerts, endOf, isOwn, type Known } from './known.ts';
+import { earlierAlerts, endOf, isOwn, type ReportInput } from './input.ts';
 import { aside } from './markdown.ts';
 import { lasted } from './times.ts';
 
 /** The sections of the report, from the recorded data. Unknown things are left out, or called unknown. */
-export function sectionsOf(known: Known): Section[] {
+export function sectionsOf(known: ReportInput): Section[] {
   return [
     { title: 'What happened', lines: happened(known) },
     { title: 'Why', lines: isOwn(known.incident) ? [] : why(known) },
@@ -29,17 +29,17 @@ export function sectionsOf(known: Known): Section[] {
 }
 
 /** `web couldn't reach Redis for 3 min 43 s` */
-export function titleOf(known: Known): string {
+export function titleOf(known: ReportInput): string {
   const { incident } = known;
   const who = whoOf(known);
-  const headline = sentence(toldOf(incident).happened ?? incident.headline).replace(/\.$/, '');
+  const headline = sentence(storyTextsOf(incident).happened ?? incident.headline).replace(/\.$/, '');
   if (who === null) return headline;
   const { opened, resolved } = incident;
   return resolved === null ? who : `${who} for ${lasted(outageMsOf(incident) ?? resolved - opened)}`;
 }
 
 /** `web (12 connections) and checkout couldn't write to Redis` */
-function whoOf({ incident, witnessed }: Known, hasNumbers = false): string | null {
+function whoOf({ incident, witnessed }: ReportInput, hasNumbers = false): string | null {
   // A ticket is about a risk, and a story says itself who waited.
   if (incident.wake !== 'page' || (storyIn(incident)?.kind ?? 'blackout') !== 'blackout') return null;
   const hit = (witnessed?.affected ?? []).flatMap(({ name, effect, connections }) => {
@@ -62,23 +62,23 @@ function whoOf({ incident, witnessed }: Known, hasNumbers = false): string | nul
 
 const nameOf = (name: string): string => (isUnnamed(name) ? 'a client without a name' : clean(name));
 
-function happened(known: Known): string[] {
+function happened(known: ReportInput): string[] {
   const { incident, numbers } = known;
   const { opened, resolved, headline, details } = incident;
-  const { symptom = null, history = [] } = (details ?? {}) as { symptom?: string | null; history?: Moment[] };
+  const { symptom = null, history = [] } = (details ?? {}) as { symptom?: string | null; history?: HistoryEntry[] };
   const span =
     resolved === null
       ? `since ${isoTime(opened)}`
       : `from ${isoTime(opened)} to ${isoTime(resolved)} (${lasted(resolved - opened)})`;
   const who = whoOf(known, true);
   // Use the first wording, because later ones may have other numbers.
-  const noticed = sentence(toldOf(incident).happened ?? history[0]?.says ?? symptom ?? headline);
+  const noticed = sentence(storyTextsOf(incident).happened ?? history[0]?.says ?? symptom ?? headline);
   const lines = [...firstLines(who, span, noticed, outageMsOf(incident)), ...storyLines(incident)];
   if (numbers === null) return lines;
   const { probes, failedProbes, refused, rejectedConnections } = numbers;
   // Each diagnosis asks once without a password.
   const isAboutLogins = /^(?:auth|security)\//.test(incident.cause ?? '');
-  const often = refused.filter(({ error, count }) => count >= fewest && (isAboutLogins || error !== 'NOAUTH'));
+  const often = refused.filter(({ error, count }) => count >= minRefusals && (isAboutLogins || error !== 'NOAUTH'));
   const counts = [
     ...(failedProbes > 0 ? [`${numberText(failedProbes)} of ${plural(probes, 'probe')} failed`] : []),
     ...(often.length > 0
@@ -99,7 +99,7 @@ function firstLines(who: string | null, span: string, noticed: string, outageMs:
 }
 
 /** The texts of an incident that is made of events. */
-const toldOf = ({ details }: Incident) =>
+const storyTextsOf = ({ details }: Incident) =>
   (details ?? {}) as { happened?: string; why?: string | null; ended?: string | null };
 
 function storyLines(incident: Incident): string[] {
@@ -114,9 +114,9 @@ function storyLines(incident: Incident): string[] {
 }
 
 /** Diagnoses get a few refusals themselves. */
-const fewest = 5;
+const minRefusals = 5;
 
-function why(known: Known): string[] {
+function why(known: ReportInput): string[] {
   const { incident, witnessed } = known;
   if (storyIn(incident) !== null) return [...whyOfStory(incident), ...beforeIt(known)];
   const places = (witnessed?.where ?? [])
@@ -138,7 +138,7 @@ function why(known: Known): string[] {
 
 function whyOfStory(incident: Incident): string[] {
   const story = storyIn(incident);
-  const found = toldOf(incident).why ?? (story?.kind === 'failover' ? story.finding?.summary : undefined);
+  const found = storyTextsOf(incident).why ?? (story?.kind === 'failover' ? story.finding?.summary : undefined);
   if (found) return [sentence(found)];
   const command = story?.kind === 'data-loss' && story.losses.find(({ by }) => by.startsWith('FLUSH'))?.by;
   return [command ? `A client sent ${command}.` : 'Why it happened is not known: no diagnosis found a cause for it.'];
@@ -175,27 +175,27 @@ const noticedLate: ReadonlySet<TimelineEvent['kind']> = new Set([
   ...(['settings-changed', 'users-changed', 'application-changed'] as const),
 ]);
 const noticedMs = 90_000;
-const mostChanges = 5;
+const maxChanges = 5;
 
 /** Whether it may have led to the incident, and was not done about it. */
 function isBefore({ kind, at }: TimelineEvent, { opened, details }: Incident): boolean {
   if (at <= opened || !noticedLate.has(kind) || at > opened + noticedMs) return at <= opened;
   // The diagnosis that found the cause saw the old value: it was changed afterwards.
-  const { history = [] } = (details ?? {}) as { history?: Moment[] };
+  const { history = [] } = (details ?? {}) as { history?: HistoryEntry[] };
   return !history.some((moment) => moment.kind === 'cause' && moment.at < at);
 }
 
 /** The changes that may have led to it, the oldest first. */
-export const changesBefore = ({ incident, events }: Pick<Known, 'incident' | 'events'>): TimelineEvent[] =>
+export const changesBefore = ({ incident, events }: Pick<ReportInput, 'incident' | 'events'>): TimelineEvent[] =>
   events
     .filter(({ at, kind }) => at > incident.opened - hourMs && changes.has(kind))
     .filter((event) => isBefore(event, incident))
     .toSorted((one, other) => one.at - other.at);
 
-function beforeIt(known: Known): string[] {
+function beforeIt(known: ReportInput): string[] {
   const { opened } = known.incident;
   const lines = changesBefore(known)
-    .slice(-mostChanges)
+    .slice(-maxChanges)
     .map((event) => {
       const when =
         event.at > opened ? `Noticed ${lasted(event.at - opened)} after` : `${lasted(opened - event.at)} before`;
@@ -213,7 +213,7 @@ function words(event: TimelineEvent): string {
 }
 
 /** Events during the incident that may have helped. */
-function helped(known: Known): string[] {
+function helped(known: ReportInput): string[] {
   const { incident, events } = known;
   const end = endOf(known);
   const done = events
@@ -224,8 +224,8 @@ function helped(known: Known): string[] {
     // A change that was seen after the end was made before it, unless people report it.
     .filter(({ kind, at }) => at <= end || noticedLate.has(kind) || kind === 'run')
     .toSorted((one, other) => one.at - other.at);
-  const { ended } = toldOf(incident);
-  const lines = done.slice(0, 2 * mostChanges).map((event) => `${isoTime(event.at)}: ${words(event)}`);
+  const { ended } = storyTextsOf(incident);
+  const lines = done.slice(0, 2 * maxChanges).map((event) => `${isoTime(event.at)}: ${words(event)}`);
   if (ended) lines.push(`${isoTime(end)}: ${ended}`);
   if (lines.length > 0) return lines;
   return incident.resolved === null ? [] : ['Nothing that was recorded: it ended without a fix, restart or change.'];
@@ -234,7 +234,7 @@ function helped(known: Known): string[] {
 /** How soon an outage should be acknowledged. */
 const answerMs = 5 * minuteMs;
 
-function wentBadly(known: Known): string[] {
+function wentBadly(known: ReportInput): string[] {
   const { incident, events, all, left, hasChannels } = known;
   const { id, opened, acknowledged, wake } = incident;
   const end = endOf(known);

@@ -4,7 +4,7 @@ import { clean, wrap } from '../../../common/text/layout.ts';
 import type { Unclear } from '../../../watch/agent/now.ts';
 import type { Wrong } from '../../../watch/agent/status.ts';
 import { unwatchedSentence } from '../../../watch/agent/unwatched.ts';
-import { listed } from '../../../watch/incidents/say.ts';
+import { listed } from '../../../watch/incidents/rule-sentence.ts';
 import { type Step, stepText } from '../../../watch/incidents/step.ts';
 import { waitingFor } from '../../../watch/incidents/waiting.ts';
 import { acknowledgerOf } from '../../../watch/on-call/acknowledged.ts';

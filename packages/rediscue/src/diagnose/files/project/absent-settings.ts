@@ -2,8 +2,8 @@ import { basename } from 'node:path/posix';
 import { isElsewhere } from '../compose/paths.ts';
 import { isTemplateName } from '../path-kinds.ts';
 import type { Files, Mount, Program } from '../reading.ts';
+import { searchedOnce } from './cached-search.ts';
 import { source } from './optional-variable.ts';
-import { searchedOnce } from './searched-once.ts';
 
 /** Programs with a mounted folder of env files that aren't committed: they may set any variable. */
 export const withAbsentSettings = (programs: readonly Program[], files: Files): Program[] =>

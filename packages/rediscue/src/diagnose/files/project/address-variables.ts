@@ -1,8 +1,8 @@
 import type { DeclaredObject, FilePlace, ObjectOf } from '../../../facts/index.ts';
 import type { Files } from '../reading.ts';
+import { searchedOnce } from './cached-search.ts';
 import { clientsOf, tools } from './clients-of-code.ts';
 import type { Consumer } from './consumers.ts';
-import { searchedOnce } from './searched-once.ts';
 
 const code = /\.(?:[cm]?[jt]sx?|py|rb|go|java|kt|php|rs|cs|exs?|scala|md)$/;
 

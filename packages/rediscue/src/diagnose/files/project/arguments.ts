@@ -3,7 +3,7 @@ import { groupsOf, switchValue } from '../environment/names.ts';
 import type { PlacedValue } from '../reading.ts';
 import { partsOfName } from '../settings/name-parts.ts';
 import { meaningOf, parseShell } from '../shell/index.ts';
-import type { RawLayer } from './effective.ts';
+import type { RawLayer } from './effective-layers.ts';
 
 type RawVariable = RawLayer['variables'][number];
 

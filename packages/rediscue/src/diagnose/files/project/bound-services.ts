@@ -1,9 +1,9 @@
 import { isOwnMachine } from '../../../common/own-machine.ts';
 import type { FilePlace, ObjectOf } from '../../../facts/index.ts';
 import type { Files, Use } from '../reading.ts';
+import { searchedOnce } from './cached-search.ts';
 import { clientsOf, tools } from './clients-of-code.ts';
 import { hostIn } from './given-servers.ts';
-import { searchedOnce } from './searched-once.ts';
 import { isOptional } from './without-addon.ts';
 
 /** Files that bind a Redis to an application on Cloud Foundry. The address is then in only one variable. */

@@ -5,9 +5,9 @@ import type { Target } from '../../../redis/target/index.ts';
 import type { Files, Use } from '../reading.ts';
 import { isWithin } from './app-root.ts';
 import { aboutOf } from './beside-variables.ts';
+import { searchedOnce } from './cached-search.ts';
 import { type Client, clientsOf, platformsIn, tools } from './clients-of-code.ts';
 import { type Consumer, lacksEnvFile } from './consumers.ts';
-import { searchedOnce } from './searched-once.ts';
 
 /** A target from the files, with its declared server and its consumers. */
 interface DeclaredConnection {

@@ -6,10 +6,10 @@ import { sourceFileOf } from '../images/index.ts';
 import type { Files, FolderVariables, Mount, Program, Use } from '../reading.ts';
 import { isWithin } from './app-root.ts';
 import { mayContain } from './code-in-image.ts';
-import type { RawLayer } from './effective.ts';
+import type { RawLayer } from './effective-layers.ts';
 import { envFiles } from './env-files.ts';
 import { isIgnoredBy } from './ignore-file.ts';
-import { folderOfImage } from './made-from-folder.ts';
+import { folderOfImage } from './image-folders.ts';
 
 /** The code that a program runs. */
 export interface Code {

@@ -1,9 +1,9 @@
 import type { FilePlace } from '../../../facts/index.ts';
 import type { Use } from '../reading.ts';
-import { isSet } from './asked-first.ts';
 import { aboutOf } from './beside-variables.ts';
 import { tools } from './clients-of-code.ts';
-import type { RawLayer } from './effective.ts';
+import type { RawLayer } from './effective-layers.ts';
+import { isSet } from './fallback-variables.ts';
 
 /** Clients that share an address. */
 interface Connection {

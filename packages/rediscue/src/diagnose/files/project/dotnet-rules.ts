@@ -3,7 +3,7 @@ import { keyOfVariable } from '../dotnet/keys.ts';
 import { isSettingsFile } from '../dotnet/settings-file.ts';
 import type { Files, Program, Use } from '../reading.ts';
 import { isWithin } from './app-root.ts';
-import type { RawLayer } from './effective.ts';
+import type { RawLayer } from './effective-layers.ts';
 
 const launchSettings = /(?:^|\/)launchSettings\.json$/i;
 const isOfDotnet = ({ place }: Use): boolean => place.file.endsWith('.cs') || isSettingsFile(place.file);

@@ -2,7 +2,7 @@ import { basename, join } from 'node:path/posix';
 import { isOwnMachine } from '../../../common/own-machine.ts';
 import type { EnvFileKind, EnvProgram, Files, FolderVariables, Variable } from '../reading.ts';
 import { partsOfName } from '../settings/name-parts.ts';
-import type { RawLayer } from './effective.ts';
+import type { RawLayer } from './effective-layers.ts';
 import { isEnvironment, modeOf } from './environments.ts';
 import { hostIn } from './given-servers.ts';
 

@@ -2,7 +2,7 @@ import { dirname } from 'node:path/posix';
 import { isSettingsFile } from '../dotnet/settings-file.ts';
 import { groupsOf } from '../environment/names.ts';
 import type { Files, FolderVariables, Use } from '../reading.ts';
-import type { RawLayer } from './effective.ts';
+import type { RawLayer } from './effective-layers.ts';
 import { settingsModule } from './settings-module.ts';
 
 /** Variables by which an environment says which variant it is. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { filesOf } from '../files.fixture.ts';
 import type { Use } from '../reading.ts';
-import type { RawLayer } from './effective.ts';
+import type { RawLayer } from './effective-layers.ts';
 import { asFrameworkReads } from './framework-rules.ts';
 
 const layer = (variables: Record<string, string>): RawLayer => ({

@@ -1,7 +1,7 @@
 import { join } from 'node:path/posix';
 import type { Files, Use } from '../reading.ts';
 import { withDotnetNames } from './dotnet-rules.ts';
-import type { RawLayer } from './effective.ts';
+import type { RawLayer } from './effective-layers.ts';
 
 /** Applies a framework's own rules for variables, which its files don't show. */
 export function asFrameworkReads(

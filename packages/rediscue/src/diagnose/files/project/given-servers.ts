@@ -1,6 +1,6 @@
 import type { ConsumerFact } from '../../../facts/index.ts';
 import type { Program } from '../reading.ts';
-import { matters } from './effective.ts';
+import { matters } from './effective-layers.ts';
 import { subjectOf } from './program-fact.ts';
 
 /** The host of an address, or of a host alone. */

@@ -1,6 +1,6 @@
 import { imageName } from '../../../common/image-name.ts';
 import type { PlacedValue } from '../reading.ts';
-import type { RawLayer } from './effective.ts';
+import type { RawLayer } from './effective-layers.ts';
 
 type RawVariable = RawLayer['variables'][number];
 

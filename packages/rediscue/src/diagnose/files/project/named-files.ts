@@ -1,6 +1,6 @@
 import { isAbsolute, join } from 'node:path/posix';
 import type { Files, Program } from '../reading.ts';
-import type { RawLayer } from './effective.ts';
+import type { RawLayer } from './effective-layers.ts';
 
 /**
  * `REDIS_PASSWORD_FILE` and its like name a file: in a container the one that is mounted there, elsewhere one beside

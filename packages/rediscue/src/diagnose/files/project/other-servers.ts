@@ -1,5 +1,5 @@
 import type { Use } from '../reading.ts';
-import type { RawLayer } from './effective.ts';
+import type { RawLayer } from './effective-layers.ts';
 
 /** An address of a Redis, or what people write for one: Celery takes `redis` for a Redis on this machine. */
 const leadsToRedis =

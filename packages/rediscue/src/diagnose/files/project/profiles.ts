@@ -1,5 +1,5 @@
 import type { Profile, Use } from '../reading.ts';
-import type { RawLayer } from './effective.ts';
+import type { RawLayer } from './effective-layers.ts';
 
 /** Variables that switch profiles on. */
 const variables = ['SPRING_PROFILES_ACTIVE', 'QUARKUS_PROFILE', 'MICRONAUT_ENVIRONMENTS'];

@@ -1,6 +1,6 @@
 import { dirname } from 'node:path/posix';
 import type { Files, Use } from '../reading.ts';
-import type { RawLayer } from './effective.ts';
+import type { RawLayer } from './effective-layers.ts';
 
 /** The module of Django's settings, by its variable, or else by the entry point. */
 export function settingsModule(layers: readonly RawLayer[], folder: string | null, files: Files): string | null {

@@ -3,9 +3,9 @@ import { isOwnMachine } from '../../../common/own-machine.ts';
 import type { DeclaredObject } from '../../../facts/index.ts';
 import type { Files, Use } from '../reading.ts';
 import { isWithin } from './app-root.ts';
+import { searchedOnce } from './cached-search.ts';
 import { clientsOf, tools } from './clients-of-code.ts';
 import { hostIn } from './given-servers.ts';
-import { searchedOnce } from './searched-once.ts';
 
 type PlatformWithoutRedis = Extract<DeclaredObject, { kind: 'platform-without-redis' }>;
 

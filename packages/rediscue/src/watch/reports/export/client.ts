@@ -6,7 +6,7 @@ import { plain, time } from '../../notices/words.ts';
 import { codeHosts, type Project } from './code-host.ts';
 import { exportErrors } from './errors.ts';
 
-export interface Around {
+export interface ClientOptions {
   token: string;
   signal: AbortSignal;
   now: () => number;
@@ -28,16 +28,16 @@ interface Answer {
 
 const limitMs = 20_000;
 /** Nobody waits longer in a terminal. */
-const longestWaitMs = 60_000;
-const mostTries = 4;
+const maxWaitMs = 60_000;
+const maxTries = 4;
 const maxBytes = 32 * 1024 * 1024;
 
 /** Asks the API of a code host. Throws errors that say what to do. */
 export class ApiClient {
   readonly #project: Project;
-  readonly #around: Around;
+  readonly #around: ClientOptions;
 
-  constructor(project: Project, around: Around) {
+  constructor(project: Project, around: ClientOptions) {
     this.#project = project;
     this.#around = around;
   }
@@ -48,7 +48,7 @@ export class ApiClient {
       if (response.ok) return { content: parseJson(response.body.toString()), next: nextIn(response.headers) };
       const waitMs = waitOf(response, this.#around.now());
       if (waitMs === null) throw this.#refusal(response);
-      if (waitMs > longestWaitMs || tries === mostTries)
+      if (waitMs > maxWaitMs || tries === maxTries)
         throw exportErrors.tooMany({ host: this.#title, until: time(this.#around.now() + waitMs) });
       await this.#around.pause(waitMs);
     }
@@ -89,7 +89,7 @@ export class ApiClient {
     if (status === 401) return exportErrors.badToken({ host, tokenName });
     if (status === 403) return exportErrors.notAllowed({ host, project: name, tokenName });
     if (status === 404 || status === 410) return exportErrors.noProject({ host, project: name, tokenName });
-    return exportErrors.refused({ host, status, why: saidIn(body.toString()) });
+    return exportErrors.refused({ host, status, why: errorMessageIn(body.toString()) });
   }
 }
 
@@ -107,11 +107,11 @@ function waitOf({ status, headers }: HttpResponse, now: number): number | null {
   if (!isLimited) return null;
   if (!Number.isNaN(after)) return after * 1_000;
   const reset = Number(headers.get('x-ratelimit-reset') ?? headers.get('ratelimit-reset') ?? Number.NaN);
-  return Number.isNaN(reset) ? longestWaitMs : Math.max(1_000, reset * 1_000 - now);
+  return Number.isNaN(reset) ? maxWaitMs : Math.max(1_000, reset * 1_000 - now);
 }
 
 /** `{ "message": "Validation Failed" }`; GitLab may have an object there. */
-function saidIn(answer: string): string {
+function errorMessageIn(answer: string): string {
   try {
     const { message, error } = JSON.parse(answer) as { message?: unknown; error?: unknown };
     const said = message ?? error;

@@ -1,13 +1,13 @@
 import type { IncidentReport } from '../contract.ts';
 import type { Exported } from '../record.ts';
-import { ApiClient, type Around } from './client.ts';
+import { ApiClient, type ClientOptions } from './client.ts';
 import { codeHosts, type Issue, type Project } from './code-host.ts';
 import { exportErrors } from './errors.ts';
 import { isAbout, issueText } from './issue-text.ts';
 
 export { codeHosts, isTokenFor, type Project, projectIn, serverOf } from './code-host.ts';
 
-interface Request extends Around {
+interface Request extends ClientOptions {
   project: Project;
   report: IncidentReport;
   /** The issue of an earlier export. */
@@ -23,9 +23,9 @@ export interface Result extends Exported {
 }
 
 const label = 'rediscue';
-const longestTitle = 250;
+const maxTitleLength = 250;
 /** 2,000 issues of incidents. */
-const mostPages = 20;
+const maxPages = 20;
 
 /** Creates an issue from a report, or updates the one that was created before, here or on another machine. */
 export async function exportReport({ project, report, before, hide, ...around }: Request): Promise<Result> {
@@ -56,7 +56,7 @@ export async function exportReport({ project, report, before, hide, ...around }:
   };
   const search = async (): Promise<Issue | null> => {
     let query: Record<string, string> | null = host.listed(label);
-    for (let page = 0; query !== null && page < mostPages; page += 1) {
+    for (let page = 0; query !== null && page < maxPages; page += 1) {
       const { content, next } = await client.call(issues, { query });
       const found = (Array.isArray(content) ? content : [])
         .map(readOne)
@@ -74,7 +74,7 @@ export async function exportReport({ project, report, before, hide, ...around }:
     return { to: project.name, number: issue.number, url: issue.url, isNew: false, isUnlabelled: false };
   }
   const labels = [label, 'incident', report.severity];
-  const content = host.create({ title: hidden.title.slice(0, longestTitle), body: issueText(hidden), labels });
+  const content = host.create({ title: hidden.title.slice(0, maxTitleLength), body: issueText(hidden), labels });
   const answer = (await client.call(issues, { method: 'POST', content })).content;
   const made = readOne(answer);
   if (made === null) throw exportErrors.refused({ host: host.title, status: 200, why: 'no issue was created' });

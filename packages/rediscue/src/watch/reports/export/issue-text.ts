@@ -4,7 +4,7 @@ import type { IncidentReport } from '../contract.ts';
 const beginOf = (incident: string): string => `<!-- rediscue-incident ${incident} -->`;
 const end = '<!-- Each export replaces the text above, up to the first line like this. Write below it. -->';
 /** GitHub takes 65,536 characters. Others need some room, too. */
-const longest = 50_000;
+const maxLength = 50_000;
 
 /** Whether it is the issue of this incident. */
 export const isAbout = (incident: string, body: string): boolean => body.includes(beginOf(incident));
@@ -30,8 +30,8 @@ function ordered(report: string, plan: string): string {
 }
 
 function shortened(text: string): string {
-  if (text.length <= longest) return text;
-  return `${text.slice(0, text.lastIndexOf('\n', longest))}\n- The rest is left out, as it is too long for an issue.`;
+  if (text.length <= maxLength) return text;
+  return `${text.slice(0, text.lastIndexOf('\n', maxLength))}\n- The rest is left out, as it is too long for an issue.`;
 }
 
 /** Boxes that people ticked in the issue stay ticked. */

@@ -1,7 +1,7 @@
 import { dayMs } from '../../../common/duration.ts';
 import type { IncidentStory } from '../../history/contract.ts';
 import { storyOf } from '../../history/story.ts';
-import { eventsAround } from '../../reports/past.ts';
+import { eventsAround } from '../../reports/related-events.ts';
 import type { Incident } from '../../store/tables/incidents.ts';
 import { problems } from '../problems.ts';
 import type { Watching } from './watching.ts';

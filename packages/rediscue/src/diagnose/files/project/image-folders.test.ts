@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { filesOf } from '../files.fixture.ts';
 import { makeProgram } from '../program.ts';
-import { folderOfImage } from './made-from-folder.ts';
+import { folderOfImage } from './image-folders.ts';
 
 const folderOf = (image: string, folders: string[], project = 'repo') =>
   folderOfImage(

@@ -11,7 +11,11 @@ export function valueText(value: number, unit: Unit): string | null {
 }
 
 /** The rule's sentence about one subject, or about several at once. */
-export function say({ says, unit }: AlertRule, subject: string, { value, labels }: Pick<Alert, 'value' | 'labels'>) {
+export function ruleSentence(
+  { says, unit }: AlertRule,
+  subject: string,
+  { value, labels }: Pick<Alert, 'value' | 'labels'>,
+) {
   const parts: Readonly<Record<string, string>> = { ...labels, subject, value: valueText(value, unit) ?? '' };
   return says.replace(/\{(\w+)\}/g, (_, name: string) => parts[name] ?? '');
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { filesOf } from '../files.fixture.ts';
-import { madeFrom } from './made-from.ts';
+import { madeFrom } from './template-files.ts';
 
 const asked = (name: string, texts: Record<string, string>) =>
   madeFrom({ kind: 'env-file', name, by: 'api', place: { file: 'compose.yaml' } }, filesOf(texts));

@@ -3,9 +3,9 @@ import type { Layer } from '../environment/layers.ts';
 import { groupsOf, type Setting } from '../environment/names.ts';
 import type { Use, Variable } from '../reading.ts';
 import { meaningOf } from '../settings/meaning.ts';
-import { askedFor, type FallbackRule, isSet, nextIn } from './asked-first.ts';
 import { besideVariables } from './beside-variables.ts';
 import { type ExpectedVariable, expectedVariable } from './expected-variable.ts';
+import { askedFor, type FallbackRule, isSet, nextIn } from './fallback-variables.ts';
 
 /** One place that gives an application variables, the raw form of a `Layer`. */
 export interface RawLayer {

@@ -2,10 +2,10 @@ import { dayMs } from '../../common/duration.ts';
 import type { TimelineEvent } from '../store/tables/events.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import type { Numbers } from './numbers.ts';
-import type { Left, Witnessed } from './witness.ts';
+import type { RemainingProblem, Witnessed } from './witness.ts';
 
 /** All that a report is written from. */
-export interface Known {
+export interface ReportInput {
   incident: Incident;
   witnessed: Witnessed | null;
   numbers: Numbers | null;
@@ -13,7 +13,7 @@ export interface Known {
   events: readonly TimelineEvent[];
   /** Others of the last 90 days. */
   all: readonly Incident[];
-  left: readonly Left[];
+  left: readonly RemainingProblem[];
   hasChannels: boolean;
   now: number;
 }
@@ -22,7 +22,7 @@ export interface Known {
 export const isOwn = ({ group, host, rule, cause }: Incident): boolean =>
   group === null && host === null && rule === null && cause === null;
 
-export const endOf = ({ incident, now }: Pick<Known, 'incident' | 'now'>): number => incident.resolved ?? now;
+export const endOf = ({ incident, now }: Pick<ReportInput, 'incident' | 'now'>): number => incident.resolved ?? now;
 
 /** Warnings that let such a fault happen, by the family of its cause. */
 const related: Readonly<Record<string, RegExp>> = {
@@ -43,7 +43,11 @@ export const isRelated = (code: string | null, cause: string | null): boolean =>
   code !== null && (related[cause?.split('/')[0] ?? '']?.test(code) ?? false);
 
 /** Alerts about the same servers that came before, the newest first: they may have announced it. */
-export function earlierAlerts({ incident, witnessed, all }: Pick<Known, 'incident' | 'witnessed' | 'all'>): Incident[] {
+export function earlierAlerts({
+  incident,
+  witnessed,
+  all,
+}: Pick<ReportInput, 'incident' | 'witnessed' | 'all'>): Incident[] {
   return all
     .filter(
       (other) =>

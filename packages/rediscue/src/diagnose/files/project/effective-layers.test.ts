@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { targetsFromLayers } from '../environment/index.ts';
 import type { Use } from '../reading.ts';
-import { effectiveLayers, type RawLayer } from './effective.ts';
+import { effectiveLayers, type RawLayer } from './effective-layers.ts';
 
 const place = (file: string, line = 1) => ({ file, line });
 const layer = (file: string, values: Record<string, string | null>): RawLayer => ({
