@@ -22,7 +22,7 @@ export function App() {
   useEffect(() => showInTab(state, sentence), [state, sentence]);
   const first = useRef(path.value);
   useEffect(() => {
-    // The link that led here has gone with its page: a screen reader goes on with this one.
+    // The link that led here is gone with its page, so move a screen reader's focus to the new page.
     if (path.value !== first.current && document.activeElement === document.body) content.current?.focus();
     first.current = '';
   }, [path.value]);

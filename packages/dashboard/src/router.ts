@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import { isDemo } from './live/source.ts';
 
-/** The address of the page that is shown. The demo is one file, and has it behind a `#`. */
+/** The address of the page that is shown. The demo is one file, and has it after a `#`. */
 export const here = (): URL => new URL(isDemo ? location.hash.slice(1) : location.href, 'http://demo');
 
 /** The path of the current URL. */

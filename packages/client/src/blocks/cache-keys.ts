@@ -145,7 +145,7 @@ function entryFrom(stored: unknown): Entry | null {
     const [freshUntil, tags] = JSON.parse(head) as [number, Entry['tags']];
     return { freshUntil, tags, text };
   } catch {
-    // There is none, or another program has stored something else.
+    // The key is missing, or another program has stored something else.
     return null;
   }
 }

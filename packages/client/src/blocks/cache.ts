@@ -19,7 +19,7 @@ export interface CacheOptions {
   memoryTtl?: Duration;
   /** Default: 16 MiB. */
   memoryBytes?: number;
-  /** After this time, a stale value is served while the loader goes on. Default: 500 ms. */
+  /** After this time, a stale value is served while the loader continues. Default: 500 ms. */
   softTimeout?: Duration;
   /** After this time, the loader is given up. Default: 10 seconds. */
   hardTimeout?: Duration;

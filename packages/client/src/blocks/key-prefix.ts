@@ -26,7 +26,7 @@ export class KeyPrefix {
     this.missing = this.text === '' || addsPrefix(client as WithPrefix) ? '' : this.text;
   }
 
-  /** Sends a command whose keys have what was missing. */
+  /** Sends a command whose keys already have the missing prefix. */
   send(words: Words): Promise<unknown> {
     const adapter = adapterOf(this.#client);
     const { options } = this.#client as WithPrefix;

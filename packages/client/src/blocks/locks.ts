@@ -16,7 +16,7 @@ export interface LockOptions {
   withoutRedis?: 'fail' | 'run';
 }
 
-/** Somebody else has the lock. */
+/** The lock already has another holder. */
 export class LockTakenError extends Error {
   override readonly name = 'LockTakenError';
 }
@@ -104,7 +104,8 @@ export class Locks {
       }
     } catch (error) {
       if (!(error instanceof RedisUnavailable)) throw error;
-      // Redis may have given us the lock, or will when the client sends the script again. Nobody would release it.
+      // Redis may have given us the lock, or will when the client sends the script again. Without this, it would never
+      // be released.
       if (error.mayHaveRun) releaseLater();
       if (withoutRedis === 'fail' || !this.#connection.isOutage(error)) throw error;
       return new Lock(claim, null, performance.now());
@@ -161,7 +162,8 @@ export class Lock {
     this.token = claim.token;
     this.fence = fence;
     if (fence !== null) this.#hold(askedAt + claim.ttl);
-    // After a long pause of the process, its work goes on before any timer runs. So the signal reads the clock itself.
+    // After a long pause of the process, its work continues before any timer runs. So the signal reads the clock
+    // itself.
     const { signal } = this.#lost;
     for (const name of ['aborted', 'reason', 'throwIfAborted'])
       Object.defineProperty(signal, name, {

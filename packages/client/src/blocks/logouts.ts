@@ -8,7 +8,7 @@ const stepSize = 1000;
 /** Each refusal is an entry in the ACL log of the server. */
 const refusedPauseMs = 600_000;
 
-/** PEXPIRE comes first: a full server lets a script go on once it has written. */
+/** PEXPIRE comes first: a full server lets a script continue once it has written. */
 const addWhenFull = `
 redis.call('PEXPIRE', KEYS[1], ${keptMs})
 redis.call('XADD', KEYS[1], 'MAXLEN', '~', ${kept}, '*', 'key', ARGV[1])

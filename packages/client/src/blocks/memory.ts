@@ -1,4 +1,4 @@
-/** Values in memory, up to a number of bytes. What was not used for longest is forgotten first. */
+/** Values in memory, up to a number of bytes. The least recently used value is dropped first. */
 export class Memory<T> {
   readonly #entries = new Map<string, { value: T; bytes: number }>();
   readonly #maxBytes: number;

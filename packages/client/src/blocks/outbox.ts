@@ -13,7 +13,7 @@ export type Policy = (error: RedisUnavailable) => 'wait' | 'fail' | 'fail-and-wa
 
 /**
  * Sends writes, and keeps those in memory that have to wait until Redis is back. A later write with the same name
- * replaces the earlier one. What waits is lost when the process exits.
+ * replaces the earlier one. Pending writes are lost when the process exits.
  */
 export class Outbox {
   readonly #maxBytes: number;

@@ -10,7 +10,7 @@ import { keyPrefixOf } from './key-prefix.ts';
 export const isDenial = (error: unknown): boolean =>
   error instanceof RedisUnavailable && error.code === 'auth/command-denied';
 
-/** Redis refuses this command, but answers others. So other processes go on with what Redis has. */
+/** Redis refuses this command, but answers others. So other processes keep using the value in Redis. */
 export const isRefusal = (error: unknown): boolean =>
   isDenial(error) || (error instanceof RedisUnavailable && refusesWrites(error.fault));
 

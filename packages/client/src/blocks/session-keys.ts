@@ -18,7 +18,7 @@ return 'stored'`;
 
 const touch = `return redis.call('PEXPIRE', KEYS[1], ARGV[1]) == 1 and 'touched' or 0`;
 
-/** DEL comes first: a full server lets a script go on once it has written. */
+/** DEL comes first: a full server lets a script continue once it has written. */
 const end = `
 redis.call('DEL', KEYS[1])
 redis.call('SET', KEYS[2], '', 'PX', ${endedMs})

@@ -11,10 +11,13 @@ import { SessionKeys } from './session-keys.ts';
 export interface SessionOptions {
   /** How long a session lives after it was last set or touched. Default: 1 day. */
   ttl?: Duration;
-  /** For the sessions that go on while Redis is away, and the same again for changes that wait. Default: 16 MiB. */
+  /**
+   * The memory for sessions that continue while Redis is unavailable, and as much again for pending changes. Default:
+   * 16 MiB.
+   */
   memoryBytes?: number;
   /**
-   * While Redis is away, a session is accepted from memory for so long after this process last read or wrote it in
+   * While Redis is away, a session is accepted from memory for this long after this process last read or wrote it in
    * Redis. After that, `get` fails. With 0, every call fails while Redis is away. Default: no limit.
    */
   trustMemory?: Duration;

@@ -94,8 +94,8 @@ export class State<T> {
   }
 
   /**
-   * Calls the listener with the current value, and after changes. Of several changes in a short time, it gets the last.
-   * Returns a function that ends it.
+   * Calls the listener with the current value, and after changes. After several quick changes, it gets only the last.
+   * Returns a function that unsubscribes.
    */
   subscribe(listener: (known: Known<T>) => void): () => void {
     const entry = { listener, version: null };
@@ -141,7 +141,7 @@ export class State<T> {
   async #change(version: string, value: T): Promise<string | null> {
     const text = this.#codec.encode(value);
     if (text === undefined) throw new TypeError('A state must not be undefined.');
-    // After Redis has lost its data, versions go on from the clock, so that no old one is valid again.
+    // After Redis has lost its data, versions continue from the clock, so that no old one is valid again.
     const next = String(Date.now() * 1000);
     if (!flag('ENABLE_DISTRIBUTED_STATE')) {
       const current = this.#known().version;

@@ -21,7 +21,7 @@ export interface RedisState {
 export interface Trouble {
   fault: Fault;
   readonly since: number;
-  /** The breaker opens so long after this. */
+  /** The time from which the delay until the breaker opens is counted. */
   patientSince: number;
   /** The last error that showed it. */
   cause: unknown;
@@ -162,7 +162,7 @@ export class Breaker {
     return this.trouble ?? (this.#blame(new Error('Connection timeout')) as Trouble);
   }
 
-  /** An answer is missing. Behind a blocking command, that says nothing. */
+  /** Records a missing answer. While a blocking command runs, that means nothing. */
   miss(): Trouble | null {
     return this.blocking > 0 ? this.trouble : this.doubt();
   }

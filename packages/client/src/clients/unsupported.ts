@@ -6,8 +6,8 @@ export const wholeProcess = {};
 const faults = new WeakMap<object, Map<string, Fault>>();
 
 /**
- * Reports that a library lacks something that this package needs: with a warning, and in `health`. The application goes
- * on.
+ * Reports that a library lacks something that this package needs: with a warning, and in `health`. The application
+ * keeps running.
  */
 export function reportUnsupported(owner: object, lack: string, consequence: string): void {
   const fault: Fault = {

@@ -116,7 +116,7 @@ export function successorOf(worker: BullWorker): BullWorker {
   return next;
 }
 
-/** From now on, whoever still has the old worker controls the current one. */
+/** Makes the old worker's methods control the current worker. */
 export function forward(worker: BullWorker, current: () => BullWorker, earlier: () => Promise<unknown>): void {
   const listen = (how: 'on' | 'off') => (event: string, listener: () => void) => {
     current()[how](event, listener);

@@ -51,7 +51,7 @@ const ignore = (): undefined => undefined;
 const maxAttempts = 3;
 
 function connectIfEnded(client: Client): void {
-  // Nobody else would try again.
+  // Nothing else would reconnect it.
   if (client.status === 'end') client.connect().catch(() => undefined);
 }
 

@@ -15,7 +15,7 @@ export interface Measure {
 /** Each value of a label is a series that others have to store. */
 const maxLabelValues = 100;
 
-/** Keeps something for each value of a label. What is too much counts as `other`. */
+/** Keeps something for each value of a label. Values beyond the limit count as `other`. */
 class BoundedMap<Kept> extends Map<string, Kept> {
   keyOf(value: string): string {
     return this.has(value) || this.size < maxLabelValues ? value : 'other';

@@ -25,7 +25,7 @@ const maxTickMs = 25;
 
 /**
  * The same limit for many commands, with one timer, and without reading the clock for each. Answers come in about the
- * order of the commands, so a list is enough: what is over at its beginning is forgotten.
+ * order of the commands, so a list is enough: finished commands are dropped from its front.
  */
 export class Deadlines {
   #period: Period = { endedAt: null, isDoubted: false };

@@ -55,7 +55,7 @@ interface Call {
   mayHaveWritten: boolean;
 }
 
-/** An answer that is missing for so long is suspicious. */
+/** An answer that is missing for this long is suspicious. */
 const doubtMs = 1000;
 /** Reading a flag takes longer than the rest. */
 const flagMs = 250;

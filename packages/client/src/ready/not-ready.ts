@@ -2,8 +2,8 @@ import type { Fault, Step } from '../faults/fault.ts';
 import type { ProbeFailure, StepTime } from './attempt.ts';
 
 /**
- * Why Redis isn't ready. The message is for people: print it, and exit. What programs need are getters, so that Node.js
- * doesn't print everything twice.
+ * Why Redis isn't ready. The message is for people: print it, and exit. The fields for programs are getters, so that
+ * Node.js doesn't print everything twice.
  */
 export class RedisNotReady extends Error {
   readonly #fault: Fault;

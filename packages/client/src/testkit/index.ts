@@ -109,7 +109,7 @@ class TestRedis implements AsyncDisposable {
     await this.#primary.control.call('CONFIG', 'SET', 'port', this.port);
   }
 
-  /** The memory is full: writes fail with OOM until `flush()`. Reads go on. */
+  /** The memory is full: writes fail with OOM until `flush()`. Reads still work. */
   async fill(): Promise<void> {
     await this.#primary.control.call('CONFIG', 'SET', 'maxmemory-policy', 'noeviction');
     await this.#primary.control.call('CONFIG', 'SET', 'maxmemory', 1);

@@ -32,7 +32,7 @@ export interface PlacedMark<T> {
 const letter = 6.6;
 const emPx = 12;
 
-/** Words never cover others: those of faults come first, and what has no room is only a line. */
+/** Labels never overlap. Those of faults come first, and a mark without room is only a line. */
 export function placeMarks<T extends { at: number; says: string; isFault: boolean }>(
   marks: readonly T[],
   { from, to }: Range,

@@ -90,7 +90,7 @@ function pathOf(about: string, { length, end }: View): string {
 
 const iso = (at: number): string => new Date(at).toISOString();
 
-/** Nobody knows what has happened since: the lines end, and the time goes on. */
+/** Extends the time axis without values, because nothing is known since the agent's last answer. */
 function continued(charts: Document, missingMs: number): Document {
   const [first = 0, next = first + fastestMs] = charts.at;
   if (missingMs === 0) return charts;
@@ -109,7 +109,7 @@ interface StackProps {
   charts: Document;
   title: string;
   view: View;
-  /** Somebody asked for these rows alone. */
+  /** The user asked for only these rows. */
   isChosen: boolean;
 }
 

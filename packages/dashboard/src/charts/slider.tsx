@@ -19,7 +19,7 @@ const farSteps = 12;
 /** A hand that clicks moves this far, in pixels. */
 const stillPx = 4;
 
-/** Lies over all charts: chooses a time with the mouse, a finger or the keyboard, and moves what is seen. */
+/** A layer over all charts. It selects a time by mouse, finger or keyboard, and moves the visible range. */
 export function Slider({ view, at, onPoint, text, children }: Props) {
   const drag = useRef<{ x: number; hasMoved: boolean } | null>(null);
   const timeAt = ({ clientX, currentTarget }: { clientX: number; currentTarget: HTMLElement }) => {

@@ -19,11 +19,11 @@ export function spanSince(at: number = Date.now()): Span {
 /** The time span that the charts show: the newest, which keeps moving, or one that the user chose. */
 export class View {
   readonly length = signal<number>(spans['30 min']);
-  /** Null: it goes on with time. */
+  /** Null means that the view follows the current time. */
   readonly end = signal<number | null>(null);
   /** Until when there are data. */
   readonly newest = signal(Date.now());
-  /** Since when, if that is later than what is asked for: an agent that is new fills the whole width. */
+  /** The start of the data, if it is later than the requested start. A new agent's data then fills the whole width. */
   readonly oldest = signal(0);
   readonly range = computed((): Range => {
     if (this.end.value !== null) return { from: this.end.value - this.length.value, to: this.end.value };
@@ -36,7 +36,7 @@ export class View {
     this.length.value = spans[span];
   }
 
-  /** The newest time again, so much of it. */
+  /** Shows this span of the newest data. */
   choose(span: Span): void {
     this.length.value = spans[span];
     this.end.value = null;

@@ -24,7 +24,7 @@ export const beats = signal<readonly Beat[]>([]);
 /** The present time, once a second: ages and times since are made of it. */
 export const now = signal<number>(Date.now());
 
-/** The agent no longer answers. What was shown is old. */
+/** The agent no longer answers. The page shows old data. */
 export const isLost = computed(
   () => !isDemo && now.value - heardAt.value > (overview.value === null ? firstSilenceMs : silenceMs),
 );

@@ -1,7 +1,7 @@
 import type { Usage } from '../../../rediscue/src/watch/servers/contract.ts';
 import { amount } from './numbers.ts';
 
-/** Memory in a table: what is used, and of how much. */
+/** A table cell with the memory in use and its limit. */
 export const Memory = ({ usage: { memoryBytes, maxMemoryBytes } }: { usage: Usage }) => (
   <>
     {amount(memoryBytes, 'bytes')}

@@ -1,6 +1,6 @@
 import { ApiError } from '../live/source.ts';
 
-/** Commands print their errors behind their own name, in small letters. A name stays as it is. */
+/** Capitalises an error, which commands print in lower case after their own name. A name stays as it is. */
 const sentence = (text: string): string =>
   /^[a-z]+(?:'[a-z]+)? /.test(text) ? `${text.charAt(0).toUpperCase()}${text.slice(1)}` : text;
 

@@ -18,7 +18,7 @@ export function useQuery(names: readonly string[]): {
   }, []);
 }
 
-/** `?cause=…`, without what is not chosen. */
+/** `?cause=…`, without empty filters. */
 export function asSearch(query: Record<string, string>): string {
   const chosen = Object.entries(query).filter(([, value]) => value !== '');
   return chosen.length === 0 ? '' : `?${new URLSearchParams(chosen)}`;

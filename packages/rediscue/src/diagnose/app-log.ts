@@ -5,8 +5,8 @@ import { isSystemError, reason } from '../common/system-error.ts';
 import type { LogTail } from './files/app/index.ts';
 
 /**
- * The end of the application's log; `-` is standard input. What is no file (a pipe) is read for a part of the budget.
- * Throws `log/unreadable`.
+ * The end of the application's log; `-` is standard input. A pipe is read for a part of the budget. Throws
+ * `log/unreadable`.
  */
 export async function readAppLog(file: string, budgetMs: number, signal: AbortSignal): Promise<LogTail> {
   // A platform's client takes seconds before it prints its first line.

@@ -25,7 +25,7 @@ export function basisOf(code: CauseCode, finding: Finding, target?: TargetView):
   return [...where, address].some((place) => place && isSourceCode(place.file)) ? 'inferred' : 'seen';
 }
 
-/** Faults of an address or a login. Others, such as an open port, are the same whoever connects. */
+/** Faults of an address or a login. Others, such as an open port, are the same for every client. */
 const aboutConnection = /^(?:config|network|tls|auth|process|app|cluster|sentinel)\/|^container\/never-created$/;
 
 /** A fault that something in the files could undo is a warning, and says what that is. */

@@ -30,7 +30,7 @@ interface Whereabouts {
   isElsewhere: boolean;
 }
 
-/** A second check needs at least so much of the budget. With less, the facts of the first one are worth more. */
+/** A second check needs at least this much of the budget. With less, the facts of the first one are worth more. */
 const secondCheckMs = 1500;
 
 /**
@@ -59,7 +59,7 @@ export async function checkServer(
     const isDoubtful = neverAnswered(get) && provesNothing(wait);
     if (!isLast && (isDoubtful || (stoppedAnswering(get) && mayRepeat()))) {
       close(reached);
-      // Only the last wait was in vain: the stages before it were answered.
+      // Only the last wait got no answer. The stages before it did.
       const waitedMs = Math.min(wait.waitedMs, answerMs);
       if (!provesNothing(wait)) noteStall({ waitedMs, lateMs: 0 }, true, subject, name, context);
       return 'again';

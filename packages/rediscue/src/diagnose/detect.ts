@@ -21,7 +21,7 @@ export interface CauseAnswer<T = Finding | Undecided> {
 
 export const isFinding = (answer: CauseAnswer): answer is CauseAnswer<Finding> => !('undecided' in answer.says);
 
-/** Asks a cause about all that it judges. What is seen live isn't said again from the files. */
+/** Asks a cause about all that it judges. A live finding isn't repeated from the files. */
 export function answersOf(cause: Cause, project: ProjectView): CauseAnswer[] {
   const ofContainers = answersIn(containerFindings(project, cause.code), run('rediscue', 'diagnose'));
   const own = ofContainers.map((says) => ({ cause, says, target: null, endpoint: null, isRead: false }));

@@ -25,7 +25,7 @@ export function explanations(findings: readonly JudgedFinding[]): Explanations {
   );
 }
 
-/** Faults of a connection. Others, such as full memory, are there whoever connects. */
+/** Faults of a connection. Others, such as full memory, affect every client. */
 const ofConnection = /^(?:config|network|tls|auth|container)\/|^process\/not-running$|^app\/redis-error$/;
 
 /** The check connected as the app did, so it ran into the app's own mistake. */

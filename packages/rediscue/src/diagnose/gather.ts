@@ -17,8 +17,8 @@ import { thisMachine } from './subjects.ts';
 const cutAheadMs = 10;
 
 /**
- * Checks every target and every server that those announce, all in parallel, inside the budget. What has not ended by
- * then is cut off and reported in `notChecked`; what was seen until then counts.
+ * Checks every target and every server that those announce, all in parallel, inside the budget. Unfinished probes are
+ * cut off and reported in `notChecked`. Their facts so far count.
  */
 export async function gather(
   targets: readonly Target[],

@@ -11,7 +11,7 @@ import type { DiagnoseRequest } from './request.ts';
 
 /** Share of the budget in which the project's files may be read: the rest is for checking what they declare. */
 const readingShare = 0.4;
-/** They get so much of it in any case: on a busy machine, loading the code that reads them may take all the rest. */
+/** They always get this share of it. On a busy machine, loading the code that reads them may take all the rest. */
 const minShare = 0.1;
 /** An engine gets this time, or this share of a larger budget. On a busy machine, it gets several times as much. */
 const engineMs = 1000;

@@ -11,8 +11,8 @@ type ReportedFix = RootCause['remedies'][number];
 export type ReadFile = (file: string) => Buffer | null;
 
 /**
- * Fixes in the words of the contract. What changes something comes first: what only shows more is no fix. With `read`,
- * only changes are exact whose text is in the files.
+ * Fixes in the form of the contract. Those that change something come first. With `read`, a change is only exact if its
+ * text is in the files.
  */
 export const reportedFixes = (fixes: readonly Action[], read?: ReadFile): ReportedFix[] =>
   fixes

@@ -72,7 +72,7 @@ async function chooseTargets(
   return configuredIn(files, config, chosen, typed, request, signal);
 }
 
-/** Targets of rediscue.yaml. Who names some of them asks about nothing else. */
+/** The targets of rediscue.yaml. If some of them are named, nothing else is checked. */
 async function configuredIn(
   { model, layers, notChecked, opened }: ProjectFiles,
   config: Config,

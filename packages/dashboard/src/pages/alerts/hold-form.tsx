@@ -20,7 +20,7 @@ interface HoldForm {
   onSend: (fields: Record<string, string>) => void;
 }
 
-/** Holds alerts back for a while. What is empty is left out. */
+/** Holds alerts back for a while. Empty fields are left out. */
 export const HoldForm = ({ name, children, onSend }: HoldForm) => (
   <details onKeyDown={({ key, currentTarget }) => key === 'Escape' && close(currentTarget)}>
     <summary class="btn small">{name}</summary>

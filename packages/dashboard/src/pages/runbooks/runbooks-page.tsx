@@ -8,7 +8,7 @@ import { stateOf } from './outcome.ts';
 
 const shownRuns = 10;
 
-/** The runbooks that can help now come first, and then what was run. */
+/** The runbooks that can help now come first, and then the past runs. */
 export function RunbooksPage() {
   const { document, problem } = useDocument<RunbooksDocument>('runbooks', 30_000);
   const past = useDocument<{ runs: RunDocument[] }>('runs', 5_000).document?.runs ?? [];

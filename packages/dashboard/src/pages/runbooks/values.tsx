@@ -30,7 +30,7 @@ interface Values {
 export function Values({ parameters, targets, given, mustChoose, onDone }: Values) {
   const server = parameters.find(({ isServer }) => isServer);
   const places = server === undefined ? targets.length : targets.flatMap(({ servers }) => servers).length;
-  // Nobody needs to choose from one.
+  // A single option needs no choice.
   const isChoice = places > 1 || mustChoose;
   const fields = parameters.filter(({ isServer }) => !isServer || places === 0);
   if (fields.length === 0 && !isChoice) return null;

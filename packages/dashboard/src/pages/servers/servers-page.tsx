@@ -104,7 +104,7 @@ const Row = ({ name, instance, host, role, version, state, says, usage }: Listed
   </tr>
 );
 
-/** Servers that have every word in what is shown of them or their group. */
+/** Servers whose shown text, or that of their group, has every word. */
 function matching(groups: readonly ListedGroup[], searched: string): readonly ListedGroup[] {
   const words = searched.toLowerCase().split(/\s+/).filter(Boolean);
   if (words.length === 0) return groups;

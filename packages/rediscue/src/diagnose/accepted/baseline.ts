@@ -17,7 +17,7 @@ export async function writeBaseline(file: string, report: Report): Promise<void>
   await writePrivately(file, jsonText({ schema: 2, findings }));
 }
 
-/** Throws `audit/bad-baseline` for a file that is none. */
+/** Throws `audit/bad-baseline` if the file isn't a baseline. */
 export async function readBaseline(file: string): Promise<Baseline> {
   const { schema, findings } = await documentIn(file);
   if (schema === 1) return (present) => matchOldEntries(findings.filter(isOldEntry), present);

@@ -8,8 +8,8 @@ export interface OldEntry {
 }
 
 /**
- * Each entry accepts one finding with its code and file, also if its sentence has changed since. Of several, the one
- * whose sentence has the most words in common.
+ * Each entry accepts one finding with its code and file, also if its sentence has changed since. If several fit, it
+ * takes the one with the most words in common.
  */
 export function matchOldEntries(entries: readonly OldEntry[], findings: readonly Finding[]): ReadonlySet<string> {
   const pairs = entries.flatMap((entry) => {

@@ -8,8 +8,8 @@ interface FamilyTraits {
 }
 
 /**
- * A row for each family. They are in the order in which they matter for a working Redis: of two equally severe causes,
- * the earlier one hides more.
+ * A row for each family. They are in the order in which they matter for a working Redis: if two causes are equally
+ * severe, the earlier one hides more.
  */
 export const families: Readonly<Record<Family, FamilyTraits>> = {
   config: { stopsApplications: true, isProvable: false },

@@ -32,7 +32,7 @@ export interface ProviderResults {
   logs: HostedLog[];
 }
 
-/** Asks these providers side by side, for at most `ms`. What was answered until then counts. */
+/** Asks these providers side by side, for at most `ms`. Answers that arrived by then count. */
 export async function askClouds(
   scopes: ReadonlyMap<CloudName, CloudContext['scope']>,
   ms: number,

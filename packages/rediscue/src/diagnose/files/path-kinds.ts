@@ -40,7 +40,7 @@ const written = below(
 const showcases = below('demos?|tutorials?|snippets?|notebooks?|playgrounds?|boilerplates?|scaffolds?|stories');
 
 /**
- * The folders of a path, each with `/` behind it. Below the root of Java's sources folders are packages, where
+ * The folders of a path, each followed by `/`. Below the root of Java's sources folders are packages, where
  * `com/acme/test` may be anything: they are left out.
  */
 function foldersOf(path: string): string {

@@ -32,9 +32,7 @@ export interface Program {
   copied?: { source: string; target: string }[];
   /** The same of all stages: what the image is made from. */
   taken?: string[];
-  /**
-   * Entry point and arguments as words; null where the image's own count. A shell's line is one word behind `sh`, `-c`.
-   */
+  /** Entry point and arguments as words; null if the image's own apply. A shell's line is one word after `sh`, `-c`. */
   command: PlacedValue<string[]> | null;
   /** The stronger first. */
   layers: VariableLayer[];
@@ -114,10 +112,7 @@ export interface Variable {
    */
   value: string | null;
   place: FilePlace;
-  /**
-   * Names that its value refers to and that are set nowhere. What is in their place in `value` is what the format
-   * leaves there.
-   */
+  /** Unset names that its value refers to. In their place, `value` has whatever the format leaves there. */
   unset?: string[];
   /** Parts of the value that come from other lines: the host of `redis://${CACHE_HOST}:6379`. */
   parts?: { name: string; value: string; place: FilePlace }[];
@@ -142,7 +137,7 @@ export interface AlteredValue {
   instead: string | null;
 }
 
-/** A program of which only what is given is known. It runs on a host, unless that says otherwise. */
+/** A program with only the given fields. By default, it runs on a host. */
 export const makeProgram = (
   known: Pick<Program, 'name' | 'format' | 'place' | 'group'> & Partial<Program>,
 ): Program => ({

@@ -17,10 +17,9 @@ export interface Reader {
   /** By the name alone; nothing is opened. */
   detect(path: string): boolean;
   /**
-   * Reads all files of the project that `detect` took, in one call: what belongs together (a compose file and its
-   * override, a ConfigMap and the workload that uses it) is joined here, what does not (two compose projects, test and
-   * staging) is kept apart. Never throws for what is in a file: what cannot be read is reported in `problems`, and the
-   * rest counts.
+   * Reads all files that `detect` took, in one call. It joins related files (a compose file and its override, a
+   * ConfigMap and its workload), and keeps others apart (two compose projects, test and staging). It never throws
+   * because of a file's content: unreadable parts go into `problems`, and the rest counts.
    */
   read(paths: readonly string[], files: Files): Declarations;
   /** The project as it is once its templates of this format are filled in; null where it has none. */
@@ -53,13 +52,11 @@ export interface Entry {
  */
 export interface Files {
   /**
-   * All files of the project that are read, sorted: without `.git`, `node_modules`, build outputs and what is
-   * ignored.
+   * All files of the project that are read, sorted: without `.git`, `node_modules`, build outputs and ignored files.
    */
   readonly paths: readonly string[];
   /**
-   * Text of a file (at most 1 MiB) without its byte order mark; null when there is none or it cannot be had. Asked
-   * again, it is not read again.
+   * The text of a file (at most 1 MiB) without its byte order mark; null if it is missing or unreadable. It is cached.
    */
   text(path: string): string | null;
   /** The same of a lock file, which may have 16 MiB. Without it, `text` has lock files of any size. */

@@ -26,7 +26,7 @@ export interface Use {
   form?: 'address' | 'url' | 'host';
   /** The library also connects to other kinds of servers, so only a value that leads to a Redis counts. */
   isOpen?: true | undefined;
-  /** What is wrong with the form of a fixed address. */
+  /** The fault in the form of a fixed address. */
   misfit?: Misfit;
   /** The place where code builds the address, if its form is wrong whatever the variables hold. */
   misfitAt?: FilePlace;
@@ -50,7 +50,7 @@ export interface Use {
    * file's path says it.
    */
   environment?: string | null;
-  /** File of settings over which this one's are laid. */
+  /** The settings file that this one overrides. */
   within?: string;
   /** Code takes the URL apart there, and gives the client none of these. */
   lost?: LostParts;

@@ -12,8 +12,8 @@ export const maxNodes = 32;
 export const maxPrimaries = 4;
 
 /**
- * The servers that a server's facts name. What Sentinel and cluster announce is taken as it is, because clients go
- * there too. What replication names is an address between servers: a loopback address there is that machine's, not
+ * The servers that a server's facts name. Addresses from Sentinel and cluster are taken as they are, because clients
+ * use them too. Addresses from replication are between servers, so a loopback address there means that machine, not
  * ours.
  */
 export const announcements: Announcements = (endpoint, target, context) => {

@@ -211,7 +211,7 @@ function average(sightings: readonly Sighting[], field: 'bytesIn' | 'bytesOut'):
   return known.length === 0 ? null : sum(known, (bytes) => bytes) / known.length;
 }
 
-/** One more unit of work for each command of a script, and for so many bytes. */
+/** One more unit of work for each command of a script, and for this many bytes. */
 const bytesPerUnit = 4096;
 
 function divide(command: string, calls: number, micros: number | null, parts: readonly Part[]): Draft[] {

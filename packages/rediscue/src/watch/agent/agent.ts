@@ -37,7 +37,7 @@ const quietEveryMs = 10_000;
 const takeAcknowledgedEveryMs = 5_000;
 const saveEveryMs = 60_000;
 
-/** Watches servers: chooses and probes them, and diagnoses what fails. Its `IncidentDesk` judges what comes of it. */
+/** Watches servers: chooses and probes them, and diagnoses what fails. Its `IncidentDesk` judges the results. */
 export class Agent {
   readonly #options: Required<AgentOptions>;
   readonly #recorder: Recorder;
@@ -229,7 +229,7 @@ export class Agent {
     await store.addEvent({ at: clock.now(), kind: 'agent-stopped' });
   }
 
-  /** Somebody has changed something: the next diagnosis shows what came of it, and what is no longer in use. */
+  /** Call this after a change. The next diagnosis shows its effect, and which servers are no longer in use. */
   lookAgain(): void {
     this.#changedAt = this.#options.clock.now();
     this.#diagnoses.soon();

@@ -9,7 +9,7 @@ export interface ChosenTarget {
 /** Which ones are diagnosed next; null: all, as some can't be named. */
 export type Choose = (found: readonly ProjectTarget[], isUrgent: boolean) => ChosenTarget[] | null;
 
-/** A diagnosis of so many takes a second of a processor. */
+/** A diagnosis of this many takes a second of processor time. */
 export const maxTargetsAtOnce = 50;
 
 interface DiagnosisHistory {

@@ -39,9 +39,9 @@ const urgentEveryMs = 1_500;
 const budget = '5s';
 /** On a busy machine, a shorter limit would stop each diagnosis before it is done. */
 const limitMs = 60_000;
-/** Probes wait so long for the first diagnosis, which knows which names lead to the same server. */
+/** Probes wait this long for the first diagnosis, which knows which names lead to the same server. */
 const headStartMs = 30_000;
-/** The start of the agent waits so long for the first diagnosis. Probes don't wait for it. */
+/** The start of the agent waits this long for the first diagnosis. Probes don't wait for it. */
 const startMs = 120_000;
 /** A diagnosis that takes longer is overdue. */
 const usualMs = 10_000;
@@ -170,7 +170,7 @@ export class Diagnoses {
     const at = clock.now();
     const reply = await session.ask({ folder, environment, targets }, limitMs);
     if (reply === null || !('targets' in reply)) return noDiagnosis(reply);
-    // A busy machine may need longer to read them. What was watched before still is.
+    // A busy machine may need longer to read them. The earlier targets stay watched.
     if (reply.targets.length === 0) return noDiagnosis({ error: 'no Redis was found in time' });
     this.#count = reply.targets.length;
     this.#found = reply.targets;

@@ -42,7 +42,7 @@ function startAgain(
   if (runIds[instance] === undefined) return null;
   if (host !== machine || endpoint.via !== undefined || command === undefined) return isSentinel ? null : byHand;
   const program = command.program ?? 'redis-server';
-  // A server that was found on the search path reports its folder with the program's name behind it.
+  // A server that was found on the search path reports its folder followed by the program's name.
   const found = existsSync(program) ? program : basename(program);
   return [found, command.configFile, '--daemonize', 'yes', ...(isSentinel ? ['--sentinel'] : [])].map(quoted).join(' ');
 }

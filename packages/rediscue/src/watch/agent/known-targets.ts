@@ -27,7 +27,7 @@ export interface KnownTarget {
   announced: Readonly<Record<string, AnnouncedServer>>;
   /** New with each start of a server, and the same under all its names. */
   runIds: Readonly<Record<string, string>>;
-  /** Behind each name. */
+  /** The addresses of each name. */
   addresses: Readonly<Record<string, readonly string[]>>;
   started: Readonly<Record<string, StartCommand>>;
 }

@@ -79,7 +79,7 @@ const unknownEveryMs = 100;
 const lateMs = 500;
 /** The longest wait until every server has answered, or failed often enough. */
 const settleMs = 15_000;
-/** Without a result for so long, a server is unwatched. Until then its last result counts. */
+/** Without a result for this long, a server is unwatched. Until then its last result counts. */
 const unknownMs = 10_000;
 /** A probe takes less, even with the longest time limits, unless it waits for a token. */
 const stuckMs = 30_000;

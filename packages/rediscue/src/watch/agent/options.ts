@@ -19,7 +19,9 @@ export interface AgentEnvironment {
 }
 
 export interface AgentOptions extends Partial<AgentEnvironment> {
-  /** The project's folder, its environment, and what is watched there; no target: all that is declared. */
+  /**
+   * The project's folder, its environment, and the targets to watch. Without targets, all declared ones are watched.
+   */
   folder: string;
   environment: Record<string, string>;
   targets: readonly string[];

@@ -9,7 +9,7 @@ const program = fileURLToPath(
 );
 
 interface Options {
-  /** Ends the process when it had nothing to do for so long: it needs as much memory as the agent itself. */
+  /** Stops the process after this idle time, because it needs as much memory as the agent itself. */
   idleMs?: number;
   program?: string;
   /** Prefix that runs the process elsewhere, such as in another network. */
@@ -32,8 +32,8 @@ interface PendingRequest {
 }
 
 /**
- * A process that runs commands of ours, one after another. What hangs or crashes there takes nothing else with it, and
- * diagnoses after the first need a tenth of the processor time.
+ * A process that runs commands of ours, one after another. A hang or crash there affects nothing else, and diagnoses
+ * after the first need a tenth of the processor time.
  */
 export class Session {
   readonly #options: Required<Options>;

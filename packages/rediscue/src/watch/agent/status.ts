@@ -52,7 +52,9 @@ export interface Wrong {
 
 const urgency = { page: 0, ticket: 1, log: 2 };
 
-/** Open incidents in the order in which people should read them. Of one fault with several alerts, the most urgent. */
+/**
+ * Open incidents in the order in which people should read them. For a fault with several alerts, only the most urgent.
+ */
 function incidentsToShow(open: readonly Incident[]): Incident[] {
   const all = open
     .filter(({ wake }) => wake !== 'log')

@@ -76,6 +76,6 @@ export type Reply<Name extends CallName> = Answer<Name> | { kind: 'lost'; why: s
 export interface CallMessage<Name extends CallName = CallName> {
   name: Name;
   request: RequestOf<Name>;
-  /** The call goes on when the agent exits. */
+  /** The call continues when the agent exits. */
   outlivesAgent: boolean;
 }

@@ -86,7 +86,7 @@ const ofSubject = (incidents: readonly Incident[], { group, host }: Subject, { f
       (incident.group === null ? incident.host === host : incident.group === group),
   );
 
-/** When the problem began that is seen in this time; null: there is none. What is no outage may be open for weeks. */
+/** The start of the problem in this span, or null. An incident that isn't an outage may be open for weeks. */
 export function troubleSince(incidents: readonly Incident[], subject: Subject, span: Span): number | null {
   const began = ofSubject(incidents, subject, span)
     .filter((incident) => isOutage(incident) || incident.opened >= span.from)

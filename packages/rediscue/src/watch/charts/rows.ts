@@ -11,7 +11,7 @@ export interface RowPlan extends Pick<ChartRow, 'id' | 'name' | 'unit'> {
   draw(measured: SeriesGrid): Drawn;
   /** Alert rules that judge these explain the row. */
   metrics: readonly string[];
-  /** A smaller difference to what is usual means nothing, whatever the ratio. */
+  /** A smaller difference from the usual value means nothing, whatever the ratio. */
   matters: number;
   /** A value this many times the usual one is unusual. */
   factor?: number;

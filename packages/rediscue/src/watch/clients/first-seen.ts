@@ -8,7 +8,7 @@ const maxRemembered = 2_000;
 /** When each client of each server came for the first time, also over restarts of the agent. */
 export class FirstSeen {
   readonly #times = new Map<string, number>();
-  /** Somebody came who was never there. */
+  /** A new client has appeared. */
   hasNews = false;
 
   constructor(saved: readonly (readonly [string, number])[] = []) {

@@ -57,7 +57,7 @@ export function clientName({ name, address }: Pick<ClientGroup, 'name' | 'addres
   return queueIn(name) ?? (name || `${unnamedClient}, ${address || 'on this machine'}`);
 }
 
-/** BullMQ names a worker's connection after its queue: `bull:bWFpbA==`, perhaps with `:w:NAME` or `:qe` behind it. */
+/** BullMQ names a worker's connection after its queue: `bull:bWFpbA==`, perhaps with `:w:NAME` or `:qe` after it. */
 function queueIn(name: string): string | null {
   const [, encoded = ''] = /^\{?bull\}?:([\w+/]+={0,2})(?::w:.*|:qe)?$/.exec(name) ?? [];
   const queue = Buffer.from(encoded, 'base64').toString();

@@ -45,7 +45,7 @@ export async function addChannel(request: AddChannelRequest, context: Context) {
   const same = others.find(
     (each) => each.service === channel.service && isDeepStrictEqual(each.settings, channel.settings),
   );
-  // Nobody gets a test message from a channel that can't be saved.
+  // A channel that can't be saved sends no test message.
   const save = same === undefined ? await prepare(project, file, added) : null;
 
   const { tests, hasPassed } = await testChannels([same ?? channel], request, context);
@@ -55,7 +55,7 @@ export async function addChannel(request: AddChannelRequest, context: Context) {
   return { document, tests, hasPassed, needsRestart: isAdded && ownerOf(homeOf(project)) !== null };
 }
 
-/** Checks that the settings can take the channel. What it returns saves it, and gives the path of its secret. */
+/** Checks that the settings can take the channel. The returned function saves it, and gives the path of its secret. */
 async function prepare(
   project: string,
   file: string,

@@ -35,10 +35,10 @@ interface OnceRequest extends ProjectRequest, Progress {
 interface WatchRequest extends OnceRequest {
   /** Default: that of rediscue.yaml, or 7379. */
   port: number | undefined;
-  /** Without any Redis, it serves a page that says how to go on, and doesn't fail. */
+  /** Without any Redis, it serves a page that says what to do next, and doesn't fail. */
   waitsForTarget: boolean;
   onStarted(started: WatchStart): void;
-  /** Only called after `onStarted`, which has what was wrong at the start. */
+  /** Only called after `onStarted`, which reports the problems at the start. */
   onNews(news: News): void;
 }
 

@@ -15,14 +15,14 @@ interface Details {
   run?: string | null;
 }
 
-/** One that began so long ago may still be under way. */
+/** One that began this long ago may still be under way. */
 const maxDeploymentMs = 2 * hourMs;
 /** Clocks differ, and a pipeline reports a little later. */
 const slackMs = 30_000;
 /** The same words again: the first answer got lost. */
 const repeatedMs = 300_000;
 
-/** Puts a deployment or migration into the timeline, once, whoever reports it again. */
+/** Puts a deployment or migration into the timeline once, however often it is reported. */
 export async function addDeployment(
   store: Pick<Store, 'addEvent' | 'replaceEvent' | 'events'>,
   event: TimelineEvent,
@@ -65,7 +65,7 @@ function overlap(one: TimelineEvent, other: TimelineEvent): boolean {
   return one.at <= endOf(other) && other.at <= endOf(one);
 }
 
-/** The pipeline's own record counts. Of two reports, the later one knows how it ended. */
+/** The pipeline's own record wins. Otherwise, the later report knows how it ended. */
 function together(known: TimelineEvent, event: TimelineEvent): TimelineEvent {
   if (isOfFile(known)) return known;
   if (isOfFile(event)) return event;

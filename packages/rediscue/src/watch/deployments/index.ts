@@ -20,7 +20,7 @@ const everyMs = 5_000;
 /** The timeline keeps nothing for longer. */
 const keptMs = 90 * dayMs;
 
-/** Puts the deployments of the project into the timeline. What can't be read is left out, and said. */
+/** Puts the deployments of the project into the timeline. Unreadable lines are left out and reported. */
 export class Deployments {
   readonly #options: Options;
   #position: FilePosition | null = null;

@@ -21,7 +21,7 @@ const ofFailedSave = /^persistence\/(?:disk-full|writes-blocked|fork-failed)/;
 const ofLostKeys = /^(?:persistence\/(?:flushed|data-missing)|latency\/slow-flush)/;
 /** A server that is back needs this long to be demoted by the Sentinels and to connect to its primary. */
 const rejoinMs = 30_000;
-/** An alert about an outage may begin, and go on, for this long after the outage. */
+/** An alert about an outage may begin, and continue, for this long after the outage. */
 const alertLagMs = 3_000;
 
 /** Whether a story says it already. */

@@ -94,7 +94,7 @@ export class Events {
     );
   }
 
-  /** For how long writes failed because of the incident of an alert or a finding. Of a machine, the longest time. */
+  /** For how long writes failed because of the incident of an alert or a finding. For a machine, the longest time. */
   outageMs(incident: Incident, now: number): number | null {
     const { groups = [incident.group ?? ''] } = (incident.details ?? {}) as { groups?: string[] };
     const times = groups.flatMap((name) => this.#groups.get(name)?.outages.during(incident, now) ?? []);

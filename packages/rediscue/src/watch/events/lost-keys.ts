@@ -32,7 +32,7 @@ export function deletedKeys(before: Reading, now: Reading): LostKeys | null {
   return { by, database: Number(first[0].slice('db'.length)), before: first[1], after: left(first[0]) };
 }
 
-/** Whether applications may have deleted so many keys, or Redis itself. */
+/** Whether applications may have deleted this many keys, or Redis itself. */
 function isExplained(before: Reading, now: Reading, count: number): boolean {
   const dropped = now.droppedKeys === null ? before.expiringKeys : growth(before.droppedKeys, now.droppedKeys);
   return (

@@ -6,7 +6,7 @@ import { callsBetween, keysIn, type Reading } from './reading.ts';
 interface ServerEvents {
   hasRestarted: boolean;
   lostKeys: LostKeys | null;
-  /** Somebody set a setting or a user: a diagnosis finds out which. */
+  /** A setting or a user was changed. A diagnosis finds out which. */
   isReconfigured: boolean;
   lines: Pick<TimelineEvent, 'kind' | 'details'>[];
 }

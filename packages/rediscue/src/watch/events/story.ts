@@ -3,7 +3,10 @@ import type { Incident } from '../store/tables/incidents.ts';
 import type { LostKeys } from './lost-keys.ts';
 import type { FailureMode } from './server.ts';
 
-/** An incident that is made of events. Plain data: it is stored with its incident, and a restarted agent goes on. */
+/**
+ * An incident that is made of events. Plain data: it is stored with its incident, so that a restarted agent can
+ * continue it.
+ */
 export type Story = Failover | Interruption | Blackout | Departure | DataLoss;
 
 interface StorySubject {

@@ -35,7 +35,7 @@ interface Options {
   open?: readonly Incident[];
   /** The dependents that need these servers. */
   waiting?: (outage: Pick<Case, 'group' | 'servers'>) => readonly string[];
-  /** Whose traffic is behind a cause on these servers. `isWaiting`: they are being measured. */
+  /** The client whose traffic led to a cause on these servers. `isWaiting` is true while they are measured. */
   who?: (
     cause: string | null,
     servers: readonly PlannedServer[],
@@ -113,7 +113,7 @@ export class IncidentBook {
     return [...this.#open.values()];
   }
 
-  /** Somebody takes care of it: it stays open, and is not repeated. */
+  /** Acknowledges an incident. It stays open, and is no longer repeated. */
   acknowledge(id: string, at: number, by: Acknowledger | null = null): Incident | null {
     const found = this.open.find((incident) => incident.id === id);
     if (found === undefined || found.acknowledged !== null) return found ?? null;
@@ -329,7 +329,7 @@ const patienceFor = ({ since }: Case, { diagnosis, isDiagnosing }: Situation): n
 /** The message that is due now; null: people know all that matters. */
 function eventOf({ severity, wake }: Case, before: Incident | undefined, at: number): Notice['event'] | null {
   const isMoreUrgent = before !== undefined && urgency.indexOf(wake) > urgency.indexOf(before.wake);
-  // Nobody reads the log.
+  // An incident that was only logged is new to people.
   if (before === undefined || !isTold(before) || (isMoreUrgent && before.wake === 'log')) return 'opened';
   if (isMoreUrgent || (before.severity !== 'critical' && severity === 'critical')) return 'worse';
   const next = remindedNext(before);

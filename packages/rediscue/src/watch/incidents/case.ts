@@ -34,7 +34,7 @@ export interface Case {
   affected: string[];
   /** Servers on which its root cause may be. */
   servers: readonly PlannedServer[];
-  /** Any cause may be behind it. */
+  /** It may have any cause. */
   isSymptom: boolean;
   /** A bigger fault covers it: no message is sent about it, not even when it is over. */
   isExplained: boolean;
@@ -86,7 +86,7 @@ function isConfirmed(alert: Alert, planned: readonly PlannedServer[], diagnosis:
   return each !== null && rootOf(each, diagnosis) !== undefined;
 }
 
-/** The worst ones say what is wrong. */
+/** The worst alerts describe the case. */
 function caseOf(same: string, all: readonly Alert[], planned: readonly PlannedServer[]): Case | null {
   const open = all.filter(({ explainedBy }) => explainedBy === null);
   const [first, ...others] = (open.length > 0 ? open : all).toSorted((one, other) => weight(other) - weight(one));

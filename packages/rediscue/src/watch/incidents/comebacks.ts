@@ -5,7 +5,7 @@ import { detailsOf } from './details.ts';
 
 const lookBackMs = hourMs;
 const calmMs = 600_000;
-/** A fault that was over so often within the last hour is not believed to be over at once. */
+/** A fault that ended this often within the last hour must stay away longer before it counts as over. */
 const maxEnds = 2;
 
 /** One rule sees many faults: a full disk is no comeback of a crash. */

@@ -26,7 +26,7 @@ export interface Details {
   history: HistoryEntry[];
   /** For an outage: the dependents that are blocked. */
   waiting?: readonly string[];
-  /** Which client or command is behind it, as a sentence. */
+  /** The client or command that causes it, as a sentence. */
   who?: string;
   acknowledgedBy?: Acknowledger | null;
   /** The last time: it stays when the incident becomes more urgent. */

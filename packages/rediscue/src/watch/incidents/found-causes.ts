@@ -88,7 +88,7 @@ export class FoundCauses {
         }
       }
     }
-    // Such an alert goes on with the incident.
+    // Such an alert continues the incident.
     const isSame = (found: Case) => alerts.some((alert) => isAbout(alert, found));
     const isOpen = (key: string) => open.some((incident) => incident.key === key);
     // A cause that belongs to an alert ends with the alert, and not at the next diagnosis.
@@ -115,7 +115,7 @@ export class FoundCauses {
     this.#unansweredSince.delete(key);
   }
 
-  /** A case goes on while one of its findings does. After a restart, its group and cause identify it. */
+  /** A case continues while one of its findings does. After a restart, its group and cause identify it. */
   #keyBefore({ findings, group, cause }: Case, open: readonly Incident[]): string | undefined {
     const isFound = (key: string) => findings.includes(key);
     const before = [...this.#found.values()].find((each) => each.findings.some(isFound));

@@ -3,7 +3,7 @@ import type { Incident } from '../store/tables/incidents.ts';
 import type { Case } from './case.ts';
 import type { Description } from './describe.ts';
 
-/** Diagnoses have to name another cause for so long. The last seconds of a fault often look like another one. */
+/** Diagnoses have to name another cause for this long. The last seconds of a fault often look like another one. */
 const otherCauseMs = 10_000;
 
 /** The causes that diagnoses find in turn while a server dies and is started again. */

@@ -19,7 +19,7 @@ function isSameFault(one: Fault, other: Fault): boolean {
 
 /**
  * One case for each fault. An alert joins the incident or the alert that has the same cause, and stays with it. The
- * most urgent one speaks for all.
+ * most urgent one represents all.
  */
 export function oneForEachFault(alerts: readonly Case[], open: readonly Incident[]): Case[] {
   const faults = new Map<string, Case[]>();

@@ -5,7 +5,7 @@ import type { FactData } from '../../facts/index.ts';
 import type { Diagnosis } from './root-cause.ts';
 import { isStillSlow } from './slow-log.ts';
 
-/** Diagnoses have to agree for so long: one alone may have come at a bad time, and an alert says it better. */
+/** Diagnoses must agree for this long. A single one may have come at a bad time, and an alert is more reliable. */
 const usualConfirmMs = 30_000;
 
 /**
@@ -44,10 +44,10 @@ interface Circumstances {
 export function wakeFor(root: RootCause, diagnosis: Diagnosis, { isUnprobed, hasErrors }: Circumstances): Wake {
   const { code, severity, target, remedies } = root;
   if (severity === 'warning' || severity === 'info') return 'log';
-  // They are over, and no setting is known to be behind them.
+  // The failovers are over, and no setting is known to cause them.
   if (code === 'sentinel/repeated-failovers' && !remedies.some(({ changes }) => changes)) return 'log';
   if (hasErrors && refusesWrites(root, diagnosis)) return 'page';
-  // Symptoms wake people, and have rules. Where no probe is possible, the diagnosis replaces it: a log line doesn't.
+  // Symptoms cause pages, and have alert rules. If no probe is possible, the diagnosis replaces it. A log line doesn't.
   return isUnprobed && severity === 'critical' && target !== null && code !== 'app/logged-error' ? 'page' : 'ticket';
 }
 

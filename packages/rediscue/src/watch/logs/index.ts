@@ -196,7 +196,7 @@ async function newInFile({ isServer }: LogSource, file: string, before: FilePosi
   return { lines: readLines(text, { isServer, writtenAt }), position, skipped: skippedLines };
 }
 
-/** They may be in any log. What else a log may hold is masked by its form. */
+/** The known passwords, which may be in any log. Other secrets are masked by their form. */
 function secretsOf(planned: readonly PlannedServer[]): string[] {
   const all = planned.flatMap(({ target: { credentials, sentinelCredentials, admin } }) =>
     [credentials, sentinelCredentials, admin].flatMap((each) => each?.password ?? []),

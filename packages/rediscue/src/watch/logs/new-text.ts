@@ -4,7 +4,7 @@ import { type FileHandle, open, readdir, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { countLines, fromCharacter, markOf, textOf } from '../../diagnose/probes/app/log/tail.ts';
 
-/** How far a file was read. `last` identifies what is before that: a file that was emptied may have grown again. */
+/** How far a file was read. `last` identifies the text before that, because an emptied file may have grown again. */
 export type FilePosition = { inode: number; at: number; last: string };
 
 export interface NewText {
@@ -22,7 +22,7 @@ const maxReadBytes = 256 * 1024;
 /** Lines in this many skipped bytes are counted. The rest is estimated. */
 const countedBytes = 64 * 1024 * 1024;
 const lastBytes = 64;
-/** A program that has written nothing for so long doesn't go on with its line. */
+/** After this long without output, a program won't finish its line. */
 const finishedMs = 10_000;
 
 /**
@@ -64,7 +64,7 @@ async function readFile(path: string, before: FilePosition | null): Promise<NewT
   const after = (index: number) => (index === -1 ? 0 : index + newline.length);
   const start = fromCharacter(Math.max(from, size - maxReadBytes), mark);
   const bytes = await bytesOf(file, start, size);
-  // Behind a gap, the first line has lost its beginning.
+  // After a gap, the first line has lost its beginning.
   const first = start > from ? after(bytes.indexOf(newline)) : 0;
   const isFinished = Date.now() - mtimeMs > finishedMs;
   const last = Math.max(first, isFinished ? bytes.length : after(bytes.lastIndexOf(newline)));

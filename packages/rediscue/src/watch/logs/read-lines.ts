@@ -29,7 +29,7 @@ export function readLines(text: string, { isServer, times, writtenAt }: LogOrigi
     .map((line) => {
       const told = times?.[line.index] ?? line.at;
       if (told !== null) at = Date.parse(told) + shift;
-      // A program that goes on after its log was emptied leaves a gap of zeros.
+      // A program that keeps writing after its log was emptied leaves a gap of zeros.
       return { at: at ?? writtenAt, text: line.text.replace(/\0+/g, '') };
     })
     .filter(({ text: said }) => isReadable(said));
@@ -68,7 +68,7 @@ const sloppyMs = 10_000;
 
 /**
  * Most logs name no time zone, and their program may be in another one. Zones differ by whole quarters of an hour: a
- * last line that seems to be written so long before the file changed was written at that time.
+ * last line that seems to be written that long before the file changed was written at that time.
  */
 function zoneShift(lastAt: number, writtenAt: number): number {
   const shift = Math.round((writtenAt - lastAt) / quarterMs) * quarterMs;

@@ -93,7 +93,7 @@ const end: Readonly<Record<Format, string>> = { text: '', openmetrics: '# EOF\n'
 /** How long other work may wait while a long answer is written, in ms. */
 const sliceMs = 3;
 
-/** Metrics in a text format of Prometheus, a family at a time. Other work goes on meanwhile. */
+/** Metrics in a text format of Prometheus, a family at a time. Other work continues meanwhile. */
 export async function* exposition(measured: Iterable<SubjectSamples>, format: Format = 'text'): AsyncGenerator<string> {
   const families: Families = new Map();
   let since = performance.now();

@@ -1,4 +1,4 @@
-/** Fields of INFO that are metrics under their own name, behind `redis_`. */
+/** Fields of INFO that are metrics under their own name, with the prefix `redis_`. */
 const gauges = [
   // Server and clients
   'uptime_in_seconds process_id hz configured_hz io_threads_active current_client_thread',

@@ -44,7 +44,7 @@ function bufferLimits(written: string): Sample[] {
   return samples;
 }
 
-/** SLOWLOG LEN and SLOWLOG GET 1. Of the command itself nothing is kept: it holds values of keys. */
+/** SLOWLOG LEN and SLOWLOG GET 1. The command itself isn't kept, because it holds values of keys. */
 export function slowlogSamples([length, last]: readonly Reply[]): Sample[] {
   const samples: Sample[] = [];
   if (typeof length === 'number') samples.push({ name: 'redis_slowlog_length', value: length });

@@ -24,14 +24,14 @@ export type FieldReader = (value: string, reading: ParsedInfo) => void;
 
 const words: Readonly<Record<string, number>> = { ok: 1, true: 1, err: 0, fail: 0, false: 0 };
 
-/** Undefined for what is no number: never 0 for nothing. */
+/** Undefined if the text isn't a number. An empty text is never 0. */
 export function numberIn(value: string): number | undefined {
   if (value === '') return undefined;
   const number = Number(value);
   return Number.isFinite(number) ? number : words[value];
 }
 
-/** `a=1,b=2`: the numbers by their place. NaN for what is none. */
+/** `a=1,b=2`: the numbers by position. NaN for other values. */
 function numbersOf(value: string): number[] {
   const numbers: number[] = [];
   for (let at = 0; at < value.length; ) {
@@ -45,7 +45,7 @@ function numbersOf(value: string): number[] {
   return numbers;
 }
 
-/** One series: adds a sample with a value to what is read. */
+/** One series. It adds a sample with a value to the result. */
 type Series = (reading: ParsedInfo, value: number | undefined) => void;
 
 /**

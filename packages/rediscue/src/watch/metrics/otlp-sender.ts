@@ -11,7 +11,7 @@ const perRequest = 10;
 /** Gets why a round failed, or null. */
 type OnRound = (failure: string | null) => void;
 
-/** Sends metrics at an interval. What fails is not sent again: the next round has newer numbers. */
+/** Sends metrics at an interval. A failed batch isn't retried: the next round has newer numbers. */
 export class OtlpSender {
   readonly #settings: OtlpSettings;
   readonly #observe: () => Iterable<TimedSamples>;
@@ -41,7 +41,7 @@ export class OtlpSender {
     if (this.#timer !== null) clearTimeout(this.#timer);
   }
 
-  /** Sends what is known now. Never rejects. */
+  /** Sends the current samples. Never rejects. */
   async send(): Promise<void> {
     const all = [...this.#observe()];
     let problem: string | null = null;

@@ -1,5 +1,5 @@
 /**
- * One number that a subject gave, by the name that Prometheus users know. What was not said is no sample, and never 0.
+ * One number that a subject gave, by the name that Prometheus users know. A missing value gives no sample, and never 0.
  */
 export interface Sample {
   readonly name: string;

@@ -36,7 +36,7 @@ export function channelOfUrl(written: string, service?: string): NewChannel {
   if (service === undefined && /^events\.(eu\.)?pagerduty\.com$/.test(url.host)) return pagerDutyChannel(url);
   const [found = 'webhook'] = Object.entries(addresses).find(([, form]) => form.test(url.host + url.pathname)) ?? [];
   const chosen = service ?? found;
-  // GoAlert wakes people for every alert.
+  // GoAlert pages people for every alert.
   return {
     entry: { service: chosen, ...(chosen === 'goalert' && { wake: 'page' }) },
     secret: { key: 'url', value: text },

@@ -53,8 +53,8 @@ export function heldFor(notice: Notice, now: number, by: HoldTimes, quietUntil =
 }
 
 /**
- * Sends to one channel, one message at a time. Of each incident only the newest waits: after an outage people read how
- * things are, and no history. So the order is kept, and nothing is said twice.
+ * Sends to one channel, one message at a time. Only the newest message of each incident waits, so that after an outage
+ * people read the current state and no history. The order is kept, and nothing is sent twice.
  */
 export class ChannelQueue {
   readonly channel: Channel;
@@ -155,7 +155,7 @@ export class ChannelQueue {
     return { channel: this.channel.name, waiting: null, since: now, attempts: 0, notBefore: 0, sent: null, sentAt: 0 };
   }
 
-  /** Sends what is due, or sets a timer for what is due next. */
+  /** Sends the due messages, or sets a timer for the next one. */
   schedule(): void {
     this.#cancelTimer();
     if (this.#isStopped || this.#sending !== null) return;
@@ -275,7 +275,7 @@ export class ChannelQueue {
     else this.entries.delete(incident);
   }
 
-  /** Whether something waits that was never tried and may go out. Behind a failure it could take long. */
+  /** Whether a message waits that was never tried and may go out. After a failure, it could take long. */
   get isBusy(): boolean {
     const now = this.#by.clock.now();
     const quietUntil = this.#by.quietUntil(now);
@@ -321,7 +321,7 @@ function isNews(notice: Notice, last: Notice | null): boolean {
   if (event === 'opened') return last.event === 'resolved' && at >= last.at;
   // Ignore the clock here, because it may have been set back.
   if (event === 'worse' && urgencyOf(notice) > urgencyOf(last)) return true;
-  // Told again after a crash, it is the same, even if its reader saw it as the first one.
+  // A notice repeated after a crash is the same one, even if its reader saw it as the first.
   return at > last.at || (at === last.at && event !== last.event && notice.headline !== last.headline);
 }
 

@@ -6,7 +6,7 @@ import { plain } from './words.ts';
 
 /** Slow services take seconds. One that takes longer is down, and another channel must take over soon. */
 const limitMs = 10_000;
-/** Nobody needs more of an answer, and some never end. */
+/** More of an answer isn't needed, and some never end. */
 const maxBytes = 4_096;
 
 interface Call {

@@ -96,8 +96,8 @@ export class Notices {
   }
 
   /**
-   * Returns at once. The same notice again changes nothing. Of channels that belong to a person, those of `people` get
-   * it, by default those of who is on call; and who learned of the incident learns of its end.
+   * Queues a notice and returns at once. A repeated notice changes nothing. Personal channels get it if they belong to
+   * `people`, by default those on call. Everyone who learned of the incident also learns of its end.
    */
   tell(notice: Notice, people = this.#onCallFor(notice)): void {
     const masked = withoutSecrets(notice);
@@ -110,7 +110,7 @@ export class Notices {
     for (const queue of this.#queuesOf(person)) if (queue.takes(masked)) queue.accept(masked);
   }
 
-  /** Nobody who should get it can be reached: what matters goes to everybody else. */
+  /** None of its recipients can be reached, so an important notice goes to everybody else. */
   passOn(notice: Notice): void {
     this.#lost(undefined, withoutSecrets(notice));
   }
@@ -170,7 +170,7 @@ export class Notices {
     while (this.#queues.some(({ isBusy }) => isBusy)) await new Promise<void>((resolve) => this.#waiters.push(resolve));
   }
 
-  /** Ends within seconds. What has not arrived is in the journal. */
+  /** Stops within seconds. Undelivered notices stay in the journal. */
   async stop(): Promise<void> {
     const cancel = this.#clock.after(stopMs, () => this.#stopping.abort());
     await Promise.all(this.#queues.map((queue) => queue.stop()));

@@ -5,7 +5,7 @@ import { isoTime, linkOf, plain } from './words.ts';
 /** Common receivers take 100 KB. */
 const maxRecordBytes = 60_000;
 
-/** A notice for programs: all its fields, times as ISO 8601. Of too much, the end of the lists is left out. */
+/** A notice for programs: all its fields, times as ISO 8601. Long lists are cut. */
 export function recordOf(notice: Notice): Record<string, unknown> {
   const { incident, event, severity, wake, at, since, affected, details = [], link } = notice;
   const text = (value: string | null) => (value === null ? null : cut(plain(value), 2_000, bytes));

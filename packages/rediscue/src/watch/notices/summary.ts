@@ -22,7 +22,7 @@ export interface Period {
   link: string | null;
 }
 
-/** One line when nothing happened; otherwise what is open comes first. */
+/** One line if nothing happened. Otherwise, open alerts come first. */
 export function summaryOf({ part, at, from, alerts, pauses, backups, planned, link }: Period): Notice {
   const open = alerts.filter(({ resolvedAt }) => resolvedAt === null).toSorted((a, b) => a.since - b.since);
   const isQuiet = alerts.length === 0 && backups.failed === 0;

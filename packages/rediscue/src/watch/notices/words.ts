@@ -23,7 +23,7 @@ export interface Point {
   text: string;
 }
 
-/** Nobody reads more of one text at night, and what follows it has to fit too. */
+/** Longer texts aren't read at night, and the rest of the message has to fit too. */
 const maxTextLength = 600;
 /** The 30 servers of a dead machine, by name. */
 const maxListLength = 2_000;

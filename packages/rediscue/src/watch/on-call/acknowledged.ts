@@ -18,8 +18,8 @@ export const acknowledgerOf = ({ details }: Pick<Incident, 'details'>): Acknowle
   (details as { acknowledgedBy?: Acknowledger } | null)?.acknowledgedBy ?? null;
 
 /**
- * Whether the incident was acknowledged after this was written. Taken twice, it would acknowledge what has become more
- * urgent since.
+ * Whether the incident was acknowledged after this was written. If it were applied twice, it would also acknowledge a
+ * later, more urgent state.
  */
 export const isTaken = ({ acknowledged, details }: Incident, writtenAt: number): boolean =>
   acknowledged !== null || ((details as { acknowledgedAt?: number } | null)?.acknowledgedAt ?? 0) >= writtenAt;

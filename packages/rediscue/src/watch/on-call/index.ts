@@ -13,7 +13,7 @@ type Messages = Pick<Notices, 'tell' | 'wake' | 'passOn' | 'withdraw' | 'contact
 /** After a start, wait this long before paging: incidents may have ended while the agent was stopped. */
 const settleMs = 30_000;
 
-/** Wakes people in turn. What it knows is kept with the incidents: it goes on after a restart. */
+/** Pages people in turn. Its state is stored with the incidents, so it continues after a restart. */
 export class OnCall {
   readonly #rota: Rota;
   readonly #afterMs: number;
@@ -26,7 +26,10 @@ export class OnCall {
     this.#notices = notices;
   }
 
-  /** Sends what is new to those who know of it, and calls who is next. Returns incidents with other calls. */
+  /**
+   * Sends updates to people who know of an incident, and calls the next person. Returns the incidents whose calls
+   * changed.
+   */
   update(book: IncidentBook, news: readonly Notice[], at: number): Incident[] {
     this.#startedAt ??= at;
     for (const notice of news) {
@@ -37,7 +40,7 @@ export class OnCall {
     return book.open.filter(isTold).flatMap((incident) => this.#call(book, incident, at) ?? []);
   }
 
-  /** Somebody takes care of it: who has not been reached yet can sleep. */
+  /** After an acknowledgement, people who haven't been reached yet aren't paged. */
   acknowledged(book: IncidentBook, incident: Incident): Incident {
     const calls = callsOf(incident);
     if (calls?.wake !== 'page') return incident;
@@ -54,7 +57,7 @@ export class OnCall {
     const isMoreUrgent = given.wake === 'page' && before !== null && before.wake !== 'page';
     const incident = isMoreUrgent ? book.reopen(given) : given;
     const { id, wake, worse, acknowledged } = incident;
-    // Told again after a crash, it is the same message.
+    // If it is repeated after a crash, it is the same message.
     const notice = book.notice(incident, worse === null ? 'opened' : 'worse', worse ?? at);
     const goesOutAt = this.#notices.goesOutAt(notice, at);
     const contact = (person: string) => this.#notices.contact(person, { incident: id, wake });

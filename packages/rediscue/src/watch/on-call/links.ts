@@ -20,8 +20,8 @@ export interface ReadLink {
 }
 
 /**
- * Links by which one person acknowledges one incident. What makes them valid is in them, and an incident is
- * acknowledged once: nothing about them has to be stored.
+ * Links by which one person acknowledges one incident. They are signed, and an incident is acknowledged only once, so
+ * nothing about them is stored.
  */
 export class AcknowledgeLinks {
   readonly #options: Options;

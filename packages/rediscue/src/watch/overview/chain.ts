@@ -14,7 +14,7 @@ type Link = Overview['chain'][number];
 /** More of them bury the one that matters: `rediscue diagnose -v` shows all. */
 const maxEvidence = 2;
 
-/** From what is noticed to the root cause, each with what was measured. */
+/** The chain from the symptom to the root cause, each link with its measurements. */
 export function chainOf(
   { headline, since, incident, rootCause }: Wrong,
   { diagnosis, problem }: Pick<StatusInput, 'diagnosis' | 'problem'>,

@@ -48,7 +48,7 @@ function ofAll(said: CheckResult, members: readonly Member[]): CheckResult {
   return silent === null ? said : unknown(silent);
 }
 
-/** Other causes that people think of. What was not checked is unknown, whatever else is known. */
+/** Other causes that people think of. One that wasn't checked is always unknown. */
 export const checkedFor = (around: CheckInput): CheckedCause[] => [
   { topic: 'primary', title: 'Primary', ...primary(around) },
   { topic: 'clients', title: 'Clients', ...ofAll(clients(around), around.members) },

@@ -101,7 +101,7 @@ function concerned(wrong: Wrong, members: readonly Member[]): readonly Member[] 
   return hit.length > 0 || wrong.isDown ? hit : members;
 }
 
-/** A server that is down now says nothing of what was wrong with it before. */
+/** A server that is down now can't show its earlier problem. */
 function isPast(wrong: Wrong, first: Wrong, members: readonly Member[]): boolean {
   if (wrong.rootCause !== null || first.rootCause === null || wrong.incident === null) return false;
   const down = new Set(hitBy(first, members).filter(({ last }) => last !== null && !isAnswering(last)));

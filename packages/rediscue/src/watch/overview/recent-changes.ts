@@ -14,7 +14,7 @@ interface Past {
   events: readonly TimelineEvent[];
   incidents: readonly Incident[];
   from: number;
-  /** When the problem began that the page is about; null: there is none. */
+  /** The start of the problem that the page is about; null if there is none. */
   brokenSince: number | null;
   /** The incident of that problem, which is shown elsewhere. */
   shown: Incident | null;

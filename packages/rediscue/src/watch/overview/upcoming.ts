@@ -15,7 +15,7 @@ export interface Due {
 }
 
 const maxShown = 6;
-/** Nobody plans further ahead for a certificate. */
+/** A certificate that expires later needs no planning yet. */
 const soonMs = 90 * dayMs;
 
 /** Upcoming items by date: scheduled tasks, expiring certificates, and the warnings of a diagnosis. */

@@ -8,7 +8,7 @@ interface Event {
   details?: unknown;
 }
 
-/** The pauses in a part of the timeline. One that goes on is there with the end that it will have. */
+/** The pauses in a part of the timeline. An active one has its planned end. */
 export function pausesIn(events: readonly Event[]): Period['pauses'] {
   const ended = events.filter(({ kind }) => kind === 'resumed');
   const isOver = ({ group, at }: Event) => ended.some((each) => each.group === group && detailsOf(each).from === at);

@@ -41,7 +41,7 @@ interface OpenSteps extends OpenOptions {
   left(): number;
 }
 
-/** How much is left of so many milliseconds that others may take: at least one. */
+/** Returns the rest of a time limit for others, at least 1 ms. The agent's own delays don't count. */
 export function countdown(ms: number): () => number {
   const [until, own] = [performance.now() + ms, ownTime()];
   return () => Math.max(1, until + own() - performance.now());

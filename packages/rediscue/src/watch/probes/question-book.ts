@@ -23,7 +23,7 @@ interface Entry {
 const maxRefusals = 2;
 const refusalsMs = 600_000;
 
-/** Which questions are due, and what was last answered. */
+/** Tracks which questions are due, and their last answers. */
 export class QuestionBook {
   readonly #entries: Entry[] = questions.map((question) => ({ question, dueAt: 0, isAllowed: false, samples: [] }));
   #refusals: number[] = [];

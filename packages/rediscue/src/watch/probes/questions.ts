@@ -39,12 +39,12 @@ export interface QuestionContext {
 /** Something that is asked beside PING and INFO, seldom enough to cost the server nothing. */
 export interface Question {
   everyMs: number;
-  /** Whether something has happened that can't wait so long. */
+  /** Whether something has happened that can't wait for the next interval. */
   isUrgent?(known: QuestionContext): boolean;
   /** None where the server has nothing to say to it. */
   commands(known: QuestionContext): readonly (readonly string[])[];
   read(replies: readonly Reply[], known: QuestionContext): Sample[];
-  /** Takes back what an earlier answer added: there is none now. */
+  /** Removes the data of an earlier answer, because there is none now. */
   forget?(known: QuestionContext): void;
 }
 

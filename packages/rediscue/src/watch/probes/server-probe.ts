@@ -63,11 +63,11 @@ export interface ServerProbeOptions {
 /** Failures that a restart shows briefly. */
 const passing: ReadonlySet<FailureReason> = new Set(['refused', 'connect-failed', 'no-socket', 'connection-closed']);
 const retryMs = 50;
-/** On an overloaded machine, a server gets up to so many times its time limit. */
+/** On an overloaded machine, a server gets up to this many times its time limit. */
 const maxTimeoutFactor = 4;
 /** Reading an answer takes some time, too. */
 const usualOwnMs = 2;
-/** For so long after a failover, a restart or refused logins, each probe lists the clients of the primary. */
+/** For this long after a failover, a restart or refused logins, each probe lists the clients of the primary. */
 const followMs = 30_000;
 /** The same interval at which clients are listed. */
 const trafficWindowMs = 60_000;
@@ -81,7 +81,7 @@ type Attempt = Pick<ProbeResult, 'failure' | 'latencyMs' | 'samples'>;
 const remembered = 100;
 const quantiles = ['0.5', '0.99'].map((quantile) => ({ share: Number(quantile), labels: { quantile } }));
 
-/** How long the last hundred answers of a server took: what is usual, and what one in a hundred exceeds. */
+/** The times of a server's last hundred answers, for the usual time and the 99th percentile. */
 class AnswerTimes {
   readonly #seconds: number[] = [];
   #next = 0;
@@ -218,7 +218,7 @@ export class ServerProbe {
     try {
       let standstill: ProbeFailure | null = null;
       if (this.#rights.mayAsk('ping')) {
-        // Alone: behind other commands it would wait for them.
+        // Sent alone, because after other commands it would wait for them.
         const [sent, own] = [performance.now(), ownTime()];
         using atLeast = unanswered();
         using stopped = stopwatch();

@@ -5,7 +5,7 @@ import { time } from '../notices/words.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import type { Proof } from './proof.ts';
 
-/** A team or service that can't go on. */
+/** A team or service that is blocked. */
 export interface Waiter {
   name: string;
   since: number;

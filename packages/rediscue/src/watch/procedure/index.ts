@@ -228,7 +228,7 @@ const isSame = (one: SavedProcedures, other: SavedProcedures): boolean =>
   one.procedures.every((procedure, index) => procedure === other.procedures[index]) &&
   isDeepStrictEqual([one.waiters, one.heard], [other.waiters, other.heard]);
 
-/** The one that goes on, or the last one. */
+/** The active procedure, or the last one. */
 export const procedureFor = (
   procedures: readonly Procedure[],
   { id, key }: Pick<Incident, 'id' | 'key'>,

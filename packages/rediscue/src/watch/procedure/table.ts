@@ -40,14 +40,14 @@ const phases = (...minutes: readonly [number, number, number]): Phase[] =>
 interface Plan {
   /** Whether its messages can wait for the morning. */
   wake: 'page' | 'ticket';
-  /** Somebody has to take care of it by then. */
+  /** The deadline for an acknowledgement. */
   answer: number;
   phases: readonly Phase[];
   /** The time left until the target. */
   slack: number;
 }
 
-/** Data at risk, an outage, and what becomes one. The rest needs no procedure. */
+/** Plans for data at risk, an outage, and an impending outage. The rest needs no procedure. */
 export const plans: Readonly<Partial<Record<Priority, Plan>>> = {
   P0: { wake: 'page', answer: 0, phases: phases(30, 15, 15), slack: 30 },
   P1: { wake: 'page', answer: 5, phases: phases(30, 15, 15), slack: 30 },

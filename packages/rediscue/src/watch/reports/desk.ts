@@ -42,7 +42,9 @@ const lookEveryMs = 1_000;
 const lookAgainMs = 5_000;
 const remindEveryMs = 60_000;
 
-/** Keeps the reports of incidents: remembers what is only seen while they last, and writes them when they are over. */
+/**
+ * Keeps the reports of incidents. It records the evidence while they last, and writes the report when they are over.
+ */
 export class ReportDesk {
   readonly #options: Required<Options>;
   readonly #open = new Map<string, { incident: Incident; record: ReportRecord; diagnosis: Watched['diagnosis'] }>();

@@ -164,7 +164,7 @@ interface TaskOptions {
   isFull: boolean;
 }
 
-/** At most three, or all of the full procedure with what is known of the cause. What is done stays. */
+/** At most three tasks, or all of the full procedure with those for the cause. Completed tasks stay. */
 export function tasksOf(known: ReportInput, { before, onCall, isFull }: TaskOptions): Task[] {
   const { incident, now } = known;
   const end = incident.resolved ?? now;

@@ -12,7 +12,7 @@ export interface ReportRecord {
   tasks: Task[];
   /** Issues on code hosts. */
   exported: Exported[];
-  /** The day on which people were last reminded of what is overdue. */
+  /** The day on which people were last reminded of overdue tasks. */
   remindedOn: string | null;
   /** The IDs of the last entries. A file that belongs to another user can't be removed, and is read again. */
   heard: string[];

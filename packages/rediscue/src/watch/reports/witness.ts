@@ -14,7 +14,7 @@ import type { Incident } from '../store/tables/incidents.ts';
 /** Evidence that is only visible during an incident, as plain data. A diagnosis of a healthy server has none of it. */
 export interface Witnessed {
   cause: string | null;
-  /** The root cause in one sentence; without one, what is noticed. */
+  /** The root cause in one sentence, or else the symptom. */
   summary: string;
   /** The watched server that it is about. */
   server: string | null;
@@ -89,7 +89,9 @@ export interface RemainingProblem {
   step: Step | null;
 }
 
-/** Warnings that no incident needs: of the backups at any time, of the rest since it is over. */
+/**
+ * Warnings without an incident of their own: about backups at any time, and about the rest since the incident ended.
+ */
 export function remainingProblems(incident: Incident, { diagnosis, members }: Watched): RemainingProblem[] {
   if (diagnosis === null) return [];
   const isAfter = incident.resolved !== null && diagnosis.at >= incident.resolved - graceMs;

@@ -89,7 +89,7 @@ export class ProjectRuns {
     return documentOrThrow(await callInProcess('run plan', request, options));
   }
 
-  /** Does exactly that plan. Who asks again gets the same run. */
+  /** Runs exactly that plan. A repeated request gets the same run. */
   start(plan: string): Promise<RunDocument> {
     const find = () => readRuns(this.#runs).find((record) => record.plan === plan)?.id ?? null;
     const known = find();

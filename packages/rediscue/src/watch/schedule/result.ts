@@ -3,7 +3,7 @@ import type { Json } from './record.ts';
 /** The result of a run. */
 export interface Result {
   ok: boolean;
-  /** One sentence: what was done, or why it failed, as it reads behind a colon. */
+  /** One sentence: what was done, or why it failed, worded to follow a colon. */
   summary: string;
   /** A code of the catalogue, if one fits. */
   cause?: string | null;

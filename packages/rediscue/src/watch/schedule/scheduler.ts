@@ -10,7 +10,7 @@ import type { Task } from './tasks.ts';
 interface Options {
   /** In the order in which they run when several are due. */
   tasks: readonly Task[];
-  /** Does what was planned for this time. */
+  /** Runs the task that was planned for this time. */
   run: (task: Task, planned: number, signal: AbortSignal) => Promise<Result>;
   memory: Pick<Memory, 'saveRun' | 'saveEntry' | 'entries'>;
   /** A person holds it back: it starts when that is over. */
@@ -27,7 +27,7 @@ interface ScheduledTask {
   isBusy: boolean;
 }
 
-/** The clock is read so often: timers stand still while the machine sleeps. */
+/** The clock is read this often, because timers stand still while the machine sleeps. */
 const lookMs = 60_000;
 /** A run that starts later than this was missed. */
 const graceMs = 5 * minuteMs;

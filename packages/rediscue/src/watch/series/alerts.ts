@@ -2,7 +2,7 @@ import type { AlertRule, Level, Measure } from '../../diagnose/causes/alerts/ind
 import type { Labels } from './family.ts';
 import type { ExceededLimit, Judgement, Outcome } from './judge.ts';
 
-/** A limit that is or was passed by one subject. Plain data: a restarted agent goes on with it. */
+/** A limit that is or was passed by one subject. It is plain data, so that a restarted agent can continue with it. */
 export interface Alert {
   /** The same as long as the alert exists: its rule and its subject. */
   key: string;
@@ -57,7 +57,7 @@ const apartMs = 500;
 /** A pending alert is dropped after this long without data. So is any alert whose subject is no longer watched. */
 const forgottenAfterMs = 300_000;
 
-/** One subject of one rule, and what was said of it before and now. */
+/** One subject of one rule, with its previous and current state. */
 interface Case {
   key: string;
   rule: AlertRule;
@@ -67,7 +67,9 @@ interface Case {
   outcome: Outcome;
 }
 
-/** Somebody has changed on purpose what is watched: alerts of what no longer is end with the next judgement. */
+/**
+ * After a deliberate change of the targets, alerts of servers that are no longer watched end at the next evaluation.
+ */
 export const withoutUnwatched = ({ at, alerts }: Alerts): Alerts => ({
   at,
   alerts: alerts.map((alert) => ({ ...alert, unwatchedMs: forgottenAfterMs })),
@@ -92,7 +94,7 @@ function casesOf({ alerts }: Alerts, { rules, passed, outcomeOf }: Judgement): C
     const { rule, labels } = each;
     const key = JSON.stringify([rule.id, ...Object.entries(labels).flat()]);
     const known = cases.get(key);
-    // Its window still has what is over.
+    // Its window still contains a burst that is over.
     const holding = each.growth?.isOver ? [] : [each];
     if (known) known.passed.push(...holding);
     else cases.set(key, { key, rule, labels, passed: holding, before: undefined, outcome: 'good' });

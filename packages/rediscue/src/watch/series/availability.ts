@@ -55,7 +55,8 @@ export class Group {
   readonly #heard = new Map<WatchedSubject, number>();
 
   /**
-   * Whether a round is over now. A server that is new ends it, so that rounds go on in the order in which servers came.
+   * Whether a round is over now. A server that is new ends it, so that rounds follow the order in which servers
+   * appeared.
    */
   hear(server: WatchedSubject, at: number): boolean {
     const isNew = !this.servers.has(server);

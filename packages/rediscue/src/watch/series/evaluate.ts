@@ -38,7 +38,7 @@ const noValues: Values = new Map();
 /** A window counts as full from this share on. */
 const fullShare = 0.9;
 
-/** Measures of one time. What several rules use is worked out once. */
+/** The measures at one time. Those that several rules use are computed once. */
 export class Evaluation {
   readonly at: number;
   readonly series: Series;

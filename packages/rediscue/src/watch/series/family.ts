@@ -29,8 +29,8 @@ export interface OneSeries {
 }
 
 /**
- * An application that has a route for each customer must not fill the memory: of each of its metrics, so many series
- * count.
+ * An application that has a route for each customer must not fill the memory: each metric keeps at most this many
+ * series.
  */
 const maximumSeries = 200;
 const none: Labels = {};

@@ -4,8 +4,8 @@ import { dropFirst } from './numbers.ts';
 const parts = 60;
 
 /**
- * A sum that only grows, remembered at some times of its window. What it grew by is a difference of two points, so
- * thinning them loses nothing but the exact time: what happened up to one part before the window may still count.
+ * A sum that only grows, sampled at some points of its window. Its growth is the difference of two points, so thinning
+ * them only loses the exact time: an event up to one part before the window may still count.
  */
 export class RunningTotal {
   /** Time and total, alternately, the oldest first. */

@@ -53,7 +53,7 @@ export class Series {
     if (answer !== undefined && subject.kind === 'server') this.#judgeGroup(watched, at);
   }
 
-  /** For what is no longer watched. */
+  /** Forgets a subject that is no longer watched. */
   forget(subject: Subject): void {
     const key = subjectKey(subject);
     const watched = this.#watched.get(key);

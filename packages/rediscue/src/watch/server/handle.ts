@@ -11,7 +11,7 @@ import type { Route, Router } from './route.ts';
 interface AllowedOrigins {
   /** Names under which people reach the agent, beside IP addresses and `localhost`. */
   hosts: readonly string[];
-  /** Addresses of proxies; null where there is none before the agent. */
+  /** The addresses of proxies; null if there is none in front of the agent. */
   proxies: readonly string[] | null;
   scheme: 'http' | 'https';
 }
@@ -79,7 +79,7 @@ async function readJson(request: IncomingMessage): Promise<unknown> {
 
 /** Answers requests: checks who asks, finds the route, and sends problems as JSON. */
 export function handler({ login, router, door, isLocal, onError }: HandlerOptions) {
-  /** The page that a person gets instead; null for those who may go on. */
+  /** The page that a person gets instead; null if the request may pass. */
   const turnedAway = async (request: IncomingMessage, route: Route, url: URL): Promise<Answer | null> => {
     const isOpen = route.access === 'public' || (route.access === 'monitoring' && isLocal && !isForwarded(request));
     if (isOpen || (await login.isLoggedIn(request))) return null;
@@ -132,7 +132,7 @@ export function handler({ login, router, door, isLocal, onError }: HandlerOption
   };
 }
 
-/** Answers what is no HTTP, or has too many headers. */
+/** Answers a request that isn't HTTP, or has too many headers. */
 export function refuseBroken(error: NodeJS.ErrnoException, socket: Duplex): void {
   if (error.code === 'ECONNRESET' || !socket.writable) return void socket.destroy();
   const isLarge = error.code === 'HPE_HEADER_OVERFLOW';

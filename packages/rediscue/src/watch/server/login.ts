@@ -46,7 +46,7 @@ export class Login {
     return code;
   }
 
-  /** The cookie that a code is worth, once; null when it is none or too old. */
+  /** Exchanges a code for a cookie, once. Null if the code is unknown or too old. */
   async redeem(code: string, asker: Asker): Promise<string | null> {
     const until = this.#links.get(code);
     this.#links.delete(code);

@@ -21,7 +21,7 @@ export interface Route {
   path: string;
   /** `monitoring`: programs of this machine read it without a login. `public`: everybody does. */
   access?: 'login' | 'monitoring' | 'public';
-  /** An answer that goes on for as long as the client listens. */
+  /** An answer that continues for as long as the client listens. */
   isEndless?: boolean;
   /** Its first byte may take longer than that of others: a program works on it. */
   isSlow?: boolean;
@@ -41,7 +41,7 @@ export class Router {
     this.#entries = routes.map((route) => ({ route, parts: route.path.split('/') }));
   }
 
-  /** Throws a problem where there is none. HEAD asks for what GET gives. */
+  /** Throws a problem if there is no such route. HEAD is handled as GET. */
   find(method: string, path: string): { route: Route; params: Record<string, string> } {
     const parts = path.split('/').map(decoded);
     const fitting = this.#entries.flatMap(({ route, parts: wanted }) => {

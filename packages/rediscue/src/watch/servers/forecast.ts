@@ -1,9 +1,9 @@
 import { dayMs, hourMs } from '../../common/duration.ts';
 import { Trend } from '../series/trend.ts';
 
-/** Spans whose growth says how things go on, the shortest first. */
+/** The spans whose growth a forecast uses, the shortest first. */
 export const spans = [hourMs, 6 * hourMs, 3 * dayMs, 30 * dayMs] as const;
-/** A trend counts for so many times its own span: that of an hour says nothing about next week. */
+/** A trend counts for this many times its own span: that of an hour says nothing about next week. */
 const reach = 12;
 
 /** The measurements over one of the spans, in order. */
@@ -15,7 +15,10 @@ export interface History {
 /** When something is full; or until when it isn't, as far as can be said. Null: it was not watched for long enough. */
 export type Forecast = { fullAt: number } | { freeUntil: number } | null;
 
-/** `free`: what is left. `isFilling`: it began empty a while ago, and its growth until now says nothing about days. */
+/**
+ * Forecasts when `free` is used up. `isFilling` means that it began empty recently, so its growth says nothing about
+ * days.
+ */
 export function forecast(histories: readonly History[], free: number, isFilling: boolean, now: number): Forecast {
   if (free <= 0) return { fullAt: now };
   let freeUntil: number | null = null;
@@ -31,7 +34,7 @@ export function forecast(histories: readonly History[], free: number, isFilling:
   return freeUntil === null ? null : { freeUntil };
 }
 
-/** A second. Null where the points don't reach back far enough. What grew in one half alone does not go on. */
+/** The growth per second. Null if the points don't reach back far enough. Growth in only one half isn't a trend. */
 function growthOf(points: History['points'], spanMs: number, now: number): number | null {
   const trendOver = (ms: number, until: number) => {
     const trend = new Trend(ms / 1000);

@@ -30,7 +30,7 @@ interface LimitUsage {
   isFilling?: boolean;
   /** Why it is no problem when it is full. */
   harmless?: string | null;
-  /** The headline: what happens, and what has. */
+  /** The headline, in the future and in the past tense. */
   will: string;
   is: string;
   /** The consequence of reaching it. */
@@ -136,7 +136,7 @@ function measuredLimits({ member: { planned, last }, evidence, histories }: Limi
 
 const percent = (share: number): string => valueText(share, 'share');
 
-/** From what is free to what is used. */
+/** Converts histories of free space to those of used space. */
 const usedOf = (free: readonly History[], total: number): History[] =>
   free.map(({ spanMs, points }) => ({ spanMs, points: points.map(([at, value]) => [at, total - value] as const) }));
 

@@ -33,7 +33,7 @@ export class Silences {
     return this.#looking;
   }
 
-  /** For a drill. What is still wrong when it is disposed of is sent then. */
+  /** Silences a group during a drill. Problems that remain when it is disposed of are sent then. */
   async during(group: string): Promise<AsyncDisposable> {
     const until = new Date(Date.now() + drillMs).toISOString();
     const { id } = await makeSilence(this.#home, { group, until, by: 'rediscue watch', reason: 'a drill is running' });

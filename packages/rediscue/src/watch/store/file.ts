@@ -5,10 +5,7 @@ import { type Database, failureOf, type OpenSqlite } from './sqlite/index.ts';
 
 export const fileName = 'watch.db';
 
-/**
- * Above it, a check of the whole file would delay the start by more than a second. What it would find is noticed in
- * use.
- */
+/** Above it, a check of the whole file would delay the start by more than a second. Damage is then noticed in use. */
 const checkedBytes = 256 * 1024 * 1024;
 
 /**

@@ -16,7 +16,7 @@ export interface PackedSamples {
 /** Both ends forget the same ones, as they see the same parcels. */
 const remembered = 5000;
 
-/** Names and labels of each subject's last parcel, the one that came last behind all others. */
+/** The names and labels of each subject's last parcel, the most recent last. */
 class LastNames {
   readonly #all = new Map<string, readonly SampleName[]>();
 

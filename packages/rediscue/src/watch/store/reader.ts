@@ -56,7 +56,7 @@ export async function readStore(folder: string): Promise<StoreReader> {
   };
 }
 
-/** After an update of Rediscue, whoever comes first brings the file up to date. */
+/** After an update of Rediscue, the first process that opens the file migrates it. */
 async function update(folder: string, database: Database): Promise<void> {
   const release = await claim(folder);
   try {

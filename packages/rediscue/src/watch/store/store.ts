@@ -22,7 +22,7 @@ import { apply, type Change, replaces } from './tables/change.ts';
 import { addEvent } from './tables/events.ts';
 
 export interface StoreState {
-  /** Why nothing can be written now; what comes is kept in memory, and written as soon as it can be. */
+  /** Why nothing can be written now. New data is kept in memory, and written as soon as possible. */
   problem: Exclude<Failure, 'damaged'> | 'crashed' | null;
   /** Samples and changes that were dropped because there were too many: the oldest, or those of too many series. */
   dropped: number;

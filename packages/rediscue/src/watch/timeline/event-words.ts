@@ -39,7 +39,7 @@ const keysWords = (before: unknown, after: unknown): string | null =>
 
 const backAgain = 'The version before it is back';
 
-/** In the words of whoever reported it: `web 2.31.0`. */
+/** In the reporter's own words: `web 2.31.0`. */
 function reportedWords(details: Details, what: string): EventText {
   const { result, kind } = details;
   const thing = kind === 'migration' ? 'migration' : 'deployment';

@@ -9,13 +9,13 @@ interface Entry {
   peak: number;
 }
 
-/** Nothing is called new before so many windows have shown what is usual. */
+/** Nothing counts as new until this many windows have shown the usual traffic. */
 const usualWindows = 3;
 const newForMs = 6 * hourMs;
 /** A nightly job is not new each night. */
 const rememberedMs = 25 * hourMs;
 const maxEntries = 500;
-/** `Traffic` lists at most so many apps. With that many, some may be missing. */
+/** `Traffic` lists at most this many apps. With that many, some may be missing. */
 const listedApps = 50;
 const surge = { factor: 10, leastPerSecond: 10, peakKept: 0.99 };
 

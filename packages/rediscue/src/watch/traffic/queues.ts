@@ -68,7 +68,7 @@ export class WatchedQueues {
       this.#open.set(group, open);
       for (const { instance, all } of readings) {
         const labelled = this.#servers.get(instance)?.labelled;
-        // The alerts of a former primary go on until the queue recovers on the new one.
+        // The alerts of a former primary continue until the queue recovers on the new one.
         if (all === null && !isReplica(facts.get(instance) ?? [])) continue;
         if (!all?.length && labelled === undefined) continue;
         const known: QueuesInput = { at, all: all ?? [], samples: [], labelled: labelled ?? new Map() };

@@ -23,7 +23,7 @@ interface Recent {
   /** The newest first. A measurement after the fault may show less than the minute before it: no write succeeds. */
   last: Usage[];
   measuredAt: number;
-  /** By what was used up. A leak of connections says nothing about the commands of a minute later. */
+  /** By the resource that was used up. A leak of connections says nothing about the commands a minute later. */
   measuredFor: Map<Resource, number>;
   isMeasuring: boolean;
   /** The server has answered the last measurement, so it is not frozen. */
@@ -42,7 +42,7 @@ const freshMs = 90_000;
 /** Load from longer than this before a server fell silent doesn't explain the silence. */
 const blockedMs = 20_000;
 
-/** Keeps the top lines of each server until they are stored, and says who is behind a fault. */
+/** Keeps the top lines of each server until they are stored, and names the client that causes a fault. */
 export class TrafficRecorder {
   readonly #options: Options;
   readonly #servers = new Map<string, Recent>();

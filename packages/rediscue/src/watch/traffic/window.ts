@@ -29,7 +29,7 @@ export interface TrafficWindow {
   calls: number | null;
   /** The time of all commands. */
   micros: number | null;
-  /** Its keys are from a sample of so many commands. */
+  /** Its keys are from a sample of this many commands. */
   sampled: number | null;
   /** The most expensive first. Null: the server has no INFO commandstats. */
   lines: StoredLine[] | null;

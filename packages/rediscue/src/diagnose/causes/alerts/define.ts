@@ -34,8 +34,8 @@ export type Condition = { measure: Measure } & ({ above: number } | { below: num
   };
 
 /**
- * Series of one subject, from time 0 on: a constant value, or one that grows by so much in a second. Names may carry
- * labels: `a{cmd="get"}`.
+ * Series of one subject, from time 0 on: a constant value, or one that grows by a fixed amount each second. Names may
+ * carry labels: `a{cmd="get"}`.
  */
 export type Example = Readonly<Record<string, number | { from?: number; perSecond: number }>>;
 
@@ -56,7 +56,7 @@ export interface AlertRule {
   /** How long it stays after the value is good again, so that it doesn't flap. Default: 0. */
   resolveSeconds?: number;
   /**
-   * For a rule that counts in a window: the agent ends it when its counter has stood still for so long, or for three
+   * For a rule that counts in a window: the agent ends it when its counter has stood still for this long, or for three
    * times the last pause between two counts. Prometheus waits until the window is empty.
    */
   quietSeconds?: number;

@@ -30,7 +30,7 @@ export { type MetricName, metrics, probeSeconds, type Source } from './metrics.t
 /** The `id` that names a fault however bad it gets: that of the milder rule, where a rule worsens one. */
 export const faultOf = (id: string): string => worsened.get(id) ?? id;
 
-/** Every alert rule, by what it is about. Whoever evaluates them, Prometheus or an agent, takes them from here. */
+/** Every alert rule, by what it is about. Both Prometheus and the agent take them from here. */
 export const alertRules: Readonly<Record<string, readonly AlertRule[]>> = {
   availability,
   persistence,

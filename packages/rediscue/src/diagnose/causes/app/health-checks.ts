@@ -10,7 +10,7 @@ import { isDown, isReachedInPlace, isUsable, quoted } from '../live/index.ts';
 
 export const looksOf = (project: ProjectView): readonly AppLook[] => project.machine.get('app')?.looks ?? [];
 
-/** The application's log. Of a watched app, only the errors that its connections don't show better. */
+/** The application's log. For a watched app, only the errors that its connections don't show better. */
 export function logOf({ machine }: ProjectView): AppLogFact | undefined {
   const [log, observed] = [machine.get('appLog'), machine.get('observed')];
   return log && observed ? { ...log, events: log.events.filter((event) => addsTo(observed, event)) } : log;

@@ -37,7 +37,7 @@ const warningOf = ({ log, event, row, doubt }: LoggedError): string =>
     ? `${row.title} (${lineText(log, event)}). ${row.meaning}`
     : `The log has ${eventText(log, event)}. ${doubts[doubt]}`;
 
-/** The next step. Checking a server that was just checked is none. */
+/** The next step. It never suggests checking a server that was just checked. */
 function nextStep({ row, log, event, address, targets }: LoggedError): Action {
   const named = hostAndPort(address ?? '');
   const scheme = event.usesTls ? 'rediss' : 'redis';

@@ -144,7 +144,7 @@ const quietMs = { connection: 30_000, other: 600_000 };
 
 type Unjudged = Omit<LoggedError, 'severity' | 'doubt'>;
 
-/** A pod that is connected again has got over an error once it has not logged it for so long. */
+/** A pod that is connected again has recovered from an error once it hasn't logged it for this long. */
 const connectedQuietMs = { connection: 10_000, other: 60_000 };
 
 /** Few apps log that Redis is back, but the server lists their connections. */

@@ -94,7 +94,7 @@ export function denials(at: EndpointView, reason: 'command' | 'key' | 'channel')
     .toSorted((a, b) => a.ageSeconds - b.ageSeconds);
 }
 
-/** An application tries again. What was refused once may have been typed by a person. */
+/** An application retries. A command that was refused only once may have been typed by a person. */
 export const isRepeated = (refused: readonly Denial[]): boolean =>
   refused.some(({ count, object }) => count > 1 || refused.filter((other) => other.object === object).length > 1);
 

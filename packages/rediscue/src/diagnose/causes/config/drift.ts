@@ -33,7 +33,7 @@ export default defineCause({
     if (different.length === 0) return null;
     const harmful = withTooLittleMemory(at, different);
     const isNewer = changedAfterStart(at, file.modifiedAt);
-    // CONFIG REWRITE makes a file newer, too. Whoever wrote it, values that the data doesn't fit are not to be applied.
+    // CONFIG REWRITE makes a file newer, too. In either case, values that the data doesn't fit must not be applied.
     if (isNewer === true ? harmful.length < different.length : isNewer === undefined || wasNeverSet(at)) return null;
     return {
       summary:

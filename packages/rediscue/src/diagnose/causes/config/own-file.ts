@@ -16,7 +16,7 @@ const plain = (name: string, text: string): string =>
 
 /**
  * Settings with one value, which CONFIG GET shows as redis.conf has it, and which servers never change by themselves.
- * What matters most comes first.
+ * The most important come first.
  */
 const compared = (
   'maxmemory repl-backlog-size maxmemory-policy appendonly appendfsync timeout databases tcp-keepalive ' +

@@ -25,7 +25,7 @@ const isGivenByHand = /(^|\/)[^./][^/]*\.env$/;
 const isUnresolved = (state: string | undefined): boolean =>
   state === 'not-found' || state === 'resolver-failed' || state === 'timed-out';
 
-/** The line of the application's own log that doesn't find the name. The log of a container is none. */
+/** The line of the application's own log that doesn't find the name. A container's log doesn't count. */
 function lineWithoutName(project: ProjectView, host: string): string | null {
   const log = logOf(project);
   const event = log?.events.find(

@@ -70,7 +70,7 @@ export const chartPasswords = (project: ProjectView): CauseFinding[] =>
     why: 'the chart makes up a password',
   }));
 
-/** Hosts in templates that are none of the Services of the chart's own Redis. */
+/** Hosts in templates that aren't among the Services of the chart's own Redis. */
 export const lostChartHosts = (project: ProjectView): CauseFinding[] =>
   project
     .objects('chart-host')
@@ -118,7 +118,7 @@ export const fixedChartHosts = (project: ProjectView): CauseFinding[] =>
       severity: service === null && 'warning',
     }));
 
-/** Hosts of pods that resemble a release of a known chart, and are none of its Services. */
+/** Hosts of pods that resemble a release of a known chart, and aren't among its Services. */
 export const lostReleaseHosts = (project: ProjectView): CauseFinding[] =>
   project.targets.flatMap((target) => {
     const [address] = target.declared?.addresses ?? [];

@@ -38,7 +38,7 @@ export const programs = (first: ProgramView, ...more: ProgramView[]): [Citation,
   ...more.map(({ subject }): Citation => ({ probe: 'program', subject })),
 ];
 
-/** A fault that files show. What follows from where it was found is filled in, unless the fault says it itself. */
+/** A fault that files show. Fields that follow from its place are filled in, unless the fault sets them. */
 interface DeclaredFault extends Partial<CauseFinding> {
   summary: string;
   /** How a person corrects it at the first place, and how exactly, where that is certain. */

@@ -63,7 +63,7 @@ function earnestGroups(project: ProjectView): ReadonlySet<string> {
   return groups;
 }
 
-/** Production first: of two files with the same fault, the one for production decides how severe it is. */
+/** Production first. If two files have the same fault, the one for production decides its severity. */
 export const earnestFirst = (project: ProjectView, programs: readonly ProgramView[]): ProgramView[] =>
   programs.toSorted((one, other) => Number(isEarnest(project, other)) - Number(isEarnest(project, one)));
 

@@ -61,7 +61,7 @@ function startOfProcfile(at: EndpointView, settings: readonly string[]): Step[] 
     (each) => each.format === 'procfile' && each.place.line === place?.line && place?.file.endsWith(each.place.file),
   );
   const words = program?.command?.value ?? [];
-  // A variable is the shell's, and a masked password is none.
+  // A variable needs the shell, and a masked password can't be used.
   return words.length === 0 || words.some((word) => /\$|\*\*\*/.test(word))
     ? []
     : [run(...words, ...inBackground, ...settings)];

@@ -3,7 +3,7 @@ import { numberText } from '../../../common/number-text.ts';
 import { defineCause } from '../define.ts';
 import { changeSettings } from '../fixes/index.ts';
 
-/** Freeing so many elements takes tens of milliseconds. */
+/** Freeing this many elements takes tens of milliseconds. */
 const manyElements = 200_000;
 
 const holds = (elements: number, ttlMs: number | null, lazy = 'no') => ({

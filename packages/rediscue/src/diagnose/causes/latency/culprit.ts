@@ -56,7 +56,7 @@ export function callsText({ calls, micros, windowMs }: Culprit): string {
   return `${plural(Math.max(1, Math.round((calls / windowMs) * 1000)), 'call')} a second${each}`;
 }
 
-/** With so many patterns, comparing them is most of the work of a PUBLISH. */
+/** With this many patterns, comparing them is most of the work of a PUBLISH. */
 const manyPatterns = 500;
 
 function patternsBehind(at: EndpointView, { command }: Culprit): number | null {

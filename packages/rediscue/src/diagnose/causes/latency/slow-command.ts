@@ -111,7 +111,7 @@ export default defineCause({
     return {
       summary: `${name.toUpperCase()}${on} blocked ${at.subject} for ${milliseconds(worst)}${by}${more}.`,
       evidence: ['slowlog'],
-      // Short scripts, as job queues run them, take so long on a busy machine without being at fault.
+      // Short scripts, as job queues run them, can take this long on a busy machine without being at fault.
       severity: scripts.has(name) && blockedMicros < oneMicros && 'warning',
       remedies: [
         worst.script?.calls.some((each) => each === 'SCAN' || each === 'KEYS') &&

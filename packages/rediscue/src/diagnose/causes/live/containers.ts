@@ -14,7 +14,7 @@ export const servingContainers = (at: EndpointView): Container[] =>
     ({ part, tiedBy }) => part === 'server' && tiedBy.some((tie) => (proofs as readonly string[]).includes(tie)),
   );
 
-/** The one that runs; of several the first. */
+/** The running container, or the first of several. */
 export const runningContainer = (at: EndpointView): Container | undefined =>
   servingContainers(at).find(({ state }) => state === 'running' || state === 'paused');
 

@@ -26,9 +26,9 @@ const sentences = {
 export type ConnectFailure = keyof typeof sentences;
 
 /**
- * Why no address could be connected to; null when one could, or when none was tried. Of several failures the most
- * informative one counts: a host that refuses has been reached. For the two addresses of `localhost` it is the reverse:
- * the address of the other family always refuses.
+ * Why no address could be connected to; null when one could, or when none was tried. The most informative of several
+ * failures counts: a host that refuses has been reached. For the two addresses of `localhost` it is the reverse: the
+ * address of the other family always refuses.
  */
 export function connectFailure(at: EndpointView): ConnectFailure | null {
   const connect = at.get('connect');

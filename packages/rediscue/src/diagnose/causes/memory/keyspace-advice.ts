@@ -140,7 +140,7 @@ function withoutTtlText({ keys, withoutExpiry }: Prefix, pattern: string): strin
 
 function smallStrings(prefix: Prefix): Advice[] {
   if (prefix.children.length > 0) return prefix.children.flatMap(smallStrings);
-  // Without a right to ask for sizes there are none.
+  // Without the right to ask for sizes, they are unknown.
   const isSmall =
     prefix.keys >= manyKeys &&
     prefix.bytes > 0 &&

@@ -19,7 +19,7 @@ const parts: readonly (readonly [field: string, name: string])[] = [
   ['used_memory_scripts', 'Scripts'],
 ];
 
-/** The largest part of the memory that is no keys, as a sentence; null if none takes more than so many bytes. */
+/** The largest part of the memory outside keys, as a sentence; null if none takes more than `moreThan` bytes. */
 export function largestOutsideKeys(servers: readonly InfoFields[], moreThan: number): string | null {
   const [largest] = parts
     .map(([field, name]) => ({ name, size: servers.reduce((total, info) => total + sumOfReported(info, field), 0) }))

@@ -57,7 +57,7 @@ function other(at: EndpointView): string | null {
   // Redis may be behind a TLS handshake that the application didn't ask for.
   if (speak?.protocol === 'tls' || (tls?.asked === false && tls.state === 'ok')) return null;
   const runs = at.get('process');
-  // Redis sends a reply in one piece; only something that is none sends byte after byte.
+  // Redis sends a reply in one piece. Only another kind of server sends byte after byte.
   if (speak?.state === 'dribble')
     return process ?? (runs?.isServer ? null : 'a server that sends single bytes and never ends a reply');
   if (hangsUp(at)) {

@@ -33,7 +33,7 @@ function runnerJob({ program, address }: DeclaredConnection, project: ProjectVie
   return { job: program, services, host: address.host.toLowerCase(), port: address.port };
 }
 
-/** On a live system, the fault of a pipeline is none of the application that runs here. */
+/** On a live system, a fault of a pipeline doesn't affect the application that runs here. */
 const mildly = (project: ProjectView) => (project.look === 'live' ? { severity: 'warning' as const } : {});
 
 /** `ports` that let the job reach a service: what it says now, or the usual one. */

@@ -47,7 +47,7 @@ function publish(
   );
   const network = networks[0] ? ['--network', networks[0].name] : [];
   const [program, ...words] = command;
-  // A masked password is none.
+  // A command with a masked password isn't complete.
   const isWhole = !command.some((word) => word.includes('***'));
   const again = run(
     engine(at),

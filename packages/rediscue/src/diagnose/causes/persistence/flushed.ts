@@ -31,8 +31,8 @@ const logWith = (over: Partial<LoggedFlush>, modifiedAt = '2026-11-20T09:50:00.0
   });
 
 /**
- * The only database that was emptied, if others have keys. What was written before the log names databases may be the
- * data of those, so it doesn't count.
+ * The only database that was emptied, if others have keys. Data from before the log names databases may belong to
+ * those, so it doesn't count.
  */
 function emptiedOf(at: EndpointView, flushed: LoggedFlush | undefined): LoggedFlush['database'] {
   const own = flushed?.database;

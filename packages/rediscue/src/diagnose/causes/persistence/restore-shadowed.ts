@@ -12,7 +12,7 @@ const startSlackMs = 5000;
 const timeOf = (iso: string | null | undefined): number | undefined =>
   iso == null || Number.isNaN(Date.parse(iso)) ? undefined : Date.parse(iso);
 
-/** Keys that were deleted or expired since the start: so many may be missing although the snapshot was loaded. */
+/** Keys that were deleted or expired since the start: this many may be missing although the snapshot was loaded. */
 function gone(at: EndpointView): number {
   const calls = (command: string) => Number(/calls=(\d+)/.exec(at.info(`cmdstat_${command}`) ?? '')?.[1] ?? 0);
   const [expired, evicted] = [at.infoNumber('expired_keys'), at.infoNumber('evicted_keys')];

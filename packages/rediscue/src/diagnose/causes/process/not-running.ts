@@ -42,7 +42,7 @@ function travisWithoutServer(project: ProjectView): CauseFinding[] {
       const names = listed(systems.map(({ name }) => (name === 'windows' ? 'Windows' : 'macOS')));
       return [
         {
-          // The fault of a pipeline is none of the application that runs here.
+          // A fault of a pipeline doesn't affect the application that runs here.
           severity: project.look === 'live' ? 'warning' : 'error',
           summary: hasService
             ? `Travis CI starts its service for Redis only on Linux. On ${names}, no Redis is running.`

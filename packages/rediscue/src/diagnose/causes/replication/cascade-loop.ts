@@ -145,7 +145,7 @@ function next(at: EndpointView): EndpointView | undefined {
   return endpointAt(at.target, source);
 }
 
-/** Paths that lead back to where they passed before, each ring once. */
+/** The cycles among the items, each once. */
 function ringsOf<T>(all: readonly T[], next: (one: T) => T | undefined): T[][] {
   const done = new Set<T>();
   return all.flatMap((start) => {

@@ -120,8 +120,8 @@ const versionOf = (at: EndpointView): Version | undefined =>
   isSentinel(at) ? undefined : maintainedVersion((field) => at.info(field), hostOf(at));
 
 /**
- * The version that a tag of the makers' images, or of Bitnami's, names. Of `redis:6` only the newest 6 is meant; all of
- * 5 has ended.
+ * The version that a tag of the makers' images, or of Bitnami's, names. `redis:6` means the newest 6.x. All of 5 is out
+ * of support.
  */
 function versionOfImage(image: string): (Version & { shown: string }) | undefined {
   const [, path = '', major, minor] =

@@ -176,8 +176,8 @@ export default defineCause({
 type LiteralSecret = ObjectOf<'literal-secret'>['data'];
 
 /**
- * A placeholder, or what everybody writes on a machine for development: no secret of anybody's. What a script logs in
- * with is one, however common.
+ * A placeholder, or a password that everybody uses for development, is not a secret. One that a script logs in with is
+ * a secret, however common.
  */
 const isMadeUp = ({ how, shape, isObvious }: LiteralSecret): boolean =>
   isObvious || shape.placeholder !== null || shape.weak === 'default' || (shape.weak === 'common' && how !== 'script');

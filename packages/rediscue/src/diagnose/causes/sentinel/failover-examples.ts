@@ -2,7 +2,7 @@ import { logOf } from '../example-parts.ts';
 import { exampleNow } from '../examples.ts';
 import { learnedFrom, monitored, primaryAt, replicaAt, sentinelAt, sentinelGroup } from '../topology-examples.ts';
 
-/** Two servers that replaced each other so many times, once a minute. `uptimes`: of the primary and the replica. */
+/** Two servers that replaced each other `times` times, once a minute. `uptimes`: of the primary and the replica. */
 export function failedOver(
   times: number,
   settings: Parameters<typeof monitored>[1],

@@ -9,7 +9,7 @@ import { sentinelGroup } from '../topology-examples.ts';
 import { failedOver } from './failover-examples.ts';
 import { bySentinel, type Failover, timeOf, windowMs } from './logged-failovers.ts';
 
-/** A save, a slow disk or a busy machine may keep a server from answering for so long. */
+/** A save, a slow disk or a busy machine may keep a server from answering for this long. */
 const minPauseMs = 3000;
 const advisedMs = 5000;
 interface FailoverHistory {

@@ -15,7 +15,7 @@ interface Listing<T> {
   isWhole: boolean;
 }
 
-/** Calls to AWS in one region. What fails is reported as not checked. */
+/** Calls to AWS in one region. A failed call is reported as not checked. */
 export class Inquiry {
   readonly client: Client;
   readonly #profile: string | undefined;
@@ -59,7 +59,10 @@ export class Inquiry {
     this.#listener.miss(`${what} in ${this.client.region}`, why);
   }
 
-  /** The answer, or null where there is none: then `what` is missed, unless `judge` takes the fault as an answer. */
+  /**
+   * The answer, or null if there is none. `what` is then reported as not checked, unless `judge` takes the fault as an
+   * answer.
+   */
   async try<T>(what: string, work: () => Promise<T>, judge?: (fault: Fault) => boolean): Promise<T | null> {
     try {
       return await work();

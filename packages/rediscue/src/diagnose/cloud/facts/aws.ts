@@ -60,7 +60,7 @@ function endpointsIn(document: Json, ...keys: string[]): Endpoints {
   });
 }
 
-/** Reads one document of AWS, as `aws … --output json` prints it; false where it is none that is known. */
+/** Reads one document of AWS, as `aws … --output json` prints it; false if its kind is unknown. */
 export function aws(document: Json, into: Keeper): boolean {
   let isKnown = false;
   for (const [key, read] of Object.entries(readers)) {
@@ -137,7 +137,7 @@ const readers: Readonly<Record<string, DocumentReader>> = {
   CacheClusters: (cluster, into) => {
     const name = text(cluster, 'CacheClusterId');
     if (name === null) return false;
-    // Memcached is none of ours, but is understood.
+    // Memcached is recognised, and ignored.
     if (text(cluster, 'Engine') === 'memcached') return true;
     const endpoints = [
       ...endpointsIn(cluster, 'ConfigurationEndpoint'),
@@ -241,7 +241,7 @@ function taskDefinition(document: Json, into: Keeper): boolean {
 }
 
 /**
- * `arn:aws:secretsmanager:us-east-1:1:secret:prod/redis-AbCdEf:password::` is `prod/redis`; of a parameter its path.
+ * `arn:aws:secretsmanager:us-east-1:1:secret:prod/redis-AbCdEf:password::` is `prod/redis`. For a parameter, its path.
  */
 export function secretName(from: string): string {
   const secret = /:secret:([^:]+)/.exec(from)?.[1];

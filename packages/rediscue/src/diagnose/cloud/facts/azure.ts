@@ -8,7 +8,7 @@ const versionStates = new Map<unknown, 'enabled' | 'disabled'>([
   [false, 'disabled'],
 ]);
 
-/** Reads one document of Azure, as `az … --output json` prints it; false where it is none that is known. */
+/** Reads one document of Azure, as `az … --output json` prints it; false if its kind is unknown. */
 export function azure(document: Json, into: Keeper): boolean {
   const type = (
     text(document, 'type') ??

@@ -99,7 +99,7 @@ const dotNetOption = String.raw`password|user|name|ssl|abortConnect|allowAdmin|d
 /** `cache.example:6380,password=…,ssl=True`, as clients for .NET are given their server. */
 const ofDotNet = new RegExp(String.raw`^(${dotNetServer})(?:,${dotNetServer})*,\s*(?:${dotNetOption})\s*=`, 'i');
 
-/** The first server of a connection string for .NET; null where the value is none. */
+/** The first server of a connection string for .NET; null for other values. */
 const serverOfDotNet = (value: string): string | null => ofDotNet.exec(value.trim())?.[1] ?? null;
 
 const ofPassword = /(PASS|PASSWD|PASSWORD|ACCESS_?KEY|PRIMARY_?KEY|REDIS_?KEY|AUTH|AUTH_?TOKEN|SECRET)$/i;
@@ -116,7 +116,7 @@ function connectionOf(name: string, value: string | null): { tls: boolean | null
   return { tls: null, hasPassword: ofPassword.test(name) && (value === null || text !== '') };
 }
 
-/** The server that a URL or `host:port` leads to; of a URL nothing else is kept. */
+/** The server that a URL or `host:port` leads to. Nothing else of a URL is kept. */
 export function addressIn(value: string, name: string): { host: string; port: number | null } | null {
   const url = /^(?:redis|valkey)s?:\/\/(.*)$/is.exec(value.trim());
   const dotNet = serverOfDotNet(value);

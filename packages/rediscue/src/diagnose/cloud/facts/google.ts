@@ -11,7 +11,7 @@ const resource = new RegExp(String.raw`^(?://[\w.-]+/)?projects/([^/]+)/location
 const revisionPath = /^projects\/[^/]+\/locations\/[^/]+\/services\/([^/]+)\/revisions\/([^/]+)$/;
 const secretPath = /^projects\/([^/]+)\/(?:locations\/[^/]+\/)?secrets\/([^/]+)(?:\/versions\/([^/]+))?$/;
 
-/** Reads one document of Google Cloud, as `gcloud … --format json` prints it; false where it is none that is known. */
+/** Reads one document of Google Cloud, as `gcloud … --format json` prints it; false if its kind is unknown. */
 export function google(document: Json, into: Keeper): boolean {
   const authString = text(document, 'authString');
   if (authString !== null && Object.keys(document).length <= 2) return into.keepPasswords(authString);
@@ -187,7 +187,7 @@ function knative(document: Json, into: Keeper): boolean {
   });
 }
 
-/** Revisions that get requests. Of an entry for the latest one the name is that of the latest that is ready. */
+/** Revisions that get requests. An entry for the latest one means the latest that is ready. */
 function servingOf(traffic: readonly Json[], key: string, ready: string | null): Part<'services'>['serving'] {
   const shares = traffic.flatMap((each) => {
     const name = last(text(each, key)) ?? ready;

@@ -52,7 +52,7 @@ export function readCloudFacts(
       throw error instanceof NotUnderstood ? toError(file, error) : error;
     }
   }
-  // A file may be old: of the same thing, what is said last counts.
+  // A file may be old, so the last statement about a thing wins.
   for (const { asked, says } of answers) visit(says, { into: new Keeper(all, { file: asked }), label: asked }, 0);
   return cloudFact(all);
 }

@@ -70,7 +70,7 @@ export function refusedIn(message: string, about: RefusedCall, into: Keeper): vo
 
 /**
  * An error as JSON: of Google (`error.status`), Azure (`error.code`, `code`) and AWS (`__type`, `Error.Code`). False
- * where it is none.
+ * for other documents.
  */
 export function refusedDocument(document: Json, into: Keeper): boolean {
   const error = [document.error, document.Error].find(isObject) ?? document;

@@ -73,7 +73,7 @@ async function tokenIn(config: unknown, file: string, context: CloudContext): Pr
   const token = tokenOf(config);
   if (token === null) throw new Error("you aren't logged in: run `railway login`");
   if (!isEnding(config)) return token;
-  // Only the client may renew it: Railway ends the login of whoever uses an old refresh token.
+  // Only the client may renew it, because Railway ends a login when an old refresh token is used.
   await readClientJson('railway', ['whoami', '--json'], context);
   const renewed = await configIn(file);
   const now = tokenOf(renewed);

@@ -11,7 +11,7 @@ const states: Readonly<Record<string, Instance['state']>> = {
   passive: 'stopped',
 };
 
-/** A database as the API describes it: upstash.com/docs/devops/developer-api, `Database`. Null: it is none. */
+/** A database as the API describes it: upstash.com/docs/devops/developer-api, `Database`. Null for other documents. */
 export function instanceOf(database: Json): Instance | null {
   const id = text(database, 'database_id');
   const endpoint = text(database, 'endpoint');

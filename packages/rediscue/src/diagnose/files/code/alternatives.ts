@@ -11,8 +11,8 @@ interface ConnectionForm {
 }
 
 /**
- * Several clients that one name, field or function may be: a condition picks one. What is fixed is then only what the
- * others fall back to; of several fixed ones none is known to count.
+ * Joins clients of which a condition picks one for a name, field or function. A fixed address is then only the fallback
+ * of the others. With several fixed ones, none is known to apply.
  */
 export function joinAlternatives(source: Source, clients: Map<Node, ConnectionForm>): void {
   for (const group of alternativesIn(source)) {

@@ -103,7 +103,7 @@ function serverParts(nodes: readonly Node[], own: Evaluator): ClientPart[] {
   return [...parts, ...loginParts(values, kinds, at + 1)];
 }
 
-/** Behind the address stand time-outs, then a password or a user and a password, the database, and TLS. */
+/** After the address come timeouts, then a password or a user and a password, the database, and TLS. */
 function loginParts(values: readonly Value[], kinds: readonly Kind[], from: number): ClientPart[] {
   const isText = (kind: Kind | undefined) => kind === 'text' || kind === 'nothing';
   const text = kinds.findIndex((kind, index) => index >= from && isText(kind));

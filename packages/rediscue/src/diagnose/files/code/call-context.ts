@@ -26,7 +26,7 @@ export const isGivenAtOnce = ({ source, type, from, to }: Table): boolean =>
       given.some(({ value }) => value.from === from && value.to === to),
   );
 
-/** The names before what is assigned; for a block's own parameter, those of the call that the block is given to. */
+/** The path before an assigned name. For a block's own parameter, that of the call that the block is passed to. */
 export function ownedPath(target: Node, blocks: ReadonlyMap<Scope, Call>): string {
   if (target.kind !== 'member' || target.of.kind !== 'name') return pathOf(target) ?? '';
   const { name } = target.of;

@@ -14,7 +14,7 @@ interface AskOfCalls extends Ask {
   resultOf(scope: Scope | null): Shape | null;
 }
 
-/** `"redis://%s:%d"` with what is put in, or `{}`; the text may be what a method is called of. */
+/** Evaluates `"redis://%s:%d"` or `{}` with its arguments. The format may also be the method's receiver. */
 function formatted({ given, ...call }: Call, ask: Ask): Value {
   const isMethod = call.callee.kind === 'member' && call.callee.of.kind === 'text';
   const text = ask.value(isMethod && call.callee.kind === 'member' ? call.callee.of : given[0]?.value);

@@ -20,7 +20,7 @@ const isEmpty = (shape: Shape): boolean =>
   (shape.kind === 'table' && shape.entries.size === 0) ||
   (shape.kind === 'text' && shape.text === 'false');
 
-/** `a || b`: nothing and what is unknown give way to what is known, but not to a fixed text. */
+/** `a || b`. An unknown or missing left side gives way to a known value, but not to a fixed text. */
 export function either(left: Value, right: Value, yields: 'unset' | 'empty'): Value {
   if (left.kind === 'unknown') return right.kind === 'text' || right.kind === 'none' ? unknown : right;
   return left.kind === 'none' ? right : orElse(left, right, yields);

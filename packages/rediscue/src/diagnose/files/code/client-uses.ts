@@ -61,7 +61,7 @@ function lostIn(parts: readonly ClientPart[]): Use['lost'] | null {
   return lost.length > 0 ? { parts: lost, place } : null;
 }
 
-/** `tls: config.tls`, `tls: isProduction ? {} : undefined`. What `REDIS_TLS` says is known where the host is. */
+/** `tls: config.tls`, `tls: isProduction ? {} : undefined`. The value of `REDIS_TLS` is known wherever the host is. */
 function mayTurnOnTls({ setting, value }: ClientPart): boolean {
   if (setting !== 'TLS') return false;
   if (value.kind === 'variable') return meaningOf(value.name)?.setting !== 'TLS';

@@ -169,7 +169,7 @@ export class ClientReader {
     const named = given
       .filter((each) => !texts.includes(each))
       .map((each) => ({ ...each, isSpread: each.key === null }));
-    // Only Ruby lets `**options` replace what is named beside it.
+    // Only Ruby lets `**options` override the named arguments beside it.
     if (!this.#own.language.grammar.bareCalls) named.sort((a, b) => Number(a.key !== null) - Number(b.key !== null));
     const scope = at.kind === 'call' ? at.scope : at.source.scope;
     const table = this.#own.table({ entries: named, from: at.from, scope });
@@ -224,7 +224,7 @@ export class ClientReader {
     if (takes !== undefined) this.#put(node, rest, takes, of);
   }
 
-  /** Clients that are made within what is given are of that library. */
+  /** Clients that are created inside the arguments belong to that library. */
   #put(node: Node, given: readonly Argument[], takes: Takes, of: LibrarySymbol): void {
     const { library } = of;
     const inner = [...this.#clients].filter(([{ from, to }]) => from >= node.from && to <= node.to);

@@ -210,7 +210,7 @@ export class Evaluator {
   /** The value of a name. A file-level name is the same for all callers, so it is evaluated once. */
   ofBindings(bindings: readonly Binding[]): Shape {
     const isShared = bindings[0]?.scope.kind === 'file';
-    // Within something else, what is asked for there already counts as unknown.
+    // During another evaluation, names that are already being evaluated count as unknown.
     if (!isShared && (this.#busy.size > 0 || this.#frame !== null || this.#isLocal)) return this.#ofBindings(bindings);
     const known = this.#constants.get(bindings);
     if (known || this.#nested >= maxNested) return known ?? this.#ofBindings(bindings);
@@ -249,7 +249,7 @@ export class Evaluator {
     return shape.kind === 'table' ? changed(shape, bindings, this) : shape;
   }
 
-  /** The value of a name by its own function alone, whoever calls that. */
+  /** The value of a name within its own function, ignoring the callers. */
   local(bindings: readonly Binding[]): Value {
     this.#isLocal = true;
     const value = asValue(this.ofBindings(bindings));
@@ -279,7 +279,7 @@ export class Evaluator {
     return values.some(({ kind }) => kind === 'table') ? oneOf(values) : anyOf(values.map((each) => asValue(each)));
   }
 
-  /** An argument; of a function, what it returns. */
+  /** An argument's value; for a function, its return value. */
   handed(node: Node | null | undefined): Shape {
     if (node?.kind === 'function') return this.resultOf(node.scope) ?? unknown;
     const shape = this.shape(node);
@@ -317,7 +317,7 @@ export class Evaluator {
     return returned(scope.returns.slice(0, 16).map((each) => this.shape(each)));
   }
 
-  /** The one function of the project that a call means; null where it is none, or several. */
+  /** The project's function that a call refers to; null if there is none, or several. */
   functionOf(call: Call, path: string): Scope | null {
     if (!this.language.grammar.isScript) return declaredFunction(call, path, this.project);
     const shape = this.shape(call.callee);

@@ -52,16 +52,16 @@ export interface Language {
   forms?: Forms;
   /** Files whose fixed values are settings; absent: none. */
   isSettings?(file: string): boolean;
-  /** Settings that a framework gives by a member or an item: `options.Value.Host`. Null where it is none. */
+  /** Settings that a framework gives by a member or an item: `options.Value.Host`. Null for other nodes. */
   setting?(node: Node, ask: Ask): Shape | null;
-  /** Calls of frameworks: settings by their keys, flags. Null where it is none. */
+  /** Calls of frameworks: settings by their keys, flags. Null for other calls. */
   known?(call: Call, path: string, ask: Ask): Shape | null;
 }
 
 /** Readers for settings that have a format of their own. */
 export type Forms = Readonly<Record<string, (shape: Shape) => ClientPart[]>>;
 
-/** Evaluates what is within. */
+/** Evaluates nested expressions. */
 export interface Ask {
   readonly project: Project;
   readonly language: Language;

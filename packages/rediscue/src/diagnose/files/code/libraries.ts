@@ -27,7 +27,7 @@ export class Libraries {
   readonly #own: Evaluator;
   readonly #libraries: readonly ClientLibrary[];
   readonly #majorOf: MajorOf;
-  /** Names of all calls and types: nearly every call of a project is none of them. */
+  /** The names of all known calls and types, to rule out most calls of a project quickly. */
   readonly #names: ReadonlySet<string>;
 
   constructor(evaluator: Evaluator, libraries: readonly ClientLibrary[], majorOf: MajorOf) {

@@ -16,7 +16,7 @@ export function rootOf(node: Node): Extract<Node, { kind: 'name' }> | null {
   return null;
 }
 
-/** The type that a name is declared with, without what is around it. */
+/** The declared type of a name, without wrappers. */
 export function typeOf(name: string, scope: Scope): string | null {
   for (let at: Scope | null = scope; at !== null; at = at.parent) {
     const type = at.names.get(name)?.find((binding) => binding.type !== '')?.type;
@@ -32,7 +32,7 @@ export function argumentFor(name: string, { parameters }: Scope, { given }: Call
   return named ?? (placed?.key === null ? placed : undefined);
 }
 
-/** The one function of the project that a call means; null where it is none, or several. */
+/** The project's function that a call refers to; null if there is none, or several. */
 export function declaredFunction({ callee }: Call, path: string, project: Project): Scope | null {
   const name = lastName(callee);
   const root = rootOf(callee);

@@ -27,7 +27,7 @@ export class Origins {
     this.#language = language;
   }
 
-  /** The full path of what is no part of the project. */
+  /** The full path of a third-party name. */
   pathOf(node: Node): string | null {
     return this.#language.importsNames ? (this.of(node)?.path ?? null) : pathOf(node);
   }

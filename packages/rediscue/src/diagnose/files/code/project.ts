@@ -2,7 +2,7 @@ import type { Entry } from '../reading.ts';
 import type { Binding, Call, Node, Scope, Source } from './syntax/tree.ts';
 import { lastName } from './syntax/tree.ts';
 
-/** All sources of one language, with what is looked up beyond a file. */
+/** All sources of one language, with lookups across files. */
 export interface Project {
   sources: readonly Source[];
   /** The bindings of a name that its own file doesn't declare. `owner` is its qualifier, as written. */
@@ -15,7 +15,7 @@ export interface Project {
   exporterOf(source: Source, name: string): Source | null;
   /** The one method of any class that is called so. */
   methodOf(name: string): Scope | null;
-  /** Calls by the last name of what is called. */
+  /** Calls by the last name of their callee. */
   callsOf(name: string): readonly Call[];
   /** Values that any code gives to a field: by `owner.field` or `.field`, in lower case. */
   fieldsOf(key: string): readonly Node[];

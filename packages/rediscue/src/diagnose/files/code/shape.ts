@@ -21,7 +21,7 @@ export type Shape =
   | { kind: 'function'; scope: Scope }
   /** Another file of the project. */
   | { kind: 'module'; source: Source }
-  /** Something of a package: `default`, `*` for all of it, or a name, with a dot before what is inside. */
+  /** An export of a package: `default`, `*` for all of it, or a name, with dots for its members. */
   | { kind: 'package'; from: string; name: string };
 
 export type Table = Extract<Shape, { kind: 'table' }>;

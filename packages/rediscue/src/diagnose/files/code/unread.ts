@@ -34,7 +34,7 @@ export function addressFrom(node: Node, project: Project): ReadingProblem['clien
   return isFound(givenIn(node)) ? 'found' : 'given';
 }
 
-/** Go's `func (s *Store) …`: whoever makes the store knows what is in it. */
+/** The receiver in Go's `func (s *Store) …`. Only the code that creates the store knows its content. */
 const receiverOf = ({ kind, names, from, parameters }: Scope): string[] =>
   kind === 'function'
     ? [...names].flatMap(([name, [first]]) => (first?.from === from && !parameters.includes(name) ? [name] : []))

@@ -19,8 +19,8 @@ const pairsOf = (node: Node | undefined): [string, Node][] =>
   );
 
 /**
- * Compose files that the description of a development container in the same folder names; null where there is none, or
- * where one of them is missing.
+ * The compose files that a devcontainer.json in the same folder names. Null if there is no such file, or one of them is
+ * missing.
  */
 export function devcontainerFiles(files: Files, folder: string): string[] | null {
   // One file, or several in compose's order.

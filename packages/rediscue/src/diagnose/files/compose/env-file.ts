@@ -52,7 +52,7 @@ const skip = (pattern: RegExp, text: string, at: number): number => {
 
 /**
  * Reads an env file by compose's own rules, which are neither a shell's nor dotenv's: `NAME: value` counts, `#` ends a
- * value only behind a space, backticks are no quotes, double quotes know C's escapes. `raw`: `format: raw`, where
+ * value only after a space, backticks are no quotes, double quotes know C's escapes. `raw`: `format: raw`, where
  * nothing is special.
  */
 export function parseEnvFile(file: string, content: string, raw = false): EnvFile {
@@ -148,8 +148,8 @@ function unescaped(sequence: string): string {
 }
 
 /**
- * The values of an env file, the last one of a name. What `outer` knows wins over the file's own earlier lines, as in
- * compose.
+ * The values of an env file. The last assignment of a name wins. As in Compose, `outer` beats the file's own earlier
+ * lines.
  */
 export function envValues(file: EnvFile, outer: Scope, what: string): Map<string, EnvValue> {
   const values = new Map<string, EnvValue>();

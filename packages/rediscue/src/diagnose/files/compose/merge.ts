@@ -103,7 +103,7 @@ export function mappingOf(node: Node): MapNode {
   return { ...emptyMap(node), entries };
 }
 
-/** The `=` behind the name, not one inside of a reference. */
+/** The offset of the `=` after the name, not of one inside a reference. */
 function equalsIn(text: string): number {
   let depth = 0;
   for (let at = 0; at < text.length; at += 1) {

@@ -5,7 +5,7 @@ export interface MountSpec {
 }
 
 /**
- * Parts of a short volume: `source:target:options`, where a colon may belong to a Windows drive. Null when it is none.
+ * Parts of a short volume: `source:target:options`, where a colon may belong to a Windows drive. Null if it is invalid.
  */
 export function splitMount(spec: string): MountSpec | null {
   const parts: string[] = [];

@@ -12,7 +12,7 @@ interface Range {
   to: number;
 }
 
-/** Published ports and exposed ones. Datagram ports are none that Redis is reached by. */
+/** Published and exposed ports. UDP ports are left out, because Redis doesn't use them. */
 export function portsOf(session: Session, service: MapNode): Port[] {
   const found = new Map<string, Port>();
   const add = (ports: readonly Port[], at: Node) => {

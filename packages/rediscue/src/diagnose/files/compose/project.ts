@@ -8,7 +8,7 @@ import { declareServices } from './service.ts';
 import { isTrue, quietText, type Session } from './session.ts';
 import { childOf, type MapNode, placeOf } from './tree.ts';
 
-/** Files that compose lays together, as it would be called for them. */
+/** The files that Compose merges in one call. */
 export interface Stack {
   /** The base first. */
   paths: string[];
@@ -39,7 +39,7 @@ export function projectScope(
   return { scope: firstOf(environment, mapScope(dotenv)), dotenv };
 }
 
-/** A project's files laid together. */
+/** A project's merged files. */
 export interface LoadedProject {
   stack: Stack;
   /** Null when none of the files is for compose. */

@@ -11,7 +11,7 @@ import type { SourcePosition } from './tree.ts';
 import type { YamlFile } from './yaml-file.ts';
 
 const topNames = 'version name include services models networks volumes secrets configs'.split(' ');
-/** Settings of a service. Newer versions may know more: only what is nearly one of these is a fault. */
+/** The settings of a service. Newer versions may have more, so only a near miss of one of these is a fault. */
 const serviceNames = (
   'annotations attach blkio_config build cap_add cap_drop cgroup cgroup_parent command configs container_name ' +
   'cpu_count cpu_percent cpu_period cpu_quota cpu_rt_period cpu_rt_runtime cpu_shares cpus cpuset credential_spec ' +
@@ -75,7 +75,7 @@ function unknownName(documents: readonly ParsedNode[], text: string): Fault | nu
   return null;
 }
 
-/** Compose fills in references everywhere but in keys, and starts nothing where one is none. */
+/** Compose expands references everywhere but in keys, and starts nothing if one is invalid. */
 function badReference(documents: readonly ParsedNode[], text: string): Fault | null {
   if (!text.includes('${')) return null;
   let at: number | null = null;

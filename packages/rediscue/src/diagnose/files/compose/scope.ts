@@ -20,7 +20,7 @@ export const environmentScope =
     return value === undefined ? undefined : { value, from: shell };
   };
 
-/** Scopes laid over each other, the first one on top. */
+/** Combines scopes. The first one wins. */
 export const firstOf =
   (...scopes: readonly Scope[]): Scope =>
   (name) => {

@@ -177,8 +177,8 @@ const fields = [
 ];
 
 /**
- * References without a value that an empty text takes the place of, unseen. What can't be a variable's name may belong
- * to a password, and is not named.
+ * Unset references that Compose silently replaces with nothing. A name that can't be a variable's may be part of a
+ * password, and is left out.
  */
 function unsetIn(service: MapNode): { field: string; names: (string | null)[]; emptyOption?: string; node: Node }[] {
   return fields.flatMap((field) => {

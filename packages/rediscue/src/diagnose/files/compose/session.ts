@@ -34,7 +34,7 @@ export interface Session {
   /** Something that can't be read, though it may matter. */
   leftOut(at: SourcePosition, why: string): void;
   dangling(kind: DanglingReference['kind'], name: string, by: string, at: SourcePosition): void;
-  /** Whether there is room for so many more entries in the project that is being read. */
+  /** Whether there is room for this many more entries in the project that is being read. */
   spend(count: number, at: SourcePosition): boolean;
   beginProject(): void;
   reading(): Declarations;
@@ -114,7 +114,7 @@ export function sessionOf(files: Files): Session {
   return session;
 }
 
-/** A scalar's text after interpolation; null where there is none. What compose refuses becomes a problem. */
+/** A scalar's text after interpolation, or null. Anything that Compose refuses becomes a problem. */
 export function textOf(session: Session, node: Node | undefined): (InterpolatedValue & { node: Scalar }) | null {
   if (node === undefined) return null;
   if (node.kind !== 'scalar') {
@@ -127,7 +127,7 @@ export function textOf(session: Session, node: Node | undefined): (InterpolatedV
   return { ...read, node };
 }
 
-/** The same where nothing but the text counts; an empty one is none. */
+/** The same, with only the text and its place. Null for an empty text. */
 export function placedText(session: Session, node: Node | undefined): PlacedValue<string> | null {
   const read = textOf(session, node);
   return read === null || read.value === '' ? null : { value: read.value, place: placeOf(read.node) };

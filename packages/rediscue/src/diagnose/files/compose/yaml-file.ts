@@ -10,7 +10,7 @@ export interface YamlFile extends Omit<ParsedYaml, 'problems'> {
   problems: { line: number; column: number; why: string; isLeftOut?: true }[];
 }
 
-/** Beyond what people write; what is made to be slow stays bounded. */
+/** More than people write. It bounds the time for pathological input. */
 const maxBytes = 512 * 1024;
 const maxProblems = 20;
 
@@ -49,7 +49,7 @@ export function treesOf(file: YamlFile, source: Source): Node[] {
         // Compose turns a value with an unknown tag into an empty string.
         const isText = style !== 'plain' || tag?.endsWith(':str') || (tag?.startsWith('!') && !tags.has(tag));
         const first = from + (style === 'quoted' ? 1 : 0);
-        // Escapes and folded lines move what is behind them.
+        // Escapes and folded lines shift the offsets after them.
         const isVerbatim = (style === 'quoted' || style === 'plain') && file.text.startsWith(text, first);
         return {
           kind: 'scalar',

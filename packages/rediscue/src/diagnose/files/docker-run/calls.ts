@@ -17,7 +17,7 @@ export interface Word {
 /** A call of an engine: `docker run`, `podman build`. */
 export interface Call {
   does: 'run' | 'build';
-  /** Behind `run` or `build`. */
+  /** The words after `run` or `build`. */
   words: Word[];
   /** Folders in which it may be called: the script's own, and the project's. */
   folders: string[];
@@ -29,7 +29,7 @@ export interface Call {
 const start = /\b(?:docker|podman|nerdctl)\s+(?:container\s+|image\s+|buildx\s+)?(run|build)(?=\s)/g;
 const isMake = (path: string): boolean => /(?:^|\/)(?:GNU)?makefile$|\.mk$/i.test(path);
 
-/** The calls in a Makefile, a script or the steps of a pipeline. What is only printed is none. */
+/** The calls in a Makefile, a script or the steps of a pipeline. Calls that are only printed don't count. */
 export function callsIn(path: string, files: Files): Call[] {
   const written = files.text(path);
   if (written === null || !/\b(?:docker|podman|nerdctl)\s/.test(written)) return [];

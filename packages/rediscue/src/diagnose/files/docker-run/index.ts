@@ -127,8 +127,8 @@ const isHere = (command: readonly string[], files: Files): boolean => {
 };
 
 /**
- * In the default network, containers don't know each other's names: each is as if in a network of its own, and a link
- * leads into that of another one. What can't be known here is in none, which may be any.
+ * In the default network, containers can't resolve each other's names. So each gets a network of its own, and a link
+ * joins another container's. If the networks can't be known, the list is empty, which may mean any.
  */
 function networksOf(run: ParsedOptions, name: string | null, { place }: Call): Program['networks'] {
   const { options, isOpen } = run;

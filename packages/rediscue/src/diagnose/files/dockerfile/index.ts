@@ -70,6 +70,6 @@ function programOf(file: string, project: string, stage: Stage): Program {
 const fromContext = (copies: readonly Copy[]): string[] =>
   copies.flatMap(({ isOfContext, sources }) => (isOfContext ? sources.filter((source) => !isRemote(source)) : []));
 
-/** A server's configuration or users, by the name it has before or behind. */
+/** A server's configuration or ACL file, by the name of its source or its target. */
 const isServerFile = ({ sources, target }: Copy): boolean =>
   [...sources, target].some((path) => isRedisConf(path) || /\.acl$/i.test(path));

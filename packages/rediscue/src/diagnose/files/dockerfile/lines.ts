@@ -4,7 +4,7 @@ import type { Piece } from '../lines.ts';
 export interface Instruction {
   /** In capitals. */
   name: string;
-  /** Behind the name, with continued lines joined. */
+  /** The text after the instruction's name, with continued lines joined. */
   text: string;
   /** For each continued line where it begins in `text`, and where it is in the file. */
   pieces: Piece[];
@@ -13,7 +13,7 @@ export interface Instruction {
 
 export interface DockerfileLines {
   instructions: Instruction[];
-  /** Sign that continues a line and takes the meaning from the next one. */
+  /** The character that continues a line, and escapes the next character. */
   escapeSign: '\\' | '`';
   problems: { line: number; why: string }[];
 }
@@ -51,7 +51,7 @@ export function linesOf(text: string): DockerfileLines {
   return found;
 }
 
-/** Directives come first. Returns the first line behind them. */
+/** Directives come first. Returns the first line after them. */
 function directives(lines: readonly string[], found: DockerfileLines): number {
   let at = 0;
   for (let match = directive.exec(lines[at] ?? ''); match; match = directive.exec(lines[at] ?? '')) {
@@ -97,7 +97,7 @@ function instructionAt(
   return /^(?:RUN|COPY|ADD)$/.test(instruction.name) ? behindHeredocs(lines, at, instruction, found) : at;
 }
 
-/** Passes over the texts that an instruction takes from the lines behind it. */
+/** Skips the here-documents that follow an instruction. */
 function behindHeredocs(
   lines: readonly string[],
   start: number,
@@ -111,7 +111,7 @@ function behindHeredocs(
     const ends = (line: string) => (dash === '-' ? line.replace(/^\t+/, '') : line) === name;
     while (at < lines.length && !ends(lines[at] ?? '')) at += 1;
     if (at >= lines.length) {
-      // A shift such as `$((1 <<A))` looks the same: the lines behind it are instructions then.
+      // A shift such as `$((1 <<A))` looks the same. The lines after it are then instructions.
       found.problems.push({ line: instruction.line, why: 'a here-document is not closed' });
       return begin;
     }

@@ -35,7 +35,7 @@ const elsewhere = anyPattern(
   /^(?:HOSTNAME|(?:https?|ftp|no|all)_proxy|(?:HTTPS?|FTP|NO|ALL)_PROXY)$/,
 );
 
-/** Reads a Dockerfile; null when the text is none. */
+/** Reads a Dockerfile; null if the text isn't one. */
 export function readDockerfile(file: string, text: string): Dockerfile | null {
   const { instructions, escapeSign, problems } = linesOf(text);
   const first = instructions.find(({ name }) => name !== 'ARG');

@@ -7,7 +7,7 @@ export interface Command extends PlacedValue<string[]> {
   isShell: boolean;
 }
 
-/** A build argument; null without a default: its value comes from whoever builds. */
+/** A build argument. Its value is null without a default, because the build command then sets it. */
 interface Argument {
   value: string | null;
   place: FilePlace;
@@ -21,7 +21,7 @@ export interface Copy {
   place: FilePlace;
 }
 
-/** One `FROM` with what is behind it and what it takes over from the stage that it goes on from. */
+/** One `FROM` with its instructions, and the settings that it inherits from its base stage. */
 export interface Stage {
   name: string | null;
   /** Image outside of the file that it comes from in the end; null where it depends on a build argument. */
@@ -31,7 +31,7 @@ export interface Stage {
   shell: string[] | null;
   entrypoint: Command | null;
   command: Command | null;
-  /** A `CMD` of this stage itself outlives an `ENTRYPOINT` behind it; a taken over one does not. */
+  /** A `CMD` of this stage survives a later `ENTRYPOINT`. An inherited one doesn't. */
   hasOwnCommand: boolean;
   user: PlacedValue<string> | null;
   healthCheck: PlacedValue<string[] | null> | null;
@@ -69,7 +69,7 @@ export function childStage(
 export function startedBy(stage: Stage): PlacedValue<string[]> | null {
   const { entrypoint, command } = stage;
   if (entrypoint === null) return command === null ? null : { value: command.value, place: command.place };
-  // `CMD` behind a shell's line is dropped.
+  // An entry point in shell form ignores `CMD`.
   const rest = entrypoint.isShell ? [] : (command?.value ?? []);
   const value = [...entrypoint.value, ...rest];
   return value.length === 0 ? null : { value, place: rest.length > 0 && command ? command.place : entrypoint.place };

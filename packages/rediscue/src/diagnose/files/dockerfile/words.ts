@@ -26,7 +26,7 @@ export function expandWord(word: string, escapeSign: string, lookup: Lookup, dep
     let next = at + 1;
     if (sign === escapeSign && quote !== "'") {
       const following = word[at + 1];
-      // Inside of double quotes only what is special there loses its escape.
+      // Inside double quotes, only special characters lose their escape.
       part =
         quote === '"' && following !== undefined && !['"', '$', escapeSign].includes(following)
           ? sign + following

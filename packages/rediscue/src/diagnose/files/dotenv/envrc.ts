@@ -3,12 +3,12 @@ import { linesOf } from '../lines.ts';
 import type { ReadingProblem, Variable } from '../reading.ts';
 import { assignmentIn, literalOf, meaningOf, parseShell, startOf } from '../shell/index.ts';
 
-/** Signs that all values may grow to. */
+/** The most characters that all values may grow to. */
 const budget = 1024 * 1024;
 
 /**
- * The variables that an `.envrc` exports without a condition. It is a shell's script, of which nothing is run: what
- * commands would print is unknown, and what is in blocks may never come to pass.
+ * The variables that an `.envrc` exports without a condition. It is a shell script, and is never run. So the output of
+ * commands is unknown, and blocks are skipped.
  */
 export function readEnvrc(
   file: string,

@@ -44,7 +44,7 @@ export function expand(text: string, lookup: Lookup, bare: EnvSyntax['bare'] = '
     const [, sign, word = ''] = form;
     const operator = sign?.at(-1);
     const inner = operator === '-' || operator === '+' ? expand(word, lookup, bare, nesting + 1) : null;
-    // Behind a colon an empty value counts as none.
+    // With a colon, an empty value counts as unset.
     const isSet = known !== undefined && (known !== '' || !sign?.startsWith(':'));
     if (operator === '+') value += isSet ? take(inner, unset) : '';
     else if (known !== undefined && (isSet || operator !== '-')) value += known;

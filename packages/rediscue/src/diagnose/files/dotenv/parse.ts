@@ -17,14 +17,14 @@ const assignment = /^[^\S\n]*(?:export[^\S\n]+)?([A-Za-z_][A-Za-z0-9_.-]*)(?:[^\
 
 /**
  * Reads an env file: quotes, values over several lines, `export`, comments, any line ends. Lines that assign nothing
- * are passed over. What programs read differently follows `syntax`.
+ * are skipped. `syntax` decides where programs differ.
  */
 export const parseDotenv = (text: string, syntax: EnvSyntax = usual): Assignment[] =>
   scanDotenv(text, syntax).assignments;
 
 export interface Scan {
   assignments: Assignment[];
-  /** Lines that are neither an assignment nor a comment, blank, or an `export` of what is set elsewhere. */
+  /** Lines that aren't an assignment, a comment, blank, or an `export` without a value. */
   others: { line: number; column: number }[];
 }
 

@@ -11,7 +11,7 @@ export const anyProgram: EnvProgram = { name: 'the application', syntax: 'usual'
 
 interface Manifest {
   file: RegExp;
-  /** The manifest names a client of Redis: whoever reads env files there, reads those for Redis. */
+  /** Matches a manifest that names a Redis client. That program's way of reading env files then applies to Redis. */
   client: RegExp;
   /** By a name in the manifest; the first one counts. */
   programs: readonly [RegExp, EnvProgram][];

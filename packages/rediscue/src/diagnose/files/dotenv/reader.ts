@@ -12,7 +12,7 @@ import { type Resolver, resolverOf } from './resolve.ts';
 import { syntaxes, usual } from './syntax.ts';
 import { copiedTemplates } from './templates.ts';
 
-/** More would bury the rest: a file with so many is something else. */
+/** More would bury the other findings. A file with this many is not an env file. */
 const maxProblems = 20;
 
 interface EnvFile extends EnvFileName {

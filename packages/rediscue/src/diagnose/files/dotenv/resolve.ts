@@ -4,13 +4,13 @@ import type { Assignment } from './parse.ts';
 import { type EnvSyntax, usual } from './syntax.ts';
 
 const maxDepth = 64;
-/** Signs that all values of a folder may grow to: references to references could fill the memory. */
+/** The most characters that all values of a folder may grow to. Nested references could fill the memory. */
 const budget = 16 * 1024 * 1024;
 
 export interface Resolver {
   /** The intended value of an assignment in one of the files. */
   meant(own: Assignment): ExpandedValue;
-  /** Values grew beyond what is kept: those that came later stay as they are written. */
+  /** Whether the values outgrew the budget. Later ones then stay as they are written. */
   isExhausted(): boolean;
 }
 
@@ -25,7 +25,7 @@ export function resolverOf(
   let spent = 0;
   const meant = (own: Assignment): ExpandedValue | undefined => {
     if (!own.expands) return { value: own.value, unset: [] };
-    // A variable that refers to itself, in a ring or endlessly, has no value.
+    // A variable with a circular or endless reference has no value.
     if (busy.has(own) || busy.size >= maxDepth) return undefined;
     const before = known.get(own);
     if (before !== undefined) return before;

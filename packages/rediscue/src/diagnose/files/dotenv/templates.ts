@@ -17,8 +17,8 @@ function settingsMadeFrom(path: string, { paths, text }: Files): string | null {
 }
 
 /**
- * `.env.example` as the `.env` that a person makes of it, where there is none yet. The same for settings: there people
- * change what does not fit, so only an address of the project's own server counts.
+ * Treats `.env.example` as the `.env` that a person would make of it, if there is none yet. The same for settings
+ * files. People adapt those, so only an address of the project's own server counts.
  */
 export const copiedTemplates = (files: Files): FilledTemplates[] => [
   ...copied(files, madeFromTemplate, { variant: templateVariant }),

@@ -88,7 +88,7 @@ export class Configuration {
       : orElse(variableValue(variableOfKey(key), place), otherwise, 'unset');
   }
 
-  /** The key of a section; empty for the whole configuration, null for what is none. */
+  /** The key of a section; empty for the whole configuration, null for other nodes. */
   #sectionAt(node: Node | undefined, ask: Ask, depth: number): string | null {
     if (!node || depth > maxDepth) return null;
     if (node.kind === 'call') {
@@ -153,7 +153,7 @@ function typeArgument({ callee, source }: Call): string {
   );
 }
 
-/** The same of `AddOptions<RedisOptions>()`, from which a chain of calls goes on. */
+/** The same for `AddOptions<RedisOptions>()`, which starts a chain of calls. */
 function optionsType(call: Call): string {
   let at: Node | undefined = receiver(call);
   for (let steps = 0; at?.kind === 'call' && steps < maxDepth; steps += 1) {

@@ -74,7 +74,7 @@ class Code {
     this.#problems = problems;
   }
 
-  /** Whether code that was read asks for any of the settings, or one is called after Redis. */
+  /** Whether code that was read asks for any of the settings, or one is named after Redis. */
   asksFor(settings: Settings): boolean {
     return [...settings].some(([key, setting]) => this.asked.has(key) || meaningOfKey(setting.key) !== null);
   }
@@ -108,7 +108,7 @@ const usesOfKey = (name: string, value: ClientPart['value']): Use[] => {
 
 const addresses = new Set<string>(['URL', 'HOST', 'SENTINELS', 'CLUSTER_NODES']);
 
-/** Settings that are called after Redis, whatever reads them. */
+/** Settings that are named after Redis, whatever reads them. */
 function usesOfSettings(settings: Settings): Use[] {
   const clients = new Map<string, { use: string | null; parts: ClientPart[] }>();
   for (const { key, text, place } of settings.values()) {

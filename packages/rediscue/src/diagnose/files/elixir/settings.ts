@@ -21,7 +21,7 @@ const nameOf = (node: Node | undefined): string | null => {
   return node.kind === 'text' ? node.text : pathOf(node);
 };
 
-/** The later files win: what is known when the application starts, and then the environments. */
+/** Files that are loaded later win: runtime settings first, then those of environments. */
 const order = ['runtime', 'releases', 'prod', 'dev', 'config'];
 const rankOf = ({ source }: Call): number => {
   const rank = order.findIndex((name) => source.file.endsWith(`/${name}.exs`));

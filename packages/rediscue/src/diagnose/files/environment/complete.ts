@@ -52,7 +52,7 @@ export function completed(parts: Parts, reader: Reader): Parts {
   return whole;
 }
 
-/** A report names the line of what is at fault: each part that comes from elsewhere brings its place. */
+/** Adds the place of each part that is set elsewhere, so that a report can name the faulty line. */
 function addSource(sources: Source[], reader: Reader, setting: Setting): void {
   const source = reader.source(setting);
   if (
@@ -94,7 +94,7 @@ function completeLogin(parts: Parts, reader: Reader): void {
   parts.problems = parts.problems.filter((entry) => !(entry.tolerated && entry.part === 'password'));
 }
 
-/** `base` laid over by the values of `over` that are set. */
+/** `base`, overridden by the values of `over` that are set. */
 function withoutLosing(base: Parts['tls'], over: Parts['tls']): Parts['tls'] {
   return {
     ...base,
@@ -133,7 +133,7 @@ function adminFor(
     const text = environment[name];
     if (!text) continue;
     const { fact, credentials } = parseTarget(text, sourceOf(name), environment);
-    // Behind Sentinel or in a cluster, the data servers are at other ports of the hosts that were named.
+    // With Sentinel or in a cluster, the data servers are at other ports of the hosts that were named.
     const fits =
       isSameServer(fact, target) ||
       ((target.kind === 'sentinel' || target.kind === 'cluster') && sharesHost(fact, target));

@@ -38,8 +38,8 @@ const nameIn = (reference: string): string => /[A-Za-z_][A-Za-z0-9_]*/.exec(refe
 const isKept = (reference: string): boolean => reference.startsWith('$(');
 
 /**
- * References to variables that are set nowhere: the format expands them to nothing, so they are no literal text. A
- * database that is left empty is none, which works.
+ * The format expands references to unset variables to nothing, so they aren't literal text. An empty database number is
+ * harmless.
  */
 function withUnset(parts: Parts, unset: ReadonlySet<string>): Parts {
   const isUnset = (entry: Problem) =>
@@ -76,7 +76,7 @@ function targetOf(parts: Parts, reader: Reader, base: Reader | undefined, scope:
   // The application's one login serves a use only on the very same server.
   if (base && base !== reader) {
     const baseParts = partsOfGroup(base);
-    // Without a server of its own, it is for those that are called after Redis, too.
+    // Without a server of its own, it also applies to the variables that are named after Redis.
     const isNamed = [...reader.group.names.values()].some((name) => /redis|valkey/i.test(name));
     if (baseParts === null ? isNamed : isSameServer(baseParts, whole)) whole = completed(whole, base);
     else whole = { ...whole, tls: { ...tlsFilesOf(base), ...whole.tls } };

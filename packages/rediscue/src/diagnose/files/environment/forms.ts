@@ -62,7 +62,7 @@ function partsOfUrl(reader: Reader): Parts | null {
   if (named?.isAddress && !/^\s*["']?([a-z][a-z0-9+.-]*:\/\/|[./])/i.test(url))
     return partsOfAddress(url, from, reader);
   const parts = placed(readParts(url, from, environment), from);
-  // Behind the server, frameworks write what is theirs: the name of a stream, a prefix.
+  // Frameworks add their own parts after the server: the name of a stream, a prefix.
   const isOfFramework = partsOfName(group.names.get('URL') ?? '') === null;
   const isTopic = ({ kind, part }: Problem) => isOfFramework && kind === 'invalid-url' && part === 'database';
   // Without a scheme, the switch alone says whether TLS is used.
@@ -74,7 +74,7 @@ function partsOfUrl(reader: Reader): Parts | null {
   };
 }
 
-/** `host:port` without a scheme, as Go's clients take it; of several, these are nodes of a cluster. */
+/** `host:port` without a scheme, as Go's clients take it. Several of them are the nodes of a cluster. */
 function partsOfAddress(text: string, from: Source, reader: Reader): Parts {
   const scheme = schemeOf(text.includes(',') ? 'cluster' : 'server', switchOf(reader)?.on ?? false);
   const host = text.trim().startsWith(':') ? 'localhost' : '';

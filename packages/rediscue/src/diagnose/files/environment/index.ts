@@ -106,10 +106,10 @@ function distinct(targets: readonly Target[]): Target[] {
 
 /**
  * Completes a target that was given as an argument with what the environment says of the same server. The environment's
- * login, database and switches count when its variables name this very server, or name no server at all (then they can
- * only be meant for the one that was typed). When they name another server, they are that one's affair: a password is
- * never tried elsewhere. Files of certificates are no secrets and complete any TLS target. What the argument says
- * itself always wins.
+ * credentials, database and switches count when its variables name this very server, or name no server at all (then
+ * they can only be meant for the one that was typed). When they name another server, they don't apply, because a
+ * password is never tried elsewhere. Certificate files aren't secret, and complete any TLS target. The argument's own
+ * parts always win.
  */
 export function applyEnvironment(target: Target, environment: Environment): Target {
   const { sourceOf } = scopeOf([processLayer(environment)]);

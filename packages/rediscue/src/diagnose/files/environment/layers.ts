@@ -49,7 +49,7 @@ export const processLayer = (environment: Environment): Layer => ({
 export const setterOf = (name: string, layers: readonly Layer[]): Layer | undefined =>
   layers.find(({ values }) => values[name] !== undefined);
 
-/** The layers laid over each other, the first one on top. */
+/** Merges the layers. The first one wins. */
 export function scopeOf(layers: readonly Layer[]): Scope {
   const environment: Record<string, string | undefined> = {};
   for (const { values } of layers.toReversed())

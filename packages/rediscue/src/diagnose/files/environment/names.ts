@@ -34,7 +34,7 @@ const redisUrl = /^\s*["']?(redis|valkey)s?(cache)?([+-](sentinel|socket|unix|cl
 /** The prefixes of .NET's connection strings: `ConnectionStrings__Redis`. */
 const connectionStrings = /^(?:ConnectionStrings(?:__|:)|[A-Z]+CONNSTR_)/i;
 
-/** Behind the address are options: `cache:6379,ssl=true`. */
+/** An address followed by options: `cache:6379,ssl=true`. */
 const hostFirst = /^\s*[\w.-]+(?::\d{1,5})?\s*,/;
 
 /** A name that says whose Redis it is, and no more: `REDIS`, `APP_REDIS`, `REDIS_QUEUE`. */

@@ -162,7 +162,7 @@ export function switchOf({ value, source }: Reader): { on: boolean; source: Sour
 
 const maxPasswordBytes = 65_536;
 
-/** The password that the group sets apart from a URL. Of a file the last line break is no part of it. */
+/** The password that the group sets outside a URL. The last line break of a password file isn't part of it. */
 export function passwordOf({ value, source, environment }: Reader, problems: Problem[]): string | null {
   const given = value('PASSWORD');
   const place = (source('PASSWORD') ?? source('PASSWORD_FILE'))?.place ?? null;

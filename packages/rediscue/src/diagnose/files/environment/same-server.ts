@@ -9,7 +9,7 @@ const isSameHost = (a: string, b: string): boolean =>
 
 const isSameAddress = (a: Address, b: Address): boolean => a.port === b.port && isSameHost(a.host, b.host);
 
-/** Both name at least one server in common, so that what is said of one holds for the other. */
+/** Whether both name at least one common server, so that the settings of one apply to the other. */
 export function isSameServer(a: NamedServers, b: NamedServers): boolean {
   if (a.path !== null || b.path !== null) return a.path === b.path;
   return a.addresses.some((address) => b.addresses.some((other) => isSameAddress(address, other)));

@@ -16,7 +16,7 @@ export interface DockerOptions {
   env: { name: string; value: string | null; at: number }[];
   ports: { text: string; at: number }[];
   volumes: { text: string; at: number }[];
-  /** Words behind the options: an image and its command. */
+  /** The words after the options: an image and its command. */
   rest: { text: string; at: number }[];
 }
 
@@ -126,7 +126,7 @@ function memoryOf(text: string): number | null {
 }
 
 /**
- * A published port: `6379`, `6379:6379`, `127.0.0.1:6379:6379/tcp`. What is published on any free port has no
+ * A published port: `6379`, `6379:6379`, `127.0.0.1:6379:6379/tcp`. One that is published on any free port has no
  * `outside`.
  */
 export function portOf(

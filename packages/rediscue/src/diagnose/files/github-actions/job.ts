@@ -22,7 +22,7 @@ export interface JobReading {
   objects: DeclaredObject[];
   /** It has a Redis of its own, or starts what may hold one. */
   hasServer: boolean;
-  /** Its name or its steps speak of tests. */
+  /** Its name or its steps mention tests. */
   isTest: boolean;
 }
 

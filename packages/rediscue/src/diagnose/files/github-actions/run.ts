@@ -18,7 +18,7 @@ import type { YamlText } from './yaml.ts';
 export interface RunReading {
   /** For its own commands: exported, or in front of one. Only what may have to do with a Redis. */
   own: Variable[];
-  /** For the steps behind it. */
+  /** Variables for the later steps. */
   later: Variable[];
   servers: Program[];
 }

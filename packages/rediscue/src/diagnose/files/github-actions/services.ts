@@ -83,7 +83,7 @@ export function serviceProgram(
       ? { value: options.memoryBytes.bytes, place: at(options.memoryBytes.at) }
       : null,
     user: options.user ? { value: options.user.text, place: at(options.user.at) } : null,
-    // A job on the runner sees no name of a service, only what is published on it.
+    // A job on the runner can't resolve a service's name. It only reaches the published ports.
     reachedAs: inContainer ? names : ['localhost', '127.0.0.1'],
   });
 }

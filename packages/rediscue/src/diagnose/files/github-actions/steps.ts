@@ -14,7 +14,7 @@ import type { YamlNode } from './yaml.ts';
 
 type StepData = ObjectOf<'pipeline-step'>['data'];
 
-/** A step with what it gives to itself and to those behind it. */
+/** A step, with the variables that it sets for itself and for later steps. */
 export interface Step {
   label: string;
   object: DeclaredObject;

@@ -21,7 +21,7 @@ export const withVariables = (context: Context, variables: readonly Variable[]):
   env: new Map([...context.env, ...variables.map(({ name, value }): [string, string | null] => [name, value])]),
 });
 
-/** A scalar's text without what only a run shows; null when there is none or it holds an expression. */
+/** A scalar's text; null if there is none, or only a run shows its value. */
 export function plainText(node: YamlNode | null, context: Context): string | null {
   const text = node?.scalar()?.text;
   return text === undefined || text === '' ? null : evaluate(text, context).value;

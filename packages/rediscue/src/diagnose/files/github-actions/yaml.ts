@@ -21,10 +21,10 @@ export interface YamlNode {
   place: FilePlace;
   /** Null when it is no scalar. The text as it is written, of numbers and booleans, too. */
   scalar(): YamlText | null;
-  /** Entries of a mapping; none when it is none. Of repeated keys, the last one. */
+  /** The entries of a mapping; empty for other nodes. If a key repeats, the last one wins. */
   entries(): Map<string, YamlNode>;
   get(key: string): YamlNode | null;
-  /** Items of a sequence; none when it is none. */
+  /** The items of a sequence; empty for other nodes. */
   items(): YamlNode[];
   /** Place of a key of a mapping. */
   keyPlace(key: string): FilePlace;

@@ -43,7 +43,7 @@ export const golangReader: Reader = {
 const usesFor = (meaning: ReturnType<typeof meaningOf>, value: Value): Use[] =>
   meaning ? usesOfSetting(meaningBeside(meaning, value), value, null) : [];
 
-/** Flags and keys of settings that are called after Redis. */
+/** Flags and keys of settings that are named after Redis. */
 function settingsIn(source: Source, own: Evaluator): Use[] {
   const calls = source.calls.flatMap((call) => {
     const path = calledPath(call);

@@ -24,7 +24,7 @@ export function fixedHosts(folder: string, redis: readonly Dependency[], files: 
   if (end === '' || !/^[\w-]+$/.test(own.alias)) return [];
   const release = install !== null && /^[a-z0-9-]+$/.test(install.release) ? install.release : null;
   const service = release === null ? null : `${fullName(release, chart, own.values)}${end}`;
-  // With a dot behind it, it may be in another namespace.
+  // If a dot follows, it may be in another namespace.
   const host = new RegExp(`(?<![\\w.}%$)-])([a-z0-9][a-z0-9-]{0,52})-${own.alias}${end}(?![\\w.-])`);
   const given = (install?.values ?? []).map((root) => new Values(root));
   return [...inValues(`${folder}values.yaml`, given, files), ...inTemplates(folder, files)].flatMap(

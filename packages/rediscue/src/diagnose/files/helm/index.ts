@@ -79,7 +79,7 @@ function ofChart(chart: string, files: Files, problems: ReadingProblem[]): Decla
 function lostAtRestart(values: Values): FilePlace | null {
   const role = values.has('primary') ? 'primary' : 'master';
   if (values.flag(`${role}.persistence.enabled`) === false) return values.place(`${role}.persistence.enabled`);
-  // These come behind the common configuration, and may turn saving on again.
+  // These come after the common configuration, and may turn saving on again.
   if (['configuration', 'extraFlags', 'command', 'args'].some((name) => values.has(`${role}.${name}`))) return null;
   const lines = values.text('commonConfiguration') ?? '';
   const lastSave = [...lines.matchAll(/^\s*save\s+(.*)$/gm)].at(-1)?.[1] ?? '';

@@ -65,7 +65,7 @@ const withValue = new Set(
   ).split(' '),
 );
 
-/** `helm install` and `helm upgrade`, with what is given to them. */
+/** A `helm install` or `helm upgrade`, with its arguments. */
 interface Command {
   release: string;
   chart: string;

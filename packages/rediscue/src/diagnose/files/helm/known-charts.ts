@@ -8,7 +8,7 @@ export interface KnownChart {
   /** The first major version that this is true of, and the first that it is no longer. */
   since?: number;
   until?: number;
-  /** Ends of its Services behind the name of the release; the first takes writes. */
+  /** The suffixes of its Services after the release's name. The first takes writes. */
   services: readonly string[];
   /** Its names are those of releases, without `-redis`, unless one of these values is set. */
   isNamedAfterRelease?: { unless: readonly string[] };

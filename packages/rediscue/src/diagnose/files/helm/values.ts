@@ -10,7 +10,7 @@ export class Values {
     this.root = root;
   }
 
-  /** The first that is set, of several that mean the same. An empty text is none. */
+  /** The first of several synonymous paths that is set. An empty text counts as unset. */
   text(...paths: readonly string[]): string | null {
     for (const path of paths) this.#asked.add(path);
     for (const path of paths) {

@@ -34,7 +34,7 @@ export function readingOfImage(
   if (row === undefined) return null;
   if (row.reads === '' || isOff(row, image.value, given)) return { uses: [], isOff: true, lacks: null };
   const read = variablesOf(row.reads);
-  // Also a reference to what is set elsewhere, such as `${REDIS_HOSTNAME}`, names a server.
+  // A reference to a value that is set elsewhere, such as `${REDIS_HOSTNAME}`, also names a server.
   const isNamed = (use: string | null) =>
     read.some(
       (each) => each.use === use && isAddress(each.setting) && given.some(({ name }) => name === each.variable),

@@ -7,7 +7,7 @@ const tools =
 
 const withoutDefaults = (path: string): string => path.replace(/[._-]defaults?(?=\.\w+$)/i, '');
 
-/** INI files: an application's settings of its Redis, in a section or under keys that are called after it. */
+/** Reads an application's Redis settings from INI files, in a section or under keys that are named after Redis. */
 export const iniReader: Reader = {
   id: 'ini',
   detect: (path) =>
@@ -20,7 +20,7 @@ export const iniReader: Reader = {
       return /redis|valkey/i.test(text) && !isOther(file, text) ? entriesOf(file, text) : [];
     };
     const uses = paths.flatMap((file) => {
-      // `shop.conf` is laid over `shop_defaults.conf`.
+      // `shop.conf` overrides `shop_defaults.conf`.
       if (paths.includes(withoutDefaults(file)) && withoutDefaults(file) !== file) return [];
       const own = entries(file);
       const set = new Set(own.map(({ path }) => path.join('.')));

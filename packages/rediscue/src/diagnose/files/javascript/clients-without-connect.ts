@@ -8,7 +8,7 @@ const packages = new Set(['redis', '@redis/client', '@node-redis/client']);
 const connecting = /['"]@keyv\/redis['"]/;
 /** Other services, whose clients have a method `connect` as well. */
 const foreign = /mongo|prisma|sequelize|typeorm|postgres|mysql|knex|kafka|rabbit|amqp|nats|mqtt|^(?:pg|pool)/i;
-/** `connect` as it is called, or handed on, and what is before it. */
+/** Matches `connect` as a call or as a value, and its receiver. */
 const connects = /(?<![\w$])([\w$]{0,60})[)\]]{0,9}[?!]?\s{0,80}\.\s{0,80}connect\b(?!\s{0,80}\(\s{0,80}[^\s)])/g;
 
 /** Express' generator makes `bin/www`, which starts the application. */

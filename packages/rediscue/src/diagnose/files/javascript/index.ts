@@ -69,7 +69,7 @@ const nearer: readonly RegExp[] = [
 const isWorthParsing = (text: string | null): boolean =>
   text !== null && words.test(text) && nearer.some((pattern) => pattern.test(text)) && !isBundle(text);
 
-/** Code that a tool wrote: bundles and minified files are copies of what is declared elsewhere. */
+/** Generated code. Bundles and minified files only copy settings that are declared elsewhere. */
 function isBundle(text: string): boolean {
   if (/__webpack_require__|__commonJS\(|\bsystemJSPrerequisite\b|^\/\*! For license information/.test(text))
     return true;

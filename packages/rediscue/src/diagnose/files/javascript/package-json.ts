@@ -15,7 +15,7 @@ interface CodeLibrary {
 
 const sections = ['dependencies', 'optionalDependencies', 'peerDependencies', 'devDependencies'] as const;
 
-/** Packages that speak of Redis only together with others, or only in some of their uses. */
+/** Packages that use Redis only together with others, or only in some of their uses. */
 const general = /^(?:@nestjs\/(?:common|cache-manager)|cache-manager|keyv|bun|unstorage.*|rate-limiter-flexible)$/;
 
 /** Major versions by what the nearest `package.json` asks for: `^5.1.0`, `~4`, `npm:redis@4`. */

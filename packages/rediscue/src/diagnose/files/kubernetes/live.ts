@@ -43,7 +43,7 @@ export const livePlace = (context: string, namespace: string, kind: string, name
   file: `kubernetes://${encodeURIComponent(context)}/${namespace}/${kind.toLowerCase()}/${name}`,
 });
 
-/** A file that is none: with it the reader is called in a project without manifests too. */
+/** A virtual file, so that the reader also runs in a project without manifests. */
 const virtualPath = 'kubernetes:live';
 
 /** The project's files with those of the cluster beside them. */
@@ -252,7 +252,7 @@ function layersOfPod(
   const manifest = manifestOfObject({ ...pod, apiVersion: 'v1', kind: 'Pod' }, live);
   if (manifest === null) return null;
   const containers = read([...stores, manifest]).programs;
-  // Behind the name of its workload, a container has the same name in each pod.
+  // After the name of its workload, a container has the same name in each pod.
   const inPod = manifest.name + program.name.slice(workloadName(program.name).length);
   const own = containers.find(({ name }) => name === inPod) ?? single(containers, program);
   return own === undefined ? null : { pod: manifest.name, layers: own.layers };

@@ -63,7 +63,7 @@ export function nearest<T extends { namespace: string | null; variant: string | 
   return fits.reduce<T | null>((best, each) => (best === null || score(each) >= score(best) ? each : best), null);
 }
 
-/** API groups whose objects configure what is there and make no Secrets, Services or pods. */
+/** API groups whose objects only configure existing ones, and create no Secrets, Services or pods. */
 const harmless = anyPattern(
   /^(monitoring\.coreos\.com|bitnami\.com|external-secrets\.io|cert-manager\.io|acme\.cert-manager\.io)$/,
   /^((.+\.)?istio\.io|traefik\.(io|containo\.us)|gateway\.networking\.k8s\.io|cilium\.io|keda\.sh)$/,

@@ -49,7 +49,7 @@ const isList = (kind: string): boolean =>
 const maxListed = 2000;
 
 /**
- * Reads the manifests of a file. What is none is passed over without a word, and so is a template that is no YAML yet.
+ * Reads the manifests of a file. Other documents are skipped silently, and so is a template that isn't valid YAML yet.
  */
 export function readManifests(file: string, files: Files, problems: ReadingProblem[]): ManifestFile {
   const found: ManifestFile = { manifests: [], foreign: [], unseen: false };
@@ -91,7 +91,7 @@ function headOf(chunk: Chunk): { apiVersion: string | null; kind: string | null 
   const first = /^(?!---|[ \t]*(?:#|\r?$)|%)([ \t]*)(\S)/m.exec(chunk.text);
   const hasBoth = /["']?apiVersion["']?\s*:/.test(chunk.text) && /["']?kind["']?\s*:/.test(chunk.text);
   if (!hasBoth) return null;
-  // A flow mapping, JSON, or a document that begins behind its `---`.
+  // A flow mapping, JSON, or a document that begins on the line of its `---`.
   if (!first || first[2] === '{' || /^---[ \t]+[^#\s]/.test(chunk.text)) return { apiVersion: null, kind: null };
   const indent = first[1] ?? '';
   if (indent.length > 40) return null;

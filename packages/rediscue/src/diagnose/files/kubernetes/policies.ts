@@ -40,7 +40,7 @@ export function filteredClients(
   );
 }
 
-/** Hosts in variables that speak of a Redis. */
+/** Hosts in variables that mention Redis. */
 const hostsOf = (variables: readonly { name: string; value?: string | null }[]): string[] => [
   ...new Set(
     variables.flatMap(({ name, value }) => {

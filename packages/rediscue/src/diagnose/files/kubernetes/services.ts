@@ -15,7 +15,7 @@ export interface Service {
   selector: ReadonlyMap<string, string> | null;
   selectorPlace: FilePlace;
   ports: ServicePort[];
-  /** Programs behind it, by their names in their group. */
+  /** The programs behind it, by their names in their group. */
   programs: string[];
   /** Its ports whose target the only container of a selected pod doesn't declare. */
   strayPorts: { port: ServicePort; program: string }[];

@@ -23,7 +23,8 @@ export const secretObject = ({
       name: key,
       place: at,
       shape: value === null ? null : shapeOfSecret(value, null),
-      // A file ends with a line end; what has more lines than one is a file.
+      // A single line with a line end is suspicious. A value with several lines is a file, which normally ends that
+      // way.
       trailingNewline: value !== null && /^[^\n]+\n$/.test(value),
       invalid,
     })),

@@ -51,12 +51,12 @@ export const monitoringReader: Reader = {
       } else objects.push(...yamlIn(path, content, files, problems));
       if (objects.length + problems.length > before) concerned ||= matters.test(content);
     }
-    // Monitoring of other things is none of ours.
+    // Monitoring that doesn't concern Redis is ignored.
     return concerned ? { objects, problems } : { problems: [] };
   },
 };
 
-/** All documents of a YAML text. What cannot be read is reported; aliases are followed within bounds. */
+/** All documents of a YAML text. Unreadable parts are reported, and aliases are followed within bounds. */
 function yamlTrees(file: string, content: string): { trees: Tree[]; problems: ReadingProblem[] } {
   const parsed = parseYaml(content);
   const problems = parsed.problems.map(({ from, ...problem }): ReadingProblem => {
@@ -81,7 +81,7 @@ function yamlIn(path: string, content: string, files: Files, problems: ReadingPr
   if (!isLikely(content)) return [];
   // Templates of charts are rendered before anybody reads them.
   if (/^[ \t]*\{\{[-%]?/m.test(content) || /^[ \t]*\{%/m.test(content)) return [];
-  // Rules that speak of nothing in a cache are only looked for by those who ask which files there are.
+  // A rule file that mentions no cache is only listed, and not parsed.
   const shallow = /redis|valkey|keyspace|cache_?(hit|miss)|(hit|miss)_?(rate|ratio|share|percent)/i.test(content)
     ? null
     : unreadRules(path, content);
@@ -116,7 +116,7 @@ function isLikely(content: string): boolean {
   return (top('receivers') && top('route')) || (top('apiVersion') && (top('providers') || top('datasources')));
 }
 
-/** A JSON text, with the place of what is wrong with it; null for one that is nested without end. */
+/** A JSON text, with the place of its fault. Null if it is nested too deeply. */
 function jsonTree(file: string, content: string): { tree: Tree | null; broken: FilePlace | null } {
   if (tooDeepJsonAt(content) !== null) return { tree: null, broken: { file } };
   const { at } = linesOf(file, content);

@@ -39,10 +39,7 @@ const yarnCommands = anyPattern(
   /^(unlink|unplug|up|upgrade|upgrade-interactive|version|versions|why|workspace|workspaces)$/,
 );
 
-/**
- * Scripts that a text runs and that its packages do not have. Only what is certain: who may start a program of that
- * name instead is not reported.
- */
+/** Scripts that a text runs and that its packages don't have. A name that may also be a program isn't reported. */
 export function missingScripts(
   text: string,
   folder: string,

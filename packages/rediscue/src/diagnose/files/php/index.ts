@@ -20,7 +20,7 @@ const foreignName = anyPattern(
 
 const packageFile = /(?:^|\/)composer\.json$/;
 
-/** Nextcloud logs in with whatever is no empty text, and PHP's `getenv` gives `false` for what is not set. */
+/** Nextcloud logs in with any value but an empty string, and PHP's `getenv` returns `false` for an unset variable. */
 function nextcloudLogins(uses: readonly Use[], files: Files): Use[] {
   const passwords = uses.filter(({ library, means, place, variable }) => {
     const text = library === null && means.endsWith('_PASSWORD') ? (files.text(place.file) ?? '') : '';

@@ -30,7 +30,7 @@ const fields = {
   path: 'socket',
 };
 
-/** Whether a table has a server's address: what has none is no client's. */
+/** Whether a table has a server's address. Without one, it isn't a client's settings. */
 export const namesServer = ({ entries }: Table): boolean =>
   ['url', 'dsn', 'host', 'hostname'].some((key) => entries.has(key));
 
@@ -47,7 +47,7 @@ export function usesOfParts(parts: readonly ClientPart[], { library: id, use }: 
 export const usesOfShape = (shape: Shape, kind: ClientKind): Use[] =>
   usesOfParts(shape.kind === 'table' ? partsOf(shape) : (forms.dsn?.(shape) ?? []), kind);
 
-/** The use that a connection's name shows; `default` is none. */
+/** The use that a connection's name shows; null for `default`. */
 export const useOfName = (name: string): string | null => useOf(wordsOf(name));
 
 /** A fixed text that is the address of a Redis, and not of something else. */

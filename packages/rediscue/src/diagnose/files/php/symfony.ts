@@ -69,7 +69,7 @@ class Application {
   readonly bound = new Map<string, Value | null>();
   readonly #parameters = new Parameters();
   #environment: string | null = null;
-  /** Clients that read nothing of what is called on them. */
+  /** Clients that ignore the methods called on them. */
   readonly #deaf = new Set<Shape>();
 
   constructor(files: Files, paths: readonly string[]) {
@@ -163,7 +163,7 @@ class Application {
       this.#add(usesOfParts([{ setting: 'URL', value: addressValue(value) }], { library: 'symfony', use }));
   }
 
-  /** A service that is a client: its arguments, and what is called on it. */
+  /** Reads a service that is a client: its arguments, and its method calls. */
   #service(key: string, service: Table): void {
     const name = (fixedText(asValue(service.entries.get('class') ?? none)) ?? key).replace(/^\\/, '');
     const given = service.entries.get('arguments');

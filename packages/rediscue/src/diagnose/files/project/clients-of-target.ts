@@ -114,7 +114,7 @@ function markAddressForm({ fact }: Target, readers: readonly Use[], stack: reado
   for (const { use, misfit } of misfits.slice(0, 1)) {
     const [address] = fact.addresses;
     const client = clientFor(use);
-    // .NET's clients read options behind the address.
+    // .NET's clients read options after the address.
     const reason = misfit === 'has-scheme' && use.form === 'host' ? 'takes a host here, not a URL' : reasons[misfit];
     const login = misfit === 'has-login' && use.form === 'host' ? ',password=…' : '';
     fact.problems.push(

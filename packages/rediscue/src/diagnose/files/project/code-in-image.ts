@@ -12,8 +12,8 @@ interface ProjectContext {
 }
 
 /**
- * Whether an image that is built here gets a file of its folder, or only other parts of the repository. What isn't
- * certain counts as yes: the builder may take a program that was compiled before.
+ * Whether an image that is built here gets a file of its folder, or only other parts of the repository. In doubt it is
+ * true, because the builder may copy a program that was compiled earlier.
  */
 export function mayContain(program: Program, file: string, context: ProjectContext): boolean {
   const { dockerfile, folder, mounts } = program;

@@ -89,7 +89,7 @@ const isOfNeighbour = ({ dockerfile }: Program, { place }: Use, applications: re
 
 /**
  * The folder that a published image was made from: the program is given a variable whose name only the code there has,
- * the image is known to be made from it, or is called after it.
+ * the image is known to be made from it, or is named after it.
  */
 function sourceOfImage(program: Program, { uses, files, rootOf }: ProjectContext): string | null {
   const given = new Set(program.layers.flatMap(({ variables }) => variables.map(({ name }) => name)));

@@ -14,8 +14,8 @@ type AddressForm = ObjectOf<'address-form'>;
 const givesUrl = /Heroku|Scalingo/;
 
 /**
- * Variables whose value only a template or the platform shows, in a form that the client doesn't take: whoever follows
- * it can't connect.
+ * Variables whose value only a template or the platform shows, in a form that the client doesn't take: following that
+ * template breaks the connection.
  */
 export function documentedForms(consumers: readonly Consumer[], files: Files): AddressForm[] {
   const platforms = platformsIn(files).filter(({ name }) => givesUrl.test(name));

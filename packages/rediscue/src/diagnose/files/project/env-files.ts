@@ -75,9 +75,9 @@ const hostOf = ({ name, value }: Variable): string =>
 const isAddressHere = (variable: Variable): boolean => /^localhost$|\./.test(hostOf(variable));
 
 /**
- * The variant of the folder's only env file that names a Redis, if it is called after the application and not after an
- * environment: `shop.env`. Who starts the application by hand gives it this file. Production's counts, too, where the
- * folder has no other file and its Redis is on the same machine: then this is that machine.
+ * The variant of the folder's only env file that names a Redis, if it is named after the application and not after an
+ * environment: `shop.env`. A person who starts the application by hand passes this file. Production's file also counts
+ * if the folder has no other one and its Redis is local, because this is then the production machine.
  */
 export function ofApplication(own: readonly FolderVariables[]): string | null {
   const [only, ...others] = own.filter(({ variables }) => variables.some(isAddressHere));

@@ -141,9 +141,7 @@ const settingOf = ({ means }: Use): string | null => {
 };
 const isAddress = (use: Use): boolean => ['URL', 'HOST', 'SENTINELS', 'CLUSTER_NODES'].includes(settingOf(use) ?? '');
 
-/**
- * Settings of an environment are laid over those beside them that count for all: `production.json` over `default.json`.
- */
+/** An environment's settings override the common ones beside them: `production.json` overrides `default.json`. */
 function layered(uses: readonly Use[]): Use[] {
   const over = uses.filter((use) => environmentOf(use) !== null);
   if (over.length === 0) return [...uses];

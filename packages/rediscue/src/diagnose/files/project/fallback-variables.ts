@@ -35,8 +35,8 @@ export function nextIn(uses: readonly Use[]): FallbackRule {
 }
 
 /**
- * The uses whose variable code takes or would take: not one behind another that is set in the same expression, nor one
- * whose empty value is passed over.
+ * The uses whose variable the code takes or would take. That excludes a fallback of a variable that is set, and a
+ * variable whose empty value is skipped.
  */
 export function askedFor(uses: readonly Use[], layers: readonly Setting[], nextOf: FallbackRule): Use[] {
   const isTaken = ({ variable, yields }: PreferredVariable): boolean => {

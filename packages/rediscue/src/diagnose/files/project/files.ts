@@ -24,7 +24,7 @@ const topEnvFile = /^\.env(?:\.local)?$/;
 const leadsOut = 'it is a link that leads out of the project';
 
 export interface FoundFiles extends Files {
-  /** What was left out, and why: limits of number, time and depth, folders that cannot be read. */
+  /** The files that were left out, and why: limits of number, time and depth, or unreadable folders. */
   readonly leftOut: { what: string; why: string }[];
   /** The time was over before all was read: what isn't found may be there. */
   readonly isCutShort: boolean;
@@ -37,8 +37,8 @@ interface WalkOptions {
 }
 
 /**
- * The files of a project. Links are followed to files of the project alone, so that nothing outside is taken for
- * its own and no ring is walked. Synchronous: small files from a warm cache cost less than turns of the event loop.
+ * The files of a project. Only links to files of the project are followed, which avoids foreign files and cycles.
+ * Synchronous: small files from a warm cache cost less than turns of the event loop.
  */
 export function filesIn(folder: string, { stop = () => false, environment = {} }: WalkOptions = {}): FoundFiles {
   const root = realpathSync(folder);
@@ -199,7 +199,7 @@ function sorted(
   return found;
 }
 
-/** The file that a link leads to; otherwise null. Folders behind links could form a ring. */
+/** The file that a link leads to; otherwise null. Links to folders could form a cycle. */
 function linkedFile(link: string): string | null {
   try {
     const real = realpathSync(link);

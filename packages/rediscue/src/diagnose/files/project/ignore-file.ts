@@ -1,6 +1,6 @@
 import ignore from 'ignore';
 
-/** Nobody writes longer patterns, or more `**` in one. Each `**` multiplies the time that a match may take. */
+/** Real patterns are shorter, and have fewer `**`. Each `**` multiplies the time that a match may take. */
 const maxLength = 200;
 const maxDoubleStars = 3;
 

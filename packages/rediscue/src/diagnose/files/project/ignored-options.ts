@@ -3,8 +3,8 @@ import { passesOverOptions } from '../../clients/advice.ts';
 import type { Use } from '../reading.ts';
 
 /**
- * Some clients pass over the options behind an address that they don't know, and connect. A password under another name
- * is never sent.
+ * Some clients ignore unknown options after an address, and connect anyway. A password under a wrong name is never
+ * sent.
  */
 export function markIgnoredOptions({ fact }: Target, clients: readonly Use[]): void {
   if (clients.length === 0 || !clients.every(({ library }) => passesOverOptions(library ?? ''))) return;

@@ -34,9 +34,7 @@ export function folderOfImage({ image }: Program, folders: readonly string[], { 
   return called.length === 1 ? (called[0] ?? null) : null;
 }
 
-/**
- * The Dockerfile that makes the image of a program: its own, or the only one that is called after a published image.
- */
+/** The Dockerfile that makes the image of a program: its own, or the only one that is named after a published image. */
 export function dockerfileOf(program: Program, images: readonly Program[], folder: string | null): Program | undefined {
   const { dockerfile, image } = program;
   if (dockerfile !== null) return images.find(({ place }) => place.file === dockerfile);

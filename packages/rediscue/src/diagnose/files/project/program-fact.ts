@@ -36,7 +36,7 @@ export function programFact(program: Program, server: ServerSettings | null, fil
     variant: program.variant,
     kind: kindOfProgram(program),
     isBuilt: program.folder !== null || program.dockerfile !== null,
-    // In a torn file it may be anything.
+    // In a broken file, it may hold anything.
     image: program.image && { ...program.image, value: maskSecrets(program.image.value) },
     command: program.command === null || words === null ? null : { value: words.shown, place: program.command.place },
     ...(program.workingFolder !== undefined && { workingFolder: maskSecrets(program.workingFolder) }),

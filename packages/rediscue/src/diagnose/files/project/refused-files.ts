@@ -3,8 +3,8 @@ import { isCopyName, isForeign, isTemplate, isTemplateName } from '../path-kinds
 import type { DeclaredObject, ReadingProblem, Refusal } from '../reading.ts';
 
 /**
- * Parts what the readers could not read: files that their own programs refuse too, once each with the first fault, and
- * all else. What else is wrong in a refused file may only follow from that fault, and is left out.
+ * Splits the readers' problems into files that their own programs also refuse, each with its first fault, and the rest.
+ * Other faults of a refused file may only follow from the first, and are left out.
  */
 export function refusedFiles(all: readonly ReadingProblem[]): {
   refused: DeclaredObject[];
@@ -24,7 +24,7 @@ export function refusedFiles(all: readonly ReadingProblem[]): {
   };
 }
 
-/** Nobody runs examples, templates and copies as they are. */
+/** Examples, templates and copies aren't run as they are. */
 function isUsed(file: string): boolean {
   const name = basename(file).replace(/\.[^.]*$/, '');
   return !isForeign(file) && !isTemplate(file) && !isTemplateName(name) && !isCopyName(name);

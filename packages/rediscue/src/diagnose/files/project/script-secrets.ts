@@ -49,7 +49,7 @@ export function scriptSecrets(files: Files): ScriptSecret[] {
     for (const match of text.matchAll(handedOn)) if (!/^\s*#/.test(match[0])) add(match, 0);
     for (const { 0: command, index } of text.matchAll(call)) {
       const before = text.slice(text.lastIndexOf('\n', index) + 1, index);
-      // A comment, and a name that speaks of the command.
+      // Skip a comment, and a name that only mentions the command.
       if (/(^|\s)#/.test(before) || /^\s*(-\s+)?(name|description):/.test(before)) continue;
       for (const match of command.matchAll(login)) add(match, index);
     }

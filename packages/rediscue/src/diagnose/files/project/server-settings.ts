@@ -28,8 +28,8 @@ export interface ServerSettings {
 }
 
 /**
- * Reads the configuration of a declared server where it is mounted from the project or a ConfigMap, and lays its
- * command over it.
+ * Reads the configuration of a declared server where it is mounted from the project or a ConfigMap, and applies its
+ * command on top.
  */
 export function serverSettings(program: Program, files: Files, configMaps: readonly ConfigMap[] = []): ServerSettings {
   const command = serverCommand(program);

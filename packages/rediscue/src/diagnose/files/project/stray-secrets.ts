@@ -3,8 +3,8 @@ import { problem, type Target } from '../../../redis/target/index.ts';
 import type { Files, Variable } from '../reading.ts';
 
 /**
- * `password="…"`, `'password' => '…'`, `REDIS_PASSWORD=…`, `getenv("REDIS_PASSWORD") or "…"`: a name of a secret, and
- * soon behind it a word.
+ * `password="…"`, `'password' => '…'`, `REDIS_PASSWORD=…`, `getenv("REDIS_PASSWORD") or "…"`: a name of a secret, and a
+ * word shortly after it.
  */
 const assigned = new RegExp(
   '(?:pass(?:word|wd|phrase)?|secret|token|auth)\\w{0,20}["\'`]?[\\])]{0,2}\\s{0,4}' +

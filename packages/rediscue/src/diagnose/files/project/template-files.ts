@@ -11,7 +11,7 @@ const plain = (name: string): string => name.replace(words, '').replace(/[-_.]/g
 
 /**
  * Evidence that a missing file is created where the project runs: a template beside it, or a `.gitignore` that keeps it
- * out of the repository. Null: there is none, or it is no file.
+ * out of the repository. Null if there is none, or the reference isn't to a file.
  */
 export function madeFrom({ kind, name, place }: DanglingReference, files: Files): string | null {
   if (ofCompose.has(kind)) return declaringTemplate(name, place.file, files);

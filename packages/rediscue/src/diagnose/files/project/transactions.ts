@@ -17,7 +17,7 @@ const command = new RegExp(
 /** The first text that a name stands for in the file. */
 const definition = /(\w+)\s*(?::?=|:)\s*([a-z]?["'`].*)/;
 const maxLines = 20;
-/** Nobody writes longer ones: they were made by a program. */
+/** Longer lines are generated code. */
 const maxLength = 500;
 
 /** Transactions in code, with the beginnings of those keys that are written out. */

@@ -20,7 +20,7 @@ const platforms: readonly { name: string; file: RegExp; list: RegExp }[] = [
 ];
 
 const redis = /redis|valkey|upstash|keydb|dragonfly|\bkv\b/i;
-/** Somebody creates it by a command. */
+/** A command that creates it by hand. */
 const madeByHand = /\b(?:addons:create|addons-add|services:create|redis:create|redis:link)\b.*(?:redis|valkey|kvs)/;
 /** Rails writes these settings for every application, and few use them. */
 const unused = /(?:^|\/)config\/cable\.yml$|(?:^|\/)(?:tests?|spec|features)\//;

@@ -11,7 +11,7 @@ import { isSourcePath, isUnusedTemplate, modulesIn } from './paths.ts';
 import { settingsIn } from './settings.ts';
 import { isSettingsClass, optionOf } from './settings-class.ts';
 
-// Licenses speak of redistribution.
+// Licenses mention redistribution.
 const about = anyPattern(
   /redis(?!tri|cover)|valkey|broker|result_backend|storage_ur[il]|channel_layers/i,
   /cache_url|message_queue|\barq\b|taskiq|\bsaq\b|\bglide\b/i,

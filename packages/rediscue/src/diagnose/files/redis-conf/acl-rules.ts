@@ -76,7 +76,7 @@ function refusedPassword(rule: string, known: Set<string>): string | null {
   return null;
 }
 
-/** Whether all keys and channels are allowed already: a server refuses a pattern behind that. */
+/** Whether all keys and channels are allowed already: a server refuses a pattern after that. */
 interface Patterns {
   keys: boolean;
   channels: boolean;

@@ -3,7 +3,7 @@ import { nearestWord } from '../../../common/nearest-word.ts';
 import type { Directive, DirectiveProblem } from './conf.ts';
 import { isVariable } from './placeholder.ts';
 
-/** Words that have to be a number; a unit behind it is passed over. */
+/** The positions of words that must be a number. A unit after it is ignored. */
 const numbers: Readonly<Record<string, number>> = {
   monitor: 4,
   'down-after-milliseconds': 2,

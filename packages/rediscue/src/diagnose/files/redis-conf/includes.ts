@@ -15,7 +15,7 @@ export async function expandIncludes(
 ): Promise<{ paths: string[]; reason: string | null }> {
   const whole = base === null ? path : resolve(base, path);
   if (!/[*?[]/.test(path)) return { paths: [whole], reason: null };
-  // Each further wildcard folder multiplies what has to be listed.
+  // Each further wildcard folder multiplies the entries to list.
   const folders = path.split('/').slice(0, -1);
   if (path.includes('**') || folders.filter((folder) => /[*?[]/.test(folder)).length > 1)
     return { paths: [], reason: `\`${path}\` is too wide a pattern to follow here` };

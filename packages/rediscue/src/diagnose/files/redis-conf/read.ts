@@ -17,7 +17,7 @@ const maxFiles = 64;
 const maxIncludes = 64;
 const maxIncludedBytes = 4 * maxFileBytes;
 const maxDirectives = 20_000;
-/** With so many problems it is no configuration, and looking for what each line may mean costs time. */
+/** A file with this many problems isn't a configuration, and guessing each line's meaning costs time. */
 const maxProblems = 500;
 
 /** Names under which the same directive is known. */

@@ -16,7 +16,7 @@ export interface ServerCommand {
   directives: Directive[];
   /** Something of it is only known while it runs: the output of a command, a variable that is set elsewhere. */
   isComplete: boolean;
-  /** Variables that a shell puts in and that are set nowhere; what is in their place is nothing. */
+  /** Unset variables that a shell expands to nothing. */
   unset: { name: string; place: FilePlace }[];
 }
 
@@ -36,7 +36,7 @@ const takesArguments = (image: string): boolean =>
   isSentinelImage(image) ||
   directivesOfImage(image) !== null;
 
-/** Reads what a program that is a server is started with. A program that is none gives an empty command. */
+/** Reads a server's command and options. For any other program, the result is empty. */
 export function serverCommand(program: Pick<Program, 'command' | 'image' | 'layers' | 'place'>): ServerCommand {
   const image = program.image?.value ?? null;
   const variables = effectiveVariables(program);

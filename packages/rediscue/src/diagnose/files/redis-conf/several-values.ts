@@ -16,7 +16,9 @@ const clientClass = /^(?:normal|slave|replica|pubsub)$/i;
 export const size = /^\d+(?:b|kb?|mb?|gb?)?$/i;
 const isNumber = (word: string): boolean => /^\d+$/.test(word);
 
-/** Directives whose values belong together. What every version refuses; none of the values is a placeholder. */
+/**
+ * Checks for directives whose values belong together. They find what every version refuses. No value is a placeholder.
+ */
 export const severalValues: Readonly<Record<string, (values: readonly string[]) => RefusedValues | null>> = {
   bind: refusedAddresses,
   'client-output-buffer-limit': refusedLimits,

@@ -15,8 +15,8 @@ export function faultAt(text: string, at: number, fault: SyntaxFault): Fault {
 }
 
 /**
- * Signs of a tool that makes the real file of this one: a block of its own on a line, or a placeholder where the fault
- * is.
+ * Signs that a tool generates the real file from this one: a template block on its own line, or a placeholder at the
+ * fault.
  */
 const block = /^[ \t]*(?:#[ \t]*)?(?:\{\{|\{%|<%|<#)/m;
 const placeholder = /\{\{|\{%|<%|@[\w.-]+@|%%?\w+%|__\w+__|\$\(\w+\)/;

@@ -57,8 +57,8 @@ export function yamlFault(text: string, options: Options = {}): Fault | null {
 }
 
 /**
- * This parser is stricter than the others in two things, which are put right before it is asked again: lines inside
- * quotes or brackets that are indented too little, and a comment right behind a value.
+ * This parser is stricter than the others in two things, which are corrected before a retry: lines inside quotes or
+ * brackets that are indented too little, and a comment right after a value.
  */
 function firstFault(text: string, { uniqueKeys = false }: Options): Fault | null {
   let current = text;

@@ -26,9 +26,7 @@ const others = anyPattern(
   /^(importmap|brakeman.*|mongoid|elasticsearch|sunspot|scout_apm|honeybadger|appsignal|credentials.*)$/i,
 );
 
-/**
- * Settings of a Rails application in YAML. Whether they are one's is seen by their content and what is beside them.
- */
+/** YAML settings of a Rails application. Their content and the files beside them show whether they belong to one. */
 export function isSettings(path: string): boolean {
   const name = settings.exec(path)?.[2];
   return name !== undefined && isOwn(path) && !others.test(name) && !/(^|\/)config\/locales\//.test(path);

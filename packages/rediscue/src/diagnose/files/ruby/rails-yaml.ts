@@ -124,7 +124,7 @@ function clientUses(shape: Shape, kind: ClientKind, depth = 0): Use[] {
   });
 }
 
-/** A file about many things: only what is named after Redis counts. `isOwn`: an address at its top is Redis' too. */
+/** In a general settings file, only keys named after Redis count. With `isOwn`, an address at its top counts too. */
 function namedUses(table: Shape, kind: ClientKind, depth: number, isOwn: boolean): Use[] {
   if (table.kind !== 'table' || depth > maxDepth) return [];
   if (isOwn && namesServer(table)) return usesOfOptions(table, kind);
@@ -143,7 +143,7 @@ function namedUses(table: Shape, kind: ClientKind, depth: number, isOwn: boolean
   });
 }
 
-/** `redis: { cache: { url: … } }`: what is inside is Redis' too. */
+/** `redis: { cache: { url: … } }`: the nested keys also belong to Redis. */
 const prefixed = (key: string, { entries, ...table }: Table): Table => ({
   ...table,
   entries: new Map([...entries].map(([name, shape]) => [`${key}_${name}`, shape])),

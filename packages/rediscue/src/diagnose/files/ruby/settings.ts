@@ -37,7 +37,7 @@ const aloneOf = (library: string | null): NonNullable<ClientLibrary['alone']> =>
   address: 'redis://localhost:6379',
 });
 
-/** Whether options name a server: what has none is no client's. */
+/** Whether options name a server. Without one, they aren't a client's options. */
 export const namesServer = ({ entries }: Table): boolean => [...entries.keys()].some((key) => addresses.test(key));
 
 /** The uses of a client with these options. */

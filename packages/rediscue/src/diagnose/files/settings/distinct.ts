@@ -1,8 +1,8 @@
 import type { Use } from '../reading.ts';
 
 /**
- * One line says a thing once, also where it both reads a variable and hands it on; the first is the one with the most
- * behind it. Clients that share some of their settings have them all.
+ * Keeps one use for each line, even if it both reads a variable and passes it on. The first has the best evidence.
+ * Clients that share some settings keep all of them.
  */
 export function oncePerLine(uses: readonly Use[]): Use[] {
   const found = new Map<string, Use>();

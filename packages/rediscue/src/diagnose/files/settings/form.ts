@@ -8,7 +8,7 @@ export function misfitOf(text: string, form: Use['form']): Misfit | null {
   if (form === undefined || address === '' || address.includes('$')) return null;
   if (form === 'url') return hasScheme || isTorn(address) ? null : 'no-scheme';
   if (!hasScheme && /^[^,]*@/.test(address)) return 'has-login';
-  // .NET clients know a port of their own, and options behind the address.
+  // .NET clients have their own syntax for a port, and options after the address.
   if (form === 'host' && (!hasScheme || address.includes(','))) return null;
   if (hasScheme) return address.includes('://') ? 'has-scheme' : null;
   return /:\w+$/.test(address) ? null : 'no-port';

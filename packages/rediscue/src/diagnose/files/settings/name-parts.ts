@@ -87,7 +87,7 @@ const switchedUses = /^(CACHE|SESSION|QUEUE)S?$|^PUBSUB$/;
 
 /**
  * Words of a name in any spelling, in capitals: `redisHostName`, `spring.redis.ssl.enabled`, `REDIS_URL`. Indexes are
- * none.
+ * left out.
  */
 export function wordsOf(name: string): string[] {
   if (name.length > 200) return [];

@@ -1,4 +1,4 @@
-/** Deeper than any code that people write; parsers need more than their share of memory for what is not closed. */
+/** Deeper than any code that people write. Parsers need too much memory for unclosed brackets. */
 const maxDepth = 250;
 
 /**

@@ -209,7 +209,7 @@ function addressIn(
   { library, isTls }: Context,
 ): { meaning: Meaning; text: string } | null {
   if (hasOptions(text)) return { meaning, text };
-  // A web page is called after Redis, too; given to a client, it is an address that this refuses.
+  // A web page may also be named after Redis. Given to a client, it is an address that the client refuses.
   if (library === null && /^https?:/i.test(text)) return null;
   // `host:port:rack` belongs to others.
   if (/\s/.test(text) || /^[^:@/[\],]+:\d+:[^@/,]*$/.test(text)) return null;

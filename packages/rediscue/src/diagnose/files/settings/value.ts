@@ -53,7 +53,7 @@ export const variableValue = (name: string, place: FilePlace, otherwise: Value =
   yields: 'unset',
 });
 
-/** Longest chain and row: what is longer is no address. */
+/** The most parts of a chain or a joined text. A longer one isn't an address. */
 const maxParts = 64;
 
 /** Texts in a row, neighbours made one; beside variables each keeps its line. */
@@ -105,7 +105,7 @@ export function anyOf(values: readonly Value[]): Value {
     isNothing(otherwise) &&
     all.some((each, at) => each.name === name && (at < index || (at > index && !isNothing(each.otherwise))));
   const variables = all.filter((each, index) => !isRepeated(each, index)).slice(0, maxParts);
-  // `f"{url}/0"` says no more than `url` beside it, nor does what is made of something unknown.
+  // `f"{url}/0"` adds nothing to `url` beside it, and neither does a text made of unknown parts.
   const isMade = (each: Value) =>
     each.kind === 'joined' &&
     variables.length > 0 &&

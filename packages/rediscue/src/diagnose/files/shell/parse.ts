@@ -8,7 +8,7 @@ const closers: Readonly<Record<string, readonly string[]>> = {
   esac: ['case'],
   '}': ['{'],
 };
-/** Behind these a command begins. */
+/** A command begins after these words. */
 const introducers = new Set(['if', 'then', 'elif', 'else', 'while', 'until', 'do', '{', '!', 'time']);
 /** After these words, the rest of the line is not a command. */
 const headers = new Set(['for', 'case', 'select', 'function']);
@@ -75,7 +75,7 @@ export function parseShell(text: string): ShellCommand[] {
       if (found === undefined) {
         const word = readWord(text, at);
         const next = text[word.to];
-        // The number of a descriptor belongs to the redirection behind it.
+        // The number of a descriptor belongs to the redirection after it.
         if ((next === '<' || next === '>') && /^\d+$/.test(text.slice(word.from, word.to))) at = word.to;
         else {
           take(word);
@@ -114,7 +114,7 @@ export function parseShell(text: string): ShellCommand[] {
   return commands;
 }
 
-/** A word as an assignment, as it is in front of a command or behind `export` and `env`; null when it is none. */
+/** A word as an assignment, as it is in front of a command or after `export` and `env`; null for other words. */
 export function assignmentIn(text: string, word: ShellWord): ShellAssignment | null {
   const match = /^([A-Za-z_][A-Za-z0-9_]*)=/.exec(text.slice(word.from, Math.min(word.to, word.from + 256)));
   const [first, ...rest] = word.parts;

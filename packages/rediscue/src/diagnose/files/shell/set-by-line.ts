@@ -5,16 +5,16 @@ import type { ShellAssignment, ShellCommand, ShellWord } from './types.ts';
 import { literalOf, meaningOf } from './value.ts';
 import { startOf } from './word.ts';
 
-/** Commands that set variables for the one behind them. */
+/** Commands that set variables for the command that follows. */
 const wrappers = new Set(['env', 'cross-env', 'cross-env-shell']);
-/** Commands that run the one behind them. */
+/** Commands that run the command that follows. */
 const carriers = new Set(['exec', 'npx', 'nohup', 'sudo', 'time', 'command', 'bunx', 'nice']);
 
 /** The program that a simple command runs, after assignments and wrappers. */
 export interface ShellCall {
   command: ShellCommand;
   assignments: ShellAssignment[];
-  /** They hold for the commands behind it too. */
+  /** They also apply to later commands. */
   isExport: boolean;
   words: ShellWord[];
 }
@@ -66,9 +66,7 @@ export function variablesOf(
   return [...found.values()];
 }
 
-/**
- * A line as words where no shell is needed to run it, without what is before them; else the line behind `sh`, `-c`.
- */
+/** A line as words, without leading assignments, if it needs no shell. Otherwise `sh`, `-c` and the line. */
 export function commandOfLine(text: string): string[] {
   const calls = callsOf(text);
   const [only] = calls;

@@ -20,7 +20,7 @@ export interface ShellAssignment {
   value: ShellWord;
 }
 
-/** A simple command: what is between `;`, `&&`, `|`, line ends and their like. */
+/** A simple command: the text between `;`, `&&`, `|`, line ends and the like. */
 export interface ShellCommand {
   /** The assignments before its words. */
   assignments: ShellAssignment[];

@@ -106,7 +106,7 @@ function documentsOf(location: Location, text: string, problems: ReadingProblem[
     return [];
   if (/redis|valkey/i.test(text)) {
     const user = { by: 'the application', starts: true, variant: location.profile };
-    // Spring itself takes no key twice; of others that is not known.
+    // Spring itself refuses a repeated key. For other readers, that is unknown.
     if (isYaml) problems.push(...yamlRefusal(location.path, text, user, { uniqueKeys: /^spring\s*:/m.test(text) }));
     for (const { at, ...problem } of read.problems) problems.push({ ...problem, place: lines.at(at) });
   }

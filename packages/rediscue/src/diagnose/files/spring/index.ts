@@ -98,7 +98,7 @@ function usesIn(
   return [...usesOfProperties(properties, own), ...redisson.flatMap((property) => embedded(property, files, problems))];
 }
 
-/** Redisson's YAML as a text within Spring's: its lines are those of the file, behind the line of its key. */
+/** Reads Redisson's YAML from a string within Spring's. Its lines are those of the file, after the line of its key. */
 function embedded({ value, place }: Property, files: Files, problems: ReadingProblem[]): Use[] {
   const isBlock = /^[|>]/.test(
     (files.text(place.file) ?? '').split(/\r\n?|\n/)[(place.line ?? 1) - 1]?.slice((place.column ?? 1) - 1) ?? '',

@@ -45,7 +45,7 @@ interface Char {
 
 const escapes: Readonly<Record<string, string>> = { t: '\t', n: '\n', r: '\r', f: '\f' };
 
-/** A line with those that continue it: behind a backslash, without the white space that they begin with. */
+/** A line joined with its continuations after a backslash, without their leading white space. */
 function logicalLine(text: string, from: number): { chars: Char[]; next: number } {
   const chars: Char[] = [];
   let at = from;

@@ -5,7 +5,7 @@ import type { Entry } from './properties-format.ts';
 
 export interface YamlRead {
   documents: Entry[][];
-  /** Offsets of what is wrong, with a clause. */
+  /** The offsets of faults, each with a clause. */
   problems: { at: number; why: string; isLeftOut?: true }[];
 }
 
@@ -14,7 +14,7 @@ const unquoted: AlteredValue = {
   instead: 'in quotes',
 };
 
-/** Entries of a file, aliases followed: what has more is no settings file but an avalanche. */
+/** The most entries of a file, with aliases followed. A file with more isn't a settings file. */
 const maxEntries = 20_000;
 
 /** A value, or values by the rest of their key: `.host`, `[0]`. */

@@ -168,7 +168,10 @@ function commandOf(
   return value.length === 0 ? null : { value, place: entry.at(prefix.length) };
 }
 
-/** `${NAME}` anywhere becomes its value, `$NAME` as a word its words. What the project does not set stays as it is. */
+/**
+ * `${NAME}` anywhere becomes its value, `$NAME` as a word its words. Variables that the project doesn't set stay as
+ * they are.
+ */
 function expanded(texts: readonly string[], layers: readonly VariableLayer[]): string[] {
   const known = new Map<string, string>();
   for (const { variables } of layers.toReversed())

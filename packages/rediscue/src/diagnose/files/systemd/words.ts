@@ -66,7 +66,7 @@ function escaped(value: string, at: number): [string, number] {
 /** `%%` is a percent sign; only the running system knows the value of other specifiers. */
 export const withoutDoubledPercent = (text: string): string => text.replace(/%%/g, '%');
 
-/** `512M` and its like, in bytes; null for what is no fixed amount: `infinity`, `80%`. */
+/** `512M` and the like, in bytes; null if it isn't a fixed amount: `infinity`, `80%`. */
 export function bytesOf(text: string): number | null {
   const [, number, unit = ''] = /^(\d+(?:\.\d+)?)\s*([KMGTPE]?)B?$/i.exec(text.trim()) ?? [];
   if (number === undefined) return null;

@@ -75,7 +75,7 @@ function readAll(paths: readonly string[], files: Files): Declarations {
   return { programs, objects, problems: distinctProblems(problems) };
 }
 
-/** Folders whose files speak of Redis, all that call them and all that these call. */
+/** Folders whose files mention Redis, all that call them and all that these call. */
 function concernedFolders(modules: ReadonlyMap<string, Module>, paths: readonly string[], files: Files): Set<string> {
   const own = new Set(
     paths.filter((path) => matters.test(files.text(path) ?? '')).map((path) => ownerOf(path, modules) ?? ''),

@@ -7,8 +7,8 @@ import { known, list, structure, type TerraformValue, textOf, unknown } from './
 const mark = '\uE000';
 
 /**
- * A value that is JSON: `jsonencode(…)`, or a text (here-document, file, template) with references in it. Null when it
- * is none. Places are lines of the text where it has several.
+ * A value that is JSON: `jsonencode(…)`, or a text (here-document, file, template) with references in it. Null for
+ * other values. Places are lines of the text where it has several.
  */
 export function jsonOf(value: TerraformValue): TerraformValue | null {
   if (value.is === 'encoded') return value.of;

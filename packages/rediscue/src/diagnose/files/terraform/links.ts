@@ -16,7 +16,8 @@ export interface RedisVariable {
 }
 
 /**
- * Managed instances that the variables of a service lead to. Only by references: what is alike by chance is no link.
+ * Managed instances that the variables of a service lead to. Only references count, because equal values may be a
+ * coincidence.
  */
 export function instancesOf(
   variables: readonly RedisVariable[],

@@ -67,7 +67,7 @@ export function managedRedisOf(resource: PlannedResource, region: TerraformValue
   };
 }
 
-/** Switches of a connection without TLS; without any, there is none. */
+/** The attributes that allow connections without TLS. If none is set, TLS is required. */
 const plainPorts: Readonly<Record<string, readonly string[]>> = {
   azurerm_redis_cache: ['non_ssl_port_enabled', 'enable_non_ssl_port'],
   aws_elasticache_serverless_cache: [],

@@ -44,7 +44,7 @@ export interface Module {
   providers: (DeclaredBlock & { name: string })[];
   /** Provider → what `required_providers` says of it. */
   required: Map<string, Definition & { place: FilePlace }>;
-  /** All of its files could be read in full: what is not declared here is declared nowhere. */
+  /** All of its files could be read in full, so anything missing here is really undeclared. */
   complete: boolean;
 }
 

@@ -32,7 +32,7 @@ const leadsTo = (block: Pick<TerraformBlock, 'attributes' | 'blocks'>, address: 
 
 /**
  * Clusters of Google whose pods are given a Memorystore in another network: only pods in the network of an instance
- * reach it. What names no network is in the one called `default`.
+ * reach it. A resource that names no network is in `default`.
  */
 function clustersApart(redis: readonly ManagedRedis[], plan: Plan): ObjectOf<'cluster-outside-network'>[] {
   const [cluster, ...others] = plan.ofTypes('google_container_cluster').filter(({ mode }) => mode === 'managed');

@@ -1,6 +1,6 @@
 import { joined, known, type TerraformValue, unknown } from './values.ts';
 
-/** Null for what is unknown, and for what is no truth value. */
+/** Null if the value is unknown, or isn't a boolean. */
 export function truth(value: TerraformValue): boolean | null {
   if (value.is !== 'known') return null;
   const text = String(value.value);

@@ -12,7 +12,7 @@ const inherited = ['replication_group_id', 'global_replication_group_id'];
 /** Resources that a project makes for a network of its own. */
 const ofOwnNetwork = ['aws_vpc', 'aws_subnet', 'aws_db_subnet_group', 'aws_elasticache_subnet_group'];
 
-/** Caches that AWS puts into the default network, or behind the default security group, as nothing else is given. */
+/** Caches that AWS puts into the default network or the default security group, because no other is given. */
 export function outsideNetwork(redis: readonly ManagedRedis[], plan: Plan): ObjectOf<'cache-outside-network'>[] {
   const network = plan.ofTypes(...ofOwnNetwork).find(({ mode }) => mode === 'managed');
   if (network === undefined || usesDefaultNetwork(plan)) return [];

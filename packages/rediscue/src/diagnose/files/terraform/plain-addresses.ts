@@ -72,7 +72,7 @@ function textsOf(value: TerraformValue, depth: number, variable: string | null):
 
 /** References to hosts that `redis://` is before, perhaps with a login between. */
 function plainHosts({ parts }: Text): string[] {
-  // An option behind the address may turn TLS on.
+  // An option after the address may turn TLS on.
   if (parts.some((part) => typeof part === 'string' && /\b(?:ssl|tls)\w*=/i.test(part))) return [];
   let isPlain = false;
   return parts.flatMap((part) => {

@@ -57,7 +57,7 @@ function pair(key: TerraformValue, value: TerraformValue): TerraformValue {
   return structure(new Map([['key', keyOf(key, value)], ['value', value]]), { place: value.place });
 }
 
-/** `aws.west`; null for what is no path. */
+/** `aws.west`; null if it isn't a path. */
 function pathText(value: Block['body']['attributes'][number]['value'] | undefined): string | null {
   if (value?.kind !== 'path') return null;
   return [value.root, ...value.steps.flatMap((step) => (step.kind === 'name' ? [step.name] : []))].join('.');
@@ -143,14 +143,14 @@ function asBlocks(type: string, value: TerraformValue): TerraformBlock[] {
   return isNothing(value) ? [] : [{ type, attributes: new Map(), blocks: [], maybe: true, place: value.place }];
 }
 
-/** Blocks behind a path of names. */
+/** The nested blocks at a path of names. */
 export function blocksAt(holder: Holder, ...path: string[]): TerraformBlock[] {
   let holders: Holder[] = [holder];
   for (const type of path) holders = holders.flatMap((each) => blocksNamed(each, type));
   return holders as TerraformBlock[];
 }
 
-/** Blocks in which something is not known: what is not found there may be there all the same. */
+/** Whether some blocks of this type are unknown, so that a missing setting may still be there. */
 export const isOpen = (holder: Holder, type: string): boolean => blocksNamed(holder, type).some(({ maybe }) => maybe);
 
 /** An attribute that says something. */

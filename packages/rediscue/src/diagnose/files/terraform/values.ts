@@ -93,7 +93,7 @@ export const encoded = (of: TerraformValue, about: Rest): TerraformValue => ({
 });
 export const textOf = (parts: Text['parts'], about: Rest): TerraformValue => ({ is: 'text', parts, ...rest(about) });
 
-/** The text that a known value is in a template or an environment; null for what is no plain value. */
+/** The text that a known value is in a template or an environment; null if it isn't a plain value. */
 export function plainText(value: TerraformValue | null | undefined): string | null {
   return value?.is === 'known' && value.value !== null ? String(value.value) : null;
 }
@@ -119,7 +119,7 @@ interface Address {
   data: boolean;
 }
 
-/** The resource that a reference leads to; null for variables and for what is read from other modules. */
+/** The resource that a reference leads to; null for variables and for outputs of other modules. */
 export function addressOf(to: string): Address | null {
   const match = /^((?:module\.[^.]+\.)*)(data\.)?([a-z][\w-]*)\.([\w-]+)(?:\..*)?$/.exec(to);
   if (!match) return null;

@@ -28,8 +28,8 @@ const toolsKeys = anyPattern(
 );
 
 /**
- * YAML: an application's settings of its Redis, as `config.yaml` or below `config/`. What frameworks read has readers
- * of their own.
+ * Reads an application's Redis settings from YAML, in `config.yaml` or below `config/`. Frameworks have their own
+ * readers.
  */
 export const yamlReader: Reader = {
   id: 'yaml',
@@ -76,7 +76,7 @@ export function yamlEntries(path: string, files: Files): Entry[] {
     .flatMap((entries) => tableOf(entries, linesOf(path, text).at));
 }
 
-/** Items of a list are one text with commas; what is in tables within a list is another server's each. */
+/** The items of a list become one text with commas. Tables within a list each describe another server. */
 function tableOf(
   entries: readonly { key: string; value: string; at: number }[],
   place: (at: number) => Entry['place'],

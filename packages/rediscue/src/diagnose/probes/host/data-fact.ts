@@ -152,7 +152,7 @@ async function isWritableHere(directory: string, server: Stats): Promise<boolean
   return mountOf(mountsOf('self') ?? [], path)?.readOnly === false;
 }
 
-/** The configuration file names another folder than the one in use; a link to the same one is none. */
+/** Whether the configuration file names another folder than the one in use. A link to the same folder doesn't count. */
 async function isElsewhere({ configured, root }: DataSearch, whole: string): Promise<boolean> {
   if (!configured?.startsWith('/')) return false;
   const [used, other] = await Promise.all([stat(whole), stat(root + configured).catch(() => null)]);

@@ -12,7 +12,7 @@ import { containersOf } from './pod-container.ts';
 const serverLines = 400;
 const appLines = 2000;
 const maxBytes = 2 * 1024 * 1024;
-/** A container that has run for so long has got over its last crash. */
+/** A container that has run for this long has recovered from its last crash. */
 const settledMs = 120_000;
 
 /** Throws ClusterFault. */

@@ -10,7 +10,7 @@ export interface SeenContainer {
   seenAt: number;
 }
 
-/** How far the output of a container was read: until this time, in ms since 1970, with so many lines of it. */
+/** How far the output of a container was read: until this time, in ms since 1970, and `count` lines at that time. */
 export type OutputPosition = { id: string; at: number; count: number };
 
 export interface NewOutput {
@@ -46,7 +46,7 @@ export class ContainerOutput {
     this.#environment = environment;
   }
 
-  /** The lines since a position; of a new container, its last ones. */
+  /** The lines since a position. For a new container, its last lines. */
   async read(
     { container: name, seenAt }: SeenContainer,
     before: OutputPosition | null,

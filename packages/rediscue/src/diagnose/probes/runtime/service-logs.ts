@@ -14,7 +14,7 @@ import { EngineUnavailable, getLogs } from './engine-api.ts';
 import { engineLimit, enginesFor } from './engines.ts';
 import type { InspectedContainer } from './inspect.ts';
 
-/** The last output of a service's container; of a running one, since its start. */
+/** The last output of a service's container. For a running one, the output since its start. */
 export interface ServiceLog {
   container: NonNullable<AppLogFact['container']>;
   text: string;

@@ -31,7 +31,7 @@ async function withCategories(fact: Fact, ask: Ask): Promise<Fact> {
   return categories.state === 'ok' ? { ...fact, categories: categories.value } : fact;
 }
 
-/** The rules of each user, a few at a time. Who may not ask for names may ask for the list. */
+/** The rules of each user, a few at a time. A user who may not ask for the names may still get the list. */
 async function withRules(fact: Fact, ask: Ask): Promise<Fact> {
   if (fact.users.state !== 'ok') {
     const [reply] = await ask([['ACL', 'LIST']]);

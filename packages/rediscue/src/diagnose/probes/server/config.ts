@@ -3,7 +3,7 @@ import { isSecretSetting, parseConfig, RedisError } from '../../../redis/index.t
 import { answer, defineServerProbe } from './question.ts';
 import { canonicalName, settings } from './settings.ts';
 
-/** Current settings by name. Of secrets, only the shape is kept. */
+/** Current settings by name. For secrets, only the shape is kept. */
 export const config = defineServerProbe({
   id: 'config',
   since: null,

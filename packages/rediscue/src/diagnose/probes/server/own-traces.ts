@@ -92,8 +92,8 @@ export function withoutOurDoing(log: readonly AclLogLine[], server: ServerView):
     if (reason === 'auth') return true;
     if (isOurs(clientName, client, server) || ours.has(client) || object.startsWith(`${ownName}:`)) return false;
     if (reason !== 'command') return true;
-    // The server keeps one entry for the same refusal, with the newest address. What this run has not sent yet is left
-    // with the address of an earlier one.
+    // The server keeps one entry for the same refusal, with the newest address. A command that this run hasn't sent yet
+    // still has the address of an earlier run.
     const earlierRuns = (runs.get(idOf(withoutObject(line))) ?? 0) - 1;
     const isOfThem = sentByEachRun.has(object.toLowerCase()) && (counts.get(idOf(line)) ?? 0) <= earlierRuns;
     return !questions.has(object.toLowerCase()) && !isOfThem;

@@ -34,7 +34,7 @@ export function withheldBecause(endpoint: Endpoint, target: Target): string | nu
   );
 }
 
-/** The host or port that can't be read, so that a default takes its place. Whoever answers there was never named. */
+/** The host or port that can't be read, so that a default takes its place. The server there was never named. */
 export function guessedPart({ fact }: Target): Target['fact']['problems'][number] | null {
   const usual = fact.addresses.find(({ port }) => port === 6379 || port === 26379)?.port;
   const guessed = fact.problems.find(({ kind, part, text, tolerated, client }) => {

@@ -254,7 +254,7 @@ async function writeOn(
   return witness?.lost ? null : witness;
 }
 
-/** A server that is merely slow has answered all of a test write after so many answers to another client. */
+/** A server that is merely slow has answered all of a test write after this many answers to another client. */
 const writeRoundTrips = 3;
 
 /** How many PINGs the server answers while the work goes on. It stops counting when that is more than a write needs. */

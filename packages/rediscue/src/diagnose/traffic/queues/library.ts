@@ -22,7 +22,7 @@ export interface Ends {
 
 type Levels = Omit<Queue, `${string}PerSecond`>;
 
-/** A queue at one point in time. What a library leaves out is unknown. */
+/** A queue at one point in time. Fields that a library leaves out are unknown. */
 export interface State
   extends Pick<Levels, 'library' | 'name' | 'key'>,
     Partial<Omit<Levels, 'library' | 'name' | 'key'>> {

@@ -15,7 +15,7 @@ const firstReadingMs = 1000;
 /** `top` itself needs two connections, and the app needs the rest. */
 const spareConnections = 10;
 const searchSteps = 5;
-/** Once all keys were searched, new queues are searched for in one of so many readings. */
+/** Once all keys were searched, new queues are searched for once in this many readings. */
 const searchEvery = 10;
 
 /**

@@ -17,8 +17,8 @@ const filled = (values: Record<string, string>): Record<string, string> =>
   Object.fromEntries(Object.entries(values).filter(([, value]) => value !== ''));
 
 /**
- * An alert is known by its labels, and most receivers group by its name: that stays the same while it gets worse. Who
- * learns of it follows from `severity` and `wake`, which may change.
+ * An alert is known by its labels, and most receivers group by its name: that stays the same while it gets worse. Its
+ * recipients follow from `severity` and `wake`, which may change.
  */
 const labelsOf = ({ rule, cause, incident, severity, wake, group, subject }: Notice) =>
   filled({
@@ -68,7 +68,7 @@ export default defineService({
     const known = before === null || before.event === 'resolved' ? labels : labelsOf(before);
     if (event === 'resolved') return [ended(known)];
     if (isSame(known, labels)) return [alert];
-    // Worse than before: the alert of then has other labels, and would stay. Who got that one alone reads that it ends.
+    // It got worse. The earlier alert has other labels and would stay open, so it is ended for its recipients.
     const old = ended(known);
     return [{ ...old, annotations: { ...old.annotations, summary: `Not over: ${title}` } }, alert];
   },

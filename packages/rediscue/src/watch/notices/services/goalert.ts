@@ -5,8 +5,8 @@ import { defineService } from '../service.ts';
 import { linesOf, plain, wordsOf } from '../words.ts';
 
 /**
- * https://github.com/target/goalert/blob/master/alert/alert.go: GoAlert cuts what is longer, and a text message needs
- * a short summary. A dedup of more than 512 characters is cut, too.
+ * https://github.com/target/goalert/blob/master/alert/alert.go: GoAlert cuts longer texts, and a text message needs a
+ * short summary. A dedup of more than 512 characters is cut, too.
  */
 const summaryLength = 118;
 const detailBytes = 6 * 1_024;

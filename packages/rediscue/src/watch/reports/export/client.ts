@@ -10,7 +10,7 @@ export interface ClientOptions {
   token: string;
   signal: AbortSignal;
   now: () => number;
-  /** Waits so long. */
+  /** Waits this long. */
   pause: (ms: number) => Promise<void>;
 }
 
@@ -27,7 +27,7 @@ interface Answer {
 }
 
 const limitMs = 20_000;
-/** Nobody waits longer in a terminal. */
+/** A longer wait is too long for a terminal. */
 const maxWaitMs = 60_000;
 const maxTries = 4;
 const maxBytes = 32 * 1024 * 1024;

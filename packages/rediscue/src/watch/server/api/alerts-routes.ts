@@ -17,7 +17,7 @@ interface AlertsRoutesOptions
   extends Pick<Watching, 'agent'>,
     Pick<AlertsInput, 'quietHours' | 'silences' | 'hasAutomaticRuns'> {
   store: Pick<Store, 'entries' | 'incidents'>;
-  /** The agent's folder: pauses and silences are files there, whoever makes them. */
+  /** The agent's folder. Pauses and silences are always files there. */
   home: string;
   /** How the channels are now. */
   status: Watching['channels'];
@@ -70,7 +70,7 @@ export function alertsRoutes({
       throw error instanceof RediscueError ? problems.badContent(`${error.message} ${error.hint}`) : error;
     }
   };
-  /** Only what is watched has a name here. */
+  /** Only the names of watched groups are valid. */
   const groupIn = (fields: Fields): string | null => {
     const group = fields.text('group');
     if (group !== null && !groups().includes(group)) throw problems.badContent('This agent does not watch that group.');

@@ -38,7 +38,7 @@ export class Fields {
     return found;
   }
 
-  /** Texts by name; what is empty is left out. */
+  /** Texts by name. Empty ones are left out. */
   texts(name: string): Record<string, string> {
     const given = this.#given[name] ?? {};
     if (!isObject(given) || Object.keys(given).length > maxEntries)

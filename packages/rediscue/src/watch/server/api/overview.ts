@@ -62,7 +62,7 @@ export function latestOverview(watching: Watching): Promise<Overview> {
   });
 }
 
-/** Nobody waits for a forecast who wants to know what is wrong: it comes with a later answer. */
+/** The overview doesn't wait for a slow forecast, which then comes with a later answer. */
 const soon = (limits: Promise<Due[]>): Promise<Due[]> => Promise.race([limits, sleep(patienceMs, [], { ref: false })]);
 
 async function pastOf({ agent, store }: Watching, now: number): Promise<Pick<OverviewInput, 'events' | 'incidents'>> {
@@ -74,7 +74,7 @@ async function pastOf({ agent, store }: Watching, now: number): Promise<Pick<Ove
   return { events, incidents };
 }
 
-/** When servers reach their limits, if they go on like this. */
+/** When servers reach their limits, at the current trend. */
 async function limitsOf({ agent, store }: Watching, now: number): Promise<Due[]> {
   const found: Due[] = [];
   const primaries = [...agent.members].filter(({ last }) => last?.role === 'primary');

@@ -15,7 +15,7 @@ import type { Watching } from './watching.ts';
 
 interface ReportRoutesOptions {
   watching: Watching;
-  /** The agent's folder: what people report is a file there, whoever does it. */
+  /** The agent's folder. Reported events are always files there. */
   home: string;
   desk: Pick<ReportDesk, 'look'>;
 }

@@ -40,7 +40,7 @@ export class Block {
     };
   }
 
-  /** The later one says what is last. */
+  /** The values merged later supply `last`. */
   merge(slot: number, count: number, min: number, max: number, sum: number, last: number): void {
     const isFirst = this.count[slot] === 0;
     this.min[slot] = isFirst ? min : Math.min(this.min[slot] as number, min);

@@ -3,7 +3,7 @@ import type { Tier } from './tiers.ts';
 
 type Table = Tier['table'] | 'raw';
 
-/** Notes that a table lost what was before these times. */
+/** Records that a table lost its data from before these times. */
 export function completeSince(database: Database, table: Table, times: readonly number[]): void {
   if (times.length === 0) return;
   const since = times.reduce((latest, time) => Math.max(latest, time));

@@ -29,7 +29,7 @@ export function fold(database: Database, subject: KnownSubject, first: number): 
   if (last === null) return;
   for (const { tier, blocks } of tiers) {
     blocks.write();
-    // Never more than twice of what is new: a clock that is wrong for a while doesn't empty the table.
+    // Never delete more than twice the new data, so that a clock that is wrong for a while doesn't empty the table.
     const oldest = rowOf(tier, last.at - tier.keepMs, 0);
     const deleted = database.all<{ id: number }>(
       `DELETE FROM ${tier.table} WHERE id IN (SELECT id FROM ${tier.table} WHERE id < ? ORDER BY id LIMIT ?)

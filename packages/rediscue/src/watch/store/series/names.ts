@@ -23,7 +23,7 @@ export interface KnownSubject extends Subject {
 const seriesOfSubject = 500;
 
 /**
- * The numbers by which rows of samples and blocks refer to series. All are in memory; what is new is written with the
+ * The numbers by which rows of samples and blocks refer to series. All are in memory; new ones are written with the
  * next samples.
  */
 export class Names {

@@ -1,6 +1,6 @@
 import { dayMs, secondMs } from '../../../common/duration.ts';
 
-/** A resolution in which values are kept: blocks of so many buckets, one row for each block of a series. */
+/** A resolution in which values are kept: blocks of a fixed number of buckets, one row for each block of a series. */
 export interface Tier {
   table: 'fine' | 'coarse';
   stepMs: number;
@@ -15,8 +15,8 @@ export const coarse: Tier = { table: 'coarse', stepMs: 300 * secondMs, slots: 14
 export const spanOf = ({ stepMs, slots }: Tier): number => stepMs * slots;
 
 /**
- * Rows stand in the order of time: what is new is appended, and what is too old is the beginning of the table. A
- * number of JavaScript holds it until the year 2200.
+ * Rows are ordered by time: new ones are appended, and expired ones are at the start of the table. A JavaScript number
+ * holds the row ID until the year 2200.
  */
 const seriesLimit = 2 ** 32;
 export const rowOf = (tier: Tier, at: number, series: number): number =>

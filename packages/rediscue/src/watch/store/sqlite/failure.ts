@@ -12,7 +12,7 @@ const texts: readonly (readonly [RegExp, Failure])[] = [
   [/disk I\/O error/, 'input-output'],
 ];
 
-/** Null for what is no failure of the file: those are errors of ours. */
+/** Null if the error isn't a failure of the file. Such errors are our bugs. */
 export function failureOf(error: unknown): Failure | null {
   const message = error instanceof Error ? error.message : '';
   return texts.find(([text]) => text.test(message))?.[1] ?? null;

@@ -7,7 +7,7 @@ export { transaction, undo } from './transaction.ts';
 /** Node.js has SQLite since 22.5, and without a flag since 22.13. */
 const isBuiltIn = process.getBuiltinModule('node:sqlite') !== undefined;
 
-/** Each engine locks files in a way of its own: whoever reads beside a writer takes the writer's. */
+/** Each engine locks files in its own way, so a reader must use the writer's engine. */
 export const ownEngine: Engine = isBuiltIn ? 'built-in' : 'webassembly';
 
 /**

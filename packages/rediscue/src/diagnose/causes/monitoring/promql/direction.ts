@@ -52,7 +52,7 @@ export function measureOf(query: Query): Measure | null {
   if (query.kind !== 'call' || !keeping.test(query.name)) return null;
   const inner = query.args.find((arg) => arg.kind !== 'number' && arg.kind !== 'string');
   const measure = inner ? measureOf(inner) : null;
-  // A sum of switches or shares is no share any more, and their rate is none at all.
+  // A sum of switches or shares is no longer a share, and their rate never is.
   const isTurned =
     (measure?.kind === 'switch' && !/^(avg|min|max|(avg|min|max|last)_over_time)$/.test(query.name)) ||
     (measure?.kind === 'share' && /rate|increase|delta|sum/.test(query.name));

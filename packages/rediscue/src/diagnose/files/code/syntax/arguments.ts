@@ -74,7 +74,7 @@ function methodAt(c: Cursor, from: number): Argument | null {
 /** The key is no text itself: `Addr: …` in Go, `HOST => …` in PHP. */
 const keyOf = (value: Node): string | null => (value.kind === 'name' ? value.name : null);
 
-/** `name:` and `name =`, `"name":`; the cursor is behind it. */
+/** `name:`, `name =` or `"name":`. The cursor moves past it. */
 function labelAt(c: Cursor): string | null {
   const token = peek(c);
   const next = peek(c, 1);

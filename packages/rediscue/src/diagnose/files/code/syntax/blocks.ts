@@ -21,7 +21,7 @@ const isSign = (token: Token | undefined, text: string): boolean => token?.kind 
 const opening = /^[([{]$/;
 const closing = /^[)\]}]$/;
 
-/** Statements that a colon ends, behind which a block follows. */
+/** Statements that end with a colon, followed by a block. */
 const compound = /^(?:async|case|class|def|elif|else|except|finally|for|if|match|try|while|with)$/;
 
 function byIndentation(tokens: readonly Token[], text: string): Token[] {

@@ -32,7 +32,7 @@ export function withClosers(
     const indent = indentAt(tokens[index]?.from ?? 0);
     let at = index + 1;
     while (at < end && !(tokens[at]?.isFirst && indentAt(tokens[at]?.from ?? 0) <= indent)) at += 1;
-    // What was opened last is closed first.
+    // The bracket that was opened last is closed first.
     added.set(at, [closer, ...(added.get(at) ?? [])]);
   }
   const closed = [...tokens];

@@ -72,7 +72,7 @@ export const isSign = (token: Token | undefined, text: string): boolean =>
 export const isWord = (token: Token | undefined, text: string): boolean =>
   token?.kind === 'word' && token.text === text;
 
-/** Parses what is between the bracket at the cursor and its partner, and goes on behind it. */
+/** Parses the content of the bracket at the cursor, and moves past its partner. */
 export function inside<T>(c: Cursor, parse: () => T, isGrouped = true): T {
   const to = Math.min(c.partner[c.at] ?? c.end, c.end);
   const outer = { end: c.end, isGrouped: c.isGrouped, isHead: c.isHead, holder: c.holder };
@@ -82,12 +82,12 @@ export function inside<T>(c: Cursor, parse: () => T, isGrouped = true): T {
   return result;
 }
 
-/** Goes on behind the bracket at the cursor. */
+/** Skips the bracket at the cursor and its content. */
 export function skipGroup(c: Cursor): void {
   c.at = Math.min((c.partner[c.at] ?? c.end) + 1, c.end);
 }
 
-/** The statement is over: by its line, a semicolon, or the end of what is around it. */
+/** Whether the statement ends here: at its line's end, a semicolon, or the end of the enclosing construct. */
 export function isOver(c: Cursor): boolean {
   const token = peek(c);
   if (!token || isSign(token, ';')) return true;
@@ -122,7 +122,7 @@ export function bindGrown(c: Cursor, target: Node, added: Node | null): void {
   if (scope) bind(c, target.name, { value: grown(c, target.from, added), from: target.from }, scope);
 }
 
-/** Something that is not known, with this behind it. */
+/** An unknown value with this appended. */
 export const grown = (c: Cursor, from: number, added: Node | null): Node => ({
   kind: 'row',
   parts: [unknownTo(c, from), ...(added ? [added] : [])],

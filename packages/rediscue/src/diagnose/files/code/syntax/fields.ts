@@ -3,7 +3,7 @@ import { annotationsAt, within } from './functions.ts';
 import { skipType } from './types.ts';
 
 /**
- * The fields of a struct: `Addr, Host string`, each with its tag, or `pub url: String` behind its annotations; structs
+ * The fields of a struct: `Addr, Host string`, each with its tag, or `pub url: String` after its annotations; structs
  * within it are types of their own.
  */
 export function taggedFields(c: Cursor): null {

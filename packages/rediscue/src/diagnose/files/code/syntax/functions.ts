@@ -80,7 +80,7 @@ function nameAt(c: Cursor): string {
   return name;
 }
 
-/** A function behind its name: parameters, its own type, and what it does. */
+/** Parses a function after its name: parameters, return type and body. */
 export function declared(c: Cursor, name: string, from: number): Node {
   const holder = c.scope;
   const scope = openScope(c, 'function', name, from);
@@ -203,7 +203,7 @@ const behindGroup = (c: Cursor, at: number): number =>
     ? Math.min((c.partner[at] ?? c.end) + 1, c.end)
     : at + 1;
 
-/** Behind a parameter's name: its type, and what it is where nothing is given. */
+/** Parses the type and the default after a parameter's name. */
 function defaultAt(c: Cursor): Node | null {
   if (isSign(peek(c), ':')) {
     c.at += 1;

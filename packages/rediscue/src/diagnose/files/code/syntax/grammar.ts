@@ -1,4 +1,4 @@
-/** How a language writes a text: by what it begins with, where it ends, and what is put into it. */
+/** The form of a string literal: its delimiters, and its interpolation. */
 export interface TextForm {
   /** Sticky. Named groups: `id` ends a text that begins in the next line. */
   open: RegExp;
@@ -6,13 +6,13 @@ export interface TextForm {
   close: string;
   /** `all`: `\n` and its like; `quotes`: the closing quote and the backslash alone; `doubled`: `""` is one quote. */
   escapes: 'all' | 'quotes' | 'doubled' | 'none';
-  /** Sticky: begins an expression that goes on to the brace that fits: `${`, `#{`. */
+  /** Sticky: begins an interpolated expression that ends at the matching brace: `${`, `#{`. */
   hole?: RegExp;
   /**
    * Sticky: a name that is interpolated without brackets, such as `$host`. The first group, if any, omits the prefix.
    */
   name?: RegExp;
-  /** It may go on in the next line. */
+  /** It may span several lines. */
   isLong?: true;
   /** It begins only where a value may stand: `/x/` is a pattern, `a / b` is a division. */
   isValueOnly?: true;
@@ -35,7 +35,7 @@ export interface Grammar {
   blocks: 'braces' | 'indentation' | 'end';
   /** A statement ends with its line. */
   endsWithLine: boolean;
-  /** Signs between an object and its member, and those that join texts. */
+  /** Operators for member access, and for joining strings. */
   member: Words;
   join: Words;
   /** Operators and methods that add to a text where it is: `url << path`, `url.push_str(path)`. */

@@ -1,7 +1,7 @@
 import { anyPattern } from '../../../../common/any-pattern.ts';
 import type { Grammar, TextForm } from './grammar.ts';
 
-/** A part of a text: fixed, or the tokens of what is put in. */
+/** A part of a string: fixed text, or the tokens of an interpolation. */
 type Piece = string | Token[];
 
 export interface Token {
@@ -46,7 +46,7 @@ const escapes: Readonly<Record<string, string>> = {
   0: '\0',
   '\n': '',
 };
-/** Names behind which a value begins. */
+/** Keywords that are followed by a value. */
 const beforeValue = new Set(
   (
     'return and or not in if elsif elif else unless while until when then do case yield puts raise throw new await ' +
@@ -132,7 +132,7 @@ class Lexer {
     return this.#skip(pattern) ? this.#text.slice(from, this.#at) : null;
   }
 
-  /** Moves behind what a sticky pattern matches here. */
+  /** Moves past the match of a sticky pattern. */
   #skip(pattern: RegExp): boolean {
     pattern.lastIndex = this.#at;
     if (!pattern.test(this.#text) || pattern.lastIndex === this.#at || pattern.lastIndex > this.#end) return false;
@@ -269,7 +269,7 @@ class Lexer {
     return escapes[next] ?? next;
   }
 
-  /** Texts that begin in the line behind their opening, up to a line that holds their id alone. */
+  /** Reads here-documents, from the line after their opening up to a line with only their ID. */
   #bodies(): void {
     const pending = this.#heredocs;
     this.#heredocs = [];

@@ -7,9 +7,9 @@ const declares = /^(?:const|let|val|var|final|mut|await|ref)$/;
 const maxHead = 24;
 
 /**
- * The names of a loop, each of which stands for one item after the other: `host in hosts`, `const [host, port] of all`,
- * `_, host := range hosts`, `String host : hosts`, `$hosts as $host`. The cursor is behind them; it stays where no loop
- * begins. `body`: what is done for each item.
+ * Binds the names of a loop to its items: `host in hosts`, `const [host, port] of all`, `_, host := range hosts`,
+ * `String host : hosts`, `$hosts as $host`. The cursor moves past them, or stays if no loop begins. `body` is the
+ * loop's body.
  */
 export function loopAt(c: Cursor, body: Span): void {
   const head = c.tokens.slice(c.at, Math.min(c.end, c.at + maxHead));

@@ -45,7 +45,7 @@ export function exportedName(target: Node): string | null {
   return path === 'module.exports' ? 'exports' : (/^(?:module\.)?exports\.([\w$]+)$/.exec(path ?? '')?.[1] ?? null);
 }
 
-/** The text behind `from`; the cursor is behind the statement. */
+/** The module name after `from`. The cursor moves past the statement. */
 function moduleBehind(c: Cursor): string | null {
   let module: string | null = null;
   let depth = 0;

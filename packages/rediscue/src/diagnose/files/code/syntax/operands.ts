@@ -12,7 +12,7 @@ const yesOrNo = /^(?:true|false)$/i;
 const prefixes = /^(?:async|await|clone|dyn|echo|move|mut|out|print|raise|ref|throw|try|typeof|unsafe|yield)$/;
 /** Words that begin a choice, which is a value in some languages. */
 const branches = /^(?:begin|case|for|if|loop|match|switch|unless|when|while)$/;
-/** Signs before a value that change nothing here. */
+/** Prefix operators that change nothing here. */
 const signs = /^(?:[%&*@+~#]|::|\.\.\.|\*\*|\.\.)$/;
 const maxParts = 200;
 

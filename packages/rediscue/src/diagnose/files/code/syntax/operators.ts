@@ -35,12 +35,12 @@ for (const [index, signs] of [
 const assigns = 1;
 const compares = 6;
 
-/** Signs with which an expression goes on in the next line. */
+/** Operators with which an expression continues on the next line. */
 const goesOn = /^(?:\|\||&&|\?\?|\?:|\?|:|\|>|\+)$/;
 /** Longer rows are no addresses. */
 const maxParts = 200;
 
-/** One expression; the cursor is behind it. */
+/** Parses one expression, and moves past it. */
 export function expression(c: Cursor, minimum = 0): Node {
   const from = peek(c)?.from ?? c.source.text.length;
   if (c.depth >= maxDepth) {

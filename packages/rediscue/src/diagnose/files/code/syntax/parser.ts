@@ -35,7 +35,7 @@ const exportOf = (value: Node, scope: Scope): Binding => ({
 export function parsePart(source: Source, grammar: Grammar, span: { from: number; to: number }): Node | null {
   const { tokens: found, unclosedAt } = tokensOf(source.text, grammar, span);
   const { tokens, openAt } = withClosers(found, source.text);
-  // A bracket in one of JavaScript's patterns needs no other; C# may open one twice, behind `#if` and `#else`.
+  // A bracket in a JavaScript regular expression needs no partner. C# may open one twice, after `#if` and `#else`.
   const isFault = openAt !== null && !grammar.isScript && !/^\s*#el(?:se|if)\b/m.test(source.text);
   source.unclosedAt ??= unclosedAt ?? (isFault ? openAt : null);
   return cursorOver(tokens, { source, grammar, scope: source.scope, depth: 0, isGrouped: false }).statements();

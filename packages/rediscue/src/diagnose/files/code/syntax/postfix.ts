@@ -19,7 +19,7 @@ import { skipAngles, typeAt } from './types.ts';
 
 /** Members may follow in the next line. */
 const goesOn = /^(?:\.|\?\.|&\.|->|::)$/;
-/** Words behind a name that are no argument of it. */
+/** Words after a name that aren't its arguments. */
 const between = /^(?:and|as|do|else|end|if|in|is|or|rescue|then|unless|until|when|while)$/;
 
 /** A value with all that follows and belongs to it: members, items, calls. */
@@ -151,7 +151,7 @@ function withBlock(c: Cursor, call: Extract<Node, { kind: 'call' }>): Node {
   return call;
 }
 
-/** Whether a call without brackets goes on with this: `puts x`, `redis [1]`, `f *all`. */
+/** Whether this token is an argument of a call without brackets: `puts x`, `redis [1]`, `f *all`. */
 function isBareArgument(c: Cursor, node: Node, token: Token): boolean {
   if (!c.grammar.bareCalls || !isPath(node) || token.isClose) return false;
   if (token.kind !== 'sign') return !(token.kind === 'word' && between.test(token.text));

@@ -34,7 +34,7 @@ const notTypes =
   /^(?:await|break|case|continue|echo|else|global|goto|(?:include|require)(?:_once)?|new|print|throw|yield)$/;
 const declares = /^(?:const|let|val|var)$/;
 
-/** All statements up to the end. Gives the last value; of several ways through a block, each one's. */
+/** Parses all statements up to the end. Returns the last value, or that of each branch. */
 export function statements(c: Cursor): Node | null {
   const ways: Node[] = [];
   let last: Node | null = null;

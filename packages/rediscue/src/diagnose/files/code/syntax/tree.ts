@@ -27,7 +27,7 @@ export type Node =
   | ({ kind: 'first'; values: Node[]; yields: 'unset' | 'empty' } & SourceSpan)
   /** `test ? met : unmet`. */
   | ({ kind: 'either'; test: Node | null; met: Node; unmet: Node } & SourceSpan)
-  /** One after the other of what a loop goes through, or a part of it; `body`: what is done for each. */
+  /** The item of a loop, or a part of it. `body` is the loop's body. */
   | ({ kind: 'each'; of: Node; index: number | null; body: Span } & SourceSpan)
   | ({ kind: 'compared'; sign: string; left: Node; right: Node } & SourceSpan)
   /** A part of another module: a name, `default`, or `*` for all of it. */

@@ -18,7 +18,7 @@ export function skipType(c: Cursor): void {
   }
 }
 
-/** `<Type, Other<Type>>`; the cursor stays where it is none. */
+/** Skips `<Type, Other<Type>>`. The cursor stays if there is none. */
 export function skipAngles(c: Cursor): boolean {
   if (!isSign(peek(c), '<')) return false;
   const start = c.at;

@@ -35,7 +35,7 @@ function tokensOf(text: string): Token[] {
   return found;
 }
 
-/** `a b | c`: each call gets what is before it as its last argument. */
+/** `a b | c`: each call gets the previous result as its last argument. */
 export function expressionOf(text: string): Expression {
   const tokens = tokensOf(text);
   let next = 0;

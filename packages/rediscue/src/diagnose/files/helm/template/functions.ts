@@ -22,7 +22,7 @@ export const memberOf = (value: unknown, key: unknown): unknown => {
   return isObject(value) && Object.hasOwn(value, textOf(key)) ? value[textOf(key)] : undefined;
 };
 
-/** Later values are laid over earlier ones, table by table. */
+/** Merges values deeply. Later ones win. */
 export function merged(under: unknown, over: unknown): unknown {
   if (!isObject(under) || !isObject(over)) return over === undefined ? under : over;
   const keys = new Set([...Object.keys(under), ...Object.keys(over)]);

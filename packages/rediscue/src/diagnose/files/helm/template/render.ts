@@ -3,7 +3,7 @@ import { type Expression, NotRendered } from './expression.ts';
 import { functions, isTrue, memberOf, textOf } from './functions.ts';
 import { type Part, partsOf } from './syntax.ts';
 
-/** Aliases, loops and templates that call each other could go on for ever. */
+/** Aliases, loops and templates that call each other could run for ever. */
 const maxSteps = 200_000;
 const maxLength = 1024 * 1024;
 const maxDepth = 60;
@@ -44,7 +44,7 @@ export class Renderer {
     }
   }
 
-  /** Null where it uses what is not known here. */
+  /** Null if it uses a feature that isn't supported here. */
   render(name: string): RenderedFile | null {
     const parts = this.#defines.get(name);
     this.#steps = 0;

@@ -50,7 +50,7 @@ function piecesOf(source: string): Piece[] {
   return pieces;
 }
 
-/** Parses a file. What it defines under a name goes into `defines`. */
+/** Parses a file, and adds its named templates to `defines`. */
 export function partsOf(source: string, defines: Map<string, readonly Part[]>): Part[] {
   const pieces = piecesOf(source);
   let next = 0;

@@ -25,7 +25,7 @@ export interface BuildContext {
   manifestsIn(path: string): ManifestFile;
   /** Files that are parts of kustomizations. */
   used: Set<string>;
-  /** Bases that are built already: what is built is never changed, so overlays share them. */
+  /** Bases that are already built. They are never changed, so overlays share them. */
   built: Map<string, BuildResult>;
   /** Objects that may still be built in all. */
   left: number;

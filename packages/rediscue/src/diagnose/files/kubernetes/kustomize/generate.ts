@@ -19,8 +19,8 @@ interface GeneratedData {
 }
 
 /**
- * ConfigMaps and Secrets that a kustomization makes, added to those of its bases by `behavior`. The hash behind their
- * names is left out.
+ * ConfigMaps and Secrets that a kustomization makes, added to those of its bases by `behavior`. The hash suffix of
+ * their names is left out.
  */
 export function generate(
   kustomization: Kustomization,

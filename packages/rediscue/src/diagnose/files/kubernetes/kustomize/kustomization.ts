@@ -18,7 +18,7 @@ export interface Kustomization {
 
 const names = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
 
-/** Null when the file is none, as Flux's object of the same name. */
+/** Null if the file isn't a kustomization, such as Flux's object of the same name. */
 export function readKustomization(file: string, files: Files, problems: ReadingProblem[]): Kustomization | null {
   const text = files.text(file);
   const [chunk] = text === null ? [] : chunksOf(text);

@@ -16,9 +16,8 @@ const keysOfLists: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * A strategic merge patch over an object. Undefined when the patch deletes it. What is not patched is shared with the
- * base. Items that are new come first, as kustomize has it: a new variable cannot refer to one of the base with
- * `$(NAME)`.
+ * A strategic merge patch over an object. Undefined when the patch deletes it. Unpatched parts are shared with the
+ * base. New items come first, as in kustomize: a new variable cannot refer to one of the base with `$(NAME)`.
  */
 export function merge(base: Node | undefined, patch: Node, field = ''): Node | undefined {
   const directive = textAt(patch, '$patch');

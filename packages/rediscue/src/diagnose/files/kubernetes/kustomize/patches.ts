@@ -122,8 +122,8 @@ function holds(term: string, labels: ReadonlyMap<string, string>): boolean {
 }
 
 /**
- * A target is an anchored regular expression; of those only what is seen in practice is tried, since others could run
- * for ever.
+ * A target is an anchored regular expression. Only the forms seen in practice are tried, because others could run for
+ * ever.
  */
 function matches(pattern: string, text: string): boolean {
   if (!/^[\w.*|()^$-]{0,200}$/.test(pattern) || /\)[*+]/.test(pattern) || (pattern.match(/\*/g)?.length ?? 0) > 2)

@@ -8,7 +8,7 @@ const maxProblems = 50;
 /** Blocks of the top level. At a line's first column they show where a block or value was left open. */
 const anchors = new Set(['resource', 'data', 'variable', 'output', 'module', 'provider', 'locals', 'terraform']);
 
-/** Parses an HCL file. What cannot be read is reported with its place, and the rest counts. Linear in its length. */
+/** Parses an HCL file. Unreadable parts are reported with their place, and the rest counts. Linear in its length. */
 export function parseHcl(text: string): ParsedFile {
   const { tokens, problems } = tokensOf(text);
   const reader = new BodyReader(text, tokens, problems);
@@ -101,7 +101,7 @@ class BodyReader {
     const name = cursor.next();
     if (name.kind !== 'identifier' && name.kind !== 'quote-open')
       throw new SyntaxFault(name.from, 'a name was expected here');
-    // Quoted names of attributes are none of HCL, but old tfvars have them.
+    // HCL has no quoted attribute names, but old tfvars files do.
     const written = name.kind === 'quote-open' ? this.#restOfLabel() : name.text;
     if (cursor.accept('=')) {
       cursor.skipLines();

@@ -25,7 +25,7 @@ export class Cursor {
     this.tokens = tokens;
   }
 
-  /** Whether a line's end ends what is read just now. */
+  /** Whether a line end terminates the current construct. */
   get linesEnd(): boolean {
     return this.#linesCount.at(-1) ?? true;
   }

@@ -4,7 +4,7 @@ interface Span {
   to: number;
 }
 
-/** A step behind a name: `.host`, `["host"]`, `[0]`, `[var.index]`, `[*]`. */
+/** A step after a name: `.host`, `["host"]`, `[0]`, `[var.index]`, `[*]`. */
 export type Step = { kind: 'name'; name: string } | { kind: 'index'; index: Expression } | { kind: 'splat' };
 
 export type Expression = Span &
@@ -28,7 +28,7 @@ export type Expression = Span &
     | { kind: 'conditional'; condition: Expression; then: Expression; otherwise: Expression }
     | { kind: 'binary'; operator: string; left: Expression; right: Expression }
     | { kind: 'unary'; operator: string; operand: Expression }
-    /** Directives in a template and the like: what is in them counts for references alone. */
+    /** Template directives and the like. Their content only counts for references. */
     | { kind: 'opaque'; parts: Expression[] }
   );
 

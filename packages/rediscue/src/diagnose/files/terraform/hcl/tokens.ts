@@ -37,7 +37,7 @@ const heredoc = /<<(-?)([\p{L}_][\p{L}\p{N}_-]*)[ \t]*(?:\r?\n|$)/uy;
 const blank = /[ \t\r\uFEFF]+/y;
 const escapes: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', '"': '"', '\\': '\\' };
 
-/** All tokens of an HCL text in one pass. What is no token is reported and passed over. */
+/** All tokens of an HCL text in one pass. Invalid characters are reported and skipped. */
 export function tokensOf(text: string, inTemplate = false): { tokens: Token[]; problems: SyntaxProblem[] } {
   const tokens: Token[] = [];
   const problems: SyntaxProblem[] = [];

@@ -17,7 +17,7 @@ export interface ContainerVariable {
 
 /** A container that a resource runs. Parts that its kind has not stay away. */
 export interface Container {
-  /** Behind the resource's name where it runs several. */
+  /** Added to the resource's name if it runs several. */
   name: string | null;
   variables: ContainerVariable[];
   image?: TerraformValue | null;
