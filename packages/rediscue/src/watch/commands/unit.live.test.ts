@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { can, projectFolder, World } from '../../../../../testbed/index.ts';
+import { rediscue } from '../../../test/run.ts';
 import { unitText } from './unit.ts';
 
 test.skipIf(!can('systemd'))('systemd takes the unit, whatever the folders are called', async () => {
@@ -18,4 +19,12 @@ test.skipIf(!can('systemd'))('systemd takes the unit, whatever the folders are c
   expect(unitText({ folder: '/a %h', node: '/n', program: '/a "b" $c %h\\x', user: 'u' })).toContain(
     'WorkingDirectory=/a %%h\nExecStart=/n "/a \\"b\\" $$c %%h\\\\x" watch\n',
   );
+});
+
+test.skipIf(!can('users'))('a user without a name is given by number', async () => {
+  await using world = new World();
+  const mayRead = ['--inh-caps=+dac_override', '--ambient-caps=+dac_override'];
+  const through = ['setpriv', '--reuid=54321', '--clear-groups', ...mayRead];
+  const { stdout, stderr } = await rediscue(world, ['watch', 'unit'], { through });
+  expect(stdout, stderr).toContain('\nUser=54321\n');
 });

@@ -10,8 +10,17 @@ import { folderOf, type ProjectRequest } from './project.ts';
 export function systemdUnit(request: ProjectRequest, context: Context): { text: string; usesNpxCopy: boolean } {
   const folder = folderAt(folderOf(request, context));
   const program = realpathSync(process.argv[1] ?? '');
-  const text = unitText({ folder, program, node: process.execPath, user: userInfo().username });
+  const text = unitText({ folder, program, node: process.execPath, user: ownUser() });
   return { text, usesNpxCopy: program.includes('/_npx/') };
+}
+
+/** In a container, a user may have only a number. */
+function ownUser(): string {
+  try {
+    return userInfo().username;
+  } catch {
+    return String(process.getuid?.());
+  }
 }
 
 /** The real path. Throws `cli/bad-value` if there is no such folder, or if a unit can't name it. */
