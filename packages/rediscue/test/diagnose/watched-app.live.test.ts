@@ -197,6 +197,10 @@ test('nothing is started for a container, beside a log, by a program, or for the
   expect(await typed('--', 'docker', 'run', 'shop')).toBe('diagnose/app-in-container');
   expect(await typed('--log', '-', '--', 'web')).toBe('cli/conflicting-options');
   expect(await typed('--', './missing')).toBe('diagnose/cannot-start-app');
+  const withoutNpm = { folder, environment: { PATH: folder } };
+  expect((await rediscue(world, ['diagnose', '--', 'npm', 'start'], withoutNpm)).stderr).toMatch(
+    /can't start npm: there is no such program.*Run this where npm is on the PATH/s,
+  );
   expect(await typed('--', 'PORT=3000', 'web')).toBe('diagnose/variable-as-program');
   expect(await typed('--keep')).toBe('diagnose/no-command');
   expect(await typed(...budget, '--', 'cache')).toBeUndefined();

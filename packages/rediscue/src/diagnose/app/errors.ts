@@ -7,6 +7,9 @@ export const appErrors = defineErrors({
     when: "The command after `--` can't be started.",
     say: ({ program, code }: { program: string; code: string }) =>
       `can't start ${program}: ${{ ENOENT: 'there is no such program', EACCES: 'it is not executable' }[code] ?? code}`,
-    hint: () => 'Give the command that starts your app. For example: rediscue diagnose -- npm start',
+    hint: ({ program, code }: { program: string; code: string }) =>
+      code === 'ENOENT' && !program.includes('/')
+        ? `Run this where ${program} is on the PATH. Without a command, \`rediscue diagnose\` checks files and servers.`
+        : 'Give the command that starts your app. For example: rediscue diagnose -- npm start',
   },
 });
