@@ -11,10 +11,10 @@ test.each([
   ['Then: rediscue backup restore latest', ' --to cache'],
   ['Restore each: rediscue backup restore latest --dir data', ''],
   ['Do it: rediscue config apply hz=20 --target other', ''],
-  ['  Undo it:      rediscue run undo config-1', ''],
+  ['  Undo it:      rediscue undo config-1', ''],
   ['Do exactly this: rediscue run --plan 1a2b', ''],
   ['Start it: rediscue up', ''],
-  ['rediscue run history lists all runs.', ''],
+  ['rediscue history lists all runs.', ''],
 ])('%s', (line, added) => {
   expect(withTarget(`Before\n${line}\nAfter\n`, 'cache', {})).toBe(`Before\n${line}${added}\nAfter\n`);
 });

@@ -10,8 +10,8 @@ const nextStep = /(?<=^ *|: +)rediscue .*[^.\n]$/gm;
 
 /** How each command is given its Redis; the first row that matches counts. `journal`: the run knows it. */
 const ways: readonly (readonly [RegExp, '--target' | '--to' | 'argument' | 'journal' | null])[] = [
-  [/^(run (undo|resume)|(config|acl) rollback)( |$)/, 'journal'],
-  [/^(run (history|stop|confirm|lint|rehearse|fix|--plan)|config confirm)( |$)/, null],
+  [/^(undo|run resume)( |$)/, 'journal'],
+  [/^(run (stop|confirm|lint|rehearse|fix|--plan)|config confirm)( |$)/, null],
   [/^(run|config|acl)( |$)/, '--target'],
   [/^backup restore (?!.*--dir )/, '--to'],
   [/^(diagnose|keys|backup create)( -\S+)*$/, 'argument'],

@@ -9,7 +9,7 @@ const Step = z.strictObject({
   changes: z.array(z.strictObject({ what: z.string(), from: z.string().nullable(), to: z.string() })),
   effect,
   saves: z.string().nullable().describe('What it saves before, such as the keys that it deletes.'),
-  undo: z.string().nullable().describe('What `rediscue run undo` does. Null: it can’t be undone.'),
+  undo: z.string().nullable().describe('What `rediscue undo` does. Null: it can’t be undone.'),
   commands: z.array(z.string()).describe('The same by hand.'),
   state: z
     .enum(['waiting', 'begun', 'done', 'unneeded', 'failed', 'undone'])
@@ -22,11 +22,11 @@ const Step = z.strictObject({
     .describe('How long it took. Null: it has not ended, or the run is from an earlier release.'),
 });
 
-/** `rediscue run RUNBOOK`, `run undo`, `run resume` and `run history`. */
+/** `rediscue run RUNBOOK`, `undo`, `run resume` and `history`. */
 export const RunDocument = z
   .strictObject({
     schema: z.literal(1),
-    id: z.string().nullable().describe('For `run undo` and `run resume`. Null: nothing was begun.'),
+    id: z.string().nullable().describe('For `undo` and `run resume`. Null: nothing was begun.'),
     runbook: z.string(),
     target: z.string().nullable().describe('The Redis that it changes, as reports name it. Null: only files.'),
     plan: z.string().nullable().describe('For `run --plan`, which does exactly this. Null: it was not saved.'),
@@ -43,7 +43,7 @@ export const RunDocument = z
       .nullable()
       .describe('It is undone at this time, unless `rediscue run confirm` follows. Null: it needs no confirmation.'),
     doing: z.string().nullable().describe('What the present step is doing: `12,000 of 20,000 keys`.'),
-    can: z.array(z.enum(['stop', 'resume', 'undo'])).describe('What can be done with it now: `rediscue run undo`.'),
+    can: z.array(z.enum(['stop', 'resume', 'undo'])).describe('What can be done with it now: `rediscue undo`.'),
     steps: z.array(Step),
     notes: z
       .array(z.string())
@@ -100,7 +100,7 @@ export const RehearsalDocument = z
     steps: z.array(z.strictObject({ title: z.string(), result: z.string().nullable(), ms: z.number().nullable() })),
     totalMs: z.number().describe('From the command to the end of the last check.'),
     undoMs: z.number().nullable().describe('Null: it was not undone, because no step can be.'),
-    left: z.array(z.string()).describe('What `run undo` could not undo.'),
+    left: z.array(z.string()).describe('What `undo` could not undo.'),
     remaining: z.array(z.strictObject({ key: z.string(), summary: z.string() })),
   })
   .meta({ title: 'Rehearsal', description: 'What `rediscue run rehearse --json` prints.' });

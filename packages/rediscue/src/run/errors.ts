@@ -121,7 +121,7 @@ export const runErrors = defineErrors({
     when: 'There is no run with this ID in this project.',
     say: ({ id }: { id: string; nearest: string | null }) => `there is no run ${id}`,
     hint: ({ nearest }: { id: string; nearest: string | null }) =>
-      nearest === null ? 'rediscue run history lists all runs.' : `Did you mean ${nearest}?`,
+      nearest === null ? 'rediscue history lists all runs.' : `Did you mean ${nearest}?`,
   },
   unknownPlan: {
     code: 'run/unknown-plan',
@@ -143,14 +143,14 @@ export const runErrors = defineErrors({
     exit: 3,
     when: 'The plan was run already. It counts once.',
     say: ({ id }: { id: string }) => `this plan was run already, as ${id}`,
-    hint: ({ id }: { id: string }) => `See how it ended: rediscue run history ${id}`,
+    hint: ({ id }: { id: string }) => `See how it ended: rediscue history ${id}`,
   },
   unfinished: {
     code: 'run/unfinished',
     exit: 2,
     when: 'An earlier run of this project was interrupted. It has to be continued or undone first.',
     say: ({ id }: { id: string }) => `${id} was interrupted before its end`,
-    hint: ({ id }: { id: string }) => `Continue it: rediscue run resume ${id}\nUndo it: rediscue run undo ${id}`,
+    hint: ({ id }: { id: string }) => `Continue it: rediscue run resume ${id}\nUndo it: rediscue undo ${id}`,
   },
   production: {
     code: 'run/production',

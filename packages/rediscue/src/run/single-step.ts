@@ -37,7 +37,7 @@ interface SingleStep {
 }
 
 interface Performed {
-  /** For `rediscue run undo`; null if the journal is gone. */
+  /** For `rediscue undo`; null if the journal is gone. */
   id: string | null;
   /** What the operation counted. */
   data: Json;
@@ -46,7 +46,7 @@ interface Performed {
 }
 
 /**
- * Does one operation for a command of its own, and writes it into the project's journal, so that `rediscue run undo`
+ * Does one operation for a command of its own, and writes it into the project's journal, so that `rediscue undo`
  * can undo it. Throws what the operation throws.
  */
 export async function performStep(given: SingleStep, context: Context): Promise<Performed> {

@@ -26,7 +26,7 @@ test('keys, a backup and its restore reach a server in the cluster, and the next
   expect(await run('backup', 'create', url)).toMatchObject({ status: 0 });
   ask('SET', 'order:1', 'lost');
   const restored = await run('backup', 'restore', 'latest', '--to', url, '--yes', '--budget', '60s');
-  expect(restored).toMatchObject({ status: 0, stdout: expect.stringMatching(/rediscue run undo .*--context /) });
+  expect(restored).toMatchObject({ status: 0, stdout: expect.stringMatching(/rediscue undo .*--context /) });
   expect(ask('GET', 'order:1')).toBe('paid');
   expect(await run('run', 'undo', '--yes', '--budget', '60s')).toMatchObject({ status: 0 });
   expect(ask('GET', 'order:1')).toBe('lost');

@@ -63,7 +63,7 @@ test('a masked target that the project lacks is named', async () => {
   }
 });
 
-test('pause --rule silences only that rule, and pause end says that it stays silent', async () => {
+test('pause --rule silences only that rule, until pause end names it', async () => {
   await using world = new World();
   const run = runIn(world, world.folder);
   const { silences } = JSON.parse((await run('pause --rule memory-near-limit --for 30d --json')).stdout);
@@ -71,7 +71,11 @@ test('pause --rule silences only that rule, and pause end says that it stays sil
   expect(JSON.parse((await run('silence --json')).stdout).silences).toEqual(silences);
   for (const wrong of ['--rule nonsense', '--rule=', '--runs --rule memory-near-limit', 'cache --rule memory-*'])
     expect(await run(`pause ${wrong}`), wrong).toMatchObject({ status: 2 });
-  expect((await run('pause end')).stdout).toMatch(/Nothing is paused.*still silenced.*rediscue silence end/s);
+  expect((await run('pause end')).stdout).toMatch(/Nothing is paused.*still silenced.*end --rule memory-near-limit$/ms);
+  expect((await run('pause --rule RedisMemoryFull')).stdout).toContain('rediscue pause end --rule RedisMemoryFull');
+  for (const wrong of ['--rule nonsense', '--rule=']) expect((await run(`pause end ${wrong}`)).status).toBe(2);
+  expect(JSON.parse((await run('pause end --rule RedisMemoryFull --json')).stdout).silences).toEqual(silences);
+  expect((await run('pause end --rule memory-near-limit')).stdout).toBe('Nothing is silenced.\n');
   await run('pause');
   expect((await run('pause end')).stdout).toContain('no longer paused');
 });
@@ -85,7 +89,7 @@ test('--project runs a command in another folder, and stays in the next step', a
   const run = runIn(world, world.folder);
   const [, next = ''] = /Do it: rediscue (.*)/.exec((await run('config plan hz=20 --project shop')).stdout) ?? [];
   expect(next).toBe('config apply --project shop hz=20');
-  expect((await run(`${next} --yes`)).stdout).toContain('rediscue config rollback --project shop config-1');
+  expect((await run(`${next} --yes`)).stdout).toContain('rediscue undo --project shop config-1');
   expect((await run('history --project shop')).stdout).toContain('config-1');
   expect((await run('history')).stdout).not.toContain('config-1');
   for (const line of ['undo --yes', 'backup create', 'backup list', 'keys', 'init'])

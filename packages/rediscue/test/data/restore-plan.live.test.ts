@@ -172,7 +172,10 @@ it('a value that is too long for the server is refused before anything is delete
   expect(await to.call('EXISTS', 'old')).toBe(1);
   await to.call('CONFIG', 'SET', 'proto-max-bulk-len', String(2 * mebibyte));
   // Nothing was saved that an undo could bring back.
-  expect(await restore('--no-backup')).toMatchObject({ status: 0, stdout: expect.not.stringContaining('run undo') });
+  expect(await restore('--no-backup')).toMatchObject({
+    status: 0,
+    stdout: expect.not.stringContaining('rediscue undo'),
+  });
   for (const each of [client, to]) each.close();
 });
 

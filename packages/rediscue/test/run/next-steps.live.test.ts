@@ -79,7 +79,7 @@ test('the steps for a full memory are about the typed server, and have the same 
   const done = await works(`${offered(report, 'run raise-memory-limit')} --yes --budget 60s`);
   expect(await setting(server, 'maxmemory')).toBe(String(15 * 1024 ** 2));
   await server.call('FLUSHALL');
-  await works(`${offered(done, 'run undo')} --yes`);
+  await works(`${offered(done, 'undo')} --yes`);
   expect(await setting(server, 'maxmemory')).toBe(String(10 * 1024 ** 2));
 });
 
@@ -97,7 +97,7 @@ test('steps for a URL with a user and a password work with REDIS_PASSWORD, as th
     expect(plan.text).not.toContain(password);
     const done = await works(`${offered(plan, `${command} apply`)} --yes`, { REDIS_PASSWORD: password });
     expect(`${await setting(server, 'hz')} ${await server.call('ACL', 'USERS')}`).not.toBe('10 default,ops');
-    await works(`${offered(done, `${command} rollback`)} --yes`, { REDIS_PASSWORD: password });
+    await works(`${offered(done, 'undo')} --yes`, { REDIS_PASSWORD: password });
     expect(`${await setting(server, 'hz')} ${await server.call('ACL', 'USERS')}`).toBe('10 default,ops');
   }
 });
@@ -110,7 +110,7 @@ test('after an interrupted change, drift says so, and its step undoes the change
   const drift = await shell('rediscue config drift');
   expect(drift).toMatchObject({ status: 1, text: expect.stringContaining('config-1 was interrupted') });
   expect(drift.text).not.toContain('✔');
-  await works(`${offered(drift, 'config rollback')} --yes`);
+  await works(`${offered(drift, 'undo')} --yes`);
   expect(await setting(other, 'hz')).toBe('10');
   await works('rediscue config drift');
 });

@@ -103,7 +103,7 @@ test('a backup replaces the data of a server, running or not, and undo brings th
     const done = await run(server, ...args);
     expect(done).toMatchObject({ status: 0, stderr: '' });
     expect(await value()).toBe('then');
-    const [, undo = ''] = /rediscue (run undo restore-backup-\d)\n/.exec(done.stdout) ?? [];
+    const [, undo = ''] = /rediscue (undo restore-backup-\d)\n/.exec(done.stdout) ?? [];
     expect(await run(server, ...undo.split(' '), '--yes')).toMatchObject({ status: 0 });
     expect(await value()).toBe('now');
   }

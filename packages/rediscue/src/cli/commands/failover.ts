@@ -9,7 +9,7 @@ export default defineCommand({
       "replica. If the replica can't catch up in time, nothing changes, and the exit status is 3. The longest " +
       'pause between two writes is measured.',
     'With --target, it does `rediscue run promote-replica` on any Redis, with its plan and its JSON.',
-    '`rediscue run undo` makes the former primary the primary again.',
+    '`rediscue undo` makes the former primary the primary again.',
   ],
   arguments: [
     {

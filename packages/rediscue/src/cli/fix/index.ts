@@ -17,7 +17,7 @@ export async function fix(fixable: Fixable, options: FixOptions, world: World): 
   const { port, correction } = fixed;
   // `undo` looks for runs of the folder that it is started in.
   const undo = (id: string | null) =>
-    id === null || fixable.project !== world.folder ? '' : `To undo this: rediscue run undo ${id}\n`;
+    id === null || fixable.project !== world.folder ? '' : `To undo this: rediscue undo ${id}\n`;
   const first = port === null ? '' : portText(port, undo(port.id), world);
   if (correction === null) return { ...fixed, text: first };
   // The question has shown it already.

@@ -59,7 +59,7 @@ function endedText(
 ): string {
   if (isShown) return '';
   if (kind === 'interrupted' && record.confirmWithinMs !== undefined && !record.isUndoing)
-    return `Interrupted. What was changed is undone now: rediscue run history ${record.id}\n`;
+    return `Interrupted. What was changed is undone now: rediscue history ${record.id}\n`;
   // A command's own words don't know what the guard saw.
   if (kind !== 'performed' || words === undefined || document.remaining.some(isHarm))
     return endText(document, terminal, others);

@@ -43,7 +43,7 @@ export const rotationWords = (again: string, { waitMs, closesOlder }: Patience):
     const { edits = [] } = (record.steps[failed]?.data ?? {}) as { edits?: Edit[] };
     if (edits.length > 0) {
       const flags = `${closesOlder ? ' --reconnect' : ''}${edits.some(({ has }) => has === 'unknown') ? ' --saved' : ''}`;
-      const commands = [`Then finish:  ${again}${flags}`, `Or give up:   rediscue run undo ${record.id}`];
+      const commands = [`Then finish:  ${again}${flags}`, `Or give up:   rediscue undo ${record.id}`];
       return screen(...unsavedText(edits, record.operations[failed]?.kind === 'check-saving'), commands, terminal);
     }
     const { others = [] } = inputOf<Written>(record, 'write-passwords') ?? {};
@@ -53,7 +53,7 @@ export const rotationWords = (again: string, { waitMs, closesOlder }: Patience):
     const given = inputOf<Withdrawn>(record, 'withdraw-passwords');
     const isDone = document.outcome === 'done';
     if (!given || (!isDone && record.steps[at]?.state !== 'failed')) return endText(document, terminal);
-    const undo = `Undo it:  rediscue run undo ${record.id}`;
+    const undo = `Undo it:  rediscue undo ${record.id}`;
     const head = `✔ ${upperArticle(usersText(given.users))} ${given.users.length === 1 ? 'has' : 'have'} a new password`;
     // Nothing was left to withdraw: the servers have restarted with only the new password.
     if (!seen && isDone)

@@ -21,7 +21,7 @@ export interface TriedOut {
   against: RunStart['causes'];
   /** A sentence for each file that could not be restored. */
   remaining: string[];
-  /** For `rediscue run undo`; null if the journal is gone. */
+  /** For `rediscue undo`; null if the journal is gone. */
   id: string | null;
   record: RunRecord;
 }

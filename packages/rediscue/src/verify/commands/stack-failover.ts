@@ -91,7 +91,7 @@ export async function failOverStack(request: FailoverRequest, context: Context):
 }
 
 /**
- * Does it as a run, which `rediscue run undo` can undo. `at` names the stack in the journal: the proxy's address stays
+ * Does it as a run, which `rediscue undo` can undo. `at` names the stack in the journal: the proxy's address stays
  * the same, so the next failover closes a run that was killed. Throws `stack/failover-undone`.
  */
 async function switchPrimary(

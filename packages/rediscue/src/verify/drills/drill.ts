@@ -113,7 +113,7 @@ export async function runRecorded<Report extends DrillReport>(
     if (signal.aborted) {
       save(false, { summary: 'It was interrupted.' });
       if (isRediscueError(error) && error.exit === 130) throw error;
-      throw drillErrors.interrupted({ now: 'See what was done: rediscue run history' }, { cause: error });
+      throw drillErrors.interrupted({ now: 'See what was done: rediscue history' }, { cause: error });
     }
     if (isRediscueError(error) && error.exit !== 2) save(false, { summary: sentenceOf(error.message) });
     throw error;

@@ -41,7 +41,7 @@ export async function drillPlannedFailover(
     // Errors of clients are judged when the drill is over.
     const { ending } = await beginRun(promotion, { named, by: 'person' }, { acceptsErrors: true }, quiet);
     if (ending.outcome !== 'done' && ending.outcome !== 'not-verified')
-      throw drillErrors.failed({ why: ending.why ?? 'the failover was not done', now: 'rediscue run history' });
+      throw drillErrors.failed({ why: ending.why ?? 'the failover was not done', now: 'rediscue history' });
   };
   const run = async () => {
     using _ = context.progress?.(() => `Failing over ${name}`);

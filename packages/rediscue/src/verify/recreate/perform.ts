@@ -39,7 +39,7 @@ export async function performOperation(
     const { left } = await undo(journal, tools, () => undefined);
     journal.write({ event: 'ended', outcome: left.length === 0 ? 'undone' : 'stopped', why });
     const failure = `This failed: ${title}. The reason: ${why}.`;
-    if (left.length > 0) throw new CheckFailed(failure, `It isn't undone yet. Try: rediscue run undo ${record.id}`);
+    if (left.length > 0) throw new CheckFailed(failure, `It isn't undone yet. Try: rediscue undo ${record.id}`);
     removeJournal(runs, record.id);
     throw new CheckFailed(failure, 'It was undone.');
   }

@@ -39,7 +39,7 @@ export async function startPause(request: PauseRequest, context: Context) {
   return { document: await documentOf(home), pause };
 }
 
-/** `rediscue resume` */
+/** `rediscue pause end` */
 export async function endPauses(request: PauseScope, context: Context) {
   const { target } = request;
   const home = homeIn(request, context);

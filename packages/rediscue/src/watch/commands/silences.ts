@@ -4,8 +4,8 @@ import { ownName } from '../../common/own-name.ts';
 import { printable } from '../../common/printable.ts';
 import { clean } from '../../common/text/layout.ts';
 import { homeOf, prepareHome } from '../agent/home.ts';
-import { endSilence, makeSilence, readSilences } from '../silences/files.ts';
-import { checkedMatching, type History } from '../silences/names.ts';
+import { endSilence, makeSilence, matchers, readSilences, type Silence } from '../silences/files.ts';
+import { checkedMatching, type History, type Matching } from '../silences/names.ts';
 import { storeErrors } from '../store/errors.ts';
 import { readStore } from '../store/index.ts';
 import { silenceErrors } from './errors.ts';
@@ -13,7 +13,7 @@ import { folderOf, homeIn, notWritable, type ProjectRequest } from './project.ts
 
 interface SilenceRequest extends ProjectRequest {
   /** Without any, nothing is silenced. */
-  matching: Parameters<typeof checkedMatching>[0];
+  matching: Matching;
   lastsMs: number;
   reason?: string | undefined;
 }
@@ -42,17 +42,29 @@ export async function silenceAlerts(request: SilenceRequest, context: Context): 
   return { schema: 1, silences: await readSilences(home, Date.now()) };
 }
 
-/** `rediscue silence end`. Without an ID, it ends all. */
+/** Ends the silence with this ID, or those that have the names of `matching`. Without either, it ends all. */
 export async function endSilences(
-  request: ProjectRequest & { id?: string | undefined },
+  request: ProjectRequest & { id?: string | undefined; matching?: Matching },
   context: Context,
 ): Promise<SilencesDocument> {
-  const { id } = request;
+  const { id, matching } = request;
   const home = homeIn(request, context);
-  const ended = (await readSilences(home, Date.now())).filter((silence) => id === undefined || silence.id === id);
+  const all = await readSilences(home, Date.now());
+  const ended =
+    matching === undefined
+      ? all.filter((silence) => id === undefined || silence.id === id)
+      : await silencesWith(matching, all, home);
   if (id !== undefined && ended.length === 0) throw silenceErrors.unknown({ id: printable(id) });
   for (const silence of ended) await endSilence(home, silence.id);
   return { schema: 1, silences: await readSilences(home, Date.now()) };
+}
+
+async function silencesWith(matching: Matching, all: readonly Silence[], home: string): Promise<Silence[]> {
+  const having = (names: Matching) =>
+    all.filter((silence) => matchers.every((name) => names[name] === undefined || names[name] === silence[name]));
+  // A silence may name a group that the agent doesn't know, so the names are checked only if none has them as typed.
+  const exact = having(matching);
+  return exact.length > 0 ? exact : having(checkedMatching(matching, await historyIn(home)));
 }
 
 async function historyIn(home: string): Promise<History> {

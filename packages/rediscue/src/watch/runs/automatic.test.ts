@@ -85,7 +85,7 @@ test('after a run that did not help, none starts until all incidents are over', 
   now = minute;
   answer = ran(1, 'raise-memory-limit-1');
   await update(incident('a'), incident('b'));
-  expect(runs.problems()).toMatchObject([{ id: 'automatic-run', next: 'rediscue run history raise-memory-limit-1' }]);
+  expect(runs.problems()).toMatchObject([{ id: 'automatic-run', next: 'rediscue history raise-memory-limit-1' }]);
   answer = ran(0, 'raise-memory-limit-2');
   await update(incident('b'));
   expect(calls).toBe(1);
@@ -112,6 +112,6 @@ test('what keeps runs from starting is reported, and a run of a person only dela
   await update(incident('a'));
   expect(calls).toBe(2);
   expect(runs.problems()).toMatchObject([
-    { headline: expect.stringContaining('x-1 was interrupted'), next: 'rediscue run history' },
+    { headline: expect.stringContaining('x-1 was interrupted'), next: 'rediscue history' },
   ]);
 });

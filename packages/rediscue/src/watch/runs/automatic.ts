@@ -71,7 +71,7 @@ export class AutomaticRuns {
     if (error?.code === 'run/busy') return void this.#tried.delete(incident);
     this.#started.push(clock.now());
     const id = run?.document.id ?? null;
-    if (run?.status === 0) return log(`${run.document.title}: done automatically. Undo it: rediscue run undo ${id}`);
+    if (run?.status === 0) return log(`${run.document.title}: done automatically. Undo it: rediscue undo ${id}`);
     const why = reply.kind === 'lost' ? reply.why : error?.message;
     this.#failed = {
       id: 'automatic-run',
@@ -81,7 +81,7 @@ export class AutomaticRuns {
           ? `No runbook could start by itself: ${why}. No other one starts until this is over.`
           : `An automatic run didn't help (${headline.replace(/\.$/, '')}). No other one starts until this is over.`,
       cause: null,
-      next: id === null ? 'rediscue run history' : `rediscue run history ${id}`,
+      next: id === null ? 'rediscue history' : `rediscue history ${id}`,
       isCommand: true,
     };
   }

@@ -100,8 +100,9 @@ test('an administrator does not take away its own rights by undoing a change', a
     environment: { REDIS_URL: `redis://ops:ops@127.0.0.1:${server.port}`, DOCKER_HOST: 'unix:///nonexistent' },
   });
   expect(answer).toMatchObject({ status: 1, stdout: expect.stringContaining('logged in as ops') });
-  const again = /acl (rollback) (\S+)$/m.exec(answer.stdout)?.slice(1) ?? [];
-  expect(await acl(...again, '--yes')).toMatchObject({ status: 0 });
+  const again = /rediscue undo (\S+)$/m.exec(answer.stdout)?.slice(1) ?? [];
+  expect(again).toHaveLength(1);
+  expect(await acl('rollback', ...again, '--yes')).toMatchObject({ status: 0 });
   expect(String(await server.call('ACL', 'LIST'))).toMatch(/user ops .*-acl/);
 });
 

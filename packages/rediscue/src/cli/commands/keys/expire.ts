@@ -7,7 +7,7 @@ export default defineCommand({
   details: [
     "It only shortens TTLs, and spreads them, so the keys don't all expire at once. It only changes the database " +
       "in the target's URL, 0 by default.",
-    '`rediscue run undo` gives the keys that still exist their old TTL.',
+    '`rediscue undo` gives the keys that still exist their old TTL.',
   ],
   arguments: [
     {

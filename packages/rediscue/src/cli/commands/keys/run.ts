@@ -91,7 +91,7 @@ export async function runExpire(
     ...(document.failed === 0
       ? []
       : [`The server refused ${plural(document.failed, 'command')}. First error: ${document.firstFailure}`]),
-    ...(id === null || document.shortened === 0 ? [] : [`To undo this: rediscue run undo ${id}`]),
+    ...(id === null || document.shortened === 0 ? [] : [`To undo this: rediscue undo ${id}`]),
   ];
   const stdout = options.json ? jsonText(document) : `${lines.join('\n')}\n`;
   return withVerdict({ status: document.failed === 0 ? 0 : 1, stdout }, verdict);

@@ -1,7 +1,5 @@
-import { errors } from '../../../common/errors.ts';
 import { defineCommand } from '../../command.ts';
-import { matchingOptions } from '../silence/options.ts';
-import { endSilences, pauseOptions } from './options.ts';
+import { namesAlerts, pauseOptions } from './options.ts';
 
 export default defineCommand({
   name: 'pause',
@@ -9,7 +7,7 @@ export default defineCommand({
   details: [
     '`rediscue watch` keeps watching. When the pause ends, it reports what is still wrong. Outages during a ' +
       "pause don't count against the error budget.",
-    'With --rule, --cause, --group or --subject, it stops only the alerts that match, as `rediscue silence` does.',
+    'With --rule, --cause, --group or --subject, it stops only the alerts that match.',
   ],
   arguments: [
     {
@@ -24,17 +22,8 @@ export default defineCommand({
     { command: 'rediscue pause --runs --for 4h', what: 'Let no runbook start by itself. Alerts are still sent.' },
     { command: 'rediscue pause --rule memory-near-limit --for 2d', what: 'Stop only the alerts of one rule.' },
   ],
-  run: async (call, world) => {
-    const [flag, value] =
-      Object.entries(call.options).find(([name, given]) => name in matchingOptions && given !== undefined) ?? [];
-    if (flag === undefined) return (await import('./run.ts')).runPause(call, world);
-    // An unset variable in a script must not pause everything.
-    if (value === '') throw errors.badValue({ option: `--${flag}`, value, right: 'Name the alerts to stop.' });
-    if (call.options.runs)
-      throw errors.conflictingOptions({ options: `--runs and --${flag}`, why: 'Use one command for each.' });
-    if (call.arguments.length > 0)
-      throw errors.conflictingOptions({ options: `TARGET and --${flag}`, why: 'Name the target with --group.' });
-    const outcome = await (await import('../silence/run.ts')).runSilence(call, world);
-    return call.options.json ? outcome : { ...outcome, stdout: `${outcome.stdout}${endSilences}` };
-  },
+  run: async (call, world) =>
+    namesAlerts(call)
+      ? (await import('../silence/run.ts')).runSilence(call, world)
+      : (await import('./run.ts')).runPause(call, world),
 });

@@ -1,4 +1,5 @@
-import type { Options } from '../../command.ts';
+import { errors } from '../../../common/errors.ts';
+import type { Call, Options } from '../../command.ts';
 import { options as common } from '../incidents/options.ts';
 import { matchingOptions } from '../silence/options.ts';
 
@@ -20,4 +21,18 @@ export const pauseOptions = {
   ...common,
 } as const satisfies Options;
 
-export const endSilences = 'To end all silences: rediscue silence end\n';
+export const endOptions = { ...resumeOptions, ...matchingOptions } as const satisfies Options;
+
+/** Whether a call is only about some alerts. Throws for an empty name, and beside a target or `--runs`. */
+export function namesAlerts({ arguments: [target], options }: Call<typeof endOptions>): boolean {
+  const [flag, value] =
+    Object.entries(options).find(([name, given]) => name in matchingOptions && given !== undefined) ?? [];
+  if (flag === undefined) return false;
+  // An unset variable in a script must not mean everything.
+  if (value === '') throw errors.badValue({ option: `--${flag}`, value, right: 'Name the alerts.' });
+  if (options.runs)
+    throw errors.conflictingOptions({ options: `--runs and --${flag}`, why: 'Use one command for each.' });
+  if (target !== undefined)
+    throw errors.conflictingOptions({ options: `TARGET and --${flag}`, why: 'Name the target with --group.' });
+  return true;
+}

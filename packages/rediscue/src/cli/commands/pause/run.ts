@@ -9,8 +9,8 @@ import { pausedThing, pauseText, resumeText } from '../../../watch/pauses/text.t
 import { silenceText } from '../../../watch/silences/files.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import { sentences } from '../../sentences.ts';
+import { endingText } from '../silence/run.ts';
 import type { pauseOptions, resumeOptions } from './options.ts';
-import { endSilences } from './options.ts';
 
 export async function runPause(
   { arguments: [target], options }: Call<typeof pauseOptions>,
@@ -23,7 +23,7 @@ export async function runPause(
   const effect = runs ? 'Alerts are still sent.' : 'Nobody is notified, and scheduled tasks wait.';
   const text =
     `${pausedThing(pause)} paused until ${dayAndTime(pause.until)}. ${effect}\n` +
-    `To end it now: rediscue resume${runs ? ' --runs' : ''}\n`;
+    `To end it now: rediscue pause end${runs ? ' --runs' : ''}\n`;
   return { status: 0, stdout: sentences(text, world.stdout) };
 }
 
@@ -38,9 +38,9 @@ export async function runResume(
     ...ended.map(resumeText),
     ...(ended.length > 0 ? [] : [nothingText(only, group)]),
     ...left.map(pauseText),
-    ...silences.map((silence) => `${clean(silenceText(silence))} is still silenced.`),
+    ...silences.flatMap((silence) => [`${clean(silenceText(silence))} is still silenced.`, endingText(silence)]),
   ];
-  const text = `${lines.join('\n')}\n${silences.length > 0 ? endSilences : ''}`;
+  const text = `${lines.join('\n')}\n`;
   return { status: 0, stdout: sentences(text, world.stdout) };
 }
 

@@ -31,7 +31,7 @@ export function answerOf({ id, document }: Kept<RunDocument>): z.infer<typeof Ru
 /** How a proposal becomes a change: by a person, or by `apply` after a person's yes. */
 export function nextFor(proposal: Proposal, { project, mayChange }: Use): { hash?: string; next: string } {
   const hash = hashOfProposal(runsOf(project), proposal) ?? undefined;
-  const byHand = 'plan' in proposal ? `rediscue run --plan ${proposal.plan}` : `rediscue run undo ${proposal.undo}`;
+  const byHand = 'plan' in proposal ? `rediscue run --plan ${proposal.plan}` : `rediscue undo ${proposal.undo}`;
   const next = mayChange
     ? `A person approves it in the project folder: ${approvalOf(hash ?? '')}. Then call apply.`
     : `A person does exactly this in the project folder: ${byHand}`;

@@ -46,7 +46,7 @@ export async function settleAll(context: RunContext, { interrupted = false } = {
       else {
         const { record: now, isDone } = await takeBack(id, undefined, context);
         const { sentence, lead } = runDocument(now, false);
-        if (!isDone) lines.push(`${id} can't be undone now. Try it again: rediscue run undo ${id}`);
+        if (!isDone) lines.push(`${id} can't be undone now. Try it again: rediscue undo ${id}`);
         else lines.push(`${id}: ${sentence}${lead === null ? '.' : `: ${lead}`}`);
       }
     } catch (error) {

@@ -197,7 +197,7 @@ const operations: readonly Operation[] = [
   },
   {
     ...{ method: 'post', path: '/api/v1/silences', id: 'silence', takes: 'SilenceRequest', answers: 'Alerts' },
-    what: 'Silence alerts that match everything given, as `rediscue silence` does.',
+    what: 'Silence alerts that match everything given, as `rediscue pause --rule` does.',
   },
   {
     ...{ method: 'post', path: '/api/v1/silences/{id}/end', id: 'endSilence', takes: 'Nothing', answers: 'Alerts' },

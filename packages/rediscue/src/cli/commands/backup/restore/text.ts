@@ -30,7 +30,7 @@ export function restoredLines(restore: Restore & { outcome: 'restored' }): strin
   return keysLines(restore.plan, restore.data, restore.undoId);
 }
 
-const undoLine = (id: string | null): string[] => (id === null ? [] : [`To undo this: rediscue run undo ${id}`]);
+const undoLine = (id: string | null): string[] => (id === null ? [] : [`To undo this: rediscue undo ${id}`]);
 
 function folderPlan({ source, folder, limits, group }: FolderPlan): string {
   const { manifest, title, fuller } = source;
