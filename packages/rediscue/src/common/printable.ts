@@ -1,3 +1,5 @@
+import { cutEnd } from './cut.ts';
+
 /** Text that a person typed, fit for a message: a URL may hold a password, and any text control characters. */
 export function printable(text: string): string {
   const plain = text.replace(/[\x00-\x1f\x7f-\x9f]/g, '?');
@@ -10,4 +12,4 @@ export function printable(text: string): string {
   return shortened(`${scheme}${at >= 0 ? '***@' : ''}${isAddress ? address : '…'}`);
 }
 
-const shortened = (text: string): string => (text.length > 60 ? `${text.slice(0, 59)}…` : text);
+const shortened = (text: string): string => cutEnd(text, 60);

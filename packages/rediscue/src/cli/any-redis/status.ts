@@ -1,5 +1,6 @@
 import { errors, type RediscueError } from '../../common/errors.ts';
 import { jsonText } from '../../common/json-text.ts';
+import { alignedRows } from '../../common/text/columns.ts';
 import { clean, plural, shownOn, wrap } from '../../common/text/layout.ts';
 import { itemsOf } from '../../diagnose/report/same-cause.ts';
 import { isSerious, verdictLine } from '../../diagnose/report/verdict-line.ts';
@@ -8,7 +9,6 @@ import { showing } from '../callbacks.ts';
 import type { Call, Outcome, Terminal, World } from '../command.ts';
 import { failureJson, failureText } from '../failure.ts';
 import { sentences } from '../sentences.ts';
-import { columns } from '../stack/columns.ts';
 import type { statusOptions } from '../stack/options.ts';
 
 const exitCodes = { healthy: 0, degraded: 1, down: 1, unknown: 3 } as const;
@@ -50,7 +50,7 @@ function textOf({ document, report }: RedisStatus, terminal: Terminal): string {
     const rows = servers
       .filter(({ target }) => target === name)
       .map(({ role, address, state }) => [role ?? 'unknown', clean(address), state]);
-    return [`  ${clean(name)}`, ...(rows.length > 0 ? columns([['ROLE', 'ADDRESS', 'STATE'], ...rows]) : [])];
+    return [`  ${clean(name)}`, ...(rows.length > 0 ? alignedRows([['ROLE', 'ADDRESS', 'STATE'], ...rows]) : [])];
   });
   const warnings = report.rootCauses.filter((cause) => !isSerious(cause)).length;
   const paragraphs = [

@@ -1,12 +1,12 @@
 import { duration } from '../../common/duration.ts';
 import { jsonText } from '../../common/json-text.ts';
 import { dayAndTime } from '../../common/local-time.ts';
+import { alignedRows } from '../../common/text/columns.ts';
 import { age, clean, milliseconds, plural, wrap } from '../../common/text/layout.ts';
 import type { DrillEntry, DrillHistory, Trend } from '../../verify/drills/contract.ts';
 import { drillHistory } from '../../verify/drills/history.ts';
 import type { Call, Outcome, Terminal, World } from '../command.ts';
 import type { historyOptions } from '../commands/drill/options.ts';
-import { columns } from '../stack/columns.ts';
 
 const maxRows = 20;
 
@@ -22,7 +22,7 @@ function historyText({ drills, trends }: DrillHistory, { width }: Terminal): str
   if (drills.length === 0) return 'There was no drill in this project yet. Begin with: rediscue drill failover\n';
   const failed = drills.filter(({ passed }) => !passed);
   const shown = drills.slice(0, maxRows);
-  const rows = columns([
+  const rows = alignedRows([
     ['WHEN', 'DRILL', 'TOOK', 'LOST', 'RESULT', 'TARGET'],
     ...shown.map((entry) => [
       dayAndTime(Date.parse(entry.at)),

@@ -12,7 +12,7 @@ import { drillZone } from '../../verify/drills/zone/index.ts';
 import { type Notes, printReport, resultsText } from '../check-report.ts';
 import type { Call, Outcome, World } from '../command.ts';
 import type { rotationOptions, zoneOptions } from '../commands/drill/options.ts';
-import { planText } from '../run/plan-text.ts';
+import { stepsText } from '../plan/steps.ts';
 import type { failoverDrillOptions } from '../stack/options.ts';
 import { waitLines } from '../stack/wait-text.ts';
 
@@ -63,7 +63,7 @@ export async function runRotationDrill({ options }: Call<typeof rotationOptions>
     refusedWithin: options['refused-within'],
     dryRun: options['dry-run'],
     yes: options.yes,
-    planText: (plan: Plan) => planText(plan, world.stderr),
+    stepsText: (plan: Plan) => stepsText(plan, world.stderr),
   };
   return printed(await drillRotation(request, world), rotationNotes, options, world);
 }

@@ -6,9 +6,9 @@ import { skippedLines } from '../../data/backup/skipped-lines.ts';
 import { drillBackup, lossText } from '../../verify/drills/restore.ts';
 import { printReport } from '../check-report.ts';
 import type { Call, Outcome, World } from '../command.ts';
-import { fullerLines } from '../commands/backup/fuller.ts';
 import { matchText } from '../commands/backup/newer-data.ts';
 import { decryptionKeys, type drillOptions } from '../commands/backup/options.ts';
+import { shrunkWarning } from '../commands/backup/shrunk-warning.ts';
 
 export async function runRestoreDrill(
   { arguments: [id = 'latest'], options }: Call<typeof drillOptions>,
@@ -31,7 +31,7 @@ export async function runRestoreDrill(
       : 'Data loss: unknown',
     ...archiveLines(drill),
     ...skippedLines(backup),
-    ...fullerLines(backup.manifest, fuller),
+    ...shrunkWarning(backup.manifest, fuller),
   ];
   return printReport(report, options.json ? null : () => `${lines.join('\n')}\n`);
 }

@@ -7,8 +7,8 @@ import type { RunDocument } from '../../run/contract.ts';
 import { isHarm } from '../../run/document.ts';
 import type { RunRecord } from '../../run/records.ts';
 import type { Outcome, Terminal, World } from '../command.ts';
+import { stepsText } from '../plan/steps.ts';
 import { endText, notesText } from './end-text.ts';
-import { planText } from './plan-text.ts';
 import { askAbout } from './questions.ts';
 
 /** What a command of its own says about its run, in place of a line for each step. */
@@ -49,7 +49,7 @@ export function showRun(result: RunResult, { json }: Flags, world: World, words?
   if (result.kind === 'declined') return { status, stdout: 'Nothing was changed.\n' };
   if (result.kind !== 'planned') return { status, stdout: endedText(result, world.stdout, words) };
   const next = document.plan === null ? '' : `Do exactly this: rediscue run --plan ${document.plan}\n`;
-  return { status, stdout: `${planText(result.plan, world.stderr)}\nNothing was changed.\n${next}` };
+  return { status, stdout: `${stepsText(result.plan, world.stderr)}\nNothing was changed.\n${next}` };
 }
 
 function endedText(

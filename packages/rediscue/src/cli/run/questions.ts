@@ -1,27 +1,28 @@
-import { clean, wrap } from '../../common/text/layout.ts';
+import { clean } from '../../common/text/layout.ts';
 import { describe } from '../../run/bind.ts';
 import { changingSteps } from '../../run/commands/continue.ts';
 import type { RunQuestion } from '../../run/commands/contract.ts';
 import { askToChange } from '../../run/consent.ts';
 import type { RunRecord } from '../../run/records.ts';
 import type { World } from '../command.ts';
-import { changeText } from './acl/plan-text.ts';
+import { labelled, noteLines } from '../plan/layout.ts';
+import { rightsText } from '../plan/rights.ts';
+import { settingsText } from '../plan/settings.ts';
+import { stepsText } from '../plan/steps.ts';
 import { agoText } from './history.ts';
-import { planText } from './plan-text.ts';
-import { settingsText } from './settings/plan-text.ts';
 
 /** Puts the question of a run into words, and asks it on the terminal. */
 export function askAbout(question: RunQuestion, world: World): Promise<boolean | null> {
   const terminal = world.stderr;
   switch (question.kind) {
     case 'steps':
-      return askToChange(planText(question.plan, terminal), question.production, world);
+      return askToChange(stepsText(question.plan, terminal), question.production, world);
     case 'settings':
       return askToChange(settingsText(question.plan, terminal), question.production, world);
     case 'rights':
-      return askToChange(changeText(question.plan, terminal), question.production, world);
+      return askToChange(rightsText(question.plan, terminal), question.production, world);
     case 'fix':
-      return world.ask(`${planText(question.plan, terminal)}\n${question.plan.title}?`);
+      return world.ask(`${stepsText(question.plan, terminal)}\n${question.plan.title}?`);
     case 'undo':
       return world.ask(undoQuestion(question.record, question.warnings, terminal.width));
     case 'resume':
@@ -34,11 +35,10 @@ function undoQuestion(record: RunRecord, warnings: readonly string[], width: num
   const groups = Map.groupBy(changingSteps(record).toReversed(), ({ title, undo }) =>
     clean(undo ?? `${title}: this can't be undone`),
   );
-  const steps = [...groups].flatMap(([text, alike]) => {
-    const start = `  ${alike.map(({ number }) => number).join(', ')}  `;
-    return wrap(text, width - start.length, ' '.repeat(start.length), start);
-  });
-  const notes = warnings.flatMap((text) => ['', ...wrap(clean(text), width - 4, '    ', '  ! ')]);
+  const steps = [...groups].flatMap(([text, alike]) =>
+    labelled(`  ${alike.map(({ number }) => number).join(', ')}  `, text, width),
+  );
+  const notes = warnings.flatMap((text) => ['', ...noteLines('! ', text, width)]);
   return `${clean(record.title)}, ${agoText(record)}.\n${[...steps, ...notes].join('\n')}\n\nUndo it now?`;
 }
 

@@ -1,5 +1,6 @@
 import { addressText } from '../../common/address.ts';
 import { bytes } from '../../common/bytes.ts';
+import { alignedRows } from '../../common/text/columns.ts';
 import { age, clean, wrap } from '../../common/text/layout.ts';
 import { painter } from '../../common/text/paint.ts';
 import type { StackProblem } from '../../run/commands/stack/problems.ts';
@@ -7,7 +8,6 @@ import { type StatusResult, shownEvents } from '../../run/commands/stack/status.
 import { stackCommand } from '../../stack/command-text.ts';
 import type { MemberState, NodeLoad, NodeStatus, StackEvent, StackStatus } from '../../stack/contract.ts';
 import type { Terminal } from '../command.ts';
-import { columns } from './columns.ts';
 import { newsOf } from './news.ts';
 import { sentence } from './sentence.ts';
 
@@ -63,7 +63,7 @@ export function overviewLines({ status, problems, load }: Overview, terminal: Te
     each.shown,
   ]);
   const measured = load === undefined ? ['PROCESS'] : ['  OPS/S', ' MEMORY', 'CLIENTS'];
-  const [heading = '', ...lines] = columns([['NAME', 'ROLE', 'ADDRESS', ...measured, 'STATE'], ...rows]);
+  const [heading = '', ...lines] = alignedRows([['NAME', 'ROLE', 'ADDRESS', ...measured, 'STATE'], ...rows]);
   return [
     `${paint([colour, 'bold'], terminal.unicode ? symbol : plainSymbol)} ${paint('bold', headline(status))}`,
     ...problems.flatMap((problem) => problemLines(problem, terminal.width - 4)),
@@ -100,7 +100,7 @@ const stoppedLines = (shown: string, terminal: Terminal): string[] => [
 function eventLines(events: readonly StackEvent[]): string[] {
   if (events.length === 0) return [];
   const rows = events.map(({ at, text }) => [`${age((Date.now() - Date.parse(at)) / 1000)} ago`, sentence(text)]);
-  return ['', ...columns(rows)];
+  return ['', ...alignedRows(rows)];
 }
 
 function stateOf({ state, lagBytes }: NodeStatus): string {

@@ -16,9 +16,9 @@ import { stackCommand } from '../../stack/command-text.ts';
 import type { StackEvent } from '../../stack/contract.ts';
 import { asking } from '../callbacks.ts';
 import type { Call, Outcome, World } from '../command.ts';
+import { stackText } from '../plan/stack.ts';
 import { sentences } from '../sentences.ts';
 import type { upOptions } from './options.ts';
-import { planText } from './plan-text.ts';
 import { sentence } from './sentence.ts';
 import { upText } from './up-text.ts';
 
@@ -30,14 +30,14 @@ export async function runUp({ options }: Call<typeof upOptions>, world: World): 
     ...{ dir, detach, yes, dryRun: options['dry-run'], acceptDataLoss: options['accept-data-loss'] },
     timeoutMs: durationOf('--timeout', options.timeout, 1000, hourMs),
     settings: settingsOf(options),
-    ...asking(world, (plan: UpPlan) => `${planText(plan)}\n\nApply these changes?`),
+    ...asking(world, (plan: UpPlan) => `${stackText(plan)}\nApply these changes?`),
   };
   const result = await startStack(request, world);
   if (result.outcome === 'declined') return { status: 0, stdout: 'Nothing was changed.\n' };
   const stderr = sentences(portNotes(result), world.stderr);
   if (result.outcome === 'planned') {
     const { stack, changes } = result;
-    const stdout = json ? jsonText({ schema: 1, stack, changes }) : `${planText(result)}\nNothing was changed.\n`;
+    const stdout = json ? jsonText({ schema: 1, stack, changes }) : `${stackText(result)}Nothing was changed.\n`;
     return { status: 0, stdout, stderr };
   }
   if (!detach) return follow(result, json, world);

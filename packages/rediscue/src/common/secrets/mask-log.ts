@@ -1,3 +1,4 @@
+import { cutEnd } from '../cut.ts';
 import { hidePasswords, writtenForms } from './known-passwords.ts';
 import { maskSecrets } from './mask-text.ts';
 import { marks } from './random-looking.ts';
@@ -67,7 +68,7 @@ export function masker(secrets: readonly string[]): (text: string, length: numbe
     let shown = text.slice(0, 8000);
     for (const secret of known) shown = shown.replaceAll(secret, '***');
     const plain = maskLine(shown).replace(/\s+/g, ' ').trim();
-    return plain.length > length ? `${plain.slice(0, length - 1)}…` : plain;
+    return cutEnd(plain, length);
   };
 }
 

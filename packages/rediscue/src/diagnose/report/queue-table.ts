@@ -1,3 +1,4 @@
+import { cutEnd } from '../../common/cut.ts';
 import { daySeconds, hourSeconds } from '../../common/duration.ts';
 import { numberText, shortNumber } from '../../common/number-text.ts';
 import { tableOf, toLeft, toRight } from '../../common/text/columns.ts';
@@ -58,7 +59,7 @@ export function queueTable(queues: readonly Queue[], width: number, maxRows: num
   for (const column of shown.toSorted((a, b) => a.need - b.need))
     if (room() < wanted && shown.length > 1) shown.splice(shown.indexOf(column), 1);
   const nameWidth = Math.max(5, room());
-  const cut = names.map((name) => (name.length > nameWidth ? `${name.slice(0, nameWidth - 1)}…` : name));
+  const cut = names.map((name) => cutEnd(name, nameWidth));
   const more = queues.length - rows.length;
   return [
     ...tableOf([toLeft(cut), ...shown.map(({ cells }) => cells)]),

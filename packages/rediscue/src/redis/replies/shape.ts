@@ -1,3 +1,4 @@
+import { cutEnd } from '../../common/cut.ts';
 import { type Reply, text } from '../resp.ts';
 
 /** Longest text that is kept of one field: names and addresses are far shorter, garbage is not. */
@@ -10,8 +11,7 @@ export function clipped(reply: Reply | undefined, length = maxTextLength): strin
 }
 
 /** Cut to so many characters, with `…` for the rest. */
-export const clip = (whole: string, length = maxTextLength): string =>
-  whole.length > length ? `${whole.slice(0, length - 1)}…` : whole;
+export const clip = (whole: string, length = maxTextLength): string => cutEnd(whole, length);
 
 /** A list, or undefined when the reply is none. */
 export const list = (reply: Reply | undefined): readonly Reply[] | undefined =>

@@ -1,3 +1,4 @@
+import { cutEnd } from '../../common/cut.ts';
 import { clean } from '../../common/text/layout.ts';
 import type { Traffic, TrafficLine } from '../../facts/traffic.ts';
 
@@ -41,7 +42,7 @@ const maxNameLength = 100;
 /** Names come from clients, and may be of any length. */
 export const shortName = (name: string): string => {
   const shown = clean(name);
-  return (shown.length > maxNameLength ? `${shown.slice(0, maxNameLength - 1)}…` : shown).toWellFormed();
+  return cutEnd(shown, maxNameLength).toWellFormed();
 };
 
 const rounded = (value: number | null): number | null => (value === null ? null : Math.round(value));

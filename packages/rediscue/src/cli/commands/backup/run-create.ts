@@ -10,9 +10,9 @@ import { backUp } from '../../../data/commands/backup-create.ts';
 import { showing } from '../../callbacks.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import { sentences } from '../../sentences.ts';
-import { fullerLines } from './fuller.ts';
 import { newerLines } from './newer-data.ts';
 import type { createOptions } from './options.ts';
+import { shrunkWarning } from './shrunk-warning.ts';
 
 /** A server gives up a replica that takes nothing for a minute, and what we take comes in pieces of two mebibytes. */
 const leastRate = 64_000;
@@ -41,7 +41,7 @@ export async function runCreate(
     `${plural(keys, 'key')} from ${from}, saved as ${bytes(stored)} in ${store} ` +
       `(${milliseconds(manifest.durationMs)})`,
     ...newerLines(manifest),
-    ...fullerLines(manifest, fuller),
+    ...shrunkWarning(manifest, fuller),
     ...manifest.notSaved.map(({ what, why }) => `Not saved: ${what} (${why})`),
     `Check that it can be restored: rediscue backup verify ${[shortId(manifest.id), ...whereAndKey(options)].join(' ')}`,
     '',

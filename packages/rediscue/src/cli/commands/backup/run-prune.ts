@@ -4,6 +4,7 @@ import { errors } from '../../../common/errors.ts';
 import { jsonText } from '../../../common/json-text.ts';
 import { printable } from '../../../common/printable.ts';
 import { quoted } from '../../../common/quoted.ts';
+import { alignedRows } from '../../../common/text/columns.ts';
 import { plural } from '../../../common/text/layout.ts';
 import { shortIds, timeOf } from '../../../data/backup/identity.ts';
 import { isFullFolder } from '../../../data/backup/no-room.ts';
@@ -11,7 +12,6 @@ import type { Decision, RetentionRules } from '../../../data/backup/retention/pl
 import { isHeld, type PrunePlan, pruneBackups } from '../../../data/commands/backup-prune.ts';
 import { asking } from '../../callbacks.ts';
 import type { Call, Outcome, World } from '../../command.ts';
-import { columns } from '../../stack/columns.ts';
 import { ageText } from './age-text.ts';
 import type { pruneOptions } from './options.ts';
 
@@ -114,7 +114,7 @@ function planText({ store: address, decisions, damaged, freedBytes: freed, now }
   });
   // A person may still be able to save some of their data.
   rows.push(...damaged.map(({ id, why }) => row('keep', id, `damaged: ${why}`)));
-  const lines = columns(rows);
+  const lines = alignedRows(rows);
   return [
     `${address}: ${plural(decisions.length, 'backup')}${freed > 0 ? `, ${bytes(freed)} can be freed` : ''}`,
     ...lines,

@@ -6,9 +6,9 @@ import { verifyStored } from '../../../data/commands/backup-verify.ts';
 import { showing } from '../../callbacks.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import { sentences } from '../../sentences.ts';
-import { fullerLines } from './fuller.ts';
 import { matchText } from './newer-data.ts';
 import { decryptionKeys, type verifyOptions } from './options.ts';
+import { shrunkWarning } from './shrunk-warning.ts';
 
 export async function runVerify(
   { arguments: [id = 'latest'], options }: Call<typeof verifyOptions>,
@@ -26,7 +26,7 @@ export async function runVerify(
     proof,
     ...strayLines(verified.strayKeys),
     ...skippedLines(backup),
-    ...fullerLines(backup.manifest, fuller),
+    ...shrunkWarning(backup.manifest, fuller),
     '',
   ].join('\n');
   return { status: 0, stdout: sentences(text, world.stdout) };

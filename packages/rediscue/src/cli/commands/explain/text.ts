@@ -1,3 +1,4 @@
+import { cutEnd } from '../../../common/cut.ts';
 import { clean, shownOn, wrap } from '../../../common/text/layout.ts';
 import { painter } from '../../../common/text/paint.ts';
 import { version } from '../../../common/version.ts';
@@ -11,8 +12,6 @@ const mostOthers = 3;
 
 /** `toLocaleString` would load the number formats, which takes a good part of a short run. */
 const number = (value: number): string => String(value).replace(/\B(?=(?:\d{3})+$)/g, ',');
-const clipped = (text: string, length: number): string =>
-  text.length > length ? `${text.slice(0, length - 1)}…` : text;
 const paragraph = (text: string, { width }: Terminal): string[] => wrap(text, width - 2, '  ');
 const joined = (blocks: readonly (readonly string[])[]): string[] =>
   blocks.filter(({ length }) => length > 0).flatMap((block, index) => (index === 0 ? block : ['', ...block]));
@@ -51,7 +50,7 @@ function blocksOf(error: ExplainedError, isLog: boolean, terminal: Terminal): st
   return [
     [`${isMild ? paint('yellow', '!') : paint('red', '✖')} ${paint('bold', head)}`, ...more.map((line) => `  ${line}`)],
     [
-      ...wrap(clipped(clean(text), 2 * (terminal.width - 12)), terminal.width - 4, '  > ').map((line) =>
+      ...wrap(cutEnd(clean(text), 2 * (terminal.width - 12)), terminal.width - 4, '  > ').map((line) =>
         paint('dim', line),
       ),
       ...whereLines(error, isLog, terminal),
@@ -90,7 +89,7 @@ function otherLines(others: readonly ExplainedError[], most: number, { width }: 
   const lines = shown.map(({ count, title, address, recovery, service }) => {
     const notes = [address, recovery?.kind === 'recovered' && 'over'].filter(Boolean).join(', ');
     const what = service === null || service === 'redis' ? title : `An error ${aboutOtherService(service)}`;
-    return clipped(`    ${number(count).padStart(countWidth)} × ${what}${notes && ` (${notes})`}`, width);
+    return cutEnd(`    ${number(count).padStart(countWidth)} × ${what}${notes && ` (${notes})`}`, width);
   });
   const heading = `  The log has ${others.length} more ${others.length === 1 ? 'kind' : 'kinds'} of error`;
   return [`${heading}${most === 0 ? '.' : ':'}`, ...lines];
@@ -103,7 +102,7 @@ const leftOutLines = ({ leftOut }: Explanation): string[] =>
   leftOut === 0 ? [] : [`  The log has too many different errors. ${number(leftOut)} older ones are left out.`];
 
 const unknownLines = (unknown: readonly string[], { width }: Terminal): string[] =>
-  unknown.length === 0 ? [] : ['  Not understood:', ...unknown.map((line) => clipped(`  > ${clean(line)}`, width))];
+  unknown.length === 0 ? [] : ['  Not understood:', ...unknown.map((line) => cutEnd(`  > ${clean(line)}`, width))];
 
 function notUnderstood({ lines, unknown }: Explanation, terminal: Terminal): string[] {
   const what = lines === 1 ? 'this text' : `these ${number(lines)} lines`;

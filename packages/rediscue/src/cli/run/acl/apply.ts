@@ -5,29 +5,29 @@ import { changeRights, planRights, type RightsRequest, rollBackRights } from '..
 import type { Call, Outcome, World } from '../../command.ts';
 import type { applyOptions, planOptions } from '../../commands/acl/options.ts';
 import type { continueOptions } from '../../commands/run/options.ts';
+import { rightsText, words } from '../../plan/rights.ts';
 import { runCallbacks, showRun } from '../callbacks.ts';
 import { confirmationTime } from '../confirmation-time.ts';
 import { continueRequest } from '../continue.ts';
 import { observeMs } from './observing.ts';
-import { changeText, words } from './plan-text.ts';
 
 export async function runAclPlan(call: Call<typeof planOptions>, world: World): Promise<Outcome> {
   const plan = await planRights(requestOf(call), world);
   const next = plan.document.outcome === 'planned' ? `\n  Do it:  rediscue acl apply ${words(call.arguments)}\n` : '';
-  return showPlan(plan, `${changeText(plan, world.stdout)}${next}`, call.options);
+  return showPlan(plan, `${rightsText(plan, world.stdout)}${next}`, call.options);
 }
 
 export async function runAclApply(call: Call<typeof applyOptions>, world: World): Promise<Outcome> {
   const { options } = call;
   const { yes, disconnect, 'dry-run': dryRun, 'break-clients': breaksClients } = options;
   const onPlan = (plan: RightsPlan) => {
-    if (!options.json) world.print(`${changeText(plan, world.stderr)}\n`);
+    if (!options.json) world.print(`${rightsText(plan, world.stderr)}\n`);
   };
   const request = { yes, disconnect, dryRun, breaksClients, confirmWithinMs: confirmationTime(options), onPlan };
   const result = await changeRights({ ...requestOf(call), ...request, ...runCallbacks(options, world) }, world);
   if ('kind' in result) return showRun(result, options, world);
   const { outcome } = result.document;
-  const plan = outcome === 'declined' ? '' : `${changeText(result, world.stderr)}\n`;
+  const plan = outcome === 'declined' ? '' : `${rightsText(result, world.stderr)}\n`;
   const next = outcome === 'refused' ? '  Do it all the same: --break-clients\n\n' : '';
   return showPlan(result, `${plan}${next}Nothing was changed.\n`, options);
 }

@@ -5,8 +5,8 @@ import type { AclProposalDocument } from '../../../run/users/contract.ts';
 import { observedText } from '../../../run/users/document.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import type { planOptions } from '../../commands/acl/options.ts';
+import { words } from '../../plan/rights.ts';
 import { observeMs } from './observing.ts';
-import { words } from './plan-text.ts';
 
 export async function runAclPropose(
   { arguments: [named], options }: Call<typeof planOptions>,

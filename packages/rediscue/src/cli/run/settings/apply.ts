@@ -9,10 +9,10 @@ import type { SettingsPlan } from '../../../run/settings/plan.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import type { applyOptions, planOptions } from '../../commands/config/options.ts';
 import type { undoOptions } from '../../commands/run/options.ts';
+import { settingsText } from '../../plan/settings.ts';
 import { runCallbacks, showRun } from '../callbacks.ts';
 import { confirmationTime } from '../confirmation-time.ts';
 import { continueRequest } from '../continue.ts';
-import { settingsText } from './plan-text.ts';
 
 export async function runConfigPlan(
   { arguments: words, options }: Call<typeof planOptions>,

@@ -1,6 +1,7 @@
 import { jsonText } from '../../../common/json-text.ts';
 import { plural } from '../../../common/plural.ts';
 import { quoted } from '../../../common/quoted.ts';
+import { alignedRows } from '../../../common/text/columns.ts';
 import { clean, place, wrap } from '../../../common/text/layout.ts';
 import { bytesIn } from '../../../diagnose/causes/config/own-file.ts';
 import { ownStackOf, startStack } from '../../../diagnose/causes/fixes/own-stack.ts';
@@ -15,7 +16,6 @@ import type { Drift, FoundDrift } from '../../../run/settings/drift.ts';
 import { shown, written } from '../../../run/settings/kinds.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import type { planOptions } from '../../commands/config/options.ts';
-import { columns } from '../../stack/columns.ts';
 
 export async function runConfigDrift(
   { options: { target, json } }: Call<typeof planOptions>,
@@ -77,7 +77,7 @@ function driftText({ drifts, compared, notCompared }: FoundDrift, next: readonly
   return lines(
     `${mark('!')}${plural(names, 'setting differs', 'settings differ')} from what the files say`,
     '',
-    ...columns([
+    ...alignedRows([
       ['SETTING', 'RUNS WITH', 'FILE SAYS', 'WHERE'],
       ...drifts.map((each) =>
         [

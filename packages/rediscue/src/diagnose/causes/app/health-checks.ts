@@ -1,3 +1,4 @@
+import { cutEnd } from '../../../common/cut.ts';
 import { dayMs } from '../../../common/duration.ts';
 import { faultsOf, gotGoodReply, hasFailed } from '../../../facts/connection-state.ts';
 import type { AppLogEvent, AppLogFact, AppLook, NeighboursFact } from '../../../facts/index.ts';
@@ -166,5 +167,5 @@ function originText({ module, source }: AppLogEvent): string {
 /** A part of a text of another program, short enough for a summary. */
 export const brief = (text: string, length = 110): string => {
   const plain = text.replace(/[.\s]+$/, '');
-  return plain.length > length ? `${plain.slice(0, length - 1)}…` : plain;
+  return cutEnd(plain, length);
 };

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import { addressText } from '../../../common/address.ts';
+import { cutEnd } from '../../../common/cut.ts';
 import { masker } from '../../../common/secrets/mask-log.ts';
 import type { AppLogFact, AppLook } from '../../../facts/app.ts';
 import type { AppSettings, AppUrl, FoundLog } from '../../files/app/index.ts';
@@ -58,7 +59,7 @@ async function checkUrls(urls: readonly AppUrl[], mask: Mask, context: ProbeCont
 
 /** A URL without its login and without its query. */
 function shownUrl(url: URL): string {
-  const path = url.pathname.length > 120 ? `${url.pathname.slice(0, 119)}…` : url.pathname;
+  const path = cutEnd(url.pathname, 120);
   return `${url.protocol}//${url.host}${path}${url.search === '' ? '' : '?…'}`;
 }
 

@@ -1,3 +1,4 @@
+import { cutEnd } from '../../../common/cut.ts';
 import { masker } from '../../../common/secrets/mask-log.ts';
 import { withoutMark } from '../../../common/text-file.ts';
 import type { FilePlace } from '../../../facts/index.ts';
@@ -320,7 +321,7 @@ function shownText({ entry, rows }: Group, mask: ReturnType<typeof masker>): str
   const text = mask(withoutTime(entry.isCut ? line.slice(Math.max(0, line.indexOf(wording))) : line), 4000);
   const at = text.indexOf(wording);
   const part = text.length > shownLength && at > shownLength / 2 ? `…${text.slice(text.indexOf(' ', at - 60))}` : text;
-  return part.length > shownLength ? `${part.slice(0, shownLength - 1)}…` : part;
+  return cutEnd(part, shownLength);
 }
 
 /** The errors in a text: one message, a stack trace, or a log. */

@@ -12,7 +12,7 @@ import type { FolderPlan, KeysPlan, RestorePlan, ServerPlan } from '../../../../
 import type { RestoredKeys } from '../../../../run/commands/restore/some-keys.ts';
 import type { RestoredFolders } from '../../../../run/commands/restore/to-folder.ts';
 import type { RestoredServer } from '../../../../run/commands/restore/to-server.ts';
-import { fullerLines } from '../fuller.ts';
+import { shrunkWarning } from '../shrunk-warning.ts';
 
 export function planText(plan: RestorePlan): string {
   if (plan.kind === 'folder') return folderPlan(plan);
@@ -41,7 +41,7 @@ function folderPlan({ source, folder, limits, group }: FolderPlan): string {
     `This restores ${title} into ${folder}. Existing data is moved to a subfolder.${beside}`,
     ...limits,
     ...source.notes,
-    ...fullerLines(manifest, fuller),
+    ...shrunkWarning(manifest, fuller),
   ].join('\n');
 }
 
@@ -68,7 +68,7 @@ function folderLines(
     ...left.map(({ what, why }) => `Skipped ${what}: ${why}`),
     ...limits,
     ...source.notes,
-    ...fullerLines(manifest, fuller),
+    ...shrunkWarning(manifest, fuller),
     ...undoLine(undoId),
     ...groupLines(group),
     group === null
@@ -106,7 +106,7 @@ function serverPlan(plan: ServerPlan): string {
     refused === null ? '' : refusedLine(refused),
     ...shortageLines(name, shortage),
     ...source.notes,
-    ...fullerLines(manifest, fuller),
+    ...shrunkWarning(manifest, fuller),
     isInUse
       ? "Programs are writing to it now. Stop them first: they would see half the data. If you can't, add --keys '*': " +
         'that only adds the keys that are missing.'
@@ -129,7 +129,7 @@ function serverLines({ source, name }: ServerPlan, restored: RestoredServer, und
     ...(kept === null ? [] : [`The old data is in backup ${kept}.`]),
     ...undoLine(undoId),
     ...source.notes,
-    ...fullerLines(manifest, fuller),
+    ...shrunkWarning(manifest, fuller),
   ];
 }
 

@@ -5,29 +5,24 @@ import type { Description, Operation } from '../../run/operation.ts';
 import type { Plan } from '../../run/runbook.ts';
 import type { Terminal } from '../command.ts';
 import { sentences } from '../sentences.ts';
+import { labelled, planText } from './layout.ts';
 
 /** The whole plan for a person: what each step changes, and how it is undone. */
-export function planText({ title, operations, notes = [] }: Plan, { width }: Terminal): string {
-  const lines = [
-    clean(title),
-    lengthText(operations.map(describe)),
-    '',
-    ...together(operations).flatMap(({ operation, first, last }) => {
-      const number = first === last ? `  ${first}  ` : ` ${first}-${last} `.padEnd(5);
-      return stepText(describe(operation), number, width);
-    }),
-    ...notes.flatMap((note) => [
-      '',
-      ...sentences(clean(note), { isTerminal: true, width: width - 2 })
-        .split('\n')
-        .map((line) => `  ${line}`),
-    ]),
-  ];
-  return `${lines.join('\n')}\n`;
+export function stepsText({ title, operations, notes = [] }: Plan, { width }: Terminal): string {
+  const steps = grouped(operations).flatMap(({ operation, first, last }) => {
+    const number = first === last ? `  ${first}  ` : ` ${first}-${last} `.padEnd(5);
+    return stepLines(describe(operation), number, width);
+  });
+  // A command in a note stays on one line, so that it can be copied.
+  const noteLines = (note: string) =>
+    sentences(clean(note), { isTerminal: true, width: width - 2 })
+      .split('\n')
+      .map((line) => `  ${line}`);
+  return planText([clean(title), lengthText(operations.map(describe))], steps, ...notes.map(noteLines));
 }
 
 /** Steps that do the same on one server after the other, as one on `3 servers`. */
-function together(operations: readonly Operation[]): { operation: Operation; first: number; last: number }[] {
+function grouped(operations: readonly Operation[]): { operation: Operation; first: number; last: number }[] {
   const groups: Operation[][] = [];
   for (const operation of operations) {
     const group = groups.at(-1);
@@ -54,9 +49,8 @@ const serverOf = ({ input }: Operation): string | null => (input as { server?: s
 const on = (server: string, operation: Operation): string =>
   JSON.stringify({ ...operation, input: { ...(operation.input as object), server } });
 
-function stepText({ title, changes, saves, undo, effect }: Description, number: string, width: number): string[] {
-  const detail = (name: string, text: string) =>
-    wrap(clean(text), width - 15, ' '.repeat(15), `     ${name.padEnd(10)}`);
+function stepLines({ title, changes, saves, undo, effect }: Description, number: string, width: number): string[] {
+  const detail = (name: string, text: string) => labelled(`     ${name.padEnd(10)}`, text, width);
   const warning = { none: '', safe: '', disruptive: ' (clients notice)', destructive: ' (deletes data)' }[effect];
   return [
     ...wrap(`${clean(title)}${warning}`, width - 5, '     ', number),

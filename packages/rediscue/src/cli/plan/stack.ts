@@ -1,14 +1,15 @@
 import { addressText } from '../../common/address.ts';
+import { alignedRows } from '../../common/text/columns.ts';
 import { plural } from '../../common/text/layout.ts';
 import type { UpPlan } from '../../run/commands/stack/up.ts';
 import type { Change } from '../../stack/contract.ts';
 import type { Stack } from '../../stack/stack.ts';
-import { columns } from './columns.ts';
+import { planText } from './layout.ts';
 
 const when = { new: 'new', live: 'immediately', restart: 'after a restart of the node' } as const;
 
 /** What `up` will make or change: servers, settings, files. */
-export function planText({ stack, changes, shown }: UpPlan): string {
+export function stackText({ stack, changes, shown }: UpPlan): string {
   const altered = changes.filter(({ how }) => how !== 'new');
   const newFiles = changes.length - altered.length;
   const members = [
@@ -21,12 +22,12 @@ export function planText({ stack, changes, shown }: UpPlan): string {
   ];
   const lines = [
     `Redis in ${shown} (${stack.topology}, ${stack.server}${stack.tls ? ', TLS' : ''})`,
-    ...columns(members),
+    ...alignedRows(members),
   ];
-  if (altered.length > 0) lines.push('Changes', ...columns(altered.map(changeCells)));
+  if (altered.length > 0) lines.push('Changes', ...alignedRows(altered.map(changeCells)));
   if (newFiles > 0) lines.push(`${plural(newFiles, 'new file')}. Only you can read them.`);
   if (changes.length === 0) lines.push('No file needs to change.');
-  return lines.join('\n');
+  return planText(lines);
 }
 
 function roleOf({ topology }: Stack, index: number): string {

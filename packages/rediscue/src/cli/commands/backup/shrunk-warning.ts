@@ -3,8 +3,8 @@ import { plural } from '../../../common/text/layout.ts';
 import { contentsOf } from '../../../data/backup/contents.ts';
 import type { Manifest } from '../../../data/backup/manifest.ts';
 
-/** Lines that warn of a backup whose data an older one exceeds by far. None if no such backup is given. */
-export function fullerLines(manifest: Manifest, fuller: Manifest | null): string[] {
+/** Warns that `fuller`, an older backup, has far more data. No lines if it is null. */
+export function shrunkWarning(manifest: Manifest, fuller: Manifest | null): string[] {
   if (fuller === null) return [];
   const [own, other] = [contentsOf(manifest), contentsOf(fuller)];
   const held = `${plural(other.keys, 'key')} (${bytes(other.bytes)}): ${fuller.id}`;

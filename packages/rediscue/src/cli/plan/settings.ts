@@ -1,25 +1,23 @@
-import { clean, wrap } from '../../../common/text/layout.ts';
-import { shown } from '../../../run/settings/kinds.ts';
-import type { SettingsPlan } from '../../../run/settings/plan.ts';
-import type { PlannedServer, PlannedSetting } from '../../../run/settings/steps.ts';
-import type { Terminal } from '../../command.ts';
-import { columns } from '../../stack/columns.ts';
+import { cutEnd } from '../../common/cut.ts';
+import { alignedRows } from '../../common/text/columns.ts';
+import { clean } from '../../common/text/layout.ts';
+import { shown } from '../../run/settings/kinds.ts';
+import type { SettingsPlan } from '../../run/settings/plan.ts';
+import type { PlannedServer, PlannedSetting } from '../../run/settings/steps.ts';
+import type { Terminal } from '../command.ts';
+import { noteLines, planText } from './layout.ts';
 
 /** The plan as one screen: what each server has now, what its file says, and what clients and data notice. */
 export function settingsText({ title, servers, effects, notes = [] }: SettingsPlan, { width }: Terminal): string {
   const harm = new Set(effects.filter((each) => each.harm !== null).map(({ text }) => text));
-  const paragraph = (text: string) =>
-    wrap(clean(text), width - 4, harm.has(text) ? '    ' : '  ', harm.has(text) ? '  ! ' : '  ');
   const saved = places(servers);
-  return [
-    clean(title),
-    '',
-    ...columns([['SETTING', 'NOW', 'NEW', 'IN ITS FILE'], ...rows(servers)]),
-    '',
-    ...notes.flatMap(paragraph),
-    ...(saved === null ? [] : paragraph(saved)),
-    '',
-  ].join('\n');
+  return planText(
+    [clean(title)],
+    alignedRows([['SETTING', 'NOW', 'NEW', 'IN ITS FILE'], ...rows(servers)]),
+    [...notes, ...(saved === null ? [] : [saved])].flatMap((text) =>
+      harm.has(text) ? noteLines('! ', text, width) : noteLines('', text, width - 2),
+    ),
+  );
 }
 
 /** Servers that are alike share a row. */
@@ -43,15 +41,14 @@ function rows(servers: readonly PlannedServer[]): string[][] {
 
 function cells({ name, from, to, inFile }: PlannedSetting): string[] {
   const [now, next] = withoutCommonStart(shown(name, from), shown(name, to));
-  return [now, next, inFile === null ? '-' : shown(name, inFile)].map((text) => cut(clean(text)));
+  return [now, next, inFile === null ? '-' : shown(name, inFile)].map((text) => cutEnd(clean(text), maxCellWidth));
 }
 
-const longest = 26;
-const cut = (text: string): string => (text.length > longest ? `${text.slice(0, longest - 1)}…` : text);
+const maxCellWidth = 26;
 
 /** Of long lists, such as limits of several kinds of clients, only what differs is of interest. */
 function withoutCommonStart(one: string, other: string): [string, string] {
-  if (one.length <= longest && other.length <= longest) return [one, other];
+  if (one.length <= maxCellWidth && other.length <= maxCellWidth) return [one, other];
   const [words, others] = [one.split(' '), other.split(' ')];
   const same = words.findIndex((word, index) => word !== others[index]);
   // The word before says what it is.
