@@ -6,7 +6,6 @@ const packages = join(import.meta.dirname, '../../packages');
 const maxColumns = 120;
 
 const exemptFiles = [/\.test\.tsx?$/, /\/generated\//];
-const folders = ['common', 'config', 'data', 'facts', 'redis', 'stack', 'verify'];
 
 /** The path of an import cannot be split. */
 const isTooWide = (line: string): boolean =>
@@ -14,10 +13,7 @@ const isTooWide = (line: string): boolean =>
 
 // The formatter leaves long strings, regular expressions and comments as they are.
 test('lines of source code fit in 120 columns', () => {
-  const files = globSync(
-    [`rediscue/src/{${folders.join(',')},diagnose,watch}/**/*.ts`, '{client,dashboard}/src/**/*.{ts,tsx}'],
-    { cwd: packages },
-  )
+  const files = globSync('*/src/**/*.{ts,tsx}', { cwd: packages })
     .map((file) => file.replaceAll('\\', '/'))
     .filter((file) => !exemptFiles.some((pattern) => pattern.test(file)));
   expect(files.length).toBeGreaterThan(100);

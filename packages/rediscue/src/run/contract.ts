@@ -51,7 +51,8 @@ export const RunDocument = z
     remaining: z
       .array(z.strictObject({ key: z.string(), summary: z.string() }))
       .describe(
-        'Problems that the run was for and that are still there, and harm that it did: `run/keys-lost`, `run/new-errors`, `run/not-saved`.',
+        'Problems that the run was for and that are still there, and harm that it did: ' +
+          '`run/keys-lost`, `run/new-errors`, `run/not-saved`.',
       ),
   })
   .meta({ title: 'Run', description: 'What `rediscue run RUNBOOK --json` prints.' });

@@ -35,9 +35,13 @@ export const customRunbook = (
       const included = others.find((runbook) => runbook.name === step.runbook);
       if (included === undefined) throw runErrors.unknownRunbook({ name: step.runbook, nearest: null });
       const { unknown, missing } = wrongValues(included, step.with ?? {});
-      for (const value of [...unknown, ...missing])
+      const [wrong] = [
+        ...unknown.map((value) => `has no value named ${value}`),
+        ...missing.map((value) => `needs a value for ${value}`),
+      ];
+      if (wrong !== undefined)
         throw runErrors.badParameter({
-          why: `${included.name}, a step of ${name}, ${unknown.includes(value) ? 'has no value named' : 'needs a value for'} ${value}`,
+          why: `${included.name}, a step of ${name}, ${wrong}`,
           right: 'Check your runbooks: rediscue run lint',
         });
       parts.push(await included.plan({ ...situation, causes: situation.causesFor(included) }, step.with ?? {}));

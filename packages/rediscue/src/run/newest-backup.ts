@@ -19,7 +19,8 @@ export async function backupNotes({ project, target, view, tools }: Situation): 
     const made = age(Math.max(0, (view.nowMs - Date.parse(manifest.createdAt)) / 1000));
     const to = quoted(wholeTarget(target));
     return [
-      `The newest backup is ${made} old and has ${plural(keys, 'key')}. To use that instead: rediscue run restore-backup`,
+      `The newest backup is ${made} old and has ${plural(keys, 'key')}. ` +
+        'To use that instead: rediscue run restore-backup',
       `Or add the keys that are missing afterwards: rediscue backup restore latest --keys '*' --to ${to}`,
     ];
   } catch (error) {

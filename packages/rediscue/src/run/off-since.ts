@@ -1,6 +1,6 @@
 import { readRuns, runsOf } from './records.ts';
 
-/** Since when the application works without Redis, as `disable-redis` and `enable-redis` have left it; null: it uses it. */
+/** When `disable-redis` switched Redis off for the application. Null if it is switched on. */
 export function offSince(project: string): string | null {
   // While a run checks its effect, it has not ended yet.
   const last = readRuns(runsOf(project)).find(

@@ -46,6 +46,7 @@ export async function replicationPassword(
         ? `${primary} accepts no password that is known here for the user ${user}`
         : `${primary} refuses the password in ${file} for the user ${user}`,
     instead:
-      'Write the right one to redis-password.txt. Then: rediscue run set-replica-password --set file=redis-password.txt',
+      'Write the right one to redis-password.txt. ' +
+      'Then: rediscue run set-replica-password --set file=redis-password.txt',
   });
 }

@@ -19,8 +19,8 @@ interface Saving {
 }
 
 /**
- * Writes passwords where the server reads them when it starts: users may have a file of their own, and `masterauth` is in
- * redis.conf.
+ * Writes passwords where the server reads them when it starts: users may have a file of their own, and `masterauth` is
+ * in redis.conf.
  */
 export async function savePasswords(at: RunServer): Promise<Saving> {
   const configFile = (await at.info()).get('config_file');

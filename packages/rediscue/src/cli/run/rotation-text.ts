@@ -42,7 +42,8 @@ export const rotationWords = (again: string, { waitMs, closesOlder }: Patience):
     const failed = record.steps.findIndex(({ state }) => state === 'failed');
     const { edits = [] } = (record.steps[failed]?.data ?? {}) as { edits?: Edit[] };
     if (edits.length > 0) {
-      const flags = `${closesOlder ? ' --reconnect' : ''}${edits.some(({ has }) => has === 'unknown') ? ' --saved' : ''}`;
+      const saved = edits.some(({ has }) => has === 'unknown') ? ' --saved' : '';
+      const flags = `${closesOlder ? ' --reconnect' : ''}${saved}`;
       const commands = [`Then finish:  ${again}${flags}`, `Or give up:   rediscue undo ${record.id}`];
       return screen(...unsavedText(edits, record.operations[failed]?.kind === 'check-saving'), commands, terminal);
     }
@@ -54,7 +55,8 @@ export const rotationWords = (again: string, { waitMs, closesOlder }: Patience):
     const isDone = document.outcome === 'done';
     if (!given || (!isDone && record.steps[at]?.state !== 'failed')) return endText(document, terminal);
     const undo = `Undo it:  rediscue undo ${record.id}`;
-    const head = `✔ ${upperArticle(usersText(given.users))} ${given.users.length === 1 ? 'has' : 'have'} a new password`;
+    const verb = given.users.length === 1 ? 'has' : 'have';
+    const head = `✔ ${upperArticle(usersText(given.users))} ${verb} a new password`;
     // Nothing was left to withdraw: the servers have restarted with only the new password.
     if (!seen && isDone)
       return screen(

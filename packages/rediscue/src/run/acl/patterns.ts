@@ -6,8 +6,8 @@ const most = 12;
 const numberedThings = 4;
 
 /**
- * Patterns as a person would write them, for names of keys or channels: `session:*` for `session:81`, and the name itself
- * where nothing separates its parts. Names have one character for each byte.
+ * Patterns as a person would write them, for names of keys or channels: `session:*` for `session:81`, and the name
+ * itself where nothing separates its parts. Names have one character for each byte.
  */
 export function patternsFor(names: readonly string[]): string[] {
   const each = [...new Set(names.map(patternFor))];

@@ -29,8 +29,10 @@ export async function refusedSince(
   if (recent.length === 0) return null;
   const table = parseCommandTable(await server.call('COMMAND')) ?? new Map();
   for (const line of recent)
-    if (await wasAllowed(server, before, line, table))
-      return `refused ${line.reason === 'command' ? '' : `the ${line.reason} `}${withoutTokens(line.object)} to ${line.clientName || line.client}`;
+    if (await wasAllowed(server, before, line, table)) {
+      const kind = line.reason === 'command' ? '' : `the ${line.reason} `;
+      return `refused ${kind}${withoutTokens(line.object)} to ${line.clientName || line.client}`;
+    }
   return null;
 }
 

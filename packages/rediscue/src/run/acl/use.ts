@@ -24,11 +24,10 @@ const structure = new Set(
   ).split(' '),
 );
 /** Before 7.0, COMMAND doesn't say which commands have subcommands. */
-const containers = new Set(
-  'acl client cluster command config debug function latency memory module object pubsub script slowlog xgroup xinfo'.split(
-    ' ',
-  ),
-);
+const containers = new Set([
+  ...'acl client cluster command config debug function latency'.split(' '),
+  ...'memory module object pubsub script slowlog xgroup xinfo'.split(' '),
+]);
 /** Their commands are shown after them, as those of `lua`. */
 export const scripts = /^(?:eval|evalsha|fcall)(?:_ro)?$/;
 

@@ -16,7 +16,9 @@ export function findRunbook(text: string, runbooks: readonly Runbook[]): Runbook
   throw runErrors.unknownRunbook({ name: printable(text), nearest });
 }
 
-/** Values for a runbook: words in the order of its parameters, `NAME=VALUE`, and by name. Throws `run/bad-parameter`. */
+/**
+ * Values for a runbook: words in the order of its parameters, `NAME=VALUE`, and by name. Throws `run/bad-parameter`.
+ */
 export function valuesFor(
   { name, parameters }: Pick<Runbook, 'name' | 'parameters'>,
   words: readonly string[],

@@ -61,7 +61,9 @@ function kept(ended: EndedRun, plan: SettingsPlan): SettingsResult {
   return { ...ended, status: plan.left.length > 0 ? 1 : ended.status, document, kept: plan };
 }
 
-/** Undoes a change of settings, by default the last one. With `checks`, `problems` has what stops the app afterwards. */
+/**
+ * Undoes a change of settings, by default the last one. With `checks`, `problems` has what stops the app afterwards.
+ */
 export async function rollBackSettings(
   request: UndoRequest & { checks: boolean },
   context: RunContext,

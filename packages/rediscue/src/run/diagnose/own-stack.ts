@@ -40,12 +40,13 @@ export function ownStack(project: string, folder: string): OwnStack | null {
   if (stack === null || secrets === null || !existsSync(files.environment)) return null;
   const text = readFileSync(files.environment, 'utf8');
   const lines = text.split('\n');
+  const firstNode = addressText({ host: stack.host, port: stack.nodes[0]?.port ?? 0 });
   const [target] = targetsFromLayers([
     {
       origin: { kind: 'env-file', file: relative(project, files.environment), setting: null },
       values: {
         ...withoutProxy({ ...parseEnv(text) }, stack),
-        REDIS_ADMIN_URL: `redis://admin:${secrets.admin}@${addressText({ host: stack.host, port: stack.nodes[0]?.port ?? 0 })}`,
+        REDIS_ADMIN_URL: `redis://admin:${secrets.admin}@${firstNode}`,
       },
       place: (name) => ({
         file: relative(project, files.environment),

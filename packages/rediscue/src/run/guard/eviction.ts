@@ -47,7 +47,8 @@ export async function evictionText(servers: readonly RunServer[], values: NewVal
     if (usedBytes === null)
       return `${at.name} doesn't report its memory, and may delete keys to stay below ${bytes(limitBytes)}`;
     const backlog = backlogBytes > 0 ? ` needs ${bytes(backlogBytes)} more for its replication backlog,` : '';
-    return `${at.name} uses ${bytes(usedBytes)} now,${backlog} and would delete keys to stay below ${bytes(limitBytes)}`;
+    const usage = `${at.name} uses ${bytes(usedBytes)} now,${backlog}`;
+    return `${usage} and would delete keys to stay below ${bytes(limitBytes)}`;
   }
   return null;
 }

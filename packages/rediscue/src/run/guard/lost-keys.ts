@@ -82,6 +82,7 @@ export function missingKeys(before: readonly Reading[], after: readonly Reading[
   if (missing <= (mayBeApps ? Math.max(leastKeys, lasting / 2) : 0)) return [];
   const names = now.map(({ name }) => name).join(', ');
   return [
-    `Keys are missing: Redis had ${plural(lasting, 'key')} without a TTL before, and has ${plural(present, 'key')} now (${names}).`,
+    `Keys are missing: Redis had ${plural(lasting, 'key')} without a TTL before, ` +
+      `and has ${plural(present, 'key')} now (${names}).`,
   ];
 }

@@ -43,11 +43,12 @@ export async function unsavedAhead(at: RunServer, command: readonly string[] = [
   const [trial] = await at.all([['ACL', 'DRYRUN', name, ...command]]);
   // An error reply only says that the trial isn't possible.
   if (trial instanceof RedisError || text(trial ?? null) === 'OK') return [];
-  const why = `${at.name} can't save this, so a restart brings the change back: this user may not run ${command.join(' ')}`;
+  const reason = `this user may not run ${command.join(' ')}`;
+  const why = `${at.name} can't save this, so a restart brings the change back: ${reason}`;
   return [{ why, unless: null }];
 }
 
-/** What a restart would undo. That is a harm if there is a file to save it in, and a note if it wasn't meant to last. */
+/** The changes that a restart would undo: a harm if a file should have saved them, otherwise a note. */
 export function afterRestart(record: RunRecord): Verdict {
   const { unsaved = [], operations, steps } = record;
   // The step that withdraws old passwords saves all of them again, so it has the last word.

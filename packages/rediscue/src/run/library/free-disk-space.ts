@@ -40,13 +40,15 @@ export const freeDiskSpace = defineRunbook({
     const items =
       file === undefined ? await leftoversOf(at, folder) : [await fileOf(resolve(situation.project, file), folder, at)];
     const target = to === undefined ? situation.project : resolve(situation.project, to);
+    const disk = to === undefined ? "this project's disk" : printable(to);
     const hasRoom = await canTake(target, folder, sizeOfAll(items));
     if (!hasRoom && (file !== undefined || to !== undefined))
       throw runErrors.badParameter({
-        why: `${to === undefined ? "this project's disk" : printable(to)} has no room for ${bytes(sizeOfAll(items))}, or is the full disk itself`,
+        why: `${disk} has no room for ${bytes(sizeOfAll(items))}, or is the full disk itself`,
         right: 'Name a folder on another disk: --set to=/mnt/backup',
       });
-    const title = `${hasRoom ? 'Move' : 'Delete'} ${file === undefined ? 'temporary files of interrupted saves' : printable(file)}`;
+    const files = file === undefined ? 'temporary files of interrupted saves' : printable(file);
+    const title = `${hasRoom ? 'Move' : 'Delete'} ${files}`;
     return {
       title: `Free ${bytes(sizeOfAll(items))} on the disk of ${at.subject}`,
       operations: [

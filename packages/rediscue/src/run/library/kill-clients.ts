@@ -85,7 +85,7 @@ function named(who: string | undefined, idle: string | undefined, idleSeconds: n
   };
 }
 
-/** Those that the present problems are about. Throws `run/bad-parameter` if there are none: nobody is meant, not all. */
+/** The clients that the current problems name. Throws `run/bad-parameter` if there are none. */
 function blamed({ causes, view }: Situation): Choice[] {
   const found = causes.flatMap(({ code, subjects }): Choice[] => {
     if (code === 'memory/client-buffers')
@@ -136,7 +136,8 @@ async function enter(server: string, withinMs: number, tools: Situation['tools']
       why: `${server} had no free connection for ${duration(withinMs)}, so nobody can disconnect others`,
       instead:
         'One is enough: run this again, and close any client meanwhile. `rediscue watch` holds one, too.\n' +
-        'Or restart the application that holds the most connections. On the machine of the server, this counts them:\n' +
+        'Or restart the application that holds the most connections. ' +
+        'On the machine of the server, this counts them:\n' +
         (process.platform === 'darwin' && isOwnMachine(server.slice(0, colon))
           ? `lsof -nP -iTCP:${port} -sTCP:ESTABLISHED | awk 'NR > 1 {print $1, $2}' | sort | uniq -c`
           : `ss -Htn state established 'sport = :${port}' | awk '{print $4}' | sort`),

@@ -66,7 +66,8 @@ export const checkSaving = defineOperation('check-saving', Input, {
       for (const { file, has } of (await saveOrEdit(await tools.server(name), input, tools)).edits)
         if (has === 'new') files.add(`${file} of ${name}`);
     if (files.size === 0) return 'no file is known to have the new password';
-    const failure = `you have saved the new password in ${[...files].join(' and ')}. Put the old one back before a restart`;
+    const where = [...files].join(' and ');
+    const failure = `you have saved the new password in ${where}. Put the old one back before a restart`;
     return { text: 'a file still has the new password', failure };
   },
 });

@@ -35,7 +35,9 @@ type Input = z.infer<typeof Input>;
 /** Writes some keys of a backup to a running server. */
 export const restoreKeysStep = defineOperation<typeof Input, { keptAs: string | null }>('restore-keys', Input, {
   describe: ({ source, name, keys, overwrite, safety }) => ({
-    title: `Restore ${plural(keys, 'key')} of ${source.isRebuilt ? 'the copy' : `backup ${source.id}`} to ${typedTarget(name)}`,
+    title:
+      `Restore ${plural(keys, 'key')} of ${source.isRebuilt ? 'the copy' : `backup ${source.id}`} ` +
+      `to ${typedTarget(name)}`,
     changes: [],
     effect: overwrite ? 'destructive' : 'safe',
     ...(safety === null ? {} : { saves: `a verified backup of the current data, in ${source.store}` }),

@@ -87,7 +87,8 @@ export const trimStreamStep = defineOperation('trim-stream', Input, {
     if (type !== 'stream') return `the stream ${printable(withoutTokens(key))} is gone`;
     const pending = (await groupsOf(at, key)).reduce((sum, group) => sum + group.pending, 0);
     return pending > maxPending
-      ? `the stream has ${numberText(pending)} pending entries, and copying more than ${numberText(maxPending)} would block Redis`
+      ? `the stream has ${numberText(pending)} pending entries, ` +
+          `and copying more than ${numberText(maxPending)} would block Redis`
       : null;
   },
   undo: async ({ key }, tools) => {

@@ -93,7 +93,8 @@ function reasonNot(at: EndpointView): string | null {
   const managed = at.config('dir') === undefined ? managedBy(at.target) : null;
   if (managed !== null) {
     const { settings } = managed.service;
-    return `${kindText('it', managed)}, which ${settings === null ? 'has no settings' : `keeps its settings in ${settings}`}`;
+    const place = settings === null ? 'has no settings' : `keeps its settings in ${settings}`;
+    return `${kindText('it', managed)}, which ${place}`;
   }
   if (at.value('config') === undefined) return 'it refuses CONFIG GET';
   const [start, own] = [startOf(at), ownFile(at)];

@@ -122,9 +122,10 @@ async function refuseManaged(asked: readonly AskedSetting[], { view, tools }: Si
     name,
     commands: shellLines(changeSetting(view, managed, name, text)),
   }));
+  const names = listed(hidden.map(({ name }) => name));
   const warning = ways.some(({ commands }) => commands.length > 0) ? clientOf(managed).settingWarning : null;
   throw runErrors.notPossible({
-    why: `${kindText(first.subject, managed)}, which doesn't let CONFIG change ${listed(hidden.map(({ name }) => name))}`,
+    why: `${kindText(first.subject, managed)}, which doesn't let CONFIG change ${names}`,
     instead: [
       ...(warning === null ? [] : [`${warning}.`]),
       ...ways.flatMap(({ name, commands }) => (commands.length > 0 ? commands : `${wayOf(managed, name)}.`)),

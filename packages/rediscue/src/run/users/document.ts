@@ -71,13 +71,15 @@ function notesOn({ user, servers, absent }: UserChange): string[] {
     unclear.length > 0 && `Nobody could tell which keys or channels these commands use: ${unclear.join(', ')}.`,
     compared && `ACL DRYRUN isn't available on ${compared}, so Rediscue compared the rules.`,
     subscribers.length > 0 &&
-      `Redis disconnects ${plural(subscribers.length, 'subscriber')} of ${user} if their channels are no longer allowed.`,
+      `Redis disconnects ${plural(subscribers.length, 'subscriber')} of ${user} if ` +
+        'their channels are no longer allowed.',
     servers.every(({ now }) => now === null) && `${user} has no password yet, so nobody can log in as ${user}.`,
     isBlinded && `rediscue watch logs in as ${user}, and would see less. Give it a REDIS_ADMIN_URL.`,
     isOff && `Open connections of ${user} keep working. --disconnect closes them.`,
     drifted && `The file of ${drifted} has other rights for ${user} now. They are replaced.`,
     unsaved.length > 0 &&
-      `A restart ${unsaved[0]?.storage.isUnknown ? 'may undo' : 'undoes'} this on ${among(({ storage }) => storage.by === null)}: ${unsaved[0]?.storage.text}.`,
+      `A restart ${unsaved[0]?.storage.isUnknown ? 'may undo' : 'undoes'} this on ` +
+        `${among(({ storage }) => storage.by === null)}: ${unsaved[0]?.storage.text}.`,
     absent.length > 0 && `${listed(absent)} can't be reached, and keeps the old rights. Run this again later.`,
   ].flatMap((note) => note || []);
 }

@@ -21,7 +21,9 @@ export const rotateOptions = {
   },
   saved: {
     type: 'boolean',
-    what: "Continue: you have written the new password into a server's read-only file, which can't be checked from here.",
+    what:
+      "Continue: you have written the new password into a server's read-only file, " +
+      "which can't be checked from here.",
   },
   budget: runOptions.budget,
   'dry-run': runOptions['dry-run'],

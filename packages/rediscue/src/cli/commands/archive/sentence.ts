@@ -45,7 +45,10 @@ export function sentence(event: Shown): string {
     case 'covered':
       return `You can go back to any time since ${zonedTime(new Date(event.from))}.${testText(event)}`;
     case 'renamed':
-      return `The server has another name for ${event.command} (rename-command). The archive knows it, and can replay it.`;
+      return (
+        `The server has another name for ${event.command} (rename-command). ` +
+        'The archive knows it, and can replay it.'
+      );
     case 'unknown-command':
       return (
         `The server sends a command that Redis doesn't have: ${printable(event.command)}. If rename-command renamed ` +

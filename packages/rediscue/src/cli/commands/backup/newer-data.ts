@@ -12,8 +12,8 @@ export const newerLines = ({ shards }: Pick<Manifest, 'shards'>): string[] =>
   shards.flatMap(({ notAnalysed, source }) =>
     notAnalysed
       ? [
-          `Some data of ${source.server} is newer than this version of Rediscue (${notAnalysed.why}). All of it is in ` +
-            'the backup, but it was not analysed, so the number of keys may be wrong.',
+          `Some data of ${source.server} is newer than this version of Rediscue (${notAnalysed.why}). ` +
+            'All of it is in the backup, but it was not analysed, so the number of keys may be wrong.',
         ]
       : [],
   );

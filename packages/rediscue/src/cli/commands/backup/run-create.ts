@@ -43,7 +43,8 @@ export async function runCreate(
     ...newerLines(manifest),
     ...shrunkWarning(manifest, fuller),
     ...manifest.notSaved.map(({ what, why }) => `Not saved: ${what} (${why})`),
-    `Check that it can be restored: rediscue backup verify ${[shortId(manifest.id), ...whereAndKey(options)].join(' ')}`,
+    'Check that it can be restored: ' +
+      `rediscue backup verify ${[shortId(manifest.id), ...whereAndKey(options)].join(' ')}`,
     '',
   ];
   return { status: 0, stdout: sentences(lines.join('\n'), world.stdout) };

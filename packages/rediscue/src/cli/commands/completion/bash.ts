@@ -14,7 +14,7 @@ _rediscue() {
   done
   COMPREPLY=()
   if [[ -z $command ]]; then
-    COMPREPLY=( $(compgen -W '${[...topCommands(commands).map(({ name }) => name), '--help', '--version', '--no-color'].join(' ')}' -- "$current") )
+    COMPREPLY=( $(compgen -W '${firstWords(commands).join(' ')}' -- "$current") )
     return
   fi
   case $command in
@@ -57,3 +57,7 @@ const names = ({ name, spec }: Completed['options'][number]): string[] => [
   ...(spec.short === undefined ? [] : [`-${spec.short}`]),
   `--${name}`,
 ];
+
+function firstWords(commands: readonly Completed[]): string[] {
+  return [...topCommands(commands).map(({ name }) => name), '--help', '--version', '--no-color'];
+}

@@ -20,7 +20,9 @@ ${topCommands(commands)
   shift words
   (( CURRENT-- ))
   if (( CURRENT > 2 )); then
-    case "$command $words[2]" in ${longNames(commands).join('|')}) command="$command $words[2]"; shift words; (( CURRENT-- )) ;; esac
+    case "$command $words[2]" in
+      ${longNames(commands).join('|')}) command="$command $words[2]"; shift words; (( CURRENT-- )) ;;
+    esac
   fi
   case $command in
 ${commands.map(branch).join('\n')}
@@ -52,7 +54,8 @@ function option({ name, spec }: Completed['options'][number]): string {
   const tail = `[${what}]${spec.type === 'string' ? `:${spec.value ?? 'value'}:${valuesOf(spec)}` : ''}`;
   const assign = spec.type === 'string' ? '=' : '';
   if (spec.short === undefined) return quoted(`--${name}${assign}${tail}`);
-  return `${quoted(`(-${spec.short} --${name})`)}{-${spec.short}${spec.type === 'string' ? '+' : ''},--${name}${assign}}${quoted(tail)}`;
+  const spellings = `{-${spec.short}${spec.type === 'string' ? '+' : ''},--${name}${assign}}`;
+  return `${quoted(`(-${spec.short} --${name})`)}${spellings}${quoted(tail)}`;
 }
 
 const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;

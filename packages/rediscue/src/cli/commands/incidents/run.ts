@@ -46,6 +46,8 @@ export async function runAcknowledge(call: Call<typeof acknowledgeOptions>, worl
   if (json) return { status: 0, stdout: jsonText(document) };
   return {
     status: 0,
-    stdout: `Acknowledged: ${clean(incident.headline)}\nNobody is reminded of it. It closes by itself when it is over.\n`,
+    stdout:
+      `Acknowledged: ${clean(incident.headline)}\n` +
+      'Nobody is reminded of it. It closes by itself when it is over.\n',
   };
 }

@@ -133,5 +133,6 @@ export async function runLoad(
 function loadText({ file, commands, names, unfit }: LoadPlan): string {
   const list = names.slice(0, 12).map(([command, count]) => `${grouped(count)} ${clean(command)}`);
   const kinds = `${list.length === 0 ? '' : `: ${list.join(', ')}`}${names.length > 12 ? ', …' : ''}`;
-  return `${file} has ${plural(commands, 'command')}${kinds}${unfit === 0 ? '' : `; ${grouped(unfit)} can't be loaded`}.`;
+  const refused = unfit === 0 ? '' : `; ${grouped(unfit)} can't be loaded`;
+  return `${file} has ${plural(commands, 'command')}${kinds}${refused}.`;
 }

@@ -5,8 +5,8 @@ export default defineCommand({
   name: 'logs search',
   what: 'Search the logs that `rediscue watch` collected, of servers and apps.',
   details: [
-    'They are kept for 7 days. Known errors have the code of their cause: `rediscue explain CODE`. Exit status 1 means ' +
-      'that no line fits.',
+    'They are kept for 7 days. Known errors have the code of their cause: `rediscue explain CODE`. ' +
+      'Exit status 1 means that no line fits.',
   ],
   arguments: [
     { name: 'WORD', what: 'All of these words have to be in a line, or in the name of its log.', many: true },

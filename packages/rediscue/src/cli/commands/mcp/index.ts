@@ -5,8 +5,8 @@ export default defineCommand({
   name: 'mcp',
   what: 'Let an AI assistant find out what is wrong, with proof (MCP).',
   details: [
-    'An assistant starts this command, and calls its tools over stdin and stdout. They check the Redis of this project ' +
-      'and no other, and change nothing.',
+    'An assistant starts this command, and calls its tools over stdin and stdout. ' +
+      'They check the Redis of this project and no other, and change nothing.',
   ],
   arguments: [],
   options,

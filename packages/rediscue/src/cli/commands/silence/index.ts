@@ -5,8 +5,9 @@ export default defineCommand({
   name: 'silence',
   what: 'Stop some alerts for a while. `rediscue pause` stops all.',
   details: [
-    'An alert has to match everything that you name; `*` stands for any text. `rediscue watch` still records it. ' +
-      'Without a name, you see what is silenced now. Permanent silences are set under `watch.silences` in rediscue.yaml.',
+    'An alert has to match everything that you name; `*` stands for any text. ' +
+      '`rediscue watch` still records it. Without a name, you see what is silenced now. ' +
+      'Permanent silences are set under `watch.silences` in rediscue.yaml.',
   ],
   arguments: [],
   options: silenceOptions,

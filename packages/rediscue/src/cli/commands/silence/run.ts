@@ -48,7 +48,10 @@ function outcome(document: SilencesDocument, isJson: boolean, { stdout }: World)
   const lines = document.silences.map((silence) => {
     const { id, until, by, reason } = silence;
     const why = reason === undefined ? '' : `: ${clean(reason)}`;
-    return `${id}  ${clean(silenceText(silence))} is silenced until ${dayAndTime(instantOf(until))}, by ${clean(by)}${why}`;
+    return (
+      `${id}  ${clean(silenceText(silence))} is silenced until ${dayAndTime(instantOf(until))}, ` +
+      `by ${clean(by)}${why}`
+    );
   });
   return { status: 0, stdout: sentences(`${lines.join('\n') || 'Nothing is silenced.'}\n`, stdout) };
 }

@@ -258,9 +258,8 @@ function detailsOf(line: TopLine, isCurrent: boolean, { servers, windowMs }: Top
   const about = (kind: TopLine['estimated'][number]) => (estimated.includes(kind) ? 'about ' : '');
   const rate = (count: number | null) => (count === null ? 'unknown' : `${bytesText(perSecond(count, windowMs))}/s`);
   const own = servers.filter(({ server }) => line.servers.includes(server));
-  const hosts =
-    client &&
-    `${client.hosts.join(', ')}${client.hostCount > client.hosts.length ? ` and ${client.hostCount - client.hosts.length} more` : ''}`;
+  const moreHosts = client ? client.hostCount - client.hosts.length : 0;
+  const hosts = client && `${client.hosts.join(', ')}${moreHosts > 0 ? ` and ${moreHosts} more` : ''}`;
   const slots = own.flatMap((server) => server.slots ?? []).slice(0, 3);
   const rows: [string, string | null | undefined | false][] = [
     ['Command', `${line.command}${isCurrent ? '' : ' (not in the last window)'}`],

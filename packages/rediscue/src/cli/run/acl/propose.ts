@@ -24,7 +24,8 @@ function textOf({ proposals, notes, ...seen }: AclProposalDocument, width: numbe
   const lines = [
     ...(idle.length > 0 || found.length === 0
       ? [
-          `No client of ${idle.length > 0 ? clean(idle.join(', ')) : 'an application'} was seen. Start the application, and try again.`,
+          `No client of ${idle.length > 0 ? clean(idle.join(', ')) : 'an application'} was seen. ` +
+            'Start the application, and try again.',
         ]
       : []),
     ...found.flatMap(({ user, rules, refused, unknown, ownUser }) => [

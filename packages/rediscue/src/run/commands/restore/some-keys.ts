@@ -42,11 +42,15 @@ export async function restoreSomeKeys(
   const { name, database } = target.fact;
   // Most URLs end in database 0, and mean no more than the server.
   const into = database || null;
-  if (into !== null && given.databases.length !== 1)
+  if (into !== null && given.databases.length !== 1) {
+    const chosen = given.databases.length === 0 ? 'keys of all databases' : 'several --db';
     throw errors.conflictingOptions({
-      options: `database ${into} in --to and ${given.databases.length === 0 ? 'keys of all databases' : 'several --db'}`,
-      why: `Only one database can be restored into another. Name it, such as --db ${into}, or remove ${into} from the URL.`,
+      options: `database ${into} in --to and ${chosen}`,
+      why:
+        'Only one database can be restored into another. ' +
+        `Name it, such as --db ${into}, or remove ${into} from the URL.`,
     });
+  }
   const selection = {
     patterns: patterns.map(keyPattern),
     databases: given.databases,

@@ -21,7 +21,8 @@ export function planText(plan: RestorePlan): string {
 
 export function question(plan: RestorePlan): string {
   if (plan.kind === 'keys') return `${planText(plan)}\n\nRestore these keys now?`;
-  return `${planText(plan)}\n\n${plan.kind === 'server' && !plan.isEmpty ? 'Replace all data now?' : 'Restore it now?'}`;
+  const asked = plan.kind === 'server' && !plan.isEmpty ? 'Replace all data now?' : 'Restore it now?';
+  return `${planText(plan)}\n\n${asked}`;
 }
 
 export function restoredLines(restore: Restore & { outcome: 'restored' }): string[] {
@@ -82,9 +83,9 @@ const groupLines = (group: string | null): string[] =>
   group === null
     ? []
     : [
-        'Warning: this data comes from a Sentinel group. If one of its other servers is running, Sentinel makes it the ' +
-          'primary. This server then becomes its replica, and loses the restored data. To restore the whole group, use ' +
-          `--to ${quoted(group)} instead of --dir.`,
+        'Warning: this data comes from a Sentinel group. If one of its other servers is running, ' +
+          'Sentinel makes it the primary. This server then becomes its replica, and loses the restored data. ' +
+          `To restore the whole group, use --to ${quoted(group)} instead of --dir.`,
       ];
 
 function serverPlan(plan: ServerPlan): string {
@@ -108,8 +109,8 @@ function serverPlan(plan: ServerPlan): string {
     ...source.notes,
     ...shrunkWarning(manifest, fuller),
     isInUse
-      ? "Programs are writing to it now. Stop them first: they would see half the data. If you can't, add --keys '*': " +
-        'that only adds the keys that are missing.'
+      ? 'Programs are writing to it now. Stop them first: they would see half the data. ' +
+        "If you can't, add --keys '*': that only adds the keys that are missing."
       : 'Stop your apps first. They would see half the data, and their writes would mix with the restore.',
   ]
     .filter(Boolean)
