@@ -8,7 +8,8 @@ export default defineCommand({
     "In the local stack, you have the rights of your app: you can't empty the server or change its settings. Use " +
       '--admin for that.',
     'With --target, it connects to any Redis, and --admin uses REDIS_ADMIN_URL. redis-cli gets the password in its ' +
-      "environment. Without a stack, a shell in a terminal opens on this project's Redis, but a command needs --target.",
+      "environment. Without a stack, a shell in a terminal opens on this project's Redis, but a command needs " +
+      '--target.',
     'Everything after the options of `rediscue cli` is passed on to redis-cli. The exit status is 1 if Redis refuses ' +
       'the command.',
   ],

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { open, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { until } from '../../common/wait.ts';
 import { createBackup } from '../../data/backup/create/index.ts';
 import { openStore } from '../../data/backup/stores/index.ts';
 import type { Stage } from './stage.ts';
@@ -20,7 +20,7 @@ export const faults: Readonly<Record<string, Fault>> = {
     const server = await stage.server();
     await server.call('CONFIG', 'SET', 'appendonly', 'yes');
     await server.call('CONFIG', 'REWRITE');
-    while ((await server.info()).get('aof_rewrite_in_progress') !== '0') await sleep(50, undefined, { signal });
+    await until(async () => (await server.info()).get('aof_rewrite_in_progress') === '0', Infinity, { signal });
     for (let id = 0; id < 100; id += 1) await server.call('SET', `rehearsal:${id}`, 'written last');
     await stage.crash();
     const folder = join(stage.data, 'appendonlydir');

@@ -2,8 +2,8 @@ import { randomBytes } from 'node:crypto';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { join, relative } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { minuteMs } from '../../common/duration.ts';
+import { until } from '../../common/wait.ts';
 import type { Manifest } from '../../data/backup/manifest.ts';
 import { extraContent } from '../../data/backup/restore/extras.ts';
 import { serversIn } from '../../data/backup/restore/running-server.ts';
@@ -82,7 +82,8 @@ export class Stage implements AsyncDisposable {
       const text = Object.entries(lines).map(([name, value]) => `${name} ${value}\n`);
       if (!(await server.start(text.join(''), loadingMs)))
         throw runErrors.failed({ program, why: "it doesn't load the data of the backup" });
-      while ((await (await stage.server()).info()).get('loading') === '1') await sleep(everyMs, undefined, { signal });
+      const isLoading = async () => (await (await stage.server()).info()).get('loading') === '1';
+      await until(async () => !(await isLoading()), Infinity, { everyMs, signal });
       if (backup === null) await (await stage.server()).call('EVAL', samples, '0', String(sampleKeys));
       else {
         if (!isLoaded) await restoreToServer({ ...backup, target, keptAs: null, onProgress: () => undefined, signal });

@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { type Address, addressText } from '../../common/address.ts';
 import { noteTestKey } from '../../common/test-keys.ts';
+import { poll } from '../../common/wait.ts';
 import { type Check, CheckFailed } from '../../redis/checks/check.ts';
 import { testKey } from '../../redis/checks/writer.ts';
 import type { NodeStatus, StackStatus } from '../contract.ts';
@@ -88,13 +88,9 @@ export class Trial {
 
   /** Repeats `ask` until it returns something other than null. Throws CheckFailed with `otherwise` when time is up. */
   async until<T>(ask: () => Promise<T | null>, otherwise: () => string, withinMs = spreadMs): Promise<T> {
-    const end = performance.now() + withinMs;
-    for (;;) {
-      const found = await ask();
-      if (found !== null) return found;
-      if (performance.now() > end) throw new CheckFailed(otherwise());
-      await sleep(everyMs, undefined, { signal: this.signal });
-    }
+    const found = await poll(ask, (each) => each !== null, withinMs, { everyMs, signal: this.signal });
+    if (found === null) throw new CheckFailed(otherwise());
+    return found;
   }
 
   /** A unique name for a test key. The common prefix marks the keys as ours. */

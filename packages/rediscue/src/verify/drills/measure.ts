@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { until } from '../../common/wait.ts';
 import { CheckFailed } from '../../redis/checks/check.ts';
 import { keySeconds } from '../../redis/checks/writer.ts';
 import { RedisError, text } from '../../redis/index.ts';
@@ -154,20 +155,16 @@ interface WriteWait {
  * Waits until a node takes writes that did not at this time, and has taken this many. Without a replica the same node
  * becomes the primary again. False: none does in time.
  */
-async function untilWritten(
+function untilWritten(
   began: number,
   writers: readonly ServerWriter[],
   { minWrites, timeoutMs, signal, isSame = false }: WriteWait,
 ): Promise<boolean> {
-  const end = performance.now() + timeoutMs;
   // A late answer may come from a node that is dead by now. Only writes that were sent since then count.
   const isWritable = ({ periods }: ServerWriter) =>
     periods.slice(-1).some(({ from, to }) => (isSame || from > began) && to > began);
-  while (!writers.some((writer) => isWritable(writer) && writer.acknowledged > minWrites)) {
-    if (performance.now() > end) return false;
-    await sleep(everyMs, undefined, { signal });
-  }
-  return true;
+  const isWritten = () => writers.some((writer) => isWritable(writer) && writer.acknowledged > minWrites);
+  return until(isWritten, timeoutMs, { everyMs, signal });
 }
 
 /** Each writer counts up in its own key. A server has the writes up to the number that is there. Deletes the keys. */

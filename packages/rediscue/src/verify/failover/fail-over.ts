@@ -1,4 +1,4 @@
-import { setTimeout as sleep } from 'node:timers/promises';
+import { poll } from '../../common/wait.ts';
 import { openAny } from '../../diagnose/probes/open-server.ts';
 import { kindText, serverKind } from '../../facts/server-kind.ts';
 import { CheckFailed } from '../../redis/checks/check.ts';
@@ -59,13 +59,10 @@ export async function failoverOf(redis: UsedRedis, subject: Subject, withinMs: n
 }
 
 /** After a failover, the former primary counts as a replica once it has copied the new one. */
-async function settledGroups(redis: UsedRedis, { signal }: Subject): Promise<Group[]> {
-  const end = performance.now() + (redis.target.fact.kind === 'sentinel' ? settledMs : 0);
-  for (;;) {
-    const groups = await groupsOf(redis);
-    if (groups.every(({ replicas }) => replicas.length > 0) || performance.now() > end) return groups;
-    await sleep(everyMs, undefined, { signal });
-  }
+function settledGroups(redis: UsedRedis, { signal }: Subject): Promise<Group[]> {
+  const timeoutMs = redis.target.fact.kind === 'sentinel' ? settledMs : 0;
+  const haveReplicas = (groups: Group[]) => groups.every(({ replicas }) => replicas.length > 0);
+  return poll(() => groupsOf(redis), haveReplicas, timeoutMs, { everyMs, signal });
 }
 
 async function operationOf(

@@ -1,7 +1,7 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { parseDuration } from '../../common/duration.ts';
 import { runProgram } from '../../common/run-program.ts';
 import { milliseconds } from '../../common/text/layout.ts';
+import { until } from '../../common/wait.ts';
 import { CheckFailed } from '../../redis/checks/check.ts';
 import type { Subject } from '../subject.ts';
 
@@ -18,16 +18,12 @@ export async function waitForArrival(
   if (command === undefined) return accepted;
   const limitMs = parseDuration(settings.alert?.within ?? '') ?? defaultLimitMs;
   const began = performance.now();
-  for (;;) {
-    const environment = { ...process.env, REDISCUE_ALERT: text };
-    const { status } = await runProgram(['sh', '-c', command], folder, signal, { timeoutMs: limitMs, environment });
-    const tookMs = performance.now() - began;
-    if (status === 0) return `${accepted} It arrived ${milliseconds(tookMs)} later.`;
-    if (tookMs > limitMs)
-      throw new CheckFailed(
-        `${accepted} But it never arrived, says \`${command}\`.`,
-        `The command was repeated for ${milliseconds(limitMs)}.`,
-      );
-    await sleep(everyMs, undefined, { signal });
-  }
+  const options = { timeoutMs: limitMs, environment: { ...process.env, REDISCUE_ALERT: text } };
+  const hasArrived = async () => (await runProgram(['sh', '-c', command], folder, signal, options)).status === 0;
+  if (await until(hasArrived, limitMs, { everyMs, signal }))
+    return `${accepted} It arrived ${milliseconds(performance.now() - began)} later.`;
+  throw new CheckFailed(
+    `${accepted} But it never arrived, says \`${command}\`.`,
+    `The command was repeated for ${milliseconds(limitMs)}.`,
+  );
 }

@@ -45,7 +45,8 @@ export async function runDone(
   const lines = document.followUps.map(({ number: each, what, command, who: name, due, isOverdue, done }) => {
     const until =
       done === null ? `${name === null ? '' : `${clean(name)}, `}until ${due}${isOverdue ? ', overdue' : ''}` : 'done';
-    return `${done === null ? ' ' : '✔'} ${each}  ${clean(what)} (${until})${command === null ? '' : `\n     ${clean(command)}`}`;
+    const commandLine = command === null ? '' : `\n     ${clean(command)}`;
+    return `${done === null ? ' ' : '✔'} ${each}  ${clean(what)} (${until})${commandLine}`;
   });
   const text = lines.length === 0 ? 'This incident has no follow-ups.' : lines.join('\n');
   return { status: 0, stdout: shownOn(world.stdout, `${text}\n`) };

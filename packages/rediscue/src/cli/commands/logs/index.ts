@@ -5,7 +5,8 @@ export default defineCommand({
   name: 'logs',
   what: 'Show the logs of all servers, in one list.',
   details: [
-    'In the local stack, it has the failovers, crashes and restarts that the supervisor saw. It also works after a stop.',
+    'In the local stack, it has the failovers, crashes and restarts that the supervisor saw. ' +
+      'It also works after a stop.',
     'With --target, it shows the starts, stops and problems in the logs that can be read on this machine, and where ' +
       'each log is. NAME is then an address.',
     '`rediscue logs search` searches the logs of all watched servers and your apps.',

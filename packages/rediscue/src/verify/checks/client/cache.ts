@@ -1,5 +1,5 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { milliseconds } from '../../../common/text/layout.ts';
+import { until } from '../../../common/wait.ts';
 import { CheckFailed } from '../../../redis/checks/check.ts';
 import { keySeconds } from '../../../redis/checks/writer.ts';
 import { defineCheck } from '../../check.ts';
@@ -50,15 +50,12 @@ async function checkCache(redis: UsedRedis, shard: Shard, subject: Subject): Pro
   await writer.expect(1, 'DEL', longLived);
   const began = performance.now();
   await writer.expect('OK', 'SET', shortLived, 'item', 'PX', String(ttlMs));
-  for (;;) {
-    const isThere = (await reader.call('GET', shortLived)) !== null;
-    const tookMs = performance.now() - began;
-    if (!isThere) return tookMs;
-    if (tookMs > ttlMs + lateMs)
-      throw new CheckFailed(
-        `${shard.endpoint.subject} still has an item ${milliseconds(tookMs)} after it was stored with a TTL of ` +
-          `${milliseconds(ttlMs)}.`,
-      );
-    await sleep(everyMs, undefined, { signal: subject.signal });
-  }
+  const isGone = async () => (await reader.call('GET', shortLived)) === null;
+  const hasExpired = await until(isGone, ttlMs + lateMs, { everyMs, signal: subject.signal });
+  const tookMs = performance.now() - began;
+  if (hasExpired) return tookMs;
+  throw new CheckFailed(
+    `${shard.endpoint.subject} still has an item ${milliseconds(tookMs)} after it was stored with a TTL of ` +
+      `${milliseconds(ttlMs)}.`,
+  );
 }

@@ -1,6 +1,6 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { parseDuration } from '../../../common/duration.ts';
 import { milliseconds } from '../../../common/text/layout.ts';
+import { poll } from '../../../common/wait.ts';
 import { CheckFailed } from '../../../redis/checks/check.ts';
 import { numberOf, parseInfo } from '../../../redis/index.ts';
 import type { Endpoint } from '../../../redis/target/index.ts';
@@ -39,11 +39,13 @@ async function metricsOf(redis: UsedRedis, prometheus: Prometheus, { settings, s
   const servers = await redis.counted({ ping: 1 }, async () => {
     for (const endpoint of await redis.writable()) {
       const { id, executed } = await executedBy(redis, endpoint, signal);
-      let seen = await shownBy(prometheus, id);
-      while (seen < executed && performance.now() - began < limitMs) {
-        await sleep(everyMs, undefined, { signal });
-        seen = await shownBy(prometheus, id);
-      }
+      const leftMs = began + limitMs - performance.now();
+      const seen = await poll(
+        () => shownBy(prometheus, id),
+        (count) => count >= executed,
+        leftMs,
+        { everyMs, signal },
+      );
       if (seen === 0)
         throw new CheckFailed(
           `Prometheus has no metrics of ${endpoint.subject}.`,
