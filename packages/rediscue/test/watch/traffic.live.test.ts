@@ -44,7 +44,9 @@ test.concurrent.for([false, true])(
     );
     const traffic = async () => (await agent.get<ServerTraffic>('traffic')).document;
     await askUntil('a minute is recorded', async () => (await traffic()).shown);
-    expect((await traffic()).lines).toMatchObject([{ command: 'SET', keys: null, client: 'importer' }]);
+    // A new connection of the agent sends PING before its name. Seen between the two, it looks like any client.
+    const lines = (await traffic()).lines.filter(({ command }) => command !== 'PING');
+    expect(lines).toMatchObject([{ command: 'SET', keys: null, client: 'importer' }]);
     expect(String(await admin.call('INFO', 'commandstats'))).not.toContain('cmdstat_monitor');
 
     await admin.call('CONFIG', 'SET', 'maxmemory', '8mb');
