@@ -301,6 +301,33 @@ export const replyRows = rowsOf('reply', [
     examples: ['ERR Unsupported CONFIG parameter: maxmemory'],
   },
   {
+    id: 'reply/setting-refused',
+    class: 'bad-request',
+    says: [
+      "CONFIG SET failed (possibly related to argument '*') - argument",
+      'operating system is not able to handle the specified number of clients',
+      "Invalid argument '*' for CONFIG SET",
+    ],
+    title: "The server doesn't accept this value for the setting",
+    meaning: 'CONFIG SET was refused, and nothing was changed.',
+    causes: [
+      'The value has the wrong form. Sizes are whole numbers: 1536mb, not 1.5gb or 2GiB. Switches are yes or no.',
+      'The value is out of range, or the server is too old for it.',
+    ],
+    hints: [
+      ifText(
+        /specified number of clients, try with (\d+)/,
+        "The server's limit of open files allows $1 clients. For more, raise it (ulimit -n, LimitNOFILE) and restart.",
+      ),
+    ],
+    check: { what: "To see the server's version:", command: 'rediscue diagnose {url}' },
+    examples: [
+      "ERR CONFIG SET failed (possibly related to argument 'maxmemory') - argument must be a memory value",
+      "ERR CONFIG SET failed (possibly related to argument 'maxclients') - The operating system is not able to " +
+        'handle the specified number of clients, try with 19968',
+    ],
+  },
+  {
     id: 'reply/setting-not-saved',
     class: 'bad-request',
     says: ['server is running without a config file', 'ERR Rewriting config file', 'not configured to use an ACL file'],
