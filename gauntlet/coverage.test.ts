@@ -23,14 +23,17 @@ const recordedFrom = (code: CauseCode) =>
 
 describe('every code has a real fault that makes it appear, or says why none can be made here', () => {
   test.each(codes)('%s', (code) => {
-    expect(causes.map((cause) => cause.code)).toContain(code);
+    const isListed = causes.some((cause) => cause.code === code);
+    expect(isListed, `write diagnose/causes/${code}.ts, then run \`npm run docs\``).toBe(true);
     const expecting = scenarios.filter(({ text }) => text.includes(`'${code}'`)).map(({ file }) => file);
     // Causes in files have whole files as their examples, so no scenario is needed.
     const isSeenInFiles = causes.some((cause) => cause.code === code && cause.examples.bad.some(isOfFiles));
     if (expecting.length === 0 && !isSeenInFiles)
-      expect(recordedFrom(code), 'no scenario expects it, and no example says where it was recorded from').toMatch(
-        /; /,
-      );
+      expect(
+        recordedFrom(code) ?? '',
+        `write gauntlet/scenarios/${code}.ts, or give the first bad example ` +
+          "`recordedFrom: 'where its facts come from; why no scenario can make it'`",
+      ).toMatch(/; /);
   });
 });
 

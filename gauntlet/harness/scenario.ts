@@ -3,7 +3,10 @@ import type { Capability, World } from '../../testbed/index.ts';
 
 /** What the report must contain. */
 export interface Expectation {
-  /** The first root cause; null: a healthy system, with nothing above `warning`. */
+  /**
+   * The first root cause, which may be a warning. Its first fix is run. Null: nothing is above `warning`, and no fix is
+   * run.
+   */
   root: CauseCode | null;
   /** Codes that must be in the chain, from the symptom to the root cause. */
   chain?: CauseCode[];

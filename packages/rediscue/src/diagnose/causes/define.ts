@@ -172,7 +172,7 @@ interface Situation {
   name: string;
   /** Words of a bad example's summary that distinguish it from the others. */
   says?: string;
-  /** The example's source if no real server produces it here: documentation, version. */
+  /** The source of its facts: documentation, version. For a cause without a scenario, add `; ` and the reason. */
   recordedFrom?: string;
 }
 
