@@ -1,7 +1,14 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { type Client, eventually, startServer, World } from '../../../../testbed/index.ts';
+import {
+  type Client,
+  eventually,
+  patientReplicas,
+  startCluster,
+  startServer,
+  World,
+} from '../../../../testbed/index.ts';
 import { RedisError } from '../../src/redis/index.ts';
 import { Emergency } from './emergency.ts';
 
@@ -66,6 +73,21 @@ test('the script cache is flushed, and the plan says that this is final', async 
   const { steps } = await emergency.run('flush-scripts');
   expect(steps).toMatchObject([{ undo: null }]);
   expect(await send(admin, 'SCRIPT', 'EXISTS', sha)).toEqual([0]);
+});
+
+test('one replica of each cluster primary may fail over again, until the run is undone', async () => {
+  const { nodes, target } = await startCluster(world, { replicas: 1, config: patientReplicas });
+  const allowed = async () => {
+    const settings = await Promise.all(nodes.map((node) => node.call('CONFIG', 'GET', 'cluster-replica-no-failover')));
+    return settings.filter((setting) => String(setting).endsWith(',no')).length;
+  };
+  const { outcome, remaining, cured } = await emergency.run('allow-failover', '--target', target);
+  expect({ outcome, remaining }).toEqual({ outcome: 'done', remaining: [] });
+  expect(cured).toEqual(Array(3).fill('cluster/failover-disabled'));
+  expect(await allowed()).toBe(3);
+  expect(await emergency.refusal('allow-failover', '--target', target)).toMatch(/has no running primary/);
+  await emergency.run('undo', '--target', target);
+  expect(await allowed()).toBe(0);
 });
 
 test('a stream loses only what every group has acknowledged, and gets it back while it is in use', async () => {

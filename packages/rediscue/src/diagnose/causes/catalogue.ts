@@ -167,6 +167,7 @@ export const catalogue = {
   'cluster/node-failed': 'error',
   'cluster/uneven-shards': 'warning',
   'cluster/no-replica': 'warning',
+  'cluster/failover-disabled': 'warning',
   'cluster/unreachable-announcement': 'critical',
   'security/open-to-the-world': 'error',
   'security/weak-password': 'error',

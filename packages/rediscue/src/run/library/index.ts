@@ -1,4 +1,5 @@
 import type { Runbook } from '../runbook.ts';
+import { allowFailover } from './allow-failover.ts';
 import { allowWrites } from './allow-writes.ts';
 import { collectLogs } from './collect-logs.ts';
 import { config } from './config.ts';
@@ -37,6 +38,7 @@ import { trimStream } from './trim-stream.ts';
 
 /** All runbooks that come with Rediscue, by name. */
 export const runbooks: readonly Runbook[] = [
+  allowFailover,
   allowWrites,
   collectLogs,
   config,

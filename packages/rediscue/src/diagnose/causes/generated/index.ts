@@ -50,6 +50,7 @@ import cloudSecretMissing from '../cloud/secret-missing.ts';
 import cloudWrongVariable from '../cloud/wrong-variable.ts';
 import clusterClientNotClusterAware from '../cluster/client-not-cluster-aware.ts';
 import clusterCrossSlot from '../cluster/cross-slot.ts';
+import clusterFailoverDisabled from '../cluster/failover-disabled.ts';
 import clusterNoReplica from '../cluster/no-replica.ts';
 import clusterNodeFailed from '../cluster/node-failed.ts';
 import clusterSlotsUncovered from '../cluster/slots-uncovered.ts';
@@ -389,6 +390,7 @@ export const causes: readonly Cause[] = [
   clusterNodeFailed as Cause<Scope>,
   clusterUnevenShards as Cause<Scope>,
   clusterNoReplica as Cause<Scope>,
+  clusterFailoverDisabled as Cause<Scope>,
   clusterUnreachableAnnouncement as Cause<Scope>,
   securityOpenToTheWorld as Cause<Scope>,
   securityWeakPassword as Cause<Scope>,
