@@ -17,8 +17,8 @@ export function breakerFor(client: RedisClient): Breaker {
 export const stateOf = (client: RedisClient): RedisState => breakerFor(client).state;
 
 /** For health checks, which start no breaker. */
-export const knownState = (client: RedisClient): RedisState | undefined => breakers.get(client)?.state;
+export const stateIfStarted = (client: RedisClient): RedisState | undefined => breakers.get(client)?.state;
 
-/** Calls `listener` whenever the breaker opens or closes. Returns a function that ends this. */
+/** Calls `listener` whenever the breaker opens or closes. Returns a function that unsubscribes. */
 export const onStateChange = (client: RedisClient, listener: (state: RedisState) => void): (() => void) =>
   breakerFor(client).onChange(listener);

@@ -99,7 +99,7 @@ export class NodeRedisAdapter implements ClientAdapter {
     ] as const) {
       const send = inner[name];
       if (!send) continue;
-      // Without a list of all arguments, which would take time with every command.
+      // Fixed parameters: a rest parameter would allocate an array for every command.
       inner[name] = function (first, second, third, fourth) {
         return run(words ?? (first as Words), () => send.call(this, first, second, third, fourth));
       };

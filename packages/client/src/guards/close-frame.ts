@@ -7,7 +7,7 @@ import { tryAgainLater } from './retry-reason.ts';
 const closesWithinMs = 5000;
 
 /** Accepts the web socket, so that a browser can read why it is closed. */
-export function shakeHands(request: IncomingMessage, socket: Duplex): void {
+export function acceptHandshake(request: IncomingMessage, socket: Duplex): void {
   const accept = createHash('sha1')
     .update(`${request.headers['sec-websocket-key']}258EAFA5-E914-47DA-95CA-C5AB0DC85B11`)
     .digest('base64');

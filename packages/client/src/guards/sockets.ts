@@ -5,7 +5,7 @@ import { breakerFor } from '../breaker/index.ts';
 import type { ClientAdapter } from '../clients/adapter.ts';
 import { adapterOf, type RedisClient } from '../clients/index.ts';
 import type { Fault } from '../faults/fault.ts';
-import { refuseHandshake, sendClose, shakeHands } from './close-frame.ts';
+import { acceptHandshake, refuseHandshake, sendClose } from './close-frame.ts';
 import { reasonFor, tryAgainLater } from './retry-reason.ts';
 
 /** The parts that this package uses of a `WebSocketServer` of `ws`. */
@@ -82,7 +82,7 @@ export class SocketGuard {
     const reason = reasonFor(fault.code, waitMs);
     if (how === 'http') refuseHandshake(socket, reason, waitMs);
     else {
-      shakeHands(request, socket);
+      acceptHandshake(request, socket);
       sendClose(socket, reason);
     }
     return true;

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { refusalsOf } from '../blocks/refusals.ts';
-import { knownState } from '../breaker/index.ts';
+import { stateIfStarted } from '../breaker/index.ts';
 import type { ClientAdapter } from '../clients/adapter.ts';
 import { adapterOf, type RedisClient } from '../clients/index.ts';
 import { unsupportedParts } from '../clients/unsupported.ts';
@@ -68,7 +68,7 @@ async function answer(client: RedisClient, { policy, limitMs = 800, write = true
   } catch (error) {
     const { code, step, cause: message, fix } = (error as ProbeFailure).fault;
     const isDegraded = policy === 'degraded';
-    const { breaker, since } = knownState(client) ?? {};
+    const { breaker, since } = stateIfStarted(client) ?? {};
     const redis = { status: 'down', code, step, message, fix, breaker, since };
     const body = { status: isDegraded ? 'degraded' : 'unavailable', checks: { redis }, ...faultsOf(client) };
     return { status: isDegraded ? 200 : 503, body: JSON.stringify(body), headers };

@@ -8,7 +8,7 @@ import { afterAll, expect, test } from 'vitest';
 import { WebSocketServer } from 'ws';
 import { eventually, World } from '../../../../testbed/index.ts';
 import { keepOpen, type Wait } from '../../src/guards/browser.ts';
-import { shakeHands } from '../../src/guards/close-frame.ts';
+import { acceptHandshake } from '../../src/guards/close-frame.ts';
 import { guardSockets } from '../../src/guards/sockets.ts';
 import { testRedis } from '../../src/testkit/index.ts';
 
@@ -109,7 +109,7 @@ test('node:http without a library: a frozen Redis closes sockets, and refuses ha
   await once(server, 'listening');
   server.on('upgrade', (request, socket) => {
     if (guarded.refuse(request, socket, request.url === '/http' ? 'http' : 'close')) return;
-    shakeHands(request, socket);
+    acceptHandshake(request, socket);
     guarded.add(socket);
   });
   const { port } = server.address() as AddressInfo;

@@ -105,8 +105,8 @@ async function commandIn(argv: readonly string[], { folder }: World): Promise<Re
 /** They start or use the local stack, which Windows can't run. */
 const stackCommands = new Set(['up', 'status', 'exec', 'cli', 'logs', 'connect', 'failover', 'down', 'watch unit']);
 
-async function call(command: Command, given: readonly string[], around: World): Promise<Outcome> {
-  const { words: rest, world } = withoutAllowOption(given, around);
+async function call(command: Command, given: readonly string[], outerWorld: World): Promise<Outcome> {
+  const { words: rest, world } = withoutAllowOption(given, outerWorld);
   const read = readCall(command, rest);
   if (read === 'help') return { status: 0, stdout: commandHelp(command, await world.commands(), world.stdout) };
   if (stackCommands.has(command.name)) refuseForStack(command, read);

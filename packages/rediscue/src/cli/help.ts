@@ -41,11 +41,11 @@ export function overview(commands: readonly Command[], terminal: Terminal): stri
     ),
     '',
   ]
-    .map((line) => degrade(line, terminal))
+    .map((line) => asciiIfNeeded(line, terminal))
     .join('\n');
 }
 
-/** `rediscue COMMAND --help`; `commands` are all there are. */
+/** `rediscue COMMAND --help`. `commands` are all commands, to list its subcommands. */
 export function commandHelp(command: Command, commands: readonly Command[], terminal: Terminal): string {
   const heading = headings(terminal);
   const below = commandsBelow(command.name, commands).map(({ name, what }): [string, string] => [name, what]);
@@ -73,7 +73,7 @@ export function commandHelp(command: Command, commands: readonly Command[], term
     ]),
     '',
   ]
-    .map((line) => degrade(line, terminal))
+    .map((line) => asciiIfNeeded(line, terminal))
     .join('\n');
 }
 
@@ -120,5 +120,5 @@ const headings =
   (text: string): string =>
     colour ? styleText('bold', text, { validateStream: false }) : text;
 
-const degrade = (line: string, { unicode }: Terminal): string =>
+const asciiIfNeeded = (line: string, { unicode }: Terminal): string =>
   unicode ? line : line.replaceAll('…', '...').replaceAll('·', '-');

@@ -35,11 +35,11 @@ export async function cloudsOf(call: CloudCall, context: Context): Promise<Pick<
   const written = join([]);
   if (scopes.size === 0) return { cloud: written };
   const { askClouds } = await import('./cloud/index.ts');
-  const around = { environment: context.environment, signal: context.signal, folder: call.project };
+  const cloudContext = { environment: context.environment, signal: context.signal, folder: call.project };
   const readsLogs = call.options.log === undefined;
   return {
     cloud: async (hosts) => {
-      const { answers, unasked, logs } = await askClouds(scopes, call.ms, { ...around, hosts }, { readsLogs });
+      const { answers, unasked, logs } = await askClouds(scopes, call.ms, { ...cloudContext, hosts }, { readsLogs });
       return { fact: { ...join(answers), unasked }, logs };
     },
   };

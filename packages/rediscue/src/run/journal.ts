@@ -64,7 +64,7 @@ export class Journal implements Disposable {
     return journal;
   }
 
-  /** Whoever holds the project says that a run stays. Throws `run/unknown-run`. */
+  /** Records that a run is confirmed. The caller holds the project's lock. Throws `run/unknown-run`. */
   static confirm(runs: string, id: string): RunRecord {
     const record = readRun(runs, id);
     using journal = new Journal(runs, openSync(fileOf(runs, id), 'a', 0o600), record);

@@ -102,7 +102,7 @@ export function openJournal(project: string, start: Parameters<typeof Journal.be
     return closing(Journal.begin(runs, start), true, () => lock?.[Symbol.dispose]());
   } catch (error) {
     lock?.[Symbol.dispose]();
-    // Who agreed to a plan looks for its run there, and may have pressed twice.
+    // A saved plan needs its journal: the dashboard shows the run from it, and a second click must not repeat it.
     if (start.plan !== undefined) throw error;
     if (!isSystemError(error) && !(isRediscueError(error) && error.code === 'run/busy')) throw error;
     const folder = mkdtempSync(join(tmpdir(), 'rediscue-run-'));

@@ -11,7 +11,7 @@ import { readWanted, restartOf, writeWanted } from './wanted.ts';
 
 /**
  * Makes the running stack match its description. It can be called again after any interruption. Running servers take
- * over new settings where they can; otherwise members are restarted one at a time. `mayDiffer`: running servers may
+ * over new settings where they can; otherwise they are restarted one at a time. `mayDiffer`: running servers may
  * have other settings than their files.
  */
 export async function bringUp(
@@ -21,25 +21,25 @@ export async function bringUp(
 ): Promise<WaitResult> {
   const { signal } = waiting;
   const description = layout(folder).stack;
-  // Running members don't know the new passwords, and would refuse every connection.
+  // Running servers don't know the new passwords, and would refuse every connection.
   if (existsSync(description) && !(await hasSecrets(folder))) await takeDown(folder, stack, { signal });
-  const isOther = !isDeepStrictEqual(readState(description), stack);
+  const hasChanged = !isDeepStrictEqual(readState(description), stack);
   const changes = await prepare(folder, stack, { signal });
   await writeAccess(folder, stack, (await secretsOf(folder)).app);
-  want(folder, {});
+  requestUp(folder, {});
   // A running supervisor still has the old description.
-  if (isOther || isBehind(folder) || changes.some(({ how }) => how !== 'new')) await renewSupervisor(folder, signal);
+  if (hasChanged || isBehind(folder) || changes.some(({ how }) => how !== 'new')) await renewSupervisor(folder, signal);
   else await ensureSupervisor(folder, signal);
   const first = await untilUp(folder, stack, waiting);
-  // The log of writes can only be switched on or off on a running server, whatever its file says.
+  // The append-only file can only be switched on or off on a running server, whatever its file says.
   if (!first.isUp || !(mayDiffer || changes.some(({ what }) => what === 'appendonly'))) return first;
-  const left = await applyLive(folder, stack, signal);
-  if (left.length === 0) return first;
-  want(folder, { freshSince: new Date().toISOString(), outdated: left.flatMap(({ member }) => member ?? []) });
+  const pending = await applyLive(folder, stack, signal);
+  if (pending.length === 0) return first;
+  requestUp(folder, { freshSince: new Date().toISOString(), outdated: pending.flatMap(({ member }) => member ?? []) });
   return untilUp(folder, stack, waiting);
 }
 
 /** Continues a restart that has begun, but drops a failover that was requested earlier: it would surprise people. */
-function want(folder: string, more: Pick<DesiredState, 'freshSince' | 'outdated'>): void {
+function requestUp(folder: string, more: Pick<DesiredState, 'freshSince' | 'outdated'>): void {
   writeWanted(folder, { state: 'up', ...restartOf({ ...readWanted(folder), ...more }) });
 }

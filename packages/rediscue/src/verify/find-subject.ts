@@ -10,7 +10,7 @@ import { diagnose, NoTarget } from '../diagnose/index.ts';
 import { whyOtherServer } from '../diagnose/other-server.ts';
 import { reachTargets } from '../diagnose/reach.ts';
 import { type DiagnoseOptions, requestOf } from '../run/diagnose/request.ts';
-import { aroundOf, channelsOf } from '../watch/notices/channels.ts';
+import { channelContextOf, channelsOf } from '../watch/notices/channels.ts';
 import type { AppAddresses, Subject } from './subject.ts';
 import { UsedRedis } from './used-redis.ts';
 
@@ -52,19 +52,19 @@ export async function findSubject(
     );
     if (first === undefined) throw errors.noTarget({});
     const { report, facts } = await diagnose(request, signal);
-    const around = aroundOf(context.folder, { environment: variables });
+    const channelContext = channelContextOf(context.folder, { environment: variables });
     const ofProject = variablesOf(variables, layers);
     const subject: Subject = {
       environment,
       redis: [first, ...others],
       app: addressesOf(app?.urls ?? []),
-      channels: channelsOf(config?.settings.watch?.notify ?? [], around),
+      channels: channelsOf(config?.settings.watch?.notify ?? [], channelContext),
       settings: config?.settings.verify ?? {},
       report,
       facts,
       folder: context.folder,
       variables,
-      variable: (name) => ofProject(name) ?? around.variable(name),
+      variable: (name) => ofProject(name) ?? channelContext.variable(name),
       signal,
     };
     return { subject, config };

@@ -11,7 +11,7 @@ import { Page } from '../../parts/loaded.tsx';
 import { asSearch, useQuery } from '../../parts/query.ts';
 import { date, second, time } from '../../parts/time.ts';
 
-/** A question for each letter would be too many. */
+/** The search waits this long after a keystroke, so that not every letter sends a request. */
 const typingMs = 250;
 
 /** Lines of the logs of servers and applications, by words, cause and time. */
@@ -29,7 +29,7 @@ export function LogsPage() {
               {sources.length === 0 ? 'No log was found that can be read here.' : <Sources sources={sources} />}
             </p>
             <search class="filters sec">
-              <Words value={text} onChange={(value) => change({ text: value })} />
+              <SearchField value={text} onChange={(value) => change({ text: value })} />
               <Filter
                 label="Cause"
                 all="All lines"
@@ -67,7 +67,7 @@ export function LogsPage() {
   );
 }
 
-function Words({ value, onChange }: { value: string; onChange: (value: string) => void }) {
+function SearchField({ value, onChange }: { value: string; onChange: (value: string) => void }) {
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
   useEffect(() => () => clearTimeout(timer.current), []);
   return (
@@ -101,9 +101,9 @@ const Sources = ({ sources }: Pick<LogLines, 'sources'>) => {
   );
 };
 
-type LineOf = LogLines['lines'][number];
+type LogLine = LogLines['lines'][number];
 
-function Line({ line, before }: { line: LineOf; before: LineOf | undefined }) {
+function Line({ line, before }: { line: LogLine; before: LogLine | undefined }) {
   const { until, count, source, cause, text, instance } = line;
   // An application's failure shows in the charts of its server.
   const server = instance ?? overview.value?.servers[0]?.instance;

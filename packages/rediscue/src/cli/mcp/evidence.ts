@@ -1,7 +1,7 @@
 import { mcpErrors } from './errors.ts';
 
-/** An incident takes fewer calls. A report has about 40 kB. */
-const mostKept = 30;
+/** Enough for all calls about one incident. A report has about 40 kB. */
+const maxDocuments = 30;
 
 /**
  * The whole documents behind short results. `r3` is the third one, `r3.e7` the entry `e7` of its evidence, and
@@ -16,7 +16,7 @@ export class EvidenceBook {
     this.#last += 1;
     const id = `r${this.#last}`;
     this.#documents.set(id, document);
-    this.#documents.delete(`r${this.#last - mostKept}`);
+    this.#documents.delete(`r${this.#last - maxDocuments}`);
     return id;
   }
 

@@ -1,7 +1,7 @@
 import { cut } from '../../common/cut.ts';
 
 /** Characters: about 2,500 tokens. */
-const mostCharacters = 10_000;
+const maxCharacters = 10_000;
 /** A text of others, such as a line of a log. */
 const longestText = 1000;
 
@@ -9,7 +9,7 @@ const longestText = 1000;
  * Shortens a result to what an assistant can read: the longest lists lose their last entries. Then `more` says how
  * many: `5 more in causes`.
  */
-export function fit(whole: Record<string, unknown>, most = mostCharacters): Record<string, unknown> {
+export function fit(whole: Record<string, unknown>, most = maxCharacters): Record<string, unknown> {
   const content = shortened(whole) as Record<string, unknown>;
   const dropped = new Map<string, number>();
   for (let size = sizeOf(content); size > most; size = sizeOf(content)) {

@@ -95,7 +95,7 @@ export function markChild<Child extends { pid?: number | undefined }>(
   }
 }
 
-/** Also removes the marks that earlier processes of this role have left. */
+/** Creates and opens the pipe of a mark, and removes the marks that earlier processes of this role have left. */
 function newPipe(folder: string, role: string): { draft: string; pipe: number } {
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   for (const old of marksIn(folder))

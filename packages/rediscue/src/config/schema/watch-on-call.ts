@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { dayMs, parseDuration } from '../../common/duration.ts';
+import { dayMs, minuteMs, parseDuration } from '../../common/duration.ts';
 import { timeOfDay, timeZone } from './clock-time.ts';
 import { isRealDay, realDay } from './instant.ts';
 import { text } from './text.ts';
@@ -39,7 +39,7 @@ export const OnCall = z
         .refine(
           (given) => {
             const ms = parseDuration(given);
-            return ms !== null && ms >= 60_000 && ms <= dayMs;
+            return ms !== null && ms >= minuteMs && ms <= dayMs;
           },
           { error: wait },
         )

@@ -28,7 +28,7 @@ export interface BasesOptions {
 
 /** Time for the first backup of a new timeline, however large it is. */
 const unusedMs = dayMs;
-const retry = { firstMs: 500, mostMs: hourMs };
+const retry = { firstMs: 500, maxMs: hourMs };
 
 /** Makes the backups that the timelines begin with: the first at once, others when the latest is old. */
 export class Bases {
@@ -73,7 +73,7 @@ export class Bases {
     let retryMs = retry.firstMs;
     while (!signal.aborted) {
       this.#changed = new AbortController();
-      let waitMs = retry.mostMs;
+      let waitMs = retry.maxMs;
       try {
         // Before all parts are followed, a backup could lie before what is kept of them.
         if (followers.every(({ timeline }) => timeline !== null))
@@ -105,9 +105,9 @@ export class Bases {
       }
       if (waitMs <= 0) {
         waitMs = retryMs;
-        retryMs = Math.min(2 * retryMs, retry.mostMs);
+        retryMs = Math.min(2 * retryMs, retry.maxMs);
       }
-      await sleep(Math.min(waitMs, retry.mostMs), undefined, {
+      await sleep(Math.min(waitMs, retry.maxMs), undefined, {
         signal: AbortSignal.any([signal, this.#changed.signal]),
       }).catch(() => undefined);
     }

@@ -42,7 +42,7 @@ export interface FollowerOptions {
   givenUp: AbortSignal;
 }
 
-const retry = { firstMs: 100, mostMs: 5000 };
+const retry = { firstMs: 100, maxMs: 5000 };
 const maxConcurrent = 8;
 /** A store that is slow for a moment is no fault yet. */
 const lateMs = 10_000;
@@ -159,7 +159,7 @@ export class Follower {
         this.#isCut = true;
         this.#writer?.rest();
         onTrouble(isRediscueError(error) && error.code.startsWith('store/') ? 'store' : 'server', error);
-        waitMs = this.#received?.offset === before ? Math.min(2 * waitMs, retry.mostMs) : retry.firstMs;
+        waitMs = this.#received?.offset === before ? Math.min(2 * waitMs, retry.maxMs) : retry.firstMs;
         await sleep(waitMs, undefined, { signal }).catch(() => undefined);
       }
     }

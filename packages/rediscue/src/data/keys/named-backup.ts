@@ -13,7 +13,7 @@ interface NamedBackup {
   manifest: Manifest;
 }
 
-/** `latest`, an ID, or enough of one to be no short name of a host such as `db`. */
+/** `latest`, an ID, or a part of an ID that is too long to be a host name such as `db`. */
 const isSurelyId = (text: string): boolean => text === 'latest' || timeOf(text) !== null || /^redis_.*_/.test(text);
 const mayBeId = (text: string): boolean => /^[0-9a-f]{4,6}$/i.test(text);
 

@@ -27,7 +27,7 @@ export function packageOf(file: string): string | null {
   return null;
 }
 
-/** `packages` are those before the first own frame, innermost first. */
+/** Finds the project's frames. `packages` are those that its innermost frame calls, innermost first. */
 export function readStack(project: string, stack: Stack): { site: CallSite; packages: string[] } {
   const frames: CallSite['frames'] = [];
   const packages: string[] = [];

@@ -4,7 +4,7 @@ import type { AppLogFact, HostedLogsFact } from '../../facts/index.ts';
 import { isAboutLog } from '../../facts/not-checked.ts';
 import type { Report, RootCause } from './contract.ts';
 import type { RenderOptions } from './options.ts';
-import { closerLook, containersIn, missingContainers } from './text-container.ts';
+import { containerCommand, containersIn, missingContainers } from './text-container.ts';
 import { observedIn } from './text-watched.ts';
 
 /** The error that the report is about, as the log has it. */
@@ -53,7 +53,7 @@ export function appNotSeen(report: Report, options: RenderOptions): string[] {
         : 'Your app itself was not checked: no log of it was read.',
     );
   }
-  const closer = closerLook(report);
+  const closer = containerCommand(report);
   if (log === undefined && containersIn(report)?.isNamed) return text('Your app itself was not checked.');
   const how = closer || startCommand ? 'run it like this' : 'add its start command, such as';
   if (log === undefined)

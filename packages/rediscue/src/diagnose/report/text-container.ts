@@ -10,7 +10,7 @@ const evidenceOf = ({ evidence }: Report) => evidence.find(({ probe }) => probe 
 export const containersIn = (report: Report): AppContainersFact | undefined =>
   evidenceOf(report)?.data as AppContainersFact | undefined;
 
-/** It is about the state of the app's own container. */
+/** Whether a finding is about the state of the app's own container. */
 export const isOfAppContainer = (report: Report, { evidence }: Pick<RootCause, 'evidence'>): boolean =>
   evidence.includes(evidenceOf(report)?.id ?? '');
 
@@ -31,7 +31,7 @@ export function missingContainers(report: Report, { width }: RenderOptions): str
 }
 
 /** The command that shows more of an app in a container; null if it has none. */
-export function closerLook(report: Report): string | null {
+export function containerCommand(report: Report): string | null {
   const fact = containersIn(report);
   const container = fact?.containers.find(({ name }) => name !== null);
   if (container === undefined || (fact?.isNamed && !fact.mayCopy)) return null;
@@ -41,7 +41,7 @@ export function closerLook(report: Report): string | null {
 /** Faults of the server, the network or a setting. That nothing listens is only a symptom. */
 const outsideTheApp = /^(?:config|container|process|network|memory|persistence)\/(?!nothing-listening)/;
 
-/** The answer is known, and what the app does can't add to it. */
+/** A critical cause outside the app was seen, so watching a copy of its container would add nothing. */
 export const needsNoCopy = (report: Report): boolean =>
   report.rootCauses.some(
     (root) =>
@@ -51,10 +51,12 @@ export const needsNoCopy = (report: Report): boolean =>
       !isOfAppContainer(report, root),
   );
 
-/** A log says what fails. Watching the app also says where. A healthy report has its own hint. */
+/** Suggests watching a copy of the container, which finds the failing line. A healthy report has its own hint. */
 export function copyHint(report: Report, { width }: RenderOptions): string[] {
-  const command = closerLook(report);
-  const isOpen = containersIn(report)?.isNamed ? !needsNoCopy(report) : report.rootCauses[0]?.code.startsWith('app/');
-  if (command === null || report.status === 'healthy' || (!isOpen && report.status !== 'unknown')) return [];
+  const command = containerCommand(report);
+  const isUnexplained = containersIn(report)?.isNamed
+    ? !needsNoCopy(report)
+    : report.rootCauses[0]?.code.startsWith('app/');
+  if (command === null || report.status === 'healthy' || (!isUnexplained && report.status !== 'unknown')) return [];
   return [...wrap('To see what your app does, watch a copy of its container:', width - 2, '  '), `    ${command}`];
 }

@@ -9,13 +9,13 @@ export async function tokenOfProvider(
   { folder, environment, host, username }: TokenSource,
   signal: AbortSignal,
 ): Promise<string> {
-  const around = { folder, environment, scope, hosts: [host], signal };
+  const context = { folder, environment, scope, hosts: [host], signal };
   switch (provider) {
     case 'aws-iam':
-      return signedLogin({ host, username, cacheName, serverless }, around);
+      return signedLogin({ host, username, cacheName, serverless }, context);
     case 'microsoft-entra':
-      return (await logInToAzure(around)).token('redis');
+      return (await logInToAzure(context)).token('redis');
     case 'google-iam':
-      return (await logInAsGcloud(around)).token;
+      return (await logInAsGcloud(context)).token;
   }
 }

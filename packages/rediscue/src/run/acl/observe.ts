@@ -108,7 +108,7 @@ export async function observe(
   };
 }
 
-const mostChannels = 1000;
+const maxChannels = 1000;
 /** Sentinels greet each other there. */
 const ofServers = /^__sentinel__:/;
 
@@ -160,7 +160,7 @@ class Uses {
       ['PUBSUB', 'CHANNELS'],
       ['PUBSUB', 'NUMPAT'],
     ]);
-    for (const reply of Array.isArray(channels) ? channels.slice(0, mostChannels) : []) {
+    for (const reply of Array.isArray(channels) ? channels.slice(0, maxChannels) : []) {
       const channel = Buffer.isBuffer(reply) ? reply.toString('latin1') : '';
       const use = { name: 'subscribe', keys: [], channels: [channel], words: ['subscribe', channel] };
       if (!ofServers.test(channel)) this.#count(use, first);

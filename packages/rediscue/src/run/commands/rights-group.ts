@@ -13,7 +13,7 @@ interface Access extends Pick<Tools, 'target' | 'signal' | 'progress'> {
   target: Target;
 }
 
-/** Calls `work` with all servers of a target. It may only ask: a change is a run with a journal. */
+/** Calls `work` with all servers of a target. `work` may only read: changes need a run with a journal. */
 export async function withGroup<Result>(
   named: string | undefined,
   context: RunContext,
@@ -34,7 +34,7 @@ export async function withGroup<Result>(
   });
 }
 
-/** Watches all clients, and shows how far that is. */
+/** Watches all clients for `ms`, and shows the progress. */
 export async function observing(access: Access, ms: number): ReturnType<typeof observeGroup> {
   const began = performance.now();
   const say = () => access.progress(`Watching clients: ${duration(performance.now() - began)} of ${duration(ms)}`);

@@ -54,7 +54,7 @@ export async function changeRights(request: RightsRequest, context: RunContext):
   const found = await planned(request, context);
   const { change, target } = found;
   const operations = stepsFor(change, { disconnect, watchSeconds });
-  // Who closes the connections of a user on purpose wants no login from it.
+  // If the user's connections are closed on purpose, it is intended that it can't log in.
   const isWanted = (what: string) => request.breaksClients || (disconnect && what === 'login');
   if (change.servers.some(({ effect }) => effect.losses.some(({ what }) => !isWanted(what))))
     return planOf(found, 'refused');

@@ -41,7 +41,7 @@ export async function runSavedPlan(request: StartRequest & { plan: string }, con
   const run = { ...(await presentPlan(saved, runbooks, request.target, context)), plan: saved };
   if (dryRun) return planOnly(run, id);
   const refusal = runErrors.noConsent({ runbook: saved.runbook });
-  // Who saved the plan may have named its target already.
+  // The target may have been named when the plan was saved.
   const asking = { yes: request.yes, target: request.target ?? saved.named ?? undefined };
   const ask = (production: string | null) => request.ask?.({ kind: 'steps', plan: saved, production });
   if (!(await isAllowed(run.target, asking, refusal, context, ask))) return declined(planDocument(run, 'declined', id));

@@ -45,7 +45,7 @@ export async function changeSettings(request: SettingsRequest, context: RunConte
       return { kind: 'declined', status: 0, document: settingsDocument(run, 'declined') };
     const before = [...run.before, ...plan.expected];
     const by = { named: meantBy(request.target).named, by: 'person' } as const;
-    // Who has read in the plan that writes will stop, and said yes, has asked for it.
+    // Confirming a plan which says that writes will stop accepts the errors of clients.
     const acceptsErrors = breaksClients || (!request.yes && plan.effects.some(({ harm }) => harm === 'stops'));
     const ended = await beginRun(run, by, { ...options, before, acceptsErrors }, context);
     const { outcome } = readRun(runsOf(context.folder), ended.record.id);

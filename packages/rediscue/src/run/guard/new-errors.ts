@@ -17,7 +17,7 @@ const firstErrorMs = 300;
 const quietMs = 1500;
 const everyMs = 250;
 /** Listing more clients would keep the server busy. */
-const mostClients = 200;
+const maxClients = 200;
 
 /** Whether clients got this error before the change, too. */
 export function isKnownError(code: string, name: string, before: readonly Reading[]): boolean {
@@ -62,7 +62,7 @@ export async function newErrorsOn(first: Reading, watch: Watch): Promise<{ codes
   const isRefusing = (reading: Reading) => [...refusalsOf(reading).keys()].some(isNew);
   const hasReason = isRefusing(first) || risen(start, first).length > 0;
   const hasApps = async () =>
-    isAbove(infoNumber(first.info, 'connected_clients'), mostClients) ||
+    isAbove(infoNumber(first.info, 'connected_clients'), maxClients) ||
     (await readers.ask(endpoint, (at) => hasActiveApp(at, 5)));
   if (!hasReason && !(await hasApps())) return { codes: [], last: first };
   const began = performance.now();

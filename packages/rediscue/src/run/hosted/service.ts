@@ -43,7 +43,7 @@ export class ServiceHost {
 
   async read(): Promise<HostedService> {
     const { service } = this.#id;
-    const found = await this.#ask((services, around) => services.read(service, around));
+    const found = await this.#ask((services, context) => services.read(service, context));
     if (found !== null) return found;
     const { title } = await cloudNamed(this.#id.cloud);
     throw runErrors.notPossible({ why: `${title} has no service ${service} there`, instead: null });
@@ -51,14 +51,14 @@ export class ServiceHost {
 
   setVariable = (name: string, value: string | null): Promise<void> =>
     this.#change(
-      (services, around) => services.setVariables(this.#id.service, new Map([[name, value]]), around),
+      (services, context) => services.setVariables(this.#id.service, new Map([[name, value]]), context),
       ({ variables }) => variables.get(name) === (value ?? undefined),
     );
 
   /** `revision`: the deployment that runs before. */
   restart = (revision: string): Promise<void> =>
     this.#change(
-      (services, around) => services.restart(this.#id.service, around),
+      (services, context) => services.restart(this.#id.service, context),
       (now) => now.revision !== revision,
     );
 
@@ -84,7 +84,7 @@ export class ServiceHost {
 
   /** Without a clear answer, the service shows whether it was done. */
   async #change(
-    call: (services: HostedServices, around: CloudContext) => Promise<void>,
+    call: (services: HostedServices, context: CloudContext) => Promise<void>,
     isDone: (service: HostedService) => boolean,
   ): Promise<void> {
     try {
@@ -96,7 +96,7 @@ export class ServiceHost {
     }
   }
 
-  async #ask<Result>(call: (services: HostedServices, around: CloudContext) => Promise<Result>): Promise<Result> {
+  async #ask<Result>(call: (services: HostedServices, context: CloudContext) => Promise<Result>): Promise<Result> {
     const { environment, project: folder, signal } = this.#tools;
     const { title, services } = await cloudNamed(this.#id.cloud);
     if (services === undefined) throw runErrors.notPossible({ why: `${title} runs no apps`, instead: null });

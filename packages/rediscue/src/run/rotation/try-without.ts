@@ -35,7 +35,7 @@ interface Given {
   proven: Map<string, Set<number>>;
   /** Hosts that are refused with any password. */
   strangers: ReadonlySet<string>;
-  /** Whoever is refused stays out. */
+  /** The old passwords stay removed, even if clients are refused. */
   isForced: boolean;
   signal: AbortSignal;
 }
@@ -69,7 +69,7 @@ export async function tryWithout(given: Given): Promise<Trial> {
   const withdraw = async () => {
     old.isTrying = true;
     await onEach(servers, (at) => old.withdraw(at));
-    // Who is there once the old passwords are valid again proves nothing.
+    // A client that connects after the old passwords are valid again proves nothing.
     await closeOlder(given, servers, found, () => refused.size === 0, AbortSignal.any([signal, stop.signal]));
   };
   const outcomes = await Promise.allSettled([

@@ -48,7 +48,7 @@ export async function waitForClients(
         if (id > mark.id) isLonely = false;
         if (id <= mark.id || late.get(`${name} ${host}`)?.has(id)) older.add(host);
       }
-    // Whoever can log in is a client, whatever it tried before.
+    // A host that has logged in is a client, even if its earlier logins failed.
     for (const host of connected) strangers.delete(host);
     for (const client of (await Promise.all(logs.map((log) => log.next()))).flat())
       if (!connected.has(clientHost(client))) strangers.add(clientHost(client));

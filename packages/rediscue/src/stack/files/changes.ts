@@ -3,7 +3,7 @@ import type { Change } from '../contract.ts';
 import { isSentinel, type Stack } from '../stack.ts';
 import { plainValue } from './directives.ts';
 import { ownedDirectives } from './owned.ts';
-import { onTrial } from './trial.ts';
+import { withTrialServer } from './trial.ts';
 
 /** Edits that were made, or would be made, in a file. */
 export type Edit = Omit<Change, 'how'> & { isNew: boolean };
@@ -40,7 +40,7 @@ async function takenLive(
 ): Promise<Set<string>> {
   const asked = [...directives].filter(([name]) => !ownedDirectives.has(name));
   if (asked.length === 0) return new Set();
-  const answers = await onTrial(
+  const answers = await withTrialServer(
     program,
     [],
     async ({ ask }) => Promise.all(asked.map(([name, value]) => ask(['CONFIG', 'SET', name, plainValue(value)]))),

@@ -8,7 +8,7 @@ import { type Directive, plainValues } from './directives.ts';
 import { nodeConfiguration } from './node-configuration.ts';
 import { ownedDirectives } from './owned.ts';
 import type { Secrets } from './secrets.ts';
-import { onTrial } from './trial.ts';
+import { withTrialServer } from './trial.ts';
 import { usersFile, withUsers } from './users.ts';
 
 /** A setting in which a running member differs, and the command that corrects it. The command may hold a secret. */
@@ -43,7 +43,7 @@ export async function expectedOfNodes(
   const shared = nodeConfiguration(first, { stack, secrets, version, data: '' }).filter(
     ([name]) => !ownedDirectives.has(name),
   );
-  return onTrial(
+  return withTrialServer(
     stack.server,
     shared,
     async ({ ask }) => {

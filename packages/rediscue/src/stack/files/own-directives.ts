@@ -2,7 +2,7 @@ import type { StackSettings } from '../../config/schema/index.ts';
 import { parseConfig } from '../../redis/index.ts';
 import type { Stack } from '../stack.ts';
 import { type Directive, writtenValue } from './directives.ts';
-import { asServerWrites, onTrial } from './trial.ts';
+import { asServerWrites, withTrialServer } from './trial.ts';
 import { cacheDirectives, isUsual } from './usual-directives.ts';
 
 type Directives = Stack['directives'];
@@ -24,23 +24,25 @@ export async function ownDirectives(
     ),
     signal,
   );
-  const gone = Object.entries(existing).filter(([name]) => !given.some((each) => each[0] === name) && !isUsual(name));
+  const removed = Object.entries(existing).filter(
+    ([name]) => !given.some((each) => each[0] === name) && !isUsual(name),
+  );
   return Object.fromEntries(
-    [...given, ...(await atDefault(gone, program, signal))].map(([name, value]) => [
+    [...given, ...(await withDefaultValues(removed, program, signal))].map(([name, value]) => [
       name,
       typeof value === 'string' ? value : value.join('\n'),
     ]),
   );
 }
 
-/** The server also writes defaults for a name that is already in the file. */
-async function atDefault(
+/** The default values of these directives. CONFIG REWRITE writes a default only if the file has its name. */
+async function withDefaultValues(
   given: readonly (readonly [string, string])[],
   program: string,
   signal?: AbortSignal,
 ): Promise<readonly Directive[]> {
   if (given.length === 0) return [];
-  const defaults = await onTrial(
+  const defaults = await withTrialServer(
     program,
     [],
     async ({ ask }) => parseConfig(await ask(['CONFIG', 'GET', '*'])),

@@ -15,7 +15,7 @@ import { ownedDirectives } from './owned.ts';
 import { portsAbove } from './ports.ts';
 import { hasSecrets } from './secrets.ts';
 import type { Shape } from './shape.ts';
-import { onTrial } from './trial.ts';
+import { withTrialServer } from './trial.ts';
 
 /** A combination of settings that cannot work. */
 interface Refusal {
@@ -167,17 +167,19 @@ export function refuseMove(shape: Shape, existing: Stack): void {
 
 /** Some distributions build the server without TLS. Throws `stack/cannot-work`. */
 export async function refuseWithoutTls(program: string, signal?: AbortSignal): Promise<void> {
-  await onTrial(program, [['tls-auth-clients', 'optional']], async () => undefined, signal).catch((error: unknown) => {
-    if (!isRediscueError(error) || error.code !== 'stack/bad-directive') throw error;
-    throw stackErrors.cannotWork(
-      {
-        setting: 'stack.tls',
-        why: `${program} was built without TLS`,
-        right: 'Set stack.server to a program with TLS (make BUILD_TLS=yes).',
-      },
-      { cause: error },
-    );
-  });
+  await withTrialServer(program, [['tls-auth-clients', 'optional']], async () => undefined, signal).catch(
+    (error: unknown) => {
+      if (!isRediscueError(error) || error.code !== 'stack/bad-directive') throw error;
+      throw stackErrors.cannotWork(
+        {
+          setting: 'stack.tls',
+          why: `${program} was built without TLS`,
+          right: 'Set stack.server to a program with TLS (make BUILD_TLS=yes).',
+        },
+        { cause: error },
+      );
+    },
+  );
 }
 
 /** While members run, some would use TLS and others not. Throws `stack/cannot-work`. */

@@ -9,7 +9,7 @@ import { freePorts, morePorts, type PortBlock, proxyPort } from './ports.ts';
 import { refuseDirectives, refuseMove, refuseOwned, refuseShape, refuseWithoutTls } from './refusals.ts';
 import { findServerProgram, type ServerProgram } from './server-program.ts';
 import { type Shape, shapeOf } from './shape.ts';
-import { onTrial } from './trial.ts';
+import { withTrialServer } from './trial.ts';
 import { usualDirectives } from './usual-directives.ts';
 
 interface Options {
@@ -97,7 +97,7 @@ async function valuesIn(
   const usual = usualDirectives(stack, version, stack.machine).filter(
     ([name]) => !Object.hasOwn(stack.directives, name),
   );
-  const live = await onTrial(
+  const live = await withTrialServer(
     path,
     [...usual, ...own],
     async ({ ask }) => parseConfig(await ask(['CONFIG', 'GET', '*'])),

@@ -18,7 +18,7 @@ export interface Trial {
  * Starts the server program for a moment with these directives, without a port or data. So the version that will run
  * them checks them. Throws `stack/bad-directive` with the server's message.
  */
-export async function onTrial<T>(
+export async function withTrialServer<T>(
   program: string,
   directives: readonly Directive[],
   use: (trial: Trial) => Promise<T>,
@@ -66,7 +66,7 @@ export async function asServerWrites(
   then: readonly Command[] = [],
 ): Promise<Directive[]> {
   if (directives.length === 0) return [];
-  return onTrial(
+  return withTrialServer(
     program,
     directives,
     async (trial) => {

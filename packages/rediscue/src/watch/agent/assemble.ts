@@ -11,7 +11,7 @@ import { Deployments } from '../deployments/index.ts';
 import type { News, OwnProblem } from '../incidents/index.ts';
 import { Logs } from '../logs/index.ts';
 import { stackSources } from '../logs/sources.ts';
-import { aroundOf, type ChannelContext, channelsOf } from '../notices/channels.ts';
+import { type ChannelContext, channelContextOf, channelsOf } from '../notices/channels.ts';
 import { storedJournal } from '../notices/journal.ts';
 import type { Notice } from '../notices/notice.ts';
 import { Notices } from '../notices/queue.ts';
@@ -67,7 +67,7 @@ export interface AgentParts {
   /** They let people acknowledge an incident without a login. Null: there is no rota, or no URL. */
   links: AcknowledgeLinks | null;
   settings: WatchSettings;
-  around: ChannelContext;
+  channelContext: ChannelContext;
   /** The runbooks of the project, for pages. */
   runs: ProjectRuns;
   /** Other problems of the agent itself. */
@@ -90,7 +90,7 @@ export async function assembleAgent(
   const all = await settingsOf(session, { folder, environment });
   const settings = all.watch ?? {};
   for (const text of targets) refuseNearMiss(text, Object.keys(all.targets ?? {}));
-  const around = aroundOf(folder, context);
+  const channelContext = channelContextOf(folder, context);
   const home = await prepareHome(folder);
   const store = await openWhenFree(home, clock, log);
   const { quietHours = null, silences = [], every } = settings;
@@ -107,7 +107,7 @@ export async function assembleAgent(
   const rota = settings.onCall && new Rota(settings.onCall);
   const notices = new Notices({
     ...{
-      channels: channelsOf(settings.notify ?? [], around),
+      channels: channelsOf(settings.notify ?? [], channelContext),
       journal: await storedJournal(store),
       quietHours,
       log,
@@ -219,7 +219,7 @@ export async function assembleAgent(
     await store.close();
   };
   const own = { links, pauses, deployments, schedule, backups, keySamples, procedure, runs, reports, problems };
-  return { agent, store, notices, logs, ...own, settings, around, home, end };
+  return { agent, store, notices, logs, ...own, settings, channelContext, home, end };
 }
 
 /** A reader that hangs can keep the file locked. Each attempt waits five seconds. */

@@ -29,7 +29,7 @@ export function serve(
     settings,
     links,
     home,
-    around,
+    channelContext,
     runs,
     reports,
   }: AgentParts,
@@ -38,8 +38,8 @@ export function serve(
 ): Promise<AgentServer> {
   const { listen, url, tls, proxies = null } = settings;
   const files = tls && {
-    certificateFile: resolve(around.folder, tls.certFile),
-    keyFile: resolve(around.folder, tls.keyFile),
+    certificateFile: resolve(channelContext.folder, tls.certFile),
+    keyFile: resolve(channelContext.folder, tls.keyFile),
   };
   const watching = {
     agent,
@@ -69,7 +69,7 @@ export function serve(
         ...{ agent, store, home, silences: settings.silences ?? [], quietHours: settings.quietHours ?? null },
         hasAutomaticRuns: settings.runbooks !== undefined,
         status: () => notices.status(),
-        channels: () => channelsOf(settings.notify ?? [], around),
+        channels: () => channelsOf(settings.notify ?? [], channelContext),
       }),
       ...backupRoutes(agent, backups),
       ...(links === null ? [] : acknowledgeRoutes(watching, links)),

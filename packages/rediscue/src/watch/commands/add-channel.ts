@@ -14,7 +14,7 @@ import { entryText, withChannel } from '../../config/with-channel.ts';
 import { homeOf, prepareHome } from '../agent/home.ts';
 import { watchErrors } from '../errors.ts';
 import { channelOfUrl, type NewChannel, urlServices } from '../notices/channel-of-url.ts';
-import { aroundOf, type Channel, channelsOf } from '../notices/channels.ts';
+import { type Channel, channelContextOf, channelsOf } from '../notices/channels.ts';
 import { ownerOf } from '../store/owner.ts';
 import { folderOf, type ProjectRequest } from './project.ts';
 import { testChannels, testDocument } from './test-alert.ts';
@@ -40,7 +40,7 @@ export async function addChannel(request: AddChannelRequest, context: Context) {
   const [file, entries] = [config?.file ?? configName, config?.settings.watch?.notify ?? []];
   const added = channelOfUrl(await request.readUrl(), service);
   const whole = { ...added.entry, ...(added.secret && { [added.secret.key]: added.secret.value }) };
-  const others = channelsOf([...entries, whole] as NotifySettings, aroundOf(project, context));
+  const others = channelsOf([...entries, whole] as NotifySettings, channelContextOf(project, context));
   const channel = others.pop() as Channel;
   const same = others.find(
     (each) => each.service === channel.service && isDeepStrictEqual(each.settings, channel.settings),

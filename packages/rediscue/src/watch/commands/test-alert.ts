@@ -2,7 +2,7 @@ import type { Context, Progress } from '../../common/context.ts';
 import { errors } from '../../common/errors.ts';
 import { printable } from '../../common/printable.ts';
 import { loadConfig } from '../../config/load.ts';
-import { aroundOf, type Channel, channelsOf, wakeWarnings } from '../notices/channels.ts';
+import { type Channel, channelContextOf, channelsOf, wakeWarnings } from '../notices/channels.ts';
 import type { Delivery } from '../notices/service.ts';
 import { resolveTestAlert, sendTestAlert } from '../notices/test-alert.ts';
 import { folderOf, type ProjectRequest } from './project.ts';
@@ -23,7 +23,7 @@ interface TestAlertRequest extends ProjectRequest, Progress {
 export async function testAlert(request: TestAlertRequest, context: Context) {
   const project = folderOf(request, context);
   const entries = (await loadConfig(project))?.settings.watch?.notify ?? [];
-  const all = channelsOf(entries, aroundOf(project, context));
+  const all = channelsOf(entries, channelContextOf(project, context));
   const wanted = request.channel;
   const chosen = all.filter(({ name }) => wanted === undefined || name === wanted);
   if (wanted !== undefined && chosen.length === 0)

@@ -138,7 +138,7 @@ function unlessCancelled(work: Promise<void>, signal: AbortSignal): Promise<void
 
 /** Starts the export of metrics, the schedule and the heartbeat, and logs warnings about the settings. */
 async function startTasks(
-  { agent, schedule, settings, around, problems, pauses }: AgentParts,
+  { agent, schedule, settings, channelContext, problems, pauses }: AgentParts,
   isAlive: () => boolean,
   log: WatchRequest['log'],
   { environment }: Context,
@@ -147,7 +147,7 @@ async function startTasks(
   const sender = otlp === null ? null : new OtlpSender(otlp, () => agent.measured(), followExport(problems, log));
   sender?.start();
   await schedule?.start();
-  const heartbeat = settings.heartbeat && heartbeatOf(settings.heartbeat, around);
+  const heartbeat = settings.heartbeat && heartbeatOf(settings.heartbeat, channelContext);
   if (heartbeat && 'problem' in heartbeat) problems.push(heartbeatProblem(heartbeat.problem));
   const stopHeartbeat =
     heartbeat && 'address' in heartbeat ? startHeartbeat({ address: heartbeat.address, isAlive, log }) : undefined;

@@ -31,19 +31,19 @@ export interface ChannelContext {
 }
 
 /** Variables come from the environment, then from the env files beside rediscue.yaml. */
-export function aroundOf(folder: string, { environment }: Pick<Context, 'environment'>): ChannelContext {
+export function channelContextOf(folder: string, { environment }: Pick<Context, 'environment'>): ChannelContext {
   const variables = variablesOf(folder, environment);
   return { folder, variable: (name) => variables[name] };
 }
 
 /** The channels of `watch.notify`. One that lacks its secret is among them, with its problem: the others report it. */
-export function channelsOf(entries: NotifySettings, around: ChannelContext): Channel[] {
+export function channelsOf(entries: NotifySettings, context: ChannelContext): Channel[] {
   const names = channelNames(entries);
   return entries.map(({ service, person = null, name: given = service, wake = ['page', 'ticket'], ...rest }, index) => {
     const name = names[index] ?? given;
     const channel = { name, service: services[service] as Service, wake: [wake].flat(), person };
     try {
-      return { ...channel, settings: withSecrets(rest, around), problem: null };
+      return { ...channel, settings: withSecrets(rest, context), problem: null };
     } catch (error) {
       return { ...channel, settings: {}, problem: (error as Error).message };
     }
@@ -64,22 +64,22 @@ export function wakeWarnings(entries: NotifySettings): string[] {
 /** The heartbeat's address, or the reason why there is none. The agent still has to watch without it. */
 export function heartbeatOf(
   settings: HeartbeatSettings,
-  around: ChannelContext,
+  context: ChannelContext,
 ): { address: string } | { problem: string } {
   try {
-    return { address: (withSecrets(settings, around) as { url: string }).url };
+    return { address: (withSecrets(settings, context) as { url: string }).url };
   } catch (error) {
     return { problem: (error as Error).message };
   }
 }
 
 /** `urlEnv` and `urlFile` become `url`, and so on; paths become absolute. */
-export function withSecrets(settings: object, around: ChannelContext): Record<string, unknown> {
+export function withSecrets(settings: object, context: ChannelContext): Record<string, unknown> {
   const ready: Record<string, unknown> = {};
   for (const [key, value] of Object.entries(settings)) {
     const [, secret, form] = /^(\w+)(Env|File)$/.exec(key) ?? [];
-    if (secret === undefined) ready[key] = key === 'path' ? resolve(around.folder, value) : value;
-    else ready[secret] = form === 'Env' ? fromVariable(value, around) : fromFile(value, around);
+    if (secret === undefined) ready[key] = key === 'path' ? resolve(context.folder, value) : value;
+    else ready[secret] = form === 'Env' ? fromVariable(value, context) : fromFile(value, context);
   }
   if (typeof ready.url === 'string') checkAddress(ready.url);
   for (const key of ['key', 'token', 'password']) if (typeof ready[key] === 'string') rememberSecret(ready[key]);

@@ -49,13 +49,13 @@ function ofAll(said: CheckResult, members: readonly Member[]): CheckResult {
 }
 
 /** Other causes that people think of. One that wasn't checked is always unknown. */
-export const checkedFor = (around: CheckInput): CheckedCause[] => [
-  { topic: 'primary', title: 'Primary', ...primary(around) },
-  { topic: 'clients', title: 'Clients', ...ofAll(clients(around), around.members) },
-  { topic: 'slow-commands', title: 'Slow commands', ...ofAll(slowCommands(around), around.members) },
-  { topic: 'backup', title: 'Backup', ...backup(around) },
-  { topic: 'logs', title: 'Logs', ...logs(around) },
-  { topic: 'history', title: 'History', ...history(around) },
+export const checkedFor = (input: CheckInput): CheckedCause[] => [
+  { topic: 'primary', title: 'Primary', ...primary(input) },
+  { topic: 'clients', title: 'Clients', ...ofAll(clients(input), input.members) },
+  { topic: 'slow-commands', title: 'Slow commands', ...ofAll(slowCommands(input), input.members) },
+  { topic: 'backup', title: 'Backup', ...backup(input) },
+  { topic: 'logs', title: 'Logs', ...logs(input) },
+  { topic: 'history', title: 'History', ...history(input) },
 ];
 
 function primary({ members }: CheckInput): CheckResult {
@@ -130,9 +130,9 @@ function factsOf<K extends 'slowlog' | 'log'>({ report, members }: CheckInput, p
   return (report?.evidence ?? []).filter(isMeant).map(({ data }) => data as FactData<K>);
 }
 
-function slowCommands(around: CheckInput): CheckResult {
-  const answers = factsOf(around, 'slowlog').flatMap((fact) => (fact.state === 'ok' ? [fact.value] : []));
-  if (answers.length === 0) return unknown(silence(around.members) ?? 'No server shows its slow log');
+function slowCommands(input: CheckInput): CheckResult {
+  const answers = factsOf(input, 'slowlog').flatMap((fact) => (fact.state === 'ok' ? [fact.value] : []));
+  if (answers.length === 0) return unknown(silence(input.members) ?? 'No server shows its slow log');
   const recent = answers.flatMap(({ entries }) => entries).filter(({ ageSeconds }) => ageSeconds <= hourSeconds);
   const [slowest] = recent.toSorted((one, other) => other.micros - one.micros);
   if (slowest === undefined) {
@@ -193,8 +193,8 @@ const usualLines: ReadonlySet<LogKind> = new Set<LogKind>([
   'cluster-ok',
 ]);
 
-function logs(around: CheckInput): CheckResult {
-  const read = factsOf(around, 'log');
+function logs(input: CheckInput): CheckResult {
+  const read = factsOf(input, 'log');
   if (read.length === 0) return unknown('No log of these servers can be read');
   const last = read.flatMap(({ events }) => events.filter(({ kind }) => !usualLines.has(kind))).at(-1);
   if (last !== undefined) return { state: 'risk', says: last.text };

@@ -63,8 +63,8 @@ export function overviewOf(seen: OverviewInput): Overview {
   const problem = problemFor(members, channels, events);
   const from = changesFrom(first, now);
   const coming = comingUp(report, due, now);
-  const around = { members, report, applications: agent.applications };
-  const affected = first === undefined ? [] : affectedBy(first, around);
+  const input = { members, report, applications: agent.applications };
+  const affected = first === undefined ? [] : affectedBy(first, input);
   return {
     ...{ schema: 1, at: iso(now), state },
     ...(first === undefined ? calm(state, seen, coming) : wrongly(first, affected)),

@@ -65,8 +65,8 @@ export class KeySamples {
 
   async #take(target: string, now: number): Promise<void> {
     const { run, folder, environment } = this.#options;
-    const around = { folder, environment, timeoutMs: limitMs, signal: this.#stopping.signal, isUrgent: true };
-    const reply = await run('keys', { source: target, sample: sampleKeys }, around);
+    const callOptions = { folder, environment, timeoutMs: limitMs, signal: this.#stopping.signal, isUrgent: true };
+    const reply = await run('keys', { source: target, sample: sampleKeys }, callOptions);
     const memory = reply.kind === 'done' ? memoryFrom(reportWithoutTokens(reply.document)) : null;
     this.#samples.set(target, { until: now + (memory === null ? retryMs : keptMs), memory });
   }

@@ -10,7 +10,7 @@ import type { Call, Outcome, World } from '../../command.ts';
 import type { archiveOptions } from './options.ts';
 import { described, sentence } from './sentence.ts';
 
-const mostHours = 24 * 366;
+const maxHours = 24 * 366;
 /** Events that `--quiet` shows, too. */
 const important: readonly ArchiveEvent['event'][] = [
   'trouble',
@@ -28,7 +28,7 @@ export async function runArchive(
 ): Promise<Outcome> {
   const everyMs = durationOf('--every', options.every, 100, hourMs);
   const hours = Number(options['backup-every']);
-  if (!(hours > 0 && hours <= mostHours))
+  if (!(hours > 0 && hours <= maxHours))
     throw errors.badValue({
       option: '--backup-every',
       value: options['backup-every'],
@@ -65,4 +65,4 @@ function outcomeOf(
 
 /** How often a restore is tried; null: never. */
 const testEvery = (text: string): number | null =>
-  text === 'never' ? null : durationOf('--test-every', text, 1000, mostHours * hourMs);
+  text === 'never' ? null : durationOf('--test-every', text, 1000, maxHours * hourMs);

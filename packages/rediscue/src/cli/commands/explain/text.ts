@@ -8,7 +8,7 @@ import type { ErrorRow } from '../../../redis/errors/row.ts';
 import type { Terminal } from '../../command.ts';
 
 const screenLines = 24;
-const mostOthers = 3;
+const maxOthers = 3;
 
 /** `toLocaleString` would load the number formats, which takes a good part of a short run. */
 const number = (value: number): string => String(value).replace(/\B(?=(?:\d{3})+$)/g, ',');
@@ -36,7 +36,7 @@ export function explanationText(explanation: Explanation, isWhole: boolean, term
     const more = [...otherLines(errors.slice(1), others, terminal), ...(isCut ? ['  Add -v to see all.'] : [])];
     return joined([...blocksOf(shown, isLog, terminal), rest, more]);
   };
-  const sizes = [[first.causes.length, mostOthers] as const, [3, mostOthers], [3, 1], [2, 1]] as const;
+  const sizes = [[first.causes.length, maxOthers] as const, [3, maxOthers], [3, 1], [2, 1]] as const;
   const screens = sizes.map(([causes, others]) => screen(causes, others));
   return printed(screens.find(({ length }) => length <= screenLines) ?? screen(2, 0), terminal);
 }

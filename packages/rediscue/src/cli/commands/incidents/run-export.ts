@@ -4,7 +4,7 @@ import { jsonText } from '../../../common/json-text.ts';
 import { printable } from '../../../common/printable.ts';
 import { clean } from '../../../common/text/layout.ts';
 import { exportIncident } from '../../../watch/commands/export.ts';
-import { aroundOf } from '../../../watch/notices/channels.ts';
+import { channelContextOf } from '../../../watch/notices/channels.ts';
 import { codeHosts, projectIn } from '../../../watch/reports/export/index.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import type { exportOptions } from './options.ts';
@@ -19,7 +19,7 @@ export async function runExport(
   if (to === undefined) throw errors.missingValue({ option: '--to', value: 'github:example/shop' });
   const project = projectIn(to);
   if (project === null) throw errors.badValue({ option: '--to', value: printable(to), right });
-  const { variable } = aroundOf(resolve(world.folder, options.project ?? '.'), world);
+  const { variable } = channelContextOf(resolve(world.folder, options.project ?? '.'), world);
   const request = { project: options.project, id, to: project, variable };
   const { document, isUnlabelled } = await exportIncident(request, world);
   if (options.json) return { status: 0, stdout: jsonText(document) };

@@ -12,11 +12,11 @@ import type { Call, Outcome, World } from '../../command.ts';
 import { sentences } from '../../sentences.ts';
 import type { endOptions, matchingOptions, silenceOptions } from './options.ts';
 
-const mostMs = 90 * dayMs;
+const maxMs = 90 * dayMs;
 
 export async function runSilence({ options }: Call<typeof silenceOptions>, world: World): Promise<Outcome> {
   const { project, reason } = options;
-  const lastsMs = durationOf('--for', options.for, minuteMs, mostMs);
+  const lastsMs = durationOf('--for', options.for, minuteMs, maxMs);
   const matching = matchingOf(options);
   const shown = outcome(await silenceAlerts({ project, matching, lastsMs, reason }, world), options.json, world);
   if (options.json || Object.keys(matching).length === 0) return shown;

@@ -62,7 +62,7 @@ function show(
   return { status, stdout: stdout + reminder(result.kept, !flags.yes, world.stdout.width) };
 }
 
-/** What is left to a person. Who used `--yes` has read no plan. */
+/** What is left to a person. With `--yes`, the user hasn't read the plan. */
 function reminder({ byHand, left, unsaved = [] }: SettingsPlan, isRead: boolean, width: number): string {
   // The run has named what is unsaved.
   const remarks = isRead ? [] : byHand.filter((text) => !unsaved.includes(text));

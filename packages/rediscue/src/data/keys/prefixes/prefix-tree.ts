@@ -52,15 +52,15 @@ class NameForms {
  */
 export class PrefixTree {
   readonly databases = new Map<number, PrefixNode>();
-  readonly #mostNodes: number;
+  readonly #maxNodes: number;
   readonly #name = new NameParts();
   readonly #forms: NameForms;
   #nodes = 0;
   #newcomers = 0;
 
-  constructor(mostNodes = 8192) {
-    this.#mostNodes = mostNodes;
-    this.#forms = new NameForms(2 ** Math.ceil(Math.log2(2 * mostNodes)));
+  constructor(maxNodes = 8192) {
+    this.#maxNodes = maxNodes;
+    this.#forms = new NameForms(2 ** Math.ceil(Math.log2(2 * maxNodes)));
   }
 
   get nodes(): number {
@@ -80,7 +80,7 @@ export class PrefixTree {
       node.withoutExpiryBytes += bytes;
     } else if (key.expiresAt > node.expiresBy) node.expiresBy = key.expiresAt;
     if (node.biggest === null || bytes > node.biggest.bytes) node.biggest = toLargeKey(key);
-    if (this.#nodes > this.#mostNodes) this.#shrink();
+    if (this.#nodes > this.#maxNodes) this.#shrink();
   }
 
   #find(db: number): PrefixNode {
@@ -138,8 +138,8 @@ export class PrefixTree {
     };
     for (const root of all) collect(root);
     weights.sort((a, b) => b - a);
-    let least = weights[this.#mostNodes >> 3] ?? 0;
-    for (; this.#nodes > this.#mostNodes / 2; least = least * 2 + 1e-12)
+    let least = weights[this.#maxNodes >> 3] ?? 0;
+    for (; this.#nodes > this.#maxNodes / 2; least = least * 2 + 1e-12)
       for (const root of all) this.#nodes -= foldBelow(root, (node) => weightOf(node) < least);
   }
 }

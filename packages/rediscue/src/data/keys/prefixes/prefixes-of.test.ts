@@ -4,8 +4,8 @@ import { keyNamed } from '../keys.fixture.ts';
 import { PrefixTree } from './prefix-tree.ts';
 import { type Prefix, prefixesOf } from './prefixes-of.ts';
 
-const treeOf = (names: Iterable<string>, mostNodes?: number): PrefixTree => {
-  const tree = new PrefixTree(mostNodes);
+const treeOf = (names: Iterable<string>, maxNodes?: number): PrefixTree => {
+  const tree = new PrefixTree(maxNodes);
   for (const name of names) tree.add(keyNamed(name), 1);
   return tree;
 };

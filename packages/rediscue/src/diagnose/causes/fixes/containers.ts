@@ -32,7 +32,7 @@ export function containerSteps(at: EndpointView, { name, pod, restartCount, stat
       state: run(program, 'inspect', '--format', '{{.State.Status}} {{.RestartCount}}', name),
       start: run(program, 'start', name),
       exec: (...argv) => run(program, 'exec', name, ...argv),
-      // Without the second one a limit above the old sum with swap is refused.
+      // Without --memory-swap, the engine refuses a limit above the old total of memory and swap.
       limitMemory: (mebibytes) =>
         run(program, 'update', '--memory', `${mebibytes}m`, '--memory-swap', `${mebibytes}m`, name),
     };
@@ -54,7 +54,7 @@ export function containerSteps(at: EndpointView, { name, pod, restartCount, stat
 }
 
 /**
- * Changes a line of the file that starts the container, and makes the container again. Null where no file of the
+ * Changes a line of the file that starts the container, and recreates the container. Null where no file of the
  * project does.
  */
 export function changeStart(
@@ -73,7 +73,7 @@ export function changeStart(
   );
 }
 
-/** Podman has this option since version 5.1 only, and a pod restarts anyway. */
+/** Sets a restart policy. Docker only: Podman has the option only since 5.1, and a pod restarts anyway. */
 export const restartByDocker = (at: EndpointView, { name, pod }: Container, title: string): Action | null =>
   engine(at) === 'docker' && pod === null
     ? fix(title, run('docker', 'update', '--restart', 'unless-stopped', name), {

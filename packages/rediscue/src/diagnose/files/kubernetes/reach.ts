@@ -5,7 +5,7 @@ import { dnsNamesOf, hasLabels, type Service } from './services.ts';
 import { numberAt, textAt } from './tree.ts';
 import type { Workload } from './workloads.ts';
 
-/** Pods of a StatefulSet that get names of their own; more are as good as these. */
+/** Pods of a StatefulSet that get DNS names in the model. More would add nothing to a diagnosis. */
 const maxPods = 50;
 
 /** A workload with its programs, once both are read. */
@@ -15,7 +15,8 @@ export interface WorkloadPrograms {
   containers: ContainerProgram[];
 }
 
-export const seesService = (service: Service, running: WorkloadPrograms): boolean =>
+/** Whether a Service and a workload can be deployed together, in the same namespace. */
+export const sharesScope = (service: Service, running: WorkloadPrograms): boolean =>
   sameNamespace(service.namespace, running.namespace) &&
   (service.variant === null ||
     running.workload.manifest.variant === null ||
@@ -32,7 +33,7 @@ const stableLabels = ({ selector }: Service): [string, string][] =>
 
 /** Whether a Service forwards to the pods of a workload, or to one of them by its name. */
 export function leadsTo(service: Service, running: WorkloadPrograms): boolean {
-  if (service.selector === null || !seesService(service, running)) return false;
+  if (service.selector === null || !sharesScope(service, running)) return false;
   const { name, kind, labels } = running.workload;
   const own = service.selector.get(podName);
   if (own !== undefined && (kind !== 'StatefulSet' || own.replace(/-\d+$/, '') !== name)) return false;
@@ -59,7 +60,7 @@ export function candidatesAmong(
 
 /** Whether a Service may select a pod later: operators and side cars label the primary. */
 export const mayLeadTo = (service: Service, running: WorkloadPrograms): boolean =>
-  seesService(service, running) && mayHaveLabels(service, running.workload.labels);
+  sharesScope(service, running) && mayHaveLabels(service, running.workload.labels);
 
 /** Whether pods with these labels have all that a Service selects, or may get the rest while they run. */
 export function mayHaveLabels({ selector }: Service, labels: ReadonlyMap<string, string>): boolean {
@@ -72,8 +73,8 @@ export function mayHaveLabels({ selector }: Service, labels: ReadonlyMap<string,
   return hasOne;
 }
 
-/** Ties a Service to the programs that it selects: their names, and the ports on which it shows them outside. */
-export function tie(service: Service, running: WorkloadPrograms): void {
+/** Gives the programs that a Service selects its DNS names, and the ports that it publishes. */
+export function attachService(service: Service, running: WorkloadPrograms): void {
   if (!leadsTo(service, running)) return;
   const main = running.containers.filter(({ isInit }) => !isInit);
   const claimed = new Set(
@@ -84,7 +85,7 @@ export function tie(service: Service, running: WorkloadPrograms): void {
     if (only && running.containers.length === 1 && insidePort(only, port.targetPort) === null)
       service.strayPorts.push({ port, program: only.program.name });
   for (const container of main) {
-    // A port that no container names may be anybody's who names none at all.
+    // A port that no container declares may belong to any container that declares no ports.
     const serves =
       service.ports.length === 0 ||
       claimed.has(container) ||

@@ -9,7 +9,7 @@ import { checkVolumes } from './mounts.ts';
 import { filteredClients, isNetworkPolicy } from './policies.ts';
 import { probeObject } from './probes.ts';
 import { programOf } from './programs.ts';
-import { candidatesAmong, leadsTo, mayLeadTo, seesService, tie, type WorkloadPrograms } from './reach.ts';
+import { attachService, candidatesAmong, leadsTo, mayLeadTo, sharesScope, type WorkloadPrograms } from './reach.ts';
 import { linkVariables } from './service-links.ts';
 import { type Service, serviceObject, serviceOf } from './services.ts';
 import { configMapOf, secretObject } from './store-objects.ts';
@@ -48,7 +48,7 @@ export function readSet(
   );
   const running = workloads.map((workload) => run(workload, context));
   const leads = candidatesAmong(running);
-  for (const service of services) for (const each of leads(service)) tie(service, each);
+  for (const service of services) for (const each of leads(service)) attachService(service, each);
   checkServices(context, running);
   for (const { workload, containers } of running)
     if (workload.kind === 'Service') for (const { program } of containers) program.reachedAs = [workload.name];
@@ -101,7 +101,7 @@ function lookupFor(workload: Workload, namespace: string | null, context: Contex
   let linked: Service[] | null = null;
   const linkedServices = () =>
     (linked ??= hasLinks
-      ? context.services.filter((service) => seesService(service, { workload, namespace, containers: [] }))
+      ? context.services.filter((service) => sharesScope(service, { workload, namespace, containers: [] }))
       : []);
   return {
     store: (kind, name) => nearest(set.stores.get(`${kind} ${name}`) ?? [], seeker),
@@ -127,7 +127,7 @@ function checkServices({ set, services, missing, inProject }: Context, running: 
     if (service.selector === null || service.programs.length > 0 || systemNamespace.test(service.namespace ?? ''))
       continue;
     if (
-      !running.some((each) => seesService(service, each)) ||
+      !running.some((each) => sharesScope(service, each)) ||
       running.some((each) => leadsTo(service, each) || mayLeadTo(service, each)) ||
       inProject.isSelected(service)
     )
@@ -178,7 +178,7 @@ function linksOf(services: readonly Service[], running: readonly WorkloadProgram
   return services.flatMap((service) => {
     const variables = linkVariables(service);
     const without = refusing
-      .filter((each) => seesService(service, each))
+      .filter((each) => sharesScope(service, each))
       .flatMap(({ containers }) => containers.map(({ program }) => program.name));
     const group = groupOf(service.namespace, set);
     return variables.length > 0 ? { service: service.name, group, without, variables } : [];

@@ -1,12 +1,12 @@
 import type { Target } from '../../../redis/target/index.ts';
 import type { Layer } from '../environment/index.ts';
 
-/** Says which other lines give a URL its host and port: those are the ones to change. */
-export function markAddressParts({ fact }: Target, stack: readonly Layer[]): void {
+/** Records which variables a URL takes its host and port from, because a fix has to change those. */
+export function markAddressParts({ fact }: Target, layers: readonly Layer[]): void {
   const [address] = fact.addresses;
   if (address === undefined) return;
   for (const source of fact.sources) {
-    const parts = stack.flatMap(({ values, place, parts: partsOf }) =>
+    const parts = layers.flatMap(({ values, place, parts: partsOf }) =>
       Object.keys(values).flatMap((name) =>
         source.part === undefined && source.place !== null && place(name) === source.place
           ? (partsOf?.(name) ?? [])

@@ -13,7 +13,7 @@ const manifest = new RegExp(
 const parts =
   /(^|\/)(src|app|config|configs|settings|lib|packages|env|envs|docker|deploy|deployment|infra|ops|k8s|scripts|bin)$/;
 
-/** For each folder of the project the folder of the application that it belongs to; `.` is the project's own. */
+/** Returns a function that gives the root folder of the application that a file belongs to; `.` is the project. */
 export function appRoots(files: Files): (path: string) => string {
   const tops = new Set(['.']);
   for (const path of files.paths) {
@@ -24,7 +24,7 @@ export function appRoots(files: Files): (path: string) => string {
     let folder = dirname(path);
     while (!tops.has(folder)) {
       const above = dirname(folder);
-      // A file of the system, beside the project.
+      // The file is outside the project.
       if (above === folder) return '.';
       folder = above;
     }

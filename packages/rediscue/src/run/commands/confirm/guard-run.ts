@@ -9,7 +9,7 @@ import { takeBack } from './take-back.ts';
 
 const everyMs = 200;
 /** Between attempts while a server is away. */
-const mostMs = 10_000;
+const maxMs = 10_000;
 /** Then the next command of the project finds the run. */
 const givesUpMs = dayMs;
 
@@ -40,7 +40,7 @@ export async function guardRun(id: string, target: string | undefined): Promise<
       if (isDone) return;
       failedSince ??= performance.now();
       if (performance.now() - failedSince > givesUpMs) return;
-      pauseMs = Math.min(pauseMs * 2, mostMs);
+      pauseMs = Math.min(pauseMs * 2, maxMs);
     }
     await sleep(pauseMs);
   }

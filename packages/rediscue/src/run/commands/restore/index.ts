@@ -65,7 +65,7 @@ export async function restoreBackup(request: RestoreRequest, context: Context): 
   return await restore(source);
 }
 
-/** Who asks for `latest` wants the newest data, and an archive may have newer data than the newest backup. */
+/** `latest` should mean the newest data, but an archive may have newer data than the newest backup. */
 async function laterWrites(readable: ReadableStore, backup: KeptBackup, signal: AbortSignal): Promise<string[]> {
   const until = await archivedUntil(readable, backup, signal).catch((error: unknown) => {
     // The backup doesn't need the archive.

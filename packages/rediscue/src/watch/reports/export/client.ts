@@ -35,22 +35,22 @@ const maxBytes = 32 * 1024 * 1024;
 /** Asks the API of a code host. Throws errors that say what to do. */
 export class ApiClient {
   readonly #project: Project;
-  readonly #around: ClientOptions;
+  readonly #options: ClientOptions;
 
-  constructor(project: Project, around: ClientOptions) {
+  constructor(project: Project, options: ClientOptions) {
     this.#project = project;
-    this.#around = around;
+    this.#options = options;
   }
 
   async call(path: string, request: Request = {}): Promise<Answer> {
     for (let tries = 1; ; tries += 1) {
       const response = await this.#send(path, request);
       if (response.ok) return { content: parseJson(response.body.toString()), next: nextIn(response.headers) };
-      const waitMs = waitOf(response, this.#around.now());
+      const waitMs = waitOf(response, this.#options.now());
       if (waitMs === null) throw this.#refusal(response);
       if (waitMs > maxWaitMs || tries === maxTries)
-        throw exportErrors.tooMany({ host: this.#title, until: time(this.#around.now() + waitMs) });
-      await this.#around.pause(waitMs);
+        throw exportErrors.tooMany({ host: this.#title, until: time(this.#options.now() + waitMs) });
+      await this.#options.pause(waitMs);
     }
   }
 
@@ -66,11 +66,11 @@ export class ApiClient {
         method,
         headers: {
           accept: 'application/json',
-          authorization: `Bearer ${this.#around.token}`,
+          authorization: `Bearer ${this.#options.token}`,
           ...(content !== undefined && { 'content-type': 'application/json' }),
         },
         body: JSON.stringify(content),
-        signal: this.#around.signal,
+        signal: this.#options.signal,
         timeoutMs: limitMs,
         maxBytes,
         keepsPartial: true,
@@ -78,7 +78,7 @@ export class ApiClient {
         mayFollow: (from, to) => from.origin === to.origin,
       });
     } catch (error) {
-      this.#around.signal.throwIfAborted();
+      this.#options.signal.throwIfAborted();
       throw exportErrors.unreachable({ host: new URL(url).host, why: reasonOf(error) }, { cause: error });
     }
   }

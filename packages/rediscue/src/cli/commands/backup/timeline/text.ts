@@ -6,14 +6,14 @@ import type { TimelineView } from '../../../../data/commands/backup-timeline.ts'
 import type { Terminal } from '../../../command.ts';
 
 /** With two lines each, they fit on a screen. */
-const mostRows = 8;
+const maxRows = 8;
 
 /** The accidents that weigh most, in the order of time. */
 export function timelineText(
   { target, since, until, covered, isOutside, clockSetBack = [], rows, left, others, keys = null }: TimelineView,
   { unicode }: Pick<Terminal, 'unicode'>,
 ): string {
-  const heaviest = new Set(rows.toSorted(byWeight).slice(0, mostRows));
+  const heaviest = new Set(rows.toSorted(byWeight).slice(0, maxRows));
   const shown = rows.filter((row) => heaviest.has(row));
   const hidden = rows.length - shown.length + left;
   const [from, to] = [since, until].map((at) => zonedTime(new Date(at)).slice(0, 16));
