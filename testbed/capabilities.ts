@@ -4,6 +4,7 @@ import { delimiter, join } from 'node:path';
 import { chromiumProgram } from './browser.ts';
 import { canLimitCpu } from './cpu-group.ts';
 import { findProgram } from './managed/programs.ts';
+import { asNobody } from './other-user.ts';
 import { postgresqlFolder } from './postgresql.ts';
 
 const works = (command: string, ...args: string[]) =>
@@ -37,6 +38,13 @@ export const capabilities = {
   users: {
     has: () => isRoot && works('setpriv', '--reuid=65534', 'true'),
     how: 'run as root with setpriv (util-linux)',
+  },
+  readableClone: {
+    has: () => {
+      const source = join(import.meta.dirname, '../packages/rediscue/package.json');
+      return isRoot && works(...asNobody(), process.execPath, '-e', 'fs.readFileSync(process.argv[1])', source);
+    },
+    how: 'run as root with setpriv (util-linux), and let other users read Node.js and this clone (chmod -R o+rX)',
   },
   cgroups: {
     has: () => isRoot && canLimitCpu(),

@@ -2,7 +2,7 @@ import { chmodSync, existsSync, readdirSync, readFileSync, statfsSync, statSync,
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { can, eventually, overwrite, smallDisk, World } from '../../../../../testbed/index.ts';
+import { asNobody, can, eventually, overwrite, smallDisk, World } from '../../../../../testbed/index.ts';
 import type { Subject } from '../subject.ts';
 import { replaceFile } from './file.ts';
 import { openStore, readStore, type Store } from './index.ts';
@@ -249,7 +249,7 @@ test('a file of a later version is left alone', async () => {
   expect(readFileSync(join(world.folder, 'watch.db')).equals(before)).toBe(true);
 });
 
-test.skipIf(!can('users'))('a folder that may not be written to is named', async () => {
+test.skipIf(!can('readableClone'))('a folder that may not be written to is named', async () => {
   await using world = new World();
   chmodSync(world.folder, 0o755);
   const script = `
@@ -257,8 +257,8 @@ test.skipIf(!can('users'))('a folder that may not be written to is named', async
     const opened = openStore(${JSON.stringify(join(world.folder, 'data'))});
     await opened.catch(({ code, message }) => console.log(code, message));
   `;
-  const user = ['--reuid=65534', '--regid=65534', '--clear-groups'];
-  const printed = world.run('setpriv', [...user, process.execPath, '--input-type=module', '-e', script], { cwd: '/' });
+  const [program, ...user] = asNobody();
+  const printed = world.run(program, [...user, process.execPath, '--input-type=module', '-e', script], { cwd: '/' });
   expect(printed.trim()).toBe(`watch/folder-not-writable can't write to ${world.folder}/data: permission denied`);
 });
 

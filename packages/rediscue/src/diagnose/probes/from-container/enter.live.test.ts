@@ -2,7 +2,16 @@ import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { can, eventually, freePort, listen, serverBinary, strangers, World } from '../../../../../../testbed/index.ts';
+import {
+  asNobody,
+  can,
+  eventually,
+  freePort,
+  listen,
+  serverBinary,
+  strangers,
+  World,
+} from '../../../../../../testbed/index.ts';
 import { askInside, fileOf, isContainers } from './enter.ts';
 import type { Question } from './question.ts';
 
@@ -128,15 +137,15 @@ describe.skipIf(!can('namespaces') && !process.env.CI)('asking from another netw
     });
   });
 
-  test('the user to whom the container belongs needs no root', async () => {
-    const nobody = ['setpriv', '--reuid=65534', '--regid=65534', '--clear-groups'];
+  test.runIf(can('readableClone'))('the user to whom the container belongs needs no root', async () => {
+    const nobody = asNobody();
     const { pid, port } = await hidden([...nobody, 'unshare', '--user', '--map-root-user', '--net']);
     const enter = pathToFileURL(join(import.meta.dirname, 'enter.ts')).href;
     const script =
       `const { askInside } = await import(${JSON.stringify(enter)}); console.log(JSON.stringify(await ` +
       `askInside(${pid}, ${JSON.stringify(question(port))}, new AbortController().signal)));`;
     const said = world.run(
-      nobody[0] as string,
+      nobody[0],
       [...nobody.slice(1), process.execPath, '--no-warnings', '--input-type=module', '-e', script],
       { cwd: '/tmp' },
     );

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import {
+  asNobody,
   can,
   eventually,
   freePort,
@@ -149,7 +150,7 @@ describe('a server that runs here', () => {
     expect(seen.get('configFile')).toMatchObject({ writable: false });
   });
 
-  test.runIf(can('users'))('data files that only the user of the server may read are not checked', () => {
+  test.runIf(can('readableClone'))('data files that only the user of the server may read are not checked', () => {
     const directory = join(world.folder, 'closed');
     mkdirSync(directory);
     writeFileSync(join(directory, 'dump.rdb'), 'REDIS0011');
@@ -161,8 +162,8 @@ describe('a server that runs here', () => {
       `const search = { ...${JSON.stringify(search)}, signal: new AbortController().signal };` +
       'console.log(isClosedToUs(await dataFact(search)));';
     const node = [process.execPath, '--no-warnings', '--input-type=module', '-e', script] as const;
-    const nobody = ['--reuid=65534', '--regid=65534', '--clear-groups'];
-    expect(world.run('setpriv', [...nobody, ...node], { cwd: '/' }).trim()).toBe('true');
+    const [program, ...nobody] = asNobody();
+    expect(world.run(program, [...nobody, ...node], { cwd: '/' }).trim()).toBe('true');
     expect(world.run(node[0], node.slice(1), { cwd: '/' }).trim()).toBe('false');
   });
 

@@ -2,7 +2,7 @@ import { chmod, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { can, startPostgresql, World } from '../../../../../../testbed/index.ts';
+import { asNobody, can, startPostgresql, World } from '../../../../../../testbed/index.ts';
 import { postgresqlFolder } from '../../../../../../testbed/postgresql.ts';
 
 describe.skipIf(!can('postgresql'))('the daily dump of PostgreSQL', () => {
@@ -34,7 +34,7 @@ describe.skipIf(!can('postgresql'))('the daily dump of PostgreSQL', () => {
       SCRATCH: folder,
       ...more,
     };
-    const user = process.getuid?.() === 0 ? ['setpriv', '--reuid=65534', '--regid=65534', '--clear-groups'] : [];
+    const user = process.getuid?.() === 0 ? asNobody() : [];
     const variables = Object.entries(environment).map((each) => each.join('='));
     return world.run('env', ['-i', ...variables, ...user, 'sh', '-c', `${script} 2>&1 || echo "exit $?"`], {
       cwd: '/',
