@@ -14,6 +14,7 @@ import {
   type UsedDatabase,
 } from '../redis/index.ts';
 import type { Endpoint, Target } from '../redis/target/index.ts';
+import { lostReplicaNamed } from './diagnose/lost-replicas.ts';
 import { runErrors } from './errors.ts';
 import { findMember } from './members.ts';
 import { newCredentials } from './passwords.ts';
@@ -127,6 +128,8 @@ interface ServerOptions {
   held?: HeldServers | undefined;
   /** A server of the target that needs no search. */
   known?: Endpoint;
+  /** Its agent may know replicas of a primary that is down. */
+  project?: string;
 }
 
 /** Connections to the servers of a target: each is opened once, and again after it was lost. */
@@ -137,8 +140,10 @@ export class RunServers implements AsyncDisposable {
   readonly #open = new Map<string, RunServer>();
   readonly #held: HeldServers | undefined;
   readonly #known: Endpoint | undefined;
+  readonly #project: string | undefined;
 
-  constructor({ target, folder, signal, held, known }: ServerOptions) {
+  constructor({ target, folder, signal, held, known, project }: ServerOptions) {
+    this.#project = project;
     this.#held = held;
     this.#known = known;
     this.#target = target;
@@ -207,7 +212,9 @@ export class RunServers implements AsyncDisposable {
 
   /** One that the target names, or that its servers announce as one of their group. */
   async #endpoint(name: string, target: Target): Promise<Endpoint> {
-    const found = this.#known?.subject === name ? this.#known : await findMember(name, target, this.#signal);
+    if (this.#known?.subject === name) return this.#known;
+    const lost = this.#project === undefined ? null : await lostReplicaNamed(name, target, this.#project);
+    const found = lost ?? (await findMember(name, target, this.#signal));
     if (found === null) throw runErrors.noServer({ server: name, target: target.fact.name });
     return found;
   }

@@ -2,7 +2,9 @@ import { expect, test } from 'vitest';
 import { projectFolder, startReplicated, World } from '../../../../testbed/index.ts';
 import type { Report } from '../../src/diagnose/report/contract.ts';
 import type { Servers } from '../../src/watch/servers/contract.ts';
+import { rediscue } from '../run.ts';
 import { AgentOfTest, askUntil } from './agent.ts';
+import { listen } from './notices/listeners/listen.ts';
 
 test('the agent still asks a replica that its primary no longer names, and says why it is lost', async () => {
   await using world = new World('rediscue-lost-replica-');
@@ -24,4 +26,42 @@ test('the agent still asks a replica that its primary no longer names, and says 
     return document.rootCauses.find(({ code }) => code === 'auth/replica-credentials-missing');
   });
   expect(cause.summary).toContain(`127.0.0.1:${replica?.port} cannot log in to 127.0.0.1:${primary.port}`);
+});
+
+test('after a kill of the primary, the message and the commands lead to its replica, which keeps the data', async () => {
+  await using world = new World('rediscue-lost-primary-');
+  await using hook = await listen({ answer: () => ({ status: 200 }) });
+  const password = world.secret();
+  const options = { config: { requirepass: password, masterauth: password }, login: { password } };
+  const { primary, replicas } = await startReplicated(world, { primary: options, replica: options });
+  const [replica] = replicas;
+  const folder = projectFolder(world, {
+    '.env': `REDIS_URL=redis://:${password}@localhost:${primary.port}\n`,
+    'rediscue.yaml': 'targets:\n  cache: { urlEnv: REDIS_URL }\n',
+  });
+  await primary.call('MSET', 'a', '1', 'b', '2');
+  await askUntil('the replica has the keys', async () => (await replica?.call('DBSIZE')) === 2);
+  await rediscue(world, ['watch', 'notify'], { folder, input: `${hook.address}/hook\n` });
+  const agent = await AgentOfTest.start(world, folder);
+  await askUntil('the agent has asked the replica', async () => {
+    const { groups } = (await agent.get<Servers>('servers')).document;
+    return groups
+      .flatMap(({ servers }) => servers)
+      .some(({ role, state }) => role === 'replica' && state === 'healthy');
+  });
+  // The replica calls the primary 127.0.0.1.
+  expect((await agent.command('status', '--target', 'cache')).match(/^ {2}primary /gm)).toHaveLength(1);
+
+  await primary.stop('SIGKILL');
+  const page = await askUntil('the page arrives', () =>
+    hook.accepted.map((body) => JSON.parse(body)).find(({ cause }) => cause === 'network/nothing-listening'),
+  );
+  expect(page.next).toMatch(/^Promote the replica 127.*: rediscue run promote-replica --target cache$/);
+  const status = await agent.command('status', '--target', 'cache');
+  expect(status).toMatch(/replica +127\.0\.0\.1:\d+ +not connected to its primary/);
+  expect(await agent.command('diagnose', '--budget', '60s')).not.toContain(`running on port ${replica?.port}`);
+  const promote = ['run', 'promote-replica', '--target', 'cache', '--budget', '60s', '--yes'];
+  expect(await agent.command(...promote)).toContain('--set fenced=yes');
+  await agent.command(...promote, '--set', 'fenced=yes');
+  expect(await replica?.call('INCR', 'b')).toBe(3);
 });

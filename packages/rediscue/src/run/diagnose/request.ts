@@ -78,7 +78,7 @@ export async function requestOf(options: DiagnoseOptions, context: Context): Pro
     ...(config?.settings.backup && { backups: backupsOf(config, project, budgetMs * 0.8, context) }),
     ...(hasOtherStores(project) && { otherStores: otherStoresOf(config, project, budgetMs * 0.8, context) }),
     ...(await switchedOff(project)),
-    ...(lostReplicas && { lostReplicas }),
+    lostReplicas: lostReplicas ?? (await lostReplicasIn(project)),
     ...(knownQueues && { knownQueues }),
     ...(kubernetes && { kubernetes }),
   };
@@ -136,6 +136,12 @@ const hasOtherStores = (project: string): boolean =>
 
 const otherStoresOf = async (...read: Parameters<typeof import('./backups.ts').readOtherStores>) =>
   (await import('./backups.ts')).readOtherStores(...read);
+
+/** Most projects have no agent. */
+async function lostReplicasIn(project: string): Promise<LostReplica[]> {
+  if (!existsSync(join(project, '.rediscue', 'watch'))) return [];
+  return (await import('./lost-replicas.ts')).notedLostReplicas(project, Date.now());
+}
 
 /** Most projects have had no run. */
 async function switchedOff(project: string): Promise<Pick<DiagnoseRequest, 'switchedOff'>> {

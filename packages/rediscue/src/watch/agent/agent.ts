@@ -85,7 +85,7 @@ export class Agent {
       saveAlerts: () => void this.#save().catch(() => undefined),
       who: (...fault) => this.#traffic.who(...fault),
     });
-    this.#now = new NowRecord(store);
+    this.#now = new NowRecord(this.#options);
     this.#pace = new Pace(this.#options);
     this.#recorder = new Recorder({ store, isPaused, members: () => this.#members });
     this.#members = new Members({

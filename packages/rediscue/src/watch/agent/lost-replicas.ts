@@ -1,4 +1,6 @@
 import type { LostReplica } from '../../diagnose/probes/lost-replica.ts';
+import { noteLastsMs, noteLostReplicas } from '../../run/diagnose/lost-replicas.ts';
+import type { Clock } from '../notices/clock.ts';
 import type { ProbeResult } from '../probes/server-probe.ts';
 import { hasLostPrimary } from './known-targets.ts';
 import type { Member } from './members.ts';
@@ -7,12 +9,40 @@ import type { Member } from './members.ts';
  * Replicas that answer us on the same connection as before, and have lost their primary. A diagnosis that starts at the
  * primary would miss them, and with them the reason.
  */
-export const lostReplicas = (members: Iterable<Member>): LostReplica[] =>
-  [...members].flatMap(({ planned: { endpoint, targets }, last }) =>
-    endpoint.announcedBy !== undefined && last?.isUp && hasLostPrimary(last)
-      ? targets.map((target) => ({ target, host: endpoint.host, port: endpoint.port, by: endpoint.announcedBy ?? '' }))
-      : [],
-  );
+export function lostReplicas(members: Iterable<Member>): LostReplica[] {
+  const all = [...members];
+  const down = new Set(all.flatMap(({ planned, last }) => (last?.isUp === false ? planned.subject.instance : [])));
+  return all.flatMap(({ planned: { endpoint, target, targets }, last }) => {
+    const { host, port, announcedBy: by } = endpoint;
+    if (by === undefined || !last?.isUp) return [];
+    // Only the primary knew it. Its last probe may be from before that died, or it has been promoted since.
+    const isOrphan = down.has(by) && ['server', 'unix'].includes(target.fact.kind);
+    return hasLostPrimary(last) || isOrphan ? targets.map((name) => ({ target: name, host, port, by })) : [];
+  });
+}
+
+/** Keeps the note of lost replicas current, for the commands that a person then runs in this project. */
+export class LostReplicaNote {
+  readonly #project: string;
+  readonly #clock: Clock;
+  #written = { text: '[]', at: 0 };
+  #writing: Promise<void> = Promise.resolve();
+
+  constructor(project: string, clock: Clock) {
+    this.#clock = clock;
+    this.#project = project;
+  }
+
+  update(replicas: readonly LostReplica[]): void {
+    const now = this.#clock.now();
+    const text = JSON.stringify(replicas);
+    const isFresh = replicas.length === 0 || Math.abs(now - this.#written.at) < noteLastsMs / 3;
+    if (text === this.#written.text && isFresh) return;
+    this.#written = { text, at: now };
+    // Without the note, commands only know less.
+    this.#writing = this.#writing.then(() => noteLostReplicas(this.#project, replicas, now)).catch(() => undefined);
+  }
+}
 
 /** A link that breaks again within this time has the same reason. Diagnoses cost much more than probes. */
 const sameReasonMs = 60_000;

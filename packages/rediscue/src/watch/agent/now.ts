@@ -3,6 +3,8 @@ import { upperFirst } from '../../common/text/letter-case.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import { storedStep } from '../store/earlier-records.ts';
 import type { Store } from '../store/index.ts';
+import { LostReplicaNote, lostReplicas } from './lost-replicas.ts';
+import type { AgentOptions } from './options.ts';
 import { type DiagnosedFault, foundBy, isPartial, type StatusInput, statusOf } from './status.ts';
 import { unwatchedOf, unwatchedSentence } from './unwatched.ts';
 
@@ -47,13 +49,16 @@ export function unclearOf(agent: AgentState): Unclear | null {
 /** Stores it for other programs: `rediscue alerts` says the same as the dashboard. */
 export class NowRecord {
   readonly #store: Pick<Store, 'saveEntry'>;
+  readonly #lost: LostReplicaNote;
   #last: readonly unknown[] = [];
 
-  constructor(store: Pick<Store, 'saveEntry'>) {
+  constructor({ store, folder, clock }: Pick<Required<AgentOptions>, 'store' | 'folder' | 'clock'>) {
     this.#store = store;
+    this.#lost = new LostReplicaNote(folder, clock);
   }
 
   update(agent: AgentState): void {
+    this.#lost.update(lostReplicas(agent.members));
     const unclear = unclearOf(agent);
     const unwatched = unwatchedOf(agent.members).map(({ instance, since, why }) => ({ instance, since, why }));
     const state = [agent.diagnosis, statusOf(agent), unclear?.sentence, unclear?.why, JSON.stringify(unwatched)];

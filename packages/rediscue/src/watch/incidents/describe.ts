@@ -75,6 +75,8 @@ export function startFor(
   servers: readonly PlannedServer[],
   { diagnosis, startOf }: Situation,
 ): Step | null {
+  // A replica would replace its data with what the server loads.
+  if (root.remedies.some(({ risk }) => risk === 'destructive')) return null;
   const starts = goneFor(root, servers, diagnosis).map((server) => startOf?.(server) ?? null);
   return starts.length > 0 && !starts.includes(null) ? commandStep([...new Set(starts)].join(' && ')) : null;
 }

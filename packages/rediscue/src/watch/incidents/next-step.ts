@@ -30,7 +30,9 @@ export function nextStep(cause: Cause, servers: readonly PlannedServer[] = []): 
     return advice(what, `rediscue acl apply ${words.map(quoted).join(' ')}`);
   }
   const [command] = commands;
-  return where === undefined && commands.length === 1 && command !== undefined ? commandStep(command) : advice(what);
+  if (where !== undefined || commands.length > 1 || command === undefined) return advice(what);
+  // Its title has the warning.
+  return remedy.risk === 'destructive' ? advice(what.replace(/[.:]$/, ''), command) : commandStep(command);
 }
 
 /** The name under which a command finds the target in the project, with its password. */

@@ -13,7 +13,7 @@ const keysOf = (at: EndpointView): number => keyCounts(at)?.keys ?? 0;
 const offsetOf = (at: EndpointView): number => at.infoNumber('slave_repl_offset') ?? -1;
 
 /** The replica with the newest data, among those that wait for this primary and have any. */
-const fullReplicaOf = (primary: EndpointView): EndpointView | undefined =>
+export const fullReplicaOf = (primary: EndpointView): EndpointView | undefined =>
   primary.target.project.targets
     .flatMap(({ endpoints }) => endpoints)
     .filter((at) => {
@@ -74,6 +74,23 @@ function spared(primary: EndpointView, actions: readonly Action[], starts: (acti
   return [promote, ...warned];
 }
 
+/**
+ * For a primary that is down, and of which nothing says how it is started or what it has saved. If a replica that
+ * nobody else promotes has its data, that comes first.
+ */
+export function promotingFirst(primary: EndpointView, starts: readonly Action[]): Action[] {
+  const replica = isOfStack(primary) ? undefined : fullReplicaOf(primary);
+  if (replica === undefined || isWatched(replica) === true || replica.info('cluster_enabled') === '1')
+    return [...starts];
+  const promote = fix(
+    `Promote the replica ${replica.subject}, and point your app to it. If ${primary.subject} is just started again, ` +
+      `it may have older data or none, and the replica copies that`,
+    [administer(replica, 'REPLICAOF', 'NO', 'ONE'), keepSettings(replica)],
+    { verify: administer(replica, 'ROLE'), runbook: 'promote-replica' },
+  );
+  return [promote, ...starts.map((action) => losingData(action, warningFor(replica, false)))];
+}
+
 /** For a finding about another server: its fix starts this primary, which is down. */
 export const sparingReplicas = (primary: EndpointView | undefined, action: Action): Action[] =>
   primary && isDown(primary) ? spared(primary, [action], () => true) : [action];
@@ -86,7 +103,7 @@ export function sparingOwnReplicas(at: EndpointView, { code, explains }: Cause, 
   const isFailedStart =
     failedStart.some((each) => each === code) || failedStart.every((each) => explains?.includes(each));
   const isPortTaken = at.get('process')?.isServer === false || at.get('speak')?.state === 'other';
-  if (!isDown(at) && !isPortTaken) return [...actions];
+  if ((!isDown(at) && !isPortTaken) || actions[0]?.runbook === 'promote-replica') return [...actions];
   const first = isFailedStart ? actions.find((action) => riskOf(action) !== 'none') : undefined;
   const [own] = start(at);
   const isStart = (step: Step) =>

@@ -1,7 +1,7 @@
 import { isOwnMachine } from '../../../common/own-machine.ts';
 import { cite, defineCause, type EndpointView } from '../define.ts';
 import { answered, unconnected } from '../example-parts.ts';
-import { type Action, brewServices, fix, run, start } from '../fixes/index.ts';
+import { type Action, brewServices, fix, promotingFirst, run, start } from '../fixes/index.ts';
 import { connectFailure, hostOf, hurt, isBetweenRuns, isNamedOnlyByReplica, portOf, seenFrom } from '../live/index.ts';
 import { learnedFrom, primaryAt, replicaAt } from '../topology-examples.ts';
 import { hiddenSocket } from './hidden-socket.ts';
@@ -18,9 +18,12 @@ const goneSentinels = (at: EndpointView): EndpointView[] =>
 /** The server as the files of this machine start it; where they start none, one for this project. */
 function startServer(at: EndpointView, isHere: boolean): Action[] {
   if (isOfSentinel(at)) return [fix('Start the Sentinel again, with its own configuration file')];
+  const steps = isHere ? start(at) : [];
+  return steps.length > 0 ? [fix('Start the server', steps)] : promotingFirst(at, startUnknown(at, isHere));
+}
+
+function startUnknown(at: EndpointView, isHere: boolean): Action[] {
   if (!isHere) return [fix(`Start the server on ${hostOf(at)}, or correct the address`)];
-  const steps = start(at);
-  if (steps.length > 0) return [fix('Start the server', steps)];
   const port = portOf(at);
   // One with a password needs a file that holds it.
   if (port === null || at.target.declared?.tls || at.target.declared?.password.set)

@@ -1,7 +1,7 @@
 import { isOwnMachine } from '../../../common/own-machine.ts';
 import { declaredServers } from '../declared/connections.ts';
 import type { Citation, EndpointView, Question } from '../define.ts';
-import { correct } from '../fixes/index.ts';
+import { correct, fullReplicaOf } from '../fixes/index.ts';
 import { answeredBy, connectFailure, containersOf, hostOf, portOf, roleOf, standsAt, works } from '../live/index.ts';
 
 interface Right {
@@ -19,10 +19,12 @@ function answering(at: EndpointView) {
   const taken = new Set(
     at.target.project.targets.flatMap((target) => (target === at.target ? [] : target.entries)).map(portOf),
   );
-  // Earlier versions saw which are replicas: one is not what was meant where the application writes.
-  return (at.get('elsewhere')?.candidates ?? []).filter(
-    ({ port, role }) => !(at.isEntry && taken.has(port)) && (role !== 'replica' || at.target.declared?.readOnly),
-  );
+  // A replica is not what was meant where the application writes. Only earlier versions saved a candidate's role.
+  const replicas = at.target.endpoints.filter((each) => roleOf(each) === 'replica' && isOwnMachine(hostOf(each)));
+  return (at.get('elsewhere')?.candidates ?? []).filter(({ port, role }) => {
+    const isReplica = role === 'replica' || replicas.some((each) => portOf(each) === port);
+    return !(at.isEntry && taken.has(port)) && (!isReplica || at.target.declared?.readOnly);
+  });
 }
 
 /** The port of the intended server, where the project's files, a port mapping or another declared address prove it. */
@@ -110,6 +112,8 @@ function wasNeverUp(at: EndpointView, by: string): boolean {
 /** Another Redis runs on this machine, and nothing proves that it is the application's: only a person knows. */
 export function didYouMean(at: EndpointView): Question | null {
   if (!at.isEntry || connectFailure(at) !== 'refused' || rightPort(at) !== null) return null;
+  // A replica has copied data from this address, so it is the right one.
+  if (fullReplicaOf(at) !== undefined) return null;
   const ports = answering(at).map(({ port }) => port);
   const [first, ...others] = ports;
   if (first === undefined) return null;

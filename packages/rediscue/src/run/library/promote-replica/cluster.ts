@@ -33,7 +33,7 @@ export function inCluster({ view }: Situation, { to, isFenced }: Given): Plan | 
       instead:
         replicas[0] === undefined
           ? 'It has no replica that could take over.'
-          : `Choose the replica that should become one: --set to=${replicas[0].name}`,
+          : `Choose the replica that should become one: rediscue run promote-replica --set to=${replicas[0].name}`,
     });
   const forced = isFenced ? 'alone' : 'voted';
   return {

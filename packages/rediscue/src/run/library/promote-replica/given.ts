@@ -19,7 +19,7 @@ export function named<Replica extends { name: string }>(to: string, replicas: re
   const [nearest = names[0]] = similarWords(to, names);
   throw runErrors.badParameter({
     why: `${printable(to)} is not a replica that can become the primary`,
-    right: nearest === undefined ? 'No replica can.' : `For example: --set to=${nearest}`,
+    right: nearest === undefined ? 'No replica can.' : `For example: rediscue run promote-replica --set to=${nearest}`,
   });
 }
 
@@ -31,7 +31,5 @@ export const isStopped = (at: EndpointView | undefined): boolean =>
 export const notFenced = (primary: string, why: string) =>
   runErrors.notPossible({
     why: `${primary} ${why}. There would be two primaries, and writes would be lost`,
-    instead:
-      'Start it again, or make sure that it is off and stays off. Then: ' +
-      'rediscue run promote-replica --set fenced=yes',
+    instead: 'Make sure that it is off and stays off. Then: rediscue run promote-replica --set fenced=yes',
   });

@@ -19,10 +19,17 @@ export async function withoutSentinel({ view, tools }: Situation, { to, isFenced
     // Of equal ones the one that the application uses.
     .toSorted((one, other) => other.offset - one.offset || Number(other.at.isEntry) - Number(one.at.isEntry));
   const best = to === null ? replicas[0] : named(to, replicas);
+  const alone = view.endpoints.find((at) => roleOf(at) === 'primary' && at.infoNumber('connected_slaves') === 0);
+  if (best === undefined && alone !== undefined)
+    throw runErrors.notPossible({
+      why: `${alone.subject} works, and no replica is connected to it`,
+      instead: 'A failover needs a second server with `replicaof`.',
+    });
   if (best === undefined)
     throw runErrors.notPossible({
-      why: `no replica of ${view.name} answers`,
-      instead: 'Name a replica: rediscue run promote-replica --target redis://…',
+      why: `no replica of ${view.name} was found`,
+      instead:
+        "A server that doesn't answer can't name its replicas. Name one: rediscue run promote-replica --target redis://…",
     });
   const source = sourceOf(best.at);
   const old = source && endpointAt(view, source);
