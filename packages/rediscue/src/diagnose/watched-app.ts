@@ -9,6 +9,7 @@ import type { AppTraceFact } from '../facts/app-trace.ts';
 import { neverConnected } from '../facts/connection-state.ts';
 import type { AppLogFact, Fact, Facts } from '../facts/index.ts';
 import type { ObservedFact } from '../facts/observed.ts';
+import type { IgnoredOption } from '../facts/project.ts';
 import type { Target } from '../redis/target/index.ts';
 import { type Observation, type ObserveRequest, observeApp } from './app/observe.ts';
 import { ProjectSearch } from './app/project-search.ts';
@@ -84,14 +85,23 @@ async function factsOfObservation(
     clientsAt: traced.clientsAt,
     otherServers: otherServers(facts, search),
     dotenvImports: dotenvImports(fact, search),
+    ignoredOptions: ignoredOptionsIn(chosen),
   });
   return facts;
 }
 
 export function dotenvImports({ variables }: ObservedFact, search: ProjectSearch): AppTraceFact['dotenvImports'] {
   const setters = variables.flatMap(({ action, at }) => (action === 'set' ? (at.frames[0]?.file ?? []) : []));
-  return [...new Set(setters)].flatMap((file) => search.dotenvImport(file) ?? []);
+  const readers = variables.flatMap(({ action, wasSet, at }) =>
+    action === 'read' && !wasSet ? (at.frames[0]?.file ?? []) : [],
+  );
+  // An app that awaits its connection in a module can crash before it gets to dotenv.
+  const loaders = setters.length > 0 ? setters : search.runningDotenvAfter([...new Set(readers)]);
+  return [...new Set(loaders)].flatMap((file) => search.dotenvImport(file) ?? []);
 }
+
+export const ignoredOptionsIn = ({ model }: ChosenTargets): IgnoredOption[] =>
+  (model?.targets ?? []).flatMap(({ consumers }) => consumers.flatMap(({ client }) => client?.ignored ?? []));
 
 /** An address that source code only predicts is not checked if the app was seen to try none. */
 export function withoutPredicted(chosen: ChosenTargets, fact: ObservedFact): ChosenTargets {

@@ -25,7 +25,14 @@ import { looksLikeRedis } from './probes/runtime/tie.ts';
 import type { Report } from './report/contract.ts';
 import type { DiagnoseRequest } from './request.ts';
 import { thisMachine } from './subjects.ts';
-import { type AppRun, dotenvImports, outputAsLog, searchShare, withoutPredicted } from './watched-app.ts';
+import {
+  type AppRun,
+  dotenvImports,
+  ignoredOptionsIn,
+  outputAsLog,
+  searchShare,
+  withoutPredicted,
+} from './watched-app.ts';
 
 export type CopiedApp = ContainerApp & { found: NonNullable<ContainerApp['found']> };
 
@@ -136,6 +143,7 @@ async function factsOfCopy(
     clientsAt: traced.clientsAt,
     otherServers: mentioned(fact.run.container?.servers ?? [], search),
     dotenvImports: dotenvImports(fact, search),
+    ignoredOptions: ignoredOptionsIn(chosen),
   });
   return facts;
 }

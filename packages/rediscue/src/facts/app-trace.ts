@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { IgnoredOption } from './project.ts';
 import { FilePlace } from './shared.ts';
 
 /** How the password that a connection sent compares with a declared one. */
@@ -47,7 +48,9 @@ export const AppTraceFact = z.object({
   clientsAt: z.array(FilePlace),
   /** Other servers on this machine whose port a line of the project has. */
   otherServers: z.array(z.object({ host: z.string(), port: z.number().int(), place: FilePlace })),
-  /** Lines that import dotenv before any module of the project, in files that set variables later. */
+  /** Lines that import dotenv before any module of the project, in files that run it too late. */
   dotenvImports: z.array(FilePlace),
+  /** What the source code gives its clients in a form that they don't read. */
+  ignoredOptions: z.array(IgnoredOption).optional(),
 });
 export type AppTraceFact = z.infer<typeof AppTraceFact>;

@@ -120,6 +120,20 @@ export const DanglingFact = z.object({
   ),
 });
 
+/**
+ * An address setting that the client ignores, so that its default applies. `instead`: the setting that it reads; `by`:
+ * the library, with its release where that matters; `variable`: the only one in its value; `edits`: the exact change.
+ */
+export const IgnoredOption = z.object({
+  name: z.string(),
+  place: FilePlace,
+  instead: z.string().nullable(),
+  by: z.string(),
+  variable: z.string().optional(),
+  edits: z.array(z.object({ line: z.number(), find: z.string(), replace: z.string() })).default([]),
+});
+export type IgnoredOption = z.infer<typeof IgnoredOption>;
+
 /** An application that uses a target, and how the files connect the two. */
 export const ConsumerFact = z.object({
   /** `api in docker-compose.yml`, `the application in backend`. */
@@ -141,21 +155,7 @@ export const ConsumerFact = z.object({
       lost: z.object({ parts: z.array(z.enum(['username', 'password', 'tls'])), place: FilePlace }).optional(),
       /** Its code may turn TLS on, and files don't show whether it does. */
       mayUseTls: z.literal(true).optional(),
-      /**
-       * An address setting that the client ignores, so that its default applies. `instead`: the setting that it reads;
-       * `by`: the library, with its release where that matters; `variable`: the only one in its value; `edits`: the
-       * exact change.
-       */
-      ignored: z
-        .object({
-          name: z.string(),
-          place: FilePlace,
-          instead: z.string().nullable(),
-          by: z.string(),
-          variable: z.string().optional(),
-          edits: z.array(z.object({ line: z.number(), find: z.string(), replace: z.string() })).default([]),
-        })
-        .optional(),
+      ignored: IgnoredOption.optional(),
     })
     .nullable()
     .optional(),

@@ -1,3 +1,4 @@
+import { posix } from 'node:path';
 import { anyPattern } from '../../common/any-pattern.ts';
 import { isSourceCode } from '../../common/source-code.ts';
 import type { ConnectionTrace } from '../../facts/app-trace.ts';
@@ -18,6 +19,8 @@ const createsClient = anyPattern(
   /\b(?:redis|valkey|rueidis)\.(?:New\w*Client|Dial\w*)\(|\bRedisClient\.create\(/,
   /\bRedisson\.create\(|\bConnectionMultiplexer\.Connect|\bClient::open\(|\bRedix\.start_link\(/,
 );
+
+const withoutExtension = (file: string): string => file.replace(/\.m?[jt]s$/, '');
 
 /** Finds the lines of a project that have what a watched app used. Files that the app opened come first. */
 export class ProjectSearch {
@@ -70,6 +73,17 @@ export class ProjectSearch {
     const index = lines.findIndex((line) => /^import .* from ["']dotenv["'];?\s*$/.test(line));
     const isFirst = !lines.slice(0, index).some((line) => /(?:from|import) ["'][.#~@]/.test(line));
     return index !== -1 && isFirst ? { file, line: index + 1 } : null;
+  }
+
+  /** ES modules that run dotenv for `.env`, and import one of these files: that file runs first. */
+  runningDotenvAfter(imported: readonly string[]): string[] {
+    const wanted = new Set(imported.map(withoutExtension));
+    return this.#paths.filter((file) => {
+      const text = wanted.size > 0 && /\.m?[jt]s$/.test(file) ? (this.#text(file) ?? '') : '';
+      const runsDotenv = /^(?:dotenv\.)?config\((?![^)]*\bpath\b)/m.test(text);
+      const paths = runsDotenv ? [...text.matchAll(/(?:from|^import) ["'](\.[^"'\n]*)["']/gm)] : [];
+      return paths.some(([, path = '']) => wanted.has(withoutExtension(posix.join(posix.dirname(file), path))));
+    });
   }
 
   #withValue(value: string): FilePlace[] {

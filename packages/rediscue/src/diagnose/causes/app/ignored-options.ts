@@ -1,10 +1,11 @@
 import { addressText } from '../../../common/address.ts';
+import type { IgnoredOption } from '../../../facts/project.ts';
 import { urlFrom } from '../../clients/advice.ts';
 import { about } from '../declared/faults.ts';
 import { placeText } from '../declared/places.ts';
 import { listed } from '../declared/server.ts';
 import type { CauseFinding, TargetView } from '../define.ts';
-import { edit, fix } from '../fixes/index.ts';
+import { type Action, edit, fix } from '../fixes/index.ts';
 
 type Consumer = TargetView['consumers'][number];
 
@@ -19,10 +20,8 @@ export function ignoredOptions(consumers: readonly Consumer[], target: TargetVie
   return [...Map.groupBy(all, ({ name, place }) => `${name} ${placeText(place)}`).values()].flatMap((alike) => {
     const [first] = alike;
     if (!first) return [];
-    const { name, place, instead, by, variable, edits } = first;
+    const { name, place, by } = first;
     const who = listed(alike.map((each) => nameOf(each, target)));
-    // A queue that is given a client: the client's own library has to read it.
-    const right = instead ?? urlFrom(variable ?? null, by, place.file);
     return {
       // Other applications that read the same line may come and go.
       which: name,
@@ -33,15 +32,21 @@ export function ignoredOptions(consumers: readonly Consumer[], target: TargetVie
       evidence: ['consumers', 'target'],
       where: place,
       ...about(target),
-      remedies: fix(
-        instead === null && right !== null
-          ? `Pass the address as \`${right}\``
-          : `Write \`${instead}\` instead of \`${name}\``,
-        edit(place),
-        edits.length > 0 ? { edits: edits.map((each) => ({ file: place.file, ...each })) } : {},
-      ),
+      remedies: useReadOption(first),
     };
   });
+}
+
+export function useReadOption({ name, place, instead, by, variable, edits }: IgnoredOption): Action {
+  // A queue that is given a client: the client's own library has to read it.
+  const right = instead ?? urlFrom(variable ?? null, by, place.file);
+  return fix(
+    instead === null && right !== null
+      ? `Pass the address as \`${right}\``
+      : `Write \`${instead}\` instead of \`${name}\``,
+    edit(place),
+    edits.length > 0 ? { edits: edits.map((each) => ({ file: place.file, ...each })) } : {},
+  );
 }
 
 const nameOf = ({ who, program }: { who: string; program: string | null }, { project }: TargetView): string => {

@@ -29,10 +29,8 @@ export function ignoredIn(
   const [first] = all;
   if (!first) return undefined;
   const { instead } = first;
-  const edits = editsFor(
-    instead,
-    all.filter((each) => each.instead === instead).map((each) => each.given),
-  );
+  const alike = all.filter((each) => each.instead === instead).map((each) => each.given);
+  const edits = instead === '' && library.id === 'ioredis' ? urlAsArgument(first.given) : editsFor(instead, alike);
   return {
     name: first.given.key ?? '',
     place: first.given.value.source.at(first.given),
@@ -63,6 +61,20 @@ function allIn(
       ? allIn(table.entries, isNested ? nested : options, nested, own, depth + 1)
       : [];
   });
+}
+
+/** `new Redis({ url: X })` becomes `new Redis(X)`, if it is on one line and has no other options. */
+function urlAsArgument(option: Argument): NonNullable<IgnoredSetting['edits']> {
+  const { source } = option.value;
+  const { from, to } = option;
+  const { line } = source.at(option);
+  const before = /\bnew [\w.]+\((\{ *)$/.exec(source.text.slice(Math.max(0, from - 80), from))?.[1];
+  const after = /^(,? *\})\)/.exec(source.text.slice(to, to + 20))?.[1];
+  const written = source.text.slice(from, to);
+  // A value with `@` may hold a login.
+  const value = /^(?:ur[il]|connectionString) *: *([^\n@]+)$/i.exec(written)?.[1];
+  if (before === undefined || after === undefined || value === undefined || line === undefined) return [];
+  return [{ line, find: `${before}${written}${after}`, replace: value }];
 }
 
 /**

@@ -18,7 +18,7 @@ import {
   isBroken,
   isInCode,
 } from './attempts.ts';
-import { readAt, readTooEarly, readUnset } from './variables.ts';
+import { ignoredByClient, readAt, readTooEarly, readUnset } from './variables.ts';
 
 const hostFaults = {
   url: ['a whole URL', 'Give it to the client as a URL, or give only the host name as its host'],
@@ -103,7 +103,9 @@ export function otherAddress(attempt: Attempt): AppFinding | null {
   if (connection.isSentinel || (!isDefault && !hasFailed)) return null;
   const meant = meantServer(attempt);
   if (meant === null) return null;
-  const lost = isDefault || lines.length > 0 ? (readTooEarly(attempt) ?? readUnset(attempt, meant.declared)) : null;
+  const ignored = isDefault ? ignoredByClient(attempt) : null;
+  const lost =
+    ignored ?? (isDefault || lines.length > 0 ? (readTooEarly(attempt) ?? readUnset(attempt, meant.declared)) : null);
   // A Redis that happens to run on the default port hides the mistake. Source code doesn't show that it is one.
   if (!fails && !lost?.isProven && (meant.declared === undefined || isInCode(meant.declared))) return null;
   const [line] = lines;

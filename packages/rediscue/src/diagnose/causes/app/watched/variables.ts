@@ -3,6 +3,7 @@ import { writtenName } from '../../../../facts/source-name.ts';
 import { placeText } from '../../declared/places.ts';
 import type { FilePlace, TargetView } from '../../define.ts';
 import { type Action, change } from '../../fixes/index.ts';
+import { useReadOption } from '../ignored-options.ts';
 import type { Attempt } from './attempts.ts';
 
 /** Why a setting didn't reach a client, as the app's use of its variables shows. */
@@ -20,12 +21,18 @@ const addressName = /(?:REDIS|VALKEY|CACHE|BROKER|QUEUE|STORE|KV)\w*(?:UR[IL]|DS
 /** Packages that read the variables that the app or its settings name. */
 const readsForApp = /^(?:erb|psych|jinja2?|environs?|decouple|envalid|env-var|convict|config|@nestjs\/config)$/;
 
+/** The options of a call are at most so many lines below its start. */
+const callLines = 8;
+
 const lineOf = ({ at }: ObservedVariable): FilePlace | undefined => at.frames[0];
 const lineText = (variable: ObservedVariable): string => {
   const line = lineOf(variable);
   return line ? placeText(line) : (variable.at.through ?? 'your app');
 };
 const placesOf = (...variables: ObservedVariable[]): FilePlace[] => variables.flatMap((each) => lineOf(each) ?? []);
+
+const runDotenvFirst = (loader: FilePlace): Action =>
+  change("Run dotenv before your app's own modules", loader, { insertBelow: "import 'dotenv/config';" });
 
 /** The variable that the app read before it was set, and only then. */
 export function readTooEarly({ observed, connection, search }: Attempt): LostSetting | null {
@@ -42,11 +49,7 @@ export function readTooEarly({ observed, connection, search }: Attempt): LostSet
     return {
       sentence: `${lineText(read)} reads ${name} before ${lineText(set)} sets it.`,
       places: placesOf(read, set),
-      remedy: loader
-        ? change("Run dotenv before your app's own modules", loader, {
-            insertBelow: "import 'dotenv/config';",
-          })
-        : change(`Load your settings before ${lineText(read)} runs`, lineOf(set)),
+      remedy: loader ? runDotenvFirst(loader) : change(`Load your settings before ${lineText(read)} runs`, lineOf(set)),
       isProven: true,
     };
   }
@@ -55,7 +58,7 @@ export function readTooEarly({ observed, connection, search }: Attempt): LostSet
 
 /** The app read a variable that has no value: the declared one, which nothing loads, or one with another name. */
 export function readUnset(
-  { observed, connection, lines }: Attempt,
+  { observed, connection, lines, search }: Attempt,
   declared: TargetView | undefined,
 ): LostSetting | null {
   const [source] = declared?.declared?.sources ?? [];
@@ -72,6 +75,15 @@ export function readUnset(
   const own = unset.find((each) => each.name === name);
   if (own !== undefined && source?.place) {
     const { file } = source.place;
+    const hasLoaded = observed.variables.some(({ action }) => action === 'set');
+    const loader = file === '.env' && !hasLoaded ? search?.dotenvImports[0] : undefined;
+    if (loader !== undefined)
+      return {
+        sentence: `${lineText(own)} reads ${name} before ${loader.file} runs dotenv.`,
+        places: [...placesOf(own), loader],
+        remedy: runDotenvFirst(loader),
+        isProven: true,
+      };
     return {
       sentence: `${lineText(own)} reads ${name}, but it isn't set: the app doesn't load ${file}.`,
       places: placesOf(own),
@@ -91,6 +103,21 @@ export function readUnset(
     places: placesOf(other),
     remedy: change(`Set ${other.name}${name === null ? '' : `, or read ${name} instead`}`, lines[0] ?? lineOf(other)),
     isProven: false,
+  };
+}
+
+/** The client at its default was created with an option that its library doesn't read. */
+export function ignoredByClient({ search, frames }: Attempt): LostSetting | null {
+  const isThere = ({ file, line = 0 }: FilePlace) =>
+    frames.some((made) => made.file === file && line >= (made.line ?? 0) && line - (made.line ?? 0) <= callLines);
+  const ignored = search?.ignoredOptions?.find(({ place }) => isThere(place));
+  if (ignored === undefined) return null;
+  const { by, name, place } = ignored;
+  return {
+    sentence: `${by} doesn't read \`${name}\` (${placeText(place)}).`,
+    places: [place],
+    remedy: useReadOption(ignored),
+    isProven: true,
   };
 }
 
