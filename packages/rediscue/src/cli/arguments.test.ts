@@ -104,3 +104,26 @@ describe('readCall', () => {
     [[], 'cli/missing-argument', 'inspect needs FIRST', 'For example: rediscue inspect here'],
   ])('%j is %s', (argv, code, message, hint) => expect(failure(...argv)).toEqual([code, message, hint]));
 });
+
+describe('--target, where a command takes its Redis as an argument', () => {
+  const taking = (...names: string[]) => ({
+    ...command,
+    arguments: names.map((name) => ({ name, what: '', required: name === 'PATTERN', many: names.length === 1 })),
+  });
+  const [deleting, checking] = [taking('PATTERN', 'TARGET'), taking('TARGET')];
+
+  it('takes the place of that argument', () => {
+    const read = readCall(deleting, ['--target', 'cache', 'a:*']) as Call;
+    expect([read.arguments, read.options.target]).toEqual([['a:*', 'cache'], undefined]);
+    expect(readCall(checking, ['--target=a', '--target', 'b', '--', 'npm', 'start'])).toMatchObject({
+      arguments: ['a', 'b', 'npm', 'start'],
+      dashesAt: 2,
+    });
+  });
+
+  it('never becomes the pattern, and never wins over another target', () => {
+    expect(() => readCall(deleting, ['--target', 'cache'])).toThrow('PATTERN');
+    expect(() => readCall(deleting, ['a:*', 'queue', '--target', 'cache'])).toThrow("can't be used together");
+    expect(() => readCall(deleting, ['a:*', '--target', 'a', '--target', 'b'])).toThrow("can't be used together");
+  });
+});

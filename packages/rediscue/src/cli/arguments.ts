@@ -7,7 +7,8 @@ import { type Call, type Command, type OptionSpec, type Options, optionsOf } fro
 
 /** The checked call of a command, or that its help was asked for. Throws RediscueError. */
 export function readCall(command: Command, argv: readonly string[]): Call | 'help' {
-  const specs = optionsOf(command);
+  const targetAt = command.options.target === undefined ? command.arguments.findIndex(isTarget) : -1;
+  const specs: Options = { ...optionsOf(command), ...(targetAt !== -1 && { target: targetOption }) };
   const currentNames = new Map(
     Object.entries(specs).flatMap(([name, { earlierName }]) =>
       earlierName === undefined ? [] : [[earlierName, name]],
@@ -52,8 +53,28 @@ export function readCall(command: Command, argv: readonly string[]): Call | 'hel
       givenAs.set(name, token.name);
     }
   }
+  if (targetAt !== -1) {
+    const targets = options.target as string[];
+    delete options.target;
+    insertTargets(command, positionals, targetAt, targets);
+    if (dashesAt !== undefined && dashesAt >= targetAt) dashesAt += targets.length;
+  }
   checkArguments(command, positionals);
   return { arguments: positionals, ...(dashesAt !== undefined && { dashesAt }), options: options as Call['options'] };
+}
+
+/** Where a command takes its Redis as an argument, `--target` does the same, as in all other commands. */
+const targetOption = { type: 'string', value: 'TARGET', many: true, what: '' } as const satisfies OptionSpec;
+
+const isTarget = ({ name }: Command['arguments'][number]): boolean => name === 'TARGET' || name === 'SOURCE';
+
+function insertTargets(command: Command, positionals: string[], at: number, targets: readonly string[]): void {
+  if (targets.length === 0) return;
+  // The target must not take the place of a missing pattern or file.
+  checkArguments(command, positionals);
+  if (!command.arguments[at]?.many && positionals.length - at + targets.length > 1)
+    throw errors.conflictingOptions({ options: '--target and another target', why: 'Name one Redis.' });
+  positionals.splice(at, 0, ...targets);
 }
 
 /** Marks a word that begins with a dash and is no option. No word of a command line has this character. */

@@ -8,6 +8,7 @@ import { clearProgress, startProgress } from './progress.ts';
 import { loadAll } from './registry.ts';
 import { sentences } from './sentences.ts';
 import { terminalOf } from './terminal.ts';
+import { withNpx } from './with-npx.ts';
 
 /**
  * Runs the command line: the one place that writes to stdout and sets the exit status. Whatever a person or another
@@ -17,6 +18,8 @@ export async function main(argv: readonly string[]): Promise<never> {
   outliveReaders();
   const noColour = argv.includes('--no-color');
   const stderr = terminalOf(process.stderr, process.env, noColour);
+  const stdout = terminalOf(process.stdout, process.env, noColour);
+  const [forStdout, forStderr] = [withNpx(argv, process.env, stdout), withNpx(argv, process.env, stderr)];
   const atOnce = () => {
     writeNow(2, '\n');
     endNow(130);
@@ -27,15 +30,15 @@ export async function main(argv: readonly string[]): Promise<never> {
     folder: process.cwd(),
     signal,
     stdin: () => (process.stdin.isTTY ? null : process.stdin),
-    stdout: terminalOf(process.stdout, process.env, noColour),
+    stdout,
     stderr,
     print: (text) => {
       clearProgress();
-      process.stdout.write(hideSecrets(text));
+      process.stdout.write(forStdout(hideSecrets(text)));
     },
     note: (text) => {
       clearProgress();
-      process.stderr.write(sentences(hideSecrets(text), stderr));
+      process.stderr.write(forStderr(sentences(hideSecrets(text), stderr)));
     },
     progress: (text) => startProgress(process.stderr, stderr, () => hideSecrets(text())),
     ask: async (question, options) => {
@@ -69,7 +72,10 @@ export async function main(argv: readonly string[]): Promise<never> {
   const result = await Promise.race([work, asked.then(interrupted), stalled]);
   if (stderr.isTerminal && signal.aborted) writeNow(2, '\r\x1b[K');
   await Promise.race([
-    Promise.all([writeAll(process.stdout, result.stdout), writeAll(process.stderr, result.stderr)]),
+    Promise.all([
+      writeAll(process.stdout, forStdout(result.stdout)),
+      writeAll(process.stderr, forStderr(result.stderr)),
+    ]),
     asked,
   ]);
   // The request whose answer led here still counts as open, and `endNow` would skip what is done at an exit.
