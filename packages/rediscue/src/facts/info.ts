@@ -21,6 +21,17 @@ export const sumOfReported = (info: InfoFields, ...fields: string[]): number =>
 /** A value that a service prints only to have the field. Every ElastiCache Serverless cache has `run_id:0`. */
 export const isPlaceholder = (field: string, value: string): boolean => field === 'run_id' && /^0*$/.test(value);
 
+/** A server that was reached under several names, such as `localhost` and 127.0.0.1, counts once, by the first. */
+export function distinctServers<Server extends { info(field: string): string | undefined }>(
+  servers: readonly Server[],
+): Server[] {
+  const ids = servers.map((server) => server.info('run_id'));
+  return servers.filter((_, index) => {
+    const id = ids[index];
+    return id === undefined || isPlaceholder('run_id', id) || ids.indexOf(id) === index;
+  });
+}
+
 /** KeyDB's `active-replica` copies another server, and takes writes too. */
 const roles = new Map<string | undefined, 'primary' | 'replica'>([
   ['master', 'primary'],

@@ -1,7 +1,14 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { eventually, patientSentinels, startSentinels, startServer, World } from '../../../../testbed/index.ts';
+import {
+  eventually,
+  patientSentinels,
+  startCluster,
+  startSentinels,
+  startServer,
+  World,
+} from '../../../../testbed/index.ts';
 import { type Run, rediscue } from '../run.ts';
 
 const password = 'kQ7vR2mXw9LpT4zN';
@@ -70,6 +77,30 @@ test('a project with its own server: commands name it, and reach it only with --
   const down = await run(['status', '--target', target]);
   expect(down.status).toBe(1);
   expect(down.stdout).toContain('not reachable');
+});
+
+test('a server on a socket that logs to standard output: each command works, or says why not', async () => {
+  const unixsocket = join(world.folder, 'r.sock');
+  const server = await startServer(world, { config: { unixsocket, logfile: '""' } });
+  const target = ['--target', `unix://${unixsocket}`];
+  expect(await run(['cli', ...target, 'SET', 'a', 'b'])).toMatchObject({ status: 0, stdout: 'OK\n' });
+  expect((await run(['keys', ...target])).stdout).toContain('1 key');
+  expect((await run(['cli', '--admin', ...target, 'PING'])).stderr).toContain('no administrator is set');
+  expect((await run(['logs', ...target])).stderr).toContain('standard output');
+  expect((await run(['failover', ...target, '--dry-run'])).stderr).toContain('no replica is connected');
+  await server.stop('SIGKILL');
+  expect((await run(['logs', ...target])).stderr).toContain("doesn't answer");
+});
+
+test('a cluster by the plain URL of a node: each node is listed once, and refusals name a command', async () => {
+  const { nodes } = await startCluster(world, { replicas: 1 });
+  const address = `localhost:${nodes[0]?.port}`;
+  const target = ['--target', `redis://${address}`];
+  const { servers, problems } = JSON.parse((await run(['status', ...target, '--json'])).stdout);
+  expect(servers).toHaveLength(nodes.length);
+  expect(JSON.stringify(problems)).not.toContain('failovers are lost');
+  expect((await run(['failover', ...target, '--dry-run'])).stderr).toMatch(/rediscue run promote-replica --set to=/);
+  expect((await run(['drill', 'failover', ...target, '--dry-run'])).stderr).toContain(`--target cluster://${address}`);
 });
 
 test('without any Redis, the way on is still `rediscue up`', async () => {

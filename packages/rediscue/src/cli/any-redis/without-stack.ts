@@ -59,7 +59,7 @@ function hintFor({ command, call, words }: TypedCall, targets: readonly string[]
   );
   const lead =
     command.name === 'status'
-      ? "There is no local stack, so the exit status is 2. For one that says how this project's Redis is:"
+      ? 'The exit status is 2 because there is no local stack. In scripts, name the Redis:'
       : "To use this project's Redis, name it:";
   return [lead, ...lines.map((line) => `  ${line}`)].join('\n');
 }

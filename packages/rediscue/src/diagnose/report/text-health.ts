@@ -2,7 +2,7 @@ import { parseAddress } from '../../common/address.ts';
 import { bytes } from '../../common/bytes.ts';
 import { numberText } from '../../common/number-text.ts';
 import { age, clean, milliseconds, plural, wrap } from '../../common/text/layout.ts';
-import { dataSizeIn } from '../../facts/info.ts';
+import { dataSizeIn, distinctServers } from '../../facts/info.ts';
 import { serverKind } from '../../facts/server-kind.ts';
 import { writtenName } from '../../facts/source-name.ts';
 import { pingMs, roleOf, serverOf, share } from './areas.ts';
@@ -37,7 +37,7 @@ function read({ evidence, targets }: Report, width: number): string[] {
 }
 
 function listOf(report: Report, target: string): Row[] {
-  const endpoints = endpointsOf(report, target);
+  const endpoints = distinctServers(endpointsOf(report, target));
   const [source] = sourcesOf(report, target);
   const place = source?.place ? ` (${inWords(source.place)})` : '';
   const at = chief(endpoints);

@@ -1,6 +1,7 @@
 import type { Context } from '../../common/context.ts';
 import { errors } from '../../common/errors.ts';
 import { printable } from '../../common/printable.ts';
+import type { EndpointView } from '../../diagnose/causes/define.ts';
 import { stackCommandErrors } from '../../stack/commands/errors.ts';
 import type { LogSelection } from '../../stack/commands/logs.ts';
 import { type InspectRequest, inspect } from '../diagnose/inspect.ts';
@@ -22,11 +23,10 @@ export async function targetLogs(request: InspectRequest & LogSelection, context
   const unknown = names.find((name) => !addresses.includes(name));
   if (unknown !== undefined)
     throw errors.badValue({ option: 'NAME', value: printable(unknown), right: `Use one of ${addresses.join(', ')}.` });
-  const servers = all
-    .filter(({ subject }) => names.length === 0 || names.includes(subject))
-    .map((endpoint) => ({ name: endpoint.subject, log: endpoint.get('log') }));
+  const chosen = all.filter(({ subject }) => names.length === 0 || names.includes(subject));
+  const servers = chosen.map((endpoint) => ({ name: endpoint.subject, log: endpoint.get('log') }));
   if (servers.every(({ log }) => log === undefined))
-    throw stackCommandErrors.noLog({ servers: servers.map(({ name }) => name) });
+    throw stackCommandErrors.noLog({ servers: servers.map(({ name }) => name), why: whyUnread(chosen) });
   const entries = servers
     .flatMap(({ name, log }) => (log?.events ?? []).flatMap(({ at, text }) => (at === null ? [] : { at, name, text })))
     .filter(({ at }) => Date.parse(at) >= since)
@@ -35,4 +35,9 @@ export async function targetLogs(request: InspectRequest & LogSelection, context
     entries: entries.slice(Math.max(0, entries.length - tail)),
     files: servers.map(({ name, log }) => ({ name, file: log?.file ?? null })),
   };
+}
+
+function whyUnread(servers: readonly EndpointView[]): 'down' | 'stdout' | 'elsewhere' {
+  if (servers.every((at) => at.get('speak')?.state !== 'resp')) return 'down';
+  return servers.every((at) => at.config('logfile') === '') ? 'stdout' : 'elsewhere';
 }

@@ -7,6 +7,7 @@ import type { Report } from '../../diagnose/report/contract.ts';
 import { targetsOf } from '../../diagnose/targets.ts';
 import { projectView } from '../../diagnose/view.ts';
 import type { Facts } from '../../facts/index.ts';
+import { distinctServers } from '../../facts/info.ts';
 import { diagnoseTargets } from './diagnose-project.ts';
 import { requestOf } from './request.ts';
 
@@ -35,7 +36,7 @@ export async function inspect(
   const names = new Set(report.targets.map(({ name }) => name));
   const servers = projectView(facts)
     .targets.filter(({ name }) => names.has(name))
-    .flatMap(({ name, endpoints }) => endpoints.map((endpoint) => ({ target: name, endpoint })));
+    .flatMap(({ name, endpoints }) => distinctServers(endpoints).map((endpoint) => ({ target: name, endpoint })));
   return { report, servers };
 }
 

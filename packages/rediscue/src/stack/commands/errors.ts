@@ -7,6 +7,21 @@ interface StackFolder {
   folder: string;
 }
 
+const noLogHints = {
+  down: "Redis doesn't answer, so it can't say where its log is. Look for `logfile` in its configuration.",
+  stdout:
+    'Redis writes its log to standard output, so the program that started it has the log: `journalctl`, ' +
+    '`docker logs`, or a terminal. With `logfile` in its configuration, it writes a file.',
+  elsewhere:
+    "Redis doesn't send its log over the network. Run this on the server's machine, as a user who may read the " +
+    'log. A managed Redis has it in the console of its provider.',
+};
+
+interface NoLog {
+  servers: readonly string[];
+  why: keyof typeof noLogHints;
+}
+
 /** Errors of the commands for a stack. */
 export const stackCommandErrors = defineErrors({
   none: {
@@ -58,16 +73,19 @@ export const stackCommandErrors = defineErrors({
     say: ({ option }: { option: string }) => `rediscue cli chooses the server and the user, so it has no ${option}`,
     hint: 'For another server, add --target with its URL. To log in as the administrator, add --admin.',
   },
+  noAdministrator: {
+    code: 'stack/no-administrator',
+    exit: 2,
+    when: '`rediscue cli --admin --target` knows no administrator of that Redis.',
+    say: ({ target }: { target: string }) => `no administrator is set for ${target}`,
+    hint: "Set REDIS_ADMIN_URL, or leave out --admin to log in as your app's user.",
+  },
   noLog: {
     code: 'stack/no-log',
     exit: 3,
     when: '`rediscue logs --target` found no log of these servers that this user can read on this machine.',
-    say: ({ servers }: { servers: readonly string[] }) =>
-      `no log of ${servers.join(', ') || 'this Redis'} can be read from here`,
-    hint:
-      "Redis doesn't send its log over the network. Run this on the server's machine, as a user who may read the " +
-      'log. A managed Redis has it in the console of its provider. `rediscue logs search` has what ' +
-      '`rediscue watch` has collected.',
+    say: ({ servers }: NoLog) => `no log of ${servers.join(', ') || 'this Redis'} can be read from here`,
+    hint: ({ why }: NoLog) => `${noLogHints[why]} \`rediscue logs search\` has what \`rediscue watch\` has collected.`,
   },
   noConsent: {
     code: 'stack/no-consent',

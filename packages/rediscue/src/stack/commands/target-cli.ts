@@ -1,11 +1,12 @@
 import type { Context } from '../../common/context.ts';
-import { detailOf, errors, isRediscueError } from '../../common/errors.ts';
+import { detailOf, isRediscueError } from '../../common/errors.ts';
 import { probeErrors } from '../../diagnose/probes/errors.ts';
 import { endpointsOf, openAny, openServer } from '../../diagnose/probes/open-server.ts';
 import { withheldBecause } from '../../diagnose/probes/wire/entitled.ts';
 import { dataServersOf } from '../../diagnose/traffic/servers.ts';
 import type { Credentials, Endpoint, Target } from '../../redis/target/index.ts';
 import { oneTarget } from '../one-target.ts';
+import { stackCommandErrors } from './errors.ts';
 import { type CliInvocation, type CliRequest, findCli, invocationOf, refuseOtherServer } from './redis-cli.ts';
 
 const noLogin: Credentials = { username: null, password: null };
@@ -18,20 +19,15 @@ export async function targetCli(
   refuseOtherServer(words);
   const program = await findCli(null, context.environment.PATH);
   const target = await oneTarget(named, context);
-  if (admin && target.admin === null)
-    throw errors.conflictingOptions({
-      options: '--admin and --target',
-      why: 'This Redis has no administrator here. Set REDIS_ADMIN_URL, or leave out --admin.',
-    });
+  if (admin && target.admin === null) throw stackCommandErrors.noAdministrator({ target: target.fact.name });
   const endpoint = await serverOf(target, context.signal);
   const why = withheldBecause(endpoint, target);
   if (why !== null) throw probeErrors.unusable({ server: endpoint.subject, target: target.fact.name, why });
   const { username, password } = (admin && target.admin) || (await loginOf(target, endpoint, context.signal));
   const { kind, database } = target.fact;
   const args = [
-    ...(endpoint.path === null ? ['-h', endpoint.host, '-p', String(endpoint.port)] : ['-s', endpoint.path]),
-    // It only matters if a cluster answers, which a plain URL may name, too.
-    '-c',
+    // -c only matters if a cluster answers, which a plain URL may name, too. redis-cli refuses it with a socket.
+    ...(endpoint.path === null ? ['-h', endpoint.host, '-p', String(endpoint.port), '-c'] : ['-s', endpoint.path]),
     ...(database && kind !== 'cluster' ? ['-n', String(database)] : []),
     ...(username === null ? [] : ['--user', username]),
     ...tlsOptions(target, endpoint),

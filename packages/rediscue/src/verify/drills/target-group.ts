@@ -147,7 +147,15 @@ function tlsOf({ tls }: Target): AppTls {
 }
 
 /** A drill on a broken Redis would break more, and prove nothing. Throws `drill/not-possible`. */
-export function refuseUnfit({ fact }: Target, { causes }: Pick<Surroundings, 'causes'>): void {
+export function refuseUnfit({ fact }: Target, { causes, all }: Pick<Surroundings, 'causes' | 'all'>): void {
+  const [entry] = all.targets.find(({ name }) => name === fact.name)?.entries ?? [];
+  if (fact.kind === 'server' && entry?.info('cluster_enabled') === '1')
+    throw drillErrors.notPossible({
+      why: `${entry.subject} is a cluster node, but ${fact.name} is the URL of a single server`,
+      instead:
+        `Name the cluster: --target cluster${fact.tls ? 's' : ''}://${entry.subject}` +
+        (fact.password.set ? '\nPut its password in REDIS_PASSWORD.' : ''),
+    });
   if (fact.kind === 'server' || fact.kind === 'unix')
     throw drillErrors.notPossible({
       why: `clients of ${fact.name} know one address, and wouldn't find another primary`,

@@ -8,8 +8,9 @@ import { type Action, declaredStart, edit, fix, run } from '../fixes/index.ts';
 import { hasReplicas, isSentinel, lastEvent } from '../live/index.ts';
 import { ownFile } from './own-file.ts';
 
-/** The server's role can change here, and must survive a restart after a failover. */
+/** The server's role can change here, and must survive a restart. A cluster node saves it in a file of its own. */
 function isReplicated(at: EndpointView): boolean {
+  if (at.info('cluster_enabled') === '1') return false;
   return at.info('role') === 'slave' || hasReplicas(at) || at.target.declared?.kind === 'sentinel';
 }
 

@@ -1,3 +1,4 @@
+import { distinctServers } from '../../../facts/info.ts';
 import { compose, services } from '../compose-examples.ts';
 import { serversAndSentinels } from '../declared/connections.ts';
 import { inServers } from '../declared/faults.ts';
@@ -22,7 +23,7 @@ export default defineCause({
   needs: ['info'],
   detect: (target) => {
     const ended = new Map<string, { row: Support; at: EndpointView[] }>();
-    for (const at of target.endpoints) {
+    for (const at of distinctServers(target.endpoints)) {
       const version = versionOf(at);
       const row = version && supportOf(version.product, version.number);
       if (!version || !row || Date.parse(`${row.ends}T23:59:59Z`) >= at.nowMs) continue;
