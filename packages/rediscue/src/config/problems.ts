@@ -60,7 +60,11 @@ export function firstProblem(issues: readonly Issue[], value: unknown, at: (path
   if (first.allowed === null) {
     const known = keysAt(path.slice(0, -1), value);
     const [near] = similarWords(String(path.at(-1)), known);
-    return errors.configUnknownKey({ place, key: shownPath(path), nearest: near ?? null, known, more: elsewhere });
+    // `notify` at the top belongs under `watch`.
+    const name = String(path.at(-1));
+    const section = known.find((key) => keysAt([...path.slice(0, -1), key], value).includes(name));
+    const nearest = near ?? (section === undefined ? null : `${section}.${name}`);
+    return errors.configUnknownKey({ place, key: shownPath(path), nearest, known, more: elsewhere });
   }
   return errors.configWrongValue({
     place,

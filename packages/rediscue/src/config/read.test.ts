@@ -88,6 +88,7 @@ describe('an error names the line, the key, the value and what is allowed', () =
       'rediscue.yaml:1: unknown setting target',
       /^Did you mean targets\?/,
     ],
+    ['notify: []\n', 'config/unknown-key', 'rediscue.yaml:1: unknown setting notify', /^Did you mean watch\.notify\?/],
     [
       'targets:\n  a: { host: h, tls: { ca: x } }\n',
       'config/unknown-key',

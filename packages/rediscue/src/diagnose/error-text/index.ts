@@ -1,6 +1,7 @@
+import { isOwnMachine } from '../../common/own-machine.ts';
 import { marks } from '../../common/secrets/random-looking.ts';
 import { type ErrorMatch, errorAddressText, type LogErrors } from '../../redis/errors/read/index.ts';
-import type { Check, ErrorRow } from '../../redis/errors/row.ts';
+import { type Check, checks, type ErrorRow } from '../../redis/errors/row.ts';
 import type { ExplainedError, Explanation } from './contract.ts';
 
 /** Up to this length, a text is one pasted error, and its reader believes that it is about Redis. */
@@ -81,9 +82,12 @@ const serviceNames: Readonly<Record<string, string>> = {
 
 /** A row's command, with the address filled in. Without one, Rediscue takes the Redis of the project. */
 export function checkFor(
-  { check: { what, command } }: ErrorRow,
+  { check }: ErrorRow,
   { address, usesTls }: Pick<ErrorMatch, 'address' | 'usesTls'> = { address: null, usesTls: false },
 ): Check {
+  // Checking a client's default would only lead to starting another Redis there.
+  const isDefault = address !== null && 'host' in address && address.port === 6379 && isOwnMachine(address.host);
+  const { what, command } = isDefault && check === checks.path ? checks.app : check;
   const values = { url: '', tlsUrl: '', cli: 'redis-cli' };
   if (address !== null && 'path' in address) {
     values.url = values.tlsUrl = `unix://${address.path}`;

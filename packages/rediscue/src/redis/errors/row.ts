@@ -90,6 +90,7 @@ export const rowsOf = (origin: ErrorOrigin, rows: readonly Omit<ErrorRow, 'origi
 /** The commands that many rows share. */
 export const checks = {
   path: { what: 'To find out which, run this where your app runs:', command: 'rediscue diagnose {url}' },
+  app: { what: "To find out which, run this in your app's folder:", command: 'rediscue diagnose' },
   server: { what: 'To check the server:', command: 'rediscue diagnose {url}' },
   project: { what: "To check your app's settings, run this in its folder:", command: 'rediscue diagnose' },
   files: { what: "To check your project's files, run this in its folder:", command: 'rediscue audit' },

@@ -140,3 +140,10 @@ it('says that nobody listens', async () => {
   await world.end();
   expect(await send(settings)).toMatchObject({ ok: false, mayRetry: true });
 });
+
+it('takes the port from a host that has one', async () => {
+  const { mails, settings } = await mailServer();
+  const { port, ...rest } = settings;
+  await send({ ...rest, host: `127.0.0.1:${port}` });
+  expect(mails).toHaveLength(1);
+});

@@ -27,7 +27,8 @@ test.each(errorTable)('$id fits on one screen, and names only codes that exist',
 
 test.each([
   ['Error: connect ECONNREFUSED 10.0.0.7:6379', 'rediscue diagnose redis://10.0.0.7:6379'],
-  ['Error: connect ECONNREFUSED ::1:6379', "rediscue diagnose 'redis://[::1]:6379'"],
+  ['Error: connect ECONNREFUSED ::1:6380', "rediscue diagnose 'redis://[::1]:6380'"],
+  ['Error: connect ECONNREFUSED 127.0.0.1:6379', 'rediscue diagnose'],
   ['Connection refused (rediss://:pw@cache:6380)', 'rediscue diagnose rediss://cache:6380'],
   ['Error connecting to cache:6379. wrong version number', 'rediscue diagnose rediss://cache:6379'],
   ['Error: connect ENOENT /run/redis.sock', 'rediscue diagnose unix:///run/redis.sock'],

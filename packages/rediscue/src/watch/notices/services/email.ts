@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { parseAddress } from '../../../common/address.ts';
 import { signalWithin } from '../../../common/deadline.ts';
 import { isLoopback } from '../../../common/own-machine.ts';
 import { reasonOf } from '../../../common/request-error.ts';
@@ -59,11 +60,12 @@ export default defineService({
       references: `<${createHash('sha256').update(notice.incident).digest('hex').slice(0, 32)}@rediscue.invalid>`,
     };
   },
-  async send(
-    message,
-    { host, port: at = 587, tls = at === implicitTlsPort || !isLoopback(host), username, password, from, to }: Settings,
-    { signal },
-  ) {
+  async send(message, settings: Settings, { signal }) {
+    // People write `host: mail.example.com:2525`. An IPv6 address has more colons.
+    const written = /^[^:]+:\d+$/.test(settings.host) ? parseAddress(settings.host) : null;
+    const host = written?.host ?? settings.host;
+    const at = settings.port ?? written?.port ?? 587;
+    const { tls = at === implicitTlsPort || !isLoopback(host), username, password, from, to } = settings;
     const { createTransport } = await import('../mail.ts');
     const transport = createTransport({
       host,
