@@ -64,4 +64,9 @@ test('after a kill of the primary, the message and the commands lead to its repl
   expect(await agent.command(...promote)).toContain('--set fenced=yes');
   await agent.command(...promote, '--set', 'fenced=yes');
   expect(await replica?.call('INCR', 'b')).toBe(3);
+  const news = await askUntil('the failover is reported', () =>
+    hook.accepted.find((body) => body.includes('took over')),
+  );
+  expect(JSON.parse(news).next).toContain(`replicaof 127.0.0.1 ${replica?.port}`);
+  expect(await agent.command('diagnose', '--budget', '60s')).toContain(`Redis is on port ${replica?.port}`);
 });

@@ -1,3 +1,4 @@
+import { parseAddress } from '../../common/address.ts';
 import { numberText } from '../../common/number-text.ts';
 import { plural } from '../../common/plural.ts';
 import type { PlannedServer } from '../agent/plan.ts';
@@ -56,9 +57,10 @@ export function failoverText(story: Failover, group: Group, startOf: StartOf): S
   const isFollowed = followedAt !== null || apps.length === 0;
   const timed = isFollowed ? `took over, and writes waited ${time}` : `took over after ${time}`;
   const tookOver = waitedMs === null ? 'took over' : timed;
-  const none = mode === 'died' ? `No replica is left: start ${server}.` : 'No replica is left.';
+  const rejoin = old && mode === 'died' ? rejoinByHand(old, successor, group) : null;
+  const none = mode === 'died' && !rejoin ? `No replica is left: start ${server}.` : 'No replica is left.';
   const left = replicas === 0 ? none : `It has ${plural(replicas, 'replica')}.`;
-  const revival = old && (isBack ? afterwards(old, mode) : (finding?.step ?? revive([old], mode, startOf)));
+  const revival = old && (isBack ? afterwards(old, mode) : (rejoin ?? finding?.step ?? revive([old], mode, startOf)));
   const state = [
     ...(isFollowed ? [] : [`${listed(apps)} ${apps.length === 1 ? "hasn't" : "haven't"} connected to it yet.`]),
     isBack ? `${server} answers again.` : left,
@@ -171,6 +173,17 @@ export function lossText({ losses, waitedMs }: DataLoss, source: RestoreStep): S
         : null,
     step: source.step,
   };
+}
+
+/** Without Sentinels or a cluster, nothing makes the old primary a replica, or sends the app to the new one. */
+function rejoinByHand({ instance, planned, reading }: TrackedServer, successor: string, group: Group): Step | null {
+  const hasSentinels = [...group.servers.values()].some((each) => each.planned.isSentinel);
+  const address = parseAddress(successor);
+  if (hasSentinels || reading?.isClustered || planned.target.fact.kind !== 'server' || address === null) return null;
+  return advice(
+    `Make sure that your app uses ${successor}. Before you start ${instance}, add \`replicaof ${address.host} ` +
+      `${address.port}\` to its configuration, or there are two primaries`,
+  );
 }
 
 /** How to get servers back that are still gone. */

@@ -29,7 +29,23 @@ function answering(at: EndpointView) {
 
 /** The port of the intended server, where the project's files, a port mapping or another declared address prove it. */
 export const rightPort = (at: EndpointView): Right | null =>
-  byConfiguration(at) ?? byPublishedPort(at) ?? byContainer(at) ?? byDeclaredPrimary(at);
+  byPromotedReplica(at) ?? byConfiguration(at) ?? byPublishedPort(at) ?? byContainer(at) ?? byDeclaredPrimary(at);
+
+/** The agent knew a server as a replica of this one, and that is a primary now. */
+function byPromotedReplica(at: EndpointView): Right | null {
+  if (!at.isEntry || !isOwnMachine(hostOf(at))) return null;
+  const [promoted, ...others] = at.target.endpoints.filter((each) => {
+    const learned = each.get('learned');
+    return learned?.as === 'replica' && learned.by === at.subject && roleOf(each) === 'primary';
+  });
+  const port = promoted && isOwnMachine(hostOf(promoted)) ? portOf(promoted) : null;
+  if (promoted === undefined || port === null || others.length > 0) return null;
+  return {
+    port,
+    because: 'its replica there is the primary now',
+    evidence: { probe: 'role', subject: promoted.subject },
+  };
+}
 
 function byConfiguration(at: EndpointView): Right | null {
   const [own, ...others] = answering(at).filter(({ configInProject }) => configInProject !== null);
