@@ -59,8 +59,8 @@ export async function folderOfContainer(
   name: string,
   { folder, environment, signal }: { folder: string; environment: Environment; signal: AbortSignal },
 ): Promise<string | null> {
-  const { engine, box } = await containerNamed(name, await answeringEngines(environment, signal), signal);
-  const own = box.origin.folder;
+  const { engine, container } = await containerNamed(name, await answeringEngines(environment, signal), signal);
+  const own = container.origin.folder;
   return own !== null && engine.address.socketPath !== undefined && own !== folder && existsSync(own) ? own : null;
 }
 
@@ -79,18 +79,18 @@ export async function findContainerApp(
     'container' in choice
       ? await containerNamed(name, engines, signal)
       : await ofService(name, engines, project, signal);
-  if (found !== null && looksLikeRedis(found.box)) throw containerErrors.notAnApp({ name });
+  if (found !== null && looksLikeRedis(found.container)) throw containerErrors.notAnApp({ name });
 
-  const known = { engines, running: found === null ? [] : asRunning(found.box) };
+  const known = { engines, running: found === null ? [] : asRunning(found.container) };
   const files = await readProjectFiles({ ...request, ownStack: null }, null, signal, known);
   const all = composePrograms(files.model);
   const own = all.find(({ program }) =>
-    found === null ? program.name === name : isOfService(found.box, appServiceOf(program, project)),
+    found === null ? program.name === name : isOfService(found.container, appServiceOf(program, project)),
   );
   if (own?.fact.kind === 'redis' || own?.fact.kind === 'sentinel') throw containerErrors.notAnApp({ name });
   const declared = own && appServiceOf(own.program, project);
   const container = found
-    ? describeContainer(found.box, declared)
+    ? describeContainer(found.container, declared)
     : declared && (await describeMissing(declared, engines.engines, signalWithin(engineMs, signal)));
   if (container === undefined) {
     const names = [...new Set(all.map(({ program }) => program.name))];
@@ -102,11 +102,11 @@ export async function findContainerApp(
   const targets =
     written.length > 0 || found === null
       ? written
-      : targetsInEnvironment(found.box).map((target) => usedIn(found.box, target, services));
+      : targetsInEnvironment(found.container).map((target) => usedIn(found.container, target, services));
   // The files of a project that didn't start this container say nothing about it.
   const model = own ? { ...files.model, targets } : { targets, programs: [], dangling: [], objects: [], problems: [] };
   return {
-    found: found && { ...found, paths: new ContainerPaths(found.box, project, own?.program.folder ?? '.') },
+    found: found && { ...found, paths: new ContainerPaths(found.container, project, own?.program.folder ?? '.') },
     fact: {
       runtime: (found?.engine ?? engines.engines[0])?.runtime ?? 'docker',
       isNamed: true,
@@ -120,8 +120,8 @@ export async function findContainerApp(
 async function ofService(name: string, { engines }: Engines, project: string, signal: AbortSignal) {
   const found = await containersOfServices(engines, [name], signalWithin(engineMs, signal));
   if (found === null) throw containerErrors.noEngine({ why: `it doesn't describe the containers of ${name}` });
-  const own = found.filter(({ box }) => mayBelongTo(box, project));
-  return own.find(({ box }) => box.origin.folder === project) ?? own[0] ?? null;
+  const own = found.filter(({ container }) => mayBelongTo(container, project));
+  return own.find(({ container }) => container.origin.folder === project) ?? own[0] ?? null;
 }
 
 /** The one application among these services, or among all that `docker compose up` starts. */
@@ -172,7 +172,7 @@ async function logOf(
   { found, chosen: { targets } }: ContainerApp,
   signal: AbortSignal,
 ): Promise<{ said: AppLogFact | null; notChecked: NotChecked[] }> {
-  if (found === null || found.box.entry.startedAt === null) return { said: null, notChecked: [] };
+  if (found === null || found.container.entry.startedAt === null) return { said: null, notChecked: [] };
   try {
     const log = await containerLog(found, Date.now(), signalWithin(engineMs, signal));
     const secrets = targets.flatMap(({ credentials }) => credentials.password ?? []);
@@ -187,7 +187,7 @@ async function logOf(
     if (!(error instanceof EngineUnavailable)) throw error;
     return {
       said: null,
-      notChecked: [{ what: logPart('one', `the container ${found.box.entry.name}`), why: error.message }],
+      notChecked: [{ what: logPart('one', `the container ${found.container.entry.name}`), why: error.message }],
     };
   }
 }
@@ -209,5 +209,5 @@ export function whyNoCopy(
     }
   });
   const isSet = ({ fact }: Target) => fact.sources[0]?.implicit !== 'address';
-  return found && whyProduction(found.box, chosen.targets.filter(isSet), marked);
+  return found && whyProduction(found.container, chosen.targets.filter(isSet), marked);
 }

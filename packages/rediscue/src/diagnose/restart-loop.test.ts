@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { container, containers, logOf, serverProcess, unconnected } from './causes/example-parts.ts';
+import { containers, exampleContainer, logOf, serverProcess, unconnected } from './causes/example-parts.ts';
 import { silentServer } from './causes/example-servers.ts';
 import { type EndpointExample, exampleFacts } from './causes/examples.ts';
 import { causes } from './causes/generated/index.ts';
@@ -15,7 +15,7 @@ function diagnosed(facts: EndpointExample) {
 
 const looping = (state: string) =>
   containers(
-    container({
+    exampleContainer({
       state,
       health: null,
       restartCount: 12,

@@ -49,7 +49,7 @@ ${more}`;
   async function beside(labels: string[], files: string, network = 'mailer_default') {
     const project = projectFolder(world, { 'docker-compose.yml': files });
     const { port, pid } = stranger.server;
-    const box = {
+    const container = {
       name: 'x-redis-1',
       labels: Object.fromEntries(labels.map((label) => label.split('='))),
       network,
@@ -57,7 +57,7 @@ ${more}`;
       port,
       pid,
     };
-    return run({ project, environment: { DOCKER_HOST: await startEngineDouble(world, [box]) } });
+    return run({ project, environment: { DOCKER_HOST: await startEngineDouble(world, [container]) } });
   }
 
   test.each([

@@ -48,7 +48,7 @@ export async function diagnoseCopy(
 ): Promise<{ report: Report; facts: Facts } | null> {
   const started = performance.now();
   const { found, chosen } = app;
-  const { entry, environment, hasOwnNetwork } = found.box;
+  const { entry, environment, hasOwnNetwork } = found.container;
   const judging = import('./verdict.ts');
   const servers = await serversBeside(found, signal);
   const declared = chosen.targets.flatMap(({ fact }) => fact.path ?? fact.addresses.map(addressText));
@@ -75,20 +75,20 @@ export async function diagnoseCopy(
 type Server = NonNullable<ObservedFact['run']['container']>['servers'][number];
 
 /** The Redis servers that run in one of the container's networks, as it would call them. */
-async function serversBeside({ engine, box }: FoundContainer, signal: AbortSignal): Promise<Server[]> {
+async function serversBeside({ engine, container }: FoundContainer, signal: AbortSignal): Promise<Server[]> {
   const limit = signalWithin(engineMs, signal);
   const running = engine.listed.filter(
     ({ state, image, command }) => state === 'running' && /redis|valkey/i.test(image + command),
   );
   const others = await Promise.all(running.slice(0, 24).map(({ id }) => engine.inspect(id, limit)));
   // The engines' default networks have no names.
-  const own = box.knownAs.map(({ network }) => network).filter((name) => !['bridge', 'podman'].includes(name));
+  const own = container.knownAs.map(({ network }) => network).filter((name) => !['bridge', 'podman'].includes(name));
   return others.flatMap((other) => {
     if (other === null || !looksLikeRedis(other)) return [];
     const { id, service, name, command, exposed } = other.entry;
     const line = command.join(' ');
     const port = Number(/--(?:tls-)?port[ =]([1-9]\d*)/.exec(line)?.[1] ?? exposed[0] ?? 6379);
-    if (box.networkMode !== `container:${id}`)
+    if (container.networkMode !== `container:${id}`)
       return other.knownAs.some(({ network }) => own.includes(network)) ? [{ host: service ?? name, port }] : [];
     // The two containers have the same loopback addresses.
     const bound = bindAddresses(/--bind (.*?)(?: --|$)/.exec(line)?.[1]);
@@ -99,7 +99,7 @@ async function serversBeside({ engine, box }: FoundContainer, signal: AbortSigna
 /** The copy's connections replace the declared targets. All of them mean what they do in the container. */
 async function factsOfCopy(
   observation: Observation,
-  { found: { box, paths }, chosen, services }: CopiedApp,
+  { found: { container, paths }, chosen, services }: CopiedApp,
   request: DiagnoseRequest,
   signal: AbortSignal,
 ): Promise<Facts> {
@@ -122,10 +122,10 @@ async function factsOfCopy(
     target.fact.sources[0]?.implicit !== 'address' && !isLoginUnknown;
   const declared = [...chosen.model.targets.filter(isSet).map(({ target }) => target), ...loaded];
   const search = new ProjectSearch(files, fact);
-  const traced = traceConnections(observation, declared, search, Object.fromEntries(variablesOf(box)));
+  const traced = traceConnections(observation, declared, search, Object.fromEntries(variablesOf(container)));
 
   const inContainer = (target: Target, original: Target): DeclaredTarget => ({
-    ...(chosen.model.targets.find((each) => each.target === original) ?? usedIn(box, target, services)),
+    ...(chosen.model.targets.find((each) => each.target === original) ?? usedIn(container, target, services)),
     target,
   });
   const targets = [

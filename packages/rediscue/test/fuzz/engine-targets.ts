@@ -81,9 +81,9 @@ export const engineTargets: readonly FuzzTarget[] = [
         processContainer: null,
         isOwn: () => random.below(2) === 0,
       };
-      const containers = boxes.map((box) => {
-        const tiedBy = tiesOf(box, place);
-        return { ...box.entry, tiedBy, part: partOf(box, tiedBy, place), kernelOomKill: null };
+      const containers = boxes.map((container) => {
+        const tiedBy = tiesOf(container, place);
+        return { ...container.entry, tiedBy, part: partOf(container, tiedBy, place), kernelOomKill: null };
       });
       expectFact('containers', { runtime: 'docker', containers, neighbours: neighboursOf(boxes.slice(0, 1), boxes) });
       expectBounded(containers, input.length);

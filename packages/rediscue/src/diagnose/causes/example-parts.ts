@@ -270,7 +270,7 @@ export function logOf(
 type Containers = FactData<'containers'>;
 type Container = Containers['containers'][number];
 /** A container that runs Redis and publishes it on loopback. */
-export function container(over: Partial<Container> = {}): Container {
+export function exampleContainer(over: Partial<Container> = {}): Container {
   return {
     id: 'c1',
     name: 'shop-redis-1',
@@ -308,7 +308,7 @@ export function container(over: Partial<Container> = {}): Container {
 
 /** The container of an application of the same compose project. */
 export const application = (over: Partial<Container> = {}): Container =>
-  container({
+  exampleContainer({
     id: 'c2',
     name: 'shop-app-1',
     image: 'shop:1',

@@ -7,7 +7,7 @@ import changeNotApplied from './config/change-not-applied.ts';
 import drift from './config/drift.ts';
 import containerLimit from './container/memory-limit-below-maxmemory.ts';
 import type { Cause } from './define.ts';
-import { configFile, container, containers, serverProcess } from './example-parts.ts';
+import { configFile, containers, exampleContainer, serverProcess } from './example-parts.ts';
 import { cgroupOf } from './example-servers.ts';
 import { type EndpointExample, exampleFacts } from './examples.ts';
 import slowCommand from './latency/slow-command.ts';
@@ -66,7 +66,7 @@ describe('noeviction', () => {
 });
 
 describe('no limit below what is used', () => {
-  const box = { containers: containers(container({ memoryLimitBytes: 512 * 1024 ** 2 })) };
+  const box = { containers: containers(exampleContainer({ memoryLimitBytes: 512 * 1024 ** 2 })) };
 
   test.each<[Cause, EndpointExample]>([
     [noLimit, { ...box, ...memory(400, 0) }],

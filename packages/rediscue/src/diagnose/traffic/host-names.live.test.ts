@@ -22,7 +22,7 @@ test('running pods are named, unless they share the address of their node', asyn
 test('running containers are named, and the engine is not asked for local clients', async () => {
   await using world = new World();
   let requests = 0;
-  const box = (name: string, State: string, IPAddress: string) => ({
+  const container = (name: string, State: string, IPAddress: string) => ({
     Id: name,
     Names: [`/${name}`],
     State,
@@ -32,7 +32,7 @@ test('running containers are named, and the engine is not asked for local client
     requests += 1;
     return {
       status: 200,
-      body: JSON.stringify([box('web', 'running', '192.0.2.1'), box('old', 'exited', '192.0.2.2')]),
+      body: JSON.stringify([container('web', 'running', '192.0.2.1'), container('old', 'exited', '192.0.2.2')]),
     };
   });
   const namer = hostNamer(() => containerNames({ DOCKER_HOST: `tcp://127.0.0.1:${port}` }, signal));

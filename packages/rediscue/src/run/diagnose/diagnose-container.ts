@@ -78,7 +78,7 @@ async function checkContainer(
   const { found } = app;
   if (options.copy && isUnattended) throw errors.appNotTyped({});
   if (found === null || isUnattended) return diagnoseContainer(app, request, signal);
-  const { entry, hasOwnNetwork } = found.box;
+  const { entry, hasOwnNetwork } = found.container;
   const copy = { name: entry.name, command: entry.command, hasOwnNetwork };
   const refusal = whyNoCopy(app, request);
   if (options.copy && refusal !== null) throw containerErrors.production({ name: copy.name, why: refusal });

@@ -24,32 +24,32 @@ export const publishPort = defineRunbook({
   },
   plan: async (situation, { server }) => {
     const at = oneServer(situation, server, 'publish-port');
-    const { box, hostPort, containerPort } = wanted(at);
+    const { container, hostPort, containerPort } = wanted(at);
     const port = `127.0.0.1:${hostPort}:${containerPort}`;
-    if (box.service !== null && composeOf(at, box) !== null && unappliedPort(at) === null)
+    if (container.service !== null && composeOf(at, container) !== null && unappliedPort(at) === null)
       throw runErrors.notPossible({
-        why: `${box.name} was created from a compose file, which would undo this`,
-        instead: `Set \`ports: ["${port}"]\` for ${box.service} there. Then: rediscue run recreate-container`,
+        why: `${container.name} was created from a compose file, which would undo this`,
+        instead: `Set \`ports: ["${port}"]\` for ${container.service} there. Then: rediscue run recreate-container`,
       });
     const how = `with port ${hostPort} published on 127.0.0.1`;
     const publish = [{ hostAddress: '127.0.0.1', hostPort, containerPort }];
     return {
-      title: `Publish port ${hostPort} of ${box.name}`,
-      operations: [await replacement(at, box, situation, { how, publish })],
+      title: `Publish port ${hostPort} of ${container.name}`,
+      operations: [await replacement(at, container, situation, { how, publish })],
     };
   },
 });
 
 /** A container without a published port, or one that publishes it for other machines too. */
-function wanted(at: EndpointView): { box: Container; hostPort: number; containerPort: number } {
+function wanted(at: EndpointView): { container: Container; hostPort: number; containerPort: number } {
   const port = portOf(at) ?? 6379;
-  const found = unappliedPort(at)?.box ?? unpublished(at, port);
+  const found = unappliedPort(at)?.container ?? unpublished(at, port);
   const candidates = Array.isArray(found) ? found : [found as Container];
   const [first] = candidates;
-  if (first !== undefined && candidates.length === 1) return { box: first, hostPort: port, containerPort: port };
+  if (first !== undefined && candidates.length === 1) return { container: first, hostPort: port, containerPort: port };
   const open = runningContainer(at);
   const mapped = open?.published.find(({ hostPort, hostAddress }) => hostPort === port && !isLoopback(hostAddress));
-  if (open && mapped) return { box: open, hostPort: port, containerPort: mapped.containerPort };
+  if (open && mapped) return { container: open, hostPort: port, containerPort: mapped.containerPort };
   throw runErrors.notPossible({
     why:
       candidates.length > 1

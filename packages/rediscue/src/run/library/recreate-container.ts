@@ -25,10 +25,10 @@ export const recreateContainer = defineRunbook({
   },
   plan: async (situation, { server }) => {
     const at = oneServer(situation, server, 'recreate-container');
-    const box = outdated(at) ?? shutContainer(at) ?? unappliedPort(at)?.box ?? containerOf(at);
+    const container = outdated(at) ?? shutContainer(at) ?? unappliedPort(at)?.container ?? containerOf(at);
     return {
-      title: `Create the container ${box.name} again`,
-      operations: [await replacement(at, box, situation, {})],
+      title: `Create the container ${container.name} again`,
+      operations: [await replacement(at, container, situation, {})],
     };
   },
 });
@@ -42,21 +42,21 @@ function outdated(at: EndpointView): Container | undefined {
 /** Compose creates it from its file, which may have changed. Any other container is created as it was. */
 export async function replacement(
   at: EndpointView,
-  box: Container,
+  container: Container,
   { tools }: Situation,
   { how, publish = [] }: { how?: string; publish?: Parameters<typeof replaceContainer>[0]['publish'] },
 ) {
-  const compose = composeOf(at, box);
-  const isOpened = compose === null && shutContainer(at)?.id === box.id;
-  const folder = box.part === 'server' ? at.config('dir') : undefined;
-  const isCovered = box.mounts.some(
+  const compose = composeOf(at, container);
+  const isOpened = compose === null && shutContainer(at)?.id === container.id;
+  const folder = container.part === 'server' ? at.config('dir') : undefined;
+  const isCovered = container.mounts.some(
     ({ destination }) => folder === destination || folder?.startsWith(`${destination}/`),
   );
-  if (compose !== null && folder && !isCovered) await refuseLoss(at, box, folder, tools);
-  const engine = await engineOf(box.id, box.name, tools.signal);
+  if (compose !== null && folder && !isCovered) await refuseLoss(at, container, folder, tools);
+  const engine = await engineOf(container.id, container.name, tools.signal);
   const volume =
     compose === null && folder && !isCovered
-      ? { name: await freeVolume(engine, `${box.name}-data`, tools.signal), folder }
+      ? { name: await freeVolume(engine, `${container.name}-data`, tools.signal), folder }
       : null;
   const changes = [
     ...(how === undefined ? [] : [how]),
@@ -64,17 +64,17 @@ export async function replacement(
     ...(isOpened ? ['listening on all its addresses'] : []),
     ...(volume === null ? [] : [`with its data in the volume ${volume.name}`]),
   ];
-  const appends = composeProgram(at, box)?.setting('appendonly');
+  const appends = composeProgram(at, container)?.setting('appendonly');
   return replaceContainer({
     engine,
-    id: box.id,
-    name: box.name,
+    id: container.id,
+    name: container.name,
     server: at.subject,
     how: changes.length === 0 ? 'as it was' : changes.join(', '),
     publish: [...publish],
     isOpened,
     volume,
-    canLogIn: box.part === 'server' && canLogIn(at),
+    canLogIn: container.part === 'server' && canLogIn(at),
     compose,
     loadsLog: appends === undefined ? null : appends.toLowerCase() === 'yes',
   });
@@ -90,12 +90,18 @@ async function freeVolume(named: string, name: string, signal: AbortSignal): Pro
 }
 
 /** Compose deletes what is in the old container. */
-async function refuseLoss(at: EndpointView, box: Container, folder: string, tools: Situation['tools']): Promise<void> {
+async function refuseLoss(
+  at: EndpointView,
+  container: Container,
+  folder: string,
+  tools: Situation['tools'],
+): Promise<void> {
   const held = await heldBy(await tools.server(at.subject));
   if (held.keys === 0) return;
   throw runErrors.notPossible({
     why:
-      `${box.name} has its data in ${folder}, which is on no volume: ` + `a new container would lose ${heldText(held)}`,
+      `${container.name} has its data in ${folder}, which is on no volume: ` +
+      `a new container would lose ${heldText(held)}`,
     instead:
       `Back it up: rediscue backup create\nMount a volume at ${folder} in the compose file, and create the container ` +
       'again with compose. Then: rediscue backup restore latest',
@@ -108,8 +114,8 @@ const composeProgram = (at: EndpointView, { service }: Container) =>
   );
 
 /** The command that creates a container from its compose file; null if it has none in this project. */
-export function composeOf(at: EndpointView, box: Container): string[] | null {
-  const program = composeProgram(at, box);
+export function composeOf(at: EndpointView, container: Container): string[] | null {
+  const program = composeProgram(at, container);
   return program === undefined
     ? null
     : [...composeUp(program, engineName(at), '--force-recreate', '--timeout', '120').argv];

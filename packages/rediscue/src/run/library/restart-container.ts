@@ -22,13 +22,13 @@ export const restartContainer = defineRunbook({
   },
   plan: async (situation, { server, ...waived }) => {
     const at = oneServer(situation, server, 'restart-container');
-    const box = containerOf(at);
-    const title = `Start the container ${box.name}`;
-    if (box.state === 'running' || box.state === 'restarting')
-      return { title: `Restart the container ${box.name}`, operations: [await restartOf(at, situation, waived)] };
-    const engine = await engineOf(box.id, box.name, situation.tools.signal);
-    const isPaused = box.state === 'paused';
-    const start = runContainer({ engine, id: box.id, name: box.name, server: at.subject, isPaused });
+    const container = containerOf(at);
+    const title = `Start the container ${container.name}`;
+    if (container.state === 'running' || container.state === 'restarting')
+      return { title: `Restart the container ${container.name}`, operations: [await restartOf(at, situation, waived)] };
+    const engine = await engineOf(container.id, container.name, situation.tools.signal);
+    const isPaused = container.state === 'paused';
+    const start = runContainer({ engine, id: container.id, name: container.name, server: at.subject, isPaused });
     return { title, operations: [start], notes: isPaused ? [] : notesOnStart(at) };
   },
 });
@@ -36,16 +36,17 @@ export const restartContainer = defineRunbook({
 /** The container of a server. Throws `run/not-possible`. */
 export function containerOf(at: EndpointView): Container {
   const own = servingContainers(at);
-  const box = own.find(({ state }) => state === 'running' || state === 'paused') ?? stoppedContainer(at) ?? own[0];
-  if (box === undefined)
+  const container =
+    own.find(({ state }) => state === 'running' || state === 'paused') ?? stoppedContainer(at) ?? own[0];
+  if (container === undefined)
     throw runErrors.notPossible({
       why: `no container on this machine serves ${at.subject}`,
       instead: 'Restart a server without a container: rediscue run restart-redis',
     });
-  if (box.pod !== null)
+  if (container.pod !== null)
     throw runErrors.notPossible({
       why: `${at.subject} runs in Kubernetes`,
-      instead: shellLine(containerSteps(at, box).start),
+      instead: shellLine(containerSteps(at, container).start),
     });
-  return box;
+  return container;
 }

@@ -52,10 +52,10 @@ export const restartRedis = defineRunbook({
 
 /** Starts a server as its unit, its stack or its file says. Throws `run/not-possible` if nothing does. */
 async function startOf(at: EndpointView, { project, tools }: Situation): Promise<Operation> {
-  const box = stoppedContainer(at);
-  if (box !== undefined && box.pod === null) {
-    const engine = await engineOf(box.id, box.name, tools.signal);
-    return runContainer({ engine, id: box.id, name: box.name, server: at.subject, isPaused: false });
+  const container = stoppedContainer(at);
+  if (container !== undefined && container.pod === null) {
+    const engine = await engineOf(container.id, container.name, tools.signal);
+    return runContainer({ engine, id: container.id, name: container.name, server: at.subject, isPaused: false });
   }
   const log = at.get('log');
   const about = { server: at.subject, log: log?.file.startsWith('/') && log.foundBy !== 'stdout' ? log.file : null };
@@ -157,15 +157,15 @@ type Runner = Parameters<typeof restartServer>[0]['by'];
 /** What started the server, and will start it again. */
 async function runnerOf(at: EndpointView, project: string, tools: Situation['tools']): Promise<Runner> {
   const process = at.get('process');
-  const box = runningContainer(at);
-  if (box?.pod)
+  const container = runningContainer(at);
+  if (container?.pod)
     throw runErrors.notPossible({
       why: `${at.subject} runs in Kubernetes`,
-      instead: shellLine(containerSteps(at, box).start),
+      instead: shellLine(containerSteps(at, container).start),
     });
-  if (box) {
-    const engine = await engineOf(box.id, box.name, tools.signal);
-    return { kind: 'container', engine, id: box.id, name: box.name, startedAt: box.startedAt ?? '' };
+  if (container) {
+    const engine = await engineOf(container.id, container.name, tools.signal);
+    return { kind: 'container', engine, id: container.id, name: container.name, startedAt: container.startedAt ?? '' };
   }
   if (!process?.isServer || process.startedAt === null || process.containerId !== null)
     throw runErrors.notPossible({

@@ -24,7 +24,9 @@ export async function triedFromContainers(
   const listed = engines.flatMap((engine) =>
     engine.listed.filter(({ state }) => state === 'running').map(({ id }) => engine.inspect(id, signal)),
   );
-  const outsiders = (await Promise.all(listed)).filter((box) => box !== null && sharesNoNetwork(box, server));
+  const outsiders = (await Promise.all(listed)).filter(
+    (container) => container !== null && sharesNoNetwork(container, server),
+  );
   const tried: string[] = [];
   for (const { entry } of outsiders.slice(0, maxContainers) as InspectedContainer[])
     for (const { address } of server.networks) {

@@ -48,8 +48,8 @@ test("a container of another project that has the declared server's port gets no
     'docker-compose.yml': `services:\n  redis:\n    image: redis:7.2\n    ports: ['${port}:6379']\n`,
   });
   const labels = Object.fromEntries(composeLabels(world, 'redis', '/srv/mailer').map((label) => label.split('=')));
-  const box = { name: 'mailer-redis-1', labels, port, pid };
-  const environment = { DOCKER_HOST: await startEngineDouble(world, [box]) };
+  const container = { name: 'mailer-redis-1', labels, port, pid };
+  const environment = { DOCKER_HOST: await startEngineDouble(world, [container]) };
   const found = await findTargets({ folder, environment, targets: [] });
   const { member } = watching(plan(found, {}, 'here'));
   await eventually('it was checked several times', () => (member?.failures ?? 0) > 3);

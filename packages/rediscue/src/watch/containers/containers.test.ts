@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { container, containers } from '../../diagnose/causes/example-parts.ts';
+import { containers, exampleContainer } from '../../diagnose/causes/example-parts.ts';
 import type { Evidence } from '../../diagnose/report/contract.ts';
 import type { Diagnosis } from '../incidents/root-cause.ts';
 import type { Subject } from '../subject.ts';
@@ -7,12 +7,14 @@ import { Containers } from './index.ts';
 
 const instance = '127.0.0.1:6379';
 const subject: Subject = { kind: 'server', group: 'cache', host: 'db-1', instance };
-type Parts = Parameters<typeof container>[0];
+type Parts = Parameters<typeof exampleContainer>[0];
 
 const at = Date.parse('2026-12-21T12:00:00Z');
 const first = { id: 'a', name: 'shop-cache-1', startedAt: '2026-12-21T08:00:00Z', finishedAt: null };
 const seen = (parts: Parts, more: object[] = []): Diagnosis => {
-  const evidence = [{ probe: 'containers', subject: instance, data: containers(container({ ...first, ...parts })) }];
+  const evidence = [
+    { probe: 'containers', subject: instance, data: containers(exampleContainer({ ...first, ...parts })) },
+  ];
   return { at, report: { evidence: [...evidence, ...more] as unknown as Evidence[] } as Diagnosis['report'] };
 };
 

@@ -35,8 +35,8 @@ export function memoryLimitsIn(evidence: readonly Evidence[]): Map<string, numbe
   for (const { probe, subject, data } of evidence) {
     if (probe === 'cgroup') limits.set(subject, (data as FactData<'cgroup'>).memoryLimitBytes ?? 0);
     // The kernel doesn't show every container's group, such as one in a virtual machine.
-    const [box] = probe === 'containers' ? (data as FactData<'containers'>).containers.filter(holds) : [];
-    if (box !== undefined && !limits.has(subject)) limits.set(subject, box.memoryLimitBytes ?? 0);
+    const [container] = probe === 'containers' ? (data as FactData<'containers'>).containers.filter(holds) : [];
+    if (container !== undefined && !limits.has(subject)) limits.set(subject, container.memoryLimitBytes ?? 0);
   }
   return limits;
 }

@@ -206,12 +206,12 @@ test('a line without an end is complete once its program has written nothing for
 });
 
 test('logs are found where servers and applications write them', () => {
-  const box = { tiedBy: ['published'], pod: null };
+  const container = { tiedBy: ['published'], pod: null };
   const containers = [
-    { ...box, name: 'shop-cache-1', part: 'server' },
-    { ...box, name: 'looks-alike', part: 'server', tiedBy: ['image'] },
-    { ...box, name: 'shop-web-1', part: 'consumer', tiedBy: [] },
-    { ...box, name: 'other', part: 'other' },
+    { ...container, name: 'shop-cache-1', part: 'server' },
+    { ...container, name: 'looks-alike', part: 'server', tiedBy: ['image'] },
+    { ...container, name: 'shop-web-1', part: 'consumer', tiedBy: [] },
+    { ...container, name: 'other', part: 'other' },
   ];
   const found = (probe: string, data: object, subject = instance) =>
     sourcesIn(

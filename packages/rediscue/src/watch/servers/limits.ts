@@ -63,7 +63,7 @@ function measuredLimits({ member: { planned, last }, evidence, histories }: Limi
   const value = (name: string) => numberOf(samples, name);
   const data = factOf(evidence, 'data', instance)?.data ?? null;
   const machine = factOf(evidence, 'kernel', 'this machine')?.data ?? null;
-  const box = memoryLimitsIn(evidence).get(instance) ?? 0;
+  const containerLimit = memoryLimitsIn(evidence).get(instance) ?? 0;
   const isHere = factOf(evidence, 'process', instance) !== null;
   const resident = value('redis_memory_used_rss_bytes');
   const copied = value('redis_rdb_last_cow_size_bytes') ?? 0;
@@ -87,11 +87,15 @@ function measuredLimits({ member: { planned, last }, evidence, histories }: Limi
           histories: usedOf(histories.disks.get(data.directory) ?? [], data.totalBytes),
           ...{ will: 'The disk will be full', is: 'The disk is full', follows: 'nothing can be saved' },
         },
-    box === 0
+    containerLimit === 0
       ? null
       : {
           ...{ id: 'container', name: 'Container', about: 'memory, with the copy while saving', text: ofBytes },
-          ...{ used: resident === null ? null : resident + copied, limit: box, histories: histories.resident },
+          ...{
+            used: resident === null ? null : resident + copied,
+            limit: containerLimit,
+            histories: histories.resident,
+          },
           isFilling: true,
           ...{
             will: 'The container will run out of memory',
@@ -99,7 +103,7 @@ function measuredLimits({ member: { planned, last }, evidence, histories }: Limi
             follows: 'the kernel kills the server',
           },
         },
-    !isHere || box > 0 || machine?.memoryTotalBytes == null || machine.memoryAvailableBytes === null
+    !isHere || containerLimit > 0 || machine?.memoryTotalBytes == null || machine.memoryAvailableBytes === null
       ? null
       : {
           ...{ id: 'machine', name: 'Machine', about: 'memory of all programs', text: ofBytes },

@@ -19,7 +19,7 @@ type EventSubject = Pick<TimelineEvent, 'at' | 'group' | 'instance'>;
 
 const text = (value: unknown): string | null => (typeof value === 'string' && value !== '' ? value : null);
 const by = ({ by: who }: Details): string => (text(who) === null ? '' : ` by ${text(who)}`);
-const box = ({ container }: Details): string => `The container ${text(container) ?? 'of the server'}`;
+const theContainer = ({ container }: Details): string => `The container ${text(container) ?? 'of the server'}`;
 const what = ({ instance, group }: EventSubject): string => instance ?? group ?? 'A server';
 
 const outcomes: Readonly<Record<string, string>> = {
@@ -134,19 +134,21 @@ const words: Readonly<Record<TimelineEvent['kind'], (details: Details, about: Ev
     'The clock of this machine was changed',
     typeof byMs === 'number' ? `by ${duration(Math.abs(byMs))}` : null,
   ],
-  'container-started': (details) => [`${box(details)} started`, text(details.image)],
+  'container-started': (details) => [`${theContainer(details)} started`, text(details.image)],
   'container-exited': (details) => [
-    details.oomKilled === true ? `${box(details)} was killed: out of memory` : `${box(details)} stopped`,
+    details.oomKilled === true
+      ? `${theContainer(details)} was killed: out of memory`
+      : `${theContainer(details)} stopped`,
     typeof details.exitCode === 'number' ? `exit code ${details.exitCode}` : null,
   ],
   'container-restarted': (details) => [
-    `${box(details)} was restarted`,
+    `${theContainer(details)} was restarted`,
     details.oomKilled === true ? 'It had run out of memory' : null,
   ],
-  'container-paused': (details) => `${box(details)} was paused`,
-  'container-unpaused': (details) => `${box(details)} goes on`,
-  'container-unhealthy': (details) => `${box(details)} became unhealthy`,
-  'container-healthy': (details) => `${box(details)} is healthy again`,
+  'container-paused': (details) => `${theContainer(details)} was paused`,
+  'container-unpaused': (details) => `${theContainer(details)} goes on`,
+  'container-unhealthy': (details) => `${theContainer(details)} became unhealthy`,
+  'container-healthy': (details) => `${theContainer(details)} is healthy again`,
   paused: (details, { group = 'Everything' }) => [`${group} was paused${by(details)}`, text(details.reason)],
   resumed: (details, { group = 'Everything' }) => [`The pause of ${group} ended`, text(details.reason)],
   'runs-paused': (details) => [`Automatic runs were paused${by(details)}`, text(details.reason)],

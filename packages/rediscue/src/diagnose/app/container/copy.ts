@@ -25,9 +25,9 @@ const answerMs = 60_000;
 
 /** Starts a copy of the container with the hooks in it. It uses nothing but the engine's API: see decision 12. */
 export const startCopy =
-  ({ engine: { address }, box }: FoundContainer, paths: ContainerPaths): Start =>
+  ({ engine: { address }, container }: FoundContainer, paths: ContainerPaths): Start =>
   async (context) => {
-    const original = await call(address, 'GET', `/containers/${box.entry.id}/json`);
+    const original = await call(address, 'GET', `/containers/${container.entry.id}/json`);
     const name = `rediscue-copy-${randomBytes(6).toString('hex')}`;
     const own = `/containers/${name}`;
     await removeAbandoned(address, AbortSignal.timeout(answerMs)).catch(unavailable);
@@ -39,7 +39,10 @@ export const startCopy =
       if (outcome === 'failed') throw containerErrors.copyLeft({ name });
     });
     let isAnswered = false;
-    const { body, networks } = copySettings(original, withHooks(variablesOf(box), box.entry.command, paths.root));
+    const { body, networks } = copySettings(
+      original,
+      withHooks(variablesOf(container), container.entry.command, paths.root),
+    );
     await call(address, 'POST', `/containers/create?name=${name}`, body, () => {
       isAnswered = true;
     });

@@ -27,7 +27,7 @@ export async function containerNamed(name: string, { engines }: Engines, signal:
     const ofService = all.find(({ listed }) => listed.service === name)?.listed.names[0];
     throw containerErrors.noContainer({ name, meant: ofService ?? nearestWord(name, names, 3), names });
   }
-  const box = await found.engine.inspect(found.listed.id, signalWithin(engineMs, signal));
-  if (box === null) throw containerErrors.noEngine({ why: `it doesn't describe ${name}` });
-  return { engine: found.engine, box };
+  const container = await found.engine.inspect(found.listed.id, signalWithin(engineMs, signal));
+  if (container === null) throw containerErrors.noEngine({ why: `it doesn't describe ${name}` });
+  return { engine: found.engine, container };
 }

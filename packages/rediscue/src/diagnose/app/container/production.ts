@@ -16,11 +16,11 @@ const hostsOf = ({ fact }: Target): string[] => fact.addresses.map(({ host }) =>
 
 /** Why the container may be production, as a clause; null if nothing says so. `used`: the targets that it is given. */
 export function whyProduction(
-  box: Pick<InspectedContainer, 'entry' | 'environment' | 'composeFiles'>,
+  container: Pick<InspectedContainer, 'entry' | 'environment' | 'composeFiles'>,
   used: readonly Target[],
   marked: readonly ProductionTarget[],
 ): string | null {
-  const variables = variablesOf(box);
+  const variables = variablesOf(container);
   const words = new Set([...variables.values()].flatMap((value) => value.toLowerCase().split(/[^\w.-]+/)));
   const hosts = used.flatMap(hostsOf);
   for (const { name, target } of marked) {
@@ -34,8 +34,8 @@ export function whyProduction(
   }
   const variable = environmentNames.find((name) => production.test(variables.get(name) ?? ''));
   if (variable !== undefined) return `its variable ${variable} says that it is production`;
-  const { name, project } = box.entry;
-  const named = [name, project ?? '', ...box.composeFiles.map((file) => basename(file)), ...hosts].find((each) =>
+  const { name, project } = container.entry;
+  const named = [name, project ?? '', ...container.composeFiles.map((file) => basename(file)), ...hosts].find((each) =>
     production.test(each),
   );
   return named === undefined ? null : `the name ${named} says that it is production`;

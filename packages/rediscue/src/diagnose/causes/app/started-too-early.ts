@@ -1,7 +1,7 @@
 import { milliseconds } from '../../../common/text/layout.ts';
 import { composeService } from '../declared/connections.ts';
 import type { CauseFinding } from '../define.ts';
-import { container as containerOf, containers } from '../example-parts.ts';
+import { containers, exampleContainer } from '../example-parts.ts';
 import { change, fix, run } from '../fixes/index.ts';
 import { serverContainer } from '../live/index.ts';
 import { event as eventOf, withLog } from './example-looks.ts';
@@ -60,5 +60,7 @@ export const startedAt = (time: string) => ({
     from: 'container',
     container: { name: 'shop-app-1', runtime: 'docker', state: 'exited' },
   }),
-  endpoints: { 'redis.example:6379': { containers: containers(containerOf({ startedAt: `2026-11-20T${time}Z` })) } },
+  endpoints: {
+    'redis.example:6379': { containers: containers(exampleContainer({ startedAt: `2026-11-20T${time}Z` })) },
+  },
 });

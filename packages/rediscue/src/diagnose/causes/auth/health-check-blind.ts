@@ -3,7 +3,7 @@ import { endpointsOf, programs } from '../declared/faults.ts';
 import { isThrowaway } from '../declared/purpose.ts';
 import { isContainer, listed } from '../declared/server.ts';
 import { defineCause, type EndpointView, type FilePlace, type ProgramView, type ProjectView } from '../define.ts';
-import { container, containers } from '../example-parts.ts';
+import { containers, exampleContainer } from '../example-parts.ts';
 import { change, edit, fix, kubectlStep, run, type Step } from '../fixes/index.ts';
 import { type Container, containersOf, engine } from '../live/index.ts';
 
@@ -154,7 +154,7 @@ export default defineCause({
     bad: [
       {
         name: 'Redis answers NOAUTH, and the check passes',
-        facts: { containers: containers(container({ healthCommand: ['CMD', 'redis-cli', 'ping'] })) },
+        facts: { containers: containers(exampleContainer({ healthCommand: ['CMD', 'redis-cli', 'ping'] })) },
       },
       {
         name: 'writes are refused, the check passes',
@@ -166,7 +166,7 @@ export default defineCause({
             error: 'MISCONF',
             reply: 'MISCONF Redis is configured to save RDB snapshots',
           },
-          containers: containers(container({ healthCommand: ['CMD-SHELL', 'redis-cli ping'] })),
+          containers: containers(exampleContainer({ healthCommand: ['CMD-SHELL', 'redis-cli ping'] })),
         },
       },
       {
@@ -200,15 +200,19 @@ export default defineCause({
     good: [
       {
         name: 'the check reads the reply',
-        facts: { containers: containers(container({ healthCommand: ['CMD-SHELL', 'redis-cli ping | grep -q PONG'] })) },
+        facts: {
+          containers: containers(exampleContainer({ healthCommand: ['CMD-SHELL', 'redis-cli ping | grep -q PONG'] })),
+        },
       },
       {
         name: 'the check sends the password',
         facts: {
-          containers: containers(container({ healthCommand: ['CMD-SHELL', 'REDISCLI_AUTH=*** redis-cli ping'] })),
+          containers: containers(
+            exampleContainer({ healthCommand: ['CMD-SHELL', 'REDISCLI_AUTH=*** redis-cli ping'] }),
+          ),
         },
       },
-      { name: 'no check', facts: { containers: containers(container()) } },
+      { name: 'no check', facts: { containers: containers(exampleContainer()) } },
       {
         name: 'compose: a check that reads the reply',
         files: {

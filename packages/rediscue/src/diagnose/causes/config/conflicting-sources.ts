@@ -3,7 +3,7 @@ import type { FactData } from '../../../facts/index.ts';
 import { clientsApart } from '../declared/clients-apart.ts';
 import { placeOf, sourceOfPart, sourceText } from '../declared/places.ts';
 import { type CauseFinding, deadEnds, defineCause, refusedLogins, type TargetView, wrongTls } from '../define.ts';
-import { answered, container, containers, loginRefused, lookedFrom, unconnected } from '../example-parts.ts';
+import { answered, containers, exampleContainer, loginRefused, lookedFrom, unconnected } from '../example-parts.ts';
 import type { EndpointExample, ExampleFacts } from '../examples.ts';
 import { type Action, composeUp, correct, edit, fix, run } from '../fixes/index.ts';
 import { containersOf, engine, hostOf, misledByHostsFile } from '../live/index.ts';
@@ -231,7 +231,7 @@ export default defineCause({
                 },
                 speak: null,
               }),
-              containers: containers(container({ tiedBy: ['name'] })),
+              containers: containers(exampleContainer({ tiedBy: ['name'] })),
             },
           },
         },
@@ -253,7 +253,7 @@ export default defineCause({
           endpoints: {
             'redis:6379': {
               place: lookedFrom({ byHostsFile: true }),
-              containers: containers(container({ tiedBy: ['name'] })),
+              containers: containers(exampleContainer({ tiedBy: ['name'] })),
             },
           },
         },

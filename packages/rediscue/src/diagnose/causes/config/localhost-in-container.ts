@@ -9,7 +9,7 @@ import { meets, sharesLoopback } from '../declared/neighbours.ts';
 import { declarationsOf, inSettingsFiles, isSetting, placeOf, sourceText } from '../declared/places.ts';
 import { listed } from '../declared/server.ts';
 import { defineCause, type ProgramView, type ProjectView } from '../define.ts';
-import { application, container, containers, lookedFrom, unconnected } from '../example-parts.ts';
+import { application, containers, exampleContainer, lookedFrom, unconnected } from '../example-parts.ts';
 import { type Action, composeUp, correct, giveAddress, setVariables } from '../fixes/index.ts';
 import { containersOf, cutOff, hostOf, isReachedInPlace, isTargetReachedInPlace } from '../live/index.ts';
 import { joinHost } from '../network/default-bridge.ts';
@@ -164,7 +164,7 @@ export default defineCause({
           endpoints: {
             'localhost:6379': {
               ...unconnected('refused', ['127.0.0.1']),
-              containers: containers(container({ published: [] }), application()),
+              containers: containers(exampleContainer({ published: [] }), application()),
             },
           },
         },
@@ -256,28 +256,28 @@ export default defineCause({
           endpoints: {
             'localhost:6379': {
               place: lookedFrom({ networks: [] }, 'not-compared'),
-              containers: containers(container({ published: [] }), application({ networks: [] })),
+              containers: containers(exampleContainer({ published: [] }), application({ networks: [] })),
             },
           },
         },
       },
       {
         name: 'the application runs on the host',
-        facts: { endpoints: { 'localhost:6379': { containers: containers(container()) } } },
+        facts: { endpoints: { 'localhost:6379': { containers: containers(exampleContainer()) } } },
       },
       {
         name: "the application's container uses the host's network",
         facts: {
           endpoints: {
             'localhost:6379': {
-              containers: containers(container(), application({ networks: [{ name: 'host', address: null }] })),
+              containers: containers(exampleContainer(), application({ networks: [{ name: 'host', address: null }] })),
             },
           },
         },
       },
       {
         name: 'the application uses the service name',
-        facts: { endpoints: { 'redis:6379': { containers: containers(container(), application()) } } },
+        facts: { endpoints: { 'redis:6379': { containers: containers(exampleContainer(), application()) } } },
       },
       {
         name: 'compose: the application uses the service name',

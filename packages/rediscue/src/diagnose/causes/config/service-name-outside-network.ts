@@ -5,7 +5,7 @@ import type { DeclaredConnection } from '../declared/connections.ts';
 import { about, inConnections, programs } from '../declared/faults.ts';
 import { declarationsOf, isSetting, placeOf, sourceText } from '../declared/places.ts';
 import { type CauseFinding, defineCause, type ProgramView, type ProjectView, type TargetView } from '../define.ts';
-import { container, containers, notConnected } from '../example-parts.ts';
+import { containers, exampleContainer, notConnected } from '../example-parts.ts';
 import { change, correct, fix, useAddress } from '../fixes/index.ts';
 import { containersOf, hostOf } from '../live/index.ts';
 import { nameWithoutService, serviceNameOnRunner } from '../network/on-runner.ts';
@@ -230,7 +230,7 @@ export default defineCause({
               ...notConnected,
               connect: null,
               resolve: { host: 'redis', state: 'not-found', addresses: [], code: 'ENOTFOUND' },
-              containers: containers(container({ tiedBy: ['name'] })),
+              containers: containers(exampleContainer({ tiedBy: ['name'] })),
             },
           },
         },
@@ -285,7 +285,7 @@ export default defineCause({
               ...notConnected,
               connect: null,
               resolve: { host: 'cache', state: 'not-found', addresses: [], code: 'ENOTFOUND' },
-              containers: containers(container()),
+              containers: containers(exampleContainer()),
             },
           },
         },
@@ -298,7 +298,7 @@ export default defineCause({
               ...notConnected,
               connect: null,
               resolve: { host: 'redis', state: 'not-found', addresses: [], code: 'ENOTFOUND' },
-              containers: containers(container({ published: [] })),
+              containers: containers(exampleContainer({ published: [] })),
             },
           },
         },

@@ -1,7 +1,7 @@
 import { inConnections } from '../declared/faults.ts';
 import { placeOf, sourceText } from '../declared/places.ts';
 import { type CauseFinding, deadEnds, defineCause, type EndpointView, wrongTls } from '../define.ts';
-import { container, containers, unconnected } from '../example-parts.ts';
+import { containers, exampleContainer, unconnected } from '../example-parts.ts';
 import { administer, correct, fix, keepSettings, replacedData, type Step } from '../fixes/index.ts';
 import { connectFailure, hostOf, hurt, isSentinel, portOf } from '../live/index.ts';
 import { rightPort } from '../network/other-ports.ts';
@@ -118,7 +118,7 @@ export default defineCause({
             'localhost:6379': {
               ...unconnected('refused', ['127.0.0.1']),
               containers: containers(
-                container({
+                exampleContainer({
                   tiedBy: ['port'],
                   published: [{ hostAddress: '127.0.0.1', hostPort: 6390, containerPort: 6379 }],
                 }),

@@ -17,7 +17,7 @@ import {
 } from '../declared/server.ts';
 import { sourceOfReplica } from '../declared/topology.ts';
 import { defineCause, type EndpointView, type ProgramView } from '../define.ts';
-import { container, containers } from '../example-parts.ts';
+import { containers, exampleContainer } from '../example-parts.ts';
 import { change, declaredStart, edit, fix, isCovered, saveSnapshot } from '../fixes/index.ts';
 import { type Container, runningContainer } from '../live/index.ts';
 
@@ -73,29 +73,34 @@ export default defineCause({
   source: 'docs.docker.com, "Volumes"',
   needs: ['containers', 'config'],
   detect: (at) => {
-    const box = runningContainer(at);
+    const container = runningContainer(at);
     const folder = at.config('dir');
-    if (!box || !folder) return null;
-    const stray = box.mounts.find((mount) => isForData(mount.source, mount.destination) && !isCovered([mount], folder));
+    if (!container || !folder) return null;
+    const stray = container.mounts.find(
+      (mount) => isForData(mount.source, mount.destination) && !isCovered([mount], folder),
+    );
     // The image makes a volume without a name: the next container gets another one.
-    const mounts = stray ? box.mounts.filter(({ source }) => !/(^|\/)[0-9a-f]{64}(\/|$)/.test(source)) : box.mounts;
+    const mounts = stray
+      ? container.mounts.filter(({ source }) => !/(^|\/)[0-9a-f]{64}(\/|$)/.test(source))
+      : container.mounts;
     if (isCovered(mounts, folder)) return null;
     const saves = (at.config('save') ?? '') !== '';
     const isMeant =
       (saves && stray !== undefined) ||
       at.config('appendonly') === 'yes' ||
-      (saves && setOnPurpose(at, box)) ||
+      (saves && setOnPurpose(at, container)) ||
       (saves && (at.value('keys')?.lasting ?? []).some(({ kind }) => kind === 'queue'));
     if (!isMeant && !saves) return null;
     const start = declaredStart(at);
     return {
       severity: !isMeant && 'warning',
       summary:
-        `The data of the container ${box.name} is lost when the container is created again: ${folder} is not on a ` +
-        `volume${stray ? `. There is one at ${stray.destination}, where Redis doesn't save` : ''}.`,
+        `The data of the container ${container.name} is lost when the container is created again: ${folder} is ` +
+        `not on a volume${stray ? `. There is one at ${stray.destination}, where Redis doesn't save` : ''}.`,
       evidence: ['containers', 'config'],
       remedies: fix(
-        `Back up the data, mount a named volume at ${folder} in ${box.service ?? box.name}, and restore the data there`,
+        `Back up the data, mount a named volume at ${folder} in ${container.service ?? container.name}, and ` +
+          'restore the data there',
         start === null ? [] : [edit(start.place)],
         { save: saveSnapshot(at, 'redis-before-volume.rdb'), runbook: 'recreate-container' },
       ),
@@ -155,7 +160,9 @@ export default defineCause({
     bad: [
       {
         name: 'append-only file, and no volume',
-        facts: { endpoints: { '127.0.0.1:6379': { ...inData, containers: containers(container({ mounts: [] })) } } },
+        facts: {
+          endpoints: { '127.0.0.1:6379': { ...inData, containers: containers(exampleContainer({ mounts: [] })) } },
+        },
       },
       {
         name: 'compose: an append-only file, and no volume',
@@ -170,7 +177,7 @@ export default defineCause({
             '127.0.0.1:6379': {
               config: { value: { values: { appendonly: 'no', save: '3600 1', dir: '/data' } } },
               containers: containers(
-                container({
+                exampleContainer({
                   mounts: [
                     { type: 'volume', source: namedVolume, destination: '/var/lib/redis', sourceIs: null },
                     { type: 'volume', source: namelessVolume, destination: '/data', sourceIs: null },
@@ -238,7 +245,7 @@ export default defineCause({
       },
       {
         name: 'a volume at the data folder',
-        facts: { endpoints: { '127.0.0.1:6379': { ...inData, containers: containers(container()) } } },
+        facts: { endpoints: { '127.0.0.1:6379': { ...inData, containers: containers(exampleContainer()) } } },
       },
       {
         name: 'a cache that saves nothing',
@@ -246,7 +253,7 @@ export default defineCause({
           endpoints: {
             '127.0.0.1:6379': {
               config: { value: { values: { appendonly: 'no', save: '' } } },
-              containers: containers(container({ mounts: [] })),
+              containers: containers(exampleContainer({ mounts: [] })),
             },
           },
         },
@@ -304,6 +311,6 @@ const isForData = (source: string | null, target: string): boolean =>
   !/\.\w+$/.test(target) && (dataFolders.test(target) || /^[\w.-]*(redis|valkey)[_-]?data$/i.test(source ?? ''));
 
 /** Save points from the command or a file, not just the server's defaults. */
-const setOnPurpose = (at: EndpointView, box: Container): boolean =>
-  box.command.some((word) => word === '--save') ||
+const setOnPurpose = (at: EndpointView, container: Container): boolean =>
+  container.command.some((word) => word === '--save') ||
   at.get('configFile')?.directives.some(({ name }) => name.toLowerCase() === 'save') === true;

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { projectView } from '../../view.ts';
-import { container, containers, loginRefused } from '../example-parts.ts';
+import { containers, exampleContainer, loginRefused } from '../example-parts.ts';
 import { type EndpointExample, exampleFacts } from '../examples.ts';
 import duplicate from './duplicate.ts';
 
-const second = (over: Parameters<typeof container>[0]) =>
-  container({
+const second = (over: Parameters<typeof exampleContainer>[0]) =>
+  exampleContainer({
     id: 'c9',
     name: 'second',
     project: null,
@@ -28,22 +28,22 @@ function severity(example: EndpointExample): string | null {
 }
 
 test('a container that was made and never started hurts nobody while the application works', () => {
-  expect(severity({ containers: containers(container(), neverStarted) })).toBe('warning');
+  expect(severity({ containers: containers(exampleContainer(), neverStarted) })).toBe('warning');
   expect(
     severity({
       ...loginRefused('rejected', 'WRONGPASS invalid username-password pair'),
-      containers: containers(container(), neverStarted),
+      containers: containers(exampleContainer(), neverStarted),
     }),
   ).toBe('warning');
 });
 
 test('one that the engine refused to start is why the application has no Redis, or the wrong one', () => {
-  expect(severity({ containers: containers(container(), refused) })).toBe('critical');
-  expect(severity({ containers: containers(container(), triedInVain) })).toBe('critical');
+  expect(severity({ containers: containers(exampleContainer(), refused) })).toBe('critical');
+  expect(severity({ containers: containers(exampleContainer(), triedInVain) })).toBe('critical');
   expect(
     severity({
       ...loginRefused('rejected', 'WRONGPASS invalid username-password pair'),
-      containers: containers(container(), refused),
+      containers: containers(exampleContainer(), refused),
     }),
   ).toBe('critical');
 });

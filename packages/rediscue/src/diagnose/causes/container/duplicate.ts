@@ -1,6 +1,6 @@
 import { placeOf } from '../declared/places.ts';
 import { type CauseFinding, defineCause, type EndpointView } from '../define.ts';
-import { application, container, containers, unconnected } from '../example-parts.ts';
+import { application, containers, exampleContainer, unconnected } from '../example-parts.ts';
 import { change, fix, run } from '../fixes/index.ts';
 import { answersRedis, containersOf, engine, hostOf, looksFrom, serverContainer } from '../live/index.ts';
 import { duplicates } from './duplicates.ts';
@@ -19,7 +19,7 @@ const withNamesake = (network: string) => ({
   endpoints: {
     'redis:6379': {
       containers: containers(
-        container({ tiedBy: ['name'], namesakes: [{ name: 'blog-redis-1', network }] }),
+        exampleContainer({ tiedBy: ['name'], namesakes: [{ name: 'blog-redis-1', network }] }),
         application(),
       ),
     },
@@ -31,7 +31,9 @@ function namesake(at: EndpointView): CauseFinding | null {
   const server = serverContainer(at);
   const networks = [
     ...looksFrom(at).flatMap((look) => look.networks),
-    ...containersOf(at).flatMap((box) => (box.part === 'consumer' ? box.networks.map(({ name }) => name) : [])),
+    ...containersOf(at).flatMap((container) =>
+      container.part === 'consumer' ? container.networks.map(({ name }) => name) : [],
+    ),
   ];
   const other = server?.namesakes?.find(({ network }) => networks.includes(network));
   if (!server || !other) return null;
@@ -121,7 +123,10 @@ export default defineCause({
         facts: {
           endpoints: {
             '127.0.0.1:6379': {
-              containers: containers(container(), container({ ...old, state: 'exited', exitCode: 0, pid: null })),
+              containers: containers(
+                exampleContainer(),
+                exampleContainer({ ...old, state: 'exited', exitCode: 0, pid: null }),
+              ),
             },
           },
         },
@@ -133,8 +138,15 @@ export default defineCause({
             '127.0.0.1:6379': {
               ...unconnected('timed-out', ['127.0.0.1']),
               containers: containers(
-                container({ ...old }),
-                container({ id: 'c1', state: 'created', exitCode: null, createdAt: later, startedAt: null, pid: null }),
+                exampleContainer({ ...old }),
+                exampleContainer({
+                  id: 'c1',
+                  state: 'created',
+                  exitCode: null,
+                  createdAt: later,
+                  startedAt: null,
+                  pid: null,
+                }),
               ),
             },
           },
@@ -146,8 +158,8 @@ export default defineCause({
           endpoints: {
             '127.0.0.1:6379': {
               containers: containers(
-                container(),
-                container({
+                exampleContainer(),
+                exampleContainer({
                   ...old,
                   state: 'created',
                   exitCode: null,
@@ -167,8 +179,8 @@ export default defineCause({
           endpoints: {
             '127.0.0.1:6379': {
               containers: containers(
-                container({ ...old }),
-                container({ id: 'c1', state: 'created', exitCode: 128, error: taken, pid: null }),
+                exampleContainer({ ...old }),
+                exampleContainer({ id: 'c1', state: 'created', exitCode: 128, error: taken, pid: null }),
               ),
             },
           },
@@ -193,7 +205,10 @@ export default defineCause({
           endpoints: {
             '127.0.0.1:6379': {
               ...unconnected('timed-out', ['127.0.0.1']),
-              containers: containers(container(), container({ ...old, state: 'exited', exitCode: 0, pid: null })),
+              containers: containers(
+                exampleContainer(),
+                exampleContainer({ ...old, state: 'exited', exitCode: 0, pid: null }),
+              ),
             },
           },
         },
@@ -207,15 +222,18 @@ export default defineCause({
           ]),
         ),
       },
-      { name: 'one container', facts: { endpoints: { '127.0.0.1:6379': { containers: containers(container()) } } } },
+      {
+        name: 'one container',
+        facts: { endpoints: { '127.0.0.1:6379': { containers: containers(exampleContainer()) } } },
+      },
       {
         name: 'another Redis on another port',
         facts: {
           endpoints: {
             '127.0.0.1:6379': {
               containers: containers(
-                container(),
-                container({
+                exampleContainer(),
+                exampleContainer({
                   id: 'c2',
                   name: 'shop-queue-1',
                   service: 'queue',

@@ -1,5 +1,5 @@
 import { defineCause, type EndpointView, lostServer } from '../define.ts';
-import { container, containers, unconnected } from '../example-parts.ts';
+import { containers, exampleContainer, unconnected } from '../example-parts.ts';
 import { containerSteps, fix, restartByDocker } from '../fixes/index.ts';
 import { ago, type Container, stoppedContainer } from '../live/index.ts';
 import { stuckBeside, withoutPods } from './pods.ts';
@@ -26,21 +26,21 @@ export default defineCause({
   needs: ['containers'],
   explains: [...lostServer, 'network/resolver-unreachable', 'config/service-name-outside-network'],
   detect: (at) => {
-    const box = stoppedContainer(at);
-    if (!box || !['exited', 'dead', 'stopped', 'created', 'configured', 'removing'].includes(box.state))
+    const container = stoppedContainer(at);
+    if (!container || !['exited', 'dead', 'stopped', 'created', 'configured', 'removing'].includes(container.state))
       return [withoutPods(at), stuckBeside(at)];
-    const steps = containerSteps(at, box);
-    const isWaiting = box.pod !== null && box.state === 'created';
-    const how = endOf(box, at);
+    const steps = containerSteps(at, container);
+    const isWaiting = container.pod !== null && container.state === 'created';
+    const how = endOf(container, at);
     return {
-      summary: `The container ${box.name}, which serves ${at.subject}, is not running: ${how}.`,
-      why: `the container ${box.name} is not running (${box.state})`,
+      summary: `The container ${container.name}, which serves ${at.subject}, is not running: ${how}.`,
+      why: `the container ${container.name} is not running (${container.state})`,
       evidence: ['containers', 'connect', 'log'],
       remedies: [
         // A new pod would wait for the same thing.
         isWaiting && fix('See what the pod waits for', steps.state),
         !isWaiting && fix('Start the container. Its volumes stay', steps.start, { runbook: 'restart-container' }),
-        box.restartPolicy === 'no' && restartByDocker(at, box, 'Let Docker restart it by itself next time'),
+        container.restartPolicy === 'no' && restartByDocker(at, container, 'Let Docker restart it by itself next time'),
         !isWaiting && fix('See why it stopped', steps.logs, { verify: steps.state }),
       ],
     };
@@ -54,7 +54,7 @@ export default defineCause({
             '127.0.0.1:6379': {
               ...unconnected('refused', ['127.0.0.1']),
               containers: containers(
-                container({
+                exampleContainer({
                   state: 'exited',
                   exitCode: 0,
                   pid: null,
@@ -72,7 +72,9 @@ export default defineCause({
           endpoints: {
             '127.0.0.1:6379': {
               ...unconnected('refused', ['127.0.0.1']),
-              containers: containers(container({ state: 'created', exitCode: null, pid: null, startedAt: null })),
+              containers: containers(
+                exampleContainer({ state: 'created', exitCode: null, pid: null, startedAt: null }),
+              ),
             },
           },
         },
@@ -81,13 +83,13 @@ export default defineCause({
     good: [
       {
         name: 'the container is running',
-        facts: { endpoints: { '127.0.0.1:6379': { containers: containers(container()) } } },
+        facts: { endpoints: { '127.0.0.1:6379': { containers: containers(exampleContainer()) } } },
       },
       {
         name: 'an old container next to a server that answers',
         facts: {
           endpoints: {
-            '127.0.0.1:6379': { containers: containers(container({ state: 'exited', exitCode: 0, pid: null })) },
+            '127.0.0.1:6379': { containers: containers(exampleContainer({ state: 'exited', exitCode: 0, pid: null })) },
           },
         },
       },
@@ -98,7 +100,7 @@ export default defineCause({
             '127.0.0.1:6379': {
               ...unconnected('refused', ['127.0.0.1']),
               containers: containers(
-                container({ state: 'exited', exitCode: 0, published: [], tiedBy: ['image'], part: 'other' }),
+                exampleContainer({ state: 'exited', exitCode: 0, published: [], tiedBy: ['image'], part: 'other' }),
               ),
             },
           },

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { container } from '../example-parts.ts';
+import { exampleContainer } from '../example-parts.ts';
 import { hostPathOf } from './host-path.ts';
 
-const box = container({
+const container = exampleContainer({
   mounts: [
     { type: 'bind', source: '/srv/shop/data', destination: '/data', sourceIs: 'folder' },
     { type: 'volume', source: '/var/lib/docker/volumes/aof/_data', destination: '/data/aof', sourceIs: null },
@@ -15,5 +15,5 @@ test.each([
   ['/database', null],
   ['/data/aof/base.rdb', null],
 ])('%s of a container is %s on its host', (path, onHost) => {
-  expect(hostPathOf(box, path)).toBe(onHost);
+  expect(hostPathOf(container, path)).toBe(onHost);
 });

@@ -3,7 +3,7 @@ import { compose } from '../compose-examples.ts';
 import { serversAndSentinels } from '../declared/connections.ts';
 import { inServers } from '../declared/faults.ts';
 import { defineCause, failedStart } from '../define.ts';
-import { container, containers, unconnected } from '../example-parts.ts';
+import { containers, exampleContainer, unconnected } from '../example-parts.ts';
 import { changeStart, containerSteps, fix, run } from '../fixes/index.ts';
 import { answersRedis, engine, servingContainers } from '../live/index.ts';
 
@@ -19,7 +19,7 @@ const refused = (error: string) => ({
   endpoints: {
     '127.0.0.1:6379': {
       ...dead,
-      containers: containers(container({ state: 'created', startedAt: null, error, pid: null })),
+      containers: containers(exampleContainer({ state: 'created', startedAt: null, error, pid: null })),
     },
   },
 });
@@ -39,23 +39,23 @@ export default defineCause({
   explains: [...failedStart, 'container/never-created', 'network/name-not-found'],
   detect: (at) => {
     if (answersRedis(at)) return null;
-    const box = servingContainers(at).find(
+    const container = servingContainers(at).find(
       ({ state, error }) => state !== 'running' && state !== 'paused' && error !== null && wording.test(error),
     );
-    if (!box) return null;
+    if (!container) return null;
     const program = engine(at);
-    const title = `Correct the image of ${box.service ?? box.name}, or log in to its registry`;
+    const title = `Correct the image of ${container.service ?? container.name}, or log in to its registry`;
     return {
-      summary: `The container ${box.name} cannot start, because its image ${box.image} is not available.`,
-      why: `the image ${box.image} is not available`,
+      summary: `The container ${container.name} cannot start, because its image ${container.image} is not available.`,
+      why: `the image ${container.image} is not available`,
       evidence: ['containers'],
       remedies: [
         changeStart(at, title, ({ image }) => image?.place) ?? fix(title, [], { runbook: 'recreate-container' }),
-        box.pod === null
-          ? fix('Try to download the image', run(program, 'pull', box.image), {
-              verify: run(program, 'image', 'inspect', '--format', '{{.Id}}', box.image),
+        container.pod === null
+          ? fix('Try to download the image', run(program, 'pull', container.image), {
+              verify: run(program, 'image', 'inspect', '--format', '{{.Id}}', container.image),
             })
-          : fix('See what the registry says', containerSteps(at, box).state),
+          : fix('See what the registry says', containerSteps(at, container).state),
       ],
     };
   },
@@ -90,7 +90,7 @@ export default defineCause({
       },
       {
         name: 'the container is running',
-        facts: { endpoints: { '127.0.0.1:6379': { containers: containers(container()) } } },
+        facts: { endpoints: { '127.0.0.1:6379': { containers: containers(exampleContainer()) } } },
       },
       {
         name: 'compose: a private registry, and a tag in capital letters',

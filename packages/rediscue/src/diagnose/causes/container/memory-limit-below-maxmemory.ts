@@ -4,7 +4,7 @@ import { bytesIn } from '../config/own-file.ts';
 import { inServers } from '../declared/faults.ts';
 import { placeOfSetting } from '../declared/server.ts';
 import { defineCause } from '../define.ts';
-import { container, containers } from '../example-parts.ts';
+import { containers, exampleContainer } from '../example-parts.ts';
 import { changeSettings, changeStart, containerSteps, fix } from '../fixes/index.ts';
 import { runningContainer } from '../live/index.ts';
 import { fitsBelow } from '../memory/room.ts';
@@ -24,11 +24,11 @@ export default defineCause({
   source: 'redis.io, "Memory optimization": the resident size is larger than the data',
   needs: ['containers', 'info'],
   detect: (at) => {
-    const box = runningContainer(at);
-    const limit = box?.memoryLimitBytes ?? null;
+    const container = runningContainer(at);
+    const limit = container?.memoryLimitBytes ?? null;
     const maxmemory = at.infoNumber('maxmemory') ?? at.configNumber('maxmemory');
     if (
-      !box ||
+      !container ||
       limit === null ||
       limit <= 0 ||
       maxmemory === undefined ||
@@ -48,8 +48,8 @@ export default defineCause({
       changeSettings(at, { maxmemory: `${lowered}mb` }, { title: `Lower maxmemory to ${lowered} MiB. The data fits` });
     return {
       summary:
-        `${at.subject} may use ${bytes(maxmemory)} (maxmemory), but the kernel kills its container ${box.name} at ` +
-        `${bytes(limit)}.`,
+        `${at.subject} may use ${bytes(maxmemory)} (maxmemory), but the kernel kills its container ` +
+        `${container.name} at ${bytes(limit)}.`,
       evidence: ['containers', 'info'],
       remedies: [
         lasting,
@@ -57,7 +57,7 @@ export default defineCause({
         fix(
           `Raise the memory limit of the running container to ${wanted} MiB. Change it where the container is ` +
             'configured, too',
-          containerSteps(at, box).limitMemory(wanted),
+          containerSteps(at, container).limitMemory(wanted),
         ),
       ],
     };
@@ -84,7 +84,7 @@ export default defineCause({
           endpoints: {
             '127.0.0.1:6379': {
               info: { value: { maxmemory: String(gibibyte) } },
-              containers: containers(container({ memoryLimitBytes: gibibyte })),
+              containers: containers(exampleContainer({ memoryLimitBytes: gibibyte })),
             },
           },
         },
@@ -114,14 +114,14 @@ export default defineCause({
           endpoints: {
             '127.0.0.1:6379': {
               info: { value: { maxmemory: String(0.75 * gibibyte) } },
-              containers: containers(container({ memoryLimitBytes: gibibyte })),
+              containers: containers(exampleContainer({ memoryLimitBytes: gibibyte })),
             },
           },
         },
       },
       {
         name: 'the container has no memory limit',
-        facts: { endpoints: { '127.0.0.1:6379': { containers: containers(container()) } } },
+        facts: { endpoints: { '127.0.0.1:6379': { containers: containers(exampleContainer()) } } },
       },
       {
         name: 'compose: maxmemory is 75 % of the limit',

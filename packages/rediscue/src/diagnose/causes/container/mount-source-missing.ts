@@ -11,7 +11,7 @@ import {
   type ProgramView,
   type ProjectView,
 } from '../define.ts';
-import { container, containers, logOf, unconnected } from '../example-parts.ts';
+import { containers, exampleContainer, logOf, unconnected } from '../example-parts.ts';
 import { fix, run, start } from '../fixes/index.ts';
 import { answersRedis, type Container, lastEvent, servingContainers } from '../live/index.ts';
 import { hostPathOf } from './host-path.ts';
@@ -26,13 +26,15 @@ const asFolder = {
 } as const;
 
 /** A folder is mounted, and the server doesn't find its configuration in it. */
-function absentConfiguration(at: EndpointView, box: Container): CauseFinding | null {
+function absentConfiguration(at: EndpointView, container: Container): CauseFinding | null {
   const { path, errno } = lastEvent(at, 'config-unreadable')?.detail ?? {};
   if (path === undefined || errno !== 'ENOENT' || answersRedis(at)) return null;
-  const file = box.mounts.some(({ destination }) => destination === path) ? null : hostPathOf(box, path);
+  const file = container.mounts.some(({ destination }) => destination === path) ? null : hostPathOf(container, path);
   if (file === null) return null;
   return {
-    summary: `The container ${box.name} can't start: it needs ${path}, and the folder that it mounts has no ${file}.`,
+    summary:
+      `The container ${container.name} can't start: it needs ${path}, and the folder that it mounts has ` +
+      `no ${file}.`,
     evidence: ['containers', 'log'],
     where: { file },
     remedies: fix(`Put the file at ${file}, or correct the mount. Then start the server`, start(at)),
@@ -49,7 +51,7 @@ const lacking = (path: string) => ({
         detail: { path, errno: 'ENOENT' },
       }),
       containers: containers(
-        container({
+        exampleContainer({
           state: 'exited',
           exitCode: 1,
           mounts: [{ ...asFolder, source: '/srv/app/conf', destination: '/etc/redis' }],
@@ -89,39 +91,39 @@ export default defineCause({
   detect: (at) => {
     const ofApps = filesNotMounted(at);
     if (ofApps.length > 0) return ofApps;
-    for (const box of servingContainers(at)) {
-      const absent = absentConfiguration(at, box);
+    for (const container of servingContainers(at)) {
+      const absent = absentConfiguration(at, container);
       if (absent) return absent;
-      const wrong = box.mounts.find(
+      const wrong = container.mounts.find(
         (mount) =>
           mount.type === 'bind' &&
           (mount.sourceIs === 'missing' || (mount.sourceIs === 'empty-folder' && isFileName(mount.destination))),
       );
       // A server reads a folder as an empty configuration, so it may run with default settings.
-      const isItsConfiguration = wrong?.sourceIs === 'empty-folder' && box.command.includes(wrong.destination);
+      const isItsConfiguration = wrong?.sourceIs === 'empty-folder' && container.command.includes(wrong.destination);
       if (answersRedis(at) && !isItsConfiguration) continue;
       const isReported =
-        box.error !== null &&
+        container.error !== null &&
         /no such file or directory|bind source path does not exist|mount a directory onto a file|not a directory/i.test(
-          box.error,
+          container.error,
         ) &&
-        /mount|statfs|bind/i.test(box.error);
-      const source = wrong?.source ?? (isReported ? pathIn(box.error ?? '') : undefined);
+        /mount|statfs|bind/i.test(container.error);
+      const source = wrong?.source ?? (isReported ? pathIn(container.error ?? '') : undefined);
       if (!wrong && !isReported) continue;
       const isFolder = wrong?.sourceIs === 'empty-folder';
       return {
         summary: isFolder
-          ? `The container ${box.name} needs the file ${source} (as ${wrong?.destination}), but it is an empty ` +
+          ? `The container ${container.name} needs the file ${source} (as ${wrong?.destination}), but it is an empty ` +
             'folder: the file did not exist when the container was created.'
-          : `The container ${box.name} cannot start, because ${source ?? 'a file that it mounts'} does not exist ` +
-            'on this machine.',
+          : `The container ${container.name} cannot start, because ${source ?? 'a file that it mounts'} does ` +
+            'not exist on this machine.',
         evidence: ['containers'],
         where: source && { file: source },
         remedies: [
           fix(
             'Put the file at ' +
               `${source ?? 'the path that the container mounts'}${isFolder ? ', instead of the empty folder' : ''}, ` +
-              `and start ${box.name} again`,
+              `and start ${container.name} again`,
             [],
             { runbook: 'recreate-container' },
           ),
@@ -158,7 +160,7 @@ export default defineCause({
               'container will not start, or will get an empty folder instead.',
           where: [mount.place, name && name.place.line !== mount.place.line && name.place],
           fix: isFolder
-            ? `Mount the file inside this folder, or mount the folder to a folder`
+            ? 'Mount the file inside this folder, or mount the folder to a folder'
             : `Put the file there, or correct the path, which is relative to ${mount.place.file}`,
         };
       }),
@@ -173,7 +175,7 @@ export default defineCause({
           endpoints: {
             '127.0.0.1:6379': {
               ...dead,
-              containers: containers(container({ state: 'exited', exitCode: 1, mounts: [asFolder], pid: null })),
+              containers: containers(exampleContainer({ state: 'exited', exitCode: 1, mounts: [asFolder], pid: null })),
             },
           },
         },
@@ -185,7 +187,7 @@ export default defineCause({
             '127.0.0.1:6379': {
               ...dead,
               containers: containers(
-                container({
+                exampleContainer({
                   state: 'created',
                   exitCode: 127,
                   error: 'statfs /srv/app/users.acl: no such file or directory',
@@ -238,7 +240,7 @@ export default defineCause({
             '127.0.0.1:6379': {
               ...dead,
               containers: containers(
-                container({
+                exampleContainer({
                   state: 'exited',
                   exitCode: 1,
                   mounts: [{ type: 'bind', source: '/srv/data', destination: '/data', sourceIs: 'empty-folder' }],
@@ -250,7 +252,9 @@ export default defineCause({
       },
       {
         name: 'the server is healthy',
-        facts: { endpoints: { '127.0.0.1:6379': { containers: containers(container({ mounts: [asFolder] })) } } },
+        facts: {
+          endpoints: { '127.0.0.1:6379': { containers: containers(exampleContainer({ mounts: [asFolder] })) } },
+        },
       },
       {
         name: 'compose: the file exists',

@@ -3,7 +3,7 @@ import { isPipeline } from '../../../common/pipelines.ts';
 import { compose } from '../compose-examples.ts';
 import { inServers } from '../declared/faults.ts';
 import { defineCause } from '../define.ts';
-import { container, containers } from '../example-parts.ts';
+import { containers, exampleContainer } from '../example-parts.ts';
 import { changeStart, fix, keepingData } from '../fixes/index.ts';
 import { runningContainer } from '../live/index.ts';
 
@@ -25,20 +25,20 @@ export default defineCause({
   source: 'docs.docker.com, "Building best practices", pin base image versions',
   needs: ['containers'],
   detect: (at) => {
-    const box = runningContainer(at);
-    if (!box || !isMutableImage(box.image)) return null;
+    const container = runningContainer(at);
+    if (!container || !isMutableImage(container.image)) return null;
     const version = at.info('valkey_version') ?? at.info('redis_version');
-    const repository = box.image.replace(/:latest$/, '');
+    const repository = container.image.replace(/:latest$/, '');
     const title = `Set the version that is running now${version ? `: ${repository}:${version}` : ''}`;
     return {
       summary:
-        `The container ${box.name} runs ${box.image}, without a fixed version. The next download may replace ` +
-        `${version ?? 'it'} with another major version.`,
+        `The container ${container.name} runs ${container.image}, without a fixed version. The next download ` +
+        `may replace ${version ?? 'it'} with another major version.`,
       evidence: ['containers'],
       remedies:
         (version &&
           changeStart(at, title, ({ image }) => image?.place, {
-            find: box.image,
+            find: container.image,
             replace: `${repository}:${version}`,
           })) ||
         keepingData(at, 'new container', fix(title)),
@@ -61,25 +61,27 @@ export default defineCause({
         name: 'redis:latest',
         facts: {
           endpoints: {
-            '127.0.0.1:6379': { containers: containers(container({ image: 'docker.io/library/redis:latest' })) },
+            '127.0.0.1:6379': { containers: containers(exampleContainer({ image: 'docker.io/library/redis:latest' })) },
           },
         },
       },
       {
         name: 'no tag',
         facts: {
-          endpoints: { '127.0.0.1:6379': { containers: containers(container({ image: 'localhost:5000/redis' })) } },
+          endpoints: {
+            '127.0.0.1:6379': { containers: containers(exampleContainer({ image: 'localhost:5000/redis' })) },
+          },
         },
       },
       { name: 'compose: redis:latest', files: compose({ redis: 'image: redis:latest' }), at: 'docker-compose.yml:3' },
     ],
     good: [
-      { name: 'a version', facts: { endpoints: { '127.0.0.1:6379': { containers: containers(container()) } } } },
+      { name: 'a version', facts: { endpoints: { '127.0.0.1:6379': { containers: containers(exampleContainer()) } } } },
       {
         name: 'a digest',
         facts: {
           endpoints: {
-            '127.0.0.1:6379': { containers: containers(container({ image: `redis@sha256:${'a'.repeat(64)}` })) },
+            '127.0.0.1:6379': { containers: containers(exampleContainer({ image: `redis@sha256:${'a'.repeat(64)}` })) },
           },
         },
       },

@@ -1,6 +1,6 @@
 import { groupName } from '../../../facts/program-name.ts';
 import { defineCause } from '../define.ts';
-import { container, containers, unconnected } from '../example-parts.ts';
+import { containers, exampleContainer, unconnected } from '../example-parts.ts';
 import { fix, run } from '../fixes/index.ts';
 import { answersRedis, containersOf, engine, servingContainers, works } from '../live/index.ts';
 
@@ -95,7 +95,7 @@ export default defineCause({
             '127.0.0.1:6379': {
               ...unconnected('refused', ['127.0.0.1']),
               expected: { by: [...plannedByFile.by] },
-              containers: containers(container({ state: 'exited', exitCode: 0 })),
+              containers: containers(exampleContainer({ state: 'exited', exitCode: 0 })),
             },
           },
         },

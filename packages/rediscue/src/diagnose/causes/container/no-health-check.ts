@@ -5,7 +5,7 @@ import { ignoredPassword } from '../declared/ignored-password.ts';
 import { isThrowaway } from '../declared/purpose.ts';
 import { hasOwnLines, imageFamily, listed } from '../declared/server.ts';
 import { defineCause, type FilePlace, type ProgramView, type ProjectView } from '../define.ts';
-import { container, containers } from '../example-parts.ts';
+import { containers, exampleContainer } from '../example-parts.ts';
 import { change, changeStart, fix, keepingData } from '../fixes/index.ts';
 import { runningContainer } from '../live/index.ts';
 
@@ -20,11 +20,13 @@ export default defineCause({
   source: 'docs.docker.com, Dockerfile reference, HEALTHCHECK',
   needs: ['containers'],
   detect: (at) => {
-    const box = runningContainer(at);
-    if (!box || (box.healthCommand.length > 0 && box.healthCommand[0] !== 'NONE')) return null;
-    const title = `Add a health check to ${box.service ?? box.name} that fails unless \`redis-cli ping\` prints PONG`;
+    const container = runningContainer(at);
+    if (!container || (container.healthCommand.length > 0 && container.healthCommand[0] !== 'NONE')) return null;
+    const title =
+      `Add a health check to ${container.service ?? container.name} that fails unless ` +
+      '`redis-cli ping` prints PONG';
     return {
-      summary: `The container ${box.name} (${at.subject}) has no health check.`,
+      summary: `The container ${container.name} (${at.subject}) has no health check.`,
       evidence: ['containers'],
       remedies:
         changeStart(at, title, ({ healthCheck }) => healthCheck?.place) ?? keepingData(at, 'new container', fix(title)),
@@ -71,7 +73,7 @@ export default defineCause({
     bad: [
       {
         name: 'none',
-        facts: { endpoints: { '127.0.0.1:6379': { containers: containers(container({ health: null })) } } },
+        facts: { endpoints: { '127.0.0.1:6379': { containers: containers(exampleContainer({ health: null })) } } },
       },
       { name: 'compose: no health check', files: compose({ redis: '' }), at: 'docker-compose.yml:2' },
       {
@@ -86,7 +88,9 @@ export default defineCause({
         facts: {
           endpoints: {
             '127.0.0.1:6379': {
-              containers: containers(container({ healthCommand: ['CMD-SHELL', 'redis-cli -e ping | grep -qx PONG'] })),
+              containers: containers(
+                exampleContainer({ healthCommand: ['CMD-SHELL', 'redis-cli -e ping | grep -qx PONG'] }),
+              ),
             },
           },
         },

@@ -3,7 +3,7 @@ import { inServers } from '../declared/faults.ts';
 import { savesNothing } from '../declared/server.ts';
 import { declaredReplicas } from '../declared/topology.ts';
 import { defineCause } from '../define.ts';
-import { container, containers } from '../example-parts.ts';
+import { containers, exampleContainer } from '../example-parts.ts';
 import { changeSettings, changeStart, fix, keepingData, restartByDocker } from '../fixes/index.ts';
 import { persists, replicasOf, roleOf, runningContainer } from '../live/index.ts';
 
@@ -21,17 +21,17 @@ export default defineCause({
   source: 'docs.docker.com, "Start containers automatically"',
   needs: ['containers'],
   detect: (at) => {
-    const box = runningContainer(at);
-    if (box?.restartPolicy !== 'no') return null;
+    const container = runningContainer(at);
+    if (container?.restartPolicy !== 'no') return null;
     const lasting = changeStart(
       at,
-      `Add \`restart: unless-stopped\` to ${box.service ?? box.name}`,
+      `Add \`restart: unless-stopped\` to ${container.service ?? container.name}`,
       ({ restart }) => restart?.place,
     );
     const title = lasting ? 'Set it on the running container, too' : 'Let Docker restart the container automatically';
-    const running = restartByDocker(at, box, title);
+    const running = restartByDocker(at, container, title);
     return {
-      summary: `The container ${box.name} has no restart policy, so it stays down after a crash or a reboot.`,
+      summary: `The container ${container.name} has no restart policy, so it stays down after a crash or a reboot.`,
       evidence: ['containers'],
       remedies:
         persists(at) === false && replicasOf(at).length > 0 && roleOf(at) === 'primary'
@@ -61,12 +61,17 @@ export default defineCause({
     bad: [
       {
         name: 'restart: "no"',
-        facts: { endpoints: { '127.0.0.1:6379': { containers: containers(container({ restartPolicy: 'no' })) } } },
+        facts: {
+          endpoints: { '127.0.0.1:6379': { containers: containers(exampleContainer({ restartPolicy: 'no' })) } },
+        },
       },
       { name: 'compose: no restart policy', files: compose({ redis: '' }), at: 'docker-compose.yml:2' },
     ],
     good: [
-      { name: 'unless-stopped', facts: { endpoints: { '127.0.0.1:6379': { containers: containers(container()) } } } },
+      {
+        name: 'unless-stopped',
+        facts: { endpoints: { '127.0.0.1:6379': { containers: containers(exampleContainer()) } } },
+      },
       { name: 'compose: unless-stopped', files: compose({ redis: 'restart: unless-stopped' }) },
       {
         name: 'an application without a restart policy, which Rediscue does not check',

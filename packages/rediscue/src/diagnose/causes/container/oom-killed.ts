@@ -1,6 +1,6 @@
 import { bytes, mebibyte } from '../../../common/bytes.ts';
 import { defineCause, failedStart } from '../define.ts';
-import { container, containers, unconnected } from '../example-parts.ts';
+import { containers, exampleContainer, unconnected } from '../example-parts.ts';
 import { changeStart, containerSteps, fix } from '../fixes/index.ts';
 import { ago, answersRedis, engine, secondsSince, servingContainers, wasKilledForMemory } from '../live/index.ts';
 
@@ -29,15 +29,15 @@ export default defineCause({
     'process/crashed',
   ],
   detect: (at) => {
-    const box = servingContainers(at).find((each) => wasKilledForMemory(at, each));
-    if (!box) return null;
+    const container = servingContainers(at).find((each) => wasKilledForMemory(at, each));
+    if (!container) return null;
     // The container came back and has been running for a long time, so this is over.
-    if (answersRedis(at) && (secondsSince(at, box.startedAt) ?? 0) > 600) return null;
-    const steps = containerSteps(at, box);
-    const limitMiB = box.memoryLimitBytes === null ? null : box.memoryLimitBytes / mebibyte;
+    if (answersRedis(at) && (secondsSince(at, container.startedAt) ?? 0) > 600) return null;
+    const steps = containerSteps(at, container);
+    const limitMiB = container.memoryLimitBytes === null ? null : container.memoryLimitBytes / mebibyte;
     const wanted = limitMiB === null ? null : Math.ceil(limitMiB * 2);
     const maxmemoryMiB = limitMiB === null ? null : Math.floor(limitMiB * 0.75);
-    const again = box.pod === null && !answersRedis(at) ? [steps.start] : [];
+    const again = container.pod === null && !answersRedis(at) ? [steps.start] : [];
     // Podman can change the limit of a running container only.
     const raise = wanted === null ? [] : [steps.limitMemory(wanted)];
     const now = engine(at) === 'podman' ? [...again, ...raise] : [...raise, ...again];
@@ -45,12 +45,12 @@ export default defineCause({
       wanted === null
         ? null
         : changeStart(at, `Raise its memory limit to ${wanted} MiB`, ({ memoryLimitBytes }) => memoryLimitBytes?.place);
-    const size = box.memoryLimitBytes === null ? '' : ` of ${bytes(box.memoryLimitBytes)}`;
+    const size = container.memoryLimitBytes === null ? '' : ` of ${bytes(container.memoryLimitBytes)}`;
     return {
       severity: answersRedis(at) && 'error',
       summary:
-        `The container ${box.name} (${at.subject}) ran out of memory. The kernel killed it ` +
-        `${ago(at, box.finishedAt)}, because it used more than its limit${size}.`,
+        `The container ${container.name} (${at.subject}) ran out of memory. The kernel killed it ` +
+        `${ago(at, container.finishedAt)}, because it used more than its limit${size}.`,
       evidence: ['containers', 'log', 'connect'],
       remedies: [
         lasting,
@@ -76,7 +76,7 @@ export default defineCause({
             '127.0.0.1:6379': {
               ...dead,
               containers: containers(
-                container({
+                exampleContainer({
                   state: 'exited',
                   exitCode: 137,
                   oomKilled: true,
@@ -96,7 +96,13 @@ export default defineCause({
             '127.0.0.1:6379': {
               ...dead,
               containers: containers(
-                container({ state: 'exited', exitCode: 137, kernelOomKill: true, memoryLimitBytes: limit, pid: null }),
+                exampleContainer({
+                  state: 'exited',
+                  exitCode: 137,
+                  kernelOomKill: true,
+                  memoryLimitBytes: limit,
+                  pid: null,
+                }),
               ),
             },
           },
@@ -111,7 +117,13 @@ export default defineCause({
             '127.0.0.1:6379': {
               ...dead,
               containers: containers(
-                container({ state: 'exited', exitCode: 137, memoryLimitBytes: limit, kernelOomKill: false, pid: null }),
+                exampleContainer({
+                  state: 'exited',
+                  exitCode: 137,
+                  memoryLimitBytes: limit,
+                  kernelOomKill: false,
+                  pid: null,
+                }),
               ),
             },
           },
@@ -119,7 +131,7 @@ export default defineCause({
       },
       {
         name: 'the container is running',
-        facts: { endpoints: { '127.0.0.1:6379': { containers: containers(container()) } } },
+        facts: { endpoints: { '127.0.0.1:6379': { containers: containers(exampleContainer()) } } },
       },
     ],
   },

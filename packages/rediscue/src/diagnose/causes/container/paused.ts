@@ -1,5 +1,5 @@
 import { defineCause } from '../define.ts';
-import { container, containers, notSpoken } from '../example-parts.ts';
+import { containers, exampleContainer, notSpoken } from '../example-parts.ts';
 import { fix, run } from '../fixes/index.ts';
 import { engine, servingContainers } from '../live/index.ts';
 
@@ -22,14 +22,14 @@ export default defineCause({
     'replication/lagging',
   ],
   detect: (at) => {
-    const box = servingContainers(at).find(({ state }) => state === 'paused');
-    if (!box) return null;
+    const container = servingContainers(at).find(({ state }) => state === 'paused');
+    if (!container) return null;
     return {
       summary:
-        `The container ${box.name}, which serves ${at.subject}, is paused. ` +
+        `The container ${container.name}, which serves ${at.subject}, is paused. ` +
         'It accepts connections but does not answer.',
       evidence: ['containers', 'speak'],
-      remedies: fix('Unpause the container', run(engine(at), 'unpause', box.name)),
+      remedies: fix('Unpause the container', run(engine(at), 'unpause', container.name)),
     };
   },
   examples: {
@@ -41,7 +41,7 @@ export default defineCause({
             '127.0.0.1:6379': {
               ...notSpoken,
               speak: { state: 'silent', reply: null, error: null, protocol: null, firstBytes: null },
-              containers: containers(container({ state: 'paused' })),
+              containers: containers(exampleContainer({ state: 'paused' })),
             },
           },
         },
@@ -50,7 +50,7 @@ export default defineCause({
     good: [
       {
         name: 'the container is running',
-        facts: { endpoints: { '127.0.0.1:6379': { containers: containers(container()) } } },
+        facts: { endpoints: { '127.0.0.1:6379': { containers: containers(exampleContainer()) } } },
       },
     ],
   },

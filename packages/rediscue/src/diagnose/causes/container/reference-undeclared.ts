@@ -4,7 +4,7 @@ import { programs } from '../declared/faults.ts';
 import { passedLiveCheck } from '../declared/purpose.ts';
 import { listed } from '../declared/server.ts';
 import { type CauseFinding, defineCause, type EndpointView } from '../define.ts';
-import { container, containers, unconnected } from '../example-parts.ts';
+import { containers, exampleContainer, unconnected } from '../example-parts.ts';
 import { change, changeStart, containerSteps, edit, fix, kubectlStep, objectAt, run } from '../fixes/index.ts';
 import { engine, hurt, stoppedContainer } from '../live/index.ts';
 import { missingSecretKeys } from './chart-secret-key.ts';
@@ -62,24 +62,24 @@ export default defineCause({
   detect: (at) => {
     const nowhere = selectsNothing(at);
     if (nowhere) return nowhere;
-    const box = stoppedContainer(at);
-    const noClass = box && withoutStorageClass(at, box);
+    const container = stoppedContainer(at);
+    const noClass = container && withoutStorageClass(at, container);
     if (noClass) return noClass;
-    const [, before, name, behind] = missingIn.exec(box?.error ?? '') ?? [];
+    const [, before, name, behind] = missingIn.exec(container?.error ?? '') ?? [];
     const kind = before ?? behind;
-    if (!box || kind === undefined) return null;
-    const title = `Declare it in the file that starts ${box.service ?? box.name}, or correct its name`;
+    if (!container || kind === undefined) return null;
+    const title = `Declare it in the file that starts ${container.service ?? container.name}, or correct its name`;
     return {
       summary:
-        `The container ${box.name} could not start, because the ${kind.toLowerCase()} ` +
+        `The container ${container.name} could not start, because the ${kind.toLowerCase()} ` +
         `${name ? `${name} ` : ''}does not exist.`,
-      why: `the ${kind.toLowerCase()} of ${box.name} does not exist`,
+      why: `the ${kind.toLowerCase()} of ${container.name} does not exist`,
       evidence: ['containers'],
       remedies: [
         changeStart(at, title, () => undefined) ?? fix(title, [], { runbook: 'recreate-container' }),
         fix(
           'See which ones exist',
-          box.pod === null ? run(engine(at), kind.toLowerCase(), 'ls') : containerSteps(at, box).state,
+          container.pod === null ? run(engine(at), kind.toLowerCase(), 'ls') : containerSteps(at, container).state,
         ),
       ],
     };
@@ -170,7 +170,7 @@ export default defineCause({
             '127.0.0.1:6379': {
               ...unconnected('refused', ['127.0.0.1']),
               containers: containers(
-                container({
+                exampleContainer({
                   state: 'exited',
                   exitCode: 0,
                   pid: null,
@@ -243,7 +243,7 @@ export default defineCause({
           endpoints: {
             '127.0.0.1:6379': {
               ...unconnected('refused', ['127.0.0.1']),
-              containers: containers(container({ state: 'exited', exitCode: 0, pid: null })),
+              containers: containers(exampleContainer({ state: 'exited', exitCode: 0, pid: null })),
             },
           },
         },

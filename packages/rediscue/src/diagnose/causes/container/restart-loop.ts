@@ -1,5 +1,5 @@
 import { defineCause } from '../define.ts';
-import { container, containers, unconnected } from '../example-parts.ts';
+import { containers, exampleContainer, unconnected } from '../example-parts.ts';
 import { containerSteps, fix } from '../fixes/index.ts';
 import { ago, answersRedis, restartingContainer, secondsSince } from '../live/index.ts';
 import { correctProbe, crashingBeside, exitReason, killingProbe, stopCrashes } from './pods.ts';
@@ -29,23 +29,27 @@ export default defineCause({
     'process/loading',
   ],
   detect: (at) => {
-    const box = restartingContainer(at);
-    if (!box || (answersRedis(at) && box.state === 'running' && (secondsSince(at, box.startedAt) ?? 0) >= 60))
+    const container = restartingContainer(at);
+    if (
+      !container ||
+      (answersRedis(at) && container.state === 'running' && (secondsSince(at, container.startedAt) ?? 0) >= 60)
+    )
       return crashingBeside(at);
-    const steps = containerSteps(at, box);
-    const exit = box.exitCode === null ? '' : ` with exit code ${box.exitCode}`;
-    const isBack = answersRedis(at) && box.state === 'running' && !(killingProbe(box) && correctProbe(box));
+    const steps = containerSteps(at, container);
+    const exit = container.exitCode === null ? '' : ` with exit code ${container.exitCode}`;
+    const isBack =
+      answersRedis(at) && container.state === 'running' && !(killingProbe(container) && correctProbe(container));
     return {
       // It may have been fixed just now, or be about to exit again.
       severity: isBack && 'warning',
       summary: isBack
-        ? `The container ${box.name} (${at.subject}) has restarted ${box.restartCount} times, the last time ` +
-          `${ago(at, box.startedAt)}. It answers now.`
-        : `The container ${box.name} (${at.subject}) keeps restarting: ${box.restartCount} restarts so far, and the ` +
-          `last run ended ${ago(at, box.finishedAt)}${exit}.${exitReason(box)}`,
+        ? `The container ${container.name} (${at.subject}) has restarted ${container.restartCount} times, the ` +
+          `last time ${ago(at, container.startedAt)}. It answers now.`
+        : `The container ${container.name} (${at.subject}) keeps restarting: ${container.restartCount} restarts ` +
+          `so far, and the last run ended ${ago(at, container.finishedAt)}${exit}.${exitReason(container)}`,
       evidence: ['containers', 'log'],
       remedies: [
-        stopCrashes(at, box) ??
+        stopCrashes(at, container) ??
           fix('Fix the error that its log shows. The container then starts by itself', [], { verify: steps.state }),
         fix('See why the container exits', steps.logs, { verify: steps.state }),
       ],
@@ -60,7 +64,7 @@ export default defineCause({
             '127.0.0.1:6379': {
               ...dead,
               containers: containers(
-                container({
+                exampleContainer({
                   state: 'restarting',
                   restartCount: 12,
                   exitCode: 1,
@@ -77,7 +81,7 @@ export default defineCause({
           endpoints: {
             '127.0.0.1:6379': {
               containers: containers(
-                container({
+                exampleContainer({
                   restartCount: 8,
                   startedAt: '2026-11-20T09:59:55.000Z',
                   finishedAt: '2026-11-20T09:59:54.000Z',
@@ -94,7 +98,7 @@ export default defineCause({
             '127.0.0.1:6379': {
               ...dead,
               containers: containers(
-                container({
+                exampleContainer({
                   restartCount: 8,
                   exitCode: 1,
                   startedAt: '2026-11-20T09:59:59.000Z',
@@ -112,7 +116,7 @@ export default defineCause({
         facts: {
           endpoints: {
             '127.0.0.1:6379': {
-              containers: containers(container({ restartCount: 8, finishedAt: '2026-11-10T09:59:58.000Z' })),
+              containers: containers(exampleContainer({ restartCount: 8, finishedAt: '2026-11-10T09:59:58.000Z' })),
             },
           },
         },

@@ -3,11 +3,11 @@ import { inServers } from '../declared/faults.ts';
 import { isThrowaway } from '../declared/purpose.ts';
 import { imageFamily, isContainer } from '../declared/server.ts';
 import { defineCause, type FilePlace, type ProgramView } from '../define.ts';
-import { container, containers, serverProcess } from '../example-parts.ts';
+import { containers, exampleContainer, serverProcess } from '../example-parts.ts';
 import { changeStart, fix, keepingData } from '../fixes/index.ts';
 import { runningContainer } from '../live/index.ts';
 
-const asRoot = container({ user: '', command: ['redis-server', '--appendonly', 'yes'] });
+const asRoot = exampleContainer({ user: '', command: ['redis-server', '--appendonly', 'yes'] });
 
 export default defineCause({
   code: 'container/runs-as-root',
@@ -22,20 +22,20 @@ export default defineCause({
   source: 'docs.docker.com, "Building best practices", USER',
   needs: ['containers'],
   detect: (at) => {
-    const box = runningContainer(at);
-    if (!box) return null;
+    const container = runningContainer(at);
+    if (!container) return null;
     const process = at.get('process');
-    const seen = process?.containerId && box.id.startsWith(process.containerId.slice(0, 12)) ? process.uid : null;
+    const seen = process?.containerId && container.id.startsWith(process.containerId.slice(0, 12)) ? process.uid : null;
     const isConfigured =
-      box.user !== null &&
-      /^(|0|root)(:|$)/.test(box.user) &&
-      !box.command.some((word) => /docker-entrypoint/.test(word));
+      container.user !== null &&
+      /^(|0|root)(:|$)/.test(container.user) &&
+      !container.command.some((word) => /docker-entrypoint/.test(word));
     if (seen === null ? !isConfigured : seen !== 0) return null;
     const title =
-      `Run ${box.service ?? box.name} as its own user (\`user: "999:999"\`), and make this user the owner of its ` +
-      'volume';
+      `Run ${container.service ?? container.name} as its own user (\`user: "999:999"\`), and make this user the ` +
+      'owner of its volume';
     return {
-      summary: `The server in the container ${box.name} (${at.subject}) runs as root.`,
+      summary: `The server in the container ${container.name} (${at.subject}) runs as root.`,
       evidence: seen === null ? ['containers'] : ['containers', 'process'],
       remedies: changeStart(at, title, ({ user }) => user?.place) ?? keepingData(at, 'new container', fix(title)),
     };
@@ -61,7 +61,7 @@ export default defineCause({
           endpoints: {
             '127.0.0.1:6379': {
               process: serverProcess({ uid: 0, user: 'root', containerId: 'c1' }),
-              containers: containers(container()),
+              containers: containers(exampleContainer()),
             },
           },
         },
@@ -79,7 +79,7 @@ export default defineCause({
         facts: {
           endpoints: {
             '127.0.0.1:6379': {
-              containers: containers(container({ user: '', command: ['docker-entrypoint.sh', 'redis-server'] })),
+              containers: containers(exampleContainer({ user: '', command: ['docker-entrypoint.sh', 'redis-server'] })),
             },
           },
         },

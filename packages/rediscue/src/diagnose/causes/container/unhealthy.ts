@@ -1,5 +1,5 @@
 import { defineCause } from '../define.ts';
-import { container, containers, unconnected } from '../example-parts.ts';
+import { containers, exampleContainer, unconnected } from '../example-parts.ts';
 import { changeStart, containerSteps, fix, keepingData } from '../fixes/index.ts';
 import { hasNoReadyPod, isUsable, runningContainer } from '../live/index.ts';
 import { correctProbe } from './pods.ts';
@@ -21,24 +21,24 @@ export default defineCause({
   source: 'docs.docker.com, Dockerfile reference, HEALTHCHECK',
   needs: ['containers', 'auth'],
   detect: (at) => {
-    const box = runningContainer(at);
+    const container = runningContainer(at);
     const write = at.get('write');
-    if (box?.health !== 'unhealthy' || !isUsable(at) || (write?.state !== 'ok' && write?.state !== 'not-asked'))
+    if (container?.health !== 'unhealthy' || !isUsable(at) || (write?.state !== 'ok' && write?.state !== 'not-asked'))
       return null;
     // A check is right to fail for a replica that lacks its data.
     if (at.info('master_link_status') === 'down' || at.info('loading') === '1') return null;
-    const steps = containerSteps(at, box);
-    const isShell = box.healthCommand[0] === 'CMD-SHELL';
-    const check = box.healthCommand.slice(/^CMD(-SHELL)?$/.test(box.healthCommand[0] ?? '') ? 1 : 0);
-    const title = `Correct the health check of ${box.service ?? box.name}: its port, password or command`;
+    const steps = containerSteps(at, container);
+    const isShell = container.healthCommand[0] === 'CMD-SHELL';
+    const check = container.healthCommand.slice(/^CMD(-SHELL)?$/.test(container.healthCommand[0] ?? '') ? 1 : 0);
+    const title = `Correct the health check of ${container.service ?? container.name}: its port, password or command`;
     // Services send no requests to a pod that isn't ready.
     const isShut = at.isEntry && hasNoReadyPod(at);
-    const inPod = correctProbe(box);
-    const said = box.healthLast?.output.trim();
+    const inPod = correctProbe(container);
+    const said = container.healthLast?.output.trim();
     return {
       severity: isShut && 'critical',
       summary:
-        `The health check of ${box.name} is wrong: it fails${said ? ` ("${said.slice(0, 120)}")` : ''}, but ` +
+        `The health check of ${container.name} is wrong: it fails${said ? ` ("${said.slice(0, 120)}")` : ''}, but ` +
         `${at.subject} works${isShut ? '. No Service sends requests to the pod until it is ready' : ''}.`,
       evidence: ['containers', 'auth', 'write'],
       remedies: [
@@ -55,16 +55,19 @@ export default defineCause({
     bad: [
       {
         name: 'the check uses the wrong port',
-        facts: { endpoints: { '127.0.0.1:6379': { containers: containers(container(failing)) } } },
+        facts: { endpoints: { '127.0.0.1:6379': { containers: containers(exampleContainer(failing)) } } },
       },
     ],
     good: [
-      { name: 'healthy', facts: { endpoints: { '127.0.0.1:6379': { containers: containers(container()) } } } },
+      { name: 'healthy', facts: { endpoints: { '127.0.0.1:6379': { containers: containers(exampleContainer()) } } } },
       {
         name: 'the server is not healthy either',
         facts: {
           endpoints: {
-            '127.0.0.1:6379': { ...unconnected('refused', ['127.0.0.1']), containers: containers(container(failing)) },
+            '127.0.0.1:6379': {
+              ...unconnected('refused', ['127.0.0.1']),
+              containers: containers(exampleContainer(failing)),
+            },
           },
         },
       },

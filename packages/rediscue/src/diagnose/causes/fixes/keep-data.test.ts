@@ -6,7 +6,7 @@ import { reportedFixes } from '../../reported-fixes.ts';
 import { projectView } from '../../view.ts';
 import { compose } from '../compose-examples.ts';
 import type { Cause, EndpointView } from '../define.ts';
-import { container, containers } from '../example-parts.ts';
+import { containers, exampleContainer } from '../example-parts.ts';
 import { type EndpointExample, type ExampleFacts, exampleFacts } from '../examples.ts';
 import emptyPrimaryRisk from '../replication/empty-primary-risk.ts';
 import { type Action, changeSettings, changeStart, evicting, fix, keepingData, saveSnapshot } from './index.ts';
@@ -29,7 +29,7 @@ const commandsOf = (...actions: (Action | null)[]) =>
     .flatMap(({ commands }) => commands)
     .join('\n');
 
-const inContainer = { containers: containers(container()) };
+const inContainer = { containers: containers(exampleContainer()) };
 const unsaved = (info = {}): EndpointExample => ({
   ...inContainer,
   info: { value: { aof_enabled: '0', ...info } },
@@ -44,7 +44,7 @@ const failing: EndpointExample = {
 test.each<[string, EndpointExample]>([
   ['Redis saves nothing', unsaved()],
   ["Redis can't save them", failing],
-  ['/var/lib/redis is not on a volume', { containers: containers(container({ mounts: [] })) }],
+  ['/var/lib/redis is not on a volume', { containers: containers(exampleContainer({ mounts: [] })) }],
 ])('a container is only replaced after a backup if %s', async (reason, example) => {
   const at = await endpointOf(example);
   const changed = changeStart(at, 'Pin it', ({ image }) => image?.place, { find: 'redis', replace: 'redis:8' });
@@ -99,7 +99,7 @@ test('a file that turns it on says that the server starts empty', async () => {
 });
 
 test('a restart keeps the files of a container', async () => {
-  const at = await endpointOf({ containers: containers(container({ mounts: [] })) });
+  const at = await endpointOf({ containers: containers(exampleContainer({ mounts: [] })) });
   expect(keepingData(at, 'restart', fix('Restart it')).title).toBe('Restart it');
 });
 

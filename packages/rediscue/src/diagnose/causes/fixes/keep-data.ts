@@ -33,16 +33,16 @@ const isOnlyCache = (at: EndpointView): boolean =>
  */
 export function lossBy(at: EndpointView, stop: Stop, isSaved = false): string | null {
   const keys = keyCounts(at)?.keys;
-  const box = runningContainer(at);
+  const container = runningContainer(at);
   if (keys === undefined) {
-    const declared = box && declaredStart(at);
+    const declared = container && declaredStart(at);
     return declared && savesNothing(declared) ? 'loses its data, because Redis saves nothing' : null;
   }
   if (keys === 0 || roleOf(at) !== 'primary' || isOnlyCache(at)) return null;
   const all = `loses ${allKeys(keys)}, because`;
   const folder = at.config('dir');
   if (!isSaved && persists(at) === false) return `${all} Redis saves nothing`;
-  if (box && folder && (stop === 'new container' || box.pod) && !isCovered(box.mounts, folder))
+  if (container && folder && (stop === 'new container' || container.pod) && !isCovered(container.mounts, folder))
     return `${all} ${folder} is not on a volume`;
   if (saveFault(at) !== null) return "loses recent writes, because Redis can't save them";
   const other = isSaved ? null : otherStart(at);

@@ -140,9 +140,9 @@ export function serverAt(at: EndpointView, as: 'application' | 'admin' = 'applic
     ? at.get('connect')?.attempts.find(({ state }) => state === 'connected')
     : undefined;
   const host = path === null ? hostOf(at) : '';
-  const box = containersOf(at).find((each) => each.pod !== null && each.state === 'running')?.pod;
+  const container = containersOf(at).find((each) => each.pod !== null && each.state === 'running')?.pod;
   const inPod = at.get('kubernetes')?.pods.find(({ port }) => port !== null);
-  const pod = box && inPod?.port != null ? box : null;
+  const pod = container && inPod?.port != null ? container : null;
   return {
     host: reached?.address ?? host,
     port: (pod && inPod?.port) ?? reached?.port ?? portOf(at) ?? 0,

@@ -80,9 +80,9 @@ export const isEngineProcess = ({ name }: { name: string }): boolean => enginePr
  * restart, the port refuses, loses packets, or is held by the engine, and the container may count as running.
  */
 export function isBetweenRuns(at: EndpointView): boolean {
-  const box = restartingContainer(at);
-  if (box === undefined || box.state === 'paused' || at.get('connect') === undefined) return false;
-  if (box.state === 'running' && at.get('log')?.ended === 'ready') return false;
+  const container = restartingContainer(at);
+  if (container === undefined || container.state === 'paused' || at.get('connect') === undefined) return false;
+  if (container.state === 'running' && at.get('log')?.ended === 'ready') return false;
   const process = at.get('process');
   if (process !== undefined && !isEngineProcess(process)) return false;
   const tls = at.get('tls');
@@ -102,10 +102,12 @@ export function ago(at: EndpointView, instant: string | null): string {
  * The kernel ended its last run for want of memory: by the engine's flag or the kernel's log, or by the signal and a
  * limit together with the log of kills.
  */
-export function wasKilledForMemory(at: EndpointView, box: Container): boolean {
-  if (box.oomKilled || box.kernelOomKill === true) return true;
+export function wasKilledForMemory(at: EndpointView, container: Container): boolean {
+  if (container.oomKilled || container.kernelOomKill === true) return true;
   const kill = at.get('log')?.events.some(({ kind }) => kind === 'killed-by-kernel');
   return (
-    box.exitCode === 137 && box.memoryLimitBytes !== null && (kill === true || (at.get('cgroup')?.oomKills ?? 0) > 0)
+    container.exitCode === 137 &&
+    container.memoryLimitBytes !== null &&
+    (kill === true || (at.get('cgroup')?.oomKills ?? 0) > 0)
   );
 }

@@ -4,7 +4,7 @@ import { inServers } from '../declared/faults.ts';
 import { isForTrial } from '../declared/purpose.ts';
 import { isWhole } from '../declared/server.ts';
 import { defineCause, type EndpointView } from '../define.ts';
-import { container, containers } from '../example-parts.ts';
+import { containers, exampleContainer } from '../example-parts.ts';
 import { cgroupOf } from '../example-servers.ts';
 import { change, changeSettings, fix, showKeys } from '../fixes/index.ts';
 import { serverContainer } from '../live/index.ts';
@@ -90,7 +90,7 @@ export default defineCause({
         name: 'a container with a limit',
         facts: {
           info: { value: { maxmemory: '0' } },
-          containers: containers(container({ memoryLimitBytes: 268435456 })),
+          containers: containers(exampleContainer({ memoryLimitBytes: 268435456 })),
         },
       },
       {

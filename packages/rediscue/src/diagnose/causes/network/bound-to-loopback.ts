@@ -5,7 +5,7 @@ import { placeOf } from '../declared/places.ts';
 import { passedLiveCheck } from '../declared/purpose.ts';
 import { bindsLoopback, placeOfSetting } from '../declared/server.ts';
 import { type CauseFinding, defineCause, type EndpointView } from '../define.ts';
-import { container, containers, notSpoken, unconnected } from '../example-parts.ts';
+import { containers, exampleContainer, notSpoken, unconnected } from '../example-parts.ts';
 import {
   type Action,
   administer,
@@ -62,12 +62,12 @@ const onItsMachine = (step: Step): Step =>
  */
 function listenOn(at: EndpointView, address: string): Action[] {
   const port = portOf(at);
-  const box = containersOf(at).find(({ published }) =>
+  const container = containersOf(at).find(({ published }) =>
     published.some(({ hostPort, hostAddress }) => hostPort === port && isLoopback(hostAddress)),
   );
-  const inside = box?.published.find(({ hostPort }) => hostPort === port)?.containerPort;
-  if (box !== undefined) {
-    const name = `${box.service ?? box.name}:${inside}`;
+  const inside = container?.published.find(({ hostPort }) => hostPort === port)?.containerPort;
+  if (container !== undefined) {
+    const name = `${container.service ?? container.name}:${inside}`;
     return [
       correct(at.target, `From a container in the same network, use ${name}`, { from: at.subject, to: name }),
       fix(`Publish the port on ${address} too`),
@@ -162,7 +162,7 @@ export default defineCause({
         `The server on port ${portOf(at)} listens only on ` +
         `${onPort.map((listener) => listener.address).join(' and ')}${bind ? ` (bind ${bind})` : ''}, but the ` +
         `application connects to ${tried.map((attempt) => attempt.address).join(', ')}.`,
-      why: `the server listens on loopback only`,
+      why: 'the server listens on loopback only',
       evidence: ['listeners', 'connect'],
       where: directive?.place,
       remedies: listenOn(at, tried[0]?.address ?? ''),
@@ -216,7 +216,9 @@ export default defineCause({
         facts: {
           ...notSpoken,
           speak: { state: 'closed', reply: null, error: null, protocol: null, firstBytes: null },
-          containers: containers(container({ command: ['redis-server', '--bind', '127.0.0.1', '--port', '6379'] })),
+          containers: containers(
+            exampleContainer({ command: ['redis-server', '--bind', '127.0.0.1', '--port', '6379'] }),
+          ),
         },
       },
       {

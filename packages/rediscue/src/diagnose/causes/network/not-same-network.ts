@@ -11,7 +11,7 @@ import {
   type ProgramView,
   type ProjectView,
 } from '../define.ts';
-import { application, container, containers, lookedFrom, notConnected } from '../example-parts.ts';
+import { application, containers, exampleContainer, lookedFrom, notConnected } from '../example-parts.ts';
 import { type Action, change, composeUp, edit, fix, run, type Step } from '../fixes/index.ts';
 import {
   type Container,
@@ -44,10 +44,16 @@ function shutOut(
     return cut && { name: cut.from, service: cut.service, networks: cut.networks };
   }
   if (isUsable(at)) return undefined;
-  const box = containersOf(at).find(
+  const container = containersOf(at).find(
     (each) => each.part === 'consumer' && each.state === 'running' && each.id !== server.id,
   );
-  return box && { name: box.name, service: box.service, networks: box.networks.map(({ name }) => name) };
+  return (
+    container && {
+      name: container.name,
+      service: container.service,
+      networks: container.networks.map(({ name }) => name),
+    }
+  );
 }
 
 /** The place that sets the application's networks. */
@@ -111,7 +117,9 @@ const inBoth = (network: string, state: 'ok' | 'not-found') => ({
     'redis:6379': {
       resolve: { host: 'redis', state, from: 'shop-app-1' },
       place: lookedFrom({ reaches: state === 'ok', networks: [network] }),
-      containers: containers(container({ tiedBy: ['name'], networks: [{ name: network, address: '172.17.0.2' }] })),
+      containers: containers(
+        exampleContainer({ tiedBy: ['name'], networks: [{ name: network, address: '172.17.0.2' }] }),
+      ),
     },
   },
 });
@@ -199,7 +207,7 @@ export default defineCause({
               resolve: { host: 'redis', state: 'not-found', addresses: [], code: 'ENOTFOUND', from: 'shop-app-1' },
               place: lookedFrom({ reaches: false, networks: ['front'], connect: null, speak: null }),
               containers: containers(
-                container({ tiedBy: ['name'], networks: [{ name: 'back', address: '172.19.0.2' }] }),
+                exampleContainer({ tiedBy: ['name'], networks: [{ name: 'back', address: '172.19.0.2' }] }),
               ),
             },
           },
@@ -215,7 +223,11 @@ export default defineCause({
               connect: null,
               resolve: { host: 'redis', state: 'not-found', addresses: [], code: 'ENOTFOUND' },
               containers: containers(
-                container({ published: [], tiedBy: ['name'], networks: [{ name: 'back', address: '172.19.0.2' }] }),
+                exampleContainer({
+                  published: [],
+                  tiedBy: ['name'],
+                  networks: [{ name: 'back', address: '172.19.0.2' }],
+                }),
                 application({ networks: [{ name: 'front', address: '172.20.0.2' }] }),
               ),
             },
@@ -275,7 +287,11 @@ export default defineCause({
             'redis:6379': {
               place: lookedFrom(),
               containers: containers(
-                container({ published: [], tiedBy: ['name'], networks: [{ name: 'back', address: '172.19.0.2' }] }),
+                exampleContainer({
+                  published: [],
+                  tiedBy: ['name'],
+                  networks: [{ name: 'back', address: '172.19.0.2' }],
+                }),
               ),
             },
           },
@@ -289,7 +305,7 @@ export default defineCause({
               ...notConnected,
               connect: null,
               resolve: { host: 'redis', state: 'not-found', addresses: [], code: 'ENOTFOUND' },
-              containers: containers(container({ published: [], tiedBy: ['name'] }), application()),
+              containers: containers(exampleContainer({ published: [], tiedBy: ['name'] }), application()),
             },
           },
         },

@@ -7,18 +7,18 @@ import { isSetting, placeOf, placeText } from '../declared/places.ts';
 import { passedLiveCheck } from '../declared/purpose.ts';
 import { hasOwnLines } from '../declared/server.ts';
 import { type CauseFinding, defineCause, type EndpointView, type ProgramView, type ProjectView } from '../define.ts';
-import { container, containers, unconnected } from '../example-parts.ts';
+import { containers, exampleContainer, unconnected } from '../example-parts.ts';
 import { composeUp, type ExactChange, edit, fix, keepingData, run, type Step } from '../fixes/index.ts';
 import { type Container, connectFailure, containersOf, engine, hostOf, portOf } from '../live/index.ts';
 import { portOnRunner } from './on-runner.ts';
 import { type UnappliedPort, unappliedPort, unpublished } from './unapplied-port.ts';
 
 /** Its file publishes the port; the container was made before the file said so. */
-const madeBefore = ({ box, program, port }: UnappliedPort, at: EndpointView): CauseFinding => ({
+const madeBefore = ({ container, program, port }: UnappliedPort, at: EndpointView): CauseFinding => ({
   summary:
-    `The container ${box.name} runs, but without port ${port.outside}, which the application needs ` +
+    `The container ${container.name} runs, but without port ${port.outside}, which the application needs ` +
     `(${at.subject}): it was created before ${placeText(port.place)} published that port.`,
-  why: `${box.name} was not created again after ${port.place.file} was changed`,
+  why: `${container.name} was not created again after ${port.place.file} was changed`,
   evidence: ['containers', 'connect', programs(program)],
   where: port.place,
   remedies: keepingData(
@@ -172,7 +172,7 @@ export default defineCause({
           endpoints: {
             '127.0.0.1:6379': {
               ...unconnected('refused', ['127.0.0.1']),
-              containers: containers(container({ published: [], tiedBy: ['port'] })),
+              containers: containers(exampleContainer({ published: [], tiedBy: ['port'] })),
             },
           },
         },
@@ -203,14 +203,14 @@ export default defineCause({
       },
     ],
     good: [
-      { name: 'published', facts: { endpoints: { '127.0.0.1:6379': { containers: containers(container()) } } } },
+      { name: 'published', facts: { endpoints: { '127.0.0.1:6379': { containers: containers(exampleContainer()) } } } },
       {
         name: 'it does not run',
         facts: {
           endpoints: {
             '127.0.0.1:6379': {
               ...unconnected('refused', ['127.0.0.1']),
-              containers: containers(container({ state: 'exited', published: [] })),
+              containers: containers(exampleContainer({ state: 'exited', published: [] })),
             },
           },
         },
@@ -222,7 +222,7 @@ export default defineCause({
             '127.0.0.1:6379': {
               ...unconnected('refused', ['127.0.0.1']),
               containers: containers(
-                container({
+                exampleContainer({
                   tiedBy: ['port'],
                   published: [{ hostAddress: '127.0.0.1', hostPort: 6390, containerPort: 6379 }],
                 }),

@@ -8,7 +8,7 @@ import { type Container, connectFailure, containersOf, hostOf, portOf } from '..
  * so.
  */
 export interface UnappliedPort {
-  box: Container;
+  container: Container;
   program: ProgramView;
   port: ProgramView['ports'][number];
 }
@@ -22,17 +22,17 @@ export function unappliedPort(at: EndpointView): UnappliedPort | null {
   // One that is to be published there and does not run is another code.
   if (all.some(({ part, state, tiedBy }) => part === 'server' && state !== 'running' && tiedBy.includes('published')))
     return null;
-  const found = all.flatMap((box): UnappliedPort[] => {
+  const found = all.flatMap((container): UnappliedPort[] => {
     if (
-      box.part !== 'server' ||
-      box.state !== 'running' ||
-      box.service === null ||
-      box.published.some(({ hostPort }) => hostPort === outside)
+      container.part !== 'server' ||
+      container.state !== 'running' ||
+      container.service === null ||
+      container.published.some(({ hostPort }) => hostPort === outside)
     )
       return [];
-    const program = at.target.project.programs.find((each) => isFileOf(each, box));
+    const program = at.target.project.programs.find((each) => isFileOf(each, container));
     const port = program?.ports.find((each) => each.outside === outside);
-    return program && port ? [{ box, program, port }] : [];
+    return program && port ? [{ container, program, port }] : [];
   });
   const [one] = found;
   return found.length === 1 && one ? one : null;

@@ -6,7 +6,7 @@ import { isThrowaway } from '../declared/purpose.ts';
 import { covers, dataFolder, isContainer, placeOfSetting, restartsItself, savesNothing } from '../declared/server.ts';
 import { declaredReplicas, sourceOfReplica } from '../declared/topology.ts';
 import { defineCause, type EndpointView, type FilePlace, type ProgramView, type ProjectView } from '../define.ts';
-import { container, containers } from '../example-parts.ts';
+import { containers, exampleContainer } from '../example-parts.ts';
 import { type Action, backUpFirst, changeSettings, infoLines } from '../fixes/index.ts';
 import { keyCounts, persists, serverContainer } from '../live/index.ts';
 
@@ -105,7 +105,9 @@ export default defineCause({
           info: { value: { aof_enabled: '0' } },
           config: { value: { values: { save: '', appendonly: 'no', dir: '/data' } } },
           containers: containers(
-            container({ mounts: [{ type: 'volume', source: 'shop_data', destination: '/data', sourceIs: null }] }),
+            exampleContainer({
+              mounts: [{ type: 'volume', source: 'shop_data', destination: '/data', sourceIs: null }],
+            }),
           ),
         },
       },
@@ -137,7 +139,7 @@ export default defineCause({
           info: { value: { aof_enabled: '0' } },
           config: { value: { values: { save: '', appendonly: 'no', dir: '/data' } } },
           containers: containers(
-            container({
+            exampleContainer({
               mounts: [
                 {
                   type: 'volume',

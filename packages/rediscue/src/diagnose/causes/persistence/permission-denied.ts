@@ -28,8 +28,8 @@ function giveToServer(at: EndpointView, directory: string, isDown: boolean, agai
   const user = serverUser(at);
   if (user === null) return fix(`Give ${directory} to the user that runs the server`);
   // The commands run on the host, where the container's folder has another path.
-  const box = serverContainer(at);
-  const folder = (box?.pod === null && hostPathOf(box, directory)) || directory;
+  const container = serverContainer(at);
+  const folder = (container?.pod === null && hostPathOf(container, directory)) || directory;
   return fix(`Give ${folder} to ${user}, who runs the server, and ${isDown ? 'start it' : 'save'}`, [
     run('chown', '-R', user, folder),
     run('chmod', '-R', 'u+rwX', folder),

@@ -1,6 +1,6 @@
 import { numberText } from '../../../common/number-text.ts';
 import { defineCause, failedStart, staleReplicas } from '../define.ts';
-import { container, containers, logOf } from '../example-parts.ts';
+import { containers, exampleContainer, logOf } from '../example-parts.ts';
 import { beforeLastStart, configFileOf, deadServer, expectedByFile } from '../example-servers.ts';
 import { fix, run, start } from '../fixes/index.ts';
 import { ago, hurt, isDown, lastEvent, lineOf, replicationNeighbours, serverContainer } from '../live/index.ts';
@@ -96,7 +96,7 @@ export default defineCause({
         name: 'in a container that no longer exists',
         facts: {
           ...deadServer,
-          containers: containers(container({ state: 'exited', exitCode: 139 })),
+          containers: containers(exampleContainer({ state: 'exited', exitCode: 139 })),
           log: logOf('crashed', { kind: 'crash-signal', text: 'crashed by signal: 11', detail: { signal: '11' } }),
         },
       },

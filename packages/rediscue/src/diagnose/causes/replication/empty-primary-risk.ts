@@ -5,7 +5,7 @@ import { isThrowaway } from '../declared/purpose.ts';
 import { placeOfSetting, restartsItself, savesNothing } from '../declared/server.ts';
 import { declaredReplicas, sourceOfReplica } from '../declared/topology.ts';
 import { defineCause, type EndpointView } from '../define.ts';
-import { container } from '../example-parts.ts';
+import { exampleContainer } from '../example-parts.ts';
 import { backUpFirst, changeSettings } from '../fixes/index.ts';
 import { containersOf, replicasOf, roleOf } from '../live/index.ts';
 import { primaryAt, withReplicas } from '../topology-examples.ts';
@@ -88,7 +88,11 @@ export default defineCause({
               info: replicas,
               facts: {
                 config: { value: nothingSaved },
-                containers: { runtime: 'docker', containers: [container({ restartPolicy: 'always' })], neighbours: [] },
+                containers: {
+                  runtime: 'docker',
+                  containers: [exampleContainer({ restartPolicy: 'always' })],
+                  neighbours: [],
+                },
               },
             }),
           },
@@ -123,7 +127,11 @@ export default defineCause({
         name: 'a cache without replicas',
         facts: {
           config: { value: nothingSaved },
-          containers: { runtime: 'docker', containers: [container({ restartPolicy: 'always' })], neighbours: [] },
+          containers: {
+            runtime: 'docker',
+            containers: [exampleContainer({ restartPolicy: 'always' })],
+            neighbours: [],
+          },
         },
       },
       {
@@ -158,12 +166,12 @@ export default defineCause({
 
 /** The supervisor that restarts the server automatically, as the subject of a sentence. */
 function restartedBy(at: EndpointView): string | null {
-  const box = containersOf(at).find(
+  const container = containersOf(at).find(
     ({ part, state, tiedBy }) =>
       part === 'server' && state === 'running' && tiedBy.some((tie) => tie !== 'port' && tie !== 'image'),
   );
-  if (box && ['always', 'unless-stopped', 'on-failure'].includes(box.restartPolicy ?? ''))
-    return `the restart policy ${box.restartPolicy} of container ${box.name}`;
+  if (container && ['always', 'unless-stopped', 'on-failure'].includes(container.restartPolicy ?? ''))
+    return `the restart policy ${container.restartPolicy} of container ${container.name}`;
   const unit = at
     .get('expected')
     ?.by.find(({ kind, text }) => kind === 'unit' && /Restart=(always|on-failure|on-abnormal|on-abort)/.test(text));

@@ -171,9 +171,9 @@ function startedWith(
   const process = at.get('process');
   const own = process?.isServer ? pinOf(process.arguments) : undefined;
   if (own) return { pin: own, by: '', probe: 'process' };
-  for (const box of servingContainers(at)) {
-    const pin = pinOf(box.command);
-    if (pin && box.state === 'running') return { pin, by: ` (container ${box.name})`, probe: 'containers' };
+  for (const container of servingContainers(at)) {
+    const pin = pinOf(container.command);
+    if (pin && container.state === 'running') return { pin, by: ` (container ${container.name})`, probe: 'containers' };
   }
   for (const { kind, text, place } of at.get('expected')?.by ?? []) {
     const pin = kind === 'redis.conf' ? undefined : pinOf([text]);

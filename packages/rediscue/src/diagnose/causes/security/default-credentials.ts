@@ -4,12 +4,12 @@ import { declaredSentinels, declaredServers } from '../declared/connections.ts';
 import { programs as programsOf } from '../declared/faults.ts';
 import { earnestFirst, earnestly, isForTrial } from '../declared/purpose.ts';
 import { defineCause, type Verdict } from '../define.ts';
-import { container } from '../example-parts.ts';
+import { exampleContainer } from '../example-parts.ts';
 import { composeUp, edit, fix, run } from '../fixes/index.ts';
 
 const grafana = (login: 'default' | 'changed', hostAddress: string) => ({
   runtime: 'docker',
-  containers: [container()],
+  containers: [exampleContainer()],
   neighbours: [
     {
       name: 'shop-grafana-1',

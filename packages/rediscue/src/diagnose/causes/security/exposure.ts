@@ -22,14 +22,14 @@ export function crossesHosts(at: EndpointView): boolean | undefined {
  */
 export function exposure(at: EndpointView): { how: string; unknown?: undefined } | { unknown: string } | null {
   if (isSocket(at)) return null;
-  const box = runningContainer(at);
+  const container = runningContainer(at);
   const protectedMode = at.config('protected-mode');
-  if (box) {
-    const open = box.published.find(({ hostAddress }) => !isLoopback(hostAddress));
+  if (container) {
+    const open = container.published.find(({ hostAddress }) => !isLoopback(hostAddress));
     return open
       ? {
           how:
-            `container ${box.name} publishes port ${open.hostPort} on ` +
+            `container ${container.name} publishes port ${open.hostPort} on ` +
             `${isEveryAddress(open.hostAddress) ? 'every interface' : open.hostAddress}`,
         }
       : null;

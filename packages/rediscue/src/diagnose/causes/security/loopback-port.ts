@@ -4,17 +4,21 @@ import { type Action, change, composeUp, declaredStart, fix, keepingData } from 
 import { type Container, portOf } from '../live/index.ts';
 
 /** Publishes the port of a container on this machine alone. */
-export function publishOnLoopback(at: EndpointView, box: Container): Action {
+export function publishOnLoopback(at: EndpointView, container: Container): Action {
   const start = declaredStart(at);
   const port = start && publishedPorts(start).find(({ outside }) => outside === portOf(at));
   if (!start || !port || start.format !== 'compose') {
-    const inside = box.published.find(({ hostPort }) => hostPort === portOf(at))?.containerPort;
+    const inside = container.published.find(({ hostPort }) => hostPort === portOf(at))?.containerPort;
     return keepingData(
       at,
       'new container',
-      fix(`Recreate the container ${box.name} with \`--publish 127.0.0.1:${portOf(at)}:${inside ?? portOf(at)}\``, [], {
-        runbook: 'publish-port',
-      }),
+      fix(
+        `Recreate the container ${container.name} with \`--publish 127.0.0.1:${portOf(at)}:${inside ?? portOf(at)}\``,
+        [],
+        {
+          runbook: 'publish-port',
+        },
+      ),
     );
   }
   const title = `Publish port ${port.outside} of ${start.name} on 127.0.0.1 only`;

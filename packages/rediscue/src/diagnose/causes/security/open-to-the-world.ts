@@ -5,7 +5,7 @@ import { editDeclared, sourceText } from '../declared/places.ts';
 import { earnestly, earnestServers, isForTrial, isOwn } from '../declared/purpose.ts';
 import { imageFamily, isWhole } from '../declared/server.ts';
 import { defineCause, type EndpointView, type ProgramView } from '../define.ts';
-import { container } from '../example-parts.ts';
+import { exampleContainer } from '../example-parts.ts';
 import type { EndpointExample } from '../examples.ts';
 import { type Action, change, changeSettings, fix, newPassword, setPassword } from '../fixes/index.ts';
 import { isSentinel, runningContainer } from '../live/index.ts';
@@ -107,7 +107,7 @@ export default defineCause({
               containers: {
                 runtime: 'docker',
                 containers: [
-                  container({ published: [{ hostAddress: '0.0.0.0', hostPort: 6379, containerPort: 6379 }] }),
+                  exampleContainer({ published: [{ hostAddress: '0.0.0.0', hostPort: 6379, containerPort: 6379 }] }),
                 ],
                 neighbours: [],
               },
@@ -183,7 +183,7 @@ export default defineCause({
               ...open,
               ...onLoopback,
               config: { value: { values: { 'protected-mode': 'no' }, secrets: noPassword } },
-              containers: { runtime: 'docker', containers: [container()], neighbours: [] },
+              containers: { runtime: 'docker', containers: [exampleContainer()], neighbours: [] },
             },
           },
         },
@@ -247,8 +247,8 @@ export default defineCause({
 /** Shuts other machines out, where the application does not come from one. */
 function closed(at: EndpointView): Action[] {
   // To a container even its own host is another machine.
-  const box = runningContainer(at);
-  if (box) return [publishOnLoopback(at, box)];
+  const container = runningContainer(at);
+  if (container) return [publishOnLoopback(at, container)];
   if (!isOwnMachine(usedAddress(at) ?? '')) return [];
   return changeSettings(at, { 'protected-mode': 'yes' }, { title: 'Allow connections from this machine only' });
 }

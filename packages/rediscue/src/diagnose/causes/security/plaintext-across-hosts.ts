@@ -6,7 +6,7 @@ import { inConnections } from '../declared/faults.ts';
 import { editDeclared, placeOf, sourceText } from '../declared/places.ts';
 import { isForTrial } from '../declared/purpose.ts';
 import { cite, defineCause } from '../define.ts';
-import { container } from '../example-parts.ts';
+import { exampleContainer } from '../example-parts.ts';
 import { fix } from '../fixes/index.ts';
 import { crossesHosts, usedAddress } from './exposure.ts';
 
@@ -102,7 +102,9 @@ export default defineCause({
       },
       {
         name: 'a container of this machine, by its inner address',
-        facts: { containers: { runtime: 'docker', containers: [container({ tiedBy: ['address'] })], neighbours: [] } },
+        facts: {
+          containers: { runtime: 'docker', containers: [exampleContainer({ tiedBy: ['address'] })], neighbours: [] },
+        },
       },
       {
         name: 'no password',

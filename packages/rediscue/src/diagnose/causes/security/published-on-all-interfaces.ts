@@ -5,7 +5,7 @@ import { inServers } from '../declared/faults.ts';
 import { isForTrial, isOwn } from '../declared/purpose.ts';
 import { passwordOf, publishedLocally, publishedPorts } from '../declared/server.ts';
 import { defineCause } from '../define.ts';
-import { container } from '../example-parts.ts';
+import { exampleContainer } from '../example-parts.ts';
 import type { EndpointExample } from '../examples.ts';
 import { hostOf, portOf, runningContainer } from '../live/index.ts';
 import { publishOnLoopback } from './loopback-port.ts';
@@ -18,7 +18,7 @@ const onLoopback: EndpointExample = {
 };
 const published = (hostAddress: string) => ({
   runtime: 'docker',
-  containers: [container({ published: [{ hostAddress, hostPort: 6379, containerPort: 6379 }] })],
+  containers: [exampleContainer({ published: [{ hostAddress, hostPort: 6379, containerPort: 6379 }] })],
   neighbours: [],
 });
 
@@ -33,21 +33,21 @@ export default defineCause({
   source: 'docs.docker.com, "Port publishing and mapping"',
   needs: ['containers'],
   detect: (at) => {
-    const box = runningContainer(at);
-    const open = box?.published.find(
+    const container = runningContainer(at);
+    const open = container?.published.find(
       ({ hostAddress, hostPort }) => isEveryAddress(hostAddress) && hostPort === portOf(at),
     );
-    if (!at.isEntry || !box || !open) return null;
+    if (!at.isEntry || !container || !open) return null;
     const sameServer = at.target.project.targets
       .flatMap(({ entries }) => entries)
       .filter((entry) => portOf(entry) === portOf(at));
     if (!sameServer.every((entry) => isOwnMachine(hostOf(entry)))) return null;
     return {
       summary:
-        `Container ${box.name} publishes port ${open.hostPort} on every interface, but every declared application ` +
-        'connects from this machine.',
+        `Container ${container.name} publishes port ${open.hostPort} on every interface, but every declared ` +
+        'application connects from this machine.',
       evidence: ['containers', 'connect'],
-      remedies: publishOnLoopback(at, box),
+      remedies: publishOnLoopback(at, container),
     };
   },
   inFiles: inServers((server, project) => {

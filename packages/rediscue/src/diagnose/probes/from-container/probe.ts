@@ -37,7 +37,7 @@ export async function probeFromContainers(
   const signal = signalWithin(context.limit(timeoutMs), context.signal);
   const places = (await consumersHere(endpoint, consumers, context, signal)).slice(0, maxContainers);
   const seen = await Promise.all(
-    places.map((box) => checkFrom(box, endpoint, target.fact.tls, context.limit(timeoutMs), signal)),
+    places.map((container) => checkFrom(container, endpoint, target.fact.tls, context.limit(timeoutMs), signal)),
   );
   if (consumers !== null && signal.aborted && (places.length === 0 || seen.includes(null)))
     context.skip(`${endpoint.subject} from the containers that use it`, 'this check did not end in time');
@@ -61,7 +61,7 @@ async function consumersHere(
   const over = new Promise<null>((resolve) => signal.addEventListener('abort', () => resolve(null), { once: true }));
   const found = await Promise.race([enginesFor(context).catch(() => null), over]);
   const local = (found?.engines ?? []).filter(({ address }) => address.socketPath !== undefined);
-  const boxes = await Promise.all(
+  const containers = await Promise.all(
     local.flatMap((engine) =>
       engine.listed
         .filter(({ state }) => state === 'running')
@@ -69,12 +69,12 @@ async function consumersHere(
         .map(({ id }) => engine.inspect(id, signal)),
     ),
   );
-  const own = boxes.filter(
-    (box): box is InspectedContainer =>
-      box !== null &&
-      box.entry.state === 'running' &&
-      box.entry.pid !== null &&
-      isConsumer(box, endpoint, consumers, context),
+  const own = containers.filter(
+    (container): container is InspectedContainer =>
+      container !== null &&
+      container.entry.state === 'running' &&
+      container.entry.pid !== null &&
+      isConsumer(container, endpoint, consumers, context),
   );
   const services = new Set<string>();
   return own.filter(({ entry: { service, project, id } }) => {
@@ -84,13 +84,13 @@ async function consumersHere(
 }
 
 function isConsumer(
-  box: InspectedContainer,
+  container: InspectedContainer,
   endpoint: Endpoint,
   consumers: Consumers,
   { options }: ProbeContext,
 ): boolean {
-  if (consumers === null) return consumes(box.environment, endpoint) && mayBelongTo(box, options.project);
-  return consumers.some((each) => ('id' in each ? each.id === box.entry.id : isOfService(box, each)));
+  if (consumers === null) return consumes(container.environment, endpoint) && mayBelongTo(container, options.project);
+  return consumers.some((each) => ('id' in each ? each.id === container.entry.id : isOfService(container, each)));
 }
 
 async function checkFrom(

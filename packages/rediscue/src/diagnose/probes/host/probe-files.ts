@@ -112,9 +112,9 @@ export async function probeFiles(
   const shared = await sharedState(context).project();
   const project = resolve(context.options.project);
   const root = running === null ? '' : rootOf(running.pid);
-  const box = running === null ? deadContainer(context, endpoint.subject, name) : undefined;
+  const container = running === null ? deadContainer(context, endpoint.subject, name) : undefined;
   // This machine's own configuration says nothing about a container.
-  const isContainers = box !== undefined || endpoint.via !== undefined;
+  const isContainers = container !== undefined || endpoint.via !== undefined;
   const fitting = confsFor(
     isContainers ? shared.found.filter(({ foundBy }) => foundBy === 'project') : shared.found,
     endpoint,
@@ -135,7 +135,8 @@ export async function probeFiles(
   if (by.length > 0) context.record('expected', endpoint.subject, name, { by }, startTick);
   if (running === null) {
     recordKernel(context);
-    if (by.length === 0 && !found) return box ? undefined : await readLeftovers(endpoint, name, context, shared.logs);
+    if (by.length === 0 && !found)
+      return container ? undefined : await readLeftovers(endpoint, name, context, shared.logs);
   }
   const identity = running === null ? null : identityOf(running.pid);
   if (found) {
@@ -149,8 +150,8 @@ export async function probeFiles(
     context.record('configFile', endpoint.subject, name, fact, startTick);
   }
   const settings = new Settings(context, endpoint.subject, name, found, running);
-  const directory = box
-    ? pathOnHost(box, settings.get('dir') || '/data')
+  const directory = container
+    ? pathOnHost(container, settings.get('dir') || '/data')
     : dataDirectory(settings, found, running, project);
   const server: Server = { endpoint, name, context, running, found, settings, directory, project, root, identity };
   const logTick = context.clock.tick();

@@ -33,12 +33,12 @@ export function isServer(container: Json): boolean {
  */
 export function serverContainer(pod: Json, port: number | string | null): Json | null {
   const all = list(podSpecOf(pod).containers).map(asObject);
-  const hasPort = (box: Json) =>
-    list(box.ports)
+  const hasPort = (container: Json) =>
+    list(container.ports)
       .map(asObject)
       .some((each) => each.containerPort === port || (typeof port === 'string' && each.name === port));
   return (
-    all.find((box) => hasPort(box) && isServer(box)) ??
+    all.find((container) => hasPort(container) && isServer(container)) ??
     all.find(isServer) ??
     all.find(hasPort) ??
     (all.length === 1 ? (all[0] ?? null) : null)

@@ -119,7 +119,9 @@ function behindSlices(named: NamedService, port: number, headless: boolean, own:
 function portNumber(target: number | string | null, pods: readonly Json[]): number | null {
   if (typeof target !== 'string') return target;
   const [pod] = pods;
-  const ports = list(asObject(pod?.spec).containers).flatMap((box) => list(asObject(box).ports).map(asObject));
+  const ports = list(asObject(pod?.spec).containers).flatMap((container) =>
+    list(asObject(container).ports).map(asObject),
+  );
   return number(ports.find(({ name }) => name === target)?.containerPort);
 }
 

@@ -136,7 +136,7 @@ function isPort({ port: wanted, endPort, protocol }: Json, port: number, server:
   if (typeof wanted === 'number')
     return wanted === port || (number(endPort) !== null && wanted <= port && port <= (number(endPort) ?? 0));
   return list(asObject(server.spec).containers)
-    .flatMap((box) => list(asObject(box).ports).map(asObject))
+    .flatMap((container) => list(asObject(container).ports).map(asObject))
     .some(({ name, containerPort }) => name === wanted && containerPort === port);
 }
 

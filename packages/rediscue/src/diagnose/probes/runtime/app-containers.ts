@@ -8,7 +8,7 @@ import type { InspectedContainer } from './inspect.ts';
 /** A container, and the engine that has it. */
 export interface FoundContainer {
   engine: Engine;
-  box: InspectedContainer;
+  container: InspectedContainer;
 }
 
 const maxInspected = 40;
@@ -27,13 +27,13 @@ export async function containersOfServices(
       engine.listed
         .filter(({ service }) => service !== null && services.includes(service))
         .slice(0, maxInspected)
-        .map(async ({ id }) => ({ engine, box: await engine.inspect(id, signal) })),
+        .map(async ({ id }) => ({ engine, container: await engine.inspect(id, signal) })),
     ),
   );
-  const found = all.filter((each): each is FoundContainer => each.box !== null);
+  const found = all.filter((each): each is FoundContainer => each.container !== null);
   if (found.length === 0 && all.length > 0) return null;
-  const isUp = ({ box }: FoundContainer) => Number(box.entry.state === 'running');
-  return found.filter(({ box }) => !box.isOneOff).toSorted((a, b) => isUp(a) - isUp(b));
+  const isUp = ({ container }: FoundContainer) => Number(container.entry.state === 'running');
+  return found.filter(({ container }) => !container.isOneOff).toSorted((a, b) => isUp(a) - isUp(b));
 }
 
 export const isOfService = ({ entry, origin }: InspectedContainer, { service, project }: AppService): boolean =>

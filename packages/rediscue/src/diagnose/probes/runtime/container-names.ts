@@ -17,9 +17,9 @@ export const namesOf = ({ entry, knownAs }: InspectedContainer): string[] => [
  * declare the server, their compose project must have started it. Otherwise it must have that name in a network of the
  * application.
  */
-export function isMeant(box: InspectedContainer, host: string, declared: DeclaredServer): boolean {
-  if (declared.project !== null) return isFrom(box.origin, declared.project);
-  return box.knownAs.some(
+export function isMeant(container: InspectedContainer, host: string, declared: DeclaredServer): boolean {
+  if (declared.project !== null) return isFrom(container.origin, declared.project);
+  return container.knownAs.some(
     ({ network, names }) => declared.networks.includes(network) && names.includes(host.toLowerCase()),
   );
 }

@@ -11,12 +11,12 @@ type Neighbour = FactData<'containers'>['neighbours'][number];
 export function neighboursOf(servers: readonly InspectedContainer[], all: readonly InspectedContainer[]): Neighbour[] {
   const networks = new Set(servers.flatMap(({ entry }) => entry.networks.map(({ name }) => name)));
   const projects = new Set(servers.flatMap(({ entry }) => entry.project ?? []));
-  return all.flatMap((box) => {
-    const { entry, environment } = box;
+  return all.flatMap((container) => {
+    const { entry, environment } = container;
     const row = knownLoginOf(entry.image);
     const isNear =
       (entry.project !== null && projects.has(entry.project)) || entry.networks.some(({ name }) => networks.has(name));
-    if (!row || !isNear || servers.includes(box) || entry.state !== 'running') return [];
+    if (!row || !isNear || servers.includes(container) || entry.state !== 'running') return [];
     const values = new Map(
       environment.map((line) => [line.slice(0, line.indexOf('=')), line.slice(line.indexOf('=') + 1)]),
     );

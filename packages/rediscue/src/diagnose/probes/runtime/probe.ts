@@ -107,10 +107,10 @@ function viewOf(endpoint: Endpoint, target: Target, reached: ReachedServer, cont
     isHere: isOwnMachine(endpoint.host) || addresses.some((address) => isOwnMachine(address) || own.includes(address)),
     answers: context.get('speak', endpoint.subject, name)?.state === 'resp',
     processContainer: context.get('process', endpoint.subject, name)?.containerId ?? null,
-    isOwn: (box) =>
+    isOwn: (container) =>
       endpoint.declaredServer
-        ? isMeant(box, endpoint.host, endpoint.declaredServer)
-        : mayBelongTo(box, context.options.project),
+        ? isMeant(container, endpoint.host, endpoint.declaredServer)
+        : mayBelongTo(container, context.options.project),
   };
 }
 
@@ -152,32 +152,34 @@ async function findContainers(
   const inspected = (await Promise.all(chosen.map(({ id }) => engine.inspect(id, signal)))).filter(
     (one): one is InspectedContainer => one !== null,
   );
-  const seen = inspected.map((box) => {
-    const ties = tiesOf(box, view);
-    return { box, ties, part: partOf(box, ties, view) };
+  const seen = inspected.map((container) => {
+    const ties = tiesOf(container, view);
+    return { container, ties, part: partOf(container, ties, view) };
   });
   // Another project's container that has the port explains why ours cannot start. It does not replace one that was
   // never created.
   const isDeclared = view.endpoint.declaredServer?.project != null;
-  const hasOwn = seen.some(({ box, part }) => part === 'server' && view.isOwn(box));
+  const hasOwn = seen.some(({ container, part }) => part === 'server' && view.isOwn(container));
   const tied = seen.map((each) =>
-    isDeclared && !hasOwn && each.part === 'server' && isOfOthers(each.box, view)
+    isDeclared && !hasOwn && each.part === 'server' && isOfOthers(each.container, view)
       ? { ...each, part: 'other' as const }
       : each,
   );
   const related = tied.filter(({ ties, part }) => ties.length > 0 || part === 'consumer');
-  const servers = related.filter(({ part }) => part === 'server').map(({ box }) => box);
+  const servers = related.filter(({ part }) => part === 'server').map(({ container }) => container);
   return {
     engine,
     containers: await Promise.all(
-      related.map(async ({ box, ties, part }): Promise<Entry> => {
-        const isDead = box.entry.exitCode === 137 || box.entry.restartCount > 0;
+      related.map(async ({ container, ties, part }): Promise<Entry> => {
+        const isDead = container.entry.exitCode === 137 || container.entry.restartCount > 0;
         return {
-          ...box.entry,
+          ...container.entry,
           mounts:
-            engine.address.socketPath && part === 'server' ? await withSources(box.entry.mounts) : box.entry.mounts,
-          kernelOomKill: isDead ? namedByKernel(box.entry.id) : null,
-          ...(part === 'server' && namesakesOf(box, inspected, view.endpoint.host)),
+            engine.address.socketPath && part === 'server'
+              ? await withSources(container.entry.mounts)
+              : container.entry.mounts,
+          kernelOomKill: isDead ? namedByKernel(container.entry.id) : null,
+          ...(part === 'server' && namesakesOf(container, inspected, view.endpoint.host)),
           tiedBy: ties,
           part,
         };
@@ -187,8 +189,8 @@ async function findContainers(
   };
 }
 
-const isOfOthers = (box: InspectedContainer, view: EndpointView): boolean =>
-  box.origin.project !== null && !view.isOwn(box);
+const isOfOthers = (container: InspectedContainer, view: EndpointView): boolean =>
+  container.origin.project !== null && !view.isOwn(container);
 
 /**
  * Containers that may matter are chosen from the list, because inspecting each takes longer. The list has no ports of
@@ -244,25 +246,26 @@ async function readLog(
   const proven = byEngine.flatMap(({ engine, containers }) =>
     containers
       .filter(({ part, tiedBy }) => part === 'server' && tiedBy.some((tie) => tie !== 'port' && tie !== 'image'))
-      .map((box) => ({ engine, box })),
+      .map((container) => ({ engine, container })),
   );
-  const isUp = ({ box }: { box: Entry }) => box.state === 'running' && box.restartCount === 0;
+  const isUp = ({ container }: { container: Entry }) => container.state === 'running' && container.restartCount === 0;
   if (proven.some(isUp)) return;
-  const [last] = proven.toSorted((a, b) => (b.box.finishedAt ?? '').localeCompare(a.box.finishedAt ?? ''));
+  const [last] = proven.toSorted((a, b) => (b.container.finishedAt ?? '').localeCompare(a.container.finishedAt ?? ''));
   if (!last || context.get('log', endpoint.subject, target.fact.name) !== undefined) return;
   const start = context.clock.tick();
   // It has its own time limit: a restarting container may have used up the first one.
   const limit = signalWithin(engineLimit(context, failedMs), context.signal);
-  const text = await getLogs(last.engine.address, last.box.id, logLines, limit).catch((error: unknown) => {
+  const text = await getLogs(last.engine.address, last.container.id, logLines, limit).catch((error: unknown) => {
     if (!(error instanceof EngineUnavailable)) throw error;
     context.skip(
-      `the log of the container ${last.box.name}`,
+      `the log of the container ${last.container.name}`,
       limit.aborted ? 'its engine did not answer in time' : error.message,
     );
     return '';
   });
   const all = recognise(text, null);
-  const isYoung = last.box.restartCount > 0 && context.clock.now() - Date.parse(last.box.startedAt ?? '') < youngMs;
+  const isYoung =
+    last.container.restartCount > 0 && context.clock.now() - Date.parse(last.container.startedAt ?? '') < youngMs;
   const events = selectEvents(isYoung && reached.speaks === 'nothing' ? untilFailure(all) : all);
   if (events.length > 0)
     context.record(
@@ -270,9 +273,9 @@ async function readLog(
       endpoint.subject,
       target.fact.name,
       {
-        file: `${last.engine.runtime} logs ${last.box.name}`,
+        file: `${last.engine.runtime} logs ${last.container.name}`,
         foundBy: 'stdout',
-        modifiedAt: last.box.finishedAt,
+        modifiedAt: last.container.finishedAt,
         events,
         ended: endedOf(events),
       },

@@ -46,7 +46,7 @@ export async function findRoute(
     new Promise<null>((resolve) => signal.addEventListener('abort', () => resolve(null), { once: true })),
   ]);
   const wanted = new Set([endpoint.host, ...declared.names].map((name) => name.toLowerCase()));
-  const boxes = (
+  const containers = (
     await Promise.all(
       (found?.engines ?? []).map(async (engine) => {
         const listed = engine.listed.filter(
@@ -55,26 +55,26 @@ export async function findRoute(
             /redis|valkey|keydb/i.test(one.image + one.command),
         );
         return (await Promise.all(listed.slice(0, 24).map(({ id }) => engine.inspect(id, signal)))).filter(
-          (box): box is InspectedContainer => box !== null,
+          (container): container is InspectedContainer => container !== null,
         );
       }),
     )
   ).flat();
-  const named = boxes.filter(
+  const named = containers.filter(
     (each) =>
       each.entry.state === 'running' &&
       namesOf(each).some((name) => wanted.has(name)) &&
       isMeant(each, endpoint.host, declared),
   );
   // The project may run a second time under another name.
-  const box = named.find((each) => each.entry.project === declared.project?.name) ?? named[0];
-  const address = box?.entry.networks.find(
+  const container = named.find((each) => each.entry.project === declared.project?.name) ?? named[0];
+  const address = container?.entry.networks.find(
     (network) => network.address !== null && isAttachedTo(network.address),
   )?.address;
-  if (box && address) return { via: { address, port: endpoint.port, by: 'container-address' } };
-  const live = box?.entry.published.find(({ containerPort }) => containerPort === endpoint.port);
+  if (container && address) return { via: { address, port: endpoint.port, by: 'container-address' } };
+  const live = container?.entry.published.find(({ containerPort }) => containerPort === endpoint.port);
   if (live) return { via: { address: here(live.hostAddress), port: live.hostPort, by: 'published-port' } };
-  if (box) return 'apart';
+  if (container) return 'apart';
   if (found !== null && found.engines.length > 0) return (await isKnownHere(endpoint.host)) ? 'here' : 'nowhere';
   return published === null
     ? 'unknown'
@@ -103,8 +103,8 @@ export async function isHeldByOthers(
           .filter(({ state, hostPorts }) => state === 'running' && hostPorts.includes(port))
           .map(({ id }) => engine.inspect(id, signal)),
   );
-  const boxes = (await Promise.all(holders)).filter((box) => box !== null);
-  return boxes.length > 0 && boxes.every(({ origin }) => origin.project !== null && !isFrom(origin, project));
+  const containers = (await Promise.all(holders)).filter((container) => container !== null);
+  return containers.length > 0 && containers.every(({ origin }) => origin.project !== null && !isFrom(origin, project));
 }
 
 /**

@@ -45,7 +45,7 @@ export async function runningServices(
 
 async function findServices(opened: Promise<Engines>, signal: AbortSignal): Promise<RunningService[]> {
   const { engines } = await opened;
-  const boxes = await Promise.all(
+  const containers = await Promise.all(
     engines.flatMap((engine) =>
       engine.listed
         // Between two runs of a restart loop, Podman lists a container as stopped.
@@ -56,11 +56,15 @@ async function findServices(opened: Promise<Engines>, signal: AbortSignal): Prom
     ),
   );
   const isUp = ({ entry }: InspectedContainer) => entry.state === 'running' || keepsRestarting(entry, Date.now());
-  return boxes.flatMap((box) => (box !== null && !box.isOneOff && isUp(box) ? asRunning(box) : []));
+  return containers.flatMap((container) =>
+    container !== null && !container.isOneOff && isUp(container) ? asRunning(container) : [],
+  );
 }
 
 /** Empty for a container that compose didn't create. */
-export function asRunning(box: InspectedContainer): RunningService[] {
-  const { name, service } = box.entry;
-  return service === null ? [] : [{ container: name, service, origin: box.origin, variables: variablesOf(box) }];
+export function asRunning(container: InspectedContainer): RunningService[] {
+  const { name, service } = container.entry;
+  return service === null
+    ? []
+    : [{ container: name, service, origin: container.origin, variables: variablesOf(container) }];
 }

@@ -43,14 +43,14 @@ export async function serviceLogs(services: readonly AppService[], context: Prob
   const { engines = [], failed = [] } = (await Promise.race([enginesFor(context).catch(() => null), over])) ?? {};
   const names = services.map(({ service }) => service);
   const all = await containersOfServices(engines, names, signal);
-  const own = (all ?? []).filter(({ box }) => services.some((service) => isOfService(box, service)));
+  const own = (all ?? []).filter(({ container }) => services.some((service) => isOfService(container, service)));
   const logs = Promise.all(own.slice(0, maxContainers).map((each) => logOf(each, context, signal)));
   const runtime = (own[0]?.engine ?? engines[0])?.runtime;
   const isComplete = all !== null && failed.length === 0 && !signal.aborted;
   const containers = await Promise.all(
     services.map((service) => {
-      const found = own.find(({ box }) => isOfService(box, service));
-      if (found !== undefined) return describeContainer(found.box, service);
+      const found = own.find(({ container }) => isOfService(container, service));
+      if (found !== undefined) return describeContainer(found.container, service);
       return isComplete ? describeMissing(service, engines, signal) : null;
     }),
   );
@@ -66,7 +66,7 @@ async function logOf(found: FoundContainer, context: ProbeContext, signal: Abort
     return await containerLog(found, context.clock.now(), signal);
   } catch (error) {
     if (!(error instanceof EngineUnavailable)) throw error;
-    const { state, name } = found.box.entry;
+    const { state, name } = found.container.entry;
     if (state !== 'running') context.skip(`the log of the container ${name}`, error.message);
     return null;
   }
@@ -74,7 +74,7 @@ async function logOf(found: FoundContainer, context: ProbeContext, signal: Abort
 
 /** Rejects with EngineUnavailable. */
 export async function containerLog(
-  { engine, box: { entry, environment } }: FoundContainer,
+  { engine, container: { entry, environment } }: FoundContainer,
   nowMs: number,
   signal: AbortSignal,
 ): Promise<ServiceLog> {

@@ -16,7 +16,7 @@ function inspected(
     status?: string;
   } = {},
 ): InspectedContainer {
-  const box = readInspect({
+  const container = readInspect({
     Id: 'a'.repeat(64),
     Name: `/${over.name ?? 'shop-redis-1'}`,
     Config: {
@@ -36,8 +36,8 @@ function inspected(
     },
     NetworkSettings: { Networks: { shop: { IPAddress: over.address ?? '172.18.0.2', Aliases: ['redis'] } } },
   });
-  if (box === null) throw new Error('the example is no container');
-  return box;
+  if (container === null) throw new Error('the example is no container');
+  return container;
 }
 
 const view = (host: string, port: number, over: Partial<EndpointView> = {}): EndpointView => ({
@@ -54,10 +54,10 @@ const binding = (hostIp: string, hostPort: string) => ({ '6379/tcp': [{ HostIp: 
 
 describe('the tie of a container to an endpoint', () => {
   it('is proven by its published port, also for a stopped container', () => {
-    const box = inspected({ bindings: binding('127.0.0.1', '6379'), status: 'exited' });
-    const ties = tiesOf(box, view('127.0.0.1', 6379));
+    const container = inspected({ bindings: binding('127.0.0.1', '6379'), status: 'exited' });
+    const ties = tiesOf(container, view('127.0.0.1', 6379));
     expect(ties).toContain('published');
-    expect(partOf(box, ties, view('127.0.0.1', 6379))).toBe('server');
+    expect(partOf(container, ties, view('127.0.0.1', 6379))).toBe('server');
   });
 
   it.each([
@@ -88,8 +88,8 @@ describe('the tie of a container to an endpoint', () => {
   });
 
   it('is only suggested by a Redis that exposes the port', () => {
-    const box = inspected();
-    expect(tiesOf(box, view('127.0.0.1', 6379))).toEqual(['port', 'image']);
+    const container = inspected();
+    expect(tiesOf(container, view('127.0.0.1', 6379))).toEqual(['port', 'image']);
   });
 
   it('takes no dashboard for a server', () => {

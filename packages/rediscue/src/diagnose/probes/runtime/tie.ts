@@ -20,7 +20,7 @@ export interface EndpointView {
   /** ID of the container whose process has the port, if known. */
   processContainer: string | null;
   /** Whether a container belongs to the application's project, or to none. */
-  isOwn(box: InspectedContainer): boolean;
+  isOwn(container: InspectedContainer): boolean;
 }
 
 /** The name may be anywhere in the text: for running containers this is less strict than for declared ones. */
@@ -41,8 +41,8 @@ export function looksLikeRedis({ entry }: Pick<InspectedContainer, 'entry'>): bo
 }
 
 /** How a container is related to the endpoint. The first four prove it. */
-export function tiesOf(box: InspectedContainer, view: EndpointView): Entry['tiedBy'] {
-  const { entry } = box;
+export function tiesOf(container: InspectedContainer, view: EndpointView): Entry['tiedBy'] {
+  const { entry } = container;
   const { endpoint, addresses } = view;
   const host = endpoint.host.toLowerCase();
   const ties: Entry['tiedBy'] = [];
@@ -56,12 +56,12 @@ export function tiesOf(box: InspectedContainer, view: EndpointView): Entry['tied
   const own = entry.networks.flatMap(({ address }) => address ?? []);
   if (own.some((address) => address === host || addresses.includes(address))) ties.push('address');
   // The name resolves to another address where a Redis answers, so it is not this container's.
-  const isNamed = host === entry.id.slice(0, 12) || namesOf(box).includes(host);
-  if (!isOwnMachine(host) && isNamed && (!view.answers || ties.includes('address')) && view.isOwn(box))
+  const isNamed = host === entry.id.slice(0, 12) || namesOf(container).includes(host);
+  if (!isOwnMachine(host) && isNamed && (!view.answers || ties.includes('address')) && view.isOwn(container))
     ties.push('name');
   if (view.processContainer !== null && entry.id.startsWith(view.processContainer.slice(0, 12))) ties.push('process');
   // Other projects have a Redis too.
-  if (looksLikeRedis(box) && (ties.length > 0 || view.isOwn(box))) {
+  if (looksLikeRedis(container) && (ties.length > 0 || view.isOwn(container))) {
     if (entry.exposed.includes(endpoint.port) || portInCommand(entry.command) === endpoint.port) ties.push('port');
     ties.push('image');
   }
@@ -79,15 +79,17 @@ function portInCommand(command: readonly string[]): number | null {
 }
 
 /** Whether the container should serve the endpoint, uses it, or is unrelated. */
-export function partOf(box: InspectedContainer, ties: Entry['tiedBy'], view: EndpointView): Entry['part'] {
+export function partOf(container: InspectedContainer, ties: Entry['tiedBy'], view: EndpointView): Entry['part'] {
   const isProven = ties.some((tie) => tie !== 'port' && tie !== 'image');
-  const servesRedisPort = box.entry.published.some(
+  const servesRedisPort = container.entry.published.some(
     ({ hostPort, containerPort }) =>
       hostPort === view.endpoint.port && (containerPort === 6379 || containerPort === 26379),
   );
-  if (isProven && (looksLikeRedis(box) || servesRedisPort || ties.includes('process') || view.answers)) return 'server';
-  if (ties.includes('port') && looksLikeRedis(box)) return 'server';
-  return consumes(box.environment, view.endpoint) && (view.isOwn(box) || isSameEverywhere(view.endpoint.host))
+  if (isProven && (looksLikeRedis(container) || servesRedisPort || ties.includes('process') || view.answers))
+    return 'server';
+  if (ties.includes('port') && looksLikeRedis(container)) return 'server';
+  return consumes(container.environment, view.endpoint) &&
+    (view.isOwn(container) || isSameEverywhere(view.endpoint.host))
     ? 'consumer'
     : 'other';
 }

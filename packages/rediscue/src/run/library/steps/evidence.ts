@@ -57,10 +57,10 @@ export function evidenceOf(at: EndpointView, hasData = true): EvidenceItem[] {
 /** The log of a server, also of a stopped one: its file, or what its container or its unit has printed. */
 export function logsOf(at: EndpointView): EvidenceItem[] {
   const file = `${folderOf(at)}/redis.log`;
-  const box = serverContainer(at);
-  if (box !== undefined) {
+  const container = serverContainer(at);
+  if (container !== undefined) {
     const runtime = at.get('containers')?.runtime.startsWith('podman') ? 'podman' : 'docker';
-    return [{ from: 'program', program: [runtime, 'logs', '--timestamps', box.name], file }];
+    return [{ from: 'program', program: [runtime, 'logs', '--timestamps', container.name], file }];
   }
   if (!isOnThisMachine(at)) return [];
   const log = [at.config('logfile'), directive(at, 'logfile'), at.get('log')?.file].find((path) =>
