@@ -1,6 +1,7 @@
 import type { Address } from '../common/address.ts';
 import { isLoopback, isOwnMachine } from '../common/own-machine.ts';
 import type { Config } from '../config/read.ts';
+import type { TargetSettings } from '../config/schema/index.ts';
 import { type TargetContext, targetOf } from '../config/targets.ts';
 import { buildTarget, partsOfTarget, type Target } from '../redis/target/index.ts';
 import type { SettingsLayer } from './files/app/index.ts';
@@ -33,6 +34,7 @@ export function configuredTargets(
       Object.fromEntries(adminVariables.map((each) => [each, context.variable(each)])),
       (each) => ({ kind: 'environment', name: each, place: null }),
     );
+    if (twin !== null) markAddressLine(target, twin.target, config.settings.targets?.[name], context);
     return [
       { name, target, declared: twin && { ...twin, target, isLoginUnknown: twin.isLoginUnknown && !hasLogin(target) } },
     ];
@@ -44,6 +46,24 @@ export function configuredTargets(
     taken.add(target.fact.name);
   }
   return found;
+}
+
+/** With `urlEnv`, a wrong host or port is corrected in the file that sets the variable, and not in rediscue.yaml. */
+function markAddressLine(
+  { fact }: Target,
+  twin: Target,
+  settings: string | TargetSettings | undefined,
+  { environment, variable }: TargetContext,
+): void {
+  const name = typeof settings === 'object' ? settings.urlEnv : undefined;
+  if (name === undefined || environment[name] !== undefined) return;
+  const written = twin.fact.sources.find((source) => source.name === name && source.implicit === undefined);
+  const [source, ...others] = fact.sources;
+  if (!written?.place || source === undefined) return;
+  const { place } = written;
+  const hasPort = variable(name)?.includes(`:${fact.addresses[0]?.port}`) === true;
+  const own = (hasPort ? (['host', 'port'] as const) : (['host'] as const)).map((part) => ({ part, name, place }));
+  fact.sources = [{ ...source, parts: [...(written.parts ?? []), ...own] }, ...others];
 }
 
 /** The model with these targets in place of those that the other files declare. */

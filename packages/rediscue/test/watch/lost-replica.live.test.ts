@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { projectFolder, startReplicated, World } from '../../../../testbed/index.ts';
 import type { Report } from '../../src/diagnose/report/contract.ts';
@@ -68,5 +70,6 @@ test('after a kill of the primary, the message and the commands lead to its repl
     hook.accepted.find((body) => body.includes('took over')),
   );
   expect(JSON.parse(news).next).toContain(`replicaof 127.0.0.1 ${replica?.port}`);
-  expect(await agent.command('diagnose', '--budget', '60s')).toContain(`Redis is on port ${replica?.port}`);
+  await agent.command('diagnose', '--fix', '--yes', '--budget', '60s');
+  expect(readFileSync(join(folder, '.env'), 'utf8')).toContain(`localhost:${replica?.port}`);
 });
