@@ -32,6 +32,8 @@ test.skipIf(!can('namespaces')).each([
     mistake: 'a module that connects, and crashes, before dotenv runs',
     files: {
       'app.js': `import dotenv from 'dotenv';\nimport { redis } from './cache.js';\ndotenv.config();\n${use}`,
+      // As after `rediscue init`.
+      'rediscue.yaml': 'targets:\n  redis: { urlEnv: REDIS_URL }\n',
       'cache.js':
         "import Redis from 'ioredis';\n" +
         'export const redis = new Redis(process.env.REDIS_URL, { retryStrategy: null });\nawait redis.ping();\n',

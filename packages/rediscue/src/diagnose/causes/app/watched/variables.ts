@@ -1,5 +1,6 @@
 import type { ObservedVariable } from '../../../../facts/observed.ts';
-import { writtenName } from '../../../../facts/source-name.ts';
+import { configuredName, writtenName } from '../../../../facts/source-name.ts';
+import type { TargetFact } from '../../../../facts/target.ts';
 import { placeText } from '../../declared/places.ts';
 import type { FilePlace, TargetView } from '../../define.ts';
 import { type Action, change } from '../../fixes/index.ts';
@@ -56,12 +57,20 @@ export function readTooEarly({ observed, connection, search }: Attempt): LostSet
   return null;
 }
 
+type Source = TargetFact['sources'][number];
+
+/** What the app should read. It doesn't read rediscue.yaml, but the variable that `urlEnv` names there. */
+function settingFor(target: TargetView | undefined): Pick<Source, 'name' | 'place' | 'implicit'> | undefined {
+  const [source] = target?.declared?.sources ?? [];
+  return source && configuredName({ sources: [source] }) !== null ? source.parts?.at(-1) : source;
+}
+
 /** The app read a variable that has no value: the declared one, which nothing loads, or one with another name. */
 export function readUnset(
   { observed, connection, lines, search }: Attempt,
   declared: TargetView | undefined,
 ): LostSetting | null {
-  const [source] = declared?.declared?.sources ?? [];
+  const source = settingFor(declared);
   const name = source ? writtenName(source) : null;
   const before = observed.variables.filter(({ atMs }) => atMs <= connection.firstAtMs);
   const hadValue = (wanted: string) => before.some((each) => each.name === wanted && each.wasSet);
@@ -123,7 +132,7 @@ export function ignoredByClient({ search, frames }: Attempt): LostSetting | null
 
 /** The line that read the declared variable when it had its value. */
 export function readAt({ observed }: Attempt, declared: TargetView | undefined): FilePlace | undefined {
-  const name = declared?.declared?.sources[0]?.name;
+  const name = settingFor(declared)?.name;
   const read = observed.variables.findLast((each) => each.name === name && each.action === 'read' && each.wasSet);
   return read && lineOf(read);
 }
