@@ -29,8 +29,7 @@ export async function withoutSentinel({ view, tools }: Situation, { to, isFenced
     throw runErrors.notPossible({
       why: `no replica of ${view.name} was found`,
       instead:
-        "A server that doesn't answer can't name its replicas. Name one: " +
-        'rediscue run promote-replica --target redis://…',
+        "A server that is down can't name its replicas. Name one: " + 'rediscue run promote-replica --target redis://…',
     });
   const source = sourceOf(best.at);
   const old = source && endpointAt(view, source);
