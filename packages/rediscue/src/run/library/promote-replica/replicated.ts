@@ -28,8 +28,7 @@ export async function withoutSentinel({ view, tools }: Situation, { to, isFenced
   if (best === undefined)
     throw runErrors.notPossible({
       why: `no replica of ${view.name} was found`,
-      instead:
-        "A server that is down can't name its replicas. Name one: " + 'rediscue run promote-replica --target redis://…',
+      instead: "A dead server can't name its replicas. Name one: rediscue run promote-replica --target redis://…",
     });
   const source = sourceOf(best.at);
   const old = source && endpointAt(view, source);
