@@ -5,7 +5,7 @@ import { clean } from '../common/text/layout.ts';
 import { type Outcome, optionsOf, type World } from './command.ts';
 
 /** The first words of a command to paste: it begins a line, or follows a colon or a label. */
-const nextStep = /(?<=^ *|: +|\S {2,})rediscue ([a-z]+)(?: ([a-z-]+))?(?![\w-]|.*--project )/gm;
+const nextStep = /(?<=^ *|: +|\S {2,})rediscue ([a-z]+)(?: ([a-z][a-z-]*))?(?![\w-]|.*--project )/gm;
 
 /**
  * Runs a command as if it was started in another folder. The next steps that it prints get the same `--project`:

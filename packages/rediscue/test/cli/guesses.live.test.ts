@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { freePort, projectFolder, startServer, World } from '../../../../testbed/index.ts';
@@ -92,6 +92,9 @@ test('--project runs a command in another folder, and stays in the next step', a
   expect((await run(`${next} --yes`)).stdout).toContain('rediscue undo --project shop config-1');
   expect((await run('history --project shop')).stdout).toContain('config-1');
   expect((await run('history')).stdout).not.toContain('config-1');
+  writeFileSync(join(world.folder, 'shop/compose.yml'), 'services: { redis: { image: redis } }\n');
+  expect((await run('audit --project shop')).stdout).toContain('rediscue audit --project shop -v\n');
+  rmSync(join(world.folder, 'shop/compose.yml'));
   for (const line of ['undo --yes', 'backup create', 'backup list', 'keys', 'init'])
     expect(await run(`${line} --project shop`), line).toMatchObject({ status: 0 });
   expect(['.rediscue', 'rediscue.yaml'].filter((name) => existsSync(join(world.folder, name)))).toEqual([]);
