@@ -29,7 +29,7 @@ test('other checks come last, and take one line of the text together with good p
   expect(codes.at(-1)).toBe('delivery/unpinned-action');
   const text = renderers.text(report, plain);
   expect(text).toContain('Redis 5.0');
-  expect(text).toMatch(/\n {2}Not shown: \d tips on good practice, 1 warning that isn't about Redis\.\n/);
+  expect(text).toMatch(/\n {2}Not shown: \d tips on good practice, 1 warning that isn't about Redis itself\.\n/);
   expect(text).not.toMatch(/login-action|health check/);
 });
 

@@ -112,7 +112,7 @@ function isLikely(content: string): boolean {
   const top = (name: string) => new RegExp(`^${name}[ \\t]*:`, 'm').test(content);
   if (top('kind')) return /^kind[ \t]*:[ \t]*['"]?(PrometheusRule|VMRule)\b/m.test(content);
   if (top('scrape_configs') || top('rule_files')) return true;
-  if (top('groups')) return /^[ \t]+(?:-[ \t]+)?expr[ \t]*:/m.test(content);
+  if (top('groups')) return /(?:^[ \t]+(?:-[ \t]+)?|[{,] ?)expr[ \t]*:/m.test(content);
   return (top('receivers') && top('route')) || (top('apiVersion') && (top('providers') || top('datasources')));
 }
 

@@ -189,6 +189,12 @@ test('rules: of a file and of an operator', () => {
   ]);
 });
 
+test('rules that are written in one line each', () => {
+  const text = 'groups:\n  - name: redis\n    rules:\n      - { alert: RedisDown, expr: redis_up == 0 }\n';
+  const [found] = ofKind(read({ 'rules.yml': text }).objects, 'prometheus-rules');
+  expect(found?.data.rules).toMatchObject([{ alert: 'RedisDown', expr: 'redis_up == 0' }]);
+});
+
 test('Alertmanager: routes and receivers', () => {
   const [config] = ofKind(read({ 'alertmanager.yml': alertmanager }).objects, 'alertmanager-config');
   expect(config?.data).toMatchObject({
