@@ -103,3 +103,12 @@ test('ioredis follows a failover of a stack and its undo, without an error', asy
   await app.follows(primary?.port);
   expect(app.errors).toEqual([]);
 });
+
+test("the undo of a stack's failover is checked with the stack's login", async () => {
+  await ManagedStack.up(world);
+  await succeeds('failover');
+  const { status, text } = await call('undo');
+  expect(status).toBe(0);
+  expect(text).toContain('Undone');
+  expect(text).not.toContain('Not checked');
+});

@@ -26,11 +26,15 @@ const hasPassword = ({ credentials, admin }: Target): boolean => (admin ?? crede
  * about files. Throws `diagnose/no-target`, `run/no-password` and `run/other-target`.
  */
 export async function targetOf(
-  { id, named, target: name }: RunRecord,
+  { id, named, target: name, operations }: RunRecord,
   again: string | undefined,
   context: Context,
 ): Promise<Target | null> {
   if (name === null) return null;
+  // The journal of a stack's failover has an address without a login. The stack's folder has the login.
+  const failover = operations.find(({ kind }) => kind === 'stack-failover');
+  if (failover !== undefined && again === undefined && !name.includes('***'))
+    return oneTarget((failover.input as { folder: string }).folder, context);
   const { reported } = meantBy(again);
   const isOther = reported !== null && withoutLogin(reported) !== withoutLogin(name);
   if (isOther) throw runErrors.otherTarget({ id, target: name });
