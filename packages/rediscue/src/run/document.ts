@@ -102,7 +102,7 @@ function choices(outcome: Outcome, steps: readonly Step[]): RunDocument['can'] {
   return [...(isOpen ? (['resume'] as const) : []), ...(steps.some(isUndoable) ? (['undo'] as const) : [])];
 }
 
-interface Known extends Pick<RunDocument, 'outcome' | 'why' | 'remaining' | 'confirmBy'> {
+interface RunProgress extends Pick<RunDocument, 'outcome' | 'why' | 'remaining' | 'confirmBy'> {
   steps: readonly Step[];
   isUndoing: boolean;
   neglect: RunRecord['neglect'];
@@ -117,7 +117,7 @@ export const isHarm = ({ key }: { key: string }): boolean => key === 'run/keys-l
 const neglects = { 'no-confirmation': 'Nobody confirmed it', interruption: 'It was interrupted' } as const;
 
 /** How a run is, in one sentence without a full stop, and what that means. */
-function wordsOf(known: Known): Pick<RunDocument, 'sentence' | 'lead'> {
+function wordsOf(known: RunProgress): Pick<RunDocument, 'sentence' | 'lead'> {
   const { outcome, why, steps, remaining, isUndoing, confirmBy } = known;
   const done = steps.filter(({ state }) => state === 'done' || state === 'unneeded').length;
   const count = `${done} of ${plural(steps.length, 'step')} ${done === 1 ? 'is' : 'are'} done.`;
@@ -152,7 +152,7 @@ function undoneWords({
   cause,
   isRefused,
   evictedKeys,
-}: Known): Pick<RunDocument, 'sentence' | 'lead'> {
+}: RunProgress): Pick<RunDocument, 'sentence' | 'lead'> {
   const evicted =
     evictedKeys === 0 ? null : `Redis has evicted ${plural(evictedKeys, 'key')} since the change. They are gone.`;
   const harms = remaining.filter(isHarm).map(({ summary }) => summary);

@@ -5,16 +5,16 @@ import { hideSecrets } from '../common/secrets/known-secrets.ts';
 import { maskLine } from '../common/secrets/mask-log.ts';
 
 /** The masks take too long for more. */
-const longestLine = 16_000;
+const maxLineLength = 16_000;
 const cutMark = '[the rest of this line is left out: it is too long to be masked]';
 
 /** Whole lines of a log or a configuration file, without passwords. Each line keeps its number. */
 export function maskedText(text: string): string {
   const lines = text.split('\n').map((line) => {
     const end = line.endsWith('\r') ? '\r' : '';
-    if (line.length <= longestLine) return maskLine(line.slice(0, line.length - end.length)) + end;
+    if (line.length <= maxLineLength) return maskLine(line.slice(0, line.length - end.length)) + end;
     // The cut may be inside a password.
-    return `${maskLine(line.slice(0, longestLine)).slice(0, -1024)} ${cutMark}${end}`;
+    return `${maskLine(line.slice(0, maxLineLength)).slice(0, -1024)} ${cutMark}${end}`;
   });
   return hideSecrets(lines.join('\n'));
 }
@@ -44,7 +44,7 @@ async function* maskedChunks(chunks: AsyncIterable<string>): AsyncGenerator<stri
     const text = rest + chunk.replaceAll('\0', '');
     const end = text.lastIndexOf('\n') + 1;
     yield maskedText(text.slice(0, end));
-    rest = text.slice(end, end + longestLine + 1);
+    rest = text.slice(end, end + maxLineLength + 1);
   }
   yield maskedText(rest);
 }

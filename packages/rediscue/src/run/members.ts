@@ -13,7 +13,7 @@ import {
 import { announcedAt, type Endpoint, type Target } from '../redis/target/index.ts';
 
 /** Servers that are asked for others at most. */
-const most = 32;
+const maxMembers = 32;
 const answerMs = 5000;
 
 /**
@@ -27,7 +27,7 @@ export async function findMember(name: string, target: Target, signal: AbortSign
     const found = known.find(({ subject }) => subject === name);
     const next = known.find(({ subject }) => !asked.has(subject));
     if (found !== undefined) return found;
-    if (next === undefined || asked.size === most) return null;
+    if (next === undefined || asked.size === maxMembers) return null;
     asked.add(next.subject);
     known.push(...((await announced(next, target, signal, { withSentinels: true })) ?? []));
   }
@@ -48,7 +48,7 @@ export async function allMembers(target: Target, signal: AbortSignal): Promise<M
     const others = await announced(endpoint, target, signal);
     if (others === null) absent.push(endpoint);
     for (const other of others ?? [])
-      if (known.length < most && !known.some(({ subject }) => subject === other.subject)) known.push(other);
+      if (known.length < maxMembers && !known.some(({ subject }) => subject === other.subject)) known.push(other);
   }
   return { present: known.filter((endpoint) => !absent.includes(endpoint)), absent };
 }

@@ -3,7 +3,7 @@ import { cut } from '../../common/cut.ts';
 /** Characters: about 2,500 tokens. */
 const maxCharacters = 10_000;
 /** A text of others, such as a line of a log. */
-const longestText = 1000;
+const maxTextLength = 1000;
 
 /**
  * Shortens a result to what an assistant can read: the longest lists lose their last entries. Then `more` says how
@@ -31,7 +31,7 @@ export function fit(whole: Record<string, unknown>, most = maxCharacters): Recor
 const sizeOf = (value: unknown): number => JSON.stringify(value).length;
 
 function shortened(value: unknown): unknown {
-  if (typeof value === 'string') return cut(value, longestText);
+  if (typeof value === 'string') return cut(value, maxTextLength);
   if (Array.isArray(value)) return value.map(shortened);
   if (typeof value !== 'object' || value === null) return value;
   return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, shortened(each)]));

@@ -6,9 +6,9 @@ import { answer, type Shown } from './answer.ts';
 import { instructions } from './instructions.ts';
 import { compactly } from './schema.ts';
 import { tools } from './tools/index.ts';
-import { connect, type Surroundings } from './use.ts';
+import { connect, type McpSettings } from './use.ts';
 
-interface Options extends Surroundings, Shown {
+interface Options extends McpSettings, Shown {
   /** The person, or the system, ends this process. */
   signal: AbortSignal;
 }

@@ -4,7 +4,7 @@ import { mcpErrors } from './errors.ts';
 import { EvidenceBook } from './evidence.ts';
 import type { Use } from './tool.ts';
 
-export interface Surroundings {
+export interface McpSettings {
   project: string;
   environment: Context['environment'];
   /** Whether `apply` and `undo` are there. */
@@ -14,7 +14,7 @@ export interface Surroundings {
 }
 
 /** What tools of one connection work with. */
-export function connect({ project, environment, mayChange, targets }: Surroundings): (signal: AbortSignal) => Use {
+export function connect({ project, environment, mayChange, targets }: McpSettings): (signal: AbortSignal) => Use {
   const book = new EvidenceBook();
   const targetNamed = async (text: string) => {
     const known = await targets();

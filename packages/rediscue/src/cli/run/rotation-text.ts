@@ -8,7 +8,7 @@ import { passwordFileOf } from '../../run/passwords.ts';
 import { type RunRecord, runsOf } from '../../run/records.ts';
 import type { Patience } from '../../run/rotation/patience.ts';
 import type { Edit } from '../../run/rotation/saved-by-hand.ts';
-import type { Seen } from '../../run/rotation/withdraw-old.ts';
+import type { TrialResult } from '../../run/rotation/withdraw-old.ts';
 import { together, usersText } from '../../run/rotation/words.ts';
 import type { Terminal } from '../command.ts';
 import type { RunWords } from './callbacks.ts';
@@ -50,7 +50,7 @@ export const rotationWords = (again: string, { waitMs, closesOlder }: Patience):
     const { others = [] } = inputOf<Written>(record, 'write-passwords') ?? {};
     const left = others.length === 0 ? '' : `${othersText(others)}.`;
     const at = record.operations.findIndex(({ kind }) => kind === 'withdraw-passwords');
-    const seen = record.steps[at]?.data as Seen | null | undefined;
+    const seen = record.steps[at]?.data as TrialResult | null | undefined;
     const given = inputOf<Withdrawn>(record, 'withdraw-passwords');
     const isDone = document.outcome === 'done';
     if (!given || (!isDone && record.steps[at]?.state !== 'failed')) return endText(document, terminal);
@@ -86,7 +86,7 @@ function placeText(record: RunRecord): string {
   return places.length === 0 ? '' : `The new password is in ${together(places)}.`;
 }
 
-function movedText({ servers }: Withdrawn, { moved, away, notSaved }: Seen): string[] {
+function movedText({ servers }: Withdrawn, { moved, away, notSaved }: TrialResult): string[] {
   return [
     `${plural(servers.length, 'server')} ${servers.length === 1 ? 'accepts' : 'accept'} only the new one${notSaved}.`,
     moved.length === 0 ? 'No client was connected.' : `Clients on ${together(moved)} use it.`,
@@ -100,7 +100,7 @@ function movedText({ servers }: Withdrawn, { moved, away, notSaved }: Seen): str
 }
 
 /** Who keeps the old password from being withdrawn, and what to do. */
-function stuckText({ users }: Withdrawn, { refused, older }: Seen, place: string): [string, string[]] {
+function stuckText({ users }: Withdrawn, { refused, older }: TrialResult, place: string): [string, string[]] {
   const names = usersText(users);
   const both = `So ${names} can log in with both passwords. ${place}`;
   const hosts = refused.length > 0 ? refused : older;

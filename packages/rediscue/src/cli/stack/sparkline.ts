@@ -1,7 +1,7 @@
 import type { Terminal } from '../command.ts';
 
 /** One minute. */
-const longest = 60;
+const maxPoints = 60;
 const bars = ['▁', '▂', '▃', '▄', '▅', '▆', '▇', '█'];
 
 /** Commands per second in the last minute, as bars. */
@@ -16,7 +16,7 @@ export class Sparkline {
   /** Null: no primary has answered. */
   add(value: number | null): void {
     this.#values.push(value);
-    if (this.#values.length > longest) this.#values.shift();
+    if (this.#values.length > maxPoints) this.#values.shift();
   }
 
   toString(): string {

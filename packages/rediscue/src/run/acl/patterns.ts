@@ -1,7 +1,7 @@
 /** Separates the parts of a name: one of the first group wins over all of the second, and so on. */
 const separators = [/[:/|]/, /\./, /[_-]/];
 /** A user with more patterns is nobody's idea of an overview. */
-const most = 12;
+const maxPatterns = 12;
 /** So many names that differ from their first number on are those of numbered things. */
 const numberedThings = 4;
 
@@ -16,7 +16,7 @@ export function patternsFor(names: readonly string[]): string[] {
     stem !== '' && all.length >= numberedThings ? `${stem}*` : all,
   );
   const needed = patterns.filter((pattern) => !patterns.some((other) => other !== pattern && covers(other, pattern)));
-  return needed.length > most ? ['*'] : needed.toSorted();
+  return needed.length > maxPatterns ? ['*'] : needed.toSorted();
 }
 
 function patternFor(name: string): string {

@@ -9,7 +9,7 @@ import type { AclServer } from './server.ts';
 import { bytesOf, type CommandTable, entryOf, type Use } from './use.ts';
 
 /** So many questions hold up other clients for about a millisecond. */
-const most = 200;
+const batchSize = 200;
 
 /** What a user with certain rights could do on one server. Nobody gets these rights. */
 export interface Trial {
@@ -45,8 +45,8 @@ export async function tryRights(
   const questions = [...new Map(uses.map((use) => [questionOf(use), use])).values()];
   const answers = new Map<string, Refusal | null>();
   let rights: Rights | null = null;
-  for (let from = 0; from === 0 || from < questions.length; from += most) {
-    const part = questions.slice(from, from + most);
+  for (let from = 0; from === 0 || from < questions.length; from += batchSize) {
+    const part = questions.slice(from, from + batchSize);
     const found = await transaction(server, wanted, part, table);
     // The user may lack the right to ACL DRYRUN alone.
     if (found === null) return tryHere(server, wanted, uses, table);

@@ -7,7 +7,7 @@ import type { RunContext, RunResult, StartRequest } from './contract.ts';
 import { findRunbook } from './find-runbook.ts';
 import { planOnly } from './plan-document.ts';
 import { prepareRunbooks } from './prepare.ts';
-import { causesFor, type Surroundings, survey } from './survey.ts';
+import { causesFor, type ProjectSurvey, survey } from './survey.ts';
 
 /**
  * For the agent: runs the first allowed runbook that fits a present problem and can help, without asking. It never
@@ -19,13 +19,13 @@ export async function runAutomatic(
 ): Promise<RunResult> {
   const { runbooks, automatic: allowed } = await prepareRunbooks(request.dryRun ?? false, context);
   const named = request.target ?? null;
-  const surroundings = await survey(named, context);
+  const surveyed = await survey(named, context);
   const fitting = allowed
     .map((name) => findRunbook(name, runbooks))
-    .filter((each) => causesFor(each, surroundings).length > 0);
+    .filter((each) => causesFor(each, surveyed).length > 0);
   let refusal: unknown = runErrors.notPossible({ why: 'no allowed runbook fits what is wrong now', instead: null });
   for (const runbook of fitting) {
-    const run = await harmlessRun(runbook, surroundings, context).catch((error: unknown) => {
+    const run = await harmlessRun(runbook, surveyed, context).catch((error: unknown) => {
       // Another one may still help.
       if (!isRediscueError(error) || error.code !== runErrors.table.notPossible.code) throw error;
       refusal = error;
@@ -37,10 +37,10 @@ export async function runAutomatic(
   throw refusal;
 }
 
-async function harmlessRun(runbook: Runbook, surroundings: Surroundings, context: RunContext): Promise<AnyRun> {
-  const run = await planAnyRun(runbook, surroundings, {}, context);
+async function harmlessRun(runbook: Runbook, surveyed: ProjectSurvey, context: RunContext): Promise<AnyRun> {
+  const run = await planAnyRun(runbook, surveyed, {}, context);
   const deletes = run.plan.operations.some((operation) => describe(operation).effect === 'destructive');
-  if (!deletes && !surroundings.causes.some(({ losing }) => losing.includes(runbook.name))) return run;
+  if (!deletes && !surveyed.causes.some(({ losing }) => losing.includes(runbook.name))) return run;
   throw runErrors.notPossible({
     why: `${runbook.name} ${deletes ? 'deletes data' : 'can lose data here'}, so a person has to start it`,
     instead: `rediscue run ${runbook.name}`,

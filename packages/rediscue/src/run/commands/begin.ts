@@ -16,7 +16,7 @@ import { askToKeep } from './confirm/ask-to-keep.ts';
 import { startGuard } from './confirm/start-guard.ts';
 import type { EndedRun, RunContext, StartRequest } from './contract.ts';
 import { type PerformOptions, performRun } from './perform.ts';
-import { causesFor, type Surroundings, targetFor } from './survey.ts';
+import { causesFor, type ProjectSurvey, targetFor } from './survey.ts';
 
 /** A runbook with its plan for one target. */
 export interface PlannedRun<Made extends Plan = Plan, About extends Target | null = Target> {
@@ -34,40 +34,40 @@ export interface PlannedRun<Made extends Plan = Plan, About extends Target | nul
 /** Of any runbook. */
 export type AnyRun = PlannedRun<Plan, Target | null>;
 
-type Given = Readonly<Record<string, string>>;
+type ParameterValues = Readonly<Record<string, string>>;
 
 /** A plan may ask the servers, and changes nothing. Throws `run/not-possible`. */
 export async function planRun<Made extends Plan>(
   runbook: Runbook<Made>,
-  surroundings: Surroundings,
-  given: Given,
+  surveyed: ProjectSurvey,
+  given: ParameterValues,
   context: RunContext,
   reported: string | null = null,
 ): Promise<PlannedRun<Made>> {
-  const target = targetFor(runbook, surroundings, reported);
-  return { ...(await planFor(runbook, target, surroundings, given, context)), target };
+  const target = targetFor(runbook, surveyed, reported);
+  return { ...(await planFor(runbook, target, surveyed, given, context)), target };
 }
 
 /** The same for a runbook that may be about a hosted service. */
 export async function planAnyRun(
   runbook: Runbook,
-  surroundings: Surroundings,
-  given: Given,
+  surveyed: ProjectSurvey,
+  given: ParameterValues,
   context: RunContext,
   reported: string | null = null,
 ): Promise<AnyRun> {
-  if (!runbook.isAboutService) return planRun(runbook, surroundings, given, context, reported);
-  return { ...(await planFor(runbook, null, surroundings, given, context)), target: null };
+  if (!runbook.isAboutService) return planRun(runbook, surveyed, given, context, reported);
+  return { ...(await planFor(runbook, null, surveyed, given, context)), target: null };
 }
 
 async function planFor<Made extends Plan>(
   runbook: Runbook<Made>,
   target: Target | null,
-  surroundings: Surroundings,
-  given: Given,
+  surveyed: ProjectSurvey,
+  given: ParameterValues,
   context: RunContext,
 ): Promise<Omit<PlannedRun<Made>, 'target'>> {
-  const view = target && surroundings.all.targets.find(({ name }) => name === target.fact.name);
+  const view = target && surveyed.all.targets.find(({ name }) => name === target.fact.name);
   if (view === undefined) throw runErrors.notPossible({ why: `${target?.fact.name} was not checked`, instead: null });
   let doing = 'Making a plan';
   using _ = context.progress?.(() => doing);
@@ -83,12 +83,12 @@ async function planFor<Made extends Plan>(
     },
   });
   const ofTarget = (each: Runbook) =>
-    causesFor(each, surroundings).filter((cause) => view === null || [null, view.name].includes(cause.target));
+    causesFor(each, surveyed).filter((cause) => view === null || [null, view.name].includes(cause.target));
   const causes = ofTarget(runbook);
-  const { all } = surroundings;
-  const known = new Set(surroundings.causes.map(({ key }) => key));
+  const { all } = surveyed;
+  const known = new Set(surveyed.causes.map(({ key }) => key));
   const foresee: Situation['foresee'] = (settings) =>
-    surroundings.foresee(settings).filter((cause) => cause.target === view?.name && !known.has(cause.key));
+    surveyed.foresee(settings).filter((cause) => cause.target === view?.name && !known.has(cause.key));
   const situation: Situation = {
     ...{ project: context.folder, all, causes, causesFor: ofTarget, foresee, tools },
     get target() {
@@ -107,7 +107,7 @@ async function planFor<Made extends Plan>(
   const plan = warnings.length === 0 ? made : { ...made, notes: [...(made.notes ?? []), ...warnings] };
   if (plan.operations.length === 0)
     throw runErrors.notPossible({ why: `${runbook.name} has nothing to do`, instead: null });
-  const before = surroundings.causes.filter(({ isSerious }) => isSerious).map(({ key }) => key);
+  const before = surveyed.causes.filter(({ isSerious }) => isSerious).map(({ key }) => key);
   return { runbook, plan, before, causes: causes.map(({ key, summary }) => ({ key, summary })) };
 }
 

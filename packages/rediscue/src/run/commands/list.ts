@@ -7,7 +7,7 @@ import type { RunbooksDocument } from '../contract.ts';
 import { type Listed, withFileFix } from '../file-fix.ts';
 import type { RunContext } from './contract.ts';
 import { prepareRunbooks } from './prepare.ts';
-import { causesFor, type Surroundings, survey } from './survey.ts';
+import { causesFor, type ProjectSurvey, survey } from './survey.ts';
 
 /** Every runbook of the project, without a diagnosis. */
 export async function allRunbooks({ folder }: RunContext): Promise<RunbooksDocument> {
@@ -47,8 +47,8 @@ export async function listRunbooks(
 }
 
 /** What is wrong now that runbooks are for, each problem once. */
-const problems = (fitting: readonly Listed[], surroundings: Pick<Surroundings, 'causes'>): string[] => [
-  ...new Set(fitting.flatMap((runbook) => causesFor(runbook, surroundings).map(({ summary }) => summary))),
+const problems = (fitting: readonly Listed[], surveyed: Pick<ProjectSurvey, 'causes'>): string[] => [
+  ...new Set(fitting.flatMap((runbook) => causesFor(runbook, surveyed).map(({ summary }) => summary))),
 ];
 
 const targetsIn = ({ targets }: { targets: readonly TargetView[] }): RunbooksDocument['targets'] =>

@@ -10,7 +10,7 @@ import type { Journal } from '../journal.ts';
 import type { RunRecord } from '../records.ts';
 import { openTools, type Tools } from '../tools.ts';
 import type { EndedRun, RunCallbacks, RunContext } from './contract.ts';
-import { meantAgain, type Surroundings, survey } from './survey.ts';
+import { meantAgain, type ProjectSurvey, survey } from './survey.ts';
 
 const recheckDelayMs = 1500;
 
@@ -177,7 +177,7 @@ async function presentCauses(
   { named, target: about }: RunRecord,
   target: string | undefined,
   context: RunContext,
-): Promise<Surroundings['causes']> {
+): Promise<ProjectSurvey['causes']> {
   try {
     return (await survey(meantAgain(target, named), context)).causes;
   } catch (error) {

@@ -58,10 +58,10 @@ async function presentPlan(
   const { runbook: name, causes, given, target, named } = saved;
   const outdated = (why: string) => runErrors.planOutdated({ why, runbook: name });
   const text = meantAgain(again, named);
-  const surroundings = await surveyFor(findRunbook(name, runbooks), text, context);
+  const surveyed = await surveyFor(findRunbook(name, runbooks), text, context);
   // One of several, which was chosen when the plan was made.
   const reported = text === null ? (again ?? target) : null;
-  const run = await planAnyRun(findRunbook(name, runbooks), surroundings, given, context, reported).catch(
+  const run = await planAnyRun(findRunbook(name, runbooks), surveyed, given, context, reported).catch(
     (error: unknown) => {
       const isRefusal = isRediscueError(error) && error.code.startsWith('run/');
       throw isRefusal ? outdated(error.message) : error;

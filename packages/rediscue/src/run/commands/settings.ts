@@ -11,7 +11,7 @@ import { recordOf, type UndoRequest, undoRun } from './continue.ts';
 import type { EndedRun, RunContext, RunResult, StartRequest } from './contract.ts';
 import { planDocument } from './plan-document.ts';
 import { prepareChange } from './prepare.ts';
-import { meantAgain, meantBy, type Surroundings, survey } from './survey.ts';
+import { meantAgain, meantBy, type ProjectSurvey, survey } from './survey.ts';
 
 export interface SettingsRequest extends StartRequest {
   /** Each as `NAME=VALUE`. */
@@ -94,13 +94,13 @@ async function planned(
   context: RunContext,
 ): Promise<PlannedRun<SettingsPlan>> {
   const { named, reported } = meantBy(target);
-  const surroundings = await survey(named, context);
+  const surveyed = await survey(named, context);
   const given = { settings: settings.join('\n'), ...(mayDelete && { 'accept-data-loss': 'yes' }) };
-  return planRun(config, surroundings, given, context, reported ?? onlyServer(surroundings));
+  return planRun(config, surveyed, given, context, reported ?? onlyServer(surveyed));
 }
 
 /** Uses that differ in their database alone have one server, and its settings. */
-function onlyServer({ targets }: Pick<Surroundings, 'targets'>): string | null {
+function onlyServer({ targets }: Pick<ProjectSurvey, 'targets'>): string | null {
   const [first] = targets;
   const addresses = ({ fact }: Target) => JSON.stringify(comparable(fact.addresses));
   return first !== undefined && targets.every((each) => addresses(each) === addresses(first)) ? first.fact.name : null;

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { parseTarget } from '../../redis/target/index.ts';
 import type { Runbook } from '../runbook.ts';
-import { type Surroundings, targetFor } from './survey.ts';
+import { type ProjectSurvey, targetFor } from './survey.ts';
 
 function chosen(...urls: string[]): string {
   const targets = urls.map((url) => parseTarget(url, { kind: 'argument', name: null, place: null }, {}));
-  return targetFor({} as Runbook, { targets, causes: [] } as unknown as Surroundings, null).fact.name;
+  return targetFor({} as Runbook, { targets, causes: [] } as unknown as ProjectSurvey, null).fact.name;
 }
 
 test('two spellings of one database are one target', () => {

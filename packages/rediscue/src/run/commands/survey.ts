@@ -14,7 +14,7 @@ import { fileFix, hasFileFix } from '../file-fix.ts';
 import type { PresentCause, Runbook } from '../runbook.ts';
 
 /** What `diagnose` knows of the project now. */
-export interface Surroundings {
+export interface ProjectSurvey {
   request: DiagnoseRequest;
   all: ProjectView;
   targets: readonly Target[];
@@ -42,7 +42,7 @@ export const requestFor = (named: string | null, context: Context): Promise<Diag
   requestOf({ targets: named === null ? [] : [named] }, context);
 
 /** Diagnoses the project, or one target of it. Throws `diagnose/no-target`. */
-export async function survey(named: string | null, context: Context & Progress): Promise<Surroundings> {
+export async function survey(named: string | null, context: Context & Progress): Promise<ProjectSurvey> {
   const request = await requestFor(named, context);
   using _ = context.progress?.(() => 'Checking Redis');
   const { facts } = await diagnose(request, context.signal).catch((thrown: unknown) => {
@@ -67,7 +67,7 @@ export async function surveyFor(
   { isAboutService }: Runbook,
   named: string | null,
   context: Context & Progress,
-): Promise<Surroundings> {
+): Promise<ProjectSurvey> {
   try {
     return await survey(named, context);
   } catch (error) {
@@ -107,7 +107,7 @@ const runbooksIn = (found: Judgement['roots'][number]['finding']['found']): stri
 /** Root causes that a runbook is for, and whose fixes name it. */
 export const causesFor = (
   { name, fits }: Pick<Runbook, 'name' | 'fits'>,
-  { causes: present }: Pick<Surroundings, 'causes'>,
+  { causes: present }: Pick<ProjectSurvey, 'causes'>,
 ) =>
   present
     .filter(({ code, runbooks }) => fits.includes(code) || runbooks.includes(name))
@@ -130,14 +130,14 @@ export function meantAgain(text: string | undefined, before: string | null): str
  * The target that a runbook is about: the `reported` one, the only one, or the only one with a problem that the runbook
  * is for. Throws `cli/several-targets`: with several, none is chosen, and never all.
  */
-export function targetFor(runbook: Runbook, surroundings: Surroundings, reported: string | null): Target {
-  const { targets } = surroundings;
+export function targetFor(runbook: Runbook, surveyed: ProjectSurvey, reported: string | null): Target {
+  const { targets } = surveyed;
   if (reported !== null) {
     const own = targets.find(({ fact }) => fact.name === reported);
     if (own !== undefined) return own;
     throw runErrors.notPossible({ why: `this project has no ${printable(reported)}`, instead: null });
   }
-  const ill = new Set(causesFor(runbook, surroundings).map(({ target }) => target));
+  const ill = new Set(causesFor(runbook, surveyed).map(({ target }) => target));
   const affected = distinct(targets.filter(({ fact }) => ill.has(fact.name)));
   const all = distinct(targets);
   const chosen = affected.length === 0 && all.length === 1 ? all : affected;

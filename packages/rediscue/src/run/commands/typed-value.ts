@@ -3,7 +3,7 @@ import { typedVariable } from '../hosted/new-value.ts';
 import type { Runbook } from '../runbook.ts';
 import type { RunCallbacks, RunContext } from './contract.ts';
 
-type Given = Readonly<Record<string, string>>;
+type ParameterValues = Readonly<Record<string, string>>;
 
 /**
  * Asks for the secret that a runbook needs, so that nobody has to write it into a command. Without a terminal, its plan
@@ -11,10 +11,10 @@ type Given = Readonly<Record<string, string>>;
  */
 export async function withTypedValue(
   { asks }: Runbook,
-  given: Given,
+  given: ParameterValues,
   callbacks: RunCallbacks,
   context: RunContext,
-): Promise<{ given: Given; context: RunContext }> {
+): Promise<{ given: ParameterValues; context: RunContext }> {
   const question = asks?.question(given) ?? null;
   const value = question === null ? null : ((await callbacks.askSecret?.(question)) ?? null);
   if (asks === undefined || value === null) return { given, context };

@@ -10,7 +10,7 @@ import type { FileChange } from './plan.ts';
 import type { FileQuestion } from './question.ts';
 
 /** Of a longer line, such as that of a minified file, only the change is shown. */
-const longestLine = 300;
+const maxLineLength = 300;
 
 /** What is done to each file, with the lines as people see them. */
 export const editsFor = (
@@ -33,7 +33,7 @@ function shownEdits({ before, edits }: FileChange): FileEdits['edits'] {
     const from = isNew ? null : lineOf(content, edit.line);
     const to = lineOf(next, isNew ? edit.line + 1 : edit.line);
     content = next;
-    return Math.max(from?.length ?? 0, to.length) > longestLine ? edit : { ...edit, shown: { from, to } };
+    return Math.max(from?.length ?? 0, to.length) > maxLineLength ? edit : { ...edit, shown: { from, to } };
   });
 }
 

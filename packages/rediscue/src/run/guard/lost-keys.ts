@@ -8,7 +8,7 @@ import { isEvictingCache } from './refusing.ts';
 /** Commands that can remove a key, as INFO commandstats names them. */
 const removing = /^cmdstat_.*(del|unlink|pop|rem|trim|move|rename|store|migrate|expire|getex|eval|fcall|sort)/;
 /** Fewer keys may be those of a queue that has run empty. */
-const leastKeys = 100;
+const minKeys = 100;
 
 const limitsIn = (info: Info): Map<string, string> =>
   new Map([
@@ -79,7 +79,7 @@ export function missingKeys(before: readonly Reading[], after: readonly Reading[
   const missing = lasting - present - now.reduce((sum, each) => sum + riseOf(each, before, evictedIn), 0);
   const isCounted = before.every(({ info }) => info.has('cmdstat_info'));
   const mayBeApps = !isCounted || sumOf([...before, ...after], callsOf(removing)) > 0;
-  if (missing <= (mayBeApps ? Math.max(leastKeys, lasting / 2) : 0)) return [];
+  if (missing <= (mayBeApps ? Math.max(minKeys, lasting / 2) : 0)) return [];
   const names = now.map(({ name }) => name).join(', ');
   return [
     `Keys are missing: Redis had ${plural(lasting, 'key')} without a TTL before, ` +

@@ -27,7 +27,7 @@ export type Access = Pick<Tools, 'target' | 'folder' | 'signal'>;
 /** A server that hangs must not hold up the command that is meant to help. */
 const answerMs = 2000;
 /** Servers that are read at most. */
-const most = 64;
+const maxServers = 64;
 
 /** Which server it is: its `run_id`, or its name where it has none. */
 export const idOf = ({ info, name }: Reading): string => info.get('run_id') ?? name;
@@ -61,7 +61,7 @@ export class Readers implements AsyncDisposable {
     const found = new Map<string, Reading | 'sentinel' | null>();
     const visit = async (endpoint: Endpoint): Promise<void> => {
       const name = endpoint.subject;
-      if (found.has(name) || found.size === most) return;
+      if (found.has(name) || found.size === maxServers) return;
       found.set(name, null);
       const others = await this.ask(endpoint, async (server) => {
         const reading = await readingOf(server, endpoint);

@@ -19,7 +19,7 @@ const Input = z.object({
 });
 
 const slowest = 10;
-const leastMs = 20_000;
+const shutdownMs = 20_000;
 const everyMs = 100;
 
 /** Starts a server whose data was repaired or restored, and waits until it has loaded it. */
@@ -43,7 +43,7 @@ export const loadData = defineOperation('load-data', Input, {
         program,
         why: (stderr.trim() || stdout.trim()).split('\n').at(-1)?.slice(0, 200) ?? '',
       });
-    const limitMs = Math.max(leastMs, seconds * slowest * 1000);
+    const limitMs = Math.max(shutdownMs, seconds * slowest * 1000);
     const running = await tools.server(server, limitMs);
     const isLoaded = async () => (await running.info()).get('loading') !== '1';
     if (!(await until(isLoaded, limitMs, { signal: tools.signal, everyMs })))
@@ -56,9 +56,9 @@ export const loadData = defineOperation('load-data', Input, {
     else {
       const { connection } = await tools.server(server);
       // The server closes the connection instead of answering.
-      await connection.ask([['SHUTDOWN']], { timeoutMs: leastMs, signal: tools.signal });
+      await connection.ask([['SHUTDOWN']], { timeoutMs: shutdownMs, signal: tools.signal });
     }
-    if (!(await until(async () => !(await isRunning(server, tools)), leastMs, { signal: tools.signal, everyMs })))
+    if (!(await until(async () => !(await isRunning(server, tools)), shutdownMs, { signal: tools.signal, everyMs })))
       throw runErrors.failed({ program: 'SHUTDOWN', why: `${server} still runs` });
     return `${server} is stopped`;
   },

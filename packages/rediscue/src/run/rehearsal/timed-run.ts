@@ -12,14 +12,14 @@ import { runsOf } from '../records.ts';
 import type { Runbook } from '../runbook.ts';
 import { openTools, type Tools } from '../tools.ts';
 
-type Found = Omit<RehearsalDocument, 'schema' | 'runbook' | 'backup' | 'keys'>;
+type RehearsalTimes = Omit<RehearsalDocument, 'schema' | 'runbook' | 'backup' | 'keys'>;
 
 /** Does a run without a question, checks it, undoes it, and times all of that. Throws `run/not-rehearsed`. */
 export async function timedRun(
   runbook: Runbook,
   given: Readonly<Record<string, string>>,
   context: RunContext,
-): Promise<Found> {
+): Promise<RehearsalTimes> {
   const begun = performance.now();
   const { plan, target, causes } = await planRun(runbook, await survey(null, context), given, context).catch(
     (error) => {
@@ -68,7 +68,7 @@ async function timedSteps(journal: Journal, tools: Tools) {
   };
 }
 
-async function timedUndo(journal: Journal, tools: Tools): Promise<Pick<Found, 'undoMs' | 'left'>> {
+async function timedUndo(journal: Journal, tools: Tools): Promise<Pick<RehearsalTimes, 'undoMs' | 'left'>> {
   const all = journal.record.operations.map(describe);
   if (all.every((each) => each.undo === null)) return { undoMs: null, left: [] };
   const begun = performance.now();

@@ -6,7 +6,7 @@ import { writePrivately } from '../passwords.ts';
 import { type RunServer, textsOf } from '../server.ts';
 
 /** What a user can log in with on one server, as hashes. */
-interface Known {
+interface UserHashes {
   server: string;
   user: string;
   hashes: string[];
@@ -30,7 +30,7 @@ const trial = 'trial';
 /** The passwords that a rotation withdraws. They can be made valid again at any time, also by another process. */
 export class OldPasswords {
   readonly #folder: string;
-  readonly #known: readonly Known[];
+  readonly #known: readonly UserHashes[];
 
   constructor(folder: string) {
     this.#folder = folder;
@@ -39,7 +39,7 @@ export class OldPasswords {
 
   /** `next`: hashes of the new passwords, by user. */
   static async save(folder: string, servers: readonly RunServer[], next: ReadonlyMap<string, string>): Promise<void> {
-    const known: Known[] = [];
+    const known: UserHashes[] = [];
     for (const at of servers)
       for (const [user, hash] of next) {
         const hashes = await hashesOf(at, user);

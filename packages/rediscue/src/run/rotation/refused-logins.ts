@@ -2,7 +2,7 @@ import { parseAclLog } from '../../redis/index.ts';
 import type { RunServer } from '../server.ts';
 
 /** A server logs refusals that are alike as one, with the last client: the newest ones say enough. */
-const most = '32';
+const maxEntries = '32';
 
 /** Clients that a server refuses to log in as some users, as they come. */
 export class RefusedLogins {
@@ -24,7 +24,7 @@ export class RefusedLogins {
 
   /** Their addresses since the last call: `10.0.0.7:51000`. */
   async next(): Promise<string[]> {
-    const log = parseAclLog(await this.#at.call('ACL', 'LOG', most)) ?? [];
+    const log = parseAclLog(await this.#at.call('ACL', 'LOG', maxEntries)) ?? [];
     const refused = log.filter(({ reason, username }) => reason === 'auth' && this.#users.includes(username));
     const all = refused.map(({ client, count, context }) => ({ client, key: `${client} ${count} ${context}` }));
     const added = all.filter(({ key }) => !this.#known.has(key));

@@ -10,7 +10,7 @@ import { RefusedLogins } from './refused-logins.ts';
 /** Clients that were refused try again after some 50 ms: by then, their password has to be valid again. */
 const watchMs = 10;
 /** Clients that connect for each request come in this time, if they have much to do. */
-const leastMs = 1000;
+const minTrialMs = 1000;
 /** Others connect again only when they have work, or wait longer each time. */
 const awayMs = 10_000;
 const everyMs = 100;
@@ -26,7 +26,7 @@ export interface Trial {
   away: string[];
 }
 
-interface Given {
+interface TrialRequest {
   group: RunServers;
   names: readonly string[];
   users: readonly string[];
@@ -44,7 +44,7 @@ interface Given {
  * Withdraws the old passwords on all servers, closes older connections, and watches who comes back. If a client is
  * refused, or anything goes wrong, the old passwords are valid again at once.
  */
-export async function tryWithout(given: Given): Promise<Trial> {
+export async function tryWithout(given: TrialRequest): Promise<Trial> {
   const { group, names, users, old, strangers, isForced, signal } = given;
   const servers = await Promise.all(names.map((name) => group.get(name)));
   const logs = await Promise.all(servers.map((at) => RefusedLogins.of(at, users)));
@@ -97,7 +97,7 @@ async function onEach<T>(all: readonly T[], work: (each: T) => Promise<void>): P
 }
 
 async function closeOlder(
-  { users, proven }: Given,
+  { users, proven }: TrialRequest,
   servers: readonly RunServer[],
   found: { back: Set<string>; away: Set<string> },
   isOnlyNew: () => boolean,
@@ -122,7 +122,7 @@ async function closeOlder(
       for (const { id, address } of now) if (id > highest) found.back.add(clientHost(address));
     });
   }
-  await sleep(Math.max(0, leastMs - (performance.now() - began)), undefined, { signal });
+  await sleep(Math.max(0, minTrialMs - (performance.now() - began)), undefined, { signal });
   const areBack = () => [...found.away].every((host) => found.back.has(host));
   const listAgain = async () => {
     for (const list of lists) await list();

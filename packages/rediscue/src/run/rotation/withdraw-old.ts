@@ -11,14 +11,14 @@ import { type Trial, tryWithout } from './try-without.ts';
 import { waitForClients } from './wait-for-clients.ts';
 import { together, usersText } from './words.ts';
 
-interface Given extends Patience, NewPasswords {
+interface WithdrawalRequest extends Patience, NewPasswords {
   servers: readonly string[];
   needsClient: boolean;
   isForced: boolean;
 }
 
 /** How a try ended: hosts of clients, by what they did. */
-export interface Seen {
+export interface TrialResult {
   /** Came back with the new password. */
   moved: string[];
   /** Have not come back yet, after their connections were closed. */
@@ -31,18 +31,18 @@ export interface Seen {
   notSaved: string;
 }
 
-const nobody: Seen = { moved: [], away: [], refused: [], older: [], notSaved: '' };
+const nobody: TrialResult = { moved: [], away: [], refused: [], older: [], notSaved: '' };
 
 /** Clients that were refused have tried again by then. */
 const settledMs = 1000;
 /** Each try refuses somebody who connects for each request: the next one is later each time, up to this. */
-const longestPauseMs = 30_000;
+const maxPauseMs = 30_000;
 
 /**
  * Waits until all clients have connected again, and then tries whether they can do without the old passwords. If one
  * can't, it has time until `waitMs` is over. Then both passwords stay valid, and the failure names it.
  */
-export async function withdrawOld(given: Given, group: RunServers, tools: Tools): Promise<Result> {
+export async function withdrawOld(given: WithdrawalRequest, group: RunServers, tools: Tools): Promise<Result> {
   const { servers: names, users, waitMs, closesOlder, isForced } = given;
   const { signal } = tools;
   const until = performance.now() + waitMs;
@@ -58,7 +58,7 @@ export async function withdrawOld(given: Given, group: RunServers, tools: Tools)
   const strangers = new Set<string>();
   let late: Pick<Parameters<typeof waitForClients>[2], 'late' | 'gone'> = { late: new Map(), gone: new Set() };
   let refused: readonly string[] = [];
-  for (let pauseMs = settledMs; ; pauseMs = Math.min(2 * pauseMs, longestPauseMs)) {
+  for (let pauseMs = settledMs; ; pauseMs = Math.min(2 * pauseMs, maxPauseMs)) {
     const awaited = { marks, ...late, needsClient: given.needsClient && !closesOlder };
     const { older, isLonely } = await waitForClients(group, users, awaited, until, strangers, tools);
     if (older.length > 0) return refused.length > 0 ? refusedBy(refused) : notBack(older);
@@ -78,7 +78,7 @@ export async function withdrawOld(given: Given, group: RunServers, tools: Tools)
 }
 
 /** Stops the run while a server would forget the new password. An intruder is locked out all the same. */
-async function unsavedStop(given: Given, group: RunServers, tools: Tools): Promise<Result | null> {
+async function unsavedStop(given: WithdrawalRequest, group: RunServers, tools: Tools): Promise<Result | null> {
   if (given.isForced) return null;
   const edits: Edit[] = [];
   for (const name of given.servers) {
@@ -111,7 +111,7 @@ async function connectionsFrom(
   return { late, gone };
 }
 
-const stopped = (failure: string, seen: Partial<Seen>): Result => ({
+const stopped = (failure: string, seen: Partial<TrialResult>): Result => ({
   text: '',
   failure,
   data: { ...nobody, ...seen },
@@ -134,7 +134,7 @@ const notBack = (hosts: readonly string[]): Result =>
 /** Only now the servers have it in their files: before, a restart would have made the old passwords valid again. */
 async function finished(
   { back, away }: Trial,
-  given: Given,
+  given: WithdrawalRequest,
   group: RunServers,
   old: OldPasswords,
   tools: Tools,

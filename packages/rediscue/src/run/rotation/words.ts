@@ -1,8 +1,8 @@
-const most = 5;
+const maxNames = 5;
 
 /** `10.0.0.7, 10.0.0.8 and 10.0.0.9`; of many, the first ones. */
 export function together(names: readonly string[]): string {
-  if (names.length > most) return `${names.slice(0, most).join(', ')} and ${names.length - most} more`;
+  if (names.length > maxNames) return `${names.slice(0, maxNames).join(', ')} and ${names.length - maxNames} more`;
   return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 }
 

@@ -20,10 +20,10 @@ export interface Consequence {
   /** `deletes`: keys go at once. `stops`: writes are refused at once. */
   harm: 'deletes' | 'stops' | null;
 }
-type Said = string | Consequence | null;
+type EffectText = string | Consequence | null;
 
 /** What clients and data notice at once, or when it matters: in a sentence each. */
-const effects: Readonly<Record<string, (effect: Effect) => Said>> = {
+const effects: Readonly<Record<string, (effect: Effect) => EffectText>> = {
   maxmemory: ({ at, to, from, after }) => {
     const [limit, used] = [Number(to), at.infoNumber('used_memory')];
     if (limit === 0) return `Without a limit, ${at.subject} can use all memory of its machine.`;

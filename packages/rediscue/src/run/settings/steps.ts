@@ -25,7 +25,7 @@ export interface PlannedServer extends Omit<ServerChanges, 'settings'> {
   settings: readonly PlannedSetting[];
 }
 
-type Around = Pick<Situation, 'project' | 'tools'>;
+type StepContext = Pick<Situation, 'project' | 'tools'>;
 
 /** Steps of a run, and what is left for a person. */
 interface Steps {
@@ -45,7 +45,7 @@ const isMissed = ({ inFile, isUnsaved }: PlannedSetting): boolean => inFile !== 
 export async function stepsFor(
   servers: readonly PlannedServer[],
   mayDelete: boolean,
-  { project, tools }: Around,
+  { project, tools }: StepContext,
 ): Promise<Steps> {
   const ofStack = servers.filter(({ settings }) => settings.some(({ lasting }) => lasting.by === 'stack'));
   const others = servers.filter((server) => !ofStack.includes(server));
@@ -129,7 +129,7 @@ function serverSteps(
 async function stackSteps(
   servers: readonly PlannedServer[],
   mayDelete: boolean,
-  { project, tools }: Around,
+  { project, tools }: StepContext,
 ): Promise<Steps> {
   const [first] = servers;
   const folder = first === undefined ? null : stackFolder(first.at, project);

@@ -33,16 +33,20 @@ export async function findDrift({
   return { users: names.length, differences, unread: [...unread] };
 }
 
-type Found = Pick<Difference, 'what'> & Partial<Difference>;
+type UserDifference = Pick<Difference, 'what'> & Partial<Difference>;
 
-function differenceOf(found: User | undefined, wanted: User | undefined): Found | null {
+function differenceOf(found: User | undefined, wanted: User | undefined): UserDifference | null {
   if (found === undefined) return { what: 'missing' };
   if (wanted === undefined) return { what: 'only-here', has: found.rights };
   if (found.rights !== wanted.rights) return { what: 'rights', has: found.rights };
   return found.passwords === wanted.passwords ? null : { what: 'passwords' };
 }
 
-async function differenceInFile(server: GroupServer, user: string, found: User): Promise<Found | 'unread' | null> {
+async function differenceInFile(
+  server: GroupServer,
+  user: string,
+  found: User,
+): Promise<UserDifference | 'unread' | null> {
   const { saved, text: file } = await storageOf(server, user);
   if (saved === undefined) return 'unread';
   if (saved === null) return { what: 'not-in-file', file };

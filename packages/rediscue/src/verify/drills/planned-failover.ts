@@ -26,14 +26,14 @@ export async function drillPlannedFailover(
   const limits = { outageMs: limitOf('--outage-within', outageWithin, 600_000), lostWrites: 0, twoPrimariesMs: 0 };
   if (!request.dryRun) refuseUnfinished(context.folder);
   const { named, reported } = meantBy(request.target);
-  const surroundings = await survey(named, context);
-  const target = targetFor(promoteReplica, surroundings, reported);
-  refuseUnfit(target, surroundings);
+  const surveyed = await survey(named, context);
+  const target = targetFor(promoteReplica, surveyed, reported);
+  refuseUnfit(target, surveyed);
   const group = await groupOfTarget(target, primary === undefined ? [] : [primary], signal);
   const [to] = group.replicas;
   if (to === undefined)
     throw drillErrors.notPossible({ why: `${group.primary} has no replica that could take over`, instead: null });
-  const promotion = await planRun(promoteReplica, surroundings, target.fact.kind === 'cluster' ? { to } : {}, context);
+  const promotion = await planRun(promoteReplica, surveyed, target.fact.kind === 'cluster' ? { to } : {}, context);
   const name = nameOf(target);
   const from = [group.primary];
   const start = async () => {

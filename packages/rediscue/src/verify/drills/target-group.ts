@@ -8,7 +8,7 @@ import { tagForSlot } from '../../diagnose/probes/wire/slots.ts';
 import { CheckFailed } from '../../redis/checks/check.ts';
 import { ConnectionLost, RedisError } from '../../redis/index.ts';
 import type { Credentials, Endpoint, Target } from '../../redis/target/index.ts';
-import type { Surroundings } from '../../run/commands/survey.ts';
+import type { ProjectSurvey } from '../../run/commands/survey.ts';
 import type { AppSetup, AppTls } from './apps/client.ts';
 import { drillErrors } from './errors.ts';
 import type { DrillGroup } from './measure.ts';
@@ -147,7 +147,7 @@ function tlsOf({ tls }: Target): AppTls {
 }
 
 /** A drill on a broken Redis would break more, and prove nothing. Throws `drill/not-possible`. */
-export function refuseUnfit({ fact }: Target, { causes, all }: Pick<Surroundings, 'causes' | 'all'>): void {
+export function refuseUnfit({ fact }: Target, { causes, all }: Pick<ProjectSurvey, 'causes' | 'all'>): void {
   const [entry] = all.targets.find(({ name }) => name === fact.name)?.entries ?? [];
   if (fact.kind === 'server' && entry?.info('cluster_enabled') === '1')
     throw drillErrors.notPossible({

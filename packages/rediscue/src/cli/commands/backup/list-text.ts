@@ -11,7 +11,7 @@ import type { Terminal } from '../../command.ts';
 import { ageText } from './age-text.ts';
 
 /** Names are cut to what is left of the line, but not shorter than this. */
-const leastName = 12;
+const minNameWidth = 12;
 
 interface Row {
   id: string;
@@ -45,9 +45,9 @@ export function listText(
   const title = [plural(rows.length, 'backup'), `in ${address}`];
   if (others.length > 0) {
     const room = columns.reduce((left, column) => left - widthOf(column) - 2, width - 2);
-    columns.push(['SERVER', ...rows.map(({ server }) => cut(server, Math.max(leastName, room)))]);
+    columns.push(['SERVER', ...rows.map(({ server }) => cut(server, Math.max(minNameWidth, room)))]);
   } else if (target !== undefined)
-    title.splice(1, 0, `of ${cut(target, Math.max(leastName, width - title.join(' ').length - 4))}`);
+    title.splice(1, 0, `of ${cut(target, Math.max(minNameWidth, width - title.join(' ').length - 4))}`);
   const future = rows.filter(({ at }) => isInFuture(new Date(at), now)).length;
   const clock =
     `${plural(future, 'backup is', 'backups are')} dated in the future. Check the clock of this machine, and of the ` +

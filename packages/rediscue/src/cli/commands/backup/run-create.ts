@@ -15,7 +15,7 @@ import type { createOptions } from './options.ts';
 import { shrunkWarning } from './shrunk-warning.ts';
 
 /** A server gives up a replica that takes nothing for a minute, and what we take comes in pieces of two mebibytes. */
-const leastRate = 64_000;
+const minRate = 64_000;
 
 export async function runCreate(
   { arguments: [text], options }: Call<typeof createOptions>,
@@ -67,7 +67,7 @@ function whereAndKey({
 function rateOf(text: string | undefined): number | undefined {
   if (text === undefined) return undefined;
   const rate = parseBytes(text);
-  if (rate === null || rate < leastRate)
+  if (rate === null || rate < minRate)
     throw errors.badValue({
       option: '--max-rate',
       value: printable(text),

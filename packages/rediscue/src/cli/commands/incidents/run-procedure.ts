@@ -7,7 +7,7 @@ import type { ProcedureDocument } from '../../../watch/procedure/contract.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import type { options as known, progressOptions } from './options.ts';
 
-type Given = Call<typeof known>['options'] & Partial<Call<typeof progressOptions>['options']>;
+type ProcedureOptions = Call<typeof known>['options'] & Partial<Call<typeof progressOptions>['options']>;
 
 export async function runProcedure(
   { arguments: [id = ''], options }: Call<typeof known>,
@@ -17,7 +17,13 @@ export async function runProcedure(
   return { status: 0, stdout: options.json ? jsonText(document) : shownOn(world.stdout, textOf(document)) };
 }
 
-export async function runDeed(id: string, deed: PersonAction['do'], text: string | null, options: Given, world: World) {
+export async function runDeed(
+  id: string,
+  deed: PersonAction['do'],
+  text: string | null,
+  options: ProcedureOptions,
+  world: World,
+) {
   const { project, status = null, next = null, blockers = null, eta = null, as: by } = options;
   const document = await recordDeed({ project, id, do: deed, text, status, next, blockers, eta, by }, world);
   return { status: 0, stdout: options.json ? jsonText(document) : 'Recorded.\n' } satisfies Outcome;

@@ -65,14 +65,14 @@ export async function runDelete(
 }
 
 /** A century. */
-const longestMs = 36_525 * dayMs;
+const maxTtlMs = 36_525 * dayMs;
 
 export async function runExpire(
   { arguments: [pattern = '', text], options }: Call<typeof expireOptions>,
   world: World,
 ): Promise<Outcome> {
   if (options.in === undefined) throw errors.missingValue({ option: '--in', value: '1d' });
-  const withinMs = durationOf('--in', options.in, 1, longestMs);
+  const withinMs = durationOf('--in', options.in, 1, maxTtlMs);
   const jitter = percent('--jitter', options.jitter, 0);
   const { in: within, yes, 'dry-run': dryRun } = options;
   const question = (matched: KeysReport) =>

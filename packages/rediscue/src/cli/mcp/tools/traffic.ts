@@ -7,7 +7,7 @@ import { data, evidence, more } from './parts.ts';
 
 const shownLines = 10;
 /** Where commands are billed, a window is this long. */
-const longestWindowMs = 16 * minuteMs;
+const maxWindowMs = 16 * minuteMs;
 
 export default defineTool({
   name: 'traffic',
@@ -46,7 +46,7 @@ async function recorded(text: string, { project, keep }: Use): Promise<{ evidenc
   using _ = { [Symbol.dispose]: () => store.close() };
   const iso = (ms: number) => new Date(ms).toISOString();
   const windows = store
-    .traffic({ from: at, to: at + longestWindowMs })
+    .traffic({ from: at, to: at + maxWindowMs })
     .filter(({ from }) => from <= at)
     .sort((a, b) => (b.micros ?? 0) - (a.micros ?? 0))
     .map(({ instance, from, until, lines }) => ({

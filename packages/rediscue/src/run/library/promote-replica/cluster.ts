@@ -4,10 +4,10 @@ import { endpointAt, roleOf, sourceOf } from '../../../diagnose/causes/live/topo
 import { runErrors } from '../../errors.ts';
 import { clusterFailover } from '../../operations/replication/cluster-failover.ts';
 import type { Plan, Situation } from '../../runbook.ts';
-import { type Given, named } from './given.ts';
+import { named, type PromotionOptions } from './options.ts';
 
 /** The other primaries vote, so there are never two for the same slots. Null: it is no cluster. */
-export function inCluster({ view }: Situation, { to, isFenced }: Given): Plan | null {
+export function inCluster({ view }: Situation, { to, isFenced }: PromotionOptions): Plan | null {
   if (view.declared?.kind !== 'cluster' && !view.endpoints.some((at) => at.info('cluster_enabled') === '1'))
     return null;
   const replicas = view.endpoints

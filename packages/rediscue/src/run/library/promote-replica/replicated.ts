@@ -9,10 +9,10 @@ import { failOver } from '../../operations/replication/fail-over.ts';
 import { replicate } from '../../operations/replication/replicate.ts';
 import { startAsReplica } from '../../operations/replication/start-as-replica.ts';
 import type { Plan, Situation } from '../../runbook.ts';
-import { type Given, isStopped, named, notFenced } from './given.ts';
+import { isStopped, named, notFenced, type PromotionOptions } from './options.ts';
 
 /** Replicas that no Sentinel and no cluster manages. */
-export async function withoutSentinel({ view, tools }: Situation, { to, isFenced }: Given): Promise<Plan> {
+export async function withoutSentinel({ view, tools }: Situation, { to, isFenced }: PromotionOptions): Promise<Plan> {
   const replicas = view.endpoints
     .filter((at) => roleOf(at) === 'replica' && at.get('speak')?.state === 'resp')
     .map((at) => ({ at, name: at.subject, offset: at.infoNumber('slave_repl_offset') ?? -1 }))

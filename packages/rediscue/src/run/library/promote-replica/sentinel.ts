@@ -4,10 +4,10 @@ import { answeredBy, endpointAt, isFlaggedDown, watchersOf } from '../../../diag
 import { runErrors } from '../../errors.ts';
 import { sentinelFailover } from '../../operations/replication/sentinel-failover.ts';
 import type { Plan, Situation } from '../../runbook.ts';
-import { type Given, isStopped, notFenced } from './given.ts';
+import { isStopped, notFenced, type PromotionOptions } from './options.ts';
 
 /** Sentinel chooses the replica, and makes the old primary a replica when it is back. Null: there is no Sentinel. */
-export function withSentinel({ view }: Situation, { to, isFenced }: Given): Plan | null {
+export function withSentinel({ view }: Situation, { to, isFenced }: PromotionOptions): Plan | null {
   if (view.declared?.kind !== 'sentinel') return null;
   const [watcher] = watchersOf(view);
   if (watcher === undefined)

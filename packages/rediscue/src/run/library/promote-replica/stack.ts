@@ -5,10 +5,10 @@ import { readStatus } from '../../../stack/status.ts';
 import { runErrors } from '../../errors.ts';
 import { stackFailover } from '../../operations/replication/stack-failover.ts';
 import type { Plan, Situation } from '../../runbook.ts';
-import { type Given, named } from './given.ts';
+import { named, type PromotionOptions } from './options.ts';
 
 /** The supervisor of a stack would undo what others do. Null: the target is no stack of `rediscue up`. */
-export async function inStack({ project, view, tools }: Situation, { to }: Given): Promise<Plan | null> {
+export async function inStack({ project, view, tools }: Situation, { to }: PromotionOptions): Promise<Plan | null> {
   const fact = view.endpoints.map(ownStackOf).find((stack) => stack !== null);
   if (fact === undefined || fact === null) return null;
   const folder = resolve(project, fact.folder ?? '.rediscue');

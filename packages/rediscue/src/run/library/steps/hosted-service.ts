@@ -10,17 +10,17 @@ export const hostedParameters = {
   cloud: { what: 'Its provider. Default: the one in `cloud` of rediscue.yaml.', example: 'railway' },
 } as const satisfies Runbook['parameters'];
 
-type Given = Readonly<Record<string, string>>;
+type ParameterValues = Readonly<Record<string, string>>;
 
 /** What a person has typed, or else what the present problem needs. */
-export function givenOr({ causes }: Pick<Situation, 'causes'>, given: Given): Given {
+export function givenOr({ causes }: Pick<Situation, 'causes'>, given: ParameterValues): ParameterValues {
   const { cloud, ...typed } = given;
   const needed = Object.keys(typed).length > 0 ? {} : (causes.find((cause) => cause.given !== undefined)?.given ?? {});
   return { ...needed, ...given };
 }
 
 /** Throws `run/bad-parameter`. */
-export async function serviceFrom(given: Given, project: string, runbook: string): Promise<ServiceId> {
+export async function serviceFrom(given: ParameterValues, project: string, runbook: string): Promise<ServiceId> {
   const { service } = given;
   if (service === undefined)
     throw runErrors.badParameter({

@@ -35,9 +35,9 @@ export async function drillRotation(
   const limitMs = limitOf('--refused-within', refusedWithin, maxMs);
   if (!request.dryRun) refuseUnfinished(context.folder);
   const { named, reported } = meantBy(request.target);
-  const surroundings = await survey(named, context);
-  const target = targetFor(rotatePasswords, surroundings, reported);
-  const planFor = (values: Record<string, string>) => planRun(rotatePasswords, surroundings, values, context, reported);
+  const surveyed = await survey(named, context);
+  const target = targetFor(rotatePasswords, surveyed, reported);
+  const planFor = (values: Record<string, string>) => planRun(rotatePasswords, surveyed, values, context, reported);
   const ofApp = await planFor({ wait, ...(reconnect && { reconnect: 'yes' }) });
   const { servers, users, needsClient } = withdrawalIn(ofApp.plan);
   const isOwnUser = needsClient || (!reconnect && (await restartCommand(context.folder)) === null);

@@ -20,9 +20,9 @@ export async function targetZone(request: ZoneRequest, context: DrillContext): P
       instead: 'Set drills.cut and drills.heal to commands that block and allow the traffic of $REDISCUE_SERVERS.',
     });
   const asked = meantBy(request.target);
-  const surroundings = await survey(asked.named, context);
-  const target = targetFor(promoteReplica, surroundings, asked.reported);
-  refuseUnfit(target, surroundings);
+  const surveyed = await survey(asked.named, context);
+  const target = targetFor(promoteReplica, surveyed, asked.reported);
+  refuseUnfit(target, surveyed);
   const { signal } = context;
   const { present } = await allMembers(target, signal);
   const meant = request.zones.flatMap((name) => (Object.hasOwn(zones, name) ? (zones[name] ?? []) : [name]));

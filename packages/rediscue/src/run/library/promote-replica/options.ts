@@ -4,7 +4,7 @@ import { connectFailure } from '../../../diagnose/causes/live/reach.ts';
 import type { EndpointView } from '../../../diagnose/causes/view.ts';
 import { runErrors } from '../../errors.ts';
 
-export interface Given {
+export interface PromotionOptions {
   /** The new primary. */
   to: string | null;
   /** A person has made sure that the old primary stays off. */
