@@ -3,12 +3,12 @@ import { parseArgs } from 'node:util';
 import { errors } from '../common/errors.ts';
 import { similarWords } from '../common/nearest-word.ts';
 import { printable } from '../common/printable.ts';
-import { type Call, type Command, type OptionSpec, type Options, optionsOf } from './command.ts';
+import { type Call, type Command, type OptionSpec, type Options, optionsOf, targetArgumentOf } from './command.ts';
 
 /** The checked call of a command, or that its help was asked for. Throws RediscueError. */
 export function readCall(command: Command, argv: readonly string[]): Call | 'help' {
-  const targetAt = command.options.target === undefined ? command.arguments.findIndex(isTarget) : -1;
-  const specs: Options = { ...optionsOf(command), ...(targetAt !== -1 && { target: targetOption }) };
+  const targetAt = targetArgumentOf(command);
+  const specs = optionsOf(command);
   const currentNames = new Map(
     Object.entries(specs).flatMap(([name, { earlierName }]) =>
       earlierName === undefined ? [] : [[earlierName, name]],
@@ -64,10 +64,6 @@ export function readCall(command: Command, argv: readonly string[]): Call | 'hel
 }
 
 /** Where a command takes its Redis as an argument, `--target` does the same, as in all other commands. */
-const targetOption = { type: 'string', value: 'TARGET', many: true, what: '' } as const satisfies OptionSpec;
-
-const isTarget = ({ name }: Command['arguments'][number]): boolean => name === 'TARGET' || name === 'SOURCE';
-
 function insertTargets(command: Command, positionals: string[], at: number, targets: readonly string[]): void {
   if (targets.length === 0) return;
   // The target must not take the place of a missing pattern or file.

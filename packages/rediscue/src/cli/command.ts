@@ -153,10 +153,22 @@ const project = {
   what: 'Run in this project folder. Relative paths start there.',
 } as const satisfies OptionSpec;
 
+/** The position of the argument that `--target` stands for; -1 if there is none, or the command has its own option. */
+export const targetArgumentOf = (command: Command): number =>
+  command.options.target === undefined
+    ? command.arguments.findIndex(({ name }) => name === 'TARGET' || name === 'SOURCE')
+    : -1;
+
 /** All options of a command. Its own definition of a common option wins. */
-export const optionsOf = ({ options, isGroup, hasNoProject }: Command): Options => ({
-  ...options,
-  ...(!isGroup && !hasNoProject && { project }),
-  ...commonOptions,
-  ...options,
-});
+export function optionsOf(command: Command): Options {
+  const { options, isGroup, hasNoProject } = command;
+  const argument = command.arguments[targetArgumentOf(command)];
+  const what = `The same as the argument ${argument?.name}.`;
+  return {
+    ...options,
+    ...(argument && { target: { type: 'string', value: 'TARGET', many: true, what } }),
+    ...(!isGroup && !hasNoProject && { project }),
+    ...commonOptions,
+    ...options,
+  };
+}

@@ -29,7 +29,19 @@ const guesses: readonly (readonly [typed: RegExp, hint: string])[] = [
     /^watch stop\b/,
     'Press Ctrl-C where `rediscue watch` runs, or stop its service. To stop only its alerts: rediscue pause',
   ],
-  [/^backup restore (?:.* )?--target\b/, 'To choose the Redis that gets the data, use --to.'],
+  [
+    /^backup restore (?:.* )?--target\b/,
+    'Use --to for the Redis that gets the data, and an ID for the backup. To see the IDs: rediscue backup list',
+  ],
+  [
+    /^(?:backup verify|drill restore) (?:.* )?--target\b/,
+    'It uses a temporary server. Choose the backup by its ID. To see the IDs of each Redis: rediscue backup list',
+  ],
+  [
+    /^backup (?:list|prune) (?:.* )?--target\b/,
+    'It covers the backups of each Redis in the store. Leave out --target.',
+  ],
+  [/^alerts (?:.* )?--target\b/, 'It shows all targets. For only one, use the same --target with: rediscue status'],
   [/^(?:up|down|exec|connect) (?:.* )?--target\b/, 'This command is only for the local stack, which has no name.'],
   [/^drill --target\b/, 'Name the drill first: failover, rotation or zone.'],
   [/^watch start\b/, meant('watch')],

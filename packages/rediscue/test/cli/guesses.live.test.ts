@@ -26,12 +26,24 @@ test.each([
   ['watch status', 'alerts'],
   ['watch login', 'watch open'],
   ['config get maxmemory', 'cli --admin CONFIG GET maxmemory'],
+  ['backup restore latest --target cache', 'backup list'],
+  ['backup verify latest --target cache', 'backup list'],
+  ['drill restore --target=cache', 'backup list'],
+  ['alerts --target cache', 'status'],
   ['acl list', 'cli --admin ACL LIST'],
 ])('rediscue %s leads to rediscue %s', async (typed, meant) => {
   await using world = new World();
   const { status, stderr } = await runIn(world, world.folder)(typed);
   expect(status).toBeGreaterThan(1);
   expect(stderr.replace(/\s+/g, ' ')).toMatch(new RegExp(`rediscue ${meant}\\?? $`));
+});
+
+test('help lists --target where it stands for an argument', async () => {
+  await using world = new World();
+  const help = async (name: string) => (await runIn(world, world.folder)(`${name} --help`)).stdout;
+  for (const name of ['diagnose', 'top', 'keys', 'backup create'])
+    expect(await help(name), name).toMatch(/--target TARGET +The same as the argument/);
+  expect(await help('backup restore')).not.toContain('--target');
 });
 
 test('a target with the name of a guess is watched', async () => {
