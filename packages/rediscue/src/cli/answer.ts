@@ -120,8 +120,13 @@ async function call(command: Command, given: readonly string[], outerWorld: Worl
 async function start(command: Command, read: Call, words: readonly string[], world: World): Promise<Outcome> {
   const startIn = (own: World) =>
     startHere(command, read, own).catch(async (error: unknown) => {
-      if (!isRediscueError(error) || error.code !== 'stack/none') throw error;
-      return (await import('./any-redis/index.ts')).withoutStack(error, { command, call: read, words }, own);
+      if (!isRediscueError(error) || (error.code !== 'stack/none' && error.code !== 'stack/stopped')) throw error;
+      const { withoutStack, withStoppedStack } = await import('./any-redis/index.ts');
+      return (error.code === 'stack/none' ? withoutStack : withStoppedStack)(
+        error,
+        { command, call: read, words },
+        own,
+      );
     });
   const { project, json } = read.options;
   if (typeof project !== 'string' || command.options.project !== undefined) return startIn(world);

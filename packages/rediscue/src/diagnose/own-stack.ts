@@ -45,6 +45,10 @@ export function behindProxy(own: OwnStack | null, target: Target): Target {
   return { ...target, fact: { ...target.fact, addresses: [primary] } };
 }
 
+/** The target names a server of the stack, or its proxy. */
+export const isOfStack = ({ target: own, proxy }: OwnStack, target: Target): boolean =>
+  [...own.fact.addresses, ...(proxy ? [proxy.at] : [])].some((at) => isServerAt(target, at)) || isSame(target, own);
+
 function withLogin(target: Target, { credentials, sentinelCredentials }: Target): Target {
   const built = buildTarget({ ...partsOfTarget(target), ...credentials, sentinelCredentials });
   return { ...built, fact: { ...built.fact, adminGiven: target.fact.adminGiven }, admin: target.admin };

@@ -1,7 +1,7 @@
-import { appendFileSync, readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { appendFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { eventually, World } from '../../../../testbed/index.ts';
+import { eventually, projectFolder, World } from '../../../../testbed/index.ts';
 import { LogEntry, StatusDocument } from '../../src/stack/contract.ts';
 import { onTerminal } from '../on-terminal.ts';
 import { type Run, type RunOptions, rediscue, runCommand } from '../run.ts';
@@ -127,4 +127,22 @@ test('on a terminal, status --watch gives back the screen and the cursor', async
   );
   expect(status).toBe(0);
   expect(text).toMatch(/^\x1b\[\?1049h.*\x1b\[\?25h\x1b\[\?1049l\s*$/s);
+});
+
+test('connect --project prints paths that work from the current folder', async () => {
+  const folder = projectFolder(world, {}, 'elsewhere');
+  const { stdout } = await call(['connect', '--project', '..', '--json'], { folder });
+  expect(readFileSync(resolve(folder, JSON.parse(stdout).environment), 'utf8')).toContain('REDIS_URL');
+});
+
+test("with a stopped stack, cli names the project's other Redis, and not the stack", async () => {
+  await stack.run('down');
+  const refusal = async (url: string) => {
+    writeFileSync(join(world.folder, '.env'), `REDIS_URL=${url}\n`);
+    const { status, stderr } = await call(['cli', 'DBSIZE']);
+    expect([status, stderr]).toEqual([3, expect.stringContaining('Start it: rediscue up')]);
+    return stderr;
+  };
+  expect(await refusal('redis://127.0.0.1:1')).toContain('rediscue cli --target redis://127.0.0.1:1 DBSIZE');
+  expect(await refusal(`rediss://localhost:${stack.port}`)).not.toContain('--target');
 });

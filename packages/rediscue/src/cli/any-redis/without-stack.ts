@@ -2,7 +2,10 @@ import { isRediscueError, type RediscueError } from '../../common/errors.ts';
 import { quoted } from '../../common/quoted.ts';
 import { maskArguments } from '../../common/secrets/index.ts';
 import { clean } from '../../common/text/layout.ts';
+import { isOfStack } from '../../diagnose/own-stack.ts';
+import type { Target } from '../../redis/target/index.ts';
 import { findTargets } from '../../run/diagnose/find-targets.ts';
+import { ownStack } from '../../run/diagnose/own-stack.ts';
 import type { Call, Command, Outcome, World } from '../command.ts';
 import { statusWithoutStack } from './status.ts';
 
@@ -34,11 +37,23 @@ export async function withoutStack(failure: RediscueError, typed: TypedCall, wor
   return statusWithoutStack(failure, Boolean(call.options.json), world);
 }
 
+/** Fails as before, but `cli` also names the project's other Redis. It never connects there by itself. */
+export async function withStoppedStack(failure: RediscueError, typed: TypedCall, world: World): Promise<never> {
+  const { command, call } = typed;
+  if (command.name !== 'cli' || call.options.target !== undefined || call.options.dir !== command.options.dir?.default)
+    throw failure;
+  const stack = ownStack(world.folder, world.folder);
+  const others = stack === null ? [] : await targetNames(world, (target) => !isOfStack(stack, target));
+  if (others.length === 0) throw failure;
+  throw Object.assign(failure, { hint: `${failure.hint}\n${hintFor(typed, others, 'other Redis')}` });
+}
+
 /** What a person types to mean each Redis of the project. */
-async function targetNames({ folder, environment }: World): Promise<string[]> {
+async function targetNames({ folder, environment }: World, isWanted = (_: Target) => true): Promise<string[]> {
   try {
     const found = await findTargets({ folder, environment, targets: [] }, { mayLackToken: true });
-    return [...new Set(found.map(({ argument, target }) => argument ?? target.fact.name))];
+    const wanted = found.filter(({ target }) => isWanted(target));
+    return [...new Set(wanted.map(({ argument, target }) => argument ?? target.fact.name))];
   } catch (error) {
     // The command needed no file of the project, so its own error stands.
     if (isRediscueError(error)) return [];
@@ -46,7 +61,7 @@ async function targetNames({ folder, environment }: World): Promise<string[]> {
   }
 }
 
-function hintFor({ command, call, words }: TypedCall, targets: readonly string[]): string {
+function hintFor({ command, call, words }: TypedCall, targets: readonly string[], what = 'Redis'): string {
   if (command.options.target === undefined)
     return `\`rediscue ${command.name}\` is only for a stack. This project has another Redis: rediscue status`;
   // The words for redis-cli come last, and may be anything.
@@ -60,7 +75,7 @@ function hintFor({ command, call, words }: TypedCall, targets: readonly string[]
   const lead =
     command.name === 'status'
       ? 'The exit status is 2 because there is no local stack. In scripts, name the Redis:'
-      : "To use this project's Redis, name it:";
+      : `To use this project's ${what}, name it:`;
   return [lead, ...lines.map((line) => `  ${line}`)].join('\n');
 }
 

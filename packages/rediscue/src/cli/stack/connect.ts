@@ -10,7 +10,10 @@ export async function runConnect(
   { arguments: clients, options }: Call<typeof connectOptions>,
   world: World,
 ): Promise<Outcome> {
-  const document = clientCode({ dir: options.dir, clients }, world);
+  const document = clientCode(
+    { dir: options.dir, clients, withFullPaths: 'project' in options && options.project !== undefined },
+    world,
+  );
   return { status: 0, stdout: options.json ? jsonText(document) : connectText(document, world.stdout) };
 }
 

@@ -8,6 +8,8 @@ import { openStack, type StackRequest } from '../open-stack.ts';
 interface ConnectRequest extends StackRequest {
   /** Languages or libraries. Empty: all of them. */
   clients: readonly string[];
+  /** For a person who is in another folder than the project's. */
+  withFullPaths?: boolean;
 }
 
 export interface ConnectDocument {
@@ -18,9 +20,9 @@ export interface ConnectDocument {
 }
 
 /** `rediscue connect` */
-export function clientCode({ dir, clients }: ConnectRequest, context: Context): ConnectDocument {
+export function clientCode({ dir, clients, withFullPaths }: ConnectRequest, context: Context): ConnectDocument {
   const { folder, shown, stack } = openStack(dir, context);
-  const access = accessTo(stack, folder, shown);
+  const access = accessTo(stack, folder, withFullPaths ? folder : shown);
   const wanted = clients.map((word) => recipeNamed(word, access.environment));
   const ways = recipes
     .filter((recipe) => wanted.length === 0 || wanted.includes(recipe))
