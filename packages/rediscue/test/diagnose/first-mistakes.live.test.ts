@@ -53,6 +53,7 @@ test.skipIf(!can('namespaces')).each([
   for (const [name, text] of Object.entries(imitatedDotenv)) writeFileSync(join(dotenv, name), text);
   const diagnose = (...flags: string[]) =>
     rediscue(world, ['diagnose', '--budget', '60s', ...flags, '--', process.execPath, 'app.js'], { folder, through });
+  expect((await rediscue(world, ['diagnose', '--budget', '60s'], { folder, through })).stdout).not.toContain('1 of 2');
   expect((await diagnose('--json')).stdout).toContain(says);
   expect(await diagnose('--fix', '--yes')).toMatchObject({ status: 0 });
   expect(readFileSync(join(folder, 'app.js'), 'utf8')).toContain(fixed);

@@ -1,4 +1,5 @@
 import { plural } from '../../common/text/layout.ts';
+import type { FactData } from '../../facts/index.ts';
 import type { Report, RootCause } from './contract.ts';
 import { isSwitchedOff } from './declared-at.ts';
 import { itemsOf } from './same-cause.ts';
@@ -88,6 +89,15 @@ function ofFiles(report: Report): string {
   return `Your app ${isGuess ? 'probably ' : ''}won't be able to use Redis${several}${more}`;
 }
 
+/** A client for this target was found in the code. */
+const hasClient = ({ evidence }: Report, name: string): boolean =>
+  evidence.some(
+    ({ probe, target, data }) =>
+      probe === 'consumers' &&
+      target === name &&
+      (data as Partial<FactData<'consumers'>> | null)?.consumers?.some(({ client }) => client),
+  );
+
 function ofTargets(report: Report): string {
   const { status, targets, rootCauses, findings } = report;
   const unread = report.isCutShort ? ', but not all files of this project were read' : '';
@@ -129,9 +139,12 @@ function ofTargets(report: Report): string {
           ? 'Your Redis has a critical security problem'
           : 'Your data is at risk';
       const hurt = new Set(fatal.flatMap(({ target }) => target ?? []));
+      // The setting that a client misses is a target too, but the app doesn't use it beside the wrong one.
+      const isMissed = fatal.some(({ code }) => code === 'app/wrong-variable');
+      const used = isMissed ? targets.filter(({ name }) => hurt.has(name) || hasClient(report, name)).length : count;
       return (
         `Your app can't ${lostBy(fatal)} ` +
-        `${count > 1 && hurt.size > 0 ? `${hurt.size} of ${count} Redis targets` : 'Redis'}`
+        `${used > 1 && hurt.size > 0 ? `${hurt.size} of ${used} Redis targets` : 'Redis'}`
       );
     }
   }

@@ -16,6 +16,11 @@ test('ranks by time and not by calls, and names the client', () => {
   expect(found.lines[0]).toMatchObject({ calls: 40, timeShare: 0.99, estimated: [], client: { connections: 2 } });
 });
 
+test("the commands that open the agent's connections are no traffic", () => {
+  const found = traffic({ get: [10, 100], reset: [2, 4], auth: [2, 9] }, ['name=shop cmd=get']);
+  expect(table(found)).toEqual(['GET shop']);
+});
+
 test('a command of two apps is divided by an estimate, and counted bytes decide the rank', () => {
   const at = (calls: number) => [
     `name=small cmd=get tot-cmds=${3 * calls} tot-net-in=0 tot-net-out=${calls}`,

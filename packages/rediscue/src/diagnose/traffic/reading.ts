@@ -20,7 +20,7 @@ export const isScript = (command: string): boolean => /^(?:EVAL|EVALSHA|FCALL)(?
 
 const upkeep = new Set(
   (
-    'info client client|setname client|setinfo auth hello role replconf psync monitor command command|info ' +
+    'info client client|setname client|setinfo auth hello reset role replconf psync monitor command command|info ' +
     'hotkeys|get hotkeys|start hotkeys|stop hotkeys|reset cluster cluster|info cluster|nodes cluster|slot-stats ping'
   ).split(' '),
 );
