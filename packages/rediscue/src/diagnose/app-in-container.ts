@@ -17,7 +17,7 @@ import { ContainerPaths } from './app/container/paths.ts';
 import { whyProduction } from './app/container/production.ts';
 import { targetsInEnvironment, usedIn } from './app/container/targets.ts';
 import { appServiceOf, composePrograms } from './app-services.ts';
-import { configuredTargets, variablesOf } from './configured.ts';
+import { configuredTargets } from './configured.ts';
 import type { DeclaredTarget, ProjectModel } from './files/project/index.ts';
 import type { Program } from './files/reading.ts';
 import { addFact, factsFor } from './index.ts';
@@ -199,7 +199,7 @@ export function whyNoCopy(
 ): string | null {
   const marked = Object.entries(config?.settings.targets ?? {}).flatMap(([name, settings]) => {
     if (!config || typeof settings === 'string' || settings.environment !== 'production') return [];
-    const around = { folder: project, environment, variable: variablesOf(environment, chosen.layers) };
+    const around = { folder: project, environment, layers: chosen.layers };
     try {
       const target = configuredTargets([name], config, around, chosen.model)[0]?.target ?? null;
       return [{ name, target: target?.fact.problems.some(({ part }) => part !== 'password') ? null : target }];

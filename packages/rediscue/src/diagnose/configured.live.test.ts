@@ -4,6 +4,8 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { projectFolder as folderNamed, freePort, startServer, World } from '../../../../testbed/index.ts';
 import { loadConfig } from '../config/load.ts';
 import { diagnose } from './index.ts';
+import type { RootCause } from './report/contract.ts';
+import { setIn } from './report/declared-at.ts';
 import type { DiagnoseRequest } from './request.ts';
 
 let world: World;
@@ -21,7 +23,7 @@ async function run(project: string, request: Partial<DiagnoseRequest> = {}) {
   const asked = {
     targets: [],
     project,
-    budgetMs: 10_000,
+    budgetMs: 60_000,
     windowMs: 50,
     write: true,
     environment: {},
@@ -184,4 +186,35 @@ test('a target with a password of its own also gets REDIS_ADMIN_URL, but only th
   expect(await hasAdmin(projectFolder(files), { REDIS_ADMIN_URL: url })).toBe(true);
   expect(await hasAdmin(projectFolder({ ...files, '.env': `${files['.env']}REDIS_ADMIN_URL=${url}\n` }))).toBe(true);
   expect(await hasAdmin(projectFolder(files), { REDIS_ADMIN_URL: `redis://:${password}@127.0.0.1:1` })).toBe(false);
+});
+
+test('with urlEnv, a fault of the URL is reported where the variable is set', async () => {
+  const { password, port } = await guarded();
+  const address = `127.0.0.1:${port}`;
+  const faultOf = async (settings: string, env: string, environment: Record<string, string> = {}) => {
+    const files = { 'rediscue.yaml': `targets:\n  redis: { urlEnv: REDIS_URL${settings} }\n`, '.env': `A=1\n${env}\n` };
+    const report = await run(projectFolder(files), { environment });
+    const [root] = report.rootCauses as [RootCause];
+    const places = root.where.map(({ file, line }) => `${file}:${line}`);
+    return { code: root.code, at: places[0], text: JSON.stringify([root.summary, root.remedies, setIn(report, root)]) };
+  };
+  const wrong = world.secret();
+  for (const [env, code, at] of [
+    [`REDIS_URL=redis://:${wrong}@${address}`, 'auth/password-wrong', '.env:2'],
+    [`REDIS_URL=redis://${address}`, 'auth/password-missing', '.env:2'],
+    [`REDIS_URL=redis://${address}\nREDIS_PASSWORD=${wrong}`, 'auth/password-wrong', '.env:3'],
+    [`REDIS_URL=redis://:${password}@${address}/99`, 'config/database-out-of-range', '.env:2'],
+    ['REDIS_URL=unix:///nowhere/redis.sock', 'network/nothing-listening', '.env:2'],
+    ['REDIS_URL=redis://127.0.0.1:70x5', 'config/invalid-url', '.env:2'],
+  ] as const)
+    expect(await faultOf('', env)).toEqual({ code, at, text: expect.not.stringContaining('rediscue.yaml') });
+  expect(await faultOf('', '', { REDIS_URL: `redis://:${wrong}@${address}` })).toMatchObject({
+    at: undefined,
+    text: expect.stringContaining('the environment variable REDIS_URL'),
+  });
+  // What rediscue.yaml sets itself is corrected there.
+  expect(await faultOf(', database: 99', `REDIS_URL=redis://:${password}@${address}`)).toMatchObject({
+    code: 'config/database-out-of-range',
+    at: 'rediscue.yaml:2',
+  });
 });

@@ -3,22 +3,27 @@ import { isLoopback, isOwnMachine } from '../common/own-machine.ts';
 import type { Config } from '../config/read.ts';
 import type { TargetSettings } from '../config/schema/index.ts';
 import { type TargetContext, targetOf } from '../config/targets.ts';
-import { buildTarget, partsOfTarget, type Target } from '../redis/target/index.ts';
+import { buildTarget, type Problem, partsOfTarget, type Target } from '../redis/target/index.ts';
 import type { SettingsLayer } from './files/app/index.ts';
 import { adminVariables, withAdmin } from './files/environment/complete.ts';
 import { applyEnvironment } from './files/environment/index.ts';
 import type { DeclaredTarget, ProjectModel } from './files/project/index.ts';
 
+interface ProjectContext extends Omit<TargetContext, 'variable'> {
+  layers: readonly SettingsLayer[];
+}
+
 /** Targets of rediscue.yaml, seen from where the project's files say that the application runs. */
 export function configuredTargets(
   names: readonly string[],
   config: Config,
-  context: TargetContext,
+  context: ProjectContext,
   model: ProjectModel,
 ): { name: string; target: Target; declared: DeclaredTarget | null }[] {
+  const readVariable = variablesOf(context.environment, context.layers);
   const found = names.flatMap((name) => {
     // The password may be set only where the application's own declaration has it.
-    const variable = (variableName: string) => context.variable(variableName) ?? passwordNamed(variableName, model);
+    const variable = (variableName: string) => readVariable(variableName) ?? passwordNamed(variableName, model);
     const plain = targetOf(name, config, { ...context, variable });
     if (plain === null) return [];
     const twin = model.targets.find(({ target }) => isSame(target, plain)) ?? null;
@@ -31,10 +36,10 @@ export function configuredTargets(
       : ofEnvironment;
     const target = withAdmin(
       twin === null ? given : completedBy(twin.target, given, setsTls(name, config)),
-      Object.fromEntries(adminVariables.map((each) => [each, context.variable(each)])),
+      Object.fromEntries(adminVariables.map((each) => [each, readVariable(each)])),
       (each) => ({ kind: 'environment', name: each, place: null }),
     );
-    if (twin !== null) markAddressLine(target, twin.target, config.settings.targets?.[name], context);
+    markUrlVariable(target, twin?.target, config.settings.targets?.[name], context);
     return [
       { name, target, declared: twin && { ...twin, target, isLoginUnknown: twin.isLoginUnknown && !hasLogin(target) } },
     ];
@@ -48,22 +53,41 @@ export function configuredTargets(
   return found;
 }
 
-/** With `urlEnv`, a wrong host or port is corrected in the file that sets the variable, and not in rediscue.yaml. */
-function markAddressLine(
+/** With `urlEnv`, a wrong URL is corrected where the variable is set, and not in rediscue.yaml. */
+function markUrlVariable(
   { fact }: Target,
-  twin: Target,
+  twin: Target | undefined,
   settings: string | TargetSettings | undefined,
-  { environment, variable }: TargetContext,
+  { environment, layers }: ProjectContext,
 ): void {
-  const name = typeof settings === 'object' ? settings.urlEnv : undefined;
-  if (name === undefined || environment[name] !== undefined) return;
-  const written = twin.fact.sources.find((source) => source.name === name && source.implicit === undefined);
+  if (typeof settings !== 'object' || settings.urlEnv === undefined) return;
+  const name = settings.urlEnv;
+  const place = environment[name] === undefined ? variableBeside(name, layers)?.place : null;
   const [source, ...others] = fact.sources;
-  if (!written?.place || source === undefined) return;
-  const { place } = written;
-  const hasPort = variable(name)?.includes(`:${fact.addresses[0]?.port}`) === true;
-  const own = (hasPort ? (['host', 'port'] as const) : (['host'] as const)).map((part) => ({ part, name, place }));
-  fact.sources = [{ ...source, parts: [...(written.parts ?? []), ...own] }, ...others];
+  if (place === undefined || source === undefined) return;
+  const own = {
+    username: settings.username,
+    password: settings.password ?? settings.passwordEnv ?? settings.passwordFile,
+    sentinelPassword: settings.sentinelPasswordEnv,
+    database: settings.database,
+    tls: settings.tls,
+    authority: settings.tls,
+    certificate: settings.tls,
+  };
+  const except = Object.entries(own).flatMap(([part, value]) => (value === undefined ? [] : part));
+  const ofApp = twin?.fact.sources ?? [];
+  const parts = place === null ? undefined : ofApp.find((each) => each.name === name)?.parts;
+  // The app may have its credentials in variables of their own.
+  const login = ofApp.filter(
+    ({ part }) =>
+      (part === 'username' || part === 'password') &&
+      !except.includes(part) &&
+      !others.some((each) => each.part === part),
+  );
+  const isOfUrl = ({ part }: Problem) => part !== 'switch' && !except.includes(part);
+  for (const problem of fact.problems.filter(isOfUrl))
+    if (problem.place?.file === source.place?.file) problem.place = place;
+  fact.sources = [{ ...source, urlVariable: { name, place, except }, ...(parts && { parts }) }, ...others, ...login];
 }
 
 /** The model with these targets in place of those that the other files declare. */
@@ -105,12 +129,14 @@ export function variablesOf(
   environment: TargetContext['environment'],
   layers: readonly SettingsLayer[],
 ): (name: string) => string | undefined {
-  const beside = layers.filter(({ folder }) => folder === '.').flatMap(({ variables }) => variables);
-  return (name) =>
-    environment[name] ??
-    beside.find((variable) => variable.name === name && (variable.unset ?? []).length === 0)?.value ??
-    undefined;
+  return (name) => environment[name] ?? variableBeside(name, layers)?.value ?? undefined;
 }
+
+const variableBeside = (name: string, layers: readonly SettingsLayer[]) =>
+  layers
+    .filter(({ folder }) => folder === '.')
+    .flatMap(({ variables }) => variables)
+    .find((variable) => variable.name === name && (variable.unset ?? []).length === 0);
 
 const hasLogin = ({ credentials, fact }: Target): boolean =>
   credentials.password !== null ||

@@ -2,7 +2,7 @@ import { errors } from '../common/errors.ts';
 import { isOwnMachine } from '../common/own-machine.ts';
 import type { Config } from '../config/read.ts';
 import { parseTarget, type Target } from '../redis/target/index.ts';
-import { configuredTargets, modelWith, variablesOf } from './configured.ts';
+import { configuredTargets, modelWith } from './configured.ts';
 import { applyEnvironment } from './files/environment/index.ts';
 import type { DeclaredTarget } from './files/project/index.ts';
 import { isLive } from './is-live.ts';
@@ -81,8 +81,7 @@ async function configuredIn(
   { targets: named, environment, project, mayLackToken }: DiagnoseRequest,
   signal: AbortSignal,
 ): Promise<ChosenTargets> {
-  const variable = variablesOf(environment, layers);
-  const configured = configuredTargets(names, config, { folder: project, environment, variable }, model);
+  const configured = configuredTargets(names, config, { folder: project, environment, layers }, model);
   for (const each of configured) {
     const target = await withToken(
       each.name,

@@ -1,4 +1,5 @@
 import type { Facts, FilePlace } from '../facts/index.ts';
+import { writtenAt } from '../facts/source-name.ts';
 import { appState } from './app-state.ts';
 import { worded } from './basis.ts';
 import type { JudgedFinding } from './findings.ts';
@@ -16,16 +17,12 @@ export function toReport(
   read?: ReadFile,
 ): Report {
   // A fault of the connection is fixed where the address is declared: a person begins there.
-  const declaredIn = new Map(
-    project.targets.map((target) => [
-      target.name,
-      (target.declared?.sources ?? []).flatMap(({ place }) => (place ? [place] : [])),
-    ]),
-  );
+  const sources = new Map(project.targets.map(({ name, declared }) => [name, declared?.sources ?? []]));
   const where = (finding: JudgedFinding): FilePlace[] => {
     const own = finding.found.where ?? [];
     const isConnection = finding.isEntry && finding.target !== null && /^(network|tls|auth)\//.test(finding.cause.code);
-    return own.length > 0 || !isConnection ? own : (declaredIn.get(finding.target ?? '') ?? []).slice(0, 1);
+    if (own.length > 0 || !isConnection) return own;
+    return (sources.get(finding.target ?? '') ?? []).flatMap((source) => writtenAt(source).place ?? []).slice(0, 1);
   };
   return {
     schema: 1,
@@ -38,7 +35,7 @@ export function toReport(
     budgetMs: facts.budgetMs,
     targets: project.targets.map((target) => ({
       name: target.name,
-      declaredIn: declaredIn.get(target.name) ?? [],
+      declaredIn: (sources.get(target.name) ?? []).flatMap(({ place }) => place ?? []),
       looked: wasLookedAt(target) && !unanswered.includes(target.name),
     })),
     rootCauses: distinct(roots).map(({ finding, severity, chain }) => ({

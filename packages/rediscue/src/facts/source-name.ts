@@ -9,3 +9,13 @@ export const writtenName = ({
 /** The name of a target in rediscue.yaml; null if it isn't there. */
 export const configuredName = ({ sources }: Pick<TargetFact, 'sources'>): string | null =>
   sources.flatMap(({ name }) => /^targets\.(.+)$/.exec(name ?? '')?.[1] ?? [])[0] ?? null;
+
+type Source = TargetFact['sources'][number];
+
+/** Where the URL, or one part of it, is written. With `urlEnv`, that is the variable and not rediscue.yaml. */
+export function writtenAt(source: Source, part = ''): Source {
+  const { urlVariable, parts } = source;
+  if (urlVariable === undefined || urlVariable.except.includes(part)) return source;
+  const { name, place } = urlVariable;
+  return { kind: place === null ? 'environment' : 'file', name, place, ...(parts && { parts }) };
+}

@@ -42,6 +42,11 @@ export const TargetFact = z.object({
       implicit: z.enum(['name', 'address']).optional(),
       /** Other lines that give it its host or port: `REDIS_HOST` of `redis://${REDIS_HOST}:6379`. */
       parts: z.array(z.object({ part: z.enum(['host', 'port']), name: z.string(), place: FilePlace })).optional(),
+      /**
+       * For a target of rediscue.yaml with `urlEnv`: the variable, and its line (null: the environment sets it).
+       * `except` has the parts that rediscue.yaml sets itself.
+       */
+      urlVariable: z.object({ name: z.string(), place: FilePlace.nullable(), except: z.array(z.string()) }).optional(),
       /** For an address followed by options (`host:6379,ssl=true`): the TLS option as written, or null without one. */
       tlsOption: z.string().nullable().optional(),
     }),

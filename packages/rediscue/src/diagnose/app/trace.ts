@@ -3,7 +3,7 @@ import type { ConnectionTrace, DeclaredPassword } from '../../facts/app-trace.ts
 import { clientFrames, faultsOf, hasFailed } from '../../facts/connection-state.ts';
 import type { FilePlace } from '../../facts/index.ts';
 import type { ObservedConnection } from '../../facts/observed.ts';
-import { writtenName } from '../../facts/source-name.ts';
+import { writtenAt, writtenName } from '../../facts/source-name.ts';
 import { buildTarget, type Environment, partsOfTarget, type Target } from '../../redis/target/index.ts';
 import { comparePasswords, type WrittenPassword } from '../files/find-password.ts';
 import type { Observation } from './observe.ts';
@@ -119,7 +119,7 @@ function declaredPassword(login: RefusedLogin, written: readonly WrittenPassword
   const ofRedis = written.filter(({ name, place }) => /redis|valkey/i.test(name ?? '') || (place && isNear(place)));
   const declared = login.declared.find((each) => hasAddress(each, connection) && each.credentials.password);
   if (declared !== undefined && declared !== target) {
-    const { sources } = declared.fact;
+    const sources = declared.fact.sources.map((each) => writtenAt(each, 'password'));
     const source = sources.find(({ part, name }) => part === 'password' || /pass/i.test(name ?? '')) ?? sources[0];
     const sent = compared(declared.credentials.password ?? '');
     return { sent, name: source ? writtenName(source) : null, place: source?.place ?? null, target: check(declared) };

@@ -1,6 +1,7 @@
 import { addressText } from '../../common/address.ts';
 import { plural } from '../../common/text/layout.ts';
 import type { FactData, FilePlace } from '../../facts/index.ts';
+import { writtenAt } from '../../facts/source-name.ts';
 import type { Report, RootCause } from './contract.ts';
 import { observedIn } from './text-watched.ts';
 
@@ -29,7 +30,7 @@ export const inWords = ({ file, line }: FilePlace): string => (line === undefine
 /** `Set in .env, line 1: REDIS_URL=redis://cache:6379`; the value only where it is a whole URL. */
 export function setIn(report: Report, root: RootCause): string | null {
   const [first, ...more] = root.where;
-  const sources = sourcesOf(report, root.target);
+  const sources = sourcesOf(report, root.target).flatMap((each) => (each.urlVariable ? [writtenAt(each), each] : each));
   // The lines of a watched app's clients are shown above, and the setting isn't.
   const isOnlyClient = sources[0]?.kind === 'environment' && observedIn(report) !== undefined;
   if (first === undefined || (isOnlyClient && !root.summary.includes(first.file))) {

@@ -41,7 +41,7 @@ const isForUnknownCode = (target: TargetView): boolean =>
 function inCode({ client }: Problem, target: TargetView): Action | null {
   if (client === undefined || client.mayChange) return null;
   const { file, line } = client.place;
-  const [source] = target.declared?.sources ?? [];
+  const source = sourceOfPart(target);
   const variable = (source && writtenName(source)) ?? null;
   const url = urlFrom(variable, client.library, file);
   const edits =

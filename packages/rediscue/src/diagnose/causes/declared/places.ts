@@ -1,5 +1,5 @@
 import type { TargetFact } from '../../../facts/index.ts';
-import { writtenName } from '../../../facts/source-name.ts';
+import { writtenAt, writtenName } from '../../../facts/source-name.ts';
 import type { EndpointView, FilePlace, TargetView } from '../define.ts';
 import { edit, type Step } from '../fixes/steps.ts';
 import { hurt } from '../live/reach.ts';
@@ -15,7 +15,7 @@ export const isSetting = (place?: FilePlace | null): boolean =>
 
 /** The places that declare the target, the winning one first. */
 export function places(target: TargetView): FilePlace[] {
-  return (target.declared?.sources ?? []).flatMap(({ place }) => (place ? [place] : []));
+  return (target.declared?.sources ?? []).flatMap((source) => writtenAt(source).place ?? []);
 }
 
 export const placeText = (place: FilePlace): string =>
@@ -46,7 +46,7 @@ export function sourceOfPart(target: TargetView, part?: string): Source | undefi
     sources.find((source) => source.part === undefined && isPartAlone(source, part)) ??
     sources[0];
   const elsewhere = found?.parts?.find((each) => each.part === part);
-  return elsewhere ? { kind: 'file', ...elsewhere } : found;
+  return elsewhere ? { kind: 'file', ...elsewhere } : found && writtenAt(found, part);
 }
 
 /**

@@ -1,3 +1,4 @@
+import { writtenAt } from '../../../facts/source-name.ts';
 import { clientOf } from '../cloud/clients/index.ts';
 import {
   type CloudService,
@@ -67,7 +68,7 @@ export const cloudExamples = {
 function inProject(target: TargetView): Verdict {
   const { declared, outside: from } = target;
   const instance = instanceOf(target);
-  const [source] = declared?.sources ?? [];
+  const [source] = (declared?.sources ?? []).map((each) => writtenAt(each));
   const isUrl = source !== undefined && source.part === undefined && source.implicit === undefined;
   if (from === null || instance?.tls !== true || declared?.tls !== false || !isUrl) return null;
   return {

@@ -1,5 +1,5 @@
 import type { ObservedVariable } from '../../../../facts/observed.ts';
-import { configuredName, writtenName } from '../../../../facts/source-name.ts';
+import { configuredName, writtenAt, writtenName } from '../../../../facts/source-name.ts';
 import type { TargetFact } from '../../../../facts/target.ts';
 import { placeText } from '../../declared/places.ts';
 import type { FilePlace, TargetView } from '../../define.ts';
@@ -60,9 +60,10 @@ export function readTooEarly({ observed, connection, search }: Attempt): LostSet
 type Source = TargetFact['sources'][number];
 
 /** What the app should read. It doesn't read rediscue.yaml, but the variable that `urlEnv` names there. */
-function settingFor(target: TargetView | undefined): Pick<Source, 'name' | 'place' | 'implicit'> | undefined {
+function settingFor(target: TargetView | undefined): Source | undefined {
   const [source] = target?.declared?.sources ?? [];
-  return source && configuredName({ sources: [source] }) !== null ? source.parts?.at(-1) : source;
+  const written = source && writtenAt(source);
+  return written && configuredName({ sources: [written] }) === null ? written : undefined;
 }
 
 /** The app read a variable that has no value: the declared one, which nothing loads, or one with another name. */
