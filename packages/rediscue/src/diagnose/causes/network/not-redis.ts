@@ -65,7 +65,8 @@ function other(at: EndpointView): string | null {
       (runs !== undefined && process === null) || containersOf(at).some((each) => each.part === 'server');
     return process ?? (passedOn ? null : 'a server that closes the connection without an answer');
   }
-  return speak?.state === 'silent' ? process : null;
+  // After a stall, it had answered as Redis does: the process forwards to one.
+  return speak?.state === 'silent' && at.get('stall') === undefined ? process : null;
 }
 
 export default defineCause({
@@ -185,6 +186,15 @@ export default defineCause({
           ...notSpoken,
           speak: { state: 'silent', reply: null, error: null, protocol: null, firstBytes: null },
           process: serverProcess({ isServer: false, name: 'haproxy' }),
+        },
+      },
+      {
+        name: 'silence of an unknown program that has answered as Redis before',
+        facts: {
+          ...notSpoken,
+          speak: { state: 'silent', reply: null, error: null, protocol: null, firstBytes: null },
+          process: serverProcess({ isServer: false, name: 'node' }),
+          stall: { waitedMs: 2000 },
         },
       },
       { name: 'an error reply is still Redis', facts: {} },
