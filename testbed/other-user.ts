@@ -2,7 +2,6 @@ import { realpathSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
 const clone = realpathSync(join(import.meta.dirname, '..'));
-const setpriv = ['setpriv', '--reuid=65534', '--regid=65534', '--clear-groups'] as const;
 
 /** The outermost folder on the way to `path` that other users may not enter; null if there is none. */
 function closedFolder(path: string): string | null {
@@ -23,10 +22,12 @@ const reopen = `
   exec "$@"`;
 
 /**
- * Words that run a program as the user `nobody`, who can read this clone and its Node.js. If the clone is in a folder
- * of mode 700, the program gets a mount namespace in which that folder is open. Needs the capability `readableClone`.
+ * Words that run a program as `nobody`, or as the user with this ID, who can read this clone and its Node.js. If the
+ * clone is in a folder of mode 700, the program gets a mount namespace in which that folder is open. Needs the
+ * capability `readableClone`.
  */
-export function asNobody(): [program: string, ...words: string[]] {
+export function asNobody(id = 65_534): [program: string, ...words: string[]] {
+  const setpriv = ['setpriv', `--reuid=${id}`, `--regid=${id}`, '--clear-groups'] as const;
   const closed = closedFolder(clone);
   if (closed === null) return [...setpriv];
   return ['unshare', '--mount', 'sh', '-ec', reopen, 'sh', closed, clone, ...setpriv];
