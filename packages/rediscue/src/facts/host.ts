@@ -305,8 +305,6 @@ export const ElsewhereFact = z.object({
       configInProject: z.string().nullable(),
       /** Null where it was not asked. */
       role: z.enum(['primary', 'replica']).nullable(),
-      /** The primary that a replica names. */
-      replicaOf: z.object({ host: z.string(), port: z.number() }).optional(),
     }),
   ),
   /**

@@ -252,7 +252,7 @@ const programs: Readonly<Record<string, readonly (readonly [RegExp, Effect])[]>>
     [/^(keys( (?!delete|expire|rename)|$)|backup (list|verify|show))/, 'none'],
     [/(^| )--dry-run( |$)/, 'none'],
     [/^(up|backup create|archive|drill restore)/, 'safe'],
-    [/^(failover|down|backup prune|drill|run (enable-redis|promote-replica))/, 'disruptive'],
+    [/^(failover|down|backup prune|drill|run enable-redis)/, 'disruptive'],
   ],
   gcloud: [
     [/ (describe|list|get-iam-policy|read)( |$)/, 'none'],

@@ -42,8 +42,7 @@ export default defineCause({
     'The configured port is refused, and Rediscue can prove which other port is right: a redis.conf of the ' +
     'project sets it, a compose file or a container publishes it, or the application already uses it for the ' +
     'primary that `replicaof` or `sentinel monitor` cannot reach. Another Redis on the same machine is no proof. ' +
-    'Rediscue sends it only PING and ROLE, without credentials, and network/nothing-listening asks whether you ' +
-    'mean that one. ' +
+    'Rediscue sends it one PING and no credentials, and network/nothing-listening asks whether you mean that one. ' +
     'Or the provider (`--cloud`) names the ports that a managed instance opens, and the configured one is not among ' +
     'them. In manifests: the `targetPort` of a Service is no port of the server behind it.',
   advice: 'Correct the port in the settings.',

@@ -1,12 +1,11 @@
 import { isOwnMachine } from '../../../common/own-machine.ts';
 import { cite, defineCause, type EndpointView } from '../define.ts';
 import { answered, unconnected } from '../example-parts.ts';
-import { type Action, brewServices, fix, losingData, promotingFirst, run, start } from '../fixes/index.ts';
-import { isOfStack } from '../fixes/own-stack.ts';
+import { type Action, brewServices, fix, promotingFirst, run, start } from '../fixes/index.ts';
 import { connectFailure, hostOf, hurt, isBetweenRuns, isNamedOnlyByReplica, portOf, seenFrom } from '../live/index.ts';
 import { learnedFrom, primaryAt, replicaAt } from '../topology-examples.ts';
 import { hiddenSocket } from './hidden-socket.ts';
-import { didYouMean, ownReplicaPorts } from './other-ports.ts';
+import { didYouMean } from './other-ports.ts';
 
 /** The application asks Sentinels for the primary: no other Redis could answer in their place. */
 const isOfSentinel = (at: EndpointView): boolean =>
@@ -40,27 +39,6 @@ function startUnknown(at: EndpointView, isHere: boolean): Action[] {
   ];
 }
 
-/** Names the replicas on other ports, as a sentence that follows another. */
-function replicaNote(ports: readonly number[]): string {
-  if (ports.length === 0) return '';
-  return ports.length === 1
-    ? ` The Redis on port ${ports[0]} is a replica of that address.`
-    : ` The servers on the ports ${ports.join(', ')} are replicas of that address.`;
-}
-
-/** A primary that starts with older data, or none, overwrites the data of its replicas. */
-function sparingNearby(at: EndpointView, starts: readonly Action[]): Action[] {
-  const [port] = ownReplicaPorts(at);
-  if (port === undefined || isOfStack(at)) return [...starts];
-  const warning = `Its replica on port ${port} may have newer data, and would lose it`;
-  const promote = fix(
-    `Promote its replica, and then point your app to it. If ${at.subject} is just started again, it may have older ` +
-      'data or none, and the replica copies that',
-    run('rediscue', 'run', 'promote-replica', '--target', `redis://127.0.0.1:${port}`),
-  );
-  return [promote, ...starts.map((action) => losingData(action, warning))];
-}
-
 const onHost = (socket: string, setting: string): Record<string, string> => ({
   'etc/redis/redis.conf': `port 0\nunixsocket ${socket}\n`,
   'lib/systemd/system/redis.service': `[Service]\nExecStart=/usr/bin/redis-server /etc/redis/redis.conf\n${setting}\n`,
@@ -82,9 +60,8 @@ export default defineCause({
   detection:
     'Every address refuses the connection, or no server uses the unix socket. If a container, a log, a ' +
     'configuration or another port shows why, that cause is reported first. If another Redis runs on this ' +
-    'machine, the report asks whether you mean that one, unless it says that it is a replica. One that needs a ' +
-    "password doesn't say so. Silence instead of a refusal is network/filtered, unless the container behind the " +
-    'port keeps restarting.',
+    'machine, the report asks whether you mean that one. Silence instead of a refusal is network/filtered, ' +
+    'unless the container behind the port keeps restarting.',
   advice: 'Start the server, or correct the host and port where they are set.',
   source: 'connect(2): ECONNREFUSED',
   needs: ['connect'],
@@ -104,16 +81,14 @@ export default defineCause({
         ? `No server uses the socket ${at.subject}${failure === 'no-socket' ? ': that file does not exist' : ''}.`
         : `${isOfSentinel(at) ? 'No Sentinel' : 'Nothing'} is running on ${at.subject}${seenFrom(at, 'connect')}.`;
     const question = isOfSentinel(at) ? null : didYouMean(at);
-    const note = replicaNote(ownReplicaPorts(at));
-    const elsewhere = (question !== null || note !== '') && 'elsewhere';
     return {
       ...hurt(at, 'critical'),
       ...(question !== null && { question }),
-      summary: summary + note,
+      summary,
       why: `nothing is running on ${at.subject}${seenFrom(at, 'connect')}`,
-      evidence: ['connect', cite('connect', ...goneSentinels(at)), listeners && 'listeners', elsewhere],
+      evidence: ['connect', cite('connect', ...goneSentinels(at)), listeners && 'listeners', question && 'elsewhere'],
       remedies: [
-        sparingNearby(at, startServer(at, local === true)),
+        startServer(at, local === true),
         local &&
           fix('See what listens on this machine', port === null ? run('ls', '-l', at.subject) : run('ss', '-ltnp')),
       ],

@@ -1,23 +1,18 @@
 import { expect, test } from 'vitest';
-import type { Address } from '../../../common/address.ts';
 import { projectView } from '../../view.ts';
 import { unconnected } from '../example-parts.ts';
 import { type ExampleFacts, exampleFacts } from '../examples.ts';
-import { didYouMean, ownReplicaPorts, rightPort } from './other-ports.ts';
+import { didYouMean, rightPort } from './other-ports.ts';
 
 const refused = '127.0.0.1:6379';
 /** An application whose port is refused, beside servers of unknown people. */
-function beside(
-  ports: number[],
-  others: Extract<ExampleFacts, { targets: unknown }>['targets'] = {},
-  replicaOf?: Address,
-) {
+function beside(ports: number[], others: Extract<ExampleFacts, { targets: unknown }>['targets'] = {}) {
   const candidates = ports.map((port) => ({
     host: '127.0.0.1',
     port,
     login: 'not-tried' as const,
     configInProject: null,
-    ...(replicaOf ? { role: 'replica' as const, replicaOf } : { role: null }),
+    role: null,
   }));
   const own = {
     endpoints: { [refused]: { ...unconnected('refused', ['127.0.0.1']), elsewhere: { candidates, unknown: [] } } },
@@ -54,14 +49,4 @@ test('without another server, and where another declaration names it, nothing is
   expect(
     didYouMean(beside([33000], { 'redis://127.0.0.1:33000/0': { endpoints: { '127.0.0.1:33000': {} } } })),
   ).toBeNull();
-});
-
-test('a replica is named, and never offered', () => {
-  expect(didYouMean(beside([33000], {}, { host: '192.0.2.7', port: 6379 }))).toMatchObject({
-    text: 'The Redis on port 33000 is a replica of 192.0.2.7:6379. Did you mean that primary?',
-    port: null,
-    edits: [],
-  });
-  const dead = beside([33000], {}, { host: 'localhost', port: 6379 });
-  expect([didYouMean(dead), ownReplicaPorts(dead)]).toEqual([null, [33000]]);
 });

@@ -1,4 +1,3 @@
-import { type Address, addressText } from '../../../common/address.ts';
 import { isOwnMachine } from '../../../common/own-machine.ts';
 import { declaredServers } from '../declared/connections.ts';
 import type { Citation, EndpointView, Question } from '../define.ts';
@@ -20,26 +19,13 @@ function answering(at: EndpointView) {
   const taken = new Set(
     at.target.project.targets.flatMap((target) => (target === at.target ? [] : target.entries)).map(portOf),
   );
-  // A replica is not what was meant where the application writes.
+  // A replica is not what was meant where the application writes. Only earlier versions saved a candidate's role.
   const replicas = at.target.endpoints.filter((each) => roleOf(each) === 'replica' && isOwnMachine(hostOf(each)));
   return (at.get('elsewhere')?.candidates ?? []).filter(({ port, role }) => {
     const isReplica = role === 'replica' || replicas.some((each) => portOf(each) === port);
     return !(at.isEntry && taken.has(port)) && (!isReplica || at.target.declared?.readOnly);
   });
 }
-
-/** Replicas on other ports of this machine that the diagnosis knows only by their answer to ROLE. */
-function replicasNearby(at: EndpointView): { port: number; replicaOf: Address }[] {
-  if (!at.isEntry || at.target.declared?.readOnly) return [];
-  const checked = at.target.project.targets.flatMap(({ endpoints }) => endpoints);
-  return (at.get('elsewhere')?.candidates ?? []).flatMap(({ host, port, replicaOf }) =>
-    replicaOf === undefined || checked.some((each) => standsAt(each, { host, port })) ? [] : { port, replicaOf },
-  );
-}
-
-/** The ports of those that name this address as their primary. */
-export const ownReplicaPorts = (at: EndpointView): number[] =>
-  replicasNearby(at).flatMap(({ port, replicaOf }) => (standsAt(at, replicaOf) ? port : []));
 
 /** The port of the intended server, where the project's files, a port mapping or another declared address prove it. */
 export const rightPort = (at: EndpointView): Right | null =>
@@ -143,17 +129,11 @@ function wasNeverUp(at: EndpointView, by: string): boolean {
 export function didYouMean(at: EndpointView): Question | null {
   if (!at.isEntry || connectFailure(at) !== 'refused' || rightPort(at) !== null) return null;
   // A replica has copied data from this address, so it is the right one.
-  if (fullReplicaOf(at) !== undefined || ownReplicaPorts(at).length > 0) return null;
+  if (fullReplicaOf(at) !== undefined) return null;
   const ports = answering(at).map(({ port }) => port);
   const [first, ...others] = ports;
+  if (first === undefined) return null;
   const sendsPassword = at.target.declared?.password.set === true;
-  if (first === undefined) {
-    const [replica] = replicasNearby(at);
-    if (replica === undefined) return null;
-    const primary = addressText(replica.replicaOf);
-    const text = `The Redis on port ${replica.port} is a replica of ${primary}. Did you mean that primary?`;
-    return { text, port: null, edits: [], sendsPassword };
-  }
   if (others.length === 0)
     return {
       text: `Redis is running on port ${first}. Did you mean that one?`,

@@ -3,7 +3,7 @@ import { homedir } from 'node:os';
 import { dirname, isAbsolute, relative, resolve } from 'node:path';
 import { argumentsOf, linkOf, procPath } from '../../../common/os/proc.ts';
 import type { FactData } from '../../../facts/index.ts';
-import { Connection, ConnectionLost, parseRole, RedisError, text } from '../../../redis/index.ts';
+import { Connection, ConnectionLost, RedisError, text } from '../../../redis/index.ts';
 import { realFolder } from '../../../redis/target/compose-origin.ts';
 import type { ProbeContext } from '../context.ts';
 import { readServerArguments } from '../host/arguments.ts';
@@ -19,7 +19,7 @@ const candidateMs = 500;
 
 /**
  * When the declared port on this machine is refused, or another program answers there: which other Redis is running?
- * Each one may be anybody's, so it gets no credentials: only a PING, and ROLE if it needs no password.
+ * Each one gets a single PING without credentials, because it may be anybody's.
  */
 export const probeElsewhere: HostProbe = async (endpoint, target, reached, context) => {
   const name = target.fact.name;
@@ -45,10 +45,13 @@ export const probeElsewhere: HostProbe = async (endpoint, target, reached, conte
   const candidates = asked.flatMap(({ port, answer }): Candidate | [] => {
     if (answer === null || answer === 'no answer') return [];
     const pid = servers.find((server) => server.port === port)?.pid ?? null;
-    const conf = projectConf(port, pid, found, context.options.project);
-    // A server that doesn't say its role, and is configured as a replica, isn't proven to be the one for the app.
-    const mayBeReplica = answer.role === null && !target.fact.readOnly && conf?.setting('replicaof') !== undefined;
-    return { host: endpoint.host, port, ...answer, configInProject: mayBeReplica ? null : (conf?.file ?? null) };
+    return {
+      host: endpoint.host,
+      port,
+      login: answer,
+      role: null,
+      configInProject: projectConf(port, pid, found, context.options.project),
+    };
   });
   const unknown = [
     ...asked.filter(({ answer }) => answer === 'no answer').map(({ port }) => port),
@@ -101,22 +104,13 @@ function likeliest(servers: readonly ListeningPort[], wanted: number, context: P
   return [...new Set(ranked.toSorted((a, b) => a.rank - b.rank || a.distance - b.distance).map(({ port }) => port))];
 }
 
-type Answer = Pick<Candidate, 'login' | 'role' | 'replicaOf'>;
-
-/** Whether a Redis answers, whether it requires a password, and its role if it doesn't. Null: another program. */
-async function ask(port: number, context: ProbeContext): Promise<Answer | 'no answer' | null> {
+/** Whether a Redis answers, and whether it requires a password. Null: another program. */
+async function ask(port: number, context: ProbeContext): Promise<'open' | 'not-tried' | 'no answer' | null> {
   const connection = new Connection(createConnection({ host: '127.0.0.1', port }));
-  const call = (command: string) =>
-    connection.call([command], { timeoutMs: context.limit(candidateMs), signal: context.signal });
   try {
-    const greeting = await call('PING');
-    if (greeting instanceof RedisError && greeting.code === 'NOAUTH') return { login: 'not-tried', role: null };
-    // A replica with `replica-serve-stale-data no` refuses PING while its primary is down.
-    if (greeting instanceof RedisError ? greeting.code !== 'MASTERDOWN' : text(greeting) !== 'PONG') return null;
-    const reply = await call('ROLE');
-    const said = reply instanceof RedisError ? undefined : parseRole(reply);
-    if (said?.role !== 'replica') return { login: 'open', role: said?.role === 'primary' ? 'primary' : null };
-    return { login: 'open', role: 'replica', replicaOf: { host: said.primaryHost, port: said.primaryPort } };
+    const greeting = await connection.call(['PING'], { timeoutMs: context.limit(candidateMs), signal: context.signal });
+    if (greeting instanceof RedisError) return greeting.code === 'NOAUTH' ? 'not-tried' : null;
+    return text(greeting) === 'PONG' ? 'open' : null;
   } catch (error) {
     if (error instanceof ConnectionLost) return 'no answer';
     throw error;
@@ -131,7 +125,7 @@ function projectConf(
   pid: number | null,
   found: readonly CandidateConf[],
   project: string,
-): CandidateConf['conf'] | undefined {
+): string | null {
   const folder = pid === null ? null : linkOf(procPath(pid, 'cwd'));
   const own = found.find(({ conf, foundBy }) => {
     if (
@@ -144,7 +138,7 @@ function projectConf(
     const named = conf.setting('dir');
     return folder === null || named === undefined || !isAbsolute(named) || realFolder(named) === folder;
   });
-  return own?.conf;
+  return own?.conf.file ?? null;
 }
 
 /** Close enough to belong to the project, and not just somewhere below the home or root folder. */
