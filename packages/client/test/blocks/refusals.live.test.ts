@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { eventually, freePort, type Server, startServer, World } from '../../../../testbed/index.ts';
+import { adapterOf } from '../../src/clients/index.ts';
 import {
   createCache,
   createHistory,
@@ -125,6 +126,8 @@ async function start(open: (typeof openers)[number][1], wrap = (client: RedisCli
     const response = await health(mine, { limitMs: 20_000 })();
     return ((await response.json()) as { checks: { redis: { status: string } } }).checks.redis;
   };
+  // Other tests block this process while they start their servers, so a first connection may time out.
+  await eventually('both clients are connected', () => [mine, theirs].every((client) => adapterOf(client).isReady));
   return { server, mine, theirs, status };
 }
 
