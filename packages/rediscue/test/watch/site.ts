@@ -203,6 +203,23 @@ export class Watch {
     return this.child.exitCode !== null || this.child.signalCode !== null;
   }
 
+  /** Its exit status. If it hangs, the error names the command, and has what it printed. */
+  async ended(): Promise<number | null> {
+    let isClosed = false;
+    void this.status.then(() => {
+      isClosed = true;
+    });
+    await eventually(
+      `${this.child.spawnargs.slice(-4).join(' ')} ends`,
+      () => {
+        if (isClosed) return true;
+        throw new Error(`it ${this.hasEnded ? 'left its output open' : 'still runs'}: ${this.stdout}${this.stderr}`);
+      },
+      { withinMs: 150_000 },
+    );
+    return this.status;
+  }
+
   /** The agent, and the process that diagnoses for it. */
   processes(): number[] {
     const { pid } = this.child;

@@ -17,16 +17,16 @@ test.skipIf(!can('namespaces'))('a stack of `rediscue up` that loses its primary
   rmSync(join(project.folder, '.env'));
   project.write('rediscue.yaml', `${project.settings}stack:\n  server: ${serverBinary}\n`);
   const up = project.start('up', '--detach', '--json');
-  expect(await up.status).toBe(0);
+  expect(await up.ended()).toBe(0);
   const watch = await project.watch();
   await askUntil('the log of the supervisor is found', async () => {
     const search = project.start('logs', 'search', 'supervisor', 'node-1');
-    await search.status;
+    await search.ended();
     return search.stdout.includes('node-1 started');
   });
   const status = async () => {
     const asked = project.start('status', '--json');
-    await asked.status;
+    await asked.ended();
     return JSON.parse(asked.stdout);
   };
   const { nodes, primary } = await status();
@@ -42,12 +42,13 @@ test.skipIf(!can('namespaces'))('a stack of `rediscue up` that loses its primary
   // A machine that is busy may need longer for it than a page waits.
   const told = failover.at - killedAt < 2000 ? project.messages() : [];
   expect(told).toEqual([]);
-  expect(await project.start('down', '--yes').status).toBe(0);
+  expect(await project.start('down', '--yes').ended()).toBe(0);
   expect(await project.next('opened', { subject: hostname() })).toMatchObject({
     headline: expect.stringContaining('Your stack is stopped'),
     next: expect.stringContaining('rediscue up'),
     affectedCount: 6,
   });
-  expect(await watch.stop()).toBe(0);
+  watch.child.kill('SIGINT');
+  expect(await watch.ended()).toBe(0);
   expect(processesIn(project.folder)).toEqual([]);
 });
