@@ -30,7 +30,7 @@ test('the agent still asks a replica that its primary no longer names, and says 
   expect(cause.summary).toContain(`127.0.0.1:${replica?.port} cannot log in to 127.0.0.1:${primary.port}`);
 });
 
-test('after a kill of the primary, the message and the commands lead to its replica, which keeps the data', async () => {
+test('the message about a killed primary and the commands lead to its replica, which keeps the data', async () => {
   await using world = new World('rediscue-lost-primary-');
   await using hook = await listen({ answer: () => ({ status: 200 }) });
   const password = world.secret();
