@@ -59,7 +59,11 @@ async function call(...args: string[]) {
   const { status, stdout, stderr } = await runCommand(world, [...args, '--yes']);
   return { status, text: `${stdout}${stderr}`.replaceAll(/\s+/g, ' ') };
 }
-const succeeds = async (...args: string[]) => expect(await call(...args)).toMatchObject({ status: 0 });
+
+async function succeeds(...args: string[]): Promise<void> {
+  const { status, text } = await call(...args);
+  expect(status, `rediscue ${args.join(' ')}: ${text}`).toBe(0);
+}
 
 test('ioredis follows a failover by Sentinel, its undo and a drill, without an error', async () => {
   const { primary, replicas, sentinels } = await startSentinels(world, { lines: patientSentinels });
@@ -72,6 +76,10 @@ test('ioredis follows a failover by Sentinel, its undo and a drill, without an e
   await succeeds('run', 'undo', ...target);
   await app.follows(primary.port);
   await eventually('it has copied the primary', async () => String(await replica.call('INFO')).includes('status:up'));
+  // The drill asks the Sentinel, which learns of the link only with its next INFO.
+  await eventually('the Sentinel has checked the replica', async () =>
+    String(await first.call('SENTINEL', 'REPLICAS', 'mymaster')).includes('master-link-status,ok'),
+  );
   await succeeds('drill', 'failover', ...target);
   await app.follows(replica.port);
   expect(app.errors).toEqual([]);

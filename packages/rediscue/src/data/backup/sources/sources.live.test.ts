@@ -45,8 +45,11 @@ const save = (url: string): Promise<Manifest> =>
  */
 async function replicateKey(primary: Server): Promise<void> {
   const client = await primary.client();
-  await client.call('SET', 'a', '1');
-  await eventually('the replica has the key', async () => Number(await client.call('WAIT', '1', '1000')) === 1);
+  // A write before the first sync has offset 0, so WAIT also counts a replica that is still loading the snapshot.
+  for (const state of ['is listed', 'has the key']) {
+    await client.call('SET', 'a', '1');
+    await eventually(`the replica ${state}`, async () => Number(await client.call('WAIT', '1', '1000')) === 1);
+  }
   client.close();
 }
 
