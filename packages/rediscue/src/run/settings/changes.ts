@@ -27,6 +27,8 @@ export interface ServerChanges extends GroupServer {
   settings: readonly SettingChange[];
   /** What the server evicts because of these changes, with all its other settings as they are. */
   eviction: Eviction | null;
+  /** Any setting, as it is after these changes. */
+  after(name: string): string;
 }
 
 /** What would change on one server. Throws `run/not-possible` and `run/bad-parameter`. */
@@ -50,7 +52,8 @@ export async function changesOf(
     server,
     settings.map(({ name, to }) => [name, to]),
   );
-  return { at, isPrimary, settings, eviction };
+  const after = (name: string): string => settings.find((each) => each.name === name)?.to ?? live.get(name) ?? '';
+  return { at, isPrimary, settings, eviction, after };
 }
 
 /** Settings that decide where clients connect, or with which password. Another command changes them safely. */

@@ -1,7 +1,8 @@
 import { bytes } from '../../common/bytes.ts';
 import { numberText } from '../../common/number-text.ts';
 import { plural } from '../../common/plural.ts';
-import { keyCounts, persists } from '../../diagnose/causes/live/server.ts';
+import { listed } from '../../diagnose/causes/declared/server.ts';
+import { keyCounts } from '../../diagnose/causes/live/server.ts';
 import { room } from '../../diagnose/causes/memory/room.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
 import type { ServerChanges, SettingChange } from './changes.ts';
@@ -56,15 +57,13 @@ const effects: Readonly<Record<string, (effect: Effect) => EffectText>> = {
         }
       : `Writes stop while fewer than ${plural(needed, 'replica')} of ${at.subject} are up to date (now ${good}).`;
   },
-  appendonly: ({ at, to }) => {
+  appendonly: ({ at, to, after }) => {
     const size = at.infoNumber('used_memory_dataset') ?? at.infoNumber('used_memory');
     const free = at.get('data')?.freeBytes ?? null;
     const ofDisk = free === null ? '' : ` of ${bytes(free)} free`;
     const amount = size === undefined ? '' : `: up to ${bytes(size)}${ofDisk}`;
     if (to === 'yes') return `${at.subject} writes all its data to disk first${amount}.`;
-    return persists(at) === true && (at.config('save') ?? '') !== ''
-      ? `If ${at.subject} crashes, writes since its last snapshot are lost.`
-      : `${at.subject} saves nothing any more: a restart loses all data.`;
+    return after('save') === '' ? null : `If ${at.subject} crashes, writes since its last snapshot are lost.`;
   },
   maxclients: ({ at, to }) => {
     const connected = at.infoNumber('connected_clients');
@@ -107,16 +106,28 @@ function deletion({ at, settings, eviction }: ServerChanges): Consequence[] {
   return [{ text, harm: 'deletes' }];
 }
 
-/** Replicas do what their primary does: only primaries are asked, if there is one. But any server may evict keys. */
+function endOfSaving(servers: readonly ServerChanges[]): Consequence[] {
+  const names = servers
+    .filter(({ after }) => after('appendonly') !== 'yes' && after('save') === '')
+    .filter(({ settings }) => settings.some(({ name, from, to }) => /^(appendonly|save)$/.test(name) && from !== to))
+    .map(({ at }) => at.subject);
+  if (names.length === 0) return [];
+  const verb = names.length === 1 ? 'saves' : 'save';
+  return [{ text: `${listed(names)} ${verb} nothing any more: a restart loses all data.`, harm: null }];
+}
+
+/**
+ * Replicas do what their primary does: only primaries are asked, if there is one. But any server may evict keys, and a
+ * replica may be the only one that saves.
+ */
 export function effectsOf(servers: readonly ServerChanges[]): Consequence[] {
   const primaries = servers.filter(({ isPrimary }) => isPrimary);
-  const found = (primaries.length === 0 ? servers : primaries).flatMap(({ at, settings }) => {
-    const after = (name: string) => settings.find((each) => each.name === name)?.to ?? at.config(name) ?? '';
-    return settings
+  const found = (primaries.length === 0 ? servers : primaries).flatMap(({ at, settings, after }) =>
+    settings
       .filter(({ from, to }) => from !== to)
       .flatMap(({ name, from, to }: SettingChange) => effects[name]?.({ at, from, to, after }) ?? [])
-      .map((said): Consequence => (typeof said === 'string' ? { text: said, harm: null } : said));
-  });
+      .map((said): Consequence => (typeof said === 'string' ? { text: said, harm: null } : said)),
+  );
   const distinct = found.filter(({ text }, index) => found.findIndex((other) => other.text === text) === index);
-  return [...servers.flatMap(deletion), ...distinct];
+  return [...servers.flatMap(deletion), ...endOfSaving(servers), ...distinct];
 }
