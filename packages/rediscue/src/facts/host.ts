@@ -137,6 +137,8 @@ const FileCheck = z.object({
   repeatedKey: z.string().optional(),
   /** The file ends in so many zero bytes, as after a power cut: they are no loss. */
   zeroBytes: z.number().optional(),
+  /** A part of a log is cut inside the snapshot that it begins with: no server loads it, even as the last part. */
+  isInSnapshot: z.literal(true).optional(),
 });
 
 /**

@@ -146,7 +146,7 @@ export async function checkAofFile(
   }
 }
 
-type Outcome = Pick<FileCheck, 'state' | 'offset' | 'lossBytes' | 'reason' | 'keys' | 'zeroBytes' | 'isValkey'>;
+type Outcome = Omit<FileCheck, 'file' | 'bytes' | 'modifiedAt' | 'version'>;
 
 async function examine(handle: FileHandle, size: number, isLast: boolean, options: AofOptions): Promise<Outcome> {
   const snapshot = newSnapshot();
@@ -188,6 +188,7 @@ async function examine(handle: FileHandle, size: number, isLast: boolean, option
     offset: inSnapshot ? error.offset : logOffset,
     lossBytes: size - boundary - zeroBytes,
     ...(zeroBytes > 0 && { zeroBytes }),
+    ...(isCut && inSnapshot && { isInSnapshot: true }),
     reason:
       `${error.message} (byte ${error.offset}); ` +
       `${behaviour(isCut, inSnapshot, isLast, options.loadTruncated ?? null)}`,

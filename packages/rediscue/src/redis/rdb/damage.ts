@@ -35,6 +35,8 @@ export interface FileCheck {
   repeatedKey?: string;
   /** The file ends in so many zero bytes, as after a power cut: they are no loss. */
   zeroBytes?: number;
+  /** A part of a log is cut inside the snapshot that it begins with: no server loads it, even as the last part. */
+  isInSnapshot?: true;
 }
 
 export interface CheckOptions {

@@ -1,5 +1,6 @@
 export { liveParts, type ManifestPart, readManifest } from './aof-manifest.ts';
 export { type AofCheck, checkAof, damageIn } from './check-aof.ts';
+export { withEndChecked } from './check-end.ts';
 export { checkRdb } from './check-rdb.ts';
 export { CommandReader } from './command-reader.ts';
 export { ContentDigest, type ContentDigestResult } from './content-digest.ts';

@@ -36,6 +36,13 @@ function missingLog(
       file: part.file,
       words: `${part.file} is missing, but the manifest names it: ${server} still runs, but can't start again.`,
     };
+  // Even a snapshot without keys has a header. A server reads an empty file as one without commands, and starts.
+  const emptied = parts.find(({ file, state, bytes }) => file.endsWith('.base.rdb') && state === 'ok' && bytes === 0);
+  if (emptied)
+    return {
+      file: emptied.file,
+      words: `${emptied.file} is empty (0 bytes). A restart of ${server} loses the keys that were in it.`,
+    };
   if (!written || written.state === 'read') return null;
   const isGone = written.state === 'deleted';
   if (!log.present || parts.some(({ state }) => state === 'missing')) {
@@ -104,8 +111,8 @@ export default defineCause({
     'its manifest is gone. Writes go to a file that no start reads, and a restart loses the data.',
   detection:
     'The append-only file that the server has open is not one that its next start reads, or the manifest names a ' +
-    'file that does not exist. Only root and the user of the server can see its open files. A deleted snapshot is a ' +
-    '`warning`, because the next save replaces it.',
+    'file that does not exist, or a base of 0 bytes. Only root and the user of the server can see its open files. ' +
+    'A deleted snapshot is a `warning`, because the next save replaces it.',
   advice:
     'Do not restart the server. Run BGREWRITEAOF: it writes all data from memory into new files. Then find out what ' +
     'deleted them: a clean-up job, a new volume, or a deployment.',

@@ -41,6 +41,13 @@ const loadKinds = [
 /** Parts in the order in which they are loaded; the check of the manifest may be between them. */
 const partsOf = (at: EndpointView): readonly FileCheck[] => at.get('data')?.appendOnly?.parts ?? [];
 
+const isBroken = (file: FileCheck | null | undefined): boolean =>
+  file?.state === 'damaged' || file?.state === 'truncated';
+
+/** No server loads this part of a log. Only the commands of the last part may end early. */
+const isBrokenPart = (part: FileCheck, index: number, parts: readonly FileCheck[]): boolean =>
+  part.state === 'damaged' || (part.state === 'truncated' && (index < parts.length - 1 || part.isInSnapshot === true));
+
 export function loadFault(at: EndpointView): LoadFault | null {
   return isDown(at) ? (fromLog(at) ?? fromFiles(at)) : (fromReplicaLog(at) ?? fromLiveFiles(at));
 }
@@ -62,7 +69,7 @@ function fromLog(at: EndpointView): LoadFault | null {
   const badPart = partsOf(at).find(({ state }) => state !== 'ok' && state !== 'not-checked');
 
   // A damaged byte may read as the type of a module: then the file itself shows it.
-  const isDamaged = [snapshot, badPart].some((file) => file?.state === 'damaged' || file?.state === 'truncated');
+  const isDamaged = [snapshot, badPart].some(isBroken);
   const tooNew = named('rdb-too-new') ?? (isDamaged ? undefined : named('rdb-needs-module'));
   if (tooNew !== undefined)
     return withFile('persistence/format-too-new', tooNew, partsOf(at).find(isTooNew) ?? snapshot);
@@ -122,12 +129,7 @@ function fromFiles(at: EndpointView): LoadFault | null {
     const parts = data.appendOnly?.parts ?? [];
     const newer = parts.find(isTooNew);
     if (newer !== undefined) return found('persistence/format-too-new', newer);
-    const broken = parts.find(
-      (part, index) =>
-        part.state === 'damaged' ||
-        part.state === 'missing' ||
-        (part.state === 'truncated' && index < parts.length - 1),
-    );
+    const broken = parts.find((part, index) => part.state === 'missing' || isBrokenPart(part, index, parts));
     if (broken !== undefined) return found('persistence/log-corrupt', broken);
     const last = parts.at(-1);
     return last?.state === 'truncated' && directive(at, 'aof-load-truncated') === 'no'
@@ -137,9 +139,7 @@ function fromFiles(at: EndpointView): LoadFault | null {
   const { snapshot } = data;
   if (snapshot === null) return null;
   if (isTooNew(snapshot)) return found('persistence/format-too-new', snapshot);
-  return snapshot.state === 'damaged' || snapshot.state === 'truncated'
-    ? found('persistence/snapshot-corrupt', snapshot)
-    : null;
+  return isBroken(snapshot) ? found('persistence/snapshot-corrupt', snapshot) : null;
 }
 
 /** A replica that cannot read what its primary sends. */
@@ -156,16 +156,13 @@ function fromLiveFiles(at: EndpointView): LoadFault | null {
   if (data === undefined || log === undefined || at.value('info') === undefined || at.info('loading') === '1')
     return null;
   if (log) {
-    // The last part is being written to; only damage before its end is certain.
-    const broken =
-      at.info('aof_rewrite_in_progress') === '0'
-        ? data.appendOnly?.parts.find(({ state }) => state === 'damaged')
-        : undefined;
+    const broken = at.info('aof_rewrite_in_progress') === '0' ? data.appendOnly?.parts.find(isBrokenPart) : undefined;
     return broken === undefined ? null : { code: 'persistence/log-corrupt', file: broken, isLive: true };
   }
-  const broken =
-    at.info('rdb_bgsave_in_progress') === '0' && data.snapshot?.state === 'damaged' ? data.snapshot : undefined;
-  return broken === undefined ? null : { code: 'persistence/snapshot-corrupt', file: broken, isLive: true };
+  const { snapshot } = data;
+  return snapshot !== null && isBroken(snapshot) && at.info('rdb_bgsave_in_progress') === '0'
+    ? { code: 'persistence/snapshot-corrupt', file: snapshot, isLive: true }
+    : null;
 }
 
 /** The snapshot names a key twice: it can be read, but no server loads it. */

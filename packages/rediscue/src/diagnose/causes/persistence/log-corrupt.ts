@@ -175,6 +175,11 @@ export default defineCause({
           data: damagedLog({ state: 'missing' }),
         },
       },
+      {
+        name: 'the server still runs, and its only file is cut inside the snapshot at its beginning',
+        says: "can't start again",
+        facts: { data: damagedLog({ state: 'truncated', version: 'single', offset: 100, isInSnapshot: true }) },
+      },
     ],
     good: [
       {

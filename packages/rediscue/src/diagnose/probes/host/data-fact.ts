@@ -4,7 +4,14 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { procPath, statOf, userName } from '../../../common/os/proc.ts';
 import type { DataFact } from '../../../facts/index.ts';
-import { type AofCheck, checkAof, checkRdb, type FileCheck, type Loadable } from '../../../redis/rdb/index.ts';
+import {
+  type AofCheck,
+  checkAof,
+  checkRdb,
+  type FileCheck,
+  type Loadable,
+  withEndChecked,
+} from '../../../redis/rdb/index.ts';
 import { type Identity, may } from './access.ts';
 import { flushIn } from './flushed-log.ts';
 import { mountOf, mountsOf } from './mounts.ts';
@@ -104,7 +111,7 @@ export async function dataFact(search: DataSearch): Promise<DataFact> {
     loadable: search.loadable,
     ...(!search.isSuspected && { maxBytes: unsuspectedBytes }),
   });
-  const snapshot = await checkRdb(join(whole, search.dbFileName), options());
+  const snapshot = await withEndChecked(await checkRdb(join(whole, search.dbFileName), options()));
   fact.snapshot = await asServerSees(search, whole, { ...snapshot, file: join(search.directory, search.dbFileName) });
   const isRefused = snapshot.state === 'damaged' || snapshot.state === 'truncated';
   fact.appendOnly = await appendOnly(search, whole, options(), isRefused && !search.isRunning);
@@ -228,8 +235,9 @@ async function appendOnly(
     present: found.present,
     manifest: found.manifest === null ? null : inner(found.manifest),
     parts: await Promise.all(
-      parts.map((part, index) => {
-        const isWritten = search.isRunning && index === last && part.state === 'truncated';
+      parts.map(async (read, index) => {
+        const part = read.file.endsWith('.base.rdb') ? await withEndChecked(read) : read;
+        const isWritten = search.isRunning && index === last && part.state === 'truncated' && !part.isInSnapshot;
         const written = isWritten && {
           state: 'not-checked' as const,
           offset: null,
