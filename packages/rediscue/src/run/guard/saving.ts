@@ -75,24 +75,26 @@ function temporarySettings({ runbook, operations, steps }: RunRecord): string[] 
 }
 
 /**
- * Whether the last run that gave a server this value couldn't save it. `runs`: the newest first. A server that has
- * started since then has read the value from its file.
+ * Whether the last run that gave a server this value could save it; null if no run says so. `runs`: the newest first.
+ * A server that has started since then has read the value from its file.
  */
-export function isStillUnsaved(
+export function savedByLastRun(
   { server, name, to }: { server: string; name: string; to: string },
   startedMs: number,
   runs: readonly RunRecord[],
-): boolean {
+): boolean | null {
   for (const { operations, steps, unsaved = [], startedAt } of runs) {
-    if (Date.parse(startedAt) < startedMs) return false;
+    if (Date.parse(startedAt) < startedMs) return null;
     for (const [index, { kind, input }] of operations.entries()) {
       const step = steps[index];
       if (step?.state !== 'done' || (kind !== 'set-config' && kind !== 'rewrite-config')) continue;
       const { server: at, settings, lasting } = settingsIn(input);
       const setting = at === server ? settings.find((each) => each.name === name) : undefined;
-      if (setting !== undefined)
-        return setting.to === to && (step.unsaved !== null || (lasting === false && unsaved.length > 0));
+      if (setting === undefined) continue;
+      if (setting.to !== to) return null;
+      if (step.unsaved !== null || (lasting === false && unsaved.length > 0)) return false;
+      return lasting === false ? null : true;
     }
   }
-  return false;
+  return null;
 }

@@ -149,11 +149,12 @@ async function apply(
 ): Promise<string | null> {
   const { signal } = tools;
   const { stack, mayDiffer, changes } = await planStack(folder, directives, tools);
-  // Whatever else somebody has written into rediscue.yaml takes effect, too.
+  // Whatever else somebody has written into rediscue.yaml takes effect, too. And an undo sets what was declared,
+  // which is not the old value if that was set by hand.
   const pending = changes.flatMap(
     ({ what, to }): NewValues => (to === null ? [] : [[what, String(bytesIn(to) ?? to)]]),
   );
-  return withoutEviction(await nodesOf(tools), [...new Map([...pending, ...values])], mayDelete, async () => {
+  return withoutEviction(await nodesOf(tools), [...new Map([...values, ...pending])], mayDelete, async () => {
     const awaited = await bringUp(folder, stack, { signal, timeoutMs: takesMs, mayDiffer });
     if (!awaited.isUp) throw runErrors.failed({ program: 'rediscue up', why: awaited.why });
   });

@@ -2,19 +2,18 @@ import { clientOf } from '../../diagnose/causes/cloud/clients/index.ts';
 import { changeSetting, managedBy, wayOf } from '../../diagnose/causes/cloud/managed.ts';
 import { differences, differencesText, ownFile } from '../../diagnose/causes/config/own-file.ts';
 import { listed } from '../../diagnose/causes/declared/server.ts';
-import type { EndpointView } from '../../diagnose/causes/view.ts';
 import { shellLines } from '../../diagnose/fixes/shell.ts';
 import { kindText } from '../../facts/server-kind.ts';
 import { parseConfig } from '../../redis/index.ts';
 import { runErrors } from '../errors.ts';
-import { isStillUnsaved } from '../guard/saving.ts';
 import { readRuns, runsOf } from '../records.ts';
 import type { Plan, PresentCause, Situation } from '../runbook.ts';
 import { type AskedSetting, askedSettings } from './asked.ts';
 import { changesOf, refuseUnfit } from './changes.ts';
 import { type Consequence, effectsOf } from './effects.ts';
 import { groupOf } from './group.ts';
-import { lastingOf, startOf } from './lasting.ts';
+import { lastingOf } from './lasting.ts';
+import { survivalOf, valueInFile } from './saved.ts';
 import { type PlannedServer, stepsFor } from './steps.ts';
 
 export interface SettingsPlan extends Plan {
@@ -92,15 +91,13 @@ async function plannedServers(
   const runs = readRuns(runsOf(situation.project));
   for (const one of group) {
     const { at } = one;
-    // The uptime is in whole seconds, and was read a moment ago.
-    const startedMs = at.nowMs - ((at.infoNumber('uptime_in_seconds') ?? Number.POSITIVE_INFINITY) + 1) * 1000;
     const { settings, ...server } = await changesOf(one, asked, situation);
     planned.push({
       ...server,
       settings: settings.map((setting) => ({
         ...setting,
         inFile: valueInFile(at, setting.name),
-        isUnsaved: isStillUnsaved({ server: at.subject, ...setting }, startedMs, runs),
+        withoutLine: survivalOf(at, setting, runs),
         lasting: lastingOf(at, setting.name, situation.project),
       })),
     });
@@ -131,13 +128,6 @@ async function refuseManaged(asked: readonly AskedSetting[], { view, tools }: Si
       ...ways.flatMap(({ name, commands }) => (commands.length > 0 ? commands : `${wayOf(managed, name)}.`)),
     ].join('\n'),
   });
-}
-
-/** What the file that starts a server says, be it its own or one of the project. */
-function valueInFile(at: EndpointView, name: string): string | null {
-  const own = ownFile(at)?.directives.findLast((each) => each.name.toLowerCase() === name);
-  const declared = startOf(at)?.server?.settings.findLast((each) => each.name === name);
-  return (declared ?? own)?.values.join(' ') ?? null;
 }
 
 /** What causes would say of the servers then. */

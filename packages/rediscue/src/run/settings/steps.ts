@@ -11,14 +11,15 @@ import type { ServerChanges, SettingChange } from './changes.ts';
 import { type FileWish, fileSteps, stackFileSteps } from './file-steps.ts';
 import { isSameValue } from './kinds.ts';
 import type { Lasting } from './lasting.ts';
+import type { Survival } from './saved.ts';
 
 /** A setting of one server. Values are as CONFIG GET shows them, and in a file as it is written there. */
 export interface PlannedSetting extends SettingChange {
   /** What its file says; null: nothing, or the file can't be seen. */
   inFile: string | null;
   lasting: Lasting;
-  /** An earlier run has set this value, and couldn't save it. */
-  isUnsaved: boolean;
+  /** What a restart does to this value if the server has it already, and `inFile` is null. */
+  withoutLine: Survival;
 }
 
 export interface PlannedServer extends Omit<ServerChanges, 'settings'> {
@@ -38,8 +39,12 @@ interface Steps {
 const isWritten = ({ name, to, inFile }: PlannedSetting): boolean =>
   inFile !== null && (isSameValue(name, inFile, to) || String(bytesIn(inFile)) === to);
 const isLive = ({ name, from, to }: PlannedSetting): boolean => isSameValue(name, from, to);
-/** Its file should have it. One that doesn't name a setting usually leaves the default, which the server has. */
-const isMissed = ({ inFile, isUnsaved }: PlannedSetting): boolean => inFile !== null || isUnsaved;
+
+/** What a restart does to the wanted value if no file changes. */
+function afterRestart(setting: PlannedSetting): Survival {
+  if (isWritten(setting)) return 'kept';
+  return isLive(setting) && setting.inFile === null ? setting.withoutLine : 'lost';
+}
 
 /** `mayDelete`: the user accepts that servers evict keys. */
 export async function stepsFor(
@@ -61,12 +66,14 @@ export async function stepsFor(
   const byHand = others.flatMap(({ settings }) =>
     settings.flatMap((setting) => {
       const { lasting } = setting;
-      const isKept = isWritten(setting) || (isLive(setting) && !isMissed(setting));
-      return lasting.by === 'hand' && !isKept
+      const survival = afterRestart(setting);
+      // A server may have got the value from an argument of its command.
+      const isUnknown = survival === 'unknown' || (lasting.by === 'hand' && !lasting.hasFile && isLive(setting));
+      return lasting.by === 'hand' && survival !== 'kept'
         ? [
             {
-              text: `A restart ${lasting.isUnknown ? 'may undo' : 'undoes'} this: ${lasting.why}.`,
-              hasFile: lasting.hasFile,
+              text: `A restart ${lasting.isUnknown || isUnknown ? 'may undo' : 'undoes'} this: ${lasting.why}.`,
+              hasFile: lasting.hasFile && !isUnknown,
             },
           ]
         : [];
@@ -117,9 +124,7 @@ function serverSteps(
         ...(mayDelete && (eviction === null ? { mayDelete } : { deletes: true })),
       }),
     ];
-  const unwritten = settings.filter(
-    (setting) => setting.lasting.by === 'server' && isMissed(setting) && !isWritten(setting),
-  );
+  const unwritten = settings.filter((setting) => setting.lasting.by === 'server' && afterRestart(setting) !== 'kept');
   if (unwritten.length === 0) return [];
   return [
     rewriteConfig({ server, settings: unwritten.map(({ name, inFile, to }) => ({ name, from: inFile ?? '', to })) }),
@@ -134,8 +139,15 @@ async function stackSteps(
   const [first] = servers;
   const folder = first === undefined ? null : stackFolder(first.at, project);
   if (first === undefined || folder === null) return { operations: [], byHand: [], unsaved: [] };
-  const open = first.settings.filter(({ name }) =>
-    servers.some(({ settings }) => settings.some((each) => each.name === name && !isLive(each))),
+  const all = servers.flatMap(({ settings }) => settings);
+  // The next `rediscue up` sets back what rediscue.yaml lacks, even if the servers have saved it.
+  const setBack = all.some(isLive)
+    ? (await planStack(folder, new Map(), { project, signal: tools.signal })).changes
+    : [];
+  const open = first.settings.filter(
+    ({ name }) =>
+      setBack.some(({ what }) => what === name) ||
+      all.some((each) => each.name === name && (!isLive(each) || afterRestart(each) !== 'kept')),
   );
   if (open.length === 0) return { operations: [], byHand: [], unsaved: [] };
   const files = stackFileSteps(

@@ -53,7 +53,7 @@ export interface Difference {
 type ConfigLines = Pick<ConfigFileFact, 'directives'>;
 
 /** Save points in one text. Undefined: the file leaves the default. */
-function savePoints(file: ConfigLines): string | undefined {
+export function savePoints(file: ConfigLines): string | undefined {
   let points: string[] | undefined;
   for (const { name, values } of file.directives) {
     if (name !== 'save') continue;

@@ -1,0 +1,37 @@
+import { changedAfterStart, ownFile, savePoints, wasNeverSet } from '../../diagnose/causes/config/own-file.ts';
+import type { EndpointView } from '../../diagnose/causes/view.ts';
+import { canonicalName } from '../../diagnose/probes/server/settings.ts';
+import { savedByLastRun } from '../guard/saving.ts';
+import type { RunRecord } from '../records.ts';
+import type { SettingChange } from './changes.ts';
+import { defaultsOf } from './defaults.ts';
+import { startOf } from './lasting.ts';
+
+/** Whether a restart keeps a value. */
+export type Survival = 'kept' | 'lost' | 'unknown';
+
+/** What the file that starts a server says, be it its own or one of the project. */
+export function valueInFile(at: EndpointView, name: string): string | null {
+  for (const directives of [startOf(at)?.server?.settings ?? [], ownFile(at)?.directives ?? []]) {
+    const last = directives.findLast((each) => canonicalName(each.name.toLowerCase()) === name);
+    // Lines with save points add up.
+    if (last !== undefined) return (name === 'save' ? savePoints({ directives }) : undefined) ?? last.values.join(' ');
+  }
+  return null;
+}
+
+/** For a value that a server has now, and that no file is seen to name. `runs`: the newest first. */
+export function survivalOf(at: EndpointView, { name, to }: SettingChange, runs: readonly RunRecord[]): Survival {
+  // The uptime is in whole seconds, and was read a moment ago.
+  const startedMs = at.nowMs - ((at.infoNumber('uptime_in_seconds') ?? Number.POSITIVE_INFINITY) + 1) * 1000;
+  const byRun = savedByLastRun({ server: at.subject, name, to }, startedMs, runs);
+  if (byRun === false) return 'lost';
+  const file = ownFile(at);
+  if (wasNeverSet(at) && !changedAfterStart(at, file?.modifiedAt ?? null, 0)) return 'kept';
+  // A file that can't be read from here may say anything.
+  if (file === null && at.info('config_file')) return byRun ? 'kept' : 'unknown';
+  const usual = defaultsOf((field) => at.info(field)).get(name);
+  // CONFIG REWRITE leaves defaults out.
+  if (usual === undefined ? byRun : usual === to) return 'kept';
+  return usual === undefined || file === null ? 'unknown' : 'lost';
+}
