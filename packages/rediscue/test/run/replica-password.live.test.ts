@@ -1,7 +1,8 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { eventually, projectFolder, startServer, World } from '../../../../testbed/index.ts';
+import { eventually, projectFolder, type Server, startServer, World } from '../../../../testbed/index.ts';
+import { runCommand } from '../run.ts';
 import { Emergency } from './emergency.ts';
 
 /** A project whose replica has a wrong `masterauth`. */
@@ -55,4 +56,60 @@ test('a password that is not known here comes from a file', async () => {
   writeFileSync(join(folder, 'redis-password.txt'), `${own}\n`);
   await emergency.run('set-replica-password', '--set', 'file=redis-password.txt');
   expect(String(await replica.call('INFO', 'replication'))).toContain('master_link_status:up');
+});
+
+const fill = (server: Server, prefix: string, keys: number) =>
+  server.call('MSET', ...Array.from({ length: keys }, (_, index) => [`${prefix}:${index}`, 'x']).flat());
+
+/** The replica has copied 500 orders, and can't log in any more. */
+async function lockedOut(world: World) {
+  const started = await start(world);
+  const { primary, replica, password, wrong } = started;
+  await primary.call('FLUSHDB');
+  await fill(primary, 'order', 500);
+  await replica.call('CONFIG', 'SET', 'masterauth', password);
+  await replica.call('REPLICAOF', '127.0.0.1', String(primary.port));
+  await eventually('it is in sync', async () => String(await replica.call('INFO')).includes('link_status:up'));
+  await replica.call('CONFIG', 'SET', 'masterauth', wrong);
+  await primary.call('CLIENT', 'KILL', 'TYPE', 'replica');
+  return started;
+}
+
+test.each([1, 900])('the only copy stays, though the app wrote %i keys to the restarted primary', async (keys) => {
+  await using world = new World();
+  const { primary, replica, folder, follow, emergency } = await lockedOut(world);
+  await primary.stop('SIGKILL');
+  rmSync(join(primary.folder, 'data/dump.rdb'), { force: true });
+  await primary.start();
+  await fill(primary, 'visit', keys);
+  await follow();
+  for (const runbook of ['set-replica-password', 'rotate-passwords'])
+    expect(await emergency.refusal(runbook)).toMatch(/would lose its 500 keys.*accept-data-loss=yes/s);
+  expect((await runCommand(world, ['diagnose', '--json'], { folder })).stdout).toContain('may be the only copy');
+  expect(await replica.call('DBSIZE')).toBe(500);
+
+  const run = await emergency.run('set-replica-password', '--set', 'accept-data-loss=yes');
+  expect(run.steps).toMatchObject([{ effect: 'destructive' }]);
+  expect(await replica.call('DBSIZE')).toBe(keys);
+  await expect(emergency.run('undo')).rejects.toThrow(/500 keys that .* had can't be brought back/);
+});
+
+test('the only copy stays if the primary was flushed and filled again', async () => {
+  await using world = new World();
+  const { primary, follow, emergency } = await lockedOut(world);
+  await primary.call('FLUSHALL');
+  await fill(primary, 'visit', 900);
+  await follow();
+  expect(await emergency.refusal('set-replica-password')).toMatch(/was flushed, so .* would lose its 500 keys/);
+});
+
+test('a replica that only lags needs no waiver', async () => {
+  await using world = new World();
+  const { primary, replica, folder, follow, emergency } = await lockedOut(world);
+  await primary.call('DEL', 'order:1', 'order:2');
+  await fill(primary, 'visit', 1);
+  await follow();
+  expect((await runCommand(world, ['diagnose', '--json'], { folder })).stdout).not.toContain('only copy');
+  await emergency.run('set-replica-password');
+  await eventually('it has caught up', async () => (await replica.call('DBSIZE')) === 499);
 });

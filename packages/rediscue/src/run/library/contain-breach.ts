@@ -11,6 +11,7 @@ import { setConfig } from '../operations/set-config.ts';
 import { setPasswords } from '../operations/set-passwords.ts';
 import { tryOldPasswords } from '../operations/try-old-passwords.ts';
 import { defineRunbook } from '../runbook.ts';
+import { refuseLockedOutCopies } from './set-replica-password.ts';
 import { appLog, evidenceOf } from './steps/evidence.ts';
 import { writtenToFiles } from './steps/passwords.ts';
 import { sentinelSteps } from './steps/sentinels.ts';
@@ -32,6 +33,7 @@ export const containBreach = defineRunbook({
       throw runErrors.badParameter({ why: `data can't be "${data}"`, right: 'Use yes or no.' });
     const servers = dataServers(situation);
     refuseOwnStack(servers);
+    await refuseLockedOutCopies(situation);
     const names = servers.map(({ subject }) => subject);
     const items = [...servers.flatMap((at) => evidenceOf(at, data === 'yes')), ...(await appLog(situation))];
     const cut = servers.map(isolated);

@@ -8,6 +8,7 @@ import { type RunRecord, readRuns, runsOf } from '../records.ts';
 import { isVouchedFor } from '../rotation/saved-by-hand.ts';
 import { defineRunbook, type Situation } from '../runbook.ts';
 import { textsOf } from '../server.ts';
+import { refuseLockedOutCopies } from './set-replica-password.ts';
 import { refuseWithoutLog, wholeGroup } from './steps/rotation.ts';
 import { sentinelSteps } from './steps/sentinels.ts';
 import { dataServers, refuseOwnStack } from './steps/servers.ts';
@@ -28,6 +29,7 @@ export const removeOldPasswords = defineRunbook({
     const { tools, target } = situation;
     const user = target.credentials.username ?? 'default';
     refuseOwnStack(dataServers(situation));
+    await refuseLockedOutCopies(situation);
     const servers = await wholeGroup(situation);
     const names: string[] = [];
     for (const { subject } of servers) {

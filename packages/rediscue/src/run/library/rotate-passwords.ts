@@ -8,6 +8,7 @@ import { withdrawPasswords } from '../operations/withdraw-passwords.ts';
 import { knownPasswords, type PasswordSource } from '../passwords.ts';
 import { usersText } from '../rotation/words.ts';
 import { defineRunbook, type Situation } from '../runbook.ts';
+import { refuseLockedOutCopies } from './set-replica-password.ts';
 import { restartCommand, secretIn, writtenToFiles } from './steps/passwords.ts';
 import { notSaved, refuseUnchangeable, refuseWithoutLog, wholeGroup } from './steps/rotation.ts';
 import { sentinelSteps } from './steps/sentinels.ts';
@@ -35,6 +36,7 @@ export const rotatePasswords = defineRunbook({
   plan: async (situation, given) => {
     const { target, project } = situation;
     refuseOwnStack(dataServers(situation));
+    await refuseLockedOutCopies(situation);
     const servers = await wholeGroup(situation);
     const users = usersIn(given.users, situation);
     const source = sourceOf(given.file, users, project);

@@ -5,6 +5,7 @@ import { runErrors } from '../errors.ts';
 import { setPasswords } from '../operations/set-passwords.ts';
 import type { PasswordSource } from '../passwords.ts';
 import { defineRunbook, type Situation } from '../runbook.ts';
+import { refuseLockedOutCopies } from './set-replica-password.ts';
 import { secretIn, writtenToFiles } from './steps/passwords.ts';
 import { sentinelSteps } from './steps/sentinels.ts';
 import { dataServers, refuseOwnStack } from './steps/servers.ts';
@@ -32,6 +33,7 @@ export const setAppPassword = defineRunbook({
     const { target } = situation;
     const servers = dataServers(situation);
     refuseOwnStack(servers);
+    await refuseLockedOutCopies(situation);
     const user = target.credentials.username ?? 'default';
     const [first] = servers as [EndpointView];
     if (first.get('speak')?.error === 'DENIED')

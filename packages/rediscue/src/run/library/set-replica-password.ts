@@ -2,10 +2,11 @@ import { addressText } from '../../common/address.ts';
 import { plural } from '../../common/plural.ts';
 import { printable } from '../../common/printable.ts';
 import { canRewrite } from '../../diagnose/causes/fixes/server.ts';
-import { sourceOf } from '../../diagnose/causes/live/topology.ts';
+import { endpointAt, sourceOf } from '../../diagnose/causes/live/topology.ts';
+import { keysIn } from '../../diagnose/causes/replication/only-copy.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
-import { parseKeyspace } from '../../redis/index.ts';
 import { runErrors } from '../errors.ts';
+import { refuseOnlyCopy } from '../guard/only-copy.ts';
 import { setReplicaPasswordStep } from '../operations/set-replica-password.ts';
 import { replicationPassword } from '../replication-password.ts';
 import { defineRunbook, type Plan, type Situation } from '../runbook.ts';
@@ -26,8 +27,9 @@ export const setReplicaPassword = defineRunbook({
       what: 'A file with the password. Default: a known one that the primary accepts.',
       example: 'redis-password.txt',
     },
+    'accept-data-loss': { what: 'yes: also if the replica may have data that its primary lacks.', example: 'yes' },
   },
-  plan: async (situation, { server, file = null }) => {
+  plan: async (situation, { server, file = null, 'accept-data-loss': accepted }) => {
     if (file !== null) secretIn(file, situation.project);
     const replicas = dataServers(situation).filter(
       (at) => at.info('master_link_status') === 'down' && (server === undefined || at.subject === server),
@@ -41,7 +43,7 @@ export const setReplicaPassword = defineRunbook({
         instead: "A primary doesn't list replicas that can't log in. Give the URL of the replica with --target.",
       });
     const parts: Required<Omit<Plan, 'title'>>[] = [];
-    for (const at of replicas) parts.push(await planFor(at, file, situation));
+    for (const at of replicas) parts.push(await planFor(at, file, accepted === 'yes', situation));
     return {
       title: `Let ${replicas.map(({ subject }) => subject).join(' and ')} log in to the primary`,
       operations: parts.flatMap(({ operations }) => operations),
@@ -51,29 +53,39 @@ export const setReplicaPassword = defineRunbook({
   },
 });
 
-async function planFor(at: EndpointView, file: string | null, { tools, target, project }: Situation) {
+/** For runbooks that set `masterauth` along with a password, which lets a locked-out replica log in too. */
+export async function refuseLockedOutCopies(situation: Situation): Promise<void> {
+  const subjects = situation.causesFor(setReplicaPassword).flatMap((cause) => cause.subjects);
+  for (const at of situation.view.endpoints.filter(({ subject }) => subjects.includes(subject))) {
+    const source = sourceOf(at);
+    const primary = source && endpointAt(situation.view, source);
+    if (primary?.value('info') !== undefined)
+      await refuseOnlyCopy({ server: at.subject, primary: primary.subject }, situation.tools);
+  }
+}
+
+async function planFor(
+  at: EndpointView,
+  file: string | null,
+  mayDelete: boolean,
+  { tools, target, project }: Situation,
+) {
   const server = at.subject;
   const source = sourceOf(at);
   if (source === undefined)
     throw runErrors.notPossible({ why: `${server} doesn't say which server is its primary`, instead: null });
   const primary = addressText(source);
   await replicationPassword(await tools.server(server), primary, file, { ...tools, target });
-  const keysOf = async (name: string) =>
-    parseKeyspace(await (await tools.server(name)).info()).reduce((sum, { keys }) => sum + keys, 0);
+  const keysOf = async (name: string) => keysIn(await (await tools.server(name)).info());
   const [own, theirs] = [await keysOf(server), await keysOf(primary)];
-  // A primary that came back without its data would empty the only copy.
-  if (theirs === 0 && own > 0)
-    throw runErrors.notPossible({
-      why: `${primary} is empty, so ${server} would lose its ${plural(own, 'key')} as soon as it logs in`,
-      instead: 'To keep them, make the replica the primary: rediscue run promote-replica',
-    });
+  if (!mayDelete) await refuseOnlyCopy({ server, primary }, tools);
   const kept = lastingOf(at, 'masterauth', project);
   const lasting = kept.by === 'server' || (kept.by === 'line' && canRewrite(at) !== false);
   const inFile = 'file' in kept ? `it gets masterauth from ${kept.file}. Change it there` : null;
   const why = kept.by === 'hand' ? kept.why : inFile;
   const undone = lasting || why === null ? [] : [`A restart of ${server} undoes this: ${why}.`];
   return {
-    operations: [setReplicaPasswordStep({ server, primary, file, lasting })],
+    operations: [setReplicaPasswordStep({ server, primary, file, lasting, ...(mayDelete && { mayDelete }) })],
     notes: [
       `${server} then copies the ${plural(theirs, 'key')} of ${primary}, in place of its own ${plural(own, 'key')}.`,
       ...undone,

@@ -1,10 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { plural } from '../../common/plural.ts';
 import { rememberSecret } from '../../common/secrets/known-secrets.ts';
 import { poll } from '../../common/wait.ts';
 import { redisCli, redisCliWithPassword } from '../by-hand.ts';
 import { runErrors } from '../errors.ts';
+import { onlyCopyOn, refuseOnlyCopy } from '../guard/only-copy.ts';
 import { saveSettings, unsavedAhead } from '../guard/saving.ts';
 import { defineOperation } from '../operation.ts';
 import { askingPassword, writePrivately } from '../passwords.ts';
@@ -18,6 +20,8 @@ const Input = z.object({
   file: z.string().nullable(),
   /** The server writes it into its configuration file. */
   lasting: z.boolean(),
+  /** The user accepts that the replica loses data that its primary lacks. */
+  mayDelete: z.literal(true).exactOptional(),
 });
 type Input = z.infer<typeof Input>;
 
@@ -26,51 +30,60 @@ const loginMs = 60_000;
 const everyMs = 100;
 
 /** Sets `masterauth` of a replica to a password that its primary accepts. */
-export const setReplicaPasswordStep = defineOperation('set-replica-password', Input, {
-  describe: ({ server, primary, lasting }) => ({
-    title: `Set masterauth of ${server} to the password that ${primary} accepts`,
-    changes: [],
-    effect: 'disruptive',
-    saves: 'the old masterauth',
-    undo: 'Set the old masterauth again. The copied data stays',
-    commands: [
-      askingPassword(redisCliWithPassword(server, '', 'CONFIG', 'SET', 'masterauth')),
-      ...(lasting ? [redisCli(server, 'CONFIG', 'REWRITE')] : []),
-    ],
-    seconds: 7,
-  }),
-  isAlone: true,
-  foresee: async ({ server, lasting }, tools, way) =>
-    way === 'undo' && lasting ? unsavedAhead(await tools.server(server)) : [],
-  save: async (input, tools) => {
-    const old = await (await tools.server(input.server)).setting('masterauth');
-    writePrivately(tools.folder, savedAs(input), old ?? '');
-    return null;
+export const setReplicaPasswordStep = defineOperation<typeof Input, { keys: number } | null>(
+  'set-replica-password',
+  Input,
+  {
+    describe: ({ server, primary, lasting, mayDelete }) => ({
+      title: `Set masterauth of ${server} to the password that ${primary} accepts`,
+      changes: [],
+      effect: mayDelete ? 'destructive' : 'disruptive',
+      saves: 'the old masterauth',
+      undo: 'Set the old masterauth again. The copied data stays',
+      commands: [
+        askingPassword(redisCliWithPassword(server, '', 'CONFIG', 'SET', 'masterauth')),
+        ...(lasting ? [redisCli(server, 'CONFIG', 'REWRITE')] : []),
+      ],
+      seconds: 7,
+    }),
+    isAlone: true,
+    foresee: async ({ server, lasting }, tools, way) =>
+      way === 'undo' && lasting ? unsavedAhead(await tools.server(server)) : [],
+    save: async (input, tools) => {
+      const old = await (await tools.server(input.server)).setting('masterauth');
+      writePrivately(tools.folder, savedAs(input), old ?? '');
+      const copy = input.mayDelete ? await onlyCopyOn(input, tools) : null;
+      return copy && { keys: copy.keys };
+    },
+    do: async (input, tools) => {
+      const { server, primary, file, lasting } = input;
+      const at = await tools.server(server);
+      const password = await replicationPassword(at, primary, file, tools);
+      // The primary may have restarted since the plan.
+      if (!input.mayDelete) await refuseOnlyCopy(input, tools);
+      await at.call('CONFIG', 'SET', 'masterauth', password);
+      const { text, unsaved = null } = lasting ? await saveSettings(at) : { text: '' };
+      const link = await linkOf(input, tools);
+      if (link === 'down')
+        return { text: '', failure: `${server} still has no link to ${primary}. See its log`, unsaved };
+      return { text: `it ${link === 'up' ? 'is in sync' : 'is copying the data now'}${text}`, unsaved };
+    },
+    check: async () => null,
+    undo: async (input, tools, replaced) => {
+      const at = await tools.server(input.server);
+      const old = readFileSync(join(tools.folder, savedAs(input)), 'utf8');
+      rememberSecret(old);
+      const now = await at.setting('masterauth');
+      if (now !== old && now !== (await replicationPassword(at, input.primary, input.file, tools)))
+        throw runErrors.notPossible({ why: `somebody has changed masterauth of ${at.name} since`, instead: null });
+      await at.call('CONFIG', 'SET', 'masterauth', old);
+      const { text, unsaved = null } = input.lasting ? await saveSettings(at) : { text: '' };
+      const isGone = replaced !== null && (await onlyCopyOn(input, tools).catch(() => null))?.keys !== replaced.keys;
+      const failure = isGone ? `the ${plural(replaced.keys, 'key')} that ${at.name} had can't be brought back` : null;
+      return { text: `it has the old masterauth again${text}`, unsaved, failure };
+    },
   },
-  do: async (input, tools) => {
-    const { server, primary, file, lasting } = input;
-    const at = await tools.server(server);
-    const password = await replicationPassword(at, primary, file, tools);
-    await at.call('CONFIG', 'SET', 'masterauth', password);
-    const { text, unsaved = null } = lasting ? await saveSettings(at) : { text: '' };
-    const link = await linkOf(input, tools);
-    if (link === 'down')
-      return { text: '', failure: `${server} still has no link to ${primary}. See its log`, unsaved };
-    return { text: `it ${link === 'up' ? 'is in sync' : 'is copying the data now'}${text}`, unsaved };
-  },
-  check: async () => null,
-  undo: async (input, tools) => {
-    const at = await tools.server(input.server);
-    const old = readFileSync(join(tools.folder, savedAs(input)), 'utf8');
-    rememberSecret(old);
-    const now = await at.setting('masterauth');
-    if (now !== old && now !== (await replicationPassword(at, input.primary, input.file, tools)))
-      throw runErrors.notPossible({ why: `somebody has changed masterauth of ${at.name} since`, instead: null });
-    await at.call('CONFIG', 'SET', 'masterauth', old);
-    const { text, unsaved = null } = input.lasting ? await saveSettings(at) : { text: '' };
-    return { text: `it has the old masterauth again${text}`, unsaved };
-  },
-});
+);
 
 const savedAs = ({ server }: Input): string => `masterauth-${encodeURIComponent(server)}`;
 

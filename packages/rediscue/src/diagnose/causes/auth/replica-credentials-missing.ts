@@ -1,12 +1,14 @@
 import { addressText, clientHost } from '../../../common/address.ts';
+import { plural } from '../../../common/plural.ts';
 import { endpointsOf, inServers, programs } from '../declared/faults.ts';
 import { isOwn } from '../declared/purpose.ts';
 import { isWhole, passwordOf, placeOfSetting } from '../declared/server.ts';
 import { declaredAt, sourceOfReplica } from '../declared/topology.ts';
 import { type Citation, defineCause, type EndpointView, staleReplicas } from '../define.ts';
 import { logOf } from '../example-parts.ts';
-import { administer, fix, keepSettings } from '../fixes/index.ts';
+import { type Action, administer, fix, keepSettings, losingData } from '../fixes/index.ts';
 import { hostOf, lastEvent, needsPassword, quoted, sourceOf } from '../live/index.ts';
+import { detachAndSave, infoOf, keysIn, whyOnlyCopy } from '../replication/only-copy.ts';
 
 /** The primary of a replica, as the replica reports it: from ROLE, INFO, or the last line of its log that names one. */
 function primaryOf(at: EndpointView): string | null {
@@ -50,6 +52,29 @@ function isRefusedBy(primary: EndpointView | undefined, replica: EndpointView): 
 
 const isAt = (at: EndpointView, host: string): boolean =>
   host !== '' && (hostOf(at) === host || at.get('connect')?.used === host);
+
+/** A replica that logs in gives up its own data. */
+function setPassword(at: EndpointView, primary: EndpointView | undefined): Action {
+  const title = "Set the primary's password on the replica";
+  const set = { ...administer(at, 'CONFIG', 'SET', 'masterauth'), secret: { name: 'PRIMARY_PASSWORD' } };
+  const plain = fix(title, [set, keepSettings(at)], { runbook: 'set-replica-password' });
+  const keys = keysIn(infoOf(at));
+  if (keys === 0) return plain;
+  const replaced = `That replaces the replica's ${plural(keys, 'key')}`;
+  if (primary?.value('info') === undefined)
+    return { ...plain, title: `${title}. ${replaced}, so check first that the primary has its data` };
+  const why = whyOnlyCopy(infoOf(at), infoOf(primary));
+  if (why === null) return plain;
+  const warning = `${replaced}, which may be the only copy: the primary ${why}`;
+  const source = sourceOf(at);
+  // A cluster node can't leave its primary.
+  if (source === undefined || at.info('cluster_enabled') === '1') return losingData(plain, warning);
+  const follow = administer(at, 'REPLICAOF', source.host, String(source.port));
+  return losingData(
+    fix(title, [set, follow, keepSettings(at)], { save: detachAndSave(at) }),
+    `${warning}. Its data is saved to a file first`,
+  );
+}
 
 const noLink = { master_link_status: 'down', master_host: 'redis.example', master_port: '6379', role: 'slave' };
 const replicaRole = {
@@ -113,11 +138,7 @@ export default defineCause({
       why: `${at.subject} has no valid credentials for ${where}`,
       evidence,
       concerns: primary && [primary.subject],
-      remedies: fix(
-        "Set the primary's password on the replica",
-        [{ ...administer(at, 'CONFIG', 'SET', 'masterauth'), secret: { name: 'PRIMARY_PASSWORD' } }, keepSettings(at)],
-        { runbook: 'set-replica-password' },
-      ),
+      remedies: setPassword(at, primary),
     };
   },
   inFiles: inServers((replica, project) => {

@@ -79,17 +79,23 @@ export function persists(at: EndpointView): boolean | undefined {
   return ways.includes(undefined) ? undefined : false;
 }
 
-/** Keys in all databases, and those with a TTL. Undefined if unknown. */
-export function keyCounts(at: EndpointView): { keys: number; expires?: number } | undefined {
-  const info = at.value('info');
-  if (info === undefined) return undefined;
+/** What the keyspace section of INFO counts. */
+export function keyspaceSum(info: Iterable<[string, string]>): { keys: number; expires: number } {
   const sum = { keys: 0, expires: 0 };
-  for (const [field, text] of Object.entries(info)) {
+  for (const [field, text] of info) {
     const match = /^db\d+$/.test(field) ? /keys=(\d+),expires=(\d+)/.exec(text) : null;
     if (match === null) continue;
     sum.keys += Number(match[1]);
     sum.expires += Number(match[2]);
   }
+  return sum;
+}
+
+/** Keys in all databases, and those with a TTL. Undefined if unknown. */
+export function keyCounts(at: EndpointView): { keys: number; expires?: number } | undefined {
+  const info = at.value('info');
+  if (info === undefined) return undefined;
+  const sum = keyspaceSum(Object.entries(info));
   if (sum.keys > 0) return sum;
   // Some servers have no keyspace section, or count nothing in it: what DBSIZE and SCAN found comes first.
   const sample = at.get('keys');

@@ -1,18 +1,8 @@
 import { type Address, addressText } from '../../../common/address.ts';
-import { isAbove } from '../../../facts/info.ts';
 import { agedText } from '../backup/backups.ts';
 import { cite, defineCause, type EndpointView } from '../define.ts';
 import { unconnected } from '../example-parts.ts';
-import {
-  type Action,
-  administer,
-  diagnoseServer,
-  fix,
-  replicate,
-  saveSnapshot,
-  sparingReplicas,
-  startAgain,
-} from '../fixes/index.ts';
+import { type Action, diagnoseServer, fix, replicate, sparingReplicas, startAgain } from '../fixes/index.ts';
 import {
   connectFailure,
   endpointAt,
@@ -27,6 +17,7 @@ import {
   syncStage,
 } from '../live/index.ts';
 import { history, learnedFrom, primaryAt, replicaAt } from '../topology-examples.ts';
+import { detachAndSave, infoOf, isAhead } from './only-copy.ts';
 
 /** A replica of a dead primary, and another one that was promoted at offset 3,000. */
 const afterFailover = (offset: number) => ({
@@ -168,23 +159,13 @@ function seenFromHere(primary: EndpointView): string | null {
   return primary.get('speak')?.state === 'silent' ? 'it accepts connections but does not answer' : null;
 }
 
-/** The replica got more of the stream than this primary did before it was promoted. That may be only PINGs. */
-function isAhead(replica: EndpointView, primary: EndpointView): boolean {
-  if (keyCounts(replica)?.keys === 0) return false;
-  const [id, offset = 0] = [replica.info('master_replid'), replica.infoNumber('slave_repl_offset')];
-  if (id === primary.info('master_replid')) return offset > (primary.infoNumber('master_repl_offset') ?? offset);
-  return id !== primary.info('master_replid2') || !isAbove(primary.infoNumber('second_repl_offset'), offset);
-}
-
 function follow(at: EndpointView, successor: EndpointView): Action {
   const title = `Replicate ${successor.subject}, which is the primary now`;
-  if (!isAhead(at, successor)) return fix(title, replicate(at, successor));
-  const file = `replica-${at.subject.replace(/[^0-9A-Za-z]+/g, '-')}.rdb`;
+  if (keyCounts(at)?.keys === 0 || !isAhead(infoOf(at), infoOf(successor))) return fix(title, replicate(at, successor));
   return fix(
     `${title}. The replica may have writes that this primary lacks, so its data is saved to a file first`,
     replicate(at, successor),
-    // A replica without a link refuses to give a copy.
-    { save: [administer(at, 'REPLICAOF', 'NO', 'ONE'), ...saveSnapshot(at, file)] },
+    { save: detachAndSave(at) },
   );
 }
 
