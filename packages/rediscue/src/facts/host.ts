@@ -169,6 +169,16 @@ const Flushed = z.object({
   database: z.object({ number: z.number(), bytesBefore: z.number() }).optional(),
 });
 
+/** Unexpired keys of a snapshot from before the server's start, and how many of them its log never names. */
+const SnapshotKeys = z.object({
+  sampled: z.number(),
+  unlogged: z.number(),
+  /** The log began before the snapshot was written, so it would have the keys of the server's own snapshot. */
+  isLogOlder: z.boolean(),
+  /** There was no log before this start. It may have been rewritten since. */
+  isLogNew: z.boolean(),
+});
+
 /** The data directory as seen from this machine. */
 export const DataFact = z.object({
   directory: z.string(),
@@ -207,6 +217,7 @@ export const DataFact = z.object({
       written: WrittenLog.optional(),
       unread: z.array(UnreadLog).optional(),
       flushed: Flushed.optional(),
+      snapshotKeys: SnapshotKeys.optional(),
     })
     .nullable(),
 });

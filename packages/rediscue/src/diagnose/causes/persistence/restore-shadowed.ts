@@ -1,34 +1,13 @@
+import { bytes } from '../../../common/bytes.ts';
 import { numberText } from '../../../common/number-text.ts';
-import { defineCause, type EndpointView } from '../define.ts';
+import { plural } from '../../../common/plural.ts';
+import { defineCause } from '../define.ts';
 import { dataOf, fileOf } from '../example-servers.ts';
 import { call, fix, isRootsData, run } from '../fixes/index.ts';
 import { keyCounts } from '../live/index.ts';
 import { appendOnlyPath } from './append-only-path.ts';
+import { isSnapshotIgnored } from './ignored-snapshot.ts';
 import { startOnSnapshot } from './recover.ts';
-
-/** Files of a start are made within this many milliseconds of it. */
-const startSlackMs = 5000;
-
-const timeOf = (iso: string | null | undefined): number | undefined =>
-  iso == null || Number.isNaN(Date.parse(iso)) ? undefined : Date.parse(iso);
-
-/** Keys that were deleted or expired since the start: this many may be missing although the snapshot was loaded. */
-function gone(at: EndpointView): number {
-  const calls = (command: string) => Number(/calls=(\d+)/.exec(at.info(`cmdstat_${command}`) ?? '')?.[1] ?? 0);
-  const [expired, evicted] = [at.infoNumber('expired_keys'), at.infoNumber('evicted_keys')];
-  if (expired === undefined || evicted === undefined) return Number.POSITIVE_INFINITY;
-  if (calls('flushall') + calls('flushdb') + calls('swapdb') > 0) return Number.POSITIVE_INFINITY;
-  return (
-    expired +
-    evicted +
-    calls('del') +
-    calls('unlink') +
-    calls('getdel') +
-    calls('rename') +
-    calls('eval') +
-    calls('evalsha')
-  );
-}
 
 export default defineCause({
   code: 'persistence/restore-shadowed',
@@ -37,48 +16,26 @@ export default defineCause({
     'With `appendonly yes`, the server loads only its append-only file, and starts empty if there is none. ' +
     'If you put a snapshot there to restore it, the server does not read it, and the next save overwrites it.',
   detection:
-    'The append-only file is on, and a snapshot from before the start has keys that the server does not ' +
-    'have. Either that start created an empty append-only file, or the snapshot is newer than everything ' +
-    'that the server loaded. Keys that have expired or were deleted since then do not count.',
+    'The append-only file is on, and never names the keys of a snapshot from before the start. Either that start ' +
+    'created the append-only file, or the snapshot is newer than its base. Up to 1,000 keys that have not expired ' +
+    'are compared. If the files are too large for that, their times and the counts of keys decide.',
   advice:
     'Copy the snapshot before a save overwrites it. Start once with `appendonly no`, so that the server ' +
     'loads it. Then turn on the append-only file while the server runs.',
   source: 'redis.io, "Redis persistence"; measured on 7.0.15',
   needs: ['info'],
   detect: (at) => {
-    const data = at.get('data');
-    const uptime = at.infoNumber('uptime_in_seconds');
     const live = keyCounts(at)?.keys;
-    const snapshot = data?.snapshot;
-    if (
-      at.info('aof_enabled') !== '1' ||
-      at.info('loading') === '1' ||
-      uptime === undefined ||
-      live === undefined ||
-      !snapshot ||
-      snapshot.state !== 'ok' ||
-      !data?.appendOnly
-    )
-      return null;
-    const startMs = at.nowMs - uptime * 1000;
-    const savedMs = timeOf(snapshot.modifiedAt);
-    const keys = snapshot.keys;
-    if (keys === null || savedMs === undefined || savedMs > startMs + 1000 || keys - live <= gone(at)) return null;
-    const isCounted = Object.keys(at.value('info') ?? {}).some((field) => field.startsWith('cmdstat_'));
-    const { parts } = data.appendOnly;
-    const base = parts.find(({ file }) => /\.1\.base\./.test(file));
-    const madeMs = timeOf(base?.modifiedAt);
-    // A snapshot that was written after the log began is one of its own data, even where the server was started twice
-    // in a row.
-    const isOfThisStart = madeMs !== undefined && Math.abs(madeMs - startMs) <= startSlackMs && savedMs <= madeMs;
-    const bornEmpty = base !== undefined && isOfThisStart && (base.keys ?? (base.bytes < 256 ? 0 : 1)) === 0;
-    const loaded = parts.map((part) => timeOf(part.modifiedAt));
-    const newer =
-      isCounted &&
-      parts.length > 0 &&
-      keys - live > keys / 2 &&
-      loaded.every((each) => each !== undefined && each < savedMs);
-    if (!bornEmpty && !newer) return null;
+    const snapshot = at.get('data')?.snapshot;
+    if (at.info('aof_enabled') !== '1' || at.info('loading') === '1' || live === undefined || !snapshot) return null;
+    const isIgnored = isSnapshotIgnored(at, live);
+    if (isIgnored === undefined)
+      return {
+        undecided: `whether ${at.subject} has the keys of ${snapshot.file}, which it did not load at its start`,
+        needs: 'a comparison with its append-only file, which took too long',
+      };
+    if (!isIgnored) return null;
+    const keys = snapshot.keys === null ? `${bytes(snapshot.bytes)} of keys` : plural(snapshot.keys, 'key');
     const kept = `${snapshot.file}.keep`;
     const log = appendOnlyPath(at, undefined).copy;
     // A save point may overwrite it until the server is down. The files of a container are then out of reach.
@@ -86,7 +43,7 @@ export default defineCause({
     const load = startOnSnapshot(at, ...(isReachable ? [run('cp', '-p', kept, snapshot.file)] : []));
     return {
       summary:
-        `${snapshot.file} has ${numberText(keys)} keys that the server of ${at.subject} did not load (it ` +
+        `${snapshot.file} has ${keys} that the server of ${at.subject} did not load (it ` +
         `has ${numberText(live)}): with the append-only file on, Redis starts without the snapshot.`,
       evidence: ['data', 'info'],
       where: { file: snapshot.file },

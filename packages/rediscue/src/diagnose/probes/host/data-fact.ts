@@ -15,6 +15,7 @@ import {
 import { type Identity, may } from './access.ts';
 import { flushIn } from './flushed-log.ts';
 import { mountOf, mountsOf } from './mounts.ts';
+import { snapshotInLog } from './snapshot-in-log.ts';
 import { unreadLogs } from './unread-logs.ts';
 import { writtenLog } from './written-log.ts';
 
@@ -34,6 +35,8 @@ export interface DataSearch {
   isSingleLog: boolean;
   /** `aof_current_size` */
   logBytes: number | undefined;
+  /** When the running server started, if it says so. */
+  startedMs: number | undefined;
   /** `appendonly`; null when unknown. */
   appendOnly: boolean | null;
   loadTruncated: boolean | null;
@@ -113,8 +116,7 @@ export async function dataFact(search: DataSearch): Promise<DataFact> {
   });
   const snapshot = await withEndChecked(await checkRdb(join(whole, search.dbFileName), options()));
   fact.snapshot = await asServerSees(search, whole, { ...snapshot, file: join(search.directory, search.dbFileName) });
-  const isRefused = snapshot.state === 'damaged' || snapshot.state === 'truncated';
-  fact.appendOnly = await appendOnly(search, whole, options(), isRefused && !search.isRunning);
+  fact.appendOnly = await appendOnly(search, whole, options(), snapshot);
   const oddFiles = search.isRunning ? [] : await oddFilesIn(search, fact);
   return oddFiles.length === 0 ? fact : { ...fact, oddFiles };
 }
@@ -199,8 +201,9 @@ async function appendOnly(
   search: DataSearch,
   whole: string,
   options: { signal: AbortSignal; deadlineMs: number; loadable: Loadable | null; maxBytes?: number },
-  mayReplaceSnapshot: boolean,
+  snapshot: FileCheck,
 ): Promise<DataFact['appendOnly']> {
+  const mayReplaceSnapshot = !search.isRunning && (snapshot.state === 'damaged' || snapshot.state === 'truncated');
   const inner = (file: string) => (file.startsWith(whole) ? search.directory + file.slice(whole.length) : file);
   const place = {
     directory: whole,
@@ -227,6 +230,10 @@ async function appendOnly(
   const last = found.parts.length - 1;
   const parts = search.appendOnly === false ? [] : found.parts;
   const flushed = search.isRunning && search.appendOnly ? await flushIn(parts).catch(() => null) : null;
+  const snapshotKeys =
+    search.appendOnly && search.startedMs !== undefined
+      ? await snapshotInLog({ snapshot, log: found, place }, search.startedMs, search.signal)
+      : null;
   const unusedParts =
     search.appendOnly === false && mayReplaceSnapshot
       ? await Promise.all(found.parts.map((part) => asServerSees(search, whole, { ...part, file: inner(part.file) })))
@@ -250,6 +257,7 @@ async function appendOnly(
     ...(unusedParts.length > 0 && { unusedParts }),
     ...(used?.written && { written: used.written }),
     ...(flushed && { flushed }),
+    ...(snapshotKeys && { snapshotKeys }),
     ...(used && used.unread.length > 0 && { unread: used.unread.map((log) => ({ ...log, file: inner(log.file) })) }),
   };
 }
