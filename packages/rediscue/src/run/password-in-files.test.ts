@@ -144,3 +144,39 @@ test('targets of rediscue.yaml show whose password a variable or a file is', asy
   });
   expect(await after({ ...files(random), 'secrets/redis': random }, random)).toEqual(files(next));
 });
+
+const envWith = (name: string, password: string) => `${name}=${password}\nREDIS_URL=redis://:\${${name}}@localhost\n`;
+const serviceWith = (image: string, line: string) => ({
+  'compose.yml': `services:\n  one:\n    image: ${image}\n    ${line}\n`,
+});
+const given = (image: string, variable: string) => serviceWith(image, `environment:\n      ${variable}`);
+
+test.each([
+  ['PASSWORD', given('mssql:2022', 'MSSQL_SA_PASSWORD: ${PASSWORD}')],
+  ['PASSWORD', given('neo4j:5', '- NEO4J_AUTH=neo4j/${PASSWORD}')],
+  ['PASSWORD', given('shop:1', 'GRAPH: bolt://shop:${PASSWORD}@graph')],
+  ['PASSWORD', given('shop:1', 'STORE: Server=sql;Password=${PASSWORD}')],
+  ['PASSWORD', serviceWith('surrealdb:2', 'command: start --user root --pass $PASSWORD')],
+  ['PASSWORD', { 'backup.sh': 'sqlcmd -U sa -P "$PASSWORD"\n' }],
+  ['PASSWORD', { 'application.yml': 'spring:\n  datasource:\n    password: ${PASSWORD}\n' }],
+  ['REDIS_PASSWORD', given('clickhouse:24', 'CLICKHOUSE_PASSWORD: ${REDIS_PASSWORD}')],
+  ['MSSQL_SA_PASSWORD', given('mssql:2022', 'MSSQL_SA_PASSWORD: ${MSSQL_SA_PASSWORD}')],
+  ['MSSQL_SA_PASSWORD', serviceWith('mssql:2022', 'env_file: .env')],
+])('%s is shared with something else in %j', async (name, files) => {
+  await expect(after({ '.env': envWith(name, random), ...files }, random)).rejects.toThrow(/\.env, line 1, is for/);
+});
+
+test.each([
+  ['PASSWORD', { 'README.md': 'Set MYSQL_PASSWORD=${PASSWORD}, or use $PASSWORD.\n' }],
+  ['PASSWORD', given('shop:1', 'PASSWORD: ${PASSWORD}')],
+  ['PASSWORD', given('shop:1', '- CACHE_PASSWORD=${PASSWORD}')],
+  ['PASSWORD', given('shop:1', 'MODE: fast # not NEO4J_AUTH: ${PASSWORD}')],
+  ['PASSWORD', given('oliver006/redis_exporter', 'REDIS_PASSWORD: ${PASSWORD}')],
+  ['PASSWORD', serviceWith('postgres:17', 'env_file: .env')],
+  ['PASSWORD', { 'wait.sh': '[ -n "$PASSWORD" ] || exit 1\nredis-cli \\\n  -a "$PASSWORD" ping\n' }],
+  ['PASSWORD', { 'settings.yml': 'redis:\n  host: localhost\n  password: ${PASSWORD}\n' }],
+  ['REDIS_PASSWORD', { 'start.sh': 'node app.js --password "$REDIS_PASSWORD"\n' }],
+  ['REDIS_PASSWORD', { 'url.js': 'const authPart = `:${REDIS_PASSWORD}@`;\n' }],
+])('%s has no other owner in %j', async (name, files) => {
+  expect(await after({ '.env': envWith(name, random), ...files }, random)).toEqual({ '.env': envWith(name, next) });
+});

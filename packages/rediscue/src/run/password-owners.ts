@@ -1,11 +1,13 @@
 import { basename, normalize } from 'node:path';
 import { addressText } from '../common/address.ts';
+import { isRedisTool } from '../common/image-name.ts';
 import { isHostOfContainers, isOwnMachine } from '../common/own-machine.ts';
 import { configName, loadConfig } from '../config/load.ts';
 import { targetOf } from '../config/targets.ts';
 import type { ProjectModel } from '../diagnose/files/project/index.ts';
 import type { Files } from '../diagnose/files/reading.ts';
 import type { Target } from '../redis/target/index.ts';
+import { assignedBy, isForAnother, isRedisScheme, namesAnother, usesOf, type VariableUse } from './password-uses.ts';
 
 /** A place where a file has the text of a password. */
 export interface Occurrence {
@@ -40,10 +42,7 @@ export interface MarkedProject {
 
 type Declared = ProjectModel['programs'][number];
 
-const redisWord = /redis|valkey|requirepass|masterauth/i;
-const otherProduct = /postgres|pgpass|mysql|maria|mongo|rabbit|amqp|minio|elastic|smtp|mail|(\b|_)(db|database)_/i;
 const urlStart = /([a-z][\w+.-]*):\/\/([^\s/@:]*):$/i;
-const isRedisScheme = (scheme: string): boolean => /redis|valkey|sentinel|cluster|^(unix|tcp|tls)$/i.test(scheme);
 
 /** All names of this machine are one. */
 function addressKey(address: string): string {
@@ -85,36 +84,52 @@ export async function ownersIn(
     return found.length === 0 ? null : found.some((each) => ownServers.includes(each));
   };
 
-  /** Lines that take the value of a variable: `POSTGRES_PASSWORD: ${PASSWORD}`. */
-  const usesOf = ({ before }: Occurrence) => {
-    const name = /^\s*(?:export\s+)?(\w+)\s*=\s*["']?$/.exec(before)?.[1];
-    if (name === undefined) return [];
-    const reference = new RegExp(`^(.*?)\\$\\{?${name}\\b`);
-    return files.paths.flatMap((file) => {
-      const text = files.text(file) ?? '';
-      if (!text.includes(name)) return [];
-      return text.split('\n').flatMap((content, index) => {
-        const start = reference.exec(content)?.[1];
-        if (start === undefined || /^\s*#/.test(start)) return [];
-        const isOther = otherProduct.test(start) && !redisWord.test(start);
-        return [{ place: `${file}, line ${index + 1}`, isOwn: isOther ? false : isOfOwnServer(file, index + 1) }];
-      });
-    });
+  const sources = clients.flatMap(({ target, isOwn }) => (isOwn ? target.fact.sources : []));
+  const consumers = model.targets.flatMap((each) => each.consumers.map(({ name }) => name));
+  const isApp = ({ fact, program }: Declared): boolean =>
+    consumers.includes(program.name) ||
+    (fact.kind === 'application' && (program.image === null || program.folder !== null));
+
+  /** Null: it is for no server, or for a client, whose target shows which server it uses. */
+  const isOwnUse = (use: VariableUse): boolean | null => {
+    const { file, line, start } = use;
+    const service = programAt(file, line, model.programs);
+    const isForRedis =
+      service?.fact.kind === 'sentinel' ||
+      isRedisTool(service?.program.image?.value ?? '') ||
+      sources.some(({ name, place }) => place?.file === file && place.line === line && start.includes(name ?? ''));
+    return (
+      isOfOwnServer(file, line) ??
+      (!isForRedis && isForAnother(use, service?.fact.kind === 'application') ? false : null)
+    );
   };
+
+  /** A service that gets the password under its own product's name, as from `env_file`. */
+  const otherService = (marker: string): string | undefined =>
+    model.programs
+      .filter((each) => !isApp(each) && each.fact.kind !== 'redis' && each.fact.kind !== 'sentinel')
+      .flatMap(({ program }) =>
+        program.layers
+          .flatMap(({ variables }) => variables)
+          .filter(({ name, value }) => value?.includes(marker) && namesAnother(name))
+          .map(({ name }) => `${name} of ${program.name}`),
+      )[0];
 
   return (occurrence) => {
     const { file, line, before, after, marker } = occurrence;
     const readers = clients.filter(({ target }) => target.credentials.password === marker);
     const isUser = ({ target }: (typeof clients)[number]) => (target.credentials.username ?? 'default') === user;
-    const uses = usesOf(occurrence);
-    if (
-      readers.some((each) => each.isOwn && isUser(each)) ||
-      (readers.length === 0 && uses.some(({ isOwn }) => isOwn))
-    ) {
-      const other = readers.find(({ isOwn }) => !isOwn)?.target.fact.name;
-      const sharedWith = other ?? uses.find(({ isOwn }) => isOwn === false)?.place;
+    const variable = assignedBy(before);
+    const uses = (variable === undefined ? [] : usesOf(variable, files)).map((use) => ({
+      place: `${use.file}, line ${use.line}`,
+      isOwn: isOwnUse(use),
+    }));
+    const ownUnless = (other: string | undefined): Owner => {
+      const sharedWith = other ?? uses.find(({ isOwn }) => isOwn === false)?.place ?? otherService(marker);
       return sharedWith === undefined ? 'own' : { sharedWith };
-    }
+    };
+    if (readers.some((each) => each.isOwn && isUser(each)) || (readers.length === 0 && uses.some(({ isOwn }) => isOwn)))
+      return ownUnless(readers.find(({ isOwn }) => !isOwn)?.target.fact.name);
     if (readers.length > 0 || clients.some(({ target }) => target.sentinelCredentials?.password === marker))
       return 'other';
     const [, scheme, name = ''] = urlStart.exec(before) ?? [];
@@ -127,7 +142,7 @@ export async function ownersIn(
     // In rediscue.yaml, a password belongs to a target, and those were asked above.
     const isOfRedis =
       file !== configName && /redis|valkey|auth-pass|^\s*user\s/i.test(before.trim() === '' ? file : before);
-    return (isOfOwnServer(file, line) ?? (isOnlyRedis && isOfRedis)) ? 'own' : 'other';
+    return (isOfOwnServer(file, line) ?? (isOnlyRedis && isOfRedis)) ? ownUnless(undefined) : 'other';
   };
 }
 
@@ -170,6 +185,13 @@ function ownServersOf(
   return servers.filter((each) => first.includes(each) || isReplica(each));
 }
 
+/** The service that a line is part of. */
+const programAt = (file: string, line: number, programs: readonly Declared[]): Declared | undefined =>
+  programs
+    .filter(({ program: { place } }) => place.file === file && (place.line ?? 1) <= line)
+    .toSorted((one, other) => (one.program.place.line ?? 1) - (other.program.place.line ?? 1))
+    .at(-1);
+
 /** The Redis servers that a line configures: it is part of their service, their redis.conf or their ACL file. */
 function serversAt(file: string, line: number, programs: readonly Declared[]): Declared[] {
   const reading = programs.filter(
@@ -181,10 +203,7 @@ function serversAt(file: string, line: number, programs: readonly Declared[]): D
   // A file that a container mounts is that container's, whatever port it names.
   const containers = reading.filter(({ program }) => program.format !== 'redis-conf');
   if (reading.length > 0) return containers.length > 0 ? containers : reading;
-  const above = programs
-    .filter(({ program: { place } }) => place.file === file && (place.line ?? 1) <= line)
-    .toSorted((one, other) => (one.program.place.line ?? 1) - (other.program.place.line ?? 1))
-    .at(-1);
+  const above = programAt(file, line, programs);
   return above?.fact.kind === 'redis' ? [above] : [];
 }
 
