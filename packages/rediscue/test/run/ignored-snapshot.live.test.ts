@@ -1,7 +1,8 @@
-import { appendFileSync, copyFileSync } from 'node:fs';
+import { appendFileSync, copyFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { projectFolder, type Server, startServer, World } from '../../../../testbed/index.ts';
+import { runCommand } from '../run.ts';
 import { Emergency } from './emergency.ts';
 
 const code = 'persistence/restore-shadowed';
@@ -52,4 +53,21 @@ test("a server's own snapshot is fine, even if the app has deleted all of its ke
   const emergency = await startInUse(world, server);
   await times(server, 200, "'del', 'order:' .. i");
   expect(await emergency.causes()).not.toContain(code);
+});
+
+test('the undo of a repair keeps its copy once a save has overwritten the snapshot', async () => {
+  await using world = new World();
+  const server = await saveOrders(await startServer(world));
+  const emergency = await startInUse(world, server);
+  await emergency.run('repair-snapshot');
+  await server.call('SAVE');
+  const { steps } = await emergency.run('undo');
+  expect(await server.call('DBSIZE')).toBe(600);
+  const store = steps[0]?.result?.split('--store ')[1] ?? '';
+  const to = `redis://127.0.0.1:${server.port}`;
+  const [id = ''] = readdirSync(store).filter((name) => !name.startsWith('.'));
+  const words = ['backup', 'restore', id, '--store', store, '--keys', '*', '--to', to, '--yes'];
+  const { status, stderr } = await runCommand(world, words);
+  expect(status, stderr).toBe(0);
+  expect(await server.call('DBSIZE')).toBe(800);
 });

@@ -1,17 +1,16 @@
-import { appendFile, readFile, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import { z } from 'zod';
 import { plural } from '../../common/plural.ts';
 import { backupErrors } from '../../data/backup/errors.ts';
 import { explainInterruption } from '../../data/backup/explain-interruption.ts';
 import { lossFailure } from '../../data/backup/restore/losses.ts';
-import { deleteNames, namesIn, type RestoredName } from '../../data/backup/restore/restored-names.ts';
+import { listNames } from '../../data/backup/restore/restored-names.ts';
 import { restoreKeys, type Selection } from '../../data/backup/restore/some-keys.ts';
 import { keyPattern } from '../../redis/index.ts';
 import { BackupSource, openBackup } from '../backup-source.ts';
 import { typedTarget } from '../by-hand.ts';
-import { defineOperation, type Result } from '../operation.ts';
-import type { Tools } from '../tools.ts';
+import { RestoredKeys } from '../keys/restored.ts';
+import { undoRestore } from '../keys/undo-restore.ts';
+import { defineOperation } from '../operation.ts';
 import { SafetyCopy, saveData } from './restore-server.ts';
 
 const Input = z.object({
@@ -43,7 +42,7 @@ export const restoreKeysStep = defineOperation<typeof Input, { keptAs: string | 
     ...(safety === null ? {} : { saves: `a verified backup of the current data, in ${source.store}` }),
     undo:
       safety === null
-        ? 'Delete the keys that were added, even if they were changed since'
+        ? 'Delete the keys that were added, unless they were changed since'
         : 'Save the current data, delete the keys that were added, and restore the others as they were',
     commands: [],
     seconds: 2 + Math.round(keys / 20_000),
@@ -53,10 +52,11 @@ export const restoreKeysStep = defineOperation<typeof Input, { keptAs: string | 
     const { readable, manifest } = await openBackup(source, tools);
     const keptAs = safety === null ? null : await saveData(input, tools);
     const request = { ...tools, readable, manifest, selection: selectionOf(input), databases: new Set(input.found) };
-    await writeFile(listIn(tools), '', { mode: 0o600 });
-    await explainInterruption(tools.signal, `${name} is unchanged`, async () => {
-      for await (const names of namesIn(request)) await appendFile(listIn(tools), names.map(lineOf).join(''));
-    });
+    const list = new RestoredKeys(tools.folder);
+    await list.begin();
+    await explainInterruption(tools.signal, `${name} is unchanged`, () =>
+      listNames(request, (names) => list.plan(names)),
+    );
     return { keptAs };
   },
   do: async (input, tools, { keptAs }) => {
@@ -66,11 +66,17 @@ export const restoreKeysStep = defineOperation<typeof Input, { keptAs: string | 
       tools.progress(`Restoring to ${name}: ${done} of ${plural(input.keys, 'key')}`);
     const selected = { readable, manifest, selection: selectionOf(input), databases: new Set(input.found) };
     const request = { ...selected, overwrite };
+    const list = new RestoredKeys(tools.folder);
     const { keys, left, losses } = await explainInterruption(
       tools.signal,
       `${name} has only some of these keys`,
       async () => {
-        const restored = await restoreKeys({ ...tools, ...request, onProgress });
+        const restored = await restoreKeys({
+          ...tools,
+          ...request,
+          onProgress,
+          onKeys: (event, some) => list.note(event, some),
+        });
         // A full cache deletes keys all the time: what counts is whether these are there.
         const sent = restored.keys + restored.left;
         const deleted = restored.evicted === 0 ? 0 : sent - (await countPresent({ ...tools, ...selected }));
@@ -85,33 +91,7 @@ export const restoreKeysStep = defineOperation<typeof Input, { keptAs: string | 
     };
   },
   check: async () => null,
-  undo: async (input, tools, { keptAs }): Promise<string | Result> => {
-    const { source, overwrite, safety } = input;
-    // Applications may have written since the restore.
-    const since = safety === null ? null : await saveData(input, tools);
-    const names = (await readFile(listIn(tools), 'utf8')).split('\n').filter(Boolean).map(nameIn);
-    const added = names.filter(({ isThere }) => !isThere);
-    await deleteNames(added, tools.target, tools.signal);
-    const saved = since === null ? '' : `. The data from before this undo is in backup ${since}`;
-    const text = `${plural(added.length, 'key')} deleted again`;
-    const replaced = names.filter(({ isThere }) => isThere);
-    if (!overwrite || replaced.length === 0) return text + saved;
-    if (keptAs === null) return { text, failure: `the old values of ${plural(replaced.length, 'key')} were not saved` };
-    const { readable, manifest } = await openBackup({ ...source, id: keptAs, isRebuilt: false }, tools);
-    let restored = 0;
-    for (const [db, some] of Map.groupBy(replaced, (each) => each.db)) {
-      const wanted = new Set(some.map(({ key }) => key.toString('latin1')));
-      const pattern = { matches: (key: Buffer) => wanted.has(key.toString('latin1')), prefix: Buffer.alloc(0) };
-      const selection: Selection = { patterns: [pattern], databases: [db], prefix: null, into: null };
-      const request = { readable, manifest, selection, databases: new Set([db]), overwrite: true };
-      restored += (await restoreKeys({ ...tools, ...request, onProgress: () => undefined })).keys;
-    }
-    const left = replaced.length - restored;
-    return {
-      text: `${text}, and ${restored} restored as they were${saved}`,
-      failure: left === 0 ? null : `${plural(left, 'key')} not restored: the old value has expired, or was not saved`,
-    };
-  },
+  undo: (input, tools, { keptAs }) => undoRestore({ ...input, selection: selectionOf(input), keptAs }, tools),
 });
 
 const selectionOf = ({ patterns, databases, prefix, into }: Input): Selection => ({
@@ -122,18 +102,10 @@ const selectionOf = ({ patterns, databases, prefix, into }: Input): Selection =>
 });
 
 /** How many of the selected keys the server has. */
-async function countPresent(request: Parameters<typeof namesIn>[0]): Promise<number> {
+async function countPresent(request: Parameters<typeof listNames>[0]): Promise<number> {
   let present = 0;
-  for await (const names of namesIn(request)) present += names.filter(({ isThere }) => isThere).length;
+  await listNames(request, (names) => {
+    present += names.filter(({ isThere }) => isThere).length;
+  });
   return present;
-}
-
-/** The names of all keys that the step writes. */
-const listIn = ({ folder }: Tools): string => join(folder, 'restored-keys.jsonl');
-const lineOf = ({ db, key, isThere }: RestoredName): string =>
-  `${JSON.stringify([db, key.toString('base64'), isThere])}\n`;
-
-function nameIn(line: string): RestoredName {
-  const [db, key, isThere] = JSON.parse(line) as [number, string, boolean];
-  return { db, key: Buffer.from(key, 'base64'), isThere };
 }

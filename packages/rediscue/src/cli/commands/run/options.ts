@@ -40,7 +40,7 @@ export const continueOptions = {
 } as const satisfies Options;
 export const undoOptions = {
   ...continueOptions,
-  'accept-data-loss': { type: 'boolean', what: 'Set the old values even if Redis then deletes keys.' },
+  'accept-data-loss': { type: 'boolean', what: 'Undo even if that evicts keys, or deletes changed ones.' },
 } as const satisfies Options;
 export const rehearseOptions = {
   set: runOptions.set,

@@ -1,52 +1,49 @@
-import { RedisError } from '../../../redis/index.ts';
-import { SnapshotReader } from '../../../redis/rdb/index.ts';
-import type { Target } from '../../../redis/target/index.ts';
-import { backupErrors } from '../errors.ts';
-import { shardContent } from '../shard-content.ts';
 import { findSources } from '../sources/find.ts';
+import { readDumps } from './dumps.ts';
 import { nameFor, type RestoreKeysRequest } from './some-keys.ts';
-import { findStrays } from './stray-keys.ts';
 import { openDestination } from './to-server.ts';
+import { valueDigest } from './value-digest.ts';
 import { type Destination, destinationOf } from './write-backup.ts';
+import type { KeyName } from './writer.ts';
 
 const answerMs = 30_000;
 
 /** A key that a restore writes, as the target names it. */
-export interface RestoredName {
-  db: number;
-  key: Buffer;
+export interface RestoredName extends KeyName {
   /** The target had it before. */
   isThere: boolean;
+  /** The `valueDigest` and the size of its value in the backup. Null: unknown. */
+  digest: string | null;
+  bytes: number;
 }
 
-/** Names of all keys that a restore is about to write. */
-export async function* namesIn({
-  readable,
-  manifest,
-  target,
-  selection,
-  databases,
-  signal,
-}: Omit<RestoreKeysRequest, 'overwrite' | 'onProgress'>): AsyncGenerator<RestoredName[]> {
+/** Gives the names of all keys that a restore is about to write, in batches. */
+export async function listNames(
+  { target, selection, databases, ...backup }: Omit<RestoreKeysRequest, 'overwrite' | 'onProgress'>,
+  onNames: (names: RestoredName[]) => unknown,
+): Promise<void> {
+  const { signal } = backup;
   const destinations: Destination[] = [];
   try {
     for (const group of await findSources(target, signal))
       destinations.push(await openDestination(group, target, databases, signal));
-    const strays = await findStrays(readable, manifest, signal);
-    for (const shard of manifest.shards) {
-      let found: Omit<RestoredName, 'isThere'>[] = [];
-      const reader = new SnapshotReader({
-        onKey: (key) => {
-          const name = strays.isSkipped(shard, key) ? null : nameFor(selection, key);
-          if (name !== null) found.push({ db: selection.into ?? key.db, key: Buffer.from(name) });
-        },
-      });
-      for await (const chunk of shardContent(readable, shard, signal)) {
-        reader.write(chunk);
-        if (found.length > 0) yield await arePresent(found, destinations, signal);
-        found = [];
-      }
-    }
+    const found: Omit<RestoredName, 'isThere'>[] = [];
+    await readDumps(backup, {
+      wants: (key) => nameFor(selection, key) !== null,
+      onDump: (key, dump) => {
+        const name = nameFor(selection, key);
+        if (name !== null)
+          found.push({
+            db: selection.into ?? key.db,
+            key: Buffer.from(name),
+            digest: valueDigest(dump),
+            bytes: dump.length,
+          });
+      },
+      onPause: async () => {
+        if (found.length > 0) await onNames(await arePresent(found.splice(0), destinations, signal));
+      },
+    });
   } finally {
     for (const { connection } of destinations) connection.close();
   }
@@ -71,31 +68,4 @@ async function arePresent(
         known.push(...asked.map((each, index) => ({ ...each, isThere: replies[index] !== 0 })));
       }
   return known;
-}
-
-/** Deletes keys, beside the server's work. */
-export async function deleteNames(
-  names: readonly Omit<RestoredName, 'isThere'>[],
-  target: Target,
-  signal: AbortSignal,
-): Promise<void> {
-  const destinations: Destination[] = [];
-  try {
-    const databases = new Set(names.map(({ db }) => db));
-    for (const group of await findSources(target, signal))
-      destinations.push(await openDestination(group, target, databases, signal));
-    for (const [at, some] of Map.groupBy(names, ({ key }) => destinationOf(destinations, key)))
-      for (const [db, all] of Map.groupBy(some, (each) => each.db))
-        for (let from = 0; from < all.length; from += askedAtOnce) {
-          const commands = [
-            ['SELECT', String(db)],
-            ...all.slice(from, from + askedAtOnce).map(({ key }) => ['UNLINK', key]),
-          ];
-          const replies = await at.connection.pipeline(commands, { timeoutMs: answerMs, signal });
-          const refusal = replies.find((reply) => reply instanceof RedisError);
-          if (refusal !== undefined) throw backupErrors.refused({ server: at.server, reply: refusal.text });
-        }
-  } finally {
-    for (const { connection } of destinations) connection.close();
-  }
 }

@@ -11,7 +11,7 @@ import { evictedSince, openDestination } from './to-server.ts';
 import { planTransfer } from './transfer.ts';
 import { Samples } from './trial.ts';
 import { type Destination, writeBackup } from './write-backup.ts';
-import type { Placement } from './writer.ts';
+import type { KeyWriter, Placement } from './writer.ts';
 
 /** Some of the keys of a backup, and how they are to be called. */
 export interface Selection {
@@ -73,6 +73,7 @@ export interface RestoreKeysRequest {
   /** Replace keys that are there; otherwise they stay as they are. */
   overwrite: boolean;
   onProgress: (keys: number) => void;
+  onKeys?: KeyWriter['onKeys'];
   signal: AbortSignal;
 }
 
@@ -88,12 +89,14 @@ export async function restoreKeys({
   databases,
   overwrite,
   onProgress,
+  onKeys,
   signal,
 }: RestoreKeysRequest): Promise<{ keys: number; left: number; evicted: number; losses: Loss[] }> {
   const destinations: Destination[] = [];
   try {
     for (const group of await findSources(target, signal))
       destinations.push(await openDestination(group, target, databases, signal));
+    for (const { writer } of destinations) writer.onKeys = onKeys;
     const backup = { readable, manifest, signal };
     const { samples } = await countKeys(readable, manifest, selection, signal);
     const transfer = await planTransfer({ ...backup, servers: destinations, samples, only: isSelected(selection) });

@@ -25,6 +25,15 @@ export interface Placement {
   mode: 'emptied' | 'overwrite' | 'keep';
 }
 
+/** A key as the server names it. */
+export interface KeyName {
+  db: number;
+  key: Buffer;
+}
+
+/** Keys are `sent` before the server gets them. With its answer, each is `written` or `refused`. */
+export type WriteEvent = 'sent' | 'written' | 'refused';
+
 /** Writes keys to one server, in order and in batches. */
 export class KeyWriter {
   readonly #connection: Connection;
@@ -33,6 +42,8 @@ export class KeyWriter {
   #commands: Command[] = [];
   /** For commands of the batch whose reply says more than whether they worked, by their index. */
   #readers = new Map<number, (reply: Reply) => void>();
+  /** The commands of the batch that make a key appear beside other data, by their index. */
+  #keys = new Map<number, KeyName>();
   #bytes = 0;
   #database = 0;
   readonly #underWay: Promise<void>[] = [];
@@ -42,6 +53,7 @@ export class KeyWriter {
   left = 0;
   /** Commands that the server's statistics can't distinguish from the writes of other programs. */
   ordinaryWrites = 0;
+  onKeys: ((event: WriteEvent, keys: readonly KeyName[]) => void) | undefined;
 
   constructor(connection: Connection, server: string, signal: AbortSignal) {
     this.#connection = connection;
@@ -59,6 +71,7 @@ export class KeyWriter {
     if (idleSeconds !== null) usage = ['IDLETIME', String(idleSeconds)];
     else if (frequency !== null) usage = ['FREQ', String(frequency)];
     const replace = mode === 'keep' ? [] : ['REPLACE'];
+    this.#noteKey(name);
     this.#commands.push(['RESTORE', name, String(expiresAt ?? 0), dump, 'ABSTTL', ...replace, ...usage]);
     this.#bytes += dump.length;
   }
@@ -100,6 +113,7 @@ export class KeyWriter {
       });
     if (expiresAt !== null) this.#push(['PEXPIREAT', key, String(expiresAt)]);
     if (!isDraft) return;
+    this.#noteKey(name);
     this.#push([mode === 'keep' ? 'RENAMENX' : 'RENAME', key, name], (reply) => {
       // It has just expired, which RESTORE accepts too.
       if (!(reply instanceof RedisError && /no such key/i.test(reply.text))) this.#assertTaken(reply);
@@ -112,12 +126,14 @@ export class KeyWriter {
   /** Sends what was added, and waits while enough is unanswered. Throws `backup/refused` and `backup/memory-full`. */
   async flush(): Promise<void> {
     if (this.#commands.length > 0) {
-      const sent = this.#send(this.#commands, this.#readers);
+      this.onKeys?.('sent', [...this.#keys.values()]);
+      const sent = this.#send(this.#commands, this.#readers, this.#keys);
       // Its outcome is read later.
       sent.catch(() => undefined);
       this.#underWay.push(sent);
       this.#commands = [];
       this.#readers = new Map();
+      this.#keys = new Map();
       this.#bytes = 0;
     }
     while (this.#underWay.length >= maxInFlight) await this.#underWay.shift();
@@ -133,6 +149,10 @@ export class KeyWriter {
     this.#database = database;
   }
 
+  #noteKey(key: Buffer): void {
+    if (this.onKeys) this.#keys.set(this.#commands.length, { db: this.#database, key });
+  }
+
   #push(command: Command, read?: (reply: Reply) => void): void {
     if (read !== undefined) this.#readers.set(this.#commands.length, read);
     this.#commands.push(command);
@@ -140,8 +160,19 @@ export class KeyWriter {
     if (isCounted(String(command[0]))) this.ordinaryWrites += 1;
   }
 
-  async #send(commands: readonly Command[], readers: ReadonlyMap<number, (reply: Reply) => void>): Promise<void> {
+  async #send(
+    commands: readonly Command[],
+    readers: ReadonlyMap<number, (reply: Reply) => void>,
+    keys: ReadonlyMap<number, KeyName>,
+  ): Promise<void> {
     const replies = await this.#connection.pipeline(commands, { timeoutMs: answerMs, signal: this.#signal });
+    const eventOf = (reply: Reply | undefined): WriteEvent =>
+      reply === 0 || reply instanceof RedisError ? 'refused' : 'written';
+    for (const [event, some] of Map.groupBy(keys, ([index]) => eventOf(replies[index])))
+      this.onKeys?.(
+        event,
+        some.map(([, key]) => key),
+      );
     for (const [index, reply] of replies.entries()) {
       const read = readers.get(index);
       if (read !== undefined) read(reply);

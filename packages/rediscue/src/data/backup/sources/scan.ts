@@ -21,9 +21,9 @@ const [functions, auxiliary, expires, selects, ends] = [0xf5, 0xfa, 0xfc, 0xfe, 
 /** Valkey counts on from here, and writes its own name. */
 const firstOfValkey = 80;
 /** That of Redis 5.0, the first with streams. Kvrocks calls its dumps older than they are. */
-const oldestFormat = 9;
+export const oldestFormat = 9;
 /** A reply is a whole value here, however large. */
-const wholeValues = { replyBytes: 2 ** 31, replyValues: 2 ** 26, depth: 16 };
+export const wholeValues = { replyBytes: 2 ** 31, replyValues: 2 ** 26, depth: 16 };
 
 export type ScannedServer = Pick<AttachedSource, 'endpoint' | 'role'> & {
   replica: Pick<AttachedSource['replica'], 'start' | 'snapshotBytes' | 'snapshot'> & Disposable;

@@ -1,0 +1,131 @@
+import { createHash } from 'node:crypto';
+import { mebibyte } from '../../../common/bytes.ts';
+import { type Command, RedisError, type Reply } from '../../../redis/index.ts';
+import type { Target } from '../../../redis/target/index.ts';
+import { backupErrors } from '../errors.ts';
+import { findSources } from '../sources/find.ts';
+import { readValue, type ValueSource } from '../sources/read-value.ts';
+import { oldestFormat, wholeValues } from '../sources/scan.ts';
+import type { RestoredName } from './restored-names.ts';
+import { openDestination } from './to-server.ts';
+import { valueDigest } from './value-digest.ts';
+import { type Destination, destinationOf } from './write-backup.ts';
+
+const answerMs = 120_000;
+/** Small enough for others not to wait. */
+const batch = { keys: 500, bytes: mebibyte };
+
+type Names = readonly RestoredName[];
+interface Servers {
+  target: Target;
+  signal: AbortSignal;
+}
+interface Database extends ValueSource {
+  /** Error replies are values. */
+  all(commands: readonly Command[]): Promise<Reply[]>;
+}
+
+/** No write of the app can come between the comparison and the deletion. -1: the value has changed. */
+const deleteIfSame = `local dump = redis.call('DUMP', KEYS[1])
+if dump and redis.sha1hex(dump) ~= ARGV[1] then return -1 end
+return redis.call('UNLINK', KEYS[1])`;
+
+/** Deletes keys, whatever their values. Returns how many there were. */
+export async function deleteNames(names: Names, servers: Servers): Promise<number> {
+  let deleted = 0;
+  for await (const [at, some] of batchesOf(names, servers))
+    deleted += (await at.ask(...some.map(({ key }) => ['UNLINK', key]))).filter((reply) => reply === 1).length;
+  return deleted;
+}
+
+/** Deletes the keys that still have the value of the backup. `changed`: those with another one. */
+export async function deleteUnchanged(names: Names, servers: Servers): Promise<{ deleted: number; changed: Names }> {
+  let deleted = 0;
+  const changed: RestoredName[] = [];
+  for await (const [at, some] of batchesOf(names, servers)) {
+    const values = await valuesOf(some, at);
+    changed.push(...values.filter(({ isSame }) => !isSame).map(({ name }) => name));
+    const same = values.filter(({ isSame }) => isSame);
+    const replies = await at.all(
+      same.map(({ name, dump }) => [
+        'EVAL',
+        deleteIfSame,
+        '1',
+        name.key,
+        createHash('sha1').update(dump).digest('hex'),
+      ]),
+    );
+    // Without scripts or DUMP, the comparison from a moment ago has to do.
+    const refused = same.filter((_, index) => replies[index] instanceof RedisError);
+    const plain = await at.ask(...refused.map(({ name }) => ['UNLINK', name.key]));
+    deleted += [...replies, ...plain].filter((reply) => reply === 1).length;
+    changed.push(...same.filter((_, index) => replies[index] === -1).map(({ name }) => name));
+  }
+  return { deleted, changed };
+}
+
+/** The keys that have the value of the backup. */
+export async function unchangedOf(names: Names, servers: Servers): Promise<Names> {
+  const same: RestoredName[] = [];
+  for await (const [at, some] of batchesOf(names, servers))
+    for (const { name, isSame } of await valuesOf(some, at)) if (isSame) same.push(name);
+  return same;
+}
+
+/** Of those keys that exist. */
+async function valuesOf(names: Names, at: Database): Promise<{ name: RestoredName; dump: Buffer; isSame: boolean }[]> {
+  const replies = await at.all(names.map(({ key }) => ['DUMP', key]));
+  const values = [];
+  for (const [index, name] of names.entries()) {
+    const reply = replies[index];
+    const dump = reply instanceof RedisError ? await dumpByCommands(name.key, at) : reply;
+    if (Buffer.isBuffer(dump))
+      values.push({ name, dump, isSame: name.digest !== null && valueDigest(dump) === name.digest });
+  }
+  return values;
+}
+
+/** Null: the key is gone. Empty: no command reads its value. */
+async function dumpByCommands(key: Buffer, at: Database): Promise<Buffer | null> {
+  const value = await readValue(key, at);
+  if (typeof value === 'string') return Buffer.alloc(0);
+  // A dump ends with two bytes for its format, and eight for a checksum.
+  return value && Buffer.concat([Buffer.of(value.type), value.body, Buffer.of(oldestFormat, 0), Buffer.alloc(8)]);
+}
+
+async function* batchesOf(names: Names, { target, signal }: Servers): AsyncGenerator<[Database, Names]> {
+  if (names.length === 0) return;
+  const destinations: Destination[] = [];
+  try {
+    const databases = new Set(names.map(({ db }) => db));
+    for (const group of await findSources(target, signal))
+      destinations.push(await openDestination(group, target, databases, signal));
+    for (const [destination, own] of Map.groupBy(names, ({ key }) => destinationOf(destinations, key)))
+      for (const [db, all] of Map.groupBy(own, (each) => each.db)) {
+        const at = await select(destination, db, signal);
+        let [from, bytes] = [0, 0];
+        for (const [index, name] of all.entries()) {
+          bytes += name.bytes;
+          const end = index + 1;
+          if (end < all.length && end - from < batch.keys && bytes < batch.bytes) continue;
+          yield [at, all.slice(from, end)];
+          [from, bytes] = [end, 0];
+        }
+      }
+  } finally {
+    for (const { connection } of destinations) connection.close();
+  }
+}
+
+async function select({ connection, server }: Destination, db: number, signal: AbortSignal): Promise<Database> {
+  connection.allow(wholeValues);
+  const all: Database['all'] = (commands) => connection.pipeline(commands, { timeoutMs: answerMs, signal });
+  const ask: Database['ask'] = async (...commands) => {
+    const replies = await all(commands);
+    const refusal = replies.find((reply) => reply instanceof RedisError);
+    if (refusal !== undefined) throw backupErrors.refused({ server, reply: refusal.text });
+    return replies;
+  };
+  await ask(['SELECT', String(db)]);
+  return { all, ask, call: async (command) => (await all([command]))[0] ?? null };
+}

@@ -1,0 +1,128 @@
+import { isRediscueError } from '../../common/errors.ts';
+import { plural } from '../../common/plural.ts';
+import { isSystemError } from '../../common/system-error.ts';
+import { addKey, type NamedKeys, namesText } from '../../data/backup/restore/key-names.ts';
+import { listNames, type RestoredName } from '../../data/backup/restore/restored-names.ts';
+import { restoreKeys, type Selection } from '../../data/backup/restore/some-keys.ts';
+import { deleteNames, deleteUnchanged, unchangedOf } from '../../data/backup/restore/take-back.ts';
+import { openBackup } from '../backup-source.ts';
+import { runErrors } from '../errors.ts';
+import type { Result } from '../operation.ts';
+import { saveData } from '../operations/restore-server.ts';
+import type { Tools } from '../tools.ts';
+import { idOf, RestoredKeys, type SentKey } from './restored.ts';
+
+type Restore = Parameters<typeof saveData>[0] & {
+  selection: Selection;
+  /** The databases that its keys are in. */
+  found: readonly number[];
+  overwrite: boolean;
+  /** The backup of the data from before it. */
+  keptAs: string | null;
+};
+
+/** Takes back what a restore of some keys has written. What the app wrote stays, or is in a backup. */
+export async function undoRestore(input: Restore, tools: Tools): Promise<Result> {
+  const { overwrite, safety } = input;
+  const sent = await sentKeys(input, tools);
+  // Applications may have written since the restore.
+  const since = safety === null ? null : await saveData(input, tools);
+  // Without --overwrite, a server takes only keys that it doesn't have at that moment.
+  const added = sent.filter(({ isThere, isSure }) => !isThere || (isSure && !overwrite));
+  const mayLose = ({ isSure }: SentKey) => isSure && (since !== null || tools.acceptsDataLoss);
+  const { deleted, changed } = await deleteUnchanged(
+    added.filter((key) => !mayLose(key)),
+    tools,
+  );
+  const count = deleted + (await deleteNames(added.filter(mayLose), tools));
+  const replaced = overwrite ? sent.filter(({ isThere }) => isThere) : [];
+  const back = replaced.length === 0 ? null : await putBack(replaced, input, tools);
+  const saved = since === null ? '' : `. The data from before this undo is in backup ${since}`;
+  const failures = [staying([...changed, ...(back?.changed ?? [])]), back?.failure];
+  return {
+    text: `${plural(count, 'key')} deleted again${back?.text ?? ''}${saved}`,
+    failure: failures.filter(Boolean).join('. ') || null,
+  };
+}
+
+/** What the step has written, or may have. For a run of 0.2.0, only the values in its backup can show that. */
+async function sentKeys(input: Restore, tools: Tools): Promise<SentKey[]> {
+  const list = new RestoredKeys(tools.folder);
+  const sent = await list.sent();
+  if (list.hasWrites) return sent;
+  const backup = await openBackup(input.source, tools).catch(missing);
+  const request = { ...tools, selection: input.selection, databases: new Set(input.found) };
+  const known = backup && (await withValues(sent, { ...request, ...backup }).catch(missing));
+  if (known !== null) return known;
+  if (tools.acceptsDataLoss) return sent.map((key) => ({ ...key, isSure: true }));
+  throw runErrors.notPossible({
+    why:
+      "this run doesn't say which keys it wrote, and they can't be compared with its backup. " +
+      'To undo it for all keys of its plan, even those that your app has written since, add --accept-data-loss',
+    instead: null,
+  });
+}
+
+function missing(error: unknown): null {
+  if (isRediscueError(error) || isSystemError(error)) return null;
+  throw error;
+}
+
+/** These keys with the digests that they have in a backup. */
+async function withValues(keys: readonly SentKey[], request: Parameters<typeof listNames>[0]): Promise<SentKey[]> {
+  const values = new Map<string, Pick<RestoredName, 'digest' | 'bytes'>>();
+  await listNames(request, (names) => {
+    for (const { digest, bytes, ...name } of names) values.set(idOf(name), { digest, bytes });
+  });
+  return keys.map((key) => ({ ...key, digest: null, ...values.get(idOf(key)) }));
+}
+
+/** Restores the old values of overwritten keys. `changed`: keys that it may never have written, with a third value. */
+async function putBack(
+  replaced: readonly SentKey[],
+  { source, keptAs }: Restore,
+  tools: Tools,
+): Promise<Result & { changed: readonly RestoredName[] }> {
+  if (keptAs === null)
+    return { text: '', failure: `the old values of ${plural(replaced.length, 'key')} were not saved`, changed: [] };
+  const backup = await openBackup({ ...source, id: keptAs, isRebuilt: false }, tools);
+  const arrived = new Set(
+    await unchangedOf(
+      replaced.filter(({ isSure }) => !isSure),
+      tools,
+    ),
+  );
+  const written = replaced.filter((key) => key.isSure || arrived.has(key));
+  const others = replaced.filter((key) => !key.isSure && !arrived.has(key));
+  let restored = 0;
+  for (const [db, some] of Map.groupBy(written, (each) => each.db)) {
+    const request = { ...backup, ...exactly(db, some), overwrite: true, onProgress: () => undefined };
+    restored += (await restoreKeys({ ...tools, ...request })).keys;
+  }
+  const changed: RestoredName[] = [];
+  for (const [db, some] of Map.groupBy(others, (each) => each.db)) {
+    const old = await withValues(some, { ...tools, ...backup, ...exactly(db, some) });
+    const asBefore = new Set(await unchangedOf(old, tools));
+    for (const key of old) if (!asBefore.has(key)) changed.push(key);
+  }
+  const left = written.length - restored;
+  return {
+    text: `, and ${restored} restored as they were`,
+    failure: left === 0 ? null : `${plural(left, 'key')} not restored: the old value has expired, or was not saved`,
+    changed,
+  };
+}
+
+function exactly(db: number, keys: readonly RestoredName[]): { selection: Selection; databases: Set<number> } {
+  const wanted = new Set(keys.map(({ key }) => key.toString('latin1')));
+  const pattern = { matches: (key: Buffer) => wanted.has(key.toString('latin1')), prefix: Buffer.alloc(0) };
+  return { selection: { patterns: [pattern], databases: [db], prefix: null, into: null }, databases: new Set([db]) };
+}
+
+function staying(keys: readonly RestoredName[]): string | null {
+  if (keys.length === 0) return null;
+  const named: NamedKeys = { count: 0, names: [] };
+  for (const key of keys) addKey(named, key);
+  const stay = keys.length === 1 ? 'stays as it is' : 'stay as they are';
+  return `${plural(keys.length, 'key')} changed since, and ${stay}: ${namesText(named)}`;
+}
