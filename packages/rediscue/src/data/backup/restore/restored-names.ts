@@ -2,7 +2,7 @@ import { findSources } from '../sources/find.ts';
 import { readDumps } from './dumps.ts';
 import { nameFor, type RestoreKeysRequest } from './some-keys.ts';
 import { openDestination } from './to-server.ts';
-import { valueDigest } from './value-digest.ts';
+import { valueDigests } from './value-digest.ts';
 import { type Destination, destinationOf } from './write-backup.ts';
 import type { KeyName } from './writer.ts';
 
@@ -12,7 +12,7 @@ const answerMs = 30_000;
 export interface RestoredName extends KeyName {
   /** The target had it before. */
   isThere: boolean;
-  /** The `valueDigest` and the size of its value in the backup. Null: unknown. */
+  /** The digest and the size of its value in the backup. Null: unknown. */
   digest: string | null;
   bytes: number;
 }
@@ -27,21 +27,19 @@ export async function listNames(
   try {
     for (const group of await findSources(target, signal))
       destinations.push(await openDestination(group, target, databases, signal));
-    const found: Omit<RestoredName, 'isThere'>[] = [];
+    const found: (KeyName & { dump: Buffer })[] = [];
     await readDumps(backup, {
       wants: (key) => nameFor(selection, key) !== null,
       onDump: (key, dump) => {
         const name = nameFor(selection, key);
-        if (name !== null)
-          found.push({
-            db: selection.into ?? key.db,
-            key: Buffer.from(name),
-            digest: valueDigest(dump),
-            bytes: dump.length,
-          });
+        if (name !== null) found.push({ db: selection.into ?? key.db, key: Buffer.from(name), dump });
       },
       onPause: async () => {
-        if (found.length > 0) await onNames(await arePresent(found.splice(0), destinations, signal));
+        const digests = valueDigests(found.map(({ dump }) => dump));
+        const names = found
+          .splice(0)
+          .map(({ db, key, dump }, index) => ({ db, key, digest: digests[index] ?? null, bytes: dump.length }));
+        if (names.length > 0) await onNames(await arePresent(names, destinations, signal));
       },
     });
   } finally {

@@ -8,7 +8,7 @@ import { readValue, type ValueSource } from '../sources/read-value.ts';
 import { oldestFormat, wholeValues } from '../sources/scan.ts';
 import type { RestoredName } from './restored-names.ts';
 import { openDestination } from './to-server.ts';
-import { valueDigest } from './value-digest.ts';
+import { valueDigests } from './value-digest.ts';
 import { type Destination, destinationOf } from './write-backup.ts';
 
 const answerMs = 120_000;
@@ -75,14 +75,18 @@ export async function unchangedOf(names: Names, servers: Servers): Promise<Names
 /** Of those keys that exist. */
 async function valuesOf(names: Names, at: Database): Promise<{ name: RestoredName; dump: Buffer; isSame: boolean }[]> {
   const replies = await at.all(names.map(({ key }) => ['DUMP', key]));
-  const values = [];
+  const values: { name: RestoredName; dump: Buffer }[] = [];
   for (const [index, name] of names.entries()) {
     const reply = replies[index];
     const dump = reply instanceof RedisError ? await dumpByCommands(name.key, at) : reply;
-    if (Buffer.isBuffer(dump))
-      values.push({ name, dump, isSame: name.digest !== null && valueDigest(dump) === name.digest });
+    if (Buffer.isBuffer(dump)) values.push({ name, dump });
   }
-  return values;
+  const digests = valueDigests(values.map(({ dump }) => dump));
+  return values.map(({ name, dump }, index) => ({
+    name,
+    dump,
+    isSame: name.digest !== null && digests[index] === name.digest,
+  }));
 }
 
 /** Null: the key is gone. Empty: no command reads its value. */
