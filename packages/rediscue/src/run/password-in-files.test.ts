@@ -162,6 +162,8 @@ test.each([
   ['REDIS_PASSWORD', given('clickhouse:24', 'CLICKHOUSE_PASSWORD: ${REDIS_PASSWORD}')],
   ['MSSQL_SA_PASSWORD', given('mssql:2022', 'MSSQL_SA_PASSWORD: ${MSSQL_SA_PASSWORD}')],
   ['MSSQL_SA_PASSWORD', serviceWith('mssql:2022', 'env_file: .env')],
+  ['REDIS_PASSWORD', serviceWith('surrealdb:2', 'command: start --pass ${REDIS_PASSWORD}')],
+  ['PASSWORD', given('code-server:4', 'PASSWORD: ${PASSWORD}\n  app:\n    build: .')],
 ])('%s is shared with something else in %j', async (name, files) => {
   await expect(after({ '.env': envWith(name, random), ...files }, random)).rejects.toThrow(/\.env, line 1, is for/);
 });
@@ -177,6 +179,9 @@ test.each([
   ['PASSWORD', { 'settings.yml': 'redis:\n  host: localhost\n  password: ${PASSWORD}\n' }],
   ['REDIS_PASSWORD', { 'start.sh': 'node app.js --password "$REDIS_PASSWORD"\n' }],
   ['REDIS_PASSWORD', { 'url.js': 'const authPart = `:${REDIS_PASSWORD}@`;\n' }],
+  ['REDIS_PASSWORD', given('shop:1', 'CELERY_BROKER_PASSWORD: ${REDIS_PASSWORD}')],
+  ['REDIS_PASSWORD', { 'chart.yml': 'redis:\n  auth:\n    existingPassword: ${REDIS_PASSWORD}\n' }],
+  ['PASSWORD', { 'login.sh': 'read -s PASSWORD\nlogin "$PASSWORD"\n' }],
 ])('%s has no other owner in %j', async (name, files) => {
   expect(await after({ '.env': envWith(name, random), ...files }, random)).toEqual({ '.env': envWith(name, next) });
 });

@@ -7,7 +7,15 @@ import { targetOf } from '../config/targets.ts';
 import type { ProjectModel } from '../diagnose/files/project/index.ts';
 import type { Files } from '../diagnose/files/reading.ts';
 import type { Target } from '../redis/target/index.ts';
-import { assignedBy, isForAnother, isRedisScheme, namesAnother, usesOf, type VariableUse } from './password-uses.ts';
+import {
+  assignedBy,
+  isForAnother,
+  isRedisScheme,
+  namesAnother,
+  type ServiceRole,
+  usesOf,
+  type VariableUse,
+} from './password-uses.ts';
 
 /** A place where a file has the text of a password. */
 export interface Occurrence {
@@ -90,6 +98,13 @@ export async function ownersIn(
     consumers.includes(program.name) ||
     (fact.kind === 'application' && (program.image === null || program.folder !== null));
 
+  const roleOf = (service: Declared): ServiceRole => {
+    const { place, image } = service.program;
+    const apps = model.programs.filter((each) => isApp(each) && each.program.place.file === place.file);
+    if (apps.some(({ program }) => program.image?.value === image?.value)) return 'app';
+    return apps.length === 0 && service.fact.kind === 'application' ? 'unknown' : 'other';
+  };
+
   /** Null: it is for no server, or for a client, whose target shows which server it uses. */
   const isOwnUse = (use: VariableUse): boolean | null => {
     const { file, line, start } = use;
@@ -99,8 +114,7 @@ export async function ownersIn(
       isRedisTool(service?.program.image?.value ?? '') ||
       sources.some(({ name, place }) => place?.file === file && place.line === line && start.includes(name ?? ''));
     return (
-      isOfOwnServer(file, line) ??
-      (!isForRedis && isForAnother(use, service?.fact.kind === 'application') ? false : null)
+      isOfOwnServer(file, line) ?? (!isForRedis && isForAnother(use, service ? roleOf(service) : null) ? false : null)
     );
   };
 

@@ -1,4 +1,5 @@
 import { basename } from 'node:path';
+import { anyPattern } from '../common/any-pattern.ts';
 import { isForeign, isTemplateName } from '../diagnose/files/path-kinds.ts';
 import type { Files } from '../diagnose/files/reading.ts';
 
@@ -14,12 +15,18 @@ export interface VariableUse {
   parents: string[];
 }
 
+/** `unknown`: an image that may be the app, as no other service is seen to be. */
+export type ServiceRole = 'app' | 'unknown' | 'other';
+
 const redisWord = /redis|valkey|requirepass|masterauth|sentinel/i;
 /** These are another's even where an unknown name would pass. */
 const otherProduct = /postgres|pgpass|mysql|maria|mongo|rabbit|amqp|minio|elastic|smtp|mail|(\b|_)(db|database)_/i;
 const credential = /pass|pwd|auth|secret|token|key/i;
-/** Words that name no product. */
-const plainWord = /^(pass(word|wd)?|pwd?|auth|secret|token|app|shared|cache|queue|session|)$/i;
+/** Words that name no other server: general ones, and job queues that run on Redis. */
+const plainWord = anyPattern(
+  /^(pass(word|wd)?|pwd?|auth|secret|token|app|shared|cache|queue|session|broker|)$/i,
+  /^(celery|bull(mq)?|sidekiq|resque|rq)$/i,
+);
 const document = /\.(md|mdx|markdown|rst|adoc|txt|html?|log|bak|old|orig)$|^(readme|changelog)/i;
 /** There, `${NAME}` is a variable of the language. */
 const sourceCode = /\.([cm]?[jt]sx?|py|rb|php|go|java|kts?|cs|rs|exs?)$/;
@@ -56,6 +63,8 @@ export function usesOf(name: string, files: Files): VariableUse[] {
 
 function usesIn(file: string, text: string, variable: string): VariableUse[] {
   if (!text.includes(variable)) return [];
+  const setsItself = new RegExp(`^\\s*(read\\s.*\\b${variable}\\s*$|(local\\s+)?${variable}=(?!.*${variable}))`, 'm');
+  if (file.endsWith('.sh') && setsItself.test(text) && !text.includes('.env')) return [];
   const reference = new RegExp(`\\$\\{?${variable}\\b`, 'g');
   const lines = text.split('\n');
   return lines.flatMap((content, index) =>
@@ -81,19 +90,21 @@ function parentsOf(lines: readonly string[], index: number): string[] {
 
 /**
  * Whether a line that configures no Redis server gives the password to something else. It does, unless it shows that it
- * is for Redis, or only passes the variable on. `isOfApp`: it belongs to a service that may be the app.
+ * is for Redis, or only passes the variable on. `service`: what the line is part of, if anything.
  */
-export function isForAnother({ file, variable, start, parents }: VariableUse, isOfApp: boolean): boolean {
+export function isForAnother({ file, variable, start, parents }: VariableUse, service: ServiceRole | null): boolean {
   const scheme = /([a-z][\w+.-]*):\/\/\S*$/i.exec(start)?.[1];
   if (scheme !== undefined) return !isRedisScheme(scheme);
   const names = [...start.matchAll(/([\w.-]+)["']?\s*[:=]/g)].map(([, name = '']) => name);
   if (redisWord.test(start)) return false;
   if (otherProduct.test(start)) return true;
   if (sourceCode.test(file) || mention.test(start)) return false;
+  if (parents.some((text) => redisWord.test(text))) return false;
   const last = names.at(-1) ?? '';
+  const isOfApp = service === 'app' || service === 'unknown';
   if (last === variable && (isOfApp || assignedBy(start) === variable)) return false;
   if (names.some(namesAnother)) return true;
-  if ([variable, basename(file), ...parents].some((text) => redisWord.test(text))) return false;
+  if ((service ?? 'app') === 'app' && redisWord.test(`${variable} ${basename(file)}`)) return false;
   const isPassedOn = names.length === 1 && credential.test(last) && (isOfApp || assignedBy(start) !== undefined);
   return !isPassedOn;
 }
