@@ -38,12 +38,12 @@ export function isSnapshotIgnored(at: EndpointView, live: number): boolean | und
     const { sampled, unlogged, isLogOlder, isLogNew } = log.snapshotKeys;
     if (startedEmpty) return unlogged > 0;
     // A rewritten log no longer names keys that were loaded or restored, and then deleted.
-    const mayHaveHad =
-      isRestored || at.info('role') === 'slave' || isAbove(at.infoNumber('rdb_last_load_keys_loaded'), 0);
-    return unlogged > sampled / 2 && (isLogOlder || (isLogNew && !mayHaveHad));
+    const loadedNothing = at.info('rdb_last_load_keys_loaded') === '0' || at.info('aof_last_rewrite_time_sec') === '-1';
+    const neverHad = isLogNew && loadedNothing && !isRestored && at.info('role') !== 'slave';
+    if (unlogged > sampled / 2 && (isLogOlder || neverHad)) return true;
   }
 
-  // The files were too large to compare, which leaves the counts. Keys that never were there can't have been deleted.
+  // That leaves the times and the counts. Keys that never were there can't have been deleted.
   const { keys } = snapshot;
   if (startedEmpty && !isRestored) return keys === null || keys > live ? true : undefined;
   if (keys === null || keys - live <= gone(at)) return false;

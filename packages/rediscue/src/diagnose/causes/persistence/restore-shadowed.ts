@@ -18,7 +18,9 @@ export default defineCause({
   detection:
     'The append-only file is on, and never names the keys of a snapshot from before the start. Either that start ' +
     'created the append-only file, or the snapshot is newer than its base. Up to 1,000 keys that have not expired ' +
-    'are compared. If the files are too large for that, their times and the counts of keys decide.',
+    'are compared. If the files are too large for that, their times and the counts of keys decide. A snapshot ' +
+    "that was put back to undo deletions looks like the server's own, and is missed once the server takes a write. " +
+    'Before Redis 7.0, a rewrite of the append-only file hides an ignored snapshot too.',
   advice:
     'Copy the snapshot before a save overwrites it. Start once with `appendonly no`, so that the server ' +
     'loads it. Then turn on the append-only file while the server runs.',
