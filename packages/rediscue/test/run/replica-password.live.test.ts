@@ -84,7 +84,7 @@ test.each([1, 900])('the only copy stays, though the app wrote %i keys to the re
   await fill(primary, 'visit', keys);
   await follow();
   for (const runbook of ['set-replica-password', 'rotate-passwords'])
-    expect(await emergency.refusal(runbook)).toMatch(/would lose its 500 keys.*accept-data-loss=yes/s);
+    expect(await emergency.refusal(runbook)).toMatch(/may lose its 500 keys.*accept-data-loss=yes/s);
   expect((await runCommand(world, ['diagnose', '--json'], { folder })).stdout).toContain('may be the only copy');
   expect(await replica.call('DBSIZE')).toBe(500);
 
@@ -96,11 +96,12 @@ test.each([1, 900])('the only copy stays, though the app wrote %i keys to the re
 
 test('the only copy stays if the primary was flushed and filled again', async () => {
   await using world = new World();
-  const { primary, follow, emergency } = await lockedOut(world);
+  const { primary, folder, follow, emergency } = await lockedOut(world);
   await primary.call('FLUSHALL');
   await fill(primary, 'visit', 900);
   await follow();
-  expect(await emergency.refusal('set-replica-password')).toMatch(/was flushed, so .* would lose its 500 keys/);
+  expect(await emergency.refusal('set-replica-password')).toMatch(/was flushed, so .* may lose its 500 keys/);
+  expect((await runCommand(world, ['diagnose', '--json'], { folder })).stdout).toContain('check first');
 });
 
 test('a replica that only lags needs no waiver', async () => {

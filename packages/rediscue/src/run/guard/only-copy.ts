@@ -24,9 +24,11 @@ export async function onlyCopyOn(
   const keys = keysIn(own);
   if (own.get('master_link_status') === 'up' || keys === 0) return null;
   const source = await tools.server(primary);
-  const why = whyOnlyCopy(own, await source.info()) ?? ((await missedFlush(replica, source)) ? 'was flushed' : null);
+  const theirs = await source.info();
+  const why = whyOnlyCopy(own, theirs) ?? ((await missedFlush(replica, source)) ? 'was flushed' : null);
   if (why === null) return null;
-  return { keys, why: `${primary} ${why}, so ${server} would lose its ${plural(keys, 'key')} as soon as it logs in` };
+  const loses = keysIn(theirs) === 0 ? 'would lose' : 'may lose';
+  return { keys, why: `${primary} ${why}, so ${server} ${loses} its ${plural(keys, 'key')} as soon as it logs in` };
 }
 
 /** Throws `run/not-possible` if the replica may have the only copy. */

@@ -24,6 +24,9 @@ export const rewriteConfig = defineOperation('rewrite-config', Input, {
   }),
   do: async ({ server }, tools) => {
     const { text, unsaved = null } = await saveSettings(await tools.server(server));
-    return { text: text === '' ? 'a restart keeps them' : `they are set${text}`, unsaved };
+    return {
+      text: text === '' ? 'a restart keeps them, unless the start command sets them too' : `they are set${text}`,
+      unsaved,
+    };
   },
 });

@@ -17,6 +17,7 @@ const shared: readonly (readonly [string, string])[] = [
     'active-defrag-threshold-lower cluster-replica-validity-factor hz lfu-log-factor ' +
       'maxmemory-eviction-tenacity min-replicas-max-lag repl-ping-replica-period shutdown-timeout',
   ],
+  ['16', 'databases'],
   ['25', 'active-defrag-cycle-max'],
   ['60', 'repl-timeout'],
   ['64', 'hash-max-listpack-value zset-max-listpack-value'],
@@ -42,6 +43,7 @@ const shared: readonly (readonly [string, string])[] = [
   ['50 99 99.9', 'latency-tracking-info-percentiles'],
   ['default', 'shutdown-on-sigint shutdown-on-sigterm'],
   ['disabled', 'repl-diskless-load'],
+  ['dump.rdb', 'dbfilename'],
   ['everysec', 'appendfsync'],
   ['ignore', 'propagation-error-behavior'],
   ['ip', 'cluster-preferred-endpoint-type'],

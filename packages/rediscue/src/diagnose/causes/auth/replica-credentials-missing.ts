@@ -61,10 +61,11 @@ function setPassword(at: EndpointView, primary: EndpointView | undefined): Actio
   const keys = keysIn(infoOf(at));
   if (keys === 0) return plain;
   const replaced = `That replaces the replica's ${plural(keys, 'key')}`;
-  if (primary?.value('info') === undefined)
-    return { ...plain, title: `${title}. ${replaced}, so check first that the primary has its data` };
+  const unsure = { ...plain, title: `${title}. ${replaced}, so check first that the primary has its data` };
+  if (primary?.value('info') === undefined) return unsure;
   const why = whyOnlyCopy(infoOf(at), infoOf(primary));
-  if (why === null) return plain;
+  // Only the runbook can see whether a flush came before or after the link broke.
+  if (why === null) return primary.info('cmdstat_flushall') || primary.info('cmdstat_flushdb') ? unsure : plain;
   const warning = `${replaced}, which may be the only copy: the primary ${why}`;
   const source = sourceOf(at);
   // A cluster node can't leave its primary.

@@ -27,7 +27,7 @@ export function whyOnlyCopy(replica: Info, primary: Info): string | null {
   if (theirs === 0) return 'is empty';
   if (theirs < (keys - expires) / 2) return `has only ${plural(theirs, 'key')}`;
   return isAhead(replica, primary)
-    ? `has ${plural(theirs, 'key')} with another replication history, as after a restart`
+    ? `has ${plural(theirs, 'key')} with another replication history, as after a restart of either server`
     : null;
 }
 
