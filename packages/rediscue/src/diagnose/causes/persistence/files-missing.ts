@@ -1,6 +1,7 @@
 import { plural } from '../../../common/plural.ts';
 import type { DataFact } from '../../../facts/index.ts';
 import { isAbove } from '../../../facts/info.ts';
+import { changedAfterStart } from '../config/own-file.ts';
 import { type CauseFinding, defineCause, type EndpointView } from '../define.ts';
 import { dataOf, fileOf } from '../example-servers.ts';
 import { administer, fix, infoLines, run } from '../fixes/index.ts';
@@ -38,7 +39,8 @@ function missingLog(
     };
   // Even a snapshot without keys has a header. A server reads an empty file as one without commands, and starts.
   const emptied = parts.find(({ file, state, bytes }) => file.endsWith('.base.rdb') && state === 'ok' && bytes === 0);
-  if (emptied)
+  // A server that started with it has no keys from there.
+  if (emptied && isAbove(at.infoNumber('aof_base_size'), 0) && changedAfterStart(at, emptied.modifiedAt, 0))
     return {
       file: emptied.file,
       words: `${emptied.file} is empty (0 bytes). A restart of ${server} loses the keys that were in it.`,
