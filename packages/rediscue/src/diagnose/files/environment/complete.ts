@@ -19,9 +19,8 @@ import { isSameServer, sharesHost } from './same-server.ts';
  * switches. A password is added only beside the same user name; what the declaration says itself always wins.
  */
 export function completed(parts: Parts, reader: Reader): Parts {
-  const problems: Problem[] = [...parts.problems];
   const sources: Source[] = [...parts.sources];
-  const whole: Parts = { ...parts, problems, sources };
+  const whole: Parts = { ...parts, problems: [...parts.problems], sources };
   completeLogin(whole, reader);
   const database = reader.value('DB');
   if (whole.database === null && database !== null && /^\d{1,9}$/.test(database)) {
@@ -36,7 +35,7 @@ export function completed(parts: Parts, reader: Reader): Parts {
   const tls = switchOf(reader);
   if (tls !== null && tls.on !== whole.scheme.tls && whole.scheme.kind !== 'unix') {
     const says = tls.on ? 'switches TLS on' : 'switches TLS off';
-    problems.push(
+    whole.problems.push(
       problem(
         'tls-conflict',
         'switch',

@@ -18,6 +18,11 @@ const kinds = (target: { fact: { problems: { kind: string; part: string }[] } })
   target.fact.problems.map(({ kind, part }) => `${kind} ${part}`);
 
 describe('passwords', () => {
+  test('in a variable of their own hide no other problem', () => {
+    const target = one({ REDIS_URL: 'rediss://h', REDIS_TLS: 'false', REDIS_PASSWORD: 'p' });
+    expect(kinds(target)).toEqual(['tls-conflict switch']);
+  });
+
   test("redis-cli's own variable is for the server that was typed, if the environment names none", () => {
     const passwordFor = (text: string, environment: Record<string, string> = {}) => {
       const { credentials, logsInIfAsked = false } = typed(text, { REDISCLI_AUTH: 'cli', ...environment });
