@@ -16,7 +16,7 @@ test('people see the whole line before and after, and no secret', () => {
   const text = 'A=1\r\nREDIS_URL=redis://:hunter2-planted@127.0.0.1:33001/0\r\nB=2\r\n';
   expect(shownFor(text, port, below)).toEqual({
     file: 'x',
-    keptAs: 'x.before-fix-20261221T030000Z',
+    keptAs: '.rediscue/old-files/x.20261221T030000Z',
     edits: [
       {
         ...{ line: 2, find: ':33001', replace: ':33000' },

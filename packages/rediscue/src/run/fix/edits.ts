@@ -1,10 +1,9 @@
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import { maskLines } from '../../common/secrets/index.ts';
 import { hideSecrets } from '../../common/secrets/known-secrets.ts';
 import { decodeText } from '../../common/text-file.ts';
 import { edited } from '../../diagnose/fixes/edit.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
+import { oldFileName } from '../old-files.ts';
 import type { FileEdits } from '../operations/edit-file.ts';
 import type { FileChange } from './plan.ts';
 import type { FileQuestion } from './question.ts';
@@ -21,7 +20,7 @@ export const editsFor = (
   changes.map((change) => ({
     file: change.file,
     edits: shownEdits(change),
-    keptAs: freeName(`${change.file}.before-fix-${takenAt.replace(/[-:]|\.\d+/g, '')}`, folder),
+    keptAs: oldFileName(change.file, takenAt, folder),
   }));
 
 function shownEdits({ before, edits }: FileChange): FileEdits['edits'] {
@@ -39,11 +38,3 @@ function shownEdits({ before, edits }: FileChange): FileEdits['edits'] {
 
 const lineOf = (content: Buffer, line: number): string =>
   hideSecrets(maskLines(decodeText(content).text)[line - 1] ?? '').trim();
-
-/** Two changes within a second keep two old files. */
-function freeName(name: string, folder: string): string {
-  for (let count = 1; ; count += 1) {
-    const candidate = count === 1 ? name : `${name}-${count}`;
-    if (!existsSync(join(folder, candidate))) return candidate;
-  }
-}

@@ -1,7 +1,8 @@
-import { accessSync, constants } from 'node:fs';
+import { accessSync, constants, existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { isUnusableFile, reason } from '../../common/system-error.ts';
 import type { Edit } from '../../diagnose/fixes/action.ts';
+import { oldFiles } from '../old-files.ts';
 
 /** A file that this user can't change. */
 export interface Unwritable {
@@ -9,15 +10,17 @@ export interface Unwritable {
   why: string;
 }
 
-/** The first such file of these edits; otherwise null. Its folder counts, too: the old file is saved there. */
+/** The first such file of these edits; otherwise null. The folder for its old copy counts, too. */
 export function unwritableOf(edits: readonly Edit[], folder: string): Unwritable | null {
+  const copies = [oldFiles, dirname(oldFiles)].find((each) => existsSync(join(folder, each)));
+  const where = ` in ${copies ?? "the project's folder"}`;
   for (const { file } of edits) {
     const path = join(folder, file);
     try {
       accessSync(path, constants.W_OK);
-      accessSync(dirname(path), constants.W_OK);
+      accessSync(join(folder, copies ?? '.'), constants.W_OK);
     } catch (error) {
-      if (isUnusableFile(error)) return { file, why: `${reason(error)}${error.path === path ? '' : ' in its folder'}` };
+      if (isUnusableFile(error)) return { file, why: `${reason(error)}${error.path === path ? '' : where}` };
     }
   }
   return null;

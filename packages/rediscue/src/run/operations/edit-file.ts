@@ -6,6 +6,7 @@ import { changeFile } from '../../common/change-file.ts';
 import { errors } from '../../common/errors.ts';
 import { isSystemError, reason } from '../../common/system-error.ts';
 import { edited } from '../../diagnose/fixes/edit.ts';
+import { createOldFiles, oldFiles } from '../old-files.ts';
 import { defineOperation, type State } from '../operation.ts';
 
 const replaced = { line: z.number(), find: z.string(), replace: z.string() };
@@ -18,7 +19,7 @@ const Input = z.object({
   edits: z.array(
     z.union([z.object({ ...replaced, shown }), z.object({ ...added, shown }), z.object(replaced), z.object(added)]),
   ),
-  /** The name of the old file, which stays beside the new one. */
+  /** The copy of the old file, from the project's folder. In runs of 0.2.0 and earlier, it is beside the file. */
   keptAs: z.string(),
 });
 export type FileEdits = z.infer<typeof Input>;
@@ -115,6 +116,7 @@ function keepOld({ file, keptAs }: FileEdits, project: string): void {
   if (existsSync(copy)) return;
   try {
     const { mode, uid, gid } = statSync(path);
+    if (keptAs.startsWith(oldFiles)) createOldFiles(project);
     writeFileSync(`${copy}.unfinished`, readFileSync(path), { mode: mode & 0o777, flush: true });
     // An agent may run as root, and the file's owner undoes the change later.
     if (process.getuid?.() === 0) chownSync(`${copy}.unfinished`, uid, gid);

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { bytesOf } from '../../common/bytes-of.ts';
 import { decodeText } from '../../common/text-file.ts';
 import { configName, configNames } from '../../config/load.ts';
+import { oldFileName } from '../old-files.ts';
 import type { Operation } from '../operation.ts';
 import { createFile } from '../operations/create-file.ts';
 import { editFile } from '../operations/edit-file.ts';
@@ -93,10 +94,5 @@ const handText = (lasting: FileWish['lasting'], name: string, value: string): st
     ? `Change ${lasting.file}, line ${lasting.line}, to \`${name} ${written(name, value)}\``
     : `Add \`--${name} ${written(name, value)}\` to the command of ${lasting.service} in ${lasting.file}`;
 
-/** The old file stays beside it. */
-function edit(file: string, edits: LineEdits, project: string): Operation {
-  const time = new Date().toISOString().replace(/[-:]|\.\d+/g, '');
-  let keptAs = `${file}.before-config-${time}`;
-  for (let count = 2; existsSync(join(project, keptAs)); count += 1) keptAs = `${file}.before-config-${time}-${count}`;
-  return editFile({ file, edits: [...edits], keptAs });
-}
+const edit = (file: string, edits: LineEdits, project: string): Operation =>
+  editFile({ file, edits: [...edits], keptAs: oldFileName(file, new Date().toISOString(), project) });

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { eventually, type Server, startServer, World } from '../../../../../testbed/index.ts';
@@ -107,7 +107,7 @@ test('a file that can no longer be restored keeps no server from being set back'
   writeFileSync(join(own, '.env'), `REDIS_URL=${url()}\n`);
   const inFolder = (...args: string[]) => runCommand(world, ['config', ...args, '--yes'], { folder: own, environment });
   expect(await inFolder('apply', 'maxmemory=70mb')).toMatchObject({ status: 0 });
-  for (const name of readdirSync(own)) if (name.includes('.before-config-')) rmSync(join(own, name));
+  rmSync(join(own, '.rediscue/old-files'), { recursive: true });
   expect(await inFolder('rollback')).toMatchObject({ status: 1, stdout: expect.stringContaining('was not restored') });
   expect(await limit()).toBe(50);
 });

@@ -7,7 +7,7 @@ import type { Files } from '../reading.ts';
 import { imageFilesIn } from './build-folder.ts';
 import { isIgnoredBy } from './ignore-file.ts';
 
-/** Files as they were before `--fix`. */
+/** Copies that `--fix` of 0.2.0 and earlier left beside the files. */
 const leftByFix = /\.before-fix-\d{8}T\d{6}Z(-\d+)?$/;
 /** Larger ones are not understood. Up to `maxSearchedBytes`, those that never name Redis count as data. */
 const maxFileBytes = 1024 * 1024;
