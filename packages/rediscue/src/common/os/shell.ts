@@ -8,3 +8,6 @@ export const killIfInFolder = (pid: string): string =>
 /** A shell command that prints the IDs of the processes that were started with this `NAME=value`. It needs /proc. */
 export const pidsStartedWith = (variable: string): string =>
   `grep -lsF -e "${variable}" /proc/[0-9]*/environ | cut -d / -f 3`;
+
+/** A shell command that prints the ID of a process's parent. It needs /proc. */
+export const parentOf = (pid: string): string => `sed -n 's/^PPid:[[:space:]]*//p' "/proc/${pid}/status"`;

@@ -1,6 +1,17 @@
 import { defineErrors } from '../../common/errors.ts';
 
 export const appErrors = defineErrors({
+  inProcessManager: {
+    code: 'diagnose/app-in-process-manager',
+    exit: 2,
+    when: 'The command after `--` would hand the app to a process manager, such as pm2 or systemd.',
+    say: ({ program }: { program: string; log: string | null }) =>
+      `can't watch an app that ${program} runs in the background`,
+    hint: ({ log }: { program: string; log: string | null }) =>
+      log === null
+        ? "Nothing was started. Give the app's log file to `rediscue diagnose --log`."
+        : `Nothing was started. Check its log: ${log} | rediscue diagnose --log -`,
+  },
   cannotStart: {
     code: 'diagnose/cannot-start-app',
     exit: 2,

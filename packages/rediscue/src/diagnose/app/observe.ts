@@ -4,6 +4,7 @@ import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { errors } from '../../common/errors.ts';
 import { findProgram } from '../../common/find-program.ts';
+import { processTable } from '../../common/os/process-table.ts';
 import { refuseOnWindows } from '../../common/os/windows.ts';
 import { maskArguments } from '../../common/secrets/index.ts';
 import { until } from '../../common/wait.ts';
@@ -179,7 +180,8 @@ async function startHere(
   defer(() => rmSync(folder, { recursive: true, force: true }));
   const hooks = await listenForHooks(socket, openSource, (pid) => groups.addReporting(pid));
   defer(hooks.close);
-  const groups: ProcessGroups = new ProcessGroups(folder, `${socketVariable}=${socket}`, hooks.pids);
+  const earlier = await processTable();
+  const groups: ProcessGroups = new ProcessGroups(folder, `${socketVariable}=${socket}`, hooks.pids, earlier);
   defer(() => groups.close());
   const { launch, finish } = await prepare(request, socket, { project, cwd: request.cwd, folder, openSource });
   defer(finish);

@@ -1,22 +1,31 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { hasProc } from '../../common/os/proc.ts';
 import { type ProcessRow, processTable, wasStartedWith } from '../../common/os/process-table.ts';
-import { pidsStartedWith } from '../../common/os/shell.ts';
+import { parentOf, pidsStartedWith } from '../../common/os/shell.ts';
 
 /**
  * Stops the app if Rediscue is killed. It reads the list of groups, a line for each change, until its input closes,
  * which the system does however Rediscue exits. The app gets 5 s, because nobody reads its output any more.
+ * The first line lists the strangers.
  */
 const guardScript = `
 PATH="\${PATH:+$PATH:}/usr/bin:/bin"
 trap '' HUP INT
 groups=
+read -r strangers
 while read -r line; do groups=$line; done
+is_own() {
+  up=$1
+  while [ "\${up:-0}" -gt 1 ]; do
+    case " $strangers " in *" $up "*) return 1 ;; esac
+    up=$(${parentOf('$up')})
+  done
+}
 signal() {
   left=
   for group in $groups; do kill -s "$1" -- "-$group" && left="$left $group"; done
   groups=$left
-  pids=$(${pidsStartedWith('$marker')})
+  pids=$(for pid in $(${pidsStartedWith('$marker')}); do is_own "$pid" && echo "$pid"; done)
 }
 marker=$1
 signal TERM
@@ -39,11 +48,18 @@ export class ProcessGroups {
   readonly #guard: ChildProcess;
   readonly #marker: string;
   readonly #hookPids: () => number[];
+  readonly #hasTable: boolean;
+  /** Processes from before the app. A process manager among them may give its own children the app's variables. */
+  #strangers: Set<number>;
   #groups = new Set<number>();
   #checked = new Set<number>();
 
-  /** `marker` is a `NAME=value` that only the app's processes have. The guard removes `folder` in the end. */
-  constructor(folder: string, marker: string, hookPids: () => number[]) {
+  /** `marker` is a `NAME=value` that the app's processes have. The guard removes `folder` in the end. */
+  constructor(folder: string, marker: string, hookPids: () => number[], earlier: readonly ProcessRow[] | null) {
+    this.#hasTable = earlier !== null;
+    // The app's orphans become children of process 1, or of one of our ancestors.
+    const adopters = lineageIn(earlier ?? [])(process.pid);
+    this.#strangers = new Set(earlier?.map(({ pid }) => pid).filter((pid) => pid > 1 && !adopters.includes(pid)));
     this.#marker = marker;
     this.#hookPids = hookPids;
     this.#guard = spawn('/bin/sh', ['-c', guardScript, folder, marker], {
@@ -55,6 +71,7 @@ export class ProcessGroups {
     // Without a guard, the app is still stopped in the usual way.
     this.#guard.on('error', () => undefined);
     this.#guard.stdin?.on('error', () => undefined);
+    this.#guard.stdin?.write(`${[...this.#strangers].join(' ')}\n`);
     this.#guard.unref();
   }
 
@@ -64,7 +81,9 @@ export class ProcessGroups {
 
   /** Without /proc, a hook is the only sign of a process that has left its parent. It may lead a group of its own. */
   addReporting(pid: number): void {
-    if (!hasProc()) this.add(pid);
+    if (hasProc()) return;
+    if (this.#hasTable) void this.update();
+    else this.add(pid);
   }
 
   /** Finds new groups. Returns whether any process of the app is left. */
@@ -91,7 +110,12 @@ export class ProcessGroups {
 
   #groupsIn(table: readonly ProcessRow[], reporting: readonly number[]): Set<number> {
     const own = table.find(({ pid }) => pid === process.pid)?.group;
-    const others = table.filter(({ group }) => group > 1 && group !== own);
+    // The ID of a stranger that has exited may be given to the app.
+    this.#strangers = new Set(table.map(({ pid }) => pid).filter((pid) => this.#strangers.has(pid)));
+    const lineage = lineageIn(table);
+    const others = table.filter(
+      ({ pid, group }) => group > 1 && group !== own && ![group, ...lineage(pid)].some((id) => this.#strangers.has(id)),
+    );
     // A daemon has left its parent and its group, but it still has its environment.
     const isOfApp = ({ pid, group }: ProcessRow): boolean =>
       this.#groups.has(group) ||
@@ -112,6 +136,16 @@ export class ProcessGroups {
     if (line !== [...this.#groups].join(' ')) this.#guard.stdin?.write(`${line}\n`);
     this.#groups = groups;
   }
+}
+
+/** Lists a process and its ancestors. */
+function lineageIn(table: readonly ProcessRow[]): (pid: number) => number[] {
+  const parents = new Map(table.map(({ pid, parent }) => [pid, parent]));
+  return (pid) => {
+    const line = new Set([pid]);
+    for (const each of line) line.add(parents.get(each) ?? each);
+    return [...line];
+  };
 }
 
 /** False if there is no such group, or none that this user may signal. */

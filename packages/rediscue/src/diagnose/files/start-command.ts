@@ -51,7 +51,7 @@ function packageScript(read: ReadText): string | null {
   return name === 'start' ? 'npm start' : `npm run ${name}`;
 }
 
-function scriptsIn(text: string | null): Record<string, unknown> {
+export function scriptsIn(text: string | null): Record<string, unknown> {
   try {
     return { ...JSON.parse(text ?? '{}')?.scripts };
   } catch (error) {

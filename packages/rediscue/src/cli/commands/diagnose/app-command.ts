@@ -16,7 +16,8 @@ export async function appCommand(call: DiagnoseCall, world: World): Promise<stri
   const { options, dashesAt = call.arguments.length } = call;
   const command = call.arguments.slice(dashesAt);
   const [name] = command;
-  if (name === undefined || !(await isProgram(name, resolve(world.folder, options.project ?? '.'), world))) {
+  const project = resolve(world.folder, options.project ?? '.');
+  if (name === undefined || !(await isProgram(name, project, world))) {
     if (options.keep) throw errors.keepWithoutCommand({});
     return null;
   }
@@ -29,6 +30,8 @@ export async function appCommand(call: DiagnoseCall, world: World): Promise<stri
       options: `${other} and a command`,
       why: 'With a command, Rediscue checks what that app connects to.',
     });
+  const { refuseProcessManager } = await import('../../../diagnose/app/process-managers.ts');
+  refuseProcessManager({ command, environment: world.environment }, project);
   return command;
 }
 

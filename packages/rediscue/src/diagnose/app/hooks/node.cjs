@@ -6,6 +6,21 @@
 const launchers =
   /(?:^|\/)(?:np[mx](?:-cli)?|yarn(?:pkg|-[\d.]+)?|pnp[mx]|corepack|nodemon|cross-env|concurrently|turbo)(?:\.[cm]?js)?$/;
 
+/** Takes all hooks out of the environment. Those of other languages are in `folder`. */
+function leave(folder) {
+  const { env } = process;
+  const keep = (name, value) => {
+    if (value) env[name] = value;
+    else delete env[name];
+  };
+  keep('NODE_OPTIONS', env.NODE_OPTIONS?.replace(/--require "[^"]*\/hooks\/node\.cjs"/g, '').trim());
+  for (const [name, separator] of Object.entries({ PATH: ':', PYTHONPATH: ':', RUBYOPT: ' ' })) {
+    const parts = env[name]?.split(separator) ?? [];
+    keep(name, parts.filter((part) => !part.includes(`${folder}/`)).join(separator));
+  }
+  for (const name of Object.keys(env)) if (name.startsWith('REDISCUE_OBSERVE_')) delete env[name];
+}
+
 function install() {
   const socket = process.env.REDISCUE_OBSERVE_SOCKET;
   const project = process.env.REDISCUE_OBSERVE_PROJECT;
@@ -15,13 +30,18 @@ function install() {
 
   const { open, send, safely } = require('./node/report.cjs');
   const script = process.argv[1] ?? '';
+  const folder = require('node:path').dirname(socket);
+  // pm2 stores its caller's variables with the service. That does no harm in the copy of a container, where this file
+  // is in `folder`.
+  if (script.endsWith('/pm2') && !process.argv.includes('--no-daemon') && !__filename.startsWith(`${folder}/`))
+    return leave(folder);
   const isLauncher =
     launchers.test(script) && (!script.startsWith(`${project}/`) || /\/(?:node_modules|\.yarn)\//.test(script));
   open(socket);
   if (!send({ event: 'hello', by: 'node', pid: process.pid, isLauncher })) return;
   if (isLauncher) {
     // See `standIn` in `../node-hook.ts`. Where that folder is missing, the PATH works as before.
-    if (process.env.PATH) process.env.PATH = `${require('node:path').dirname(socket)}/node:${process.env.PATH}`;
+    if (process.env.PATH) process.env.PATH = `${folder}/node:${process.env.PATH}`;
     return;
   }
   safely(() => require('./node/clients.cjs').watchClients());

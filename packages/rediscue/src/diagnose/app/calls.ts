@@ -1,0 +1,87 @@
+import { statSync } from 'node:fs';
+import { basename, resolve } from 'node:path';
+import { bytesOf } from '../../common/bytes-of.ts';
+import { callsOf, literalOf } from '../files/shell/index.ts';
+import { scriptsIn } from '../files/start-command.ts';
+
+/** A program that a command runs. */
+export interface Call {
+  path: string;
+  /** The same without its folder and version. */
+  program: string;
+  /** A word that only a run shows is empty. */
+  words: readonly string[];
+  cwd: string;
+  /** It is in a block of a script, and may never run. */
+  isConditional: boolean;
+}
+
+const wrappers = /^(?:sudo|env|cross-env|exec|nohup|nice|time|timeout|p?npx|bunx|dotenvx?|env-cmd|bundle)$/;
+const packageManagers = /^(?:npm|yarn|pnpm|bun)$/;
+const folderOptions = /^(?:--prefix|--cwd|--dir|-C)$/;
+const valuedOptions = /^(?:-[efpu]|--package|--env-file)$/;
+/** Scripts may call each other without end. */
+const maxCalls = 500;
+const maxTextBytes = 2 ** 20;
+
+/** The command, and what it runs through wrappers, shell scripts and package.json, as far as their text shows. */
+export function callsIn(command: readonly string[], folder: string): Call[] {
+  const calls: Call[] = [];
+  const addScript = (script: unknown, { cwd, isConditional }: Call): void => {
+    for (const { words, command } of typeof script === 'string' ? callsOf(script) : []) {
+      const line = words.map((word) => literalOf(word) ?? '');
+      if (line[0] === 'cd') cwd = resolve(cwd, line[1] ?? '');
+      else add(line, cwd, isConditional || command.depth > 0);
+    }
+  };
+  const add = ([path, ...words]: readonly string[], cwd: string, isConditional: boolean): void => {
+    if (!path || calls.length >= maxCalls) return;
+    const program = basename(path).replace(/@.*/, '');
+    const call = { path, program, words, cwd, isConditional };
+    calls.push(call);
+    const rest = afterOptions(words);
+    const [first = ''] = rest;
+    if (wrappers.test(program)) add(rest, cwd, isConditional);
+    else if (packageManagers.test(program)) {
+      const home = resolve(cwd, optionValues(words, folderOptions)[0] ?? '');
+      const scripts = scriptsIn(smallText(resolve(home, 'package.json')));
+      if (!Object.hasOwn(scripts, first)) add(rest, home, isConditional);
+      else for (const when of ['pre', '', 'post']) addScript(scripts[when + first], { ...call, cwd: home });
+    } else if (/^(?:ba|da|z)?sh$/.test(program))
+      addScript(optionValues(words, /^-\w*c$/)[0] ?? smallText(resolve(cwd, first)), call);
+    else if (path.includes('/')) {
+      const text = smallText(resolve(cwd, path)) ?? '';
+      if (/^#!.*sh\b/.test(text)) addScript(text, call);
+    }
+  };
+  add(command, folder, false);
+  return calls;
+}
+
+/** The words from the program or script that a wrapper is given. */
+function afterOptions(words: readonly string[]): readonly string[] {
+  const start = words.findIndex(
+    (word, index) =>
+      !/^(?:-|\w+=|(?:\d+[sm]?|run|run-script|exec|dlx)$)/.test(word) &&
+      ![valuedOptions, folderOptions].some((options) => options.test(words[index - 1] ?? '')),
+  );
+  return start === -1 ? [] : words.slice(start);
+}
+
+/** The values of `--name value` and `--name=value`. */
+export const optionValues = (words: readonly string[], names: RegExp): string[] =>
+  words.flatMap((word, index) => {
+    const [name = '', ...value] = word.split('=');
+    if (!names.test(name)) return [];
+    return value.length > 0 ? value.join('=') : (words[index + 1] ?? []);
+  });
+
+/** Null for a large file, and for a pipe, whose content is for the app. */
+export function smallText(path: string): string | null {
+  try {
+    const found = statSync(path);
+    return found.isFile() && found.size <= maxTextBytes ? (bytesOf(path)?.toString() ?? null) : null;
+  } catch {
+    return null;
+  }
+}
