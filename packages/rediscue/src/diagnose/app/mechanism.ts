@@ -9,6 +9,8 @@ export interface Launch {
   command: readonly string[];
   /** It already has the variables of `events.ts`. */
   environment: Readonly<Record<string, string | undefined>>;
+  /** A variable that would load a hook is left to the app's env file. */
+  lacksHook?: boolean;
 }
 
 export interface MechanismContext {

@@ -12,6 +12,7 @@ import type { ObservedFact } from '../../facts/observed.ts';
 import { AppOutput } from './app-output.ts';
 import { type AppProcess, startApp } from './app-process.ts';
 import { Collector } from './collector.ts';
+import { hookVariablesInFiles } from './env-files.ts';
 import { appErrors } from './errors.ts';
 import { projectVariable, socketVariable } from './events.ts';
 import { listenForHooks } from './hook-socket.ts';
@@ -212,9 +213,11 @@ async function prepare(
   const path = (environment.PATH ?? '/usr/bin:/bin').split(':').map((folder) => resolve(cwd, folder));
   if (program === '' || (!program.includes('/') && (await findProgram(program, path.join(':'))) === null))
     throw appErrors.cannotStart({ program: maskArguments([program]).shown.join(), code: 'ENOENT' });
+  const { values, unset } = hookVariablesInFiles({ command, environment }, cwd);
   let launch: Launch = {
     command,
-    environment: { ...environment, [socketVariable]: socket, [projectVariable]: context.project },
+    lacksHook: unset.length > 0,
+    environment: { ...environment, ...values, [socketVariable]: socket, [projectVariable]: context.project },
   };
   const finishers: (() => Promise<void>)[] = [];
   for (const mechanism of mechanisms) {
@@ -222,8 +225,9 @@ async function prepare(
     launch = { ...launch, ...changes };
     if (finish !== undefined) finishers.push(finish);
   }
+  const variables = Object.entries(launch.environment).filter(([name]) => !unset.includes(name));
   return {
-    launch,
+    launch: { ...launch, environment: Object.fromEntries(variables) },
     finish: async () => {
       for (const finish of finishers.splice(0)) await finish();
     },

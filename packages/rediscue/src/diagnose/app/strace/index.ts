@@ -15,12 +15,12 @@ const optionSets = [['--seccomp-bpf', '--kill-on-exit'], ['--seccomp-bpf'], []];
 const drainMs = 2000;
 
 /** On Linux, runs an app that has no hook under strace, if that is installed and allowed. */
-export const strace: Mechanism = async ({ command, environment }, { project, cwd, folder, openSource }) => {
+export const strace: Mechanism = async ({ command, environment, lacksHook }, { project, cwd, folder, openSource }) => {
   const [name = ''] = command;
   if (process.platform !== 'linux') return null;
   const tracer = await findProgram('strace', environment.PATH);
   const program = await findProgram(name.includes('/') ? resolve(cwd, name) : name, environment.PATH);
-  if (tracer === null || program === null || !(await needsStrace(command, program, cwd))) return null;
+  if (tracer === null || program === null || !(await needsStrace(command, program, cwd, lacksHook))) return null;
   const options = await workingOptions(tracer);
   // The output has passwords and values, so it never goes to a file.
   const pipe = join(folder, 'strace');

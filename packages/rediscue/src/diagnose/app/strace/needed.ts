@@ -18,7 +18,12 @@ const commandFiles = new Map(Object.entries({ make: ['Makefile'], foreman: ['Pro
  * Whether to run the command under strace, which makes its start much slower: not if a hook will see the app. For a
  * script or `npm run`, the programs that its text names decide.
  */
-export async function needsStrace(command: readonly string[], program: string, cwd: string): Promise<boolean> {
+export async function needsStrace(
+  command: readonly string[],
+  program: string,
+  cwd: string,
+  lacksHook = false,
+): Promise<boolean> {
   const [name, words] = [basename(program), command.slice(1)];
   const start = await startOf(program);
   const [firstLine = ''] = start.startsWith('#!') ? start.split('\n', 1) : [];
@@ -31,7 +36,7 @@ export async function needsStrace(command: readonly string[], program: string, c
     text = [...words, ...scripts.filter((each) => !each.includes('\0')).map(shellLines)].join(' ');
   } else if (!hooked.test(text) && firstLine !== '') text += ` ${shellLines(start)}`;
   if (untraceable.test(text)) return false;
-  return withoutHook.test(text) || isolatedPython.test(text) || !hooked.test(text);
+  return lacksHook || withoutHook.test(text) || isolatedPython.test(text) || !hooked.test(text);
 }
 
 /** For a script in another language, only the first line counts. */
