@@ -36,6 +36,8 @@ export interface OffsetRequest {
   keys: KeyCounts;
   /** Since when the archive is late: the server shows it to others. */
   lateSince: () => number | null;
+  /** Whether the server waits for its replicas in order to shut down. */
+  onStopping: (isStopping: boolean) => void;
   signal: AbortSignal;
 }
 
@@ -50,6 +52,7 @@ export async function askOffset({
   history,
   keys,
   lateSince,
+  onStopping,
   signal,
 }: OffsetRequest): Promise<void> {
   while (!signal.aborted) {
@@ -74,7 +77,10 @@ export async function askOffset({
           if (isCounted && hasKeyspaceSection(reply))
             keys.add({ offset, at: askedAt, keys: parseKeyspace(info).reduce((sum, each) => sum + each.keys, 0) });
         }
-        if (isCounted) countedAt = askedAt;
+        if (isCounted) {
+          countedAt = askedAt;
+          onStopping(info.has('shutdown_in_milliseconds'));
+        }
         const name = nameOfArchive(lateSince());
         // An account that may not set it is refused, which does no harm.
         if (name !== shownName)

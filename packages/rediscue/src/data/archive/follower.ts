@@ -256,6 +256,7 @@ export class Follower {
       history: this.#history,
       keys: this.#keys,
       lateSince: () => this.lateSince,
+      onStopping: (isStopping) => this.#replica?.setServerStopping(isStopping),
       signal: AbortSignal.any([signal, asking.signal]),
     });
     return asking;

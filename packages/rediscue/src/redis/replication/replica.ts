@@ -23,6 +23,8 @@ const acknowledgeEveryMs = 1000;
 /** As long as a server's own replica waits by default (`repl-timeout`). */
 const defaultSilenceMs = 60_000;
 
+const askingEnd = 'GETACK\r\n$1\r\n*\r\n';
+
 /** A connection on which the server treats us as one of its replicas. */
 export class Replica implements Disposable {
   /** The place of the snapshot, or the one that was asked for. */
@@ -37,6 +39,10 @@ export class Replica implements Disposable {
   #snapshot: Framing | null;
   #acknowledged: number;
   #acknowledging: NodeJS.Timeout | null = null;
+  /** Null: not known. */
+  #isServerStopping: boolean | null = null;
+  /** The last thing that the server sent is a request for an acknowledgement. */
+  #isAsked = false;
 
   private constructor(socket: Socket, inflow: Inflow, start: Position, snapshot: Framing | null) {
     this.#socket = socket;
@@ -96,6 +102,7 @@ export class Replica implements Disposable {
         const bytes = await this.#inflow.read();
         if (bytes === null) throw replicationErrors.cut({ during: 'stream', received: offset - this.start.offset });
         offset += bytes.length;
+        this.#isAsked = bytes.subarray(-askingEnd.length).toString('latin1') === askingEnd;
         yield { bytes, offset, since: this.#inflow.since };
       }
     } finally {
@@ -113,8 +120,21 @@ export class Replica implements Disposable {
     if (this.#acknowledging !== null) this.#sendAcknowledgement();
   }
 
+  /** Whether the server waits for its replicas in order to shut down, as its INFO says. */
+  setServerStopping(isStopping: boolean): void {
+    this.#isServerStopping = isStopping;
+    if (isStopping) this.acknowledge(this.#acknowledged);
+  }
+
+  /**
+   * FAILOVER promotes the first replica that has acknowledged every byte, so we stay one byte short. WAIT still works,
+   * because its request follows the write in the stream. Only a shutdown needs the last byte. Without INFO, any request
+   * may be that of a shutdown.
+   */
   #sendAcknowledgement(): void {
-    if (this.#socket.writable) this.#socket.write(encodeCommand(['REPLCONF', 'ACK', String(this.#acknowledged)]));
+    const isExact = this.#isServerStopping ?? this.#isAsked;
+    const offset = isExact ? this.#acknowledged : Math.max(0, this.#acknowledged - 1);
+    if (this.#socket.writable) this.#socket.write(encodeCommand(['REPLCONF', 'ACK', String(offset)]));
   }
 
   [Symbol.dispose](): void {
