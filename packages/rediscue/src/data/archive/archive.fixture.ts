@@ -5,9 +5,12 @@ import { Replica } from '../../redis/replication/index.ts';
 import { parseTarget } from '../../redis/target/index.ts';
 import { findServerProgram } from '../../stack/files/server-program.ts';
 import { listBackups } from '../backup/catalogue.ts';
+import { backupOfFiles } from '../backup/from-files/backup-of-files.ts';
+import { dataFilesAt } from '../backup/from-files/data-files.ts';
 import { shardContent } from '../backup/shard-content.ts';
 import { type BackupStore, openStore } from '../backup/stores/index.ts';
 import { type ArchiveEvent, keepArchive } from './index.ts';
+import type { RebuiltBackup } from './rebuild.ts';
 import { type PointInTime, planReplay, rebuild } from './restore.ts';
 
 const never = new AbortController().signal;
@@ -42,6 +45,19 @@ export async function restored(world: World, store: BackupStore, point: PointInT
     onStep: () => undefined,
     signal: never,
   });
+  return await contentsIn(rebuilt);
+}
+
+/** What a restore from the files of a server brings back. */
+export async function restoredFromFiles(world: World, server: Server): Promise<ContentDigestResult> {
+  const files = await dataFilesAt(join(server.folder, 'data'));
+  if (files === null) throw new Error('the server has no files');
+  const request = { program: await programPath(), scratch: world.folder, onStep: () => undefined, signal: never };
+  await using made = await backupOfFiles({ ...request, files, beforeCommand: null });
+  return await contentsIn(made);
+}
+
+async function contentsIn(rebuilt: RebuiltBackup): Promise<ContentDigestResult> {
   const digest = new ContentDigest();
   for (const shard of rebuilt.manifest.shards)
     await readSnapshot(shardContent(rebuilt.readable, shard, never), { contents: digest, onLibrary: digest.library });

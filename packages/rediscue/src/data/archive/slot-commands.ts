@@ -6,7 +6,7 @@ import { CommandScanner } from './command-scanner.ts';
  * FLUSHSLOT 7`, or of `CLUSTER SYNCSLOTS`, which changes no data. It runs in the replication stream, because a replica
  * hides expired keys from all other connections.
  */
-const script = `
+export const slotScript = `
 local doomed, kind = {}, string.upper(ARGV[1] or '')
 if kind == 'FLUSHSLOT' then doomed[tonumber(ARGV[2])] = true
 elseif kind == 'RANGES' then
@@ -41,17 +41,6 @@ end`;
 
 /** Cluster nodes replicate these when slots move as a whole (Redis 8.4, Valkey 9). Other servers refuse them. */
 export const slotCommands: ReadonlySet<string> = new Set(['CLUSTER', 'TRIMSLOTS']);
-
-const element = (text: string): string => `$${Buffer.byteLength(text)}\r\n${text}\r\n`;
-
-/**
- * The bytes that replace the name of such a command with `count` arguments. Its length was sent already, so that
- * becomes a command without an effect, and the arguments go to a second one.
- */
-export const slotScriptFor = (count: number): Buffer =>
-  Buffer.from(
-    `${element('EXISTS')}${element('').repeat(count)}*${count + 3}\r\n${['EVAL', script, '0'].map(element).join('')}`,
-  );
 
 /** Follows a stream, and knows whether its server is importing slots. Their keys are then in two shards. */
 export class SlotImports {

@@ -1,4 +1,4 @@
-import { copyFile, mkdir, truncate, writeFile } from 'node:fs/promises';
+import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { hourMs } from '../../../common/duration.ts';
 import { RedisError } from '../../../redis/index.ts';
@@ -9,6 +9,7 @@ import { ofScratch } from '../no-room.ts';
 import { backupOfSnapshot } from '../of-snapshot.ts';
 import type { ReadableStore } from '../shard-content.ts';
 import { openStore } from '../stores/index.ts';
+import { copyLog } from './copy-log.ts';
 import { cutBefore } from './cut-log.ts';
 import type { DataFiles } from './data-files.ts';
 
@@ -93,8 +94,7 @@ async function loaded(
     // One file alone may begin with a snapshot, as a base does.
     const isBase = kept.length === 1 || file.includes('.base.');
     const name = isBase ? `${log}.1.base.aof` : `${log}.${index + 1}.incr.aof`;
-    await copyFile(file, join(folder, name));
-    if (cut?.file === index) await truncate(join(folder, name), cut.offset);
+    await copyLog(file, join(folder, name), cut?.file === index ? cut.offset : Number.POSITIVE_INFINITY, signal);
     lines.push(`file ${name} seq ${index + 1} type ${isBase ? 'b' : 'i'}\n`);
   }
   await writeFile(join(folder, `${log}.manifest`), lines.join(''));

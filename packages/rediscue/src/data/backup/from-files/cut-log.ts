@@ -11,7 +11,11 @@ export interface LogCut {
 }
 
 /** Only the one file is read, whatever is beside it. */
-const noFolder = 'no folder';
+export const onlyFile = (path: string) => ({
+  directory: dirname(path),
+  fileName: basename(path),
+  folderName: 'no folder',
+});
 
 /**
  * The place before the last command that begins with these words, or before its transaction. Null without one. As in an
@@ -28,18 +32,15 @@ export async function cutBefore(
   for (let file = files.length - 1; file >= 0; file -= 1) {
     const path = files[file] as string;
     const offsets = new Map<'exact' | 'similar', number>();
-    await readLog(
-      { directory: dirname(path), fileName: basename(path), folderName: noFolder },
-      {
-        onCommand: ({ arguments: [first, ...parts], transaction, offset }) => {
-          const own = first?.toString('latin1') ?? '';
-          if (own.toUpperCase() !== name.toUpperCase() || restoreCommandNames.has(own)) return;
-          const match = matchOf(parts, words);
-          if (match !== null) offsets.set(match, transaction ?? offset);
-        },
-        signal,
+    await readLog(onlyFile(path), {
+      onCommand: ({ arguments: [first, ...parts], transaction, offset }) => {
+        const own = first?.toString('latin1') ?? '';
+        if (own.toUpperCase() !== name.toUpperCase() || restoreCommandNames.has(own)) return;
+        const match = matchOf(parts, words);
+        if (match !== null) offsets.set(match, transaction ?? offset);
       },
-    );
+      signal,
+    });
     const [exact, other] = [offsets.get('exact'), offsets.get('similar')];
     if (exact !== undefined) return { file, offset: exact };
     if (other !== undefined) similar ??= { file, offset: other };
