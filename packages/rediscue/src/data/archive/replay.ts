@@ -4,6 +4,7 @@ import { printable } from '../../common/printable.ts';
 import { until } from '../../common/wait.ts';
 import { CommandReader } from '../../redis/rdb/index.ts';
 import type { Manifest } from '../backup/manifest.ts';
+import { moduleLines } from '../backup/modules.ts';
 import { extractShard, type ReadableStore } from '../backup/shard-content.ts';
 import { SnapshotServer } from '../backup/snapshot-server.ts';
 import { archiveErrors } from './errors.ts';
@@ -46,14 +47,31 @@ export async function namesOf(
   return async (name) => renamed.get(name.toUpperCase()) ?? (await elsewhere(name));
 }
 
+/** A module that was first used after the snapshot shows as an unknown command, or as a RESTORE that is refused. */
+const withoutModule: readonly string[] = [
+  archiveErrors.table.unknownCommand.code,
+  archiveErrors.table.notReplayed.code,
+];
+
 /** A scratch server that has loaded the snapshot and followed the stream to the end of the route, as a replica does. */
 export async function replayed(request: ReplayRequest): Promise<SnapshotServer> {
+  try {
+    return await replayedWith('', request);
+  } catch (error) {
+    const modules =
+      isRediscueError(error) && withoutModule.includes(error.code) ? await moduleLines(request.program) : '';
+    if (modules === '') throw error;
+    return replayedWith(modules, request);
+  }
+}
+
+async function replayedWith(modules: string, request: ReplayRequest): Promise<SnapshotServer> {
   const { readable, route, program, scratch, onStep, signal } = request;
   const server = await SnapshotServer.prepare(program, scratch, signal);
   try {
     onStep('loading the backup');
     await extractShard(readable, route.shard, server.snapshotFile, signal);
-    await server.load(databases);
+    await server.load(databases, modules);
     onStep('replaying what was written since');
     await replay(server, request);
     return server;

@@ -1,9 +1,10 @@
-import { readdir, realpath, rename, stat, unlink } from 'node:fs/promises';
+import { rename, stat, unlink } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { type Command, ConnectionLost, parseInfo, parseKeyspace, RedisError, type Reply } from '../../redis/index.ts';
 import { moduleWith } from '../../redis/rdb/index.ts';
 import { ScratchServer } from '../../redis/scratch-server.ts';
 import { backupErrors } from './errors.ts';
+import { moduleLines } from './modules.ts';
 import { whyOtherSnapshot } from './other-format.ts';
 
 const snapshotName = 'dump.rdb';
@@ -29,26 +30,6 @@ const answerMs = 10_000;
 /** Slower than any disk: a server that loads or saves for longer than this hangs. */
 const slowestBytesPerMs = 1024;
 const limitFor = (bytes: number): number => answerMs + bytes / slowestBytesPerMs;
-
-/** Folders beside that of the program, and their files that are modules. */
-const places = [
-  // Redis 8: /usr/bin and /usr/lib/redis/modules, also below /usr/local.
-  { folder: '../lib/redis/modules', isModule: /\.so$/ },
-  // Redis Stack: /opt/redis-stack/bin and /opt/redis-stack/lib, which has libraries of its modules, too.
-  { folder: '../lib', isModule: /^re(dis|json)\w*\.so$/ },
-] as const;
-
-/** The modules that were installed with a server. Its program alone does not load them: a start script does. */
-async function modulesBeside(program: string): Promise<string[]> {
-  const real = await realpath(program).catch(() => program);
-  for (const from of new Set([dirname(program), dirname(real)]))
-    for (const { folder, isModule } of places) {
-      const path = join(from, folder);
-      const files = (await readdir(path).catch(() => [])).filter((name) => isModule.test(name)).toSorted();
-      if (files.length > 0) return files.map((name) => join(path, name));
-    }
-  return [];
-}
 
 /** A scratch server that holds what a snapshot does. Its end takes the files along. */
 export class SnapshotServer implements AsyncDisposable {
@@ -80,12 +61,12 @@ export class SnapshotServer implements AsyncDisposable {
 
   /**
    * Starts it and waits until it has loaded the snapshot, with the modules that it needs. Throws `backup/not-loadable`
-   * and `backup/module-missing`.
+   * and `backup/module-missing`. `modules`: lines that load modules in any case.
    */
-  async load(databases: number): Promise<void> {
+  async load(databases: number, modules = ''): Promise<void> {
     const { size } = await stat(this.snapshotFile);
     this.#limitMs = limitFor(size);
-    if (!(await this.#server.start(configuration(databases), this.#limitMs))) {
+    if (!(await this.#server.start(configuration(databases) + modules, this.#limitMs))) {
       const output = await this.#server.output();
       const missing = missingModule(output);
       const other = refusesFormat.test(output) ? await whyOtherSnapshot(this.snapshotFile) : null;
@@ -98,14 +79,14 @@ export class SnapshotServer implements AsyncDisposable {
 
   /** The same in a new folder. False if there are no modules, or they don't help. */
   async #startWithModules(lines: string): Promise<boolean> {
-    const modules = await modulesBeside(this.#program);
-    if (modules.length === 0) return false;
+    const modules = await moduleLines(this.#program);
+    if (modules === '') return false;
     const before = this.#server;
     const next = await ScratchServer.prepare(this.#program, dirname(before.folder), this.#signal);
     this.#server = next;
     await rename(join(before.folder, snapshotName), this.snapshotFile);
     await before[Symbol.asyncDispose]();
-    return next.start(`${lines}${modules.map((file) => `loadmodule "${file}"\n`).join('')}`, this.#limitMs);
+    return next.start(lines + modules, this.#limitMs);
   }
 
   /** Lets it write everything that it holds into a new snapshot, and returns that file. */

@@ -5,6 +5,7 @@ import { RedisError } from '../../../redis/index.ts';
 import { ScratchServer } from '../../../redis/scratch-server.ts';
 import { backupErrors } from '../errors.ts';
 import type { Manifest } from '../manifest.ts';
+import { moduleLines } from '../modules.ts';
 import { ofScratch } from '../no-room.ts';
 import { backupOfSnapshot } from '../of-snapshot.ts';
 import type { ReadableStore } from '../shard-content.ts';
@@ -49,13 +50,17 @@ oom-score-adj-values 1000 1000 1000
 `;
 /** Slower than any disk. */
 const loadMs = hourMs;
+/** What a server logs for a command of a module that it lacks, and for its data in a snapshot or a RESTORE. */
+const lacksModule = /Unknown command '|no matching module|Bad data format/;
 
 /** Makes a backup of what a server would load from these files. Throws `backup/…`. */
-export async function backupOfFiles(request: FilesRequest): Promise<FilesBackup> {
+export const backupOfFiles = (request: FilesRequest): Promise<FilesBackup> => backupWith('', request);
+
+async function backupWith(modules: string, request: FilesRequest): Promise<FilesBackup> {
   const { files, program, scratch, onStep, signal } = request;
   const server = await ScratchServer.prepare(program, scratch, signal);
   try {
-    const file = files.kind === 'snapshot' ? files.file : await loaded(server, files.files, request);
+    const file = files.kind === 'snapshot' ? files.file : await loaded(server, files.files, modules, request);
     onStep('reading the data');
     const store = await openStore(join(server.folder, 'from-files'), {});
     const manifest = await backupOfSnapshot(
@@ -71,7 +76,9 @@ export async function backupOfFiles(request: FilesRequest): Promise<FilesBackup>
       [Symbol.asyncDispose]: () => server[Symbol.asyncDispose](),
     };
   } catch (error) {
+    const installed = modules === '' && lacksModule.test(await server.output()) ? await moduleLines(program) : '';
     await server[Symbol.asyncDispose]();
+    if (installed !== '') return backupWith(installed, request);
     throw ofScratch(error, scratch);
   }
 }
@@ -80,6 +87,7 @@ export async function backupOfFiles(request: FilesRequest): Promise<FilesBackup>
 async function loaded(
   server: ScratchServer,
   files: readonly string[],
+  modules: string,
   { beforeCommand, program, onStep, signal }: FilesRequest,
 ): Promise<string> {
   onStep('reading the append-only file');
@@ -100,8 +108,10 @@ async function loaded(
   await writeFile(join(folder, `${log}.manifest`), lines.join(''));
   onStep('loading the append-only file');
   const failed = async (why: string) => backupErrors.notLoadable({ program, why });
-  if (!(await server.start(configuration, loadMs)))
+  if (!(await server.start(configuration + modules, loadMs)))
     throw await failed((await server.output()).trim().split('\n').at(-1) ?? '');
+  // A server starts although a RESTORE in its log has failed.
+  if (lacksModule.test(await server.output())) throw backupErrors.moduleMissing({ program, module: 'a module' });
   const reply = await server.call(['SAVE'], loadMs);
   if (reply instanceof RedisError) throw await failed(reply.text);
   return join(server.folder, snapshot);
