@@ -139,6 +139,7 @@ export const catalogue = {
   'replication/resync-loop': 'error',
   'replication/split-brain': 'critical',
   'replication/cascade-loop': 'critical',
+  'replication/failover-stuck': 'critical',
   'replication/sync-in-progress': 'info',
   'replication/never-configured': 'critical',
   'replication/pinned-by-flag': 'error',

@@ -174,6 +174,7 @@ import queueNoWorker from '../queue/no-worker.ts';
 import queueUnacknowledged from '../queue/unacknowledged.ts';
 import replicationCascadeLoop from '../replication/cascade-loop.ts';
 import replicationEmptyPrimaryRisk from '../replication/empty-primary-risk.ts';
+import replicationFailoverStuck from '../replication/failover-stuck.ts';
 import replicationLagging from '../replication/lagging.ts';
 import replicationLinkDown from '../replication/link-down.ts';
 import replicationNeverConfigured from '../replication/never-configured.ts';
@@ -362,6 +363,7 @@ export const causes: readonly Cause[] = [
   replicationResyncLoop as Cause<Scope>,
   replicationSplitBrain as Cause<Scope>,
   replicationCascadeLoop as Cause<Scope>,
+  replicationFailoverStuck as Cause<Scope>,
   replicationSyncInProgress as Cause<Scope>,
   replicationNeverConfigured as Cause<Scope>,
   replicationPinnedByFlag as Cause<Scope>,

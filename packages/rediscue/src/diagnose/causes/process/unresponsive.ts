@@ -104,7 +104,11 @@ function pausedWrites(at: EndpointView): CauseFinding {
       `progress)${left ? `, for ${Math.ceil(left / 1000)} more seconds` : ''}.`,
     evidence: ['write', 'ping', 'info'],
     ...hurt(at, 'critical'),
-    remedies: fix('Accept writes again, once you know who paused them', administer(at, 'CLIENT', 'UNPAUSE')),
+    // CLIENT UNPAUSE doesn't end the pause of a failover.
+    remedies:
+      at.info('master_failover_state') === 'waiting-for-sync'
+        ? fix('Cancel the FAILOVER, which waits for a replica to catch up', administer(at, 'FAILOVER', 'ABORT'))
+        : fix('Accept writes again, once you know who paused them', administer(at, 'CLIENT', 'UNPAUSE')),
   };
 }
 
