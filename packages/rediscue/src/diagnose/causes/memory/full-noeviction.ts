@@ -70,7 +70,7 @@ export default defineCause({
       limit !== undefined &&
       limit > 0 &&
       used - uncounted > limit;
-    const isPartly = !isRefused && reason !== null && refusesLargeWrites(at, used, limit);
+    const isPartly = !isRefused && !isOver && reason !== null && refusesLargeWrites(at, used, limit);
     if (!isRefused && !(reason !== null && (isOver || isPartly))) return null;
     const numbers = used !== undefined && limit ? ` (${bytes(used)} of ${bytes(limit)})` : '';
     const raised = limit ? raisedMebibytes(at, limit) : null;
@@ -136,6 +136,14 @@ export default defineCause({
       {
         name: 'small writes work, but larger ones have been refused',
         facts: { info: { value: { used_memory: '1072000000', errorstat_OOM: 'count=812' } } },
+      },
+      {
+        name: 'no write was tried, and those of the app are refused',
+        says: 'Writes to',
+        facts: {
+          write: { state: 'not-asked', why: '--no-write' },
+          info: { value: { used_memory: '2147483648', errorstat_OOM: 'count=1' } },
+        },
       },
       {
         name: 'no write was tried',
