@@ -24,7 +24,10 @@ const logWith = (...unread: UnreadLog[]): DataFact =>
 
 const folderOf = (file: string): string => file.slice(0, file.lastIndexOf('/')) || '/';
 
-/** The numbered files of a log without a manifest, in the order in which a server loads them. */
+/**
+ * The manifest for the numbered files of one log. Redis counts bases and increments apart, so the numbers don't say
+ * which belong together. It deletes the old files after each rewrite: beside a single base, all increments are needed.
+ */
 function manifestFor(files: readonly string[]): string | null {
   const parts = files
     .map((file) => {
@@ -33,10 +36,9 @@ function manifestFor(files: readonly string[]): string | null {
       return { name, number: Number(number), kind };
     })
     .toSorted((a, b) => a.number - b.number);
-  const base = parts.findLast(({ kind }) => kind === 'base');
-  if (!base || parts.some(({ kind, name }) => kind === undefined || /[\s"]/.test(name))) return null;
-  const increments = parts.filter(({ kind, number }) => kind === 'incr' && number >= base.number);
-  return [base, ...increments]
+  const bases = parts.filter(({ kind }) => kind === 'base');
+  if (bases.length !== 1 || parts.some(({ kind, name }) => kind === undefined || /[\s"]/.test(name))) return null;
+  return [...bases, ...parts.filter(({ kind }) => kind === 'incr')]
     .map(({ name, number, kind }) => `file ${name} seq ${number} type ${kind === 'base' ? 'b' : 'i'}`)
     .join('\n');
 }
@@ -52,14 +54,24 @@ function load(at: EndpointView, unread: readonly UnreadLog[], own: string): Acti
   const kept = run('cp', '-a', copied, `${copied}.not-loaded`);
   const again = start(at);
   const end = administer(at, 'SHUTDOWN', 'NOSAVE');
-  if (unread.some(({ isContinued }) => isContinued))
+  const old = unread.filter(({ file, isContinued }) => !isContinued && file.startsWith(`${own}/${name}`));
+  if (first.isContinued && old.length === 0) {
+    const loads = 'loads the old commands, and then the new ones. Keys that were only in the old base need a backup';
     return again.length > 0
-      ? fix('Restart the server. It loads the old commands, and then the new ones', [end, again], { save: [kept] })
-      : fix('Copy the files. Then restart the server: it loads the old commands, and then the new ones', kept);
-  const text = isOwn ? manifestFor(unread.map(({ file }) => file)) : null;
+      ? fix(`Restart the server. It ${loads}`, [end, again], { save: [kept] })
+      : fix(`Copy the files. Then restart the server: it ${loads}`, kept);
+  }
+  const hasIncrement = old.some(({ file }) => file.endsWith('.incr.aof'));
+  // With no other increment, Redis goes on with this one. It would load it at a later start, even if it isn't listed.
+  const present = hasIncrement ? [] : [`${own}/${name}1.incr.aof`];
+  // New commands would stand between the old ones.
+  const isMixed = first.isContinued && hasIncrement;
+  const text = isOwn && !isMixed ? manifestFor([...old.map(({ file }) => file), ...present]) : null;
   if (again.length > 0 && text !== null && manifestFile)
     return fix(
-      'Load them. They replace what was written since the start; a copy of that is kept',
+      hasIncrement
+        ? 'Load them. They replace what was written since the start; a copy of that is kept'
+        : 'Load them, and then what was written since the start',
       [end, { do: 'write', file: manifestFile, text }, again],
       { save: [kept] },
     );

@@ -53,7 +53,9 @@ export async function unreadLogs(names: LogNames, parts: readonly FileCheck[], s
     ...(await Promise.all(besides.map((file) => unread(file, 0, bornAt)))),
     ...(await Promise.all((await otherLogs(names)).map((file) => unread(file, since - recentMs, bornAt)))),
   ];
-  return found.filter((each) => each !== null);
+  const logs = found.filter((each) => each !== null);
+  // A small base is no sign of data by itself, but it may have a few keys, and its increments need it.
+  return logs.some(({ file, bytes }) => !file.endsWith('.rdb') || bytes > emptyBytes) ? logs : [];
 }
 
 const isEmpty = ({ keys, bytes }: FileCheck): boolean => (keys === null ? bytes < emptyBytes : keys === 0);
@@ -72,9 +74,7 @@ async function continued(parts: readonly FileCheck[], start: Start, since: numbe
 async function unread(file: string, from: number, until: number): Promise<UnreadLog | null> {
   const info = await stat(file).catch(() => null);
   if (!info?.isFile() || info.mtimeMs < from || info.mtimeMs >= until) return null;
-  return info.size > (file.endsWith('.rdb') ? emptyBytes : 0)
-    ? { file, bytes: info.size, modifiedAt: info.mtime.toISOString(), isContinued: false }
-    : null;
+  return info.size > 0 ? { file, bytes: info.size, modifiedAt: info.mtime.toISOString(), isContinued: false } : null;
 }
 
 /** Logs of other names in the same data directory, as after a change of `appenddirname` or `appendfilename`. */
