@@ -77,7 +77,8 @@ export async function keysReport(request: KeysRequest, context: Context): Promis
     });
   }
   const target = await oneTarget(text, context);
-  if (request.viaReplication) return viaReplication(target, serverWords(text, target), match, ended, signal, count);
+  if (request.viaReplication)
+    return await viaReplication(target, serverWords(text, target), match, ended, signal, count);
   const live = { text, target, pace, match, sample, onlyPrimary };
   const report = await (pace.yields ? reportGently : liveReport)(live, signal, count);
   return { ...report, durationMs: Math.round(ended()) };

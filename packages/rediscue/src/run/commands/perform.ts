@@ -141,7 +141,7 @@ async function withTools<Result>(
       journal.say(text);
     },
   });
-  return work(tools, onStep);
+  return await work(tools, onStep);
 }
 
 /** Why a run that is done completely or not at all has to be undone; null if it worked. */

@@ -56,7 +56,7 @@ export async function rehearse(
   const given = valuesFor(runbook, request.words ?? [], request.settings ?? []);
   let doing = 'starting a server';
   using _ = context.progress?.(() => `Rehearsing ${runbook.name}: ${doing}`);
-  return explainInterruption(context.signal, 'your servers and files are unchanged', async () => {
+  return await explainInterruption(context.signal, 'your servers and files are unchanged', async () => {
     const backup = await newestBackup(request, context);
     const { program, scratch: parent } = await scratchOf(request, context);
     await using stage = await Stage.open({ program, parent, backup, signal: context.signal });

@@ -44,7 +44,7 @@ async function writtenBy(program: string, signal: AbortSignal): Promise<string> 
   await using server = await ScratchServer.prepare(program, tmpdir(), signal);
   if (!(await server.start(writtenDirectives([['save', '']])))) return '';
   await server.call(['SAVE']);
-  return headerOf(join(server.folder, 'dump.rdb'));
+  return await headerOf(join(server.folder, 'dump.rdb'));
 }
 
 async function headerOf(file: string): Promise<string> {

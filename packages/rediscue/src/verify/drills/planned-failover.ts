@@ -48,7 +48,7 @@ export async function drillPlannedFailover(
     const began = performance.now();
     const settle = () => untilWhole(target, group, began, signal);
     const measured = await measure(group, { start, settle }, signal).catch(explained);
-    return disturbanceReport({ ...measured, target: name, fault: 'planned', from, limits }, false);
+    return await disturbanceReport({ ...measured, target: name, fault: 'planned', from, limits }, false);
   };
   return runDrill(
     {

@@ -102,7 +102,7 @@ export async function rebuiltAt(
   const usualName = usualNames(await namedConfiguration(request.config, context), target, signal);
   let step = 'finding the point in time';
   using _ = request.progress?.(() => `Restoring the point in time: ${step}`);
-  return explainInterruption(signal, 'nothing was changed', async () => {
+  return await explainInterruption(signal, 'nothing was changed', async () => {
     const { backups } = await listBackups(readable.store, signal);
     const candidates = backups.filter(({ manifest }) =>
       id === 'latest' ? manifest.target === named.target && !manifest.incident : manifest.id === named.id,

@@ -47,7 +47,7 @@ export async function drillRotation(
     using _ = context.progress?.(() => `Changing the password of ${user} while a client writes`);
     const plan = async () => (isOwnUser ? planFor({ users: user, wait, reconnect: 'yes' }) : ofApp);
     const measured = await measureRotation({ target, named, servers, user, isOwnUser, plan }, context);
-    return rotationReport(measured, name, limitMs);
+    return await rotationReport(measured, name, limitMs);
   };
   return runDrill(
     {
