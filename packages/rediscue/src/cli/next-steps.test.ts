@@ -13,6 +13,10 @@ test.each([
   ['Do it: rediscue config apply hz=20 --target other', ''],
   ['  Undo it:      rediscue undo config-1', ''],
   ['Do exactly this: rediscue run --plan 1a2b', ''],
+  ['See which commands it runs: rediscue top', ' cache'],
+  ['See the servers: rediscue status', ' --target cache'],
+  ["rediscue keys delete 'a --to b'", ' --target cache'],
+  ['rediscue failover --dir stack', ''],
   ['Start it: rediscue up', ''],
   ['rediscue history lists all runs.', ''],
 ])('%s', (line, added) => {
@@ -29,4 +33,8 @@ test('a URL keeps its user, and the step says where its password goes', () => {
 
 test('a target is one word for a shell', () => {
   expect(withTarget('rediscue run', "my $& 'cache'", {})).toBe(`rediscue run --target 'my $& '\\''cache'\\'''`);
+});
+
+test('the target is not sent to Redis as part of a command', () => {
+  expect(withTarget('See: rediscue cli CONFIG GET "*"', 'b', {})).toBe('See: rediscue cli --target b CONFIG GET "*"');
 });

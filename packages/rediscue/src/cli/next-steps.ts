@@ -3,19 +3,8 @@ import { quoted } from '../common/quoted.ts';
 import { clean } from '../common/text/layout.ts';
 import { withoutPassword } from '../diagnose/report/run-command.ts';
 import { parseTarget } from '../redis/target/index.ts';
+import { commandFor, nextStep, wayOf } from '../run/next-steps.ts';
 import type { Outcome, World } from './command.ts';
-
-/** A command to paste begins a line or follows a colon, and ends the line. A full stop makes it a sentence. */
-const nextStep = /(?<=^ *|: +)rediscue .*[^.\n]$/gm;
-
-/** How each command is given its Redis; the first row that matches counts. `journal`: the run knows it. */
-const ways: readonly (readonly [RegExp, '--target' | '--to' | 'argument' | 'journal' | null])[] = [
-  [/^(undo|run resume)( |$)/, 'journal'],
-  [/^(run (stop|confirm|lint|rehearse|fix|--plan)|config confirm)( |$)/, null],
-  [/^(run|config|acl)( |$)/, '--target'],
-  [/^backup restore (?!.*--dir )/, '--to'],
-  [/^(diagnose|keys|backup create)( -\S+)*$/, 'argument'],
-];
 
 const passwordNote = "Set REDIS_PASSWORD first: commands are printed without the URL's password.";
 
@@ -24,13 +13,8 @@ export function withTarget(text: string, typed: string, environment: World['envi
   const { name, lacksPassword } = printableTarget(typed);
   let needsLogin = false;
   const complete = text.replace(nextStep, (line) => {
-    const way = ways.find(([command]) => command.test(line.slice('rediscue '.length)))?.[1] ?? null;
-    if (way === null) return line;
-    needsLogin = true;
-    if (way === 'journal' || / --(target|to) /.test(line)) return line;
-    if (way !== 'argument') return `${line} ${way} ${name}`;
-    // `diagnose` has no use for a name with a hidden password: it checks all targets of the project anyway.
-    return typed.includes('***') && line.startsWith('rediscue diagnose') ? line : `${line} ${name}`;
+    needsLogin ||= wayOf(line) !== null;
+    return commandFor(line, name);
   });
   if (!needsLogin || !lacksPassword || environment.REDIS_PASSWORD || environment.REDISCLI_AUTH) return complete;
   return complete.endsWith('\n') ? `${complete}${passwordNote}\n` : `${complete}\n${passwordNote}`;

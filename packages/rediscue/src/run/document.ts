@@ -3,6 +3,7 @@ import { plural } from '../common/plural.ts';
 import { confirmUntil } from './confirmation.ts';
 import type { RunDocument } from './contract.ts';
 import { holderOf } from './lock.ts';
+import { aboutTarget } from './next-steps.ts';
 import type { Description, Operation } from './operation.ts';
 import { doingFileOf, type RunRecord, readRun, type StepRecord } from './records.ts';
 
@@ -39,7 +40,7 @@ export function runDocument(record: RunRecord, isActive: boolean): RunDocument {
   const evictedKeys = record.steps.reduce((sum, step) => sum + step.evictedKeys, 0);
   const until = confirmUntil(record);
   const confirmBy = until === null ? null : new Date(until).toISOString();
-  return {
+  const document: RunDocument = {
     ...{ schema: 1, id, runbook, target, plan, title },
     ...wordsOf({
       outcome,
@@ -56,6 +57,7 @@ export function runDocument(record: RunRecord, isActive: boolean): RunDocument {
     ...{ startedAt, outcome, why, confirmBy, doing: null, can: choices(outcome, steps), steps },
     ...{ notes: [...record.notes], remaining: [...remaining] },
   };
+  return aboutTarget(document, record);
 }
 
 /** The same with what its present step is doing. */

@@ -128,3 +128,16 @@ test('a budget that is no duration is refused before anything is checked', async
       text: expect.stringContaining('Add a unit: 60s'),
     });
 });
+
+test("the commands in a plan's JSON and in hints mean the Redis that was named", async () => {
+  const server = await startServer(world);
+  const target = `redis://127.0.0.1:${server.port}`;
+  for (const each of [server, other]) await each.call('SET', 'tmp:1', 'x');
+  const plan = await works(`rediscue run delete-keys 'tmp:*' --target ${target} --dry-run --json`);
+  const [command] = (JSON.parse(plan.text) as { steps: { commands: string[] }[] }).steps[0]?.commands ?? [];
+  await works(`${command} --yes`);
+  expect([await server.call('DBSIZE'), await other.call('DBSIZE')]).toEqual([0, 1]);
+  expect((await works('rediscue history --json')).text).toContain(command);
+  const refused = await shell(`rediscue config plan qqqqqqqq=1 --target ${target}`);
+  expect((await works(offered(refused, 'cli'))).text).toContain(`port\n${server.port}\n`);
+});

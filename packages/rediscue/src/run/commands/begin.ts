@@ -25,6 +25,8 @@ export interface PlannedRun<Made extends Plan = Plan, About extends Target | nul
   plan: Made;
   /** Null: it is about no Redis of this project. */
   target: About;
+  /** The target as the person named it. */
+  named?: string | null;
   /** Serious problems that Redis has already. */
   before: readonly string[];
   /** The problems that it is for. */
@@ -108,7 +110,8 @@ async function planFor<Made extends Plan>(
   if (plan.operations.length === 0)
     throw runErrors.notPossible({ why: `${runbook.name} has nothing to do`, instead: null });
   const before = surveyed.causes.filter(({ isSerious }) => isSerious).map(({ key }) => key);
-  return { runbook, plan, before, causes: causes.map(({ key, summary }) => ({ key, summary })) };
+  const [named = null] = surveyed.request.targets;
+  return { runbook, plan, named, before, causes: causes.map(({ key, summary }) => ({ key, summary })) };
 }
 
 const missing = (): never => {

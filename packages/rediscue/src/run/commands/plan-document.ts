@@ -1,19 +1,30 @@
 import { plural } from '../../common/plural.ts';
+import type { Target } from '../../redis/target/index.ts';
 import { describe } from '../bind.ts';
 import type { RunDocument } from '../contract.ts';
 import { stepOf } from '../document.ts';
+import { nameInJournal } from '../name-in-journal.ts';
+import { aboutTarget } from '../next-steps.ts';
 import type { Description } from '../operation.ts';
 import type { Plan, Runbook } from '../runbook.ts';
 import type { RunResult } from './contract.ts';
 
+interface Planned {
+  runbook: Pick<Runbook, 'name'>;
+  plan: Plan;
+  target?: Target | null;
+  /** The target as the person named it. */
+  named?: string | null;
+}
+
 /** A plan that was not begun. `saved`: its ID. */
 export function planDocument(
-  { runbook: { name }, plan: { title, operations, notes = [] } }: { runbook: Pick<Runbook, 'name'>; plan: Plan },
+  { runbook: { name }, plan: { title, operations, notes = [] }, target = null, named }: Planned,
   outcome: 'planned' | 'declined' | 'done',
   saved: string | null = null,
 ): RunDocument {
   const steps = operations.map(describe);
-  return {
+  const document: RunDocument = {
     ...{
       schema: 1,
       id: null,
@@ -29,9 +40,8 @@ export function planDocument(
     notes: [...notes],
     remaining: [],
   };
+  return aboutTarget(document, nameInJournal(named ?? undefined, target));
 }
-
-type Planned = Parameters<typeof planDocument>[0];
 
 /** The result of a dry run. */
 export const planOnly = (run: Planned, saved: string | null = null): RunResult => ({
