@@ -8,7 +8,10 @@ export async function runList(
   { target, json }: { target?: string | undefined; json: boolean },
   world: World,
 ): Promise<Outcome> {
-  const { document, fitting, others, needRoot, hasSeriousProblem } = await listRunbooks({ target }, world);
+  const { document, mainProblems, fitting, others, needRoot, hasSeriousProblem } = await listRunbooks(
+    { target },
+    world,
+  );
   if (json) return { status: 0, stdout: jsonText(document) };
   const width = Math.max(...(fitting.length > 0 ? fitting : others).map(({ name }) => name.length));
   const line = (start: string) => (runbook: Listed) => {
@@ -31,8 +34,10 @@ export async function runList(
     return { status: 0, stdout: `${[title, '', ...others.flatMap(line('')), '', plan].join('\n')}\n` };
   }
   const { width: columns } = world.stdout;
+  const more = document.problems.length - mainProblems.length;
   const text = [
-    ...document.problems.flatMap((summary) => wrap(clean(summary), columns)),
+    ...mainProblems.flatMap((summary) => wrap(clean(summary), columns)),
+    ...(more > 0 ? [`And ${more} more: rediscue diagnose`] : []),
     '',
     'This can help:',
     '',

@@ -16,6 +16,8 @@ export async function allRunbooks({ folder }: RunContext): Promise<RunbooksDocum
 
 interface RunbookList {
   document: RunbooksDocument;
+  /** The first few problems that a runbook fits, the worst first, and one of each kind. */
+  mainProblems: string[];
   /** Those for the present problems. */
   fitting: Listed[];
   others: Listed[];
@@ -39,6 +41,7 @@ export async function listRunbooks(
   const about = { problems: problems(fitting, found), targets: targetsIn(found.all) };
   return {
     document: runbooksDocument(runbooks, fitting, about),
+    mainProblems: mainOf(found.causes.filter(({ summary }) => about.problems.includes(summary))),
     fitting,
     others: runbooks.filter((runbook) => !fitting.includes(runbook)),
     needRoot: found.causes.flatMap(({ asRoot }) => asRoot),
@@ -50,6 +53,16 @@ export async function listRunbooks(
 const problems = (fitting: readonly Listed[], surveyed: Pick<ProjectSurvey, 'causes'>): string[] => [
   ...new Set(fitting.flatMap((runbook) => causesFor(runbook, surveyed).map(({ summary }) => summary))),
 ];
+
+const shownProblems = 3;
+
+function mainOf(causes: ProjectSurvey['causes']): string[] {
+  const isFew = causes.length <= shownProblems;
+  const chosen = causes
+    .toSorted((a, b) => Number(b.isCritical) - Number(a.isCritical) || Number(b.isSerious) - Number(a.isSerious))
+    .filter(({ code }, index, all) => isFew || all.findIndex((each) => each.code === code) === index);
+  return [...new Set(chosen.map(({ summary }) => summary))].slice(0, shownProblems);
+}
 
 const targetsIn = ({ targets }: { targets: readonly TargetView[] }): RunbooksDocument['targets'] =>
   targets.map(({ name, endpoints }) => ({
