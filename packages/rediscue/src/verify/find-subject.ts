@@ -11,6 +11,8 @@ import { whyOtherServer } from '../diagnose/other-server.ts';
 import { reachTargets } from '../diagnose/reach.ts';
 import { type DiagnoseOptions, requestOf } from '../run/diagnose/request.ts';
 import { channelContextOf, channelsOf } from '../watch/notices/channels.ts';
+import separation from './checks/foundation/separation.ts';
+import { sharedWithProduction, sharesKeys } from './shared-redis.ts';
 import type { AppAddresses, Subject } from './subject.ts';
 import { UsedRedis } from './used-redis.ts';
 
@@ -51,12 +53,16 @@ export async function findSubject(
       }),
     );
     if (first === undefined) throw errors.noTarget({});
-    const { report, facts } = await diagnose(request, signal);
+    const isCompared = environment !== null && config?.settings.verify?.without?.[separation.name] === undefined;
+    const own = reached.map(({ target }) => target);
+    const shared = isCompared ? await sharedWithProduction(environment, own, request, context) : [];
+    const { report, facts } = await diagnose({ ...request, write: request.write && !sharesKeys(shared) }, signal);
     const channelContext = channelContextOf(context.folder, { environment: variables });
     const ofProject = variablesOf(variables, layers);
     const subject: Subject = {
       environment,
       redis: [first, ...others],
+      shared,
       app: addressesOf(app?.urls ?? []),
       channels: channelsOf(config?.settings.watch?.notify ?? [], channelContext),
       settings: config?.settings.verify ?? {},

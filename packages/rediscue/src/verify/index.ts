@@ -7,11 +7,13 @@ import type { CheckReport } from '../redis/checks/check.ts';
 import { mayChange, productionName } from '../run/consent.ts';
 import { usualCategories } from './category.ts';
 import type { VerifyCheck } from './check.ts';
+import separation from './checks/foundation/separation.ts';
 import { checksFor } from './checks/index.ts';
 import type { VerifyReport } from './contract.ts';
 import { verifyErrors } from './errors.ts';
 import { findSubject, type SubjectRequest } from './find-subject.ts';
 import { type LeftOutChecks, type VerifyOptions, verify } from './run.ts';
+import { sharesKeys } from './shared-redis.ts';
 import smokeApp from './smoke/app.ts';
 import smokeMetrics from './smoke/metrics.ts';
 import smokeRedis from './smoke/redis.ts';
@@ -52,14 +54,16 @@ export async function verifyEnvironment(
   const { subject, config } = await findSubject({ ...request, noWrite: noWrite || dryRun }, context);
   const all = checksFor(subject.settings);
   const categories: readonly string[] = request.categories.length > 0 ? request.categories : usualCategories;
-  const chosen = all.filter(
+  const wanted = all.filter(
     (check) => categories.includes(check.category) && (level === 'gate' || check.level === 'must'),
   );
-  const leftOut = leftOutOf([...all, ...smokeChecks], noWrite, config);
+  const chosen = withSeparation(wanted, subject);
+  const leftOut = leftOutOf([...all, ...smokeChecks, separation], noWrite, config);
   const checks = chosen.filter(({ name }) => !leftOut.has(name));
   const disturbing = checks.flatMap(({ name, disturbs }) => {
     const how = disturbs?.(subject) ?? null;
-    return how === null ? [] : [{ name, how }];
+    if (how === null || sharesKeys(subject.shared)) return [];
+    return [{ name, how: subject.shared?.length ? `${how} Production uses the same server.` : how }];
   });
   if (dryRun) return { kind: 'planned', checks, disturbing };
   if (disturbing.length > 0 && !(await mayDisturb(disturbing, subject, request, context))) return { kind: 'declined' };
@@ -69,9 +73,17 @@ export async function verifyEnvironment(
 /** `rediscue verify smoke`. */
 export async function verifySmoke(request: SubjectRequest, context: Context & Progress): Promise<Verification> {
   const { subject, config } = await findSubject(request, context);
-  const leftOut = leftOutOf([...checksFor(subject.settings), ...smokeChecks], false, config);
-  return runChecks(smokeChecks, subject, { leftOut, isOrdered: false }, context);
+  const leftOut = leftOutOf([...checksFor(subject.settings), ...smokeChecks, separation], false, config);
+  return runChecks(
+    withSeparation(smokeChecks, subject),
+    subject,
+    { leftOut, isOrdered: sharesKeys(subject.shared) },
+    context,
+  );
 }
+
+const withSeparation = (checks: readonly VerifyCheck[], { shared = [] }: Subject): readonly VerifyCheck[] =>
+  shared.length === 0 ? checks : [separation, ...checks];
 
 async function runChecks(
   checks: readonly VerifyCheck[],

@@ -2,6 +2,7 @@ import type { VerifySettings } from '../config/schema/index.ts';
 import type { Report } from '../diagnose/report/contract.ts';
 import type { Facts } from '../facts/index.ts';
 import type { Channel } from '../watch/notices/channels.ts';
+import type { SharedRedis } from './shared-redis.ts';
 import type { UsedRedis } from './used-redis.ts';
 
 /** What is verified: an environment of the project, as it was found when the run began. */
@@ -10,6 +11,8 @@ export interface Subject {
   environment: string | null;
   /** Every Redis that the app uses there. Never empty. */
   redis: readonly [UsedRedis, ...UsedRedis[]];
+  /** Those that production names too. */
+  shared?: readonly SharedRedis[];
   /** Addresses of the app itself; null if none is known. */
   app: AppAddresses;
   /** Where `rediscue watch` sends alerts. */
