@@ -6,6 +6,7 @@ import { sparingOwnReplicas } from './causes/fixes/full-replicas.ts';
 import { forMac } from './causes/fixes/on-mac.ts';
 import { stacksWay } from './causes/fixes/own-stack.ts';
 import { clustersWay } from './causes/fixes/pods.ts';
+import { withoutIntrudersFile } from './causes/security/save-place.ts';
 import type { EndpointView, ProjectView, TargetView } from './causes/view.ts';
 import { answersOf, type CauseAnswer, isFinding } from './detect.ts';
 import { withKeys } from './finding-key.ts';
@@ -50,7 +51,10 @@ export function detectAll(facts: Facts, project: ProjectView, causes: readonly C
         const about = (endpoint ? [endpoint] : (target?.endpoints ?? [])).filter((each) => subjects.has(each.subject));
         const name = target?.name ?? says.target ?? null;
         const severity = says.severity ?? cause.severity;
-        const remedies = endpoint && says.remedies ? sparingOwnReplicas(endpoint, cause, says.remedies) : says.remedies;
+        const remedies =
+          endpoint && says.remedies
+            ? sparingOwnReplicas(endpoint, cause, withoutIntrudersFile(endpoint, cause, says.remedies))
+            : says.remedies;
         const fixes =
           target && remedies
             ? remedies.map((remedy) => clustersWay(stacksWay(providersWay(remedy, target), target), target))

@@ -3,7 +3,7 @@
  * Every other runbook can be undone as a whole.
  */
 export const cautions: Readonly<Record<string, string>> = {
-  'contain-breach': "Closed connections can't be brought back: clients connect again.",
+  'contain-breach': "Closed connections can't be brought back: clients connect again. Nor can an intruder's folder.",
   'flush-scripts': "This can't be undone: clients have to load their scripts again.",
   'free-disk-space': "It moves temporary files away, or deletes them. Deleted files can't be brought back.",
   'kill-client': "Closed connections can't be brought back: clients connect again.",

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { detailOf, isRediscueError } from '../common/errors.ts';
 import { retry } from '../common/wait.ts';
+import { isPlanted } from '../diagnose/causes/security/save-place.ts';
 import { openServer } from '../diagnose/probes/open-server.ts';
 import {
   type Command,
@@ -69,9 +70,23 @@ export class RunServer {
     return text(namedFields(await this.call('CONFIG', 'GET', name))?.get(name)) ?? null;
   }
 
-  /** CONFIG REWRITE. Throws `run/not-possible` if the server could not start with that file. */
+  /** Where it saves its snapshot; empty if it doesn't say. */
+  async savePlace(): Promise<{ folder: string; file: string }> {
+    const names = ['dir', 'dbfilename'];
+    const replies = await this.all(names.map((name) => ['CONFIG', 'GET', name]));
+    const [folder = '', file = ''] = names.map((name, at) => text(namedFields(replies[at] ?? null)?.get(name)) ?? '');
+    return { folder, file };
+  }
+
+  /** CONFIG REWRITE. Throws `run/not-possible` if the server could not start with that file, or must not. */
   async rewriteConfig(): Promise<void> {
     await this.refuseQuotes(null);
+    const { folder, file } = await this.savePlace();
+    if (isPlanted(folder, file))
+      throw runErrors.notPossible({
+        why: `${this.name} would go on saving its data as ${folder}/${file}, which an intruder may have chosen`,
+        instead: 'Check it first: rediscue diagnose',
+      });
     await this.call('CONFIG', 'REWRITE');
   }
 

@@ -1,7 +1,8 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { type Server, World } from '../../../../testbed/index.ts';
+import { type Server, startServer, World } from '../../../../testbed/index.ts';
+import { runCommand } from '../run.ts';
 import { Site } from '../watch/site.ts';
 import { Emergency } from './emergency.ts';
 
@@ -71,8 +72,44 @@ test('an attacker is locked out of an open server, and the evidence stays', asyn
   expect(saved('clients.txt')).toContain('cmd=acl|setuser');
   expect(saved('redis.log')).toContain('Ready to accept connections');
 
-  await emergency.run('undo');
+  await runCommand(world, ['undo', '--yes'], { folder: project, through: site.network.exec });
+  expect(String(await server.call('CONFIG', 'GET', 'dir'))).not.toContain('.ssh');
   expect(readFileSync(join(project, '.env'), 'utf8')).toBe(env);
   expect(await usersOf()).toEqual(before);
   expect(String(await server.call('GET', 'crackit'))).toBe('\n\nnothing\n\n');
+});
+
+test.each([
+  ['var/www/html', 'shell.php'],
+  ['opt/hooks', 'on-deploy'],
+])("nothing writes or keeps an intruder's %s/%s", async (path, name) => {
+  await using world = new World();
+  const emergency = new Emergency(world);
+  const folder = join(world.folder, 'project');
+  const config = { 'enable-protected-configs': 'yes', 'repl-diskless-sync': 'no', save: '3600 1', dbfilename: 'a.rdb' };
+  const server = await startServer(world, { config });
+  writeFileSync(join(folder, '.env'), `REDIS_URL=redis://127.0.0.1:${server.port}\n`);
+  writeFileSync(join(folder, 'rediscue.yaml'), 'diagnose:\n  budget: 60s\n');
+  const file = /config_file:(\S+)/.exec(String(await server.call('INFO', 'server')))?.[1] ?? '';
+  await server.call('SET', 'order:1', 'paid');
+  await server.call('SAVE');
+  const planted = join(world.folder, path);
+  mkdirSync(planted, { recursive: true });
+  await server.call('CONFIG', 'SET', 'dir', planted, 'dbfilename', name);
+  await server.call('DEL', 'order:1');
+
+  const { stdout } = await runCommand(world, ['diagnose', '--json'], { folder });
+  const { rootCauses } = JSON.parse(stdout) as { rootCauses: { remedies: { commands: string[] }[] }[] };
+  const commands = rootCauses.flatMap(({ remedies }) => remedies.flatMap((each) => each.commands)).join('\n');
+  expect(commands).not.toMatch(/REWRITE|BGSAVE/);
+  expect(commands).toContain('CONFIG SET dbfilename a.rdb');
+  if (name.endsWith('.php')) await runCommand(world, ['config', 'apply', 'hz=20', '--yes'], { folder });
+  expect(readFileSync(file, 'utf8')).not.toContain(path);
+
+  expect((await emergency.run('contain-breach')).cured).toContain('security/compromise-signs');
+  expect(readFileSync(file, 'utf8')).toMatch(/^dbfilename "a.rdb"$/m);
+  expect(readFileSync(file, 'utf8')).not.toContain(path);
+  expect(readdirSync(planted)).toEqual([]);
+  const evidence = join(folder, `.rediscue/runs/contain-breach-1/evidence/127.0.0.1-${server.port}`);
+  expect(readFileSync(join(evidence, 'earlier-snapshot.rdb'), 'latin1')).toContain('order:1');
 });

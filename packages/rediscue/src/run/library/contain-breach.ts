@@ -49,6 +49,7 @@ export const containBreach = defineRunbook({
       title: `Lock an attacker out of ${situation.target.fact.name}`,
       operations: [
         saveEvidence({ title: 'Save all evidence: data, clients, users, settings and logs', items }),
+        ...traces.flatMap(({ first }) => first),
         ...cut.flatMap((step) => step ?? []),
         ...traces.flatMap(({ operations }) => operations),
         ...withoutAttackKeys(servers, situation),

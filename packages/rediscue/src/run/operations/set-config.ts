@@ -28,6 +28,8 @@ const Change = z.object({
   lasting: z.boolean(),
   /** The user accepts that the server evicts keys, even if the plan expects none. */
   mayDelete: z.literal(true).exactOptional(),
+  /** The old values do harm, so no undo brings them back. */
+  isFinal: z.literal(true).exactOptional(),
 });
 /** `deletes`: the server deletes keys at once, to get below its new limit. */
 const Input = z.union([Change.extend({ deletes: z.literal(true) }), Change]);
@@ -39,10 +41,12 @@ export const setConfig = defineOperation('set-config', Input, {
     title,
     changes: settings.map(({ name, from, to }) => ({ what: name, from: shown(name, from), to: shown(name, to) })),
     effect: 'deletes' in more ? 'destructive' : 'safe',
-    undo: [
-      ...('deletes' in more ? ["Deleted keys can't be brought back."] : []),
-      `Set ${listed(settings.map(({ name, from }) => `${name} back to ${shown(name, from)}`))}`,
-    ].join(' '),
+    undo: more.isFinal
+      ? null
+      : [
+          ...('deletes' in more ? ["Deleted keys can't be brought back."] : []),
+          `Set ${listed(settings.map(({ name, from }) => `${name} back to ${shown(name, from)}`))}`,
+        ].join(' '),
     commands: [
       redisCli(server, 'CONFIG', 'SET', ...settings.flatMap(({ name, to }) => [name, to])),
       ...(lasting ? [redisCli(server, 'CONFIG', 'REWRITE')] : []),

@@ -1,22 +1,12 @@
 import { changedAfterStart, ownFile } from '../config/own-file.ts';
-import { defineCause, type EndpointView } from '../define.ts';
+import { defineCause, type EndpointView, type FilePlace } from '../define.ts';
 import { configFile, serverProcess } from '../example-parts.ts';
 import { configFileOf, dataOf } from '../example-servers.ts';
-import { administer, canRewrite, edit, fix } from '../fixes/index.ts';
-import { appendOnlyOn, atLeast, persists } from '../live/index.ts';
+import { type Action, administer, canRewrite, edit, fix } from '../fixes/index.ts';
+import { appendOnlyOn, directive, persists } from '../live/index.ts';
+import { wasFolderChanged, webFolders } from '../security/save-place.ts';
 
 const changed = dataOf({ directory: '/mnt/new', configured: '/var/lib/redis' });
-
-/**
- * A server hides its arguments, so that `--dir` may be one of them. It was not if the log from its start is still in
- * the other directory, or if CONFIG SET was used and may change `dir`, which it may not by default since 7.0.
- */
-function wasChanged(at: EndpointView, configured: string): boolean {
-  const written = at.get('data')?.appendOnly?.written;
-  if (written?.state === 'elsewhere' && written.file.startsWith(`${configured}/`)) return true;
-  const mayChange = (at.config('enable-protected-configs') ?? 'no') !== 'no';
-  return atLeast(at, 7, 0) === true && mayChange && at.info('cmdstat_config|set') !== undefined;
-}
 
 /**
  * A server keeps its folder when somebody renames it. No server starts if the `dir` of its file is missing, not even
@@ -26,6 +16,26 @@ function wasMoved(at: EndpointView): boolean {
   const [file, madeAt] = [ownFile(at), at.get('data')?.configuredMadeAt];
   if (!file || madeAt === undefined || changedAfterStart(at, file.modifiedAt) !== false) return false;
   return madeAt === null || changedAfterStart(at, madeAt) === true;
+}
+
+function remediesFor(at: EndpointView, used: string, configured: string, place: FilePlace | undefined): Action[] {
+  const save = administer(at, appendOnlyOn(at) ? 'BGREWRITEAOF' : 'BGSAVE');
+  const keep = [canRewrite(at) === false ? place && edit(place) : administer(at, 'CONFIG', 'REWRITE'), save];
+  const how = `write \`dir ${used}\` to the configuration file, and save once`;
+  if (wasMoved(at) || at.get('data')?.configuredMadeAt === null) return [fix(`Keep the directory: ${how}`, keep)];
+  const [name, written] = [at.config('dbfilename'), directive(at, 'dbfilename')];
+  // Without a line in the file, the name may be an option of the start command, which Redis hides.
+  const doubt =
+    written === undefined && name !== undefined && name !== 'dump.rdb'
+      ? `. Unless the start command names ${name}, first set \`dbfilename\` back to dump.rdb`
+      : '';
+  const back = fix(`Unless you chose ${used}, go back to ${configured}. The save replaces the data there${doubt}`, [
+    administer(at, 'CONFIG', 'SET', 'dir', configured),
+    written !== undefined && written !== name && administer(at, 'CONFIG', 'SET', 'dbfilename', written),
+    save,
+  ]);
+  if (webFolders.test(used) && !webFolders.test(configured)) return [back];
+  return [back, fix(`If you chose it, ${how}`, keep, { isConditional: true })];
 }
 
 const startedWith = {
@@ -42,15 +52,16 @@ export default defineCause({
   detection:
     'The running server uses another directory than its configuration file names. Links to the same directory and ' +
     '`--dir` on the command line do not count.',
-  advice: 'Write the setting to the configuration file, or set it back. Then save once.',
+  advice:
+    'Set it back, and save once. Only if you chose the new directory, write it to the configuration file instead: ' +
+    'intruders change `dir` to write their files.',
   needs: ['info', 'config'],
   explains: ['persistence/files-missing'],
   detect: (at) => {
     const data = at.get('data');
     if (data?.configured === undefined || persists(at) !== true) return null;
-    if (!wasChanged(at, data.configured) && !wasMoved(at)) return null;
+    if (!wasFolderChanged(at) && !wasMoved(at)) return null;
     const place = at.get('configFile')?.directives.findLast(({ name }) => name.toLowerCase() === 'dir')?.place;
-    const save = administer(at, appendOnlyOn(at) ? 'BGREWRITEAOF' : 'BGSAVE');
     return {
       summary:
         `The server of ${at.subject} saves its data to ${data.directory}, but its configuration file names ` +
@@ -60,16 +71,7 @@ export default defineCause({
           : 'A restart loads old data, or none.'),
       evidence: ['data', 'configFile', 'config', 'info'],
       where: place,
-      remedies:
-        canRewrite(at) === false
-          ? fix(`Write \`dir ${data.directory}\` to the configuration file, and save once`, [
-              place && edit(place),
-              save,
-            ])
-          : fix(`Keep ${data.directory}: write it to the configuration file, and save once`, [
-              administer(at, 'CONFIG', 'REWRITE'),
-              save,
-            ]),
+      remedies: remediesFor(at, data.directory, data.configured, place),
     };
   },
   examples: {

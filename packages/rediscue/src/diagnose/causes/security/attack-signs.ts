@@ -2,36 +2,25 @@ import { type Address, addressText } from '../../../common/address.ts';
 import { isPrivateIpv4 } from '../../../common/own-machine.ts';
 import type { EndpointView } from '../define.ts';
 import { sourceOf } from '../live/index.ts';
+import { intrudersPlace, loginFiles, type SavePlace, systemFolders } from './save-place.ts';
 
 /** The traces that known attacks leave on a server. */
-export interface AttackTraces {
+export interface AttackTraces extends SavePlace {
   keys: readonly { key: string; sign: string }[];
-  /** The data directory, if a file there would be run or would let somebody log in. */
-  folder: string | null;
-  /** The name of the snapshot, if it is that of such a file. */
-  snapshot: string | null;
   modules: readonly { name: string; path: string | null }[];
   /** The unknown server that it copies from. */
   source: Address | null;
 }
-
-const folders = /^\/(var\/spool\/cron|etc\/cron|etc\/init\.d|etc\/systemd)|\/\.ssh(\/|$)/;
-
-const logins = /^(authorized_keys2?|crontab)$/;
-
-const programs = /\.(so|php|jsp|sh|py|elf)$/;
 
 const shells = /^system(\.exec)?$/i;
 
 const passingFolders = /^\/(tmp|var\/tmp|dev\/shm)\//;
 
 export function attackTraces(at: EndpointView): AttackTraces {
-  const [folder, snapshot] = [at.config('dir') ?? '', at.config('dbfilename') ?? ''];
   const source = sourceOf(at);
   return {
     keys: at.value('keys')?.attackKeys ?? [],
-    folder: folders.test(folder) ? folder : null,
-    snapshot: logins.test(snapshot) || programs.test(snapshot) ? snapshot : null,
+    ...intrudersPlace(at),
     modules: (at.value('modules') ?? []).filter(
       ({ name, path }) => shells.test(name) || (path !== null && passingFolders.test(path)),
     ),
@@ -56,8 +45,8 @@ export function attackSigns(at: EndpointView): { plain: string[]; doubtful: stri
         .map(({ key, sign }) => `the key "${key}" ${words[sign] ?? sign}`)
         .join(', '),
     );
-  if (folder !== null) plain.push(`its data directory is ${folder}`);
-  if (snapshot !== null) (logins.test(snapshot) ? plain : doubtful).push(`its snapshot is called ${snapshot}`);
+  if (folder !== null) (systemFolders.test(folder) ? plain : doubtful).push(`its data directory is ${folder}`);
+  if (snapshot !== null) (loginFiles.test(snapshot) ? plain : doubtful).push(`its snapshot is called ${snapshot}`);
   const shell = modules.find(({ name }) => shells.test(name));
   if (shell) plain.push(`the module "${shell.name}", which runs commands of the machine, is loaded`);
   const strange = modules.find(({ path }) => path !== null && passingFolders.test(path));

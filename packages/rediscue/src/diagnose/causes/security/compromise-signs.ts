@@ -1,7 +1,18 @@
-import { defineCause } from '../define.ts';
-import { administer, call, fix, run, through } from '../fixes/index.ts';
+import { defineCause, type EndpointView } from '../define.ts';
+import { type Action, administer, call, fix, run, through } from '../fixes/index.ts';
 import { replicaAt } from '../topology-examples.ts';
 import { attackSigns } from './attack-signs.ts';
+import { intrudersPlace, ownPlace } from './save-place.ts';
+
+/** The next save replaces the old snapshot, which may be the only copy of keys that the intruder has deleted. */
+function backToOwnPlace(at: EndpointView): Action {
+  const { folder, snapshot } = ownPlace(at);
+  if (folder === null) return fix('Copy the old snapshot to a safe place. Then set `dir` and `dbfilename` back');
+  return fix(`Copy ${folder}/${snapshot} to a safe place, if it exists. Then let the server save there again`, [
+    administer(at, 'CONFIG', 'SET', 'dir', folder),
+    administer(at, 'CONFIG', 'SET', 'dbfilename', snapshot),
+  ]);
+}
 
 export default defineCause({
   code: 'security/compromise-signs',
@@ -13,7 +24,8 @@ export default defineCause({
     'Keys that contain a crontab line or a padded SSH key, or have names that only attacks use; a data ' +
     'directory in a cron or .ssh folder, or a snapshot with the name of a file there; the module `system`. ' +
     'Some signs can be innocent, so two of them are needed: an unknown module from a temporary folder, a ' +
-    'snapshot with the name of a program, and replication from a public address that is declared nowhere.',
+    'snapshot with the name of a program, a changed data directory or a web root together with such a name, and ' +
+    'replication from a public address that is declared nowhere.',
   advice:
     'Take the server off the network, and save the evidence before you change anything: snapshot, logs, ' +
     'processes, crontabs, authorized keys. Then set up a new machine. A new password alone is not enough, ' +
@@ -25,6 +37,7 @@ export default defineCause({
     'replication/write-to-replica',
     'replication/link-down',
     'replication/stale-refused',
+    'persistence/directory-changed',
     'persistence/permission-denied',
     'persistence/writes-blocked',
   ],
@@ -39,6 +52,12 @@ export default defineCause({
           }
         : null;
     }
+    const isMisplaced = Object.values(intrudersPlace(at)).some((each) => each !== null);
+    // Otherwise, the server writes the intruder's file to send its data.
+    const diskless =
+      isMisplaced && at.config('repl-diskless-sync') === 'no'
+        ? [administer(at, 'CONFIG', 'SET', 'repl-diskless-sync', 'yes')]
+        : [];
     const signs = [...plain, ...doubtful];
     return {
       summary: `${at.subject} shows signs of an attack: ${signs.join('; ')}.`,
@@ -53,6 +72,7 @@ export default defineCause({
           {
             save: [
               run('mkdir', '-p', '-m', '700', 'evidence'),
+              ...diskless,
               call(at, '--rdb', 'evidence/redis.rdb'),
               through(call(at, 'INFO', 'everything'), ['tee', 'evidence/info.txt']),
               through(call(at, 'CLIENT', 'LIST'), ['tee', 'evidence/clients.txt']),
@@ -60,6 +80,7 @@ export default defineCause({
             runbook: 'contain-breach',
           },
         ),
+        isMisplaced && backToOwnPlace(at),
         fix('Then set up a new machine from a backup that is older than the attack, and change all passwords'),
       ],
     };
@@ -75,6 +96,10 @@ export default defineCause({
         facts: { config: { value: { values: { dir: '/root/.ssh', dbfilename: 'authorized_keys' } } } },
       },
       {
+        name: 'the snapshot would become a page of a web server',
+        facts: { config: { value: { values: { dir: '/srv/shop/public', dbfilename: 'x.phtml' } } } },
+      },
+      {
         name: 'it copies from an unknown server, and the snapshot has the name of a library',
         facts: {
           endpoints: {
@@ -86,6 +111,10 @@ export default defineCause({
       },
     ],
     good: [
+      {
+        name: 'it was started in the folder of a web app',
+        facts: { config: { value: { values: { dir: '/var/www/shop', dbfilename: 'dump.rdb' } } } },
+      },
       {
         name: 'an ordinary replica of a private address',
         facts: { endpoints: { '10.0.0.12:6379': replicaAt('10.0.0.12:6379', '10.0.0.11:6379') } },

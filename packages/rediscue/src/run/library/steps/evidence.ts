@@ -2,6 +2,7 @@ import { loadConfig } from '../../../config/load.ts';
 import { runningContainer, serverContainer } from '../../../diagnose/causes/live/containers.ts';
 import { directive } from '../../../diagnose/causes/live/server.ts';
 import { isOnThisMachine, roleOf } from '../../../diagnose/causes/live/topology.ts';
+import { ownPlace } from '../../../diagnose/causes/security/save-place.ts';
 import type { EndpointView } from '../../../diagnose/causes/view.ts';
 import type { EvidenceItem } from '../../operations/save-evidence.ts';
 import type { Situation } from '../../runbook.ts';
@@ -28,7 +29,10 @@ export function evidenceOf(at: EndpointView, hasData = true): EvidenceItem[] {
   const data = at.config('dir');
   const isHere = isOnThisMachine(at) && runningContainer(at) === undefined;
   const hasSnapshot = ![undefined, 'missing'].includes(at.get('data')?.snapshot?.state);
-  const inData = (name: string | undefined) => (data && name ? `${data}/${name}` : undefined);
+  const inData = (name: string | undefined, folder = data) => (folder && name ? `${folder}/${name}` : undefined);
+  const own = ownPlace(at);
+  // Once the server saves there again, it replaces what may be the only copy of deleted keys.
+  const earlier = own.folder === null ? undefined : `${own.folder}/${own.snapshot}`;
   return [
     // What it remembers changes with each of our own commands.
     ...Object.entries(replies).map(
@@ -44,7 +48,11 @@ export function evidenceOf(at: EndpointView, hasData = true): EvidenceItem[] {
           ...path('redis.conf', at.info('config_file')),
           ...path('users.acl', at.config('aclfile') ?? directive(at, 'aclfile')),
           ...path('last-snapshot.rdb', hasSnapshot ? inData(at.config('dbfilename')) : undefined),
-          ...path('appendonlydir', at.config('appendonly') === 'yes' ? inData(at.config('appenddirname')) : undefined),
+          ...path('earlier-snapshot.rdb', earlier === inData(at.config('dbfilename')) ? undefined : earlier),
+          ...path(
+            'appendonlydir',
+            at.config('appendonly') === 'yes' ? inData(at.config('appenddirname'), own.folder ?? data) : undefined,
+          ),
         ]
       : []),
     ...logsOf(at),

@@ -1,8 +1,7 @@
-import { resolve } from 'node:path';
 import { addressText } from '../../../common/address.ts';
-import { directive } from '../../../diagnose/causes/live/server.ts';
 import { isOnThisMachine } from '../../../diagnose/causes/live/topology.ts';
 import { attackTraces } from '../../../diagnose/causes/security/attack-signs.ts';
+import { ownPlace } from '../../../diagnose/causes/security/save-place.ts';
 import type { EndpointView } from '../../../diagnose/causes/view.ts';
 import type { Operation } from '../../operation.ts';
 import { callServer } from '../../operations/call-server.ts';
@@ -11,6 +10,8 @@ import { setConfig } from '../../operations/set-config.ts';
 import type { Situation } from '../../runbook.ts';
 
 interface Removal {
+  /** Before any other step saves the server's settings. */
+  first: Operation[];
   operations: Operation[];
   /** Traces that only a person can remove. */
   notes: string[];
@@ -45,23 +46,24 @@ export async function withoutTraces(at: EndpointView, { tools }: Situation): Pro
         effect: 'disruptive',
       }),
     );
+  const own = ownPlace(at);
   const settings = [
-    ...(folder === null ? [] : [{ name: 'dir', from: folder, to: ownFolder(at) }]),
-    ...(snapshot === null ? [] : [{ name: 'dbfilename', from: snapshot, to: 'dump.rdb' }]),
+    ...(folder === null ? [] : [{ name: 'dir', from: folder, to: own.folder }]),
+    ...(snapshot === null ? [] : [{ name: 'dbfilename', from: snapshot, to: own.snapshot }]),
   ];
   const changes = settings.flatMap(({ to, ...setting }) => (to === null ? [] : [{ ...setting, to }]));
   const may = await (await tools.server(server)).setting('enable-protected-configs');
   const isAllowed = may === null || may === 'yes' || (may === 'local' && isOnThisMachine(at));
+  const first: Operation[] = [];
+  const title = 'Save data in its own folder again';
   if (changes.length === settings.length && settings.length > 0 && isAllowed)
-    operations.push(
-      setConfig({ server, settings: changes, title: `Save data in its own folder again`, lasting: true }),
-    );
+    first.push(setConfig({ server, settings: changes, title, lasting: true, isFinal: true }));
   else if (settings.length > 0)
     notes.push(
       `Set ${settings.map(({ name }) => name).join(' and ')} of ${server} in its configuration file, and restart it: ` +
         'it saves its data where an attacker wanted it.',
     );
-  return { operations, notes };
+  return { first, operations, notes };
 }
 
 /** Deletes the keys that known attacks leave. Replicas have the same ones. */
@@ -75,12 +77,3 @@ export const withoutAttackKeys = (servers: readonly EndpointView[], { target }: 
       copy: { file: `attack-keys-${index + 1}.resp`, in: 'run' },
     }),
   );
-
-/** Where the server had its data before; null if nothing says it. */
-function ownFolder(at: EndpointView): string | null {
-  const { folder } = attackTraces(at);
-  const candidates = [directive(at, 'dir'), at.get('process')?.workingDirectory];
-  // CONFIG GET shows it without a slash at the end.
-  const absolute = candidates.flatMap((each) => (each?.startsWith('/') ? [resolve(each)] : []));
-  return absolute.find((each) => each !== folder) ?? null;
-}

@@ -1,0 +1,76 @@
+import { resolve } from 'node:path/posix';
+import type { Cause, EndpointView } from '../define.ts';
+import { type Action, fix, type Step } from '../fixes/steps.ts';
+import { atLeast, directive } from '../live/index.ts';
+
+/** A file there is run, or lets somebody log in. */
+export const systemFolders = /^\/(var\/spool\/cron|etc\/(cron|init\.d|systemd|profile\.d|sudoers\.d))|\/\.ssh(\/|$)/;
+export const loginFiles = /^(authorized_keys2?|crontab|ld\.so\.preload|\.(bashrc|bash_profile|profile|zshrc))$/;
+const programFiles = /\.(so|php\d?|phtml|jspx?|as[hp]x?|cgi|pl|sh|py|elf)$/i;
+/** Others may get at a file there. Some servers were just started in such a folder, so that alone says nothing. */
+export const webFolders = /\/(www|wwwroot|webroot|html|htdocs|webapps|public|public_html)(\/|$)/;
+const usualFiles = /rdb|\.(db|dump|dat|bak|snapshot)$/i;
+
+/** The names alone show that a snapshot would become a program or a login. */
+export const isPlanted = (folder: string, file: string): boolean =>
+  systemFolders.test(folder) || loginFiles.test(file) || programFiles.test(file);
+
+/**
+ * A server hides its arguments, so that `--dir` may be one of them. It was not if the log from its start is still in
+ * the other directory, or if CONFIG SET was used and may change `dir`, which it may not by default since 7.0.
+ */
+export function wasFolderChanged(at: EndpointView): boolean {
+  const { configured, appendOnly } = at.get('data') ?? {};
+  if (configured === undefined) return false;
+  const written = appendOnly?.written;
+  if (written?.state === 'elsewhere' && written.file.startsWith(`${configured}/`)) return true;
+  const mayChange = (at.config('enable-protected-configs') ?? 'no') !== 'no';
+  return atLeast(at, 7, 0) === true && mayChange && at.info('cmdstat_config|set') !== undefined;
+}
+
+export interface SavePlace {
+  folder: string | null;
+  snapshot: string | null;
+}
+
+/** The data directory and the name of the snapshot, each if an intruder seems to have chosen it. */
+export function intrudersPlace(at: EndpointView): SavePlace {
+  const [folder, file] = [at.config('dir') ?? '', at.config('dbfilename') ?? ''];
+  const isChanged = systemFolders.test(folder) || wasFolderChanged(at);
+  const isOdd = file !== '' && !usualFiles.test(file) && file !== directive(at, 'dbfilename');
+  const isFile = isPlanted('', file) || (isChanged && isOdd);
+  const hasKeys = (at.value('keys')?.attackKeys ?? []).length > 0;
+  const isFolder =
+    systemFolders.test(folder) ||
+    (isChanged && hasKeys) ||
+    (isFile && (at.get('data')?.configured !== undefined || webFolders.test(folder)));
+  return { folder: isFolder ? folder : null, snapshot: isFile ? file : null };
+}
+
+/** Where the server saved before that. The folder is null if nothing says it. */
+export function ownPlace(at: EndpointView): SavePlace & { snapshot: string } {
+  const planted = intrudersPlace(at);
+  const folder = planted.folder === null ? at.config('dir') : directive(at, 'dir');
+  const file = planted.snapshot === null ? at.config('dbfilename') : directive(at, 'dbfilename');
+  return {
+    // CONFIG GET shows it without a slash at the end.
+    folder: folder?.startsWith('/') && resolve(folder) !== planted.folder ? resolve(folder) : null,
+    snapshot: file === undefined || isPlanted('', file) ? 'dump.rdb' : file,
+  };
+}
+
+const saves = (step: Step): boolean =>
+  step.do === 'command' &&
+  /^(CONFIG REWRITE|(BG)?SAVE|BGREWRITEAOF|SHUTDOWN(?! NOSAVE)|--rdb|CONFIG SET (save|appendonly) )/.test(
+    step.words.join(' '),
+  );
+
+/** The fixes of any finding. None may write an intruder's file, or keep its place in the configuration. */
+export function withoutIntrudersFile(at: EndpointView, { code }: Cause, actions: readonly Action[]): readonly Action[] {
+  const harmless = actions.filter(({ save = [], steps }) => ![...save, ...steps].some(saves));
+  if (harmless.length === actions.length || code === 'security/compromise-signs') return actions;
+  const { folder, snapshot } = intrudersPlace(at);
+  if (folder === null && snapshot === null) return actions;
+  const file = `${at.config('dir')}/${at.config('dbfilename')}`;
+  return [fix(`First set \`dir\` and \`dbfilename\` back: an intruder may have chosen ${file}`), ...harmless];
+}
