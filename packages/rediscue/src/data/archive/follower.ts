@@ -14,6 +14,7 @@ import { KeyCounts } from './key-counts.ts';
 import { OffsetHistory } from './offset-history.ts';
 import { type RenamedCommands, storeRenamed } from './renamed-commands.ts';
 import { lastEndFirst, latestTimeIn } from './repeated-times.ts';
+import { primaryOf, sameShard } from './same-shard.ts';
 import { lastSegment } from './segment.ts';
 import { SegmentWriter } from './segment-writer.ts';
 import { beginTimeline, isTimelineInStore, listTimelines, type Timeline } from './timeline.ts';
@@ -22,7 +23,9 @@ export interface FollowerOptions {
   store: BackupStore;
   encrypt: ContentTransform | null;
   target: Target;
-  /** The first slot of a cluster's part; null outside of one. */
+  /** The servers and slots that it begins with. */
+  group: SourceGroup;
+  /** The first of these slots, which names its timelines; null outside of a cluster. */
   slot: number | null;
   everyMs: number;
   clock: ClockWatch;
@@ -64,6 +67,7 @@ export interface Progress {
 /** Stores what one server writes, and continues with the server that replaces it. */
 export class Follower {
   readonly #options: FollowerOptions;
+  #group: SourceGroup;
   #timeline: Timeline | null = null;
   #writer: SegmentWriter | null = null;
   #received: Position | null = null;
@@ -87,6 +91,7 @@ export class Follower {
 
   constructor(options: FollowerOptions) {
     this.#options = options;
+    this.#group = options.group;
     this.#names = new CommandNames({
       ...options,
       endpoint: () => this.#endpoint,
@@ -99,9 +104,11 @@ export class Follower {
     return this.#writer === null ? null : this.#timeline;
   }
 
-  /** The address of the server that is followed, or was last; null before. */
-  get server(): string | null {
-    return this.#endpoint?.subject ?? null;
+  /** Finds its own among the shards that there are now, and leaves a server that is no longer its primary. */
+  findShard(groups: readonly SourceGroup[]): SourceGroup {
+    this.#group = sameShard(this.#group, groups) ?? this.#group;
+    if (primaryOf(this.#group) !== this.#endpoint?.subject) this.#replica?.[Symbol.dispose]();
+    return this.#group;
   }
 
   get progress(): Progress {
@@ -204,10 +211,8 @@ export class Follower {
   }
 
   async #follow(): Promise<void> {
-    const { target, slot, onWorks, signal } = this.#options;
-    const groups = await findSources(target, signal);
-    const group = groups.find(({ slots }) => slot === null || slots?.some(([from, to]) => slot >= from && slot <= to));
-    if (group === undefined) throw new Error(`no node serves slot ${slot}`);
+    const { target, onWorks, signal } = this.#options;
+    const group = this.findShard(await findSources(target, signal));
     const { replica, endpoint, isContinued } = await this.#attach(group);
     using _ = replica;
     // This snapshot is not needed: the backup of the timeline is made in a way that costs the server less.

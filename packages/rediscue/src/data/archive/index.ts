@@ -103,13 +103,14 @@ async function keepGroups(
     onTrouble: (error) => attempts.failed('backup', error),
     onWorks: () => attempts.works('backup'),
   });
-  const firstSlots = groups.map(({ slots }) => slots?.[0]?.[0] ?? null);
-  const followers = firstSlots.map(
-    (slot) =>
+  const shards = groups.map((group) => ({ group, slot: group.slots?.[0]?.[0] ?? null }));
+  const followers = shards.map(
+    ({ group, slot }) =>
       new Follower({
         store,
         encrypt,
         target,
+        group,
         slot,
         everyMs,
         clock,

@@ -45,3 +45,19 @@ it('follows a shard that joins a cluster, and restores no time at which it was n
   expect(await restored(world, archive.store, { at: 'latest' })).toEqual(contents);
   await expect(restored(world, archive.store, { at: between })).rejects.toMatchObject({ code: 'archive/not-covered' });
 });
+
+it('stays with its shard when the first slot has moved to another one', { timeout: 180_000 }, async () => {
+  await using world = new World();
+  const { nodes } = await startCluster(world, { primaries: 2 });
+  const [first, second] = nodes as [(typeof nodes)[0], (typeof nodes)[0]];
+  const archive = await startArchive(world, first.port);
+  const id = String(await second.call('CLUSTER', 'MYID'));
+  await second.call('CLUSTER', 'SETSLOT', '0', 'IMPORTING', String(await first.call('CLUSTER', 'MYID')));
+  for (const node of [second, first]) await node.call('CLUSTER', 'SETSLOT', '0', 'NODE', id);
+  await first.call('CLIENT', 'KILL', 'TYPE', 'replica');
+  const client = await first.client();
+  await client.call('SET', 'b', 'in slot 3300');
+  expect(await client.call('WAIT', '1', '25000')).toBe(1);
+  await archive.end();
+  expect(archive.events.filter(({ event }) => event === 'following')).toHaveLength(2);
+});

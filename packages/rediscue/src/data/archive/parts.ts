@@ -21,11 +21,8 @@ export async function awaitNewPart(
     if (signal.aborted) return null;
     // The followers report whether the cluster can be reached.
     const groups = await findSources(target, signal).catch(() => []);
-    const followed = new Set(followers.map(({ server }) => server));
-    // On a busy machine, it takes a while until all are followed at first.
-    const hasBegun = !followed.has(null);
-    const isNew =
-      hasBegun && groups.some(({ candidates }) => candidates.every(({ endpoint }) => !followed.has(endpoint.subject)));
+    const followed = new Set(followers.map((follower) => follower.findShard(groups)));
+    const isNew = groups.some((group) => !followed.has(group));
     times = isNew ? times + 1 : 0;
     if (times === timesSeen) return groups;
   }
