@@ -2,8 +2,9 @@ import { isRediscueError } from '../../common/errors.ts';
 import { completeAt, type KeptBackup } from '../backup/manifest.ts';
 import type { ReadableStore } from '../backup/shard-content.ts';
 import { archiveErrors } from './errors.ts';
+import { listLimits } from './limits.ts';
 import { lineageOf, type Route, shardOn } from './lineage.ts';
-import { planReplay } from './replay-plan.ts';
+import { planReplay, restorablePeriods } from './replay-plan.ts';
 import { lastSegment } from './segment.ts';
 import { listTimelines } from './timeline.ts';
 
@@ -51,14 +52,20 @@ export async function archivedSpan(
   signal: AbortSignal,
 ): Promise<ArchivedSpan | null> {
   const latest = await latestIn(readable, backups, signal);
-  if (latest === null) return null;
+  if (latest === null) {
+    const last = (await restorablePeriods(readable, backups, signal)).at(-1);
+    return last?.isCutOff && last.until > last.from ? { from: new Date(last.from), until: new Date(last.until) } : null;
+  }
   const { timelines } = await listTimelines(readable.store, signal);
   const lineages = latest.routes.flatMap(({ spans }) => {
     const last = spans.at(-1);
     return last === undefined ? [] : [lineageOf(timelines, last.timeline, last.until)];
   });
+  const limits = await listLimits(readable.store, signal);
   // Its history leads to the same end, without a gap.
-  const first = backups.findLast(({ manifest }) => lineages.every((spans) => shardOn(manifest, spans) !== undefined));
+  const first = backups.findLast(
+    ({ manifest }) => !limits.has(manifest.id) && lineages.every((spans) => shardOn(manifest, spans) !== undefined),
+  );
   if (first === undefined) return null;
   const from = completeAt(first.manifest);
   return { from, until: new Date(Math.max(Number(from), Number(latest.until))) };

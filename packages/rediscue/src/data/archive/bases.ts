@@ -9,6 +9,7 @@ import { manifestOf } from '../backup/identity.ts';
 import type { Manifest } from '../backup/manifest.ts';
 import type { BackupStore } from '../backup/stores/index.ts';
 import type { Follower } from './follower.ts';
+import { listLimits } from './limits.ts';
 import { lineageOf, shardOn } from './lineage.ts';
 import { sweepArchive } from './sweep.ts';
 import { listTimelines } from './timeline.ts';
@@ -119,9 +120,10 @@ export class Bases {
     const { timelines } = await listTimelines(store, signal);
     const lineages = followers.map(({ timeline }) => (timeline === null ? [] : lineageOf(timelines, timeline)));
     const { backups } = await listBackups(store, signal);
+    const limits = await listLimits(store, signal);
     // After one that is dated in the future, no other would ever be due.
     const latest = backups
-      .filter(({ manifest }) => !isInFuture(manifest.createdAt, Date.now()))
+      .filter(({ manifest }) => !isInFuture(manifest.createdAt, Date.now()) && !limits.has(manifest.id))
       .find(
         ({ manifest }) => !manifest.incident && lineages.every((lineage) => shardOn(manifest, lineage) !== undefined),
       );

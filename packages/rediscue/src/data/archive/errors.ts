@@ -9,6 +9,13 @@ interface Ambiguous {
   last: number;
 }
 
+interface Uncovered {
+  moment: string;
+  store: string;
+  covered: string | null;
+  lacksShard?: boolean;
+}
+
 export const archiveErrors = defineErrors({
   unreadable: {
     code: 'archive/unreadable',
@@ -28,10 +35,14 @@ export const archiveErrors = defineErrors({
     code: 'archive/not-covered',
     exit: 2,
     when: "The archive doesn't cover this point in time: it is before the first backup, in a gap, or not saved yet.",
-    say: ({ moment, store }: { moment: string; store: string; covered: string | null }) =>
-      `${store} doesn't cover ${moment}`,
-    hint: ({ covered }: { moment: string; store: string; covered: string | null }) =>
-      covered === null ? 'Run `rediscue archive` to record all writes from now on.' : `It has ${covered}.`,
+    say: ({ moment, store, lacksShard }: Uncovered) =>
+      `${store} doesn't cover ${moment}${lacksShard ? ": the cluster's shards changed, so keys would be missing" : ''}`,
+    hint: ({ covered, lacksShard }: Uncovered) => {
+      if (covered !== null) return `It has ${covered}.`;
+      return lacksShard
+        ? 'Leave out --at to restore a backup as it is.'
+        : 'Run `rediscue archive` to record all writes from now on.';
+    },
   },
   ambiguousTime: {
     code: 'archive/ambiguous-time',

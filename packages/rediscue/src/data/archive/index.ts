@@ -9,7 +9,7 @@ import { ClockWatch, checkEveryMs } from './clock.ts';
 import { archiveErrors } from './errors.ts';
 import { FailedAttempts, type TroubleEvent } from './failed-attempts.ts';
 import { Follower } from './follower.ts';
-import { awaitNewPart } from './parts.ts';
+import { awaitOtherShards } from './parts.ts';
 import { type RestorableRange, type SelfTestOptions, testRegularly } from './self-test.ts';
 import { type MissingPart, watchStore } from './store-watch.ts';
 
@@ -74,10 +74,7 @@ export async function keepArchive(request: ArchiveRequest): Promise<void> {
   }
 }
 
-/**
- * Runs until the signal, or until a cluster has a shard that is not followed. Then it resolves with the shards there
- * are now.
- */
+/** Runs until the signal, or until a cluster gets or loses a shard. Then it resolves with the shards there are now. */
 async function keepGroups(
   groups: readonly SourceGroup[],
   { target, store, encrypt, everyMs, backupEveryMs, test, reportEveryMs, onEvent, signal }: ArchiveRequest,
@@ -158,7 +155,7 @@ async function keepGroups(
     }),
   ].map((each) => each.catch(fail));
   const watching = groups.some(({ slots }) => slots !== null)
-    ? awaitNewPart(target, followers, reportEveryMs, working)
+    ? awaitOtherShards({ target, store, followers, signal: working })
     : null;
   void watching?.then(() => changed.abort());
   await Promise.all(work);

@@ -1,6 +1,10 @@
 import { expect, it } from 'vitest';
 import { eventually, freePort, startCluster, startServer, World } from '../../../../../testbed/index.ts';
+import { listBackups } from '../backup/catalogue.ts';
 import { contentsOf, restored, startArchive } from './archive.fixture.ts';
+import { archivedSpan, planReplay } from './restore.ts';
+
+const never = new AbortController().signal;
 
 it('follows a shard that joins a cluster, and restores no time at which it was not followed yet', {
   timeout: 180_000,
@@ -13,6 +17,7 @@ it('follows a shard that joins a cluster, and restores no time at which it was n
   await from.call('SET', 'moves', 'soon');
   const archive = await startArchive(world, first.port);
 
+  const before = await contentsOf(from);
   const port = await freePort();
   const third = await startServer(world, {
     port,
@@ -33,6 +38,15 @@ it('follows a shard that joins a cluster, and restores no time at which it was n
   await from.call('CLUSTER', 'SETSLOT', slot, 'MIGRATING', id);
   await from.call('MIGRATE', '127.0.0.1', String(port), 'moves', '0', '30000');
   const between = new Date();
+  // The key has left its shard, and the new one owns no slot yet.
+  const readable = { store: archive.store, decrypt: null };
+  const { backups } = await listBackups(archive.store, never);
+  await eventually('the latest writes are refused', () =>
+    planReplay(readable, backups, { at: 'latest' }, never).then(
+      () => false,
+      (error: Error) => error.message.includes('shards changed'),
+    ),
+  );
   for (const node of [third, from, other]) await node.call('CLUSTER', 'SETSLOT', slot, 'NODE', id);
 
   await archive.seen('backup', 2);
@@ -44,6 +58,8 @@ it('follows a shard that joins a cluster, and restores no time at which it was n
   await archive.end();
   expect(await restored(world, archive.store, { at: 'latest' })).toEqual(contents);
   await expect(restored(world, archive.store, { at: between })).rejects.toMatchObject({ code: 'archive/not-covered' });
+  const offered = await archivedSpan(readable, backups, never);
+  expect(await restored(world, archive.store, { at: offered?.until ?? between })).toEqual(before.contents);
 });
 
 it('stays with its shard when the first slot has moved to another one', { timeout: 180_000 }, async () => {

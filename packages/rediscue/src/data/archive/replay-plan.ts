@@ -4,6 +4,7 @@ import { completeAt, type KeptBackup, type Manifest, type Shard } from '../backu
 import type { ReadableStore } from '../backup/shard-content.ts';
 import { archiveErrors } from './errors.ts';
 import { type LastCommand, lastCommand } from './last-command.ts';
+import { joiningMs, type Limits, listLimits } from './limits.ts';
 import { lineageOf, type Route, type Span, shardOn, spanOf } from './lineage.ts';
 import { readRenamed } from './renamed-commands.ts';
 import {
@@ -33,6 +34,7 @@ export type PointInTime =
 
 interface Search extends Timelines {
   readable: ReadableStore;
+  limits: Limits;
   point: PointInTime;
   /** No timeline that began later leads to it: Unix time in milliseconds. */
   startedBefore: number;
@@ -72,12 +74,8 @@ export async function planReplay(
   point: PointInTime,
   signal: AbortSignal,
 ): Promise<ReplayPlan> {
-  const startedBefore = 'at' in point && point.at !== 'latest' ? point.at.getTime() : Number.POSITIVE_INFINITY;
-  const listed = await listTimelines(readable.store, signal);
-  const jumps = jumpsOver(listed.timelines, startedBefore).filter(({ target }) =>
-    backups.some(({ manifest }) => manifest.target === target),
-  );
-  const search: Search = { readable, ...listed, point, startedBefore, jumps, occurrence: 1, signal };
+  const search = await searchFor(readable, backups, point, signal);
+  const { jumps } = search;
   const all = Array.from({ length: occurrencesOf(jumps) }, (_, index) => index + 1);
   const plans: ReplayPlan[] = [];
   for (const occurrence of 'at' in point && point.occurrence !== undefined ? [point.occurrence] : all) {
@@ -96,6 +94,21 @@ export async function planReplay(
   });
 }
 
+async function searchFor(
+  readable: ReadableStore,
+  backups: readonly KeptBackup[],
+  point: PointInTime,
+  signal: AbortSignal,
+): Promise<Search> {
+  const startedBefore = 'at' in point && point.at !== 'latest' ? point.at.getTime() : Number.POSITIVE_INFINITY;
+  const listed = await listTimelines(readable.store, signal);
+  const jumps = jumpsOver(listed.timelines, startedBefore).filter(({ target }) =>
+    backups.some(({ manifest }) => manifest.target === target),
+  );
+  const limits = await listLimits(readable.store, signal);
+  return { readable, ...listed, limits, point, startedBefore, jumps, occurrence: 1, signal };
+}
+
 /** Notes for the restore plan if the requested time occurred more than once. */
 export const occurrenceNotes = ({ occurrence }: Pick<ReplayPlan, 'occurrence'>): string[] =>
   occurrence === null
@@ -111,7 +124,7 @@ async function planFrom(backups: readonly KeptBackup[], search: Search): Promise
   // A backup from before a jump of the clock has a later date than what follows it.
   const madeBefore = Math.max(startedBefore, occurrence > 1 ? latestBeforeJump(search.timelines) : 0);
   for (const { manifest } of afterJumpFirst(backups, search.timelines)) {
-    if (Date.parse(manifest.createdAt) > madeBefore || !hasAllParts(manifest, search)) continue;
+    if (Date.parse(manifest.createdAt) > madeBefore || startedBefore > wholeUntil(manifest, search)) continue;
     if (manifest.shards.length > 1 && !('at' in point)) throw archiveErrors.severalParts({});
     const routes: Route[] = [];
     let command: LastCommand | null = null;
@@ -136,10 +149,14 @@ async function notReached(backups: readonly KeptBackup[], search: Search): Promi
   if (hidden !== undefined) return unreadable(hidden);
   if ('beforeCommand' in point && search.timelines.length > 0)
     return archiveErrors.noSuchCommand({ command: point.beforeCommand.join(' ') });
+  const periods = await periodsOf(backups, search);
+  const before = periods.findLast(({ from }) => from <= search.startedBefore);
+  const lacksShard = before?.isCutOff === true;
   return archiveErrors.notCovered({
-    moment: pointText(point),
+    moment: lacksShard && 'at' in point && point.at === 'latest' ? 'the latest writes' : pointText(point),
+    lacksShard,
     store: readable.store.address,
-    covered: await coveredBy(backups, search),
+    covered: periodsText(periods),
   });
 }
 
@@ -149,15 +166,13 @@ function pointText(point: PointInTime): string {
   return `${point.occurrence === undefined ? '' : `occurrence ${point.occurrence} of `}${zonedTime(point.at)}`;
 }
 
-/** Keys may have moved into a part of a cluster for as long before anybody followed it. */
-const joiningMs = 60_000;
-
 /**
- * Whether the cluster had the same shards then as in the backup. Without a shard that joined since, keys that moved
- * there would be missing unnoticed.
+ * Until when the cluster had the same shards as in the backup: Unix time in milliseconds, or infinity. Without a shard
+ * that joined since, keys that moved there would be missing unnoticed.
  */
-function hasAllParts(manifest: Manifest, { timelines, startedBefore, jumps, occurrence }: Search): boolean {
-  if (manifest.shards.every(({ slots }) => slots === null)) return true;
+function wholeUntil(manifest: Manifest, { timelines, limits, jumps, occurrence }: Search): number {
+  const limit = limits.get(manifest.id) ?? Number.POSITIVE_INFINITY;
+  if (manifest.shards.every(({ slots }) => slots === null)) return limit;
   const jumpsSince = jumpsAfterBackup(manifest, timelines);
   const earliest = Math.min(...jumpsSince.map(({ startedAt }) => Date.parse(startedAt)));
   const joined = timelines.filter((timeline) => {
@@ -165,9 +180,9 @@ function hasAllParts(manifest: Manifest, { timelines, startedBefore, jumps, occu
     const at = Date.parse(timeline.startedAt);
     const between = jumpsSince.length - jumpsAfter(timeline, timelines).length;
     const isLater = between === 0 ? at > Date.parse(manifest.createdAt) : between > 0 && at >= earliest;
-    return isLater && at - joiningMs <= startedBefore;
+    return isLater && at <= limit && shardOn(manifest, lineageOf(timelines, timeline)) === undefined;
   });
-  return joined.every((timeline) => shardOn(manifest, lineageOf(timelines, timeline)) !== undefined);
+  return Math.min(limit, ...joined.map(({ startedAt }) => Date.parse(startedAt) - joiningMs));
 }
 
 /** Without the timeline that can't be read, a restore would end too early, and unnoticed. */
@@ -302,23 +317,51 @@ function upTo({ spans, ...route }: Route, offset: number): Route {
   return { ...route, spans: [...spans.slice(0, last), { ...(spans[last] as Span), until: offset }] };
 }
 
+/** Times that can be restored for all shards: Unix times in milliseconds. None, if it ends before it begins. */
+export interface Period {
+  /** The ID of the backup that it begins with. */
+  backup: string;
+  from: number;
+  until: number;
+  /** It ends because a cluster's shards changed. */
+  isCutOff: boolean;
+}
+
+/** The oldest first. Only names are read. */
+export const restorablePeriods = async (
+  readable: ReadableStore,
+  backups: readonly KeptBackup[],
+  signal: AbortSignal,
+): Promise<Period[]> => periodsOf(backups, await searchFor(readable, backups, { at: 'latest' }, signal));
+
+async function periodsOf(backups: readonly KeptBackup[], search: Search): Promise<Period[]> {
+  const { timelines } = search;
+  const ends: { lineage: Span[]; at: number }[] = [];
+  for (const last of timelines.filter(({ id }) => !timelines.some((next) => next.continues === id))) {
+    const lineage = lineageOf(timelines, last);
+    if (backups.some(({ manifest }) => shardOn(manifest, lineage)))
+      ends.push({ lineage, at: await endedAt(last, search) });
+  }
+  const endOf = (shard: Shard) => Math.max(...ends.filter(({ lineage }) => spanOf(shard, lineage)).map(({ at }) => at));
+  const periods: Period[] = [];
+  for (const { manifest } of backups.toReversed()) {
+    const end = Math.min(...manifest.shards.map(endOf));
+    if (!Number.isFinite(end)) continue;
+    const [from, whole] = [Number(completeAt(manifest)), wholeUntil(manifest, search)];
+    const ending = { until: Math.min(Math.max(from, end), whole), isCutOff: Number.isFinite(whole) };
+    const last = periods.at(-1);
+    if (last === undefined || from > last.until) periods.push({ backup: manifest.id, from, ...ending });
+    else if (ending.until >= last.until) Object.assign(last, ending);
+  }
+  return periods;
+}
+
 const maxPeriods = 3;
 
-/** The latest periods that can be restored, each from its first backup to its last write; null if there is none. */
-async function coveredBy(backups: readonly KeptBackup[], search: Search): Promise<string | null> {
-  const { timelines } = search;
-  const own = timelines.filter(({ target }) => backups.some(({ manifest }) => manifest.target === target));
-  // One shard of a cluster stands for all.
-  const ends = own.filter(({ id, slot }) => slot === own.at(-1)?.slot && !own.some((next) => next.continues === id));
-  const periods = new Map<KeptBackup, string>();
-  for (const last of ends.toReversed()) {
-    const lineage = lineageOf(timelines, last);
-    const first = backups.findLast(({ manifest }) => shardOn(manifest, lineage) !== undefined);
-    if (first === undefined || periods.has(first)) continue;
-    const from = completeAt(first.manifest);
-    const until = await endedAt(last, search);
-    periods.set(first, `from ${zonedTime(from)} to ${zonedTime(new Date(Math.max(Number(from), until)))}`);
-    if (periods.size === maxPeriods) break;
-  }
-  return periods.size === 0 ? null : `all writes ${[...periods.values()].toReversed().join(', and ')}`;
+function periodsText(periods: readonly Period[]): string | null {
+  const texts = periods
+    .filter(({ from, until }) => from <= until)
+    .slice(-maxPeriods)
+    .map(({ from, until }) => `from ${zonedTime(new Date(from))} to ${zonedTime(new Date(until))}`);
+  return texts.length === 0 ? null : `all writes ${texts.join(', and ')}`;
 }

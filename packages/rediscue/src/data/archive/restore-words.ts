@@ -1,5 +1,6 @@
 import { quoted } from '../../common/quoted.ts';
 import type { DecryptionKeys } from '../backup/encryption/index.ts';
+import type { Period } from './replay-plan.ts';
 import { type Accident, marginMs } from './restore.ts';
 
 interface RestoreContext {
@@ -7,6 +8,8 @@ interface RestoreContext {
   target: string;
   /** Offsets of another history may be the same. */
   hasSeveralIds: boolean;
+  /** The restore goes back to the end of this period instead. */
+  earlier?: Period | undefined;
   request: DecryptionKeys & { store?: string | undefined; keys?: string | undefined };
 }
 
@@ -15,15 +18,22 @@ const idLength = 8;
 /** The command that restores the data as it was just before an accident. */
 export function restoreWords(
   { at, occurrence, position, database }: Accident,
-  { target, hasSeveralIds, request: { store, identityFiles, passphraseFile: passphrase, keys } }: RestoreContext,
+  {
+    target,
+    hasSeveralIds,
+    earlier,
+    request: { store, identityFiles, passphraseFile: passphrase, keys },
+  }: RestoreContext,
 ): string {
-  const time = ['--at', new Date(at - marginMs).toISOString()];
+  const onlyBackup = earlier !== undefined && earlier.until <= earlier.from ? earlier.backup : null;
+  const time = ['--at', new Date(earlier?.until ?? at - marginMs).toISOString()];
   if (occurrence !== undefined) time.push('--occurrence', String(occurrence));
   const id = hasSeveralIds && position !== null ? `${position.replicationId.slice(0, idLength)}:` : '';
+  const point = position === null || earlier ? time : ['--before-offset', `${id}${position.offset}`];
   return [
-    ...['rediscue', 'backup', 'restore', 'latest'],
+    ...['rediscue', 'backup', 'restore', onlyBackup ?? 'latest'],
     ...(store === undefined ? [] : ['--store', store]),
-    ...(position === null ? time : ['--before-offset', `${id}${position.offset}`]),
+    ...(onlyBackup === null ? point : []),
     ...identityFiles.flatMap((file) => ['--identity', file]),
     ...(passphrase === undefined ? [] : ['--passphrase-file', passphrase]),
     ...['--to', target],
@@ -31,6 +41,12 @@ export function restoreWords(
   ]
     .map(quoted)
     .join(' ');
+}
+
+/** The last period before an accident, if the archive lacks a shard at the time just before it. */
+export function earlierPeriod({ at }: Accident, periods: readonly Period[]): Period | undefined {
+  const period = periods.findLast(({ from }) => from <= at - marginMs);
+  return period?.isCutOff && period.until < at - marginMs ? period : undefined;
 }
 
 /** Other databases may have keys of the same name. */

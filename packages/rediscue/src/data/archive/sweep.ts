@@ -1,6 +1,7 @@
 import { dayMs } from '../../common/duration.ts';
 import { listBackups } from '../backup/catalogue.ts';
 import type { BackupStore } from '../backup/stores/index.ts';
+import { listLimits, removeLimit } from './limits.ts';
 import { lineageOf, spanOf } from './lineage.ts';
 import { latestTimeIn } from './repeated-times.ts';
 import { lastSegment, segmentsOf } from './segment.ts';
@@ -13,9 +14,12 @@ import { listTimelines, removeTimeline, type Timeline } from './timeline.ts';
 export async function sweepArchive(store: BackupStore, before: Date, signal: AbortSignal): Promise<number> {
   // In this order: a backup that is made meanwhile needs only younger segments.
   const { timelines } = await listTimelines(store, signal);
+  const limits = await listLimits(store, signal);
   const { backups, damaged } = await listBackups(store, signal);
   // We can't know which segments an unreadable backup needs.
   if (damaged.length > 0) return 0;
+  for (const [id, until] of limits)
+    if (!backups.some(({ manifest }) => manifest.id === id)) await removeLimit(store, id, until, signal);
   // Backups for incidents are kept for ever, but nobody replays the stream behind them.
   const shards = backups.flatMap(({ manifest }) => (manifest.incident ? [] : manifest.shards));
   let removed = 0;

@@ -4,8 +4,9 @@ import { keyPattern } from '../../redis/index.ts';
 import { oneTarget } from '../../stack/one-target.ts';
 import { archiveErrors } from '../archive/errors.ts';
 import { latestBeforeJump } from '../archive/repeated-times.ts';
+import { restorablePeriods } from '../archive/replay-plan.ts';
 import { type Accident, type ArchivedSpan, archivedSpan, findAccidents } from '../archive/restore.ts';
-import { firstOfFlush, restoreWords } from '../archive/restore-words.ts';
+import { earlierPeriod, firstOfFlush, restoreWords } from '../archive/restore-words.ts';
 import { listArchived, listTimelines } from '../archive/timeline.ts';
 import { listBackups, namesOf } from '../backup/catalogue.ts';
 import { existingStore } from '../backup/chosen-store.ts';
@@ -34,7 +35,8 @@ export interface TimelineView {
   isOutside?: boolean;
   /** The times between `to` and `from` came twice. */
   clockSetBack?: readonly { from: string; to: string }[];
-  rows: readonly (Accident & { restore: string })[];
+  /** `restoresTo`: the earlier time that `restore` goes back to, if a shard is missing just before the event. */
+  rows: readonly (Accident & { restore: string; restoresTo?: string })[];
   /** How many were not even kept. */
   left: number;
   /** How many other servers the store has archives of. */
@@ -92,14 +94,20 @@ export async function backupTimeline(request: TimelineRequest, context: Context)
   // Keys of one database would be restored into the one that the target names.
   const into = keys === undefined ? null : named?.fact.database || null;
   const meant = accidents.filter(({ kind }) => keys === undefined || deleting.has(kind));
-  const rows = meant.map((accident) => ({
-    ...accident,
-    ...(accident.kind === 'deleted' && keys !== undefined && { pattern: keys }),
-    restore: restoreWords(firstOfFlush(accident, meant), {
-      target: into === null || into === accident.database ? server : target,
-      ...{ hasSeveralIds: replicationIds > 1, request },
-    }),
-  }));
+  const periods = await restorablePeriods(readable, own, signal);
+  const rows = meant.map((accident) => {
+    const first = firstOfFlush(accident, meant);
+    const earlier = earlierPeriod(first, periods);
+    return {
+      ...accident,
+      ...(accident.kind === 'deleted' && keys !== undefined && { pattern: keys }),
+      restore: restoreWords(first, {
+        target: into === null || into === accident.database ? server : target,
+        ...{ hasSeveralIds: replicationIds > 1, earlier, request },
+      }),
+      ...(earlier && { restoresTo: new Date(Math.max(earlier.from, earlier.until)).toISOString() }),
+    };
+  });
   const document = {
     schema: 1,
     ...{ store: store.address, target, since: new Date(since).toISOString(), until: new Date(until).toISOString() },

@@ -38,7 +38,7 @@ export function timelineText(
     ...(shown.length === 0 ? [nothing] : ['Restore the data from just before:', '']),
     ...shown.flatMap((row, index) => [
       `  ${zonedTime(new Date(row.at)).slice(0, 19)}  ${whatHappened(row)}`,
-      ...(row.restore === shown[index + 1]?.restore ? [] : [`    ${row.restore}`]),
+      ...(row.restore === shown[index + 1]?.restore ? [] : restoreLines(row)),
     ]),
     ...(typeof flushed === 'number'
       ? [
@@ -54,6 +54,13 @@ export function timelineText(
   const text = lines.join('\n');
   return unicode ? text : ascii(text);
 }
+
+const restoreLines = ({ restore, restoresTo }: TimelineView['rows'][number]): string[] => [
+  ...(restoresTo === undefined
+    ? []
+    : [`    The shards changed, so this goes back to ${zonedTime(new Date(restoresTo))}:`]),
+  `    ${restore}`,
+];
 
 /** `FLUSHALL: 95,101 keys before, 0 after` */
 function whatHappened(accident: Accident): string {
