@@ -1,10 +1,10 @@
 import { parseAddress } from '../common/address.ts';
-import { quoted } from '../common/quoted.ts';
+import { pastable, quoted } from '../common/quoted.ts';
 import { render, type Target } from '../redis/target/index.ts';
 
 /** A command for a server of a run, as a person would type it. */
 export const redisCli = (server: string, ...words: string[]): string =>
-  ['redis-cli', addressOptions(server), ...words.map(quoted)].join(' ');
+  ['redis-cli', addressOptions(server), ...words.map(pastable)].join(' ');
 
 /** The same for a command that ends in a secret, so that no list of processes shows it. */
 export const redisCliWithPassword = (server: string, before: string, ...words: string[]): string =>

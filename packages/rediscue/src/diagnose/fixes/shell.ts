@@ -1,4 +1,4 @@
-import { quoted } from '../../common/quoted.ts';
+import { pastable } from '../../common/quoted.ts';
 import type { Filters, Secret, ServerAddress, Step } from './action.ts';
 import { effectOf } from './risk.ts';
 
@@ -32,24 +32,24 @@ export function shellLines(steps: readonly Step[], losesData = false): string[] 
 export function shellLine(step: Step): string | null {
   switch (step.do) {
     case 'command': {
-      const client = `${clientOf(step.server, step.secret !== undefined)} ${step.words.map(quoted).join(' ')}`;
+      const client = `${clientOf(step.server, step.secret !== undefined)} ${step.words.map(pastable).join(' ')}`;
       return `${step.secret === undefined ? '' : `${printSecret(step.secret)} | `}${client}${piped(step.into)}`;
     }
     case 'run':
-      return `${step.argv.map(quoted).join(' ')}${piped(step.into)}`;
+      return `${step.argv.map(pastable).join(' ')}${piped(step.into)}`;
     case 'request':
       return requestLine(step);
     case 'write':
-      return `printf '%s\\n' ${quoted(step.text)} > ${quoted(step.file)}`;
+      return `printf '%s\\n' ${step.text.split('\n').map(pastable).join(' ')} > ${pastable(step.file)}`;
     case 'keep': {
-      const file = quoted(step.file);
+      const file = pastable(step.file);
       return `{ [ ! -e ${file} ] || cp -pR ${file} ${file}.$(date +%s); }`;
     }
     case 'export': {
       const { variable, change } = step;
       if ('copyOf' in change) return `export ${variable}="$${change.copyOf}"`;
-      if ('printedBy' in change) return `export ${variable}="$(${change.printedBy.map(quoted).join(' ')})"`;
-      if ('value' in change) return `export ${variable}=${quoted(change.value)}`;
+      if ('printedBy' in change) return `export ${variable}="$(${change.printedBy.map(pastable).join(' ')})"`;
+      if ('value' in change) return `export ${variable}=${pastable(change.value)}`;
       return `export ${variable}="\${${variable}/${pattern(change.find)}/${pattern(change.replace)}}"`;
     }
     case 'unset':
@@ -63,18 +63,18 @@ export function shellLine(step: Step): string | null {
 
 /** curl reads the login from its input: no argument list holds it. */
 function requestLine({ method, url, login, body }: Extract<Step, { do: 'request' }>): string {
-  const format = quoted(login.map((line) => `${line.format}\\n`).join(''));
+  const format = pastable(login.map((line) => `${line.format}\\n`).join(''));
   const values = login.flatMap(({ variables }) => variables).map((name) => `"$${name}"`);
-  const text = body?.map((part) => (typeof part === 'string' ? quoted(part) : `"$${part.variable}"`)).join('');
-  const sent = text === undefined ? [] : ['-H', quoted('content-type: application/json'), '-d', text];
+  const text = body?.map((part) => (typeof part === 'string' ? pastable(part) : `"$${part.variable}"`)).join('');
+  const sent = text === undefined ? [] : ['-H', pastable('content-type: application/json'), '-d', text];
   const verb = method === 'GET' ? [] : ['-X', method];
-  return ['printf', format, ...values, '|', 'curl', '-sS', '-K', '-', ...verb, ...sent, quoted(url)].join(' ');
+  return ['printf', format, ...values, '|', 'curl', '-sS', '-K', '-', ...verb, ...sent, pastable(url)].join(' ');
 }
 
-const piped = (filters: Filters = []): string => filters.map((argv) => ` | ${argv.map(quoted).join(' ')}`).join('');
+const piped = (filters: Filters = []): string => filters.map((argv) => ` | ${argv.map(pastable).join(' ')}`).join('');
 
 /** `printf` is part of the shell: the secret is in no argument list. */
-const printSecret = ({ name, prefix = '' }: Secret): string => `printf ${quoted(`${prefix}%s`)} "$${name}"`;
+const printSecret = ({ name, prefix = '' }: Secret): string => `printf ${pastable(`${prefix}%s`)} "$${name}"`;
 
 /** Characters that mean something in bash's `${name/find/replace}` inside quotation marks. */
 const pattern = (text: string): string => text.replace(/[\\/$`"*?[\]&#%]/g, (mark) => `\\${mark}`);
@@ -95,7 +95,8 @@ function clientOf({ host, port, path, tls, user, password, pod }: ServerAddress,
   // The environment does not reach into a pod.
   if (pod !== null && password !== 'none') words.push('--askpass');
   if (takesLast) words.push('-x');
-  return `${typeof password === 'object' ? `REDISCLI_AUTH="$${password.secret}" ` : ''}${words.map(quoted).join(' ')}`;
+  const login = typeof password === 'object' ? `REDISCLI_AUTH="$${password.secret}" ` : '';
+  return `${login}${words.map(pastable).join(' ')}`;
 }
 
 const inPod = ({ context, namespace, pod, container }: NonNullable<ServerAddress['pod']>, asks: boolean): string[] => [

@@ -62,7 +62,9 @@ function fix(report: Report, roots: readonly RootCause[], options: RenderOptions
   const unique = (lines: string[]) => [...new Set(lines.map(clean))];
   const hands = unique(same.filter((each) => !isInTitle(each)).flatMap(byHand));
   const runs = runsOf(report, roots, options);
-  const byShell = unique(same.flatMap((each) => each.commands));
+  // Servers may share a command, but a fix that repeats one needs it each time.
+  const ofServers = same.map((each) => each.commands.map(clean));
+  const byShell = ofServers.reduce((all, own) => all.concat(own.filter((line) => !all.includes(line))), []);
   // A run does the same, and can undo it: long commands are for those who want to see them.
   const isEasier = runs.length > 0 && byShell.some((line) => line.length > options.width - 4);
   const commands = isEasier ? [] : byShell;
@@ -79,7 +81,9 @@ function fix(report: Report, roots: readonly RootCause[], options: RenderOptions
     ...(same.some(({ needs }) => needs.includes('root')) ? ['root' as const] : []),
   ];
   const forRun = runs.length > 0 ? needed({ needs: runNeeds }).filter((line) => !isSaid(line)) : [];
-  const left = commands.length - maxCommands;
+  // Half of a fix could stop a server, and not start it again.
+  const shown = Math.max(maxCommands, remedy.commands.length);
+  const left = commands.length - shown;
   return [
     ...wrap(`${title}${/[.?!:]$/.test(title) ? '' : end}`, options.width - 2, '  '),
     ...hands.flatMap((line) => wrap(line, options.width - 4, '    ')),
@@ -90,7 +94,7 @@ function fix(report: Report, roots: readonly RootCause[], options: RenderOptions
       paint('dim', line),
     ),
     // Commands keep their lines whole, so that they can be copied.
-    ...commands.slice(0, left > 1 ? maxCommands : undefined).map((line) => `    ${paint('cyan', line)}`),
+    ...commands.slice(0, left > 1 ? shown : undefined).map((line) => `    ${paint('cyan', line)}`),
     ...(left > 1 ? [`    … and ${left} more commands with -v`] : []),
     ...(runs.length === 0 || isEasier ? [] : ['', '  Or let Rediscue do it, with a plan and an undo:']),
     ...forRun.flatMap((line) => wrap(line, options.width - 4, '    ')).map((line) => paint('dim', line)),

@@ -121,7 +121,7 @@ export function allWarnings(roots: readonly RootCause[], { width }: RenderOption
 
 /** The commands of a fix, or what a person has to do. */
 function commandsOf(remedy: RootCause['remedies'][number], width: number, paint: Paint): string[] {
-  const lines = [...byHand(remedy), ...remedy.commands.slice(0, 2)];
+  const lines = [...byHand(remedy), ...remedy.commands];
   return lines.length === 0
     ? wrap(clean(remedy.title), width - 6, '      ')
     : lines.map((line) => `      ${paint('cyan', clean(line))}`);
