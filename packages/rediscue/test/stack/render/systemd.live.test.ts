@@ -64,6 +64,33 @@ test('install.sh leaves out members that were removed, and old passwords', async
   expect(readdirSync(join(home, 'secrets'))).not.toContain('app.previous');
 });
 
+test("install.sh doesn't hide the template of Debian's redis-sentinel", async () => {
+  const root = join(world.folder, 'units-root');
+  world.run('env', [`DESTDIR=${root}`, 'sh', join(await rendered('units', {}), 'install.sh')]);
+  expect(readdirSync(join(root, 'etc/systemd/system'))).toEqual([
+    'redis-node@.service',
+    ...[1, 2, 3].map((number) => `redis-sentinel@sentinel-${number}.service`),
+  ]);
+});
+
+test.each([
+  ['enabled', 6379, 'sudo systemctl disable --now redis-server\n'],
+  ['enabled', 7000, 'installing'],
+  ['disabled', 6379, 'installing'],
+])("install.sh beside a package's stopped service that is %s on port %i", async (state, port, said) => {
+  const folder = await rendered(`${state}-${port}`, {});
+  const program = (name: string, text: string) =>
+    writeFile(join(folder, name), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
+  await writeFile(join(folder, 'package.conf'), `port ${port}\n`);
+  await program(
+    'systemctl',
+    `case "$*" in 'is-enabled redis-server') echo ${state} ;; show*) echo "$PWD/package.conf" ;; *) exit 1 ;; esac`,
+  );
+  // Stops the script before its first change.
+  await program('mkdir', 'echo installing; exit 1');
+  expect(world.run('sh', ['-c', '! PATH="$1:$PATH" sh "$1/install.sh" 2>&1', 'sh', folder])).toContain(said);
+});
+
 describe('what a unit runs', () => {
   let port: number;
   let folder: string;

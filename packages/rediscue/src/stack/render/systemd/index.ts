@@ -50,8 +50,8 @@ export const systemd: Format = {
         { path: '.gitignore', text: 'secrets/\n' },
       ],
       byHand: [
-        'Install Redis 7 or Valkey on each machine, and stop the service that its package starts. systemd has to ' +
-          'be 250 or newer.',
+        'Install Redis 7 or Valkey on each machine, and turn off the service of its package with ' +
+          '`systemctl disable --now`. systemd has to be 250 or newer.',
         ...agentInSystemdByHand(deployment),
       ],
       next: isLocal
@@ -68,7 +68,7 @@ export const systemd: Format = {
       return { servers: nodes.split(' ').length, tls: unit.includes('REDISCUE_TLS=%d') };
     },
     stop: ({ name, hosts }) => {
-      const stop = `sudo systemctl stop '${name}-sentinel@*' '${name}-node@*'`;
+      const stop = `sudo systemctl stop '${name}-sentinel@sentinel-*' '${name}-node@*'`;
       return hosts.every(isLoopback) ? [stop] : hosts.map((host) => `ssh -t ${host} "${stop}"`);
     },
   },

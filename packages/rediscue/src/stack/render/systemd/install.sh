@@ -19,19 +19,57 @@ own=
 for file in $members; do case $file in "machines/$machine"/*) own="$own $file" ;; esac; done
 # For packages, DESTDIR is set. Then nothing is started.
 root=${DESTDIR:-}
+
+# member_of FILE: sets `member` and `unit`.
+member_of() {
+  member=$(basename "$1" .env)
+  unit="$name-${member%-*}@$member.service"
+}
+
+# A package's service that is only stopped starts again with the machine, and takes its port back.
+refuse_package_services() {
+  rivals=
+  for service in redis-server redis redis-sentinel valkey-server valkey valkey-sentinel; do
+    case $(systemctl is-enabled "$service" 2> /dev/null) in
+      enabled) ;;
+      alias) continue ;;
+      *) systemctl is-active --quiet "$service" || continue ;;
+    esac
+    case $service in *-sentinel) port=26379 ;; *) port=6379 ;; esac
+    conf=$(systemctl show -P ExecStart "$service" | grep -o '/[^ ]*\.conf' | head -n 1)
+    if [ -r "$conf" ]; then
+      port=$(awk -v port="$port" '$1 == "port" { port = $2 } $1 == "tls-port" { tls = "|" $2 } END { print port tls }' "$conf")
+    fi
+    if grep -qxE "REDISCUE_PORT=($port)" $own /dev/null; then rivals="$rivals $service"; fi
+  done
+  if [ -z "$rivals" ]; then return; fi
+  echo "Another service takes a port of this stack, now or after a reboot. Nothing was changed." >&2
+  echo "If no app needs that service, turn it off, and run this again:" >&2
+  echo "  sudo systemctl disable --now$rivals" >&2
+  exit 1
+}
+if [ -z "$root" ]; then refuse_package_services; fi
+
 mkdir -p "$root/etc/rediscue/$name/server" "$root/etc/rediscue/$name/secrets" "$root/etc/systemd/system"
 chmod 700 "$root/etc/rediscue/$name/secrets"
 
 # All files are copied before the first is replaced, so that a full disk leaves the installed ones as they are.
 each_file() {
-  for file in server/*; do "$1" 644 "$file" "$root/etc/rediscue/$name/server"; done
-  for file in secrets/*; do "$1" 600 "$file" "$root/etc/rediscue/$name/secrets"; done
-  for file in $own; do "$1" 644 "$file" "$root/etc/rediscue/$name"; done
-  for file in ./*.service; do "$1" 644 "$file" "$root/etc/systemd/system"; done
+  for file in server/*; do "$1" 644 "$file" "$root/etc/rediscue/$name/$file"; done
+  for file in secrets/*; do "$1" 600 "$file" "$root/etc/rediscue/$name/$file"; done
+  for file in *.service; do
+    if [ "$file" != "$name-sentinel@.service" ]; then "$1" 644 "$file" "$root/etc/systemd/system/$file"; fi
+  done
+  for file in $own; do
+    member_of "$file"
+    "$1" 644 "$file" "$root/etc/rediscue/$name/$member.env"
+    # Each Sentinel gets a copy: a template would hide redis-sentinel@.service of Debian's package.
+    case $member in sentinel-*) "$1" 644 "$name-sentinel@.service" "$root/etc/systemd/system/$unit" ;; esac
+  done
 }
-stage() { install -m "$1" "$2" "$3/.${2##*/}.new"; }
-commit() { mv "$3/.${2##*/}.new" "$3/${2##*/}"; }
-discard() { rm -f "$3/.${2##*/}.new"; }
+stage() { install -m "$1" "$2" "${3%/*}/.${3##*/}.new"; }
+commit() { mv "${3%/*}/.${3##*/}.new" "$3"; }
+discard() { rm -f "${3%/*}/.${3##*/}.new"; }
 trap 'each_file discard' EXIT
 each_file stage
 each_file commit
@@ -45,12 +83,6 @@ if [ -n "$root" ]; then
   exit
 fi
 
-# member_of FILE: sets `member` and `unit`.
-member_of() {
-  member=$(basename "$1" .env)
-  unit="$name-${member%-*}@$member.service"
-}
-
 is_ready() (
   set -a
   . "/etc/rediscue/$name/$member.env"
@@ -62,7 +94,8 @@ is_ready() (
 systemctl daemon-reload
 for file in $own; do
   member_of "$file"
-  systemctl enable "$unit"
+  # Its link may still lead to a template.
+  systemctl reenable "$unit"
   # In a new stack, it may have to wait for other machines.
   if ! systemctl is-active --quiet "$unit" || [ -f "/var/lib/rediscue/$name/$member/waiting" ]; then
     systemctl restart "$unit"
@@ -84,8 +117,14 @@ for file in "/etc/rediscue/$name"/node-*.env "/etc/rediscue/$name"/sentinel-*.en
   if [ ! -f "$file" ]; then continue; fi
   member_of "$file"
   systemctl disable --now "$unit"
-  rm "$file"
+  rm -f "$file" "/etc/systemd/system/$unit"
 done
+# Up to Rediscue 0.2.0, the Sentinels shared a template.
+template=/etc/systemd/system/$name-sentinel@.service
+if grep -qsF "/etc/rediscue/$name/" "$template"; then
+  rm "$template"
+  systemctl daemon-reload
+fi
 # So do the backups of an agent that was removed.
 for unit in "$name-agent.service" "$name-archive.service"; do
   case " $agent_units " in *" $unit "*) continue ;; esac
