@@ -48,6 +48,8 @@ export interface Plan {
   operations: readonly Operation[];
   /** What a person should know before saying yes. */
   notes?: readonly string[];
+  /** Those of the notes that its steps have added. */
+  warnings?: readonly string[];
   /** Changes to files that no step can make, so that a restart undoes the run. It exits with 1 then. */
   unsaved?: readonly string[];
 }

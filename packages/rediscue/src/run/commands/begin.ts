@@ -106,7 +106,7 @@ async function planFor<Made extends Plan>(
   });
   if (view !== null) refuseAtProvider(view, runbook.name, made.operations);
   const warnings = await checkAhead(made.operations, tools);
-  const plan = warnings.length === 0 ? made : { ...made, notes: [...(made.notes ?? []), ...warnings] };
+  const plan = warnings.length === 0 ? made : { ...made, warnings, notes: [...(made.notes ?? []), ...warnings] };
   if (plan.operations.length === 0)
     throw runErrors.notPossible({ why: `${runbook.name} has nothing to do`, instead: null });
   const before = surveyed.causes.filter(({ isSerious }) => isSerious).map(({ key }) => key);

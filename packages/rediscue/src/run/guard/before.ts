@@ -24,7 +24,7 @@ export async function checkAhead(operations: readonly Operation[], tools: Tools)
       if (unless !== null) throw runErrors.notPossible({ why, instead: unless });
       warnings.push(`${why}.`);
     }
-  return warnings;
+  return [...new Set(warnings)];
 }
 
 /** The steps that an undo would take back, by their index. */

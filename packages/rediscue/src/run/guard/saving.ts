@@ -1,10 +1,10 @@
 import { isRediscueError } from '../../common/errors.ts';
 import { listed } from '../../diagnose/causes/declared/server.ts';
-import { RedisError, text } from '../../redis/index.ts';
+import { namedFields, RedisError, text } from '../../redis/index.ts';
 import { runErrors } from '../errors.ts';
 import type { Harm, Json, Result } from '../operation.ts';
 import type { RunRecord } from '../records.ts';
-import type { RunServer } from '../server.ts';
+import { type RunServer, textsOf } from '../server.ts';
 import type { Verdict } from './after.ts';
 
 /** The input of the steps that change or save settings. */
@@ -45,6 +45,17 @@ export async function unsavedAhead(at: RunServer, command: readonly string[] = [
   if (trial instanceof RedisError || text(trial ?? null) === 'OK') return [];
   const reason = `this user may not run ${command.join(' ')}`;
   const why = `${at.name} can't save this, so a restart brings the change back: ${reason}`;
+  return [{ why, unless: null }];
+}
+
+/** Warns that CONFIG REWRITE also saves that the default user needs no password. */
+export async function nopassAhead(at: RunServer): Promise<Harm[]> {
+  const [user] = await at.all([['ACL', 'GETUSER', 'default']]);
+  if (!textsOf(namedFields(user ?? null)?.get('flags')).includes('nopass')) return [];
+  if (!(await at.info()).get('config_file') || (await at.setting('aclfile'))) return [];
+  const why =
+    'Redis also writes `user default on nopass` to its file. If you add `requirepass` there later, remove that ' +
+    'line, or the password has no effect';
   return [{ why, unless: null }];
 }
 

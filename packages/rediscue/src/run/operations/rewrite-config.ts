@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { redisCli } from '../by-hand.ts';
-import { saveSettings } from '../guard/saving.ts';
+import { nopassAhead, saveSettings } from '../guard/saving.ts';
 import { defineOperation } from '../operation.ts';
 import { shown } from '../settings/kinds.ts';
 
@@ -22,6 +22,7 @@ export const rewriteConfig = defineOperation('rewrite-config', Input, {
     commands: [redisCli(server, 'CONFIG', 'REWRITE')],
     seconds: 1,
   }),
+  foresee: async ({ server }, tools, way) => (way === 'do' ? nopassAhead(await tools.server(server)) : []),
   do: async ({ server }, tools) => {
     const { text, unsaved = null } = await saveSettings(await tools.server(server));
     return {

@@ -13,7 +13,7 @@ import {
   withoutEviction,
 } from '../guard/eviction.ts';
 import { refusedWith } from '../guard/harms.ts';
-import { saveSettings, unsavedAhead } from '../guard/saving.ts';
+import { nopassAhead, saveSettings, unsavedAhead } from '../guard/saving.ts';
 import { defineOperation, type State } from '../operation.ts';
 import type { RunServer } from '../server.ts';
 import { isSameValue, shown } from '../settings/kinds.ts';
@@ -59,7 +59,7 @@ export const setConfig = defineOperation('set-config', Input, {
   isAlone: true,
   // Each plan says itself what the new values do.
   foresee: async ({ server, settings, lasting }, tools, way) => {
-    if (way === 'do') return [];
+    if (way === 'do') return lasting ? nopassAhead(await tools.server(server)) : [];
     const at = await tools.server(server);
     return [...(await refusedWith(at, valuesOf(settings, 'from'))), ...(lasting ? await unsavedAhead(at) : [])];
   },

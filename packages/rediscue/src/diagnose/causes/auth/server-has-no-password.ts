@@ -1,4 +1,5 @@
 import { goesOnWithoutPassword } from '../../clients/advice.ts';
+import { overriddenPassword } from '../config/own-file.ts';
 import { faultInFile, inCredentials } from '../declared/faults.ts';
 import { type IgnoredPassword, ignoredPassword } from '../declared/ignored-password.ts';
 import { placeOf, placeText, sourceText } from '../declared/places.ts';
@@ -151,7 +152,7 @@ export default defineCause({
       auth.tries.find((each) => each.form === 'AUTH password' && !each.ok)?.reply ??
       auth.tries.find((each) => !each.ok)?.reply;
     const start = declaredStart(at);
-    const ignored = start && ignoredPassword(start, at.target.project.programs);
+    const ignored = overriddenPassword(at) ?? (start && ignoredPassword(start, at.target.project.programs));
     return {
       ...hurt(at, isDefault && (passes || clientsGoOn(at.target)) ? 'error' : 'critical'),
       which: at.target.name,

@@ -1,4 +1,5 @@
 import type { ConfigFileFact } from '../../../facts/index.ts';
+import { placeText } from '../declared/places.ts';
 import type { EndpointView, FilePlace } from '../define.ts';
 import { atLeast } from '../live/index.ts';
 
@@ -172,4 +173,13 @@ function secretDifference(
 export function differencesText(list: readonly Difference[]): string {
   const shown = list.slice(0, 4).map(({ name, file, live }) => `${name} (file ${file}, live ${live})`);
   return shown.join(', ') + (list.length > 4 ? ` and ${list.length - 4} more` : '');
+}
+
+/** Names the line that makes the server ignore the `requirepass` of its file. CONFIG REWRITE writes such a line. */
+export function overriddenPassword(at: EndpointView): { why: string } | null {
+  const directives = ownFile(at)?.directives ?? [];
+  const password = directives.findLast(({ name }) => name === 'requirepass');
+  const user = directives.findLast(({ name, values }) => name === 'user' && values[0] === 'default');
+  if (!password || password.secret?.set === false || !user?.values.includes('nopass')) return null;
+  return { why: `\`user default on nopass\` in ${placeText(user.place)} overrides \`requirepass\`` };
 }
