@@ -12,7 +12,7 @@ import {
 } from '../../files/redis-conf/index.ts';
 import { type Identity, may } from './access.ts';
 import type { CandidateConf } from './find-conf.ts';
-import { mountOf, mountsOf } from './mounts.ts';
+import { mountOf, mountsOf, realPathIn } from './mounts.ts';
 
 export interface ConfigContext {
   /** The user that runs the server; null when unknown. */
@@ -51,7 +51,8 @@ export async function configFact({ conf, foundBy }: CandidateConf, context: Conf
   const inner = (file: string) =>
     context.root !== '' && file.startsWith(context.root) ? file.slice(context.root.length) : file;
   const mounts = mountsOf(context.pid ?? 'self');
-  const mount = mounts && mountOf(mounts, shown);
+  const real = await realPathIn(context.root, shown);
+  const mount = mounts && mountOf(mounts, real);
   const aclFile = aclFileOf(conf, context.root);
   const password = await declaredPassword(conf, aclFile, context.credentials);
   const wasRead =
@@ -61,7 +62,7 @@ export async function configFact({ conf, foundBy }: CandidateConf, context: Conf
     foundBy,
     readable: conf.unreadable === null,
     writable: await isWritable(conf.file, mount?.readOnly ?? null, context.identity),
-    singleFileMount: mount !== null && mount.point === shown,
+    singleFileMount: mount !== null && mount.point === real,
     modifiedAt: conf.modifiedAt,
     directives: shownDirectives(conf).map((directive) => ({
       ...directive,

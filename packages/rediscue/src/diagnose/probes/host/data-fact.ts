@@ -14,7 +14,7 @@ import {
 } from '../../../redis/rdb/index.ts';
 import { type Identity, may } from './access.ts';
 import { flushIn } from './flushed-log.ts';
-import { mountOf, mountsOf } from './mounts.ts';
+import { mountOf, mountsOf, realPathIn } from './mounts.ts';
 import { snapshotInLog } from './snapshot-in-log.ts';
 import { unreadLogs } from './unread-logs.ts';
 import { writtenLog } from './written-log.ts';
@@ -83,7 +83,7 @@ export async function dataFact(search: DataSearch): Promise<DataFact> {
     const mounts = mountsOf(search.pid ?? 'self');
     fact.owner = userName(info.uid) ?? String(info.uid);
     fact.mode = (info.mode & 0o7777).toString(8).padStart(3, '0');
-    const mount = mounts === null ? null : mountOf(mounts, await innerPath(search, whole));
+    const mount = mounts === null ? null : mountOf(mounts, await realPathIn(search.root, search.directory));
     fact.readOnly = mount?.readOnly ?? null;
     if (mount?.readOnly && search.pid !== null)
       fact.readOnlyMount = { point: mount.point, isOnlyServers: await isWritableHere(search.directory, info) };
@@ -173,12 +173,6 @@ const madeAt = ({ configured, root }: DataSearch): Promise<Pick<DataFact, 'confi
     ({ birthtime, birthtimeMs }) => (birthtimeMs > 0 ? { configuredMadeAt: birthtime.toISOString() } : {}),
     ({ code }: NodeJS.ErrnoException) => (code === 'ENOENT' ? { configuredMadeAt: null } : {}),
   );
-
-/** The path without symbolic links, as the process with these mounts sees it. */
-async function innerPath({ directory, root }: DataSearch, whole: string): Promise<string> {
-  const real = await realpath(whole).catch(() => whole);
-  return real.startsWith(root) ? real.slice(root.length) || '/' : directory;
-}
 
 /** The server may read files that we cannot, and the other way round. */
 async function asServerSees(search: DataSearch, whole: string, check: FileCheck): Promise<FileCheck> {

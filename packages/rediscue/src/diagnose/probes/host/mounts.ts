@@ -1,3 +1,5 @@
+import { readlink } from 'node:fs/promises';
+import { isAbsolute, join } from 'node:path';
 import { procPath, readProc } from '../../../common/os/proc.ts';
 
 export interface Mount {
@@ -38,4 +40,28 @@ export function mountOf(mounts: readonly Mount[], path: string): Mount | null {
     if (leads && (best === null || mount.point.length >= best.point.length)) best = mount;
   }
   return best;
+}
+
+/** As many as Linux follows. */
+const maxLinks = 40;
+
+/**
+ * A path without symbolic links, as mount points are, for a process whose files are below `root`. `realpath` would
+ * follow `/proc/<pid>/root` into our own files.
+ */
+export async function realPathIn(root: string, path: string): Promise<string> {
+  const names = path.split('/');
+  let real = '/';
+  let links = 0;
+  for (let name = names.shift(); name !== undefined; name = names.shift()) {
+    const next = join(real, name);
+    const target = name === '' || next === '/' ? null : await readlink(root + next).catch(() => null);
+    if (target === null) real = next;
+    else if (++links > maxLinks) return path;
+    else {
+      if (isAbsolute(target)) real = '/';
+      names.unshift(...target.split('/'));
+    }
+  }
+  return real;
 }
