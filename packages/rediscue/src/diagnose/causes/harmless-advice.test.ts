@@ -20,6 +20,7 @@ import noForkHeadroom from './memory/no-fork-headroom.ts';
 import noLimit from './memory/no-limit.ts';
 import policyMisfit from './memory/policy-misfit.ts';
 import { ofStream, withQueue } from './queue/queue-examples.ts';
+import openToTheWorld from './security/open-to-the-world.ts';
 
 /** The summaries, fixes and commands of a cause, one a line. */
 function adviceOf(cause: Cause, example: EndpointExample): string {
@@ -41,6 +42,25 @@ const noRoom = {
   process: serverProcess({ residentBytes: 500 * 1024 ** 2 }),
   cgroup: cgroupOf({ memoryLimitBytes: 512 * 1024 ** 2, memoryUsedBytes: 510 * 1024 ** 2 }),
 };
+
+describe("a container that can't be seen from here", () => {
+  const publishedOn = (address: string) =>
+    adviceOf(openToTheWorld, {
+      auth: { openWithoutLogin: true, tries: [], outcome: 'not-needed' },
+      connect: { used: '127.0.0.1' },
+      config: { value: { values: { 'protected-mode': 'no', bind: '* -::*' } } },
+      listeners: { onPort: [{ address, port: 6379, pid: null, name: null }], servers: [] },
+    });
+
+  test('is not called open if its port is on loopback', () => {
+    expect(publishedOn('127.0.0.1')).toBe('');
+  });
+
+  test('gets no protected mode, which would lock its host out', () => {
+    expect(publishedOn('0.0.0.0')).toContain('other machines can reach it');
+    expect(publishedOn('0.0.0.0')).not.toContain('protected-mode');
+  });
+});
 
 describe('noeviction', () => {
   const sessions = { target: { use: 'session' } } as const;

@@ -45,7 +45,10 @@ export function exposure(at: EndpointView): { how: string; unknown?: undefined }
   if (protectedMode !== 'no') return null;
   const bind = bindAddresses(at.config('bind'));
   const beyond = bind.length === 0 ? '*' : bind.find((address) => !isLoopback(address));
-  return beyond === undefined
-    ? null
-    : { how: `protected mode is off and it is bound to ${isEveryAddress(beyond) ? 'every interface' : beyond}` };
+  if (beyond === undefined) return null;
+  // A container engine or a tunnel holds the port, so `bind` is about another network.
+  const listeners = at.get('listeners')?.onPort ?? [];
+  if (listeners.length > 0 && listeners.every(({ address }) => isLoopback(address)))
+    return { unknown: 'a check that sees its container or its machine: here, its port is on loopback only' };
+  return { how: `protected mode is off and it is bound to ${isEveryAddress(beyond) ? 'every interface' : beyond}` };
 }

@@ -7,7 +7,7 @@ import { imageFamily, isWhole } from '../declared/server.ts';
 import { defineCause, type EndpointView, type ProgramView } from '../define.ts';
 import { exampleContainer } from '../example-parts.ts';
 import type { EndpointExample } from '../examples.ts';
-import { type Action, change, changeSettings, fix, newPassword, setPassword } from '../fixes/index.ts';
+import { type Action, change, changeSettings, declaredStart, fix, newPassword, setPassword } from '../fixes/index.ts';
 import { isSentinel, runningContainer } from '../live/index.ts';
 import { declaredExposure } from './declared-exposure.ts';
 import { exposure, usedAddress } from './exposure.ts';
@@ -250,6 +250,8 @@ function closed(at: EndpointView): Action[] {
   const container = runningContainer(at);
   if (container) return [publishOnLoopback(at, container)];
   if (!isOwnMachine(usedAddress(at) ?? '')) return [];
+  // The same goes for a container that can't be seen from here: protected mode would lock the app out.
+  if (!at.get('process') && (at.get('listeners') || declaredStart(at)?.runs === 'container')) return [];
   return changeSettings(at, { 'protected-mode': 'yes' }, { title: 'Allow connections from this machine only' });
 }
 
