@@ -53,6 +53,8 @@ export const ListenersFact = z.object({
 /** A redis.conf, valkey.conf or sentinel.conf that belongs to the endpoint. Secrets as shapes. */
 export const ConfigFileFact = z.object({
   file: z.string(),
+  /** For a stopped server: the installed unit of systemd that starts it with this file, enabled or not. */
+  unit: z.string().optional(),
   /** How it was found: the server's own word, its arguments, the project's folder, a common place. */
   foundBy: z.enum(['info', 'arguments', 'project', 'common-place']),
   readable: z.boolean(),

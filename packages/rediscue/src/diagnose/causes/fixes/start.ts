@@ -11,9 +11,14 @@ const serviceAccounts = new Set(['redis', 'valkey', 'nobody']);
 
 /** The unit of systemd that starts this server: `redis-server.service`. */
 export function unitOf(at: EndpointView): string | null {
-  const file = at.get('expected')?.by.find(({ kind }) => kind === 'unit')?.place.file;
   // On a Mac, a unit among the project's files is meant for another machine.
-  return file === undefined || at.machine.platform === 'darwin' ? null : file.slice(file.lastIndexOf('/') + 1);
+  if (at.machine.platform === 'darwin') return null;
+  // A package's unit may name the same port, but would start a server with other data.
+  const process = at.get('process');
+  const runsOnHost = process?.isServer === true && process.containerId === null;
+  if (isOfStack(at) || (!runsOnHost && declaredStart(at)?.format === 'compose')) return null;
+  const file = at.get('expected')?.by.find(({ kind }) => kind === 'unit')?.place.file;
+  return file?.slice(file.lastIndexOf('/') + 1) ?? at.get('configFile')?.unit ?? null;
 }
 
 /** The words after the configuration file that keep a server that is started by hand from holding the shell. */

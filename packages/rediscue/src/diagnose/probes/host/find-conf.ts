@@ -1,5 +1,5 @@
 import { stat } from 'node:fs/promises';
-import { basename } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
 import type { ConfigFileFact } from '../../../facts/index.ts';
 import { type Endpoint, reachedPort } from '../../../redis/target/types.ts';
 import { type RedisConf, readRedisConf } from '../../files/redis-conf/index.ts';
@@ -81,4 +81,27 @@ export function confsFor(confs: readonly CandidateConf[], endpoint: Endpoint): C
         a.found.conf.file.localeCompare(b.found.conf.file),
     )
     .map(({ found }) => found);
+}
+
+/** When a server last wrote the data or the log that a configuration names; 0 if it never did. */
+async function lastUsedMs({ conf, foundBy }: CandidateConf, project: string): Promise<number> {
+  const names = [
+    conf.setting('dbfilename') ?? 'dump.rdb',
+    conf.setting('appenddirname') ?? 'appendonlydir',
+    conf.setting('appendfilename') ?? 'appendonly.aof',
+    conf.setting('logfile') ?? '',
+  ].filter((name) => name !== '' && !name.startsWith('/dev/'));
+  const folders = [dirname(conf.file), ...(foundBy === 'project' ? [project] : [])];
+  const files = folders.flatMap((folder) => names.map((name) => resolve(folder, conf.setting('dir') ?? '.', name)));
+  const found = await Promise.all(files.map((file) => stat(file).catch(() => null)));
+  return Math.max(0, ...found.map((each) => each?.mtimeMs ?? 0));
+}
+
+/** A configuration of the project was used after those of packages, which would start a server with other data. */
+export async function ranFromProject(confs: readonly CandidateConf[], project: string): Promise<boolean> {
+  const latest = async (place: CandidateConf['foundBy']) => {
+    const those = confs.filter(({ foundBy }) => foundBy === place);
+    return Math.max(0, ...(await Promise.all(those.map((each) => lastUsedMs(each, project)))));
+  };
+  return (await latest('project')) > (await latest('common-place'));
 }

@@ -10,8 +10,8 @@ import type { Identity } from './access.ts';
 import { readServerArguments } from './arguments.ts';
 import { configFact } from './config-fact.ts';
 import { dataFact, isClosedToUs } from './data-fact.ts';
-import { expectedBy } from './expected.ts';
-import { type CandidateConf, confsFor } from './find-conf.ts';
+import { expectedBy, renderedUnit, unitWith } from './expected.ts';
+import { type CandidateConf, confsFor, ranFromProject } from './find-conf.ts';
 import { baseFolders, findLog, findTrace } from './find-log.ts';
 import { recordKernel } from './kernel.ts';
 import { kernelKills } from './kernel-kills.ts';
@@ -115,16 +115,22 @@ export async function probeFiles(
   const container = running === null ? deadContainer(context, endpoint.subject, name) : undefined;
   // This machine's own configuration says nothing about a container.
   const isContainers = container !== undefined || endpoint.via !== undefined;
-  const fitting = confsFor(
-    isContainers ? shared.found.filter(({ foundBy }) => foundBy === 'project') : shared.found,
-    endpoint,
-  );
+  const rendered = running === null && !isContainers ? await renderedUnit(endpoint) : null;
+  // The package's files name the same port, but belong to another server.
+  if (rendered) {
+    context.record('expected', endpoint.subject, name, { by: [rendered] }, startTick);
+    return;
+  }
+  const forPort = confsFor(shared.found, endpoint);
+  const isProjects = isContainers || (running === null && (await ranFromProject(forPort, project)));
+  const fitting = isProjects ? forPort.filter(({ foundBy }) => foundBy === 'project') : forPort;
   const found = await chooseConf(running, fitting, context, endpoint, name, root);
   const expected = await expectedBy(endpoint, {
     confs: running && found ? [...fitting, found] : fitting,
     procfiles: shared.procfiles,
     units: shared.units,
-    ofMachine: !isContainers,
+    ofMachine: !isProjects,
+    pid: running?.pid ?? null,
   });
   // A running server needs no file to say that it should run. How it is started matters.
   const declared = context.get('expected', endpoint.subject, name)?.by ?? [];
@@ -147,7 +153,8 @@ export async function probeFiles(
       credentials: target.credentials,
       root,
     });
-    context.record('configFile', endpoint.subject, name, fact, startTick);
+    const unit = running === null && !isContainers ? await unitWith(found) : null;
+    context.record('configFile', endpoint.subject, name, { ...fact, ...(unit !== null && { unit }) }, startTick);
   }
   const settings = new Settings(context, endpoint.subject, name, found, running);
   const directory = container

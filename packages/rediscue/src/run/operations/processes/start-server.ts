@@ -66,6 +66,9 @@ export const startServer = defineOperation('start-server', Input, {
     else if (by.kind === 'systemd') await call(['systemctl', 'stop', by.unit], tools);
     // After SHUTDOWN, launchd would start it again.
     else if (by.kind === 'program' && by.argv[0] === 'brew') await call(by.argv.with(2, 'stop'), tools);
+    // So would the restart policy of a container.
+    else if (by.kind === 'program' && by.argv[1] === 'compose')
+      await call([...by.argv.slice(0, by.argv.indexOf('up')), 'stop', ...by.argv.slice(-1)], tools);
     else await shutDown(server, tools);
     return `${server} is stopped again`;
   },
