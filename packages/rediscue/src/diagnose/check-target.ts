@@ -1,3 +1,4 @@
+import { maxClusterNodes } from '../redis/replies/cluster-nodes.ts';
 import { endpointAt } from '../redis/target/render.ts';
 import type { Endpoint, Target } from '../redis/target/types.ts';
 import { consumersOf } from './application-view.ts';
@@ -129,9 +130,11 @@ class ServerGroup {
     const added: AnnouncedEndpoint[] = [];
     for (const one of announcements(endpoint, this.#target, context)) {
       if (this.#seen.has(one.endpoint.subject)) continue;
-      if (this.#seen.size >= maxEndpoints) {
+      // A node may have a second name, so a cluster's limit is on top of the others.
+      const most = maxEndpoints + (one.from === 'cluster' ? maxClusterNodes : 0);
+      if (this.#seen.size >= most) {
         const what = `more servers of ${this.#target.fact.name}`;
-        context.skip(what, `one run checks at most ${maxEndpoints} servers`);
+        context.skip(what, `one run checks at most ${most} servers`);
         break;
       }
       this.#seen.add(one.endpoint.subject);

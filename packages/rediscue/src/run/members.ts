@@ -2,6 +2,7 @@ import { isOwnMachine } from '../common/own-machine.ts';
 import { endpointsOf, openServer } from '../diagnose/probes/open-server.ts';
 import {
   type Connection,
+  maxClusterNodes,
   numberOf,
   parseClusterNodes,
   parseInfo,
@@ -11,9 +12,10 @@ import {
   parseSentinelReplicas,
 } from '../redis/index.ts';
 import { announcedAt, type Endpoint, type Target } from '../redis/target/index.ts';
+import { runErrors } from './errors.ts';
 
-/** Servers that are asked for others at most. */
-const maxMembers = 32;
+/** Addresses that are followed at most. Each node of the largest cluster may have two. */
+export const maxMembers = 2 * maxClusterNodes;
 const answerMs = 5000;
 
 /**
@@ -21,16 +23,20 @@ const answerMs = 5000;
  * Null if there is none. It also finds the others when the primary is down.
  */
 export async function findMember(name: string, target: Target, signal: AbortSignal): Promise<Endpoint | null> {
-  const known = endpointsOf(target);
-  const asked = new Set<string>();
-  for (;;) {
-    const found = known.find(({ subject }) => subject === name);
-    const next = known.find(({ subject }) => !asked.has(subject));
-    if (found !== undefined) return found;
-    if (next === undefined || asked.size === maxMembers) return null;
-    asked.add(next.subject);
-    known.push(...((await announced(next, target, signal, { withSentinels: true })) ?? []));
+  const known = withEndpoints(new Map(), endpointsOf(target));
+  // The loop also visits what is added while it runs.
+  for (const next of known.values()) {
+    if (known.has(name)) break;
+    withEndpoints(known, (await announced(next, target, signal, { withSentinels: true })) ?? []);
   }
+  return known.get(name) ?? null;
+}
+
+function withEndpoints(known: Map<string, Endpoint>, more: readonly Endpoint[]): Map<string, Endpoint> {
+  for (const each of more) if (!known.has(each.subject)) known.set(each.subject, each);
+  if (known.size > maxMembers)
+    throw runErrors.notPossible({ why: `the servers name more than ${maxMembers} addresses`, instead: null });
+  return known;
 }
 
 interface Members {
@@ -41,16 +47,15 @@ interface Members {
 
 /** All servers that a target names, or that one of them announces as its own group. */
 export async function allMembers(target: Target, signal: AbortSignal): Promise<Members> {
-  const known = endpointsOf(target);
+  const known = withEndpoints(new Map(), endpointsOf(target));
   const absent: Endpoint[] = [];
   // What is added while the list is walked through is walked through too.
-  for (const endpoint of known) {
+  for (const endpoint of known.values()) {
     const others = await announced(endpoint, target, signal);
     if (others === null) absent.push(endpoint);
-    for (const other of others ?? [])
-      if (known.length < maxMembers && !known.some(({ subject }) => subject === other.subject)) known.push(other);
+    withEndpoints(known, others ?? []);
   }
-  return { present: known.filter((endpoint) => !absent.includes(endpoint)), absent };
+  return { present: [...known.values()].filter((endpoint) => !absent.includes(endpoint)), absent };
 }
 
 /** What a server says of its group; null if it can't be asked. */

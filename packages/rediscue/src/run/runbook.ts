@@ -68,6 +68,8 @@ export interface Runbook<Made extends Plan = Plan> {
   parameters: Readonly<Record<string, Parameter>>;
   /** It changes what a provider hosts, and needs no Redis of this project. */
   isAboutService?: true;
+  /** On a cluster, it must reach every node that runs. */
+  isForEveryNode?: true;
   /** If a step fails, or Redis has a new problem afterwards, all of it is undone by itself. */
   isWhole?: true;
   /** A secret that a person types: the parameter `for` then names the variable with it. Null: it isn't needed. */

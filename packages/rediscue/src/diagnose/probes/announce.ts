@@ -7,7 +7,7 @@ import type { Endpoint, Target } from '../../redis/target/types.ts';
 import type { ProbeContext } from './context.ts';
 import type { AnnouncedEndpoint, Announcements } from './interface.ts';
 
-/** Servers of one kind that one server may send us to. */
+/** Replicas or Sentinels that one server may send us to. */
 export const maxNodes = 32;
 export const maxPrimaries = 4;
 
@@ -57,7 +57,6 @@ function ofSentinel({ primaries }: Answer<'sentinel'>, wanted: string | null): A
 function ofCluster({ nodes }: Answer<'cluster'>): AnnouncedEndpoint[] {
   return nodes
     .filter((node) => !node.myself && !node.flags.includes('noaddr') && !node.flags.includes('handshake'))
-    .slice(0, maxNodes)
     .flatMap((node) => {
       const endpoint = announcedAt(node.host, node.port);
       return endpoint === null ? [] : [{ endpoint, as: 'node' as const, from: 'cluster' as const }];

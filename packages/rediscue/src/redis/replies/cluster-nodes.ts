@@ -18,9 +18,12 @@ export interface ClusterNode {
   slots: number;
   /** First and last slot of each range of them. */
   ranges: [number, number][];
+  /** Slots that are on their way to or from the node `peerId`. A node shows only its own. */
+  open?: { slot: number; way: 'migrating' | 'importing'; peerId: string }[];
 }
 
-const maxNodes = 1000;
+/** The size that Redis Cluster is made for. */
+export const maxClusterNodes = 1000;
 
 /**
  * CLUSTER NODES: one line a node. The address has grown from `ip:port` over `ip:port@bus` to
@@ -30,7 +33,7 @@ export function parseClusterNodes(reply: Reply): ClusterNode[] | undefined {
   const whole = text(reply);
   if (whole === undefined) return undefined;
   const nodes: ClusterNode[] = [];
-  for (const line of whole.split('\n', maxNodes)) {
+  for (const line of whole.split('\n', maxClusterNodes)) {
     const node = parseLine(line.trim());
     if (node) nodes.push(node);
   }
@@ -46,6 +49,7 @@ function parseLine(line: string): ClusterNode | undefined {
   const flags = flagList.split(',').map((flag) => clip(flag, 32));
   const hostname = extras[0];
   const ranges = rangesIn(slots);
+  const open = openIn(slots);
   return {
     id,
     host: clip((parts[1] ?? '').replace(/^\[(.*)\]$/, '$1'), 256),
@@ -63,6 +67,7 @@ function parseLine(line: string): ClusterNode | undefined {
       16384,
     ),
     ranges,
+    ...(open.length > 0 && { open }),
   };
 }
 
@@ -73,4 +78,11 @@ const rangesIn = (words: readonly string[]): [number, number][] =>
     const from = numberOf(first);
     const to = numberOf(last ?? first);
     return from !== undefined && to !== undefined && to >= from && to < 16384 ? [[from, to]] : [];
+  });
+
+/** `[93->-id]` and `[93-<-id]`. */
+const openIn = (words: readonly string[]): NonNullable<ClusterNode['open']> =>
+  words.flatMap((word) => {
+    const [, slot, arrow, peerId] = /^\[(\d{1,5})-([<>])-([0-9a-f]{40})\]$/.exec(word) ?? [];
+    return peerId === undefined ? [] : [{ slot: Number(slot), way: arrow === '>' ? 'migrating' : 'importing', peerId }];
   });

@@ -3,7 +3,7 @@ export { type AclLogLine, parseAclLog } from './acl-log.ts';
 export { parseAclGetUser } from './acl-rules.ts';
 export { type ClientLine, parseClientList } from './client-list.ts';
 export { parseClusterInfo } from './cluster-info.ts';
-export { parseClusterNodes } from './cluster-nodes.ts';
+export { maxClusterNodes, parseClusterNodes } from './cluster-nodes.ts';
 export { parseClusterShards } from './cluster-shards.ts';
 export { parseClusterSlots, type SlotRange } from './cluster-slots.ts';
 export { parseCommandCategories } from './command-info.ts';

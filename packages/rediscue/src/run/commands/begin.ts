@@ -4,6 +4,7 @@ import type { Target } from '../../redis/target/index.ts';
 import type { Ending } from '../engine.ts';
 import { runErrors } from '../errors.ts';
 import { checkAhead } from '../guard/before.ts';
+import { requireEveryNode } from '../guard/every-node.ts';
 import { Journal } from '../journal.ts';
 import { lockProject } from '../lock.ts';
 import { refuseAtProvider, withUsersWay } from '../managed.ts';
@@ -105,13 +106,20 @@ async function planFor<Made extends Plan>(
     throw view === null ? error : withUsersWay(error, view.entries[0]?.subject ?? view.name, managedBy(view));
   });
   if (view !== null) refuseAtProvider(view, runbook.name, made.operations);
-  const warnings = await checkAhead(made.operations, tools);
+  const down = runbook.isForEveryNode ? await nodesLeftOut(situation) : [];
+  const warnings = [...down, ...(await checkAhead(made.operations, tools))];
   const plan = warnings.length === 0 ? made : { ...made, warnings, notes: [...(made.notes ?? []), ...warnings] };
   if (plan.operations.length === 0)
     throw runErrors.notPossible({ why: `${runbook.name} has nothing to do`, instead: null });
   const before = surveyed.causes.filter(({ isSerious }) => isSerious).map(({ key }) => key);
   const [named = null] = surveyed.request.targets;
   return { runbook, plan, named, before, causes: causes.map(({ key, summary }) => ({ key, summary })) };
+}
+
+async function nodesLeftOut({ view, tools }: Situation): Promise<string[]> {
+  if (!view.endpoints.some((at) => at.info('cluster_enabled') === '1')) return [];
+  const answering = view.endpoints.filter((at) => at.get('speak')?.state === 'resp');
+  return requireEveryNode(await Promise.all(answering.map((at) => tools.server(at.subject))), { mayBeDown: true });
 }
 
 const missing = (): never => {

@@ -4,7 +4,7 @@ import { endpointsOf } from '../../diagnose/probes/open-server.ts';
 import { isOwnName, ourAddressesIn } from '../../diagnose/probes/server/own-traces.ts';
 import { type AclLogLine, namedFields, parseAclLog, parseInfo, type Reply, text } from '../../redis/index.ts';
 import type { Endpoint } from '../../redis/target/index.ts';
-import { announcedOn } from '../members.ts';
+import { announcedOn, maxMembers } from '../members.ts';
 import { type RunServer, RunServers } from '../server.ts';
 import type { Tools } from '../tools.ts';
 
@@ -26,8 +26,6 @@ export type Access = Pick<Tools, 'target' | 'folder' | 'signal'>;
 
 /** A server that hangs must not hold up the command that is meant to help. */
 const answerMs = 2000;
-/** Servers that are read at most. */
-const maxServers = 64;
 
 /** Which server it is: its `run_id`, or its name where it has none. */
 export const idOf = ({ info, name }: Reading): string => info.get('run_id') ?? name;
@@ -61,12 +59,15 @@ export class Readers implements AsyncDisposable {
     const found = new Map<string, Reading | 'sentinel' | null>();
     const visit = async (endpoint: Endpoint): Promise<void> => {
       const name = endpoint.subject;
-      if (found.has(name) || found.size === maxServers) return;
+      if (found.has(name) || found.size === maxMembers) return;
       found.set(name, null);
       const others = await this.ask(endpoint, async (server) => {
         const reading = await readingOf(server, endpoint);
         const isSentinel = (reading?.info.get('redis_mode') ?? reading?.info.get('server_mode')) === 'sentinel';
         found.set(name, isSentinel ? 'sentinel' : reading);
+        // Each node of a cluster lists all of them.
+        const isEntry = entries.some(({ subject }) => subject === name);
+        if (reading?.info.get('cluster_enabled') === '1' && !isEntry) return [];
         return announcedOn(server.connection, isSentinel, endpoint, target, this.#access.signal);
       });
       await Promise.all((others ?? []).map(visit));

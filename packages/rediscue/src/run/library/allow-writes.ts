@@ -14,6 +14,7 @@ export const allowWrites = defineRunbook({
   name: 'allow-writes',
   what: 'Allow writes that Redis refuses',
   fits: ['replication/not-enough-replicas', 'persistence/writes-blocked'],
+  isForEveryNode: true,
   minutes: 1,
   owner: 'the maintainers of Rediscue',
   reviewed: '2026-12-21',

@@ -22,6 +22,7 @@ export const containBreach = defineRunbook({
   name: 'contain-breach',
   what: 'Lock an attacker out, and save the evidence',
   fits: ['security/compromise-signs'],
+  isForEveryNode: true,
   minutes: 5,
   owner: 'the maintainers of Rediscue',
   reviewed: '2026-12-21',

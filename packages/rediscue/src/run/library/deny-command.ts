@@ -20,6 +20,7 @@ export const denyCommand = defineRunbook({
   name: 'deny-command',
   what: 'Deny one command to one app, to protect the others',
   fits: ['latency/busy-command', 'latency/cpu-saturated', 'memory/repeated-flush'],
+  isForEveryNode: true,
   minutes: 1,
   owner: 'the maintainers of Rediscue',
   reviewed: '2026-12-26',

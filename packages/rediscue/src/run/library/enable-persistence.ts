@@ -15,6 +15,7 @@ export const enablePersistence = defineRunbook({
   name: 'enable-persistence',
   what: 'Save the data to disk from now on',
   fits: ['persistence/off'],
+  isForEveryNode: true,
   minutes: 2,
   owner: 'the maintainers of Rediscue',
   reviewed: '2026-12-21',

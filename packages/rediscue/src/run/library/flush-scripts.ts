@@ -9,6 +9,7 @@ export const flushScripts = defineRunbook({
   name: 'flush-scripts',
   what: 'Free the memory of cached Lua scripts',
   fits: ['memory/script-cache'],
+  isForEveryNode: true,
   minutes: 1,
   owner: 'the maintainers of Rediscue',
   reviewed: '2026-12-26',

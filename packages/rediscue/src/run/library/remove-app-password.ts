@@ -9,6 +9,7 @@ export const removeAppPassword = defineRunbook({
   what: "Remove your app's password if Redis needs none",
   // Setting a password on the server is better. The cause offers this one as a second choice.
   fits: [],
+  isForEveryNode: true,
   minutes: 2,
   owner: 'the maintainers of Rediscue',
   reviewed: '2026-12-21',

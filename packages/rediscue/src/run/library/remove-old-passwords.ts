@@ -17,6 +17,7 @@ export const removeOldPasswords = defineRunbook({
   name: 'remove-old-passwords',
   what: "Accept only your app's present password",
   fits: [],
+  isForEveryNode: true,
   minutes: 1,
   owner: 'the maintainers of Rediscue',
   reviewed: '2026-12-21',

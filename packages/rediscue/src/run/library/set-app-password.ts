@@ -20,6 +20,7 @@ export const setAppPassword = defineRunbook({
     'network/protected-mode',
     'security/open-to-the-world',
   ],
+  isForEveryNode: true,
   minutes: 5,
   owner: 'the maintainers of Rediscue',
   reviewed: '2026-12-21',

@@ -7,6 +7,7 @@ export const stopWrites = defineRunbook({
   name: 'stop-writes',
   what: 'Refuse all writes, while reads go on',
   fits: [],
+  isForEveryNode: true,
   minutes: 1,
   owner: 'the maintainers of Rediscue',
   reviewed: '2026-12-21',

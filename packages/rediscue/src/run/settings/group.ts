@@ -4,6 +4,7 @@ import { endpointAt, roleOf } from '../../diagnose/causes/live/topology.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
 import { parseInfoReplicas } from '../../redis/index.ts';
 import { runErrors } from '../errors.ts';
+import { requireEveryNode } from '../guard/every-node.ts';
 import { dataServers } from '../library/steps/servers.ts';
 import type { Situation } from '../runbook.ts';
 
@@ -49,6 +50,7 @@ export async function groupOf(situation: Situation): Promise<{ servers: GroupSer
         instead: 'Nothing was changed. Run this again with --budget 60s.',
       });
   }
+  await requireEveryNode(await Promise.all(servers.map(({ at }) => tools.server(at.subject))));
   return { servers, silent };
 }
 

@@ -13,6 +13,7 @@ import {
   tryRights,
 } from '../acl/index.ts';
 import { anyClient } from '../clients.ts';
+import { requireEveryNode } from '../guard/every-node.ts';
 import type { Operation } from '../operation.ts';
 import { killClientsStep } from '../operations/kill-clients.ts';
 import { saveUsers } from '../operations/save-users.ts';
@@ -51,6 +52,7 @@ export async function planChange(
   observe: () => Promise<Observation[]>,
 ): Promise<UserChange> {
   checkRules(user, rules);
+  await requireEveryNode(servers.map(({ at }) => at));
   const before = await Promise.all(servers.map(({ at }) => rightsOf(at, user)));
   const storages = await Promise.all(servers.map((server) => storageOf(server, user)));
   if (before.every((rights) => rights === null)) await refuseUnknown(servers, user, rules);

@@ -1,0 +1,48 @@
+import { addressText } from '../../common/address.ts';
+import { isUnknownCommand } from '../../redis/errors/reply.ts';
+import { maxClusterNodes, parseClusterNodes, RedisError, text } from '../../redis/index.ts';
+import { runErrors } from '../errors.ts';
+import type { RunServer } from '../server.ts';
+
+const shownNodes = 5;
+
+const listOf = (names: readonly string[]): string =>
+  names.slice(0, shownNodes).join(', ') + (names.length > shownNodes ? ` and ${names.length - shownNodes} more` : '');
+
+/**
+ * Throws `run/not-possible` if these servers are a part of a cluster only. `mayBeDown`: an emergency doesn't wait for
+ * nodes that the cluster itself has given up. The result is a note that names them.
+ */
+export async function requireEveryNode(servers: readonly RunServer[], { mayBeDown = false } = {}): Promise<string[]> {
+  const missing = await missingNodes(servers);
+  const names = missing.filter(({ isDown }) => !(mayBeDown && isDown)).map(({ name }) => name);
+  if (names.length > 0)
+    throw runErrors.notPossible({
+      why: `the change wouldn't reach every node of the cluster: there was no answer from ${listOf(names)}`,
+      instead:
+        'Start what is down, or remove it with CLUSTER FORGET. For a large cluster, add --budget 60s.\n' +
+        'See what is wrong: rediscue diagnose',
+    });
+  return missing.length === 0 ? [] : [`Down, and not changed: ${listOf(missing.map(({ name }) => name))}.`];
+}
+
+async function missingNodes(servers: readonly RunServer[]): Promise<{ name: string; isDown: boolean }[]> {
+  const [first] = servers;
+  if (first === undefined || (await first.info()).get('cluster_enabled') !== '1') return [];
+  const [table = null] = await first.all([['CLUSTER', 'NODES']]);
+  // A proxy that hides the nodes passes changes on itself.
+  if (isUnknownCommand(table)) return [];
+  if (table instanceof RedisError)
+    throw runErrors.notPossible({
+      why: `${first.name} doesn't list the other nodes of its cluster`,
+      instead: 'Set REDIS_ADMIN_URL to a user that may run CLUSTER NODES.',
+    });
+  if ((text(table) ?? '').trim().split('\n').length > maxClusterNodes)
+    throw runErrors.notPossible({ why: `the cluster has more than ${maxClusterNodes} nodes`, instead: null });
+  const reached = new Set(servers.map(({ name }) => name));
+  for (const server of servers) reached.add(text((await server.all([['CLUSTER', 'MYID']]))[0] ?? null) ?? '');
+  return (parseClusterNodes(table) ?? [])
+    .filter(({ myself, flags }) => !myself && !flags.includes('handshake') && !flags.includes('noaddr'))
+    .filter((node) => !reached.has(node.id) && !reached.has(addressText(node)))
+    .map((node) => ({ name: addressText(node), isDown: node.flags.some((flag) => flag.startsWith('fail')) }));
+}

@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest';
+import { projectFolder, type Server, startCluster, World } from '../../../../testbed/index.ts';
+import { runCommand } from '../run.ts';
+
+const config = { user: 'report on nopass ~* +@all', 'cluster-node-timeout': '20000' };
+const changes = [
+  ['acl', 'apply', 'report', 'off'],
+  ['config', 'apply', 'maxmemory-samples=7'],
+];
+
+async function changesOn(node: Server): Promise<number> {
+  const [users, samples] = [await node.call('ACL', 'LIST'), await node.call('CONFIG', 'GET', 'maxmemory-samples')];
+  return Number(String(users).includes('user report off')) + Number(String(samples).endsWith('7'));
+}
+
+async function apply(world: World, [first]: readonly Server[]) {
+  const folder = projectFolder(world, {
+    '.env': `REDIS_URL=cluster://127.0.0.1:${first?.port}\n`,
+    'rediscue.yaml': 'diagnose:\n  budget: 90s\n',
+  });
+  const results = [];
+  for (const words of changes) results.push(await runCommand(world, [...words, '--yes'], { folder }));
+  return results;
+}
+
+test('a change reaches all 50 nodes of a cluster', { timeout: 400_000 }, async () => {
+  await using world = new World();
+  const { nodes } = await startCluster(world, { primaries: 50, config });
+  for (const { status, stdout, stderr } of await apply(world, nodes)) expect(status, stdout + stderr).toBe(0);
+  expect(await Promise.all(nodes.map(changesOn))).toEqual(nodes.map(() => 2));
+});
+
+test("it doesn't begin if a node is missing", async () => {
+  await using world = new World();
+  const { nodes } = await startCluster(world, { config });
+  const gone = nodes.pop();
+  await gone?.stop('SIGKILL');
+  for (const { stderr } of await apply(world, nodes)) expect(stderr).toContain(`127.0.0.1:${gone?.port}`);
+  expect(await Promise.all(nodes.map(changesOn))).toEqual([0, 0]);
+});
