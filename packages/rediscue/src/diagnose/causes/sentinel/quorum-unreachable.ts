@@ -1,13 +1,31 @@
 import { addressText } from '../../../common/address.ts';
-import { cite, defineCause, lostServer } from '../define.ts';
+import { type CauseFinding, cite, defineCause, type EndpointView, lostServer } from '../define.ts';
 import { administer, call, fix, startAgain } from '../fixes/index.ts';
-import { endpointAt, hasNoQuorum, isFlaggedDown, settlingSeconds, watchersOf } from '../live/index.ts';
+import { endpointAt, hasNoQuorum, isFlaggedDown, isSameServer, settlingSeconds, watchersOf } from '../live/index.ts';
 import { monitored, peerSeen, sentinelAt, sentinelGroup } from '../topology-examples.ts';
 import { forget } from './reset-monitoring.ts';
 
 const noQuorum =
   'NOQUORUM 1 usable Sentinels. Not enough available Sentinels to reach the specified quorum for this master. ' +
   'Not enough available Sentinels to reach the majority and authorize a failover';
+
+/** A Sentinel ignores every message with its own ID, so copies of one file never find each other. */
+function withSameId(sentinels: readonly EndpointView[]): CauseFinding | null {
+  const idOf = (at: EndpointView) => at.value('sentinel')?.myId;
+  const same = sentinels
+    .map((at) => sentinels.filter((other) => idOf(at) && idOf(other) === idOf(at)))
+    .find((group) => group.length > 1);
+  if (same === undefined) return null;
+  const names = same.map(({ subject }) => subject);
+  return {
+    summary: `The Sentinels ${names.join(', ')} have the same ID, as from a copied file, so they count as one.`,
+    evidence: cite('sentinel', ...same),
+    concerns: sentinels.map(({ subject }) => subject),
+    remedies: fix(
+      `Stop ${names.slice(1).join(' and ')}, delete the line \`sentinel myid\` from each one's file, and start again`,
+    ),
+  };
+}
 
 export default defineCause({
   code: 'sentinel/quorum-unreachable',
@@ -16,7 +34,9 @@ export default defineCause({
   meaning:
     'The application works now, but if the primary dies, nothing replaces it. A failover needs the agreement ' +
     'of as many Sentinels as the quorum says, and of the majority of all known Sentinels.',
-  detection: 'CKQUORUM answers NOQUORUM. Sentinels that have only just started get ten seconds to find each other.',
+  detection:
+    'CKQUORUM answers NOQUORUM, or several Sentinels have the same ID. Sentinels that have only just started get ten ' +
+    'seconds to find each other.',
   advice:
     'Bring the missing Sentinels back. If some are gone for good, run SENTINEL RESET on the others, so that ' +
     'they forget them. A quorum above the number of Sentinels can never be reached.',
@@ -25,6 +45,11 @@ export default defineCause({
   explains: [...lostServer, 'sentinel/stale-topology', 'process/unresponsive'],
   detect: (target) => {
     const watchers = watchersOf(target);
+    const answering = watchers
+      .map(({ at }) => at)
+      .filter((at, index, all) => all.findIndex((other) => isSameServer(at, other)) === index);
+    const copies = withSameId(answering);
+    if (copies !== null) return copies;
     const without = watchers.filter(({ primary }) => hasNoQuorum(primary));
     const [first] = without;
     // A minority that is cut off does not stop the majority.
@@ -47,6 +72,8 @@ export default defineCause({
       };
     const known = primary.sentinelList.length + 1;
     const impossible = primary.quorum > known;
+    // With a lower quorum, Sentinels that don't know each other could each choose a primary.
+    const mayLower = known > 1 && known >= Math.max(answering.length, target.entries.length);
     const missing = gone.map((peer) => addressText(peer));
     const concerned = [
       ...watchers.map((each) => each.at.subject),
@@ -67,6 +94,13 @@ export default defineCause({
         missing.length > 0 &&
           startAgain(target, `the Sentinels ${missing.join(', ')}`, call(at, 'SENTINEL', 'CKQUORUM', primary.name)),
         impossible &&
+          !mayLower &&
+          fix(
+            'Run three Sentinels on three machines. If there are others already, make them find each other: each ' +
+              'needs its own `sentinel myid`, the same primary, and the right to use its channel `__sentinel__:hello`',
+          ),
+        impossible &&
+          mayLower &&
           fix(
             'Lower the quorum to ' +
               `${Math.floor(known / 2) + 1}${known < 3 ? ', and run three Sentinels on three machines' : ''}`,
