@@ -155,6 +155,8 @@ export const ConsumerFact = z.object({
       lost: z.object({ parts: z.array(z.enum(['username', 'password', 'tls'])), place: FilePlace }).optional(),
       /** Its code may turn TLS on, and files don't show whether it does. */
       mayUseTls: z.literal(true).optional(),
+      /** Its code gives this address to a client for clusters. */
+      isForCluster: z.literal(true).optional(),
       ignored: IgnoredOption.optional(),
     })
     .nullable()

@@ -58,6 +58,7 @@ export interface Use {
   mayHoldMore?: true;
   /** Something that files don't show, such as a condition, may turn TLS on for that client. */
   mayUseTls?: true;
+  isForCluster?: true;
   /** The client that is given it, by the identity of its place: others have an address and a password of their own. */
   client?: FilePlace;
 }

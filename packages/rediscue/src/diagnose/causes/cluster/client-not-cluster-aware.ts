@@ -1,12 +1,24 @@
 import { addressText } from '../../../common/address.ts';
+import { attemptsOf } from '../app/watched/attempts.ts';
 import { placeOf, placeText, sourceText } from '../declared/places.ts';
-import { type CauseFinding, defineCause, type ProjectView } from '../define.ts';
+import { type CauseFinding, defineCause, type ProjectView, type TargetView } from '../define.ts';
+import { consumer } from '../example-parts.ts';
 import { change, edit, fix, run } from '../fixes/index.ts';
 import { clusterNodeAt, nodeSeen } from '../topology-examples.ts';
 import { announcedBy } from './nodes.ts';
 
 const [a, b, c] = ['192.0.2.11:6379', '192.0.2.12:6379', '192.0.2.13:6379'] as const;
 const three = [nodeSeen(a, { slots: 5461 }), nodeSeen(b, { slots: 5462 }), nodeSeen(c, { slots: 5461 })];
+
+const usedBy = (isForCluster: boolean) => ({
+  consumers: {
+    consumers: [
+      consumer({
+        client: { library: 'ioredis', place: { file: 'app.js', line: 2 }, ...(isForCluster && { isForCluster }) },
+      }),
+    ],
+  },
+});
 
 const deployed = (variable: string) => ({
   'main.tf': 'resource "google_redis_cluster" "cache" {\n  name        = "cache"\n  shard_count = 3\n}\n',
@@ -19,7 +31,8 @@ const deployed = (variable: string) => ({
 /** Resources of Terraform that are clusters whatever their size. */
 const clusterTypes = /^(?:google_redis_cluster|aws_memorydb_cluster)$/;
 /** Libraries that don't ask a server whether it is a node of a cluster. */
-const singleLibraries = /^(?:ioredis|node-redis|redis-py|go-redis|redigo|redis-rb|jedis|bullmq|bull|celery)$/;
+const singleLibraries =
+  /^(?:ioredis|node-redis|redis-py|go-redis|redigo|redis-rb|jedis|bullmq|bull|celery|sidekiq|rq)$/;
 
 /** Clients for a single server in a project whose only managed Redis is a cluster. */
 function singleClients(project: ProjectView): CauseFinding[] {
@@ -43,6 +56,18 @@ function singleClients(project: ProjectView): CauseFinding[] {
   }));
 }
 
+/** What shows that the app's client follows no redirection; null if nothing does. */
+function signOfSingleClient({ name, project, consumers }: TargetView): string | null {
+  const faults = attemptsOf(project).flatMap((attempt) => (attempt.target?.name === name ? attempt.faults : []));
+  if (faults.some(({ prefix }) => prefix === 'MOVED')) return 'your app got MOVED';
+  if (project.machine.get('appLog')?.events.some(({ error, isOver }) => !isOver && error === 'reply/moved'))
+    return 'your app logs MOVED';
+  const single = consumers
+    .flatMap(({ client }) => client ?? [])
+    .find(({ library, isForCluster }) => !isForCluster && singleLibraries.test(library));
+  return single ? `the client in ${placeText(single.place)} (${single.library}) is for a single server` : null;
+}
+
 export default defineCause({
   code: 'cluster/client-not-cluster-aware',
   title: 'The application uses a cluster like a single server',
@@ -51,7 +76,8 @@ export default defineCause({
     'does not follow this answer works for some keys and fails for most. The errors look random.',
   detection:
     'The target is configured as a single server, but the server belongs to a cluster with several primaries, or ' +
-    "answered MOVED for Rediscue's test key.",
+    "answered MOVED for Rediscue's test key. Cluster clients take such a URL too, so the app must show it: its code " +
+    'makes a client for a single server, or it gets or logs MOVED.',
   advice: 'Use the cluster mode of your client, with the addresses of several nodes.',
   source: 'redis.io, "Redis cluster specification", MOVED redirection',
   needs: ['write', 'info'],
@@ -59,11 +85,18 @@ export default defineCause({
     const kind = at.target.declared?.kind;
     if (!at.isEntry || (kind !== 'server' && kind !== 'unix') || at.info('cluster_enabled') === '0') return null;
     const write = at.get('write');
-    const movedRead = write?.readError === 'MOVED' ? write.readReply : null;
-    const moved = write?.error === 'MOVED' ? write.reply : movedRead;
     const view = at.value('cluster');
     const isShared = at.info('cluster_enabled') === '1' && view !== undefined && view.size > 1;
-    if (moved === null && write?.error !== 'MOVED' && write?.readError !== 'MOVED' && !isShared) return null;
+    if (write?.error !== 'MOVED' && write?.readError !== 'MOVED' && !isShared) return null;
+    const sign = signOfSingleClient(at.target);
+    if (sign === null) {
+      const isKnown = at.target.consumers.some(({ client }) => client?.isForCluster);
+      if (isKnown || attemptsOf(at.target.project).length > 0) return null;
+      return {
+        undecided: `whether your app uses a cluster client: ${at.subject} is a node of a cluster`,
+        needs: "the app's code or log, or its start command after `--`",
+      };
+    }
     const own = view?.nodes.find(({ myself }) => myself)?.slots;
     const nodes = (view?.nodes ?? [])
       .filter(({ role, slots }) => role === 'primary' && slots > 0)
@@ -75,7 +108,7 @@ export default defineCause({
       summary:
         `${at.subject} is a cluster node${share}. ` +
         'A client without cluster mode gets MOVED errors for all other keys.',
-      why: moved ? `Rediscue's test key got "${moved}"` : `the cluster has ${view?.size} primaries`,
+      why: sign,
       evidence: ['write', 'info', 'cluster'],
       where: place,
       remedies: fix(
@@ -111,17 +144,24 @@ export default defineCause({
             [a]: clusterNodeAt(a, three, {
               entry: true,
               kind: 'server',
-              facts: { write: { state: 'refused', step: 'set', error: 'MOVED', reply: 'MOVED 9189 192.0.2.12:6379' } },
+              facts: {
+                ...usedBy(false),
+                write: { state: 'refused', step: 'set', error: 'MOVED', reply: 'MOVED 9189 192.0.2.12:6379' },
+              },
             }),
           },
         },
       },
       {
         name: 'this node happens to hold the test key',
-        facts: { endpoints: { [a]: clusterNodeAt(a, three, { entry: true, kind: 'server' }) } },
+        facts: { endpoints: { [a]: clusterNodeAt(a, three, { entry: true, kind: 'server', facts: usedBy(false) }) } },
       },
     ],
     good: [
+      {
+        name: 'a cluster client begins at one node',
+        facts: { endpoints: { [a]: clusterNodeAt(a, three, { entry: true, kind: 'server', facts: usedBy(true) }) } },
+      },
       { name: 'the address goes to the client for clusters', files: deployed('REDIS_CLUSTER_URL') },
       {
         name: 'a cluster that is configured as a cluster',

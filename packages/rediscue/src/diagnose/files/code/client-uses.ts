@@ -22,6 +22,7 @@ export function usesOfFound(client: {
   library: Pick<ClientLibrary, 'use' | 'alone' | 'sendsEmpty'> & { id: string | null };
   parts: readonly ClientPart[];
   isOpen?: boolean;
+  isForCluster?: boolean;
   ignored?: Use['ignored'];
   place: FilePlace;
   holder: string | null;
@@ -37,6 +38,7 @@ export function usesOfFound(client: {
     client: place,
     ...(library.sendsEmpty && { sendsEmpty: library.sendsEmpty }),
     ...(empty && { emptyPassword: empty }),
+    ...(client.isForCluster && { isForCluster: true as const }),
     ...(lost && { lost }),
     ...(client.isOpen && { mayHoldMore: true as const }),
     ...((client.isOpen || client.parts.some(mayTurnOnTls)) && { mayUseTls: true as const }),

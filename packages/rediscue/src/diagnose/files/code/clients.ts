@@ -33,6 +33,8 @@ import {
 } from './syntax/tree.ts';
 import { addressFrom, lacksAddress } from './unread.ts';
 
+const namesCluster = (symbol: LibrarySymbol | null): boolean => /cluster|universal/i.test(symbol?.name ?? '');
+
 interface FoundClient {
   library: ClientLibrary;
   parts: ClientPart[];
@@ -42,6 +44,8 @@ interface FoundClient {
   isOpen?: boolean;
   /** It is given a client, or a pool of them, that is made elsewhere. */
   isElsewhere?: boolean;
+  /** It, or a client that it is given, is made for a cluster. */
+  isForCluster?: boolean;
   /** Clients that it is given. */
   given?: ReadonlySet<Node>;
   /** A setting that it is given and that the library doesn't read. */
@@ -120,7 +124,13 @@ export class ClientReader {
     // Empty settings have the default address only where nothing can fill them before they are used.
     const isOpen = library.alone !== undefined && !isGivenAtOnce(table);
     if (isOpen && table.entries.length === 0 && table.holder === null) return;
-    this.#putEach(table, () => ({ library, fields, parts: this.#ofFields(table, fields, found), isOpen }));
+    this.#putEach(table, () => ({
+      library,
+      fields,
+      parts: this.#ofFields(table, fields, found),
+      isOpen,
+      isForCluster: namesCluster(found),
+    }));
   }
 
   /** A loop makes one client for each of its items. */
@@ -145,7 +155,7 @@ export class ClientReader {
     this.#own.clients = inner;
     const client = { library: found.library, fields, ...this.#givenTo(call.given, takes, found, call), given: inner };
     this.#own.clients = outer;
-    return client;
+    return { ...client, isForCluster: [found, ...[...inner].map(this.#nameIn)].some(namesCluster) };
   }
 
   /** The settings in a call's arguments, including named ones, in tables or among the other arguments. */

@@ -32,6 +32,7 @@ export function clientOf(target: Target, uses: readonly Use[]): NonNullable<Cons
     ...(form && { form }),
     ...(lost && { lost }),
     ...(mayUseTls && { mayUseTls }),
+    ...(own.some(({ isForCluster }) => isForCluster) && { isForCluster: true }),
     ...(ignored && { ignored: ignoredFact(ignored, library) }),
   };
 }

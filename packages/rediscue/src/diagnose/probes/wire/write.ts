@@ -68,6 +68,11 @@ export async function write(
     const tags = slots ? [tagForSlot(slots.from, slots.to)] : [...ends];
     const read = await readOnly(connection, call, tags, skip, false);
     if (skip !== null) return read;
+    // One node was named like a single server. Only a key of its own shows whether it takes writes.
+    if (!asCluster && read.readError === 'MOVED') {
+      const own = await write(connection, { timeoutMs, signal, skip, asCluster: true });
+      return { ...own, readError: read.readError, readReply: read.readReply };
+    }
     return { ...read, ...(await writeOwn(connection, call, keyIn(tags[0] ?? ''))) };
   } catch (error) {
     if (!(error instanceof ConnectionLost)) throw error;
