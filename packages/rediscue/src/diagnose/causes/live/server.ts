@@ -148,3 +148,12 @@ export function callsOf(at: EndpointView, command: string): number | undefined {
   if (calls !== undefined) return Number(calls);
   return Object.keys(at.value('info') ?? {}).some((field) => field.startsWith('cmdstat_')) ? 0 : undefined;
 }
+
+/** A replica whose link has not been up since its start. Old versions count that time from 1970. */
+export function hasNeverSynced(at: EndpointView): boolean {
+  const since = at.infoNumber('master_link_down_since_seconds');
+  return at.info('master_link_status') === 'down' && since !== undefined && (since < 0 || since > 1e9);
+}
+
+/** Nor has it loaded an earlier copy from its disk. */
+export const isWithoutCopy = (at: EndpointView): boolean => hasNeverSynced(at) && keyCounts(at)?.keys === 0;

@@ -1,13 +1,16 @@
 import { addressText } from '../../../common/address.ts';
+import { isWithoutCopy } from '../../../diagnose/causes/live/index.ts';
 import { isUsable } from '../../../diagnose/causes/live/reach.ts';
 import { endpointAt, roleOf, sourceOf } from '../../../diagnose/causes/live/topology.ts';
 import { runErrors } from '../../errors.ts';
 import { clusterFailover } from '../../operations/replication/cluster-failover.ts';
 import type { Plan, Situation } from '../../runbook.ts';
+import { lossBy } from './no-copy.ts';
 import { named, type PromotionOptions } from './options.ts';
 
 /** The other primaries vote, so there are never two for the same slots. Null: it is no cluster. */
-export function inCluster({ view }: Situation, { to, isFenced }: PromotionOptions): Plan | null {
+export function inCluster({ view }: Situation, options: PromotionOptions): Plan | null {
+  const { to, isFenced } = options;
   if (view.declared?.kind !== 'cluster' && !view.endpoints.some((at) => at.info('cluster_enabled') === '1'))
     return null;
   const replicas = view.endpoints
@@ -16,8 +19,8 @@ export function inCluster({ view }: Situation, { to, isFenced }: PromotionOption
       const source = sourceOf(at);
       const old = source && endpointAt(view, source);
       const from = source && addressText(source);
-      const offset = at.infoNumber('slave_repl_offset') ?? -1;
-      return from === undefined ? [] : [{ name: at.subject, from, isStopped: !old || !isUsable(old), offset }];
+      const offset = isWithoutCopy(at) ? -2 : (at.infoNumber('slave_repl_offset') ?? -1);
+      return from === undefined ? [] : [{ at, name: at.subject, from, isStopped: !old || !isUsable(old), offset }];
     })
     .toSorted((one, other) => other.offset - one.offset);
   const orphans = replicas.filter(({ isStopped }) => isStopped);
@@ -41,8 +44,6 @@ export function inCluster({ view }: Situation, { to, isFenced }: PromotionOption
     operations: chosen.map(({ name, from, isStopped }) =>
       clusterFailover({ from, to: name, how: isStopped ? forced : 'planned' }),
     ),
-    notes: chosen.flatMap(({ name, from, isStopped }) =>
-      isStopped ? `Writes that ${from} accepted and ${name} didn't copy are lost.` : [],
-    ),
+    notes: chosen.flatMap(({ at, from, isStopped }) => (isStopped ? lossBy(at, from, options) : [])),
   };
 }

@@ -14,9 +14,10 @@ export const promoteReplica = defineRunbook({
   parameters: {
     to: { what: 'The new primary. Default: the replica with the newest data.', example: '10.0.0.7:6379' },
     fenced: { what: '`yes`: the old primary is switched off for good. You have checked that.', example: 'yes' },
+    'accept-data-loss': { what: 'yes: also if the replica has never copied the data.', example: 'yes' },
   },
-  plan: async (situation, { to = null, fenced }) => {
-    const given = { to, isFenced: fenced === 'yes' };
+  plan: async (situation, { to = null, fenced, 'accept-data-loss': accepted }) => {
+    const given = { to, isFenced: fenced === 'yes', acceptsDataLoss: accepted === 'yes' };
     return (
       (await inStack(situation, given)) ??
       inCluster(situation, given) ??

@@ -9,6 +9,8 @@ export interface PromotionOptions {
   to: string | null;
   /** A person has made sure that the old primary stays off. */
   isFenced: boolean;
+  /** Also a replica that has no copy of the data. */
+  acceptsDataLoss: boolean;
 }
 
 /** The named one of the servers that can become the primary. Throws `run/bad-parameter`. */

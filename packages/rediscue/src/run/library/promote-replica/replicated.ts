@@ -1,4 +1,5 @@
 import { addressText } from '../../../common/address.ts';
+import { isWithoutCopy } from '../../../diagnose/causes/live/index.ts';
 import { isUsable } from '../../../diagnose/causes/live/reach.ts';
 import { endpointAt, replicasOf, roleOf, sourceOf, standsAt } from '../../../diagnose/causes/live/topology.ts';
 import type { EndpointView } from '../../../diagnose/causes/view.ts';
@@ -9,13 +10,19 @@ import { failOver } from '../../operations/replication/fail-over.ts';
 import { replicate } from '../../operations/replication/replicate.ts';
 import { startAsReplica } from '../../operations/replication/start-as-replica.ts';
 import type { Plan, Situation } from '../../runbook.ts';
+import { lossBy } from './no-copy.ts';
 import { isStopped, named, notFenced, type PromotionOptions } from './options.ts';
 
 /** Replicas that no Sentinel and no cluster manages. */
-export async function withoutSentinel({ view, tools }: Situation, { to, isFenced }: PromotionOptions): Promise<Plan> {
+export async function withoutSentinel({ view, tools }: Situation, options: PromotionOptions): Promise<Plan> {
+  const { to, isFenced } = options;
   const replicas = view.endpoints
     .filter((at) => roleOf(at) === 'replica' && at.get('speak')?.state === 'resp')
-    .map((at) => ({ at, name: at.subject, offset: at.infoNumber('slave_repl_offset') ?? -1 }))
+    .map((at) => ({
+      at,
+      name: at.subject,
+      offset: isWithoutCopy(at) ? -2 : (at.infoNumber('slave_repl_offset') ?? -1),
+    }))
     // Of equal ones the one that the application uses.
     .toSorted((one, other) => other.offset - one.offset || Number(other.at.isEntry) - Number(one.at.isEntry));
   const best = to === null ? replicas[0] : named(to, replicas);
@@ -52,10 +59,11 @@ export async function withoutSentinel({ view, tools }: Situation, { to, isFenced
     return { title, operations: [failOver({ from, to: primary }), ...follow(primary), checkClients({ server: from })] };
   }
   const name = old?.subject ?? addressText(source);
+  const loss = lossBy(best.at, name, options);
   return {
     title,
     operations: [...(isFenced ? [] : fence(old, name, best.name)), promotion(best.at, name), ...follow(best.name)],
-    notes: [`Writes that ${name} accepted and ${best.name} didn't copy are lost.`],
+    notes: [loss],
   };
 }
 

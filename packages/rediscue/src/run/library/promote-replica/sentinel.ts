@@ -1,13 +1,16 @@
 import { addressText } from '../../../common/address.ts';
+import { isWithoutCopy } from '../../../diagnose/causes/live/index.ts';
 import { isUsable } from '../../../diagnose/causes/live/reach.ts';
 import { answeredBy, endpointAt, isFlaggedDown, watchersOf } from '../../../diagnose/causes/live/topology.ts';
 import { runErrors } from '../../errors.ts';
 import { sentinelFailover } from '../../operations/replication/sentinel-failover.ts';
 import type { Plan, Situation } from '../../runbook.ts';
+import { lossBy } from './no-copy.ts';
 import { isStopped, notFenced, type PromotionOptions } from './options.ts';
 
 /** Sentinel chooses the replica, and makes the old primary a replica when it is back. Null: there is no Sentinel. */
-export function withSentinel({ view }: Situation, { to, isFenced }: PromotionOptions): Plan | null {
+export function withSentinel({ view }: Situation, options: PromotionOptions): Plan | null {
+  const { to, isFenced } = options;
   if (view.declared?.kind !== 'sentinel') return null;
   const [watcher] = watchersOf(view);
   if (watcher === undefined)
@@ -15,7 +18,8 @@ export function withSentinel({ view }: Situation, { to, isFenced }: PromotionOpt
   if (to !== null)
     throw runErrors.badParameter({ why: 'Sentinel chooses the new primary itself', right: 'Leave out --set to=…' });
   const { at, primary } = watcher;
-  if (!primary.replicaList.some((replica) => !isFlaggedDown(replica) && replica.priority > 0))
+  const able = primary.replicaList.filter((replica) => !isFlaggedDown(replica) && replica.priority > 0);
+  if (able.length === 0)
     throw runErrors.notPossible({
       why: `Sentinel knows no replica that can become the primary of ${primary.name}`,
       instead: 'Start the primary again, or restore a backup: rediscue backup restore latest',
@@ -24,9 +28,14 @@ export function withSentinel({ view }: Situation, { to, isFenced }: PromotionOpt
   const old = endpointAt(view, answeredBy(primary));
   const isAlive = old !== undefined && isUsable(old);
   if (!isAlive && !isFenced && !isStopped(old)) throw notFenced(from, "doesn't answer, but it may still accept writes");
+  // Sentinel takes the lowest priority, whatever data that replica has.
+  const lowest = Math.min(...able.map(({ priority }) => priority));
+  const chosen = able.filter(({ priority }) => priority === lowest).map((replica) => endpointAt(view, replica));
+  const [empty] = chosen.every((each) => each !== undefined && isWithoutCopy(each)) ? chosen : [];
+  const usual = isAlive ? [] : [`Writes that ${from} accepted and the replica didn't copy are lost.`];
   return {
     title: `Make a replica of ${from} the primary`,
     operations: [sentinelFailover({ sentinel: at.subject, name: primary.name, from, isStopped: !isAlive })],
-    notes: isAlive ? [] : [`Writes that ${from} accepted and the replica didn't copy are lost.`],
+    notes: empty === undefined || isAlive ? usual : [lossBy(empty, from, options)],
   };
 }
