@@ -19,6 +19,7 @@ export { type Namespace, namespace, smallDisk } from './network.ts';
 export { nodeOf, npmPackage } from './npm-packages.ts';
 export { type ObjectStore, startObjectStore } from './object-store.ts';
 export { type Service, services } from './object-store-rules.ts';
+export { openSlot } from './open-slot.ts';
 export { asNobody } from './other-user.ts';
 export { freePort, freePortBlock } from './ports.ts';
 export { startPostgresql } from './postgresql.ts';

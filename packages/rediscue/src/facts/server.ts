@@ -261,8 +261,13 @@ export const ClusterFact = asked(
         linkState: z.string(),
         slots: z.number(),
         ranges: z.array(z.tuple([z.number(), z.number()])).default([]),
+        open: z
+          .array(z.object({ slot: z.number(), way: z.enum(['migrating', 'importing']), peerId: z.string() }))
+          .optional(),
       }),
     ),
+    /** Its own open slots were watched for this time. `keys`: those that it has in the first of them. */
+    migration: z.object({ isMoving: z.boolean(), watchedMs: z.number(), keys: z.number().nullable() }).optional(),
   }),
 );
 

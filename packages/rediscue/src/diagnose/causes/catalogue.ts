@@ -165,6 +165,7 @@ export const catalogue = {
   'cluster/slots-uncovered': 'critical',
   'cluster/client-not-cluster-aware': 'critical',
   'cluster/cross-slot': 'error',
+  'cluster/slot-open': 'error',
   'cluster/node-failed': 'error',
   'cluster/uneven-shards': 'warning',
   'cluster/no-replica': 'warning',

@@ -11,7 +11,7 @@ import {
   sparingReplicas,
   startAgain,
 } from '../fixes/index.ts';
-import { atLeast, endpointAt } from '../live/index.ts';
+import { atLeast, endpointAt, isWithoutCopy } from '../live/index.ts';
 import { clusterNodeAt, nodeId, nodeSeen } from '../topology-examples.ts';
 import { forgotten, strangersIn } from './forgotten-cluster.ts';
 import { announcedBy, type ClusterView, clusterViews, isNodeGone } from './nodes.ts';
@@ -52,6 +52,7 @@ export default defineCause({
   explains: [
     ...lostServer,
     'cluster/node-failed',
+    'cluster/slot-open',
     'cluster/client-not-cluster-aware',
     'replication/link-down',
     'replication/stale-refused',
@@ -97,6 +98,10 @@ export default defineCause({
       view.nodes.filter((other) => other.primaryId === node.id && !isNodeGone(other, first)),
     );
     const replicated = gone.find(({ id }) => id === replicas[0]?.primaryId);
+    const [best] = replicas
+      .flatMap((replica) => endpointAt(target, announcedBy(replica, at)) ?? [])
+      .filter((replica) => !isWithoutCopy(replica))
+      .toSorted((x, y) => (y.infoNumber('slave_repl_offset') ?? -1) - (x.infoNumber('slave_repl_offset') ?? -1));
     const isNew = unassigned === allSlots && view.knownNodes === 1;
     const symptom =
       missing > 0
@@ -123,18 +128,12 @@ export default defineCause({
             replicated && endpointAt(target, announcedBy(replicated, at)),
             startAgain(target, owners.join(', ')),
           ),
-        replicas.slice(0, 1).flatMap((replica) => {
-          const seen = endpointAt(target, announcedBy(replica, at));
-          return seen
-            ? [
-                fix(
-                  `Promote its replica ${seen.subject}. Writes that it has not copied are lost`,
-                  administer(seen, 'CLUSTER', 'FAILOVER', 'TAKEOVER'),
-                  { verify, runbook: 'promote-replica' },
-                ),
-              ]
-            : [];
-        }),
+        best &&
+          fix(
+            `Promote its replica ${best.subject}. Writes that it has not copied are lost`,
+            administer(best, 'CLUSTER', 'FAILOVER', 'TAKEOVER'),
+            { verify, runbook: 'promote-replica' },
+          ),
         isNew && created(views),
         unassigned > 0 && !isNew && assigned(first),
         owners.map((owner) => fix(`Check ${owner}`, diagnoseServer(target, owner), { verify })),

@@ -53,6 +53,7 @@ import clusterCrossSlot from '../cluster/cross-slot.ts';
 import clusterFailoverDisabled from '../cluster/failover-disabled.ts';
 import clusterNoReplica from '../cluster/no-replica.ts';
 import clusterNodeFailed from '../cluster/node-failed.ts';
+import clusterSlotOpen from '../cluster/slot-open.ts';
 import clusterSlotsUncovered from '../cluster/slots-uncovered.ts';
 import clusterUnevenShards from '../cluster/uneven-shards.ts';
 import clusterUnreachableAnnouncement from '../cluster/unreachable-announcement.ts';
@@ -389,6 +390,7 @@ export const causes: readonly Cause[] = [
   clusterSlotsUncovered as Cause<Scope>,
   clusterClientNotClusterAware as Cause<Scope>,
   clusterCrossSlot as Cause<Scope>,
+  clusterSlotOpen as Cause<Scope>,
   clusterNodeFailed as Cause<Scope>,
   clusterUnevenShards as Cause<Scope>,
   clusterNoReplica as Cause<Scope>,

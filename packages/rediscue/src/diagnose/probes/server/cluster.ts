@@ -1,5 +1,12 @@
-import { parseClusterInfo, parseClusterNodes } from '../../../redis/index.ts';
-import { answer, defineServerProbe, otherState } from './question.ts';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { type Command, infoParts, parseClusterInfo, parseClusterNodes, parseInfo } from '../../../redis/index.ts';
+import { answer, defineServerProbe, type Outcome, otherState } from './question.ts';
+
+/** A reshard that moves no key for this long has stopped. */
+const stillMs = 3000;
+const everyMs = 300;
+/** For the questions that follow. */
+const reserveMs = 1000;
 
 /** The cluster as this node sees it. */
 export const cluster = defineServerProbe({
@@ -27,4 +34,41 @@ export const cluster = defineServerProbe({
       },
     };
   },
+  complete: async (data, ask, { context }) => {
+    const slot = data.state === 'ok' ? data.value.nodes.find(({ myself }) => myself)?.open?.[0]?.slot : undefined;
+    if (data.state !== 'ok' || slot === undefined || context.remaining() < stillMs + reserveMs) return data;
+    const began = performance.now();
+    const first = await readMigration(slot, ask);
+    for (let now = first; now !== null; now = await readMigration(slot, ask)) {
+      const watchedMs = Math.round(performance.now() - began);
+      const isMoving = !now.isOpen || now.moves !== first?.moves;
+      if (isMoving || watchedMs >= stillMs)
+        return { state: 'ok', value: { ...data.value, migration: { isMoving, watchedMs, keys: now.keys } } };
+      await sleep(everyMs);
+    }
+    return data;
+  },
 });
+
+/** The app changes the number of keys too, so only the commands of a reshard show progress. Null: no answer. */
+async function readMigration(
+  slot: number,
+  ask: (commands: readonly Command[]) => Promise<Outcome[]>,
+): Promise<{ isOpen: boolean; moves: number; keys: number | null } | null> {
+  const [list, counted, keys] = await ask([
+    ['CLUSTER', 'NODES'],
+    ['INFO', 'commandstats'],
+    ['CLUSTER', 'COUNTKEYSINSLOT', String(slot)],
+  ]);
+  const [nodes, stats] = [answer(list, parseClusterNodes), answer(counted, parseInfo)];
+  if (nodes.state !== 'ok' || stats.state !== 'ok') return null;
+  const worked = (command: string): number => {
+    const parts = infoParts(stats.value.get(`cmdstat_${command}`) ?? '');
+    return Number(parts.get('calls') ?? 0) - Number(parts.get('failed_calls') ?? 0);
+  };
+  return {
+    isOpen: nodes.value.some(({ open }) => open?.some((each) => each.slot === slot)),
+    moves: worked('migrate') + worked('restore-asking'),
+    keys: typeof keys === 'number' ? keys : null,
+  };
+}

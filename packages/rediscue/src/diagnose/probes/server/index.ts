@@ -167,7 +167,10 @@ async function askQuestions(asker: Asker, server: ServerView, record: Record): P
     const data = question.read(own, server);
     const complete = question.complete;
     if (complete === undefined) record(question.id, data, startTick);
-    else incomplete.push(async () => record(question.id, await complete(data, (more) => asker.ask(more)), startTick));
+    else
+      incomplete.push(async () =>
+        record(question.id, await complete(data, (more) => asker.ask(more), server), startTick),
+      );
   }
   for (const finish of incomplete) await finish();
 }

@@ -35,7 +35,11 @@ export interface Question<K extends ProbeName = ProbeName> {
   /** Gets one outcome for each command. Never throws: an invalid reply becomes `failed`. */
   read(outcomes: readonly Outcome[], server: ServerView): FactData<K>;
   /** Adds what only a second batch can show, which depends on the first answers. */
-  complete?(data: FactData<K>, ask: (commands: readonly Command[]) => Promise<Outcome[]>): Promise<FactData<K>>;
+  complete?(
+    data: FactData<K>,
+    ask: (commands: readonly Command[]) => Promise<Outcome[]>,
+    server: ServerView,
+  ): Promise<FactData<K>>;
 }
 
 export function defineServerProbe<K extends ProbeName>(probe: Question<K>): Question<K> {

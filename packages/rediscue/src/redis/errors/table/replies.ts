@@ -540,7 +540,13 @@ export const replyRows = rowsOf('reply', [
   {
     id: 'reply/slot-migrating',
     class: 'busy',
-    says: ['ASK # *:#', 'TRYAGAIN', 'Multiple keys request during rehashing', 'JedisAskDataException'],
+    says: [
+      'ASK # *:#',
+      'TRYAGAIN',
+      'Multiple keys request during rehashing',
+      'JedisAskDataException',
+      'The following slots are open',
+    ],
     title: 'The cluster is moving this key to another node',
     meaning: 'A cluster client follows the key, or tries again. It passes when the slot has moved.',
     causes: [
@@ -548,8 +554,12 @@ export const replyRows = rowsOf('reply', [
       'A resharding was interrupted, and has left the slot open. `redis-cli --cluster fix` closes it.',
     ],
     check: checks.server,
-    related: ['cluster/client-not-cluster-aware'],
-    examples: ['ASK 3999 10.0.0.2:6381', 'TRYAGAIN Multiple keys request during rehashing of slot'],
+    related: ['cluster/slot-open', 'cluster/client-not-cluster-aware'],
+    examples: [
+      'ASK 3999 10.0.0.2:6381',
+      'TRYAGAIN Multiple keys request during rehashing of slot',
+      '[WARNING] The following slots are open: 3300.',
+    ],
   },
   {
     id: 'reply/crossslot',
