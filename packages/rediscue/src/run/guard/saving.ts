@@ -52,9 +52,10 @@ export async function unsavedAhead(at: RunServer, command: readonly string[] = [
 export async function nopassAhead(at: RunServer): Promise<Harm[]> {
   const [user] = await at.all([['ACL', 'GETUSER', 'default']]);
   if (!textsOf(namedFields(user ?? null)?.get('flags')).includes('nopass')) return [];
-  if (!(await at.info()).get('config_file') || (await at.setting('aclfile'))) return [];
+  const file = (await at.info()).get('config_file');
+  if (!file || (await at.setting('aclfile'))) return [];
   const why =
-    'Redis also writes `user default on nopass` to its file. If you add `requirepass` there later, remove that ' +
+    `${at.name} also saves \`user default on nopass\`. If you add \`requirepass\` to its file later, remove that ` +
     'line, or the password has no effect';
   return [{ why, unless: null }];
 }
