@@ -11,6 +11,8 @@ export function originText(origin: VariableOrigin): string {
       return origin.of === null ? origin.name : `${origin.name} of ${origin.of}`;
     case 'env-file':
       return origin.setting === null ? origin.file : `${origin.setting} ${origin.file}`;
+    case 'cached':
+      return origin.file;
     default:
       return `the ${origin.kind} in ${origin.file}`;
   }

@@ -20,5 +20,7 @@ export const VariableOrigin = z.discriminatedUnion('kind', [
   inFile('settings'),
   /** A default value in code. */
   inFile('default'),
+  /** A framework's cache of its settings, which it reads instead of its env files. */
+  inFile('cached'),
 ]);
 export type VariableOrigin = z.infer<typeof VariableOrigin>;

@@ -5,6 +5,7 @@ import { marks } from '../common/secrets/random-looking.ts';
 import { decodeText } from '../common/text-file.ts';
 import { configName } from '../config/load.ts';
 import { isForeign, isTemplateName } from '../diagnose/files/path-kinds.ts';
+import { cachedConfigFile } from '../diagnose/files/php/cached-config.ts';
 import { comparable, type Target } from '../redis/target/index.ts';
 import { runErrors } from './errors.ts';
 import { type Group, type MarkedProject, type Occurrence, ownersIn } from './password-owners.ts';
@@ -149,7 +150,8 @@ async function readDrafts(drafts: readonly Draft[], folder: string): Promise<Mar
   const texts = new Map([...contents].map(([file, content]) => [file, decodeText(content).text]));
   const files = {
     ...saved,
-    text: (path: string) => texts.get(path) ?? saved.text(path),
+    // Cached settings would hide the drafts. They are renewed after the change.
+    text: (path: string) => (path.endsWith(cachedConfigFile) ? null : (texts.get(path) ?? saved.text(path))),
     bytes: (path: string) => contents.get(path) ?? saved.bytes(path),
   };
   const variables = envFileLayers(files).flatMap((layer) => layer.variables);

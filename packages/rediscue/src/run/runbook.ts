@@ -60,6 +60,8 @@ export interface Runbook<Made extends Plan = Plan> {
   what: string;
   /** Root causes that it fixes. */
   fits: readonly CauseCode[];
+  /** Targets that differ only in their database are one target for it. */
+  isForAllDatabases?: true;
   /** How long it takes, with the time to read the plan. */
   minutes: number;
   owner: string;

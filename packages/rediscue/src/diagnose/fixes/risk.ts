@@ -179,6 +179,7 @@ const programs: Readonly<Record<string, readonly (readonly [RegExp, Effect])[]>>
     [/--fix/, 'destructive'],
     [/./, 'none'],
   ],
+  php: [[/(^|\/)artisan config:cache$/, 'safe']],
   sleep: [[/./, 'none']],
   'apt-cache': [[/./, 'none']],
   brew: [

@@ -138,8 +138,11 @@ export function targetFor(runbook: Runbook, surveyed: ProjectSurvey, reported: s
     throw runErrors.notPossible({ why: `this project has no ${printable(reported)}`, instead: null });
   }
   const ill = new Set(causesFor(runbook, surveyed).map(({ target }) => target));
-  const affected = distinct(targets.filter(({ fact }) => ill.has(fact.name)));
-  const all = distinct(targets);
+  const affected = distinct(
+    targets.filter(({ fact }) => ill.has(fact.name)),
+    runbook,
+  );
+  const all = distinct(targets, runbook);
   const chosen = affected.length === 0 && all.length === 1 ? all : affected;
   const [first] = chosen;
   if (first === undefined && targets.length === 0) throw errors.noTarget({});
@@ -149,11 +152,12 @@ export function targetFor(runbook: Runbook, surveyed: ProjectSurvey, reported: s
 }
 
 /** The first of each group of targets that differ only in spelling, such as no database and database 0. */
-function distinct(targets: readonly Target[]): Target[] {
+function distinct(targets: readonly Target[], { isForAllDatabases }: Runbook): Target[] {
   const keys = targets.map(({ fact, credentials, tls }) => {
     const { kind, addresses, path, primaryName, database, username } = fact;
     const login = [username ?? 'default', credentials.password];
-    return JSON.stringify([kind, comparable(addresses), path, primaryName, database ?? 0, login, Boolean(tls)]);
+    const number = isForAllDatabases ? 0 : (database ?? 0);
+    return JSON.stringify([kind, comparable(addresses), path, primaryName, number, login, Boolean(tls)]);
   });
   return targets.filter((_, index) => keys.indexOf(keys[index] ?? '') === index);
 }

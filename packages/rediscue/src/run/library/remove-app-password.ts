@@ -10,6 +10,7 @@ export const removeAppPassword = defineRunbook({
   // Setting a password on the server is better. The cause offers this one as a second choice.
   fits: [],
   isForEveryNode: true,
+  isForAllDatabases: true,
   minutes: 2,
   owner: 'the maintainers of Rediscue',
   reviewed: '2026-12-21',

@@ -18,6 +18,7 @@ export const removeOldPasswords = defineRunbook({
   what: "Accept only your app's present password",
   fits: [],
   isForEveryNode: true,
+  isForAllDatabases: true,
   minutes: 1,
   owner: 'the maintainers of Rediscue',
   reviewed: '2026-12-21',

@@ -21,6 +21,7 @@ export const rotatePasswords = defineRunbook({
   name: 'rotate-passwords',
   what: "Change your app's password while it runs",
   fits: ['security/weak-password'],
+  isForAllDatabases: true,
   minutes: 5,
   owner: 'the maintainers of Rediscue',
   reviewed: '2026-12-21',

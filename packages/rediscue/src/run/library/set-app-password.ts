@@ -6,6 +6,7 @@ import { setPasswords } from '../operations/set-passwords.ts';
 import type { PasswordSource } from '../passwords.ts';
 import { defineRunbook, type Situation } from '../runbook.ts';
 import { refuseLockedOutCopies } from './set-replica-password.ts';
+import { refuseCachedSettings } from './steps/cached-settings.ts';
 import { secretIn, writtenToFiles } from './steps/passwords.ts';
 import { sentinelSteps } from './steps/sentinels.ts';
 import { dataServers, refuseOwnStack } from './steps/servers.ts';
@@ -21,6 +22,7 @@ export const setAppPassword = defineRunbook({
     'security/open-to-the-world',
   ],
   isForEveryNode: true,
+  isForAllDatabases: true,
   minutes: 5,
   owner: 'the maintainers of Rediscue',
   reviewed: '2026-12-21',
@@ -48,6 +50,7 @@ export const setAppPassword = defineRunbook({
     const isGood = set && weak === null && placeholder === null && variable === null;
     const best = isOpen && isGood ? 'own' : 'made';
     const source: PasswordSource = file === undefined ? best : { file };
+    refuseCachedSettings(situation, true);
     const isAccepted = file !== undefined && !isOpen && (await accepts(situation, file));
     if (!isAccepted) await refuseWithoutRights(first, situation, file);
     const { operations, notes, savedInProject } =

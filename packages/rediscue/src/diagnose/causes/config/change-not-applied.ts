@@ -6,6 +6,7 @@ import {
   type EndpointView,
   type FilePlace,
   refusedLogins,
+  type Verdict,
   wrongTls,
 } from '../define.ts';
 import { configFile, loginRefused, serverProcess } from '../example-parts.ts';
@@ -21,6 +22,7 @@ import {
   setPassword,
 } from '../fixes/index.ts';
 import { hurt } from '../live/index.ts';
+import { cacheNotRenewed } from './cached-settings.ts';
 import { containerNotRenewed } from './not-renewed.ts';
 import { podsNotRestarted } from './older-pods.ts';
 import { bytesIn, changedAfterStart, type Difference, differences, differencesText, ownFile } from './own-file.ts';
@@ -118,6 +120,59 @@ function passwordNotApplied(at: EndpointView): CauseFinding | null {
   };
 }
 
+/** A container, a pod or the server still has the settings of its start. */
+function notRestarted(at: EndpointView): Verdict {
+  const container = containerNotRenewed(at);
+  if (container) return container;
+  const pods = podsNotRestarted(at);
+  if (pods.length > 0) return pods;
+  const password = passwordNotApplied(at);
+  if (password) return password;
+  const file = ownFile(at);
+  if (!file || changedAfterStart(at, file.modifiedAt) !== true) return null;
+  const all = differences(at, file);
+  const harmful = withTooLittleMemory(at, all);
+  const different = all.filter((each) => !harmful.includes(each));
+  if (different.length > 0)
+    return {
+      summary:
+        `${at.subject} still uses old settings, because ${file.file} was changed after it started: ` +
+        `${differencesText(different)}.${tooLittleMemoryText(at, harmful)}`,
+      why: `${file.file} was changed after the server started`,
+      evidence: ['config', 'configFile', 'process', 'info'],
+      where: different.flatMap(({ place }) => (place ? [place] : [])).slice(0, 4),
+      remedies: [
+        !different.every(isFixed) &&
+          withEviction(
+            at,
+            different,
+            fix(
+              `Apply the ${harmful.length === 0 ? '' : 'other '}settings from the file to the running server`,
+              takeSettings(at, different),
+            ),
+          ),
+        harmful.length === 0
+          ? withEviction(at, different, restart(at))
+          : fix(
+              'Before Redis restarts, ' +
+                `write ${harmful.map(({ name, live }) => `\`${name} ${live}\``).join(' and ')} to ${file.file}`,
+              edit(harmful[0]?.place ?? { file: file.file }),
+            ),
+      ],
+    };
+  const outcome = at.get('auth')?.outcome;
+  if (
+    outcome === 'rejected' &&
+    file.declaredPassword === null &&
+    file.directives.some(({ name }) => name === 'requirepass')
+  )
+    return {
+      undecided: `${file.file} was changed after ${at.subject} started, and may contain a new password`,
+      needs: 'credentials that the running server accepts',
+    };
+  return null;
+}
+
 export default defineCause({
   code: 'config/change-not-applied',
   title: 'The file was changed, but the old values are still in use',
@@ -129,63 +184,14 @@ export default defineCause({
     "For a password: the server refuses the application's password, but the newer file contains exactly this " +
     'one. Rediscue compares them in memory, as text or SHA-256, for `requirepass`, `user` lines and ACL files. ' +
     'For containers and pods: the application runs with other variables than its compose file or manifest now ' +
-    'sets, and the old ones fail while the new ones work. If both work in a cluster, it is a warning.',
+    'sets, and the old ones fail while the new ones work. If both work in a cluster, it is a warning. ' +
+    'For Laravel: `bootstrap/cache/config.php` has another address or password than `.env`.',
   advice:
     'Set the values on the running server too (CONFIG SET), or restart it at a quiet time. Never apply a memory ' +
     'limit that leaves no room for the data.',
   needs: ['config'],
   explains: [...deadEnds, ...wrongTls, ...refusedLogins, 'config/drift', 'security/open-to-the-world'],
-  detect: (at) => {
-    const container = containerNotRenewed(at);
-    if (container) return container;
-    const pods = podsNotRestarted(at);
-    if (pods.length > 0) return pods;
-    const password = passwordNotApplied(at);
-    if (password) return password;
-    const file = ownFile(at);
-    if (!file || changedAfterStart(at, file.modifiedAt) !== true) return null;
-    const all = differences(at, file);
-    const harmful = withTooLittleMemory(at, all);
-    const different = all.filter((each) => !harmful.includes(each));
-    if (different.length > 0)
-      return {
-        summary:
-          `${at.subject} still uses old settings, because ${file.file} was changed after it started: ` +
-          `${differencesText(different)}.${tooLittleMemoryText(at, harmful)}`,
-        why: `${file.file} was changed after the server started`,
-        evidence: ['config', 'configFile', 'process', 'info'],
-        where: different.flatMap(({ place }) => (place ? [place] : [])).slice(0, 4),
-        remedies: [
-          !different.every(isFixed) &&
-            withEviction(
-              at,
-              different,
-              fix(
-                `Apply the ${harmful.length === 0 ? '' : 'other '}settings from the file to the running server`,
-                takeSettings(at, different),
-              ),
-            ),
-          harmful.length === 0
-            ? withEviction(at, different, restart(at))
-            : fix(
-                'Before Redis restarts, ' +
-                  `write ${harmful.map(({ name, live }) => `\`${name} ${live}\``).join(' and ')} to ${file.file}`,
-                edit(harmful[0]?.place ?? { file: file.file }),
-              ),
-        ],
-      };
-    const outcome = at.get('auth')?.outcome;
-    if (
-      outcome === 'rejected' &&
-      file.declaredPassword === null &&
-      file.directives.some(({ name }) => name === 'requirepass')
-    )
-      return {
-        undecided: `${file.file} was changed after ${at.subject} started, and may contain a new password`,
-        needs: 'credentials that the running server accepts',
-      };
-    return null;
-  },
+  detect: (at) => [cacheNotRenewed(at), notRestarted(at)],
   examples: {
     bad: [
       {

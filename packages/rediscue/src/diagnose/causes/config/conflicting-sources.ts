@@ -151,7 +151,7 @@ export default defineCause({
     namesBeaten(target),
     workingRivals(target).map(({ rival, other, does, outdated }) => {
       // The file is right but was changed later: this is config/change-not-applied.
-      if (outdated !== null) return null;
+      if (outdated !== null || rival.by?.kind === 'cached') return null;
       return {
         which: rival.name,
         summary:

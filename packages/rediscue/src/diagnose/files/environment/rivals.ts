@@ -39,14 +39,17 @@ export function rivalsOf(
 ): Rival[] {
   const found: Rival[] = [];
   const add = (loser: Target, rule: string, by: VariableOrigin | null) => {
-    const differs = difference(winner.target, loser);
+    // A password that only a cache still has was removed since.
+    const isRemoved = by?.kind === 'cached' && winner.target.credentials.password && !loser.credentials.password;
+    const differs = difference(winner.target, loser) ?? (isRemoved ? 'credentials' : null);
     if (differs === null || found.length >= maxRivals || found.some(({ target }) => isTwin(target, loser))) return;
     found.push({ target: loser, differs, rule, by, place: loser.fact.sources[0]?.place ?? null });
   };
   for (const loser of beside) add(loser.target, `${winner.target.fact.sources[0]?.name} beats ${named(loser)}`, null);
   for (const [index, losers] of lower.entries())
     for (const loser of losers) {
-      const overridden = overriddenIn(loser, layers, index + 1);
+      const cached = layers[0]?.origin.kind === 'cached' ? winner.variables : [];
+      const overridden = overriddenIn([...loser.variables, ...cached], layers, index + 1);
       if (overridden === null) continue;
       const { top, below } = overridden;
       const name = below.shown?.(overridden.name) ?? overridden.name;
@@ -60,11 +63,11 @@ export function rivalsOf(
 
 /** The variable of a declaration of the layers from `from` on to which an upper layer gives another value. */
 function overriddenIn(
-  loser: Declaration,
+  variables: readonly string[],
   layers: readonly Layer[],
   from: number,
 ): { name: string; top: Layer; below: Layer } | null {
-  for (const name of loser.variables) {
+  for (const name of variables) {
     const top = setterOf(name, layers);
     const below = setterOf(name, layers.slice(from));
     if (top && below && top !== below && top.values[name] !== below.values[name]) return { name, top, below };

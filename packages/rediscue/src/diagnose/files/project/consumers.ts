@@ -5,6 +5,7 @@ import { hasOwnSettings, isKnownImage, readingOfImage } from '../images/index.ts
 import type { Files, Program, Use } from '../reading.ts';
 import { appRoots, isWithin } from './app-root.ts';
 import { settingsOf, withArguments } from './arguments.ts';
+import { withCachedSettings } from './cached-settings.ts';
 import { type Code, codeOf, isMountedInto, maySet } from './code-of-program.ts';
 import { connectionsOf } from './connections.ts';
 import { environmentOfDotnet } from './dotnet-rules.ts';
@@ -139,8 +140,10 @@ function ofProgram(
     !program.mounts.some((each) => maySet(each, files.text));
   const ofImage =
     chosen.length > 0 || from === null ? null : readingOfImage(from, settingsOf(layers, command), isWhole);
+  const read = ofImage?.isOff ? [] : withFiles(given, folder ?? '.', program, files);
+  const isRunHere = program.runs === 'host' && program.variant === null && folder !== null;
   const { stacks, unread, unknown } = effective(
-    ofImage?.isOff ? [] : withFiles(given, folder ?? '.', program, files),
+    isRunHere ? withCachedSettings(read, chosen, files, folder) : read,
     ofImage?.uses ?? (lacksFile ? chosen.map(withoutDefault) : chosen),
     files,
     folder,
@@ -245,6 +248,7 @@ function ofFolders(
         variant ?? environmentIn(layers, folder, files) ?? environmentOfDotnet(uses, 'host', files),
         withProfiles(uses, { layers, command: [] }, reading.profiles, ({ place }) => rootOf(place.file) === folder),
       );
+      const isRunHere = variant === null || variant === mode;
       return {
         name: variant === null ? name : `${name} (${variant})`,
         program: null,
@@ -256,7 +260,7 @@ function ofFolders(
         uses: chosen,
         lacks: null,
         isUnknown: false,
-        ...effective(layers, chosen, files, folder),
+        ...effective(isRunHere ? withCachedSettings(layers, chosen, files, folder) : layers, chosen, files, folder),
       };
     };
     const mode = modeIn(own, files.environment);

@@ -121,7 +121,9 @@ function seenLayers(
     !all.some(({ variable, means }) => variable === name && means === name);
   const seen = given.map(({ origin, variables }) => {
     const own = variables.filter(({ name, shown }) => shown !== undefined || !(passed.has(name) || isRenamed(name)));
-    return { origin, variables: [...own, ...renamed(variables, asked, nextOf)] };
+    // A cached value is final, even if it is empty.
+    const next: FallbackRule = origin.kind === 'cached' ? () => 'unset' : nextOf;
+    return { origin, variables: [...own, ...renamed(variables, asked, next)] };
   });
   const unknown = unknownNames(seen);
   const hidden = hiddenBy(unknown);

@@ -67,7 +67,7 @@ const withSwitches = (uses: readonly Use[], layers: readonly RawLayer[]): readon
  * Laravel's `env()` makes `null` of the text `null`, and an empty text of `empty`: its own template says
  * `REDIS_PASSWORD=null`.
  */
-function asLaravelReads({ origin, variables }: RawLayer): RawLayer {
+export function asLaravelReads({ origin, variables }: RawLayer): RawLayer {
   return {
     origin,
     variables: variables.map((variable) =>

@@ -9,6 +9,7 @@ import { filesWith, othersText } from '../../password-in-files.ts';
 import { knownPasswords, type PasswordSource } from '../../passwords.ts';
 import type { Situation } from '../../runbook.ts';
 import { lastingOf, startOf } from '../../settings/lasting.ts';
+import { refuseCachedSettings, renewsCache } from './cached-settings.ts';
 
 interface Written {
   /** None if no file has the password. */
@@ -33,11 +34,13 @@ export async function writtenToFiles(
   users: readonly string[] | null,
 ): Promise<Written> {
   const { project, target } = situation;
+  const restart = await restartCommand(project);
   const own = target.credentials.username ?? 'default';
   const known = knownPasswords(target).map(({ user, password }) => ({ user, old: password as string | null }));
   const all = (known.some(({ user }) => user === own) ? known : [{ user: own, old: null }, ...known]).filter(
     ({ user }) => users === null || users.includes(user),
   );
+  if (all.some(({ user }) => user === own)) refuseCachedSettings(situation, renewsCache(restart));
   const next = source === null ? null : previewOf(source, project);
   const servers = addressesOf(situation);
   const { files, others } = await filesWith(
@@ -47,7 +50,6 @@ export async function writtenToFiles(
   );
   const places = files.map(({ file, lines }) => ({ file, lines }));
   const left = others.length === 0 ? [] : [`${othersText(others)}.`];
-  const restart = await restartCommand(project);
   if (places.length === 0) return { operations: [], notes: [elsewhere(situation), ...left], savedInProject: [] };
   const isFirst = !target.credentials.password;
   return {

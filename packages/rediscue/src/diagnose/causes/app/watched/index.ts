@@ -1,3 +1,4 @@
+import { hiddenByCache } from '../../config/cached-settings.ts';
 import type { ProjectView } from '../../define.ts';
 import { noAddress, otherAddress, otherFamily, ownContainer } from './addresses.ts';
 import { type AppFinding, type Attempt, attemptsOf } from './attempts.ts';
@@ -9,7 +10,9 @@ import { noPassword, otherLogin, otherScheme } from './logins.ts';
 const rules = [noAddress, otherFamily, otherAddress, ownContainer, otherScheme, noPassword, otherLogin];
 
 function findingsOf(attempt: Attempt): AppFinding[] {
-  for (const rule of rules) {
+  // Old cached settings are no mistake of the client.
+  const isCached = attempt.target !== undefined && hiddenByCache(attempt.target) !== undefined;
+  for (const rule of isCached ? [] : rules) {
     const finding = rule(attempt);
     if (finding !== null) return [finding];
   }
