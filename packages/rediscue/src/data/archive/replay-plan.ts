@@ -151,7 +151,7 @@ async function notReached(backups: readonly KeptBackup[], search: Search): Promi
     return archiveErrors.noSuchCommand({ command: point.beforeCommand.join(' ') });
   const periods = await periodsOf(backups, search);
   const before = periods.findLast(({ from }) => from <= search.startedBefore);
-  const lacksShard = before?.isCutOff === true;
+  const lacksShard = before?.isCutOff === true && before.until < search.startedBefore;
   return archiveErrors.notCovered({
     moment: lacksShard && 'at' in point && point.at === 'latest' ? 'the latest writes' : pointText(point),
     lacksShard,

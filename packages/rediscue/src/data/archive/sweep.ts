@@ -37,7 +37,8 @@ export async function sweepArchive(store: BackupStore, before: Date, signal: Abo
     const from = Math.min(...needed);
     const until = latestTimeIn(timeline, timelines) + dayMs;
     for await (const { name, to } of segmentsOf(store, timeline.id, startedAt, until, signal)) {
-      if (to > from) break;
+      // Those that end at the snapshot say for how long an idle server stayed as it was.
+      if (to >= from) break;
       await store.remove(name, { signal });
       removed += 1;
     }
