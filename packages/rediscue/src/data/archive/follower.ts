@@ -27,6 +27,8 @@ export interface FollowerOptions {
   group: SourceGroup;
   /** The first of these slots, which names its timelines; null outside of a cluster. */
   slot: number | null;
+  /** The archive has followed this target before, so a server that fails at first is tried again. */
+  isResumed: boolean;
   everyMs: number;
   clock: ClockWatch;
   /** A timeline has begun. One that continues no other needs a backup to start from. */
@@ -162,7 +164,7 @@ export class Follower {
           continue;
         }
         // Once it was followed, the server comes back.
-        if (this.#endpoint === null) throw error;
+        if (this.#endpoint === null && !this.#options.isResumed) throw error;
         this.#isCut = true;
         this.#writer?.rest();
         onTrouble(isRediscueError(error) && error.code.startsWith('store/') ? 'store' : 'server', error);

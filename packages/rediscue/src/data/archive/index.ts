@@ -67,7 +67,8 @@ const lastMs = 10_000;
 export async function keepArchive(request: ArchiveRequest): Promise<void> {
   try {
     let groups: SourceGroup[] | null = await findSources(request.target, request.signal);
-    while (groups !== null) groups = await keepGroups(groups, request);
+    for (let isResumed = false; groups !== null; isResumed = true)
+      groups = await keepGroups(groups, isResumed, request);
   } catch (error) {
     // An error that only the abort caused means that the work had not begun, so this is a normal stop.
     if (!request.signal.aborted || isRediscueError(error)) throw error;
@@ -77,6 +78,7 @@ export async function keepArchive(request: ArchiveRequest): Promise<void> {
 /** Runs until the signal, or until a cluster gets or loses a shard. Then it resolves with the shards there are now. */
 async function keepGroups(
   groups: readonly SourceGroup[],
+  isResumed: boolean,
   { target, store, encrypt, everyMs, backupEveryMs, test, reportEveryMs, onEvent, signal }: ArchiveRequest,
 ): Promise<SourceGroup[] | null> {
   const changed = new AbortController();
@@ -109,6 +111,7 @@ async function keepGroups(
         target,
         group,
         slot,
+        isResumed,
         everyMs,
         clock,
         onTimeline: ({ replicationId, offset, continues }, server) => {

@@ -47,7 +47,10 @@ it('follows a shard that joins a cluster, and restores no time at which it was n
       (error: Error) => error.message.includes('shards changed'),
     ),
   );
+  await third.call('ACL', 'SETUSER', 'default', '-psync');
   for (const node of [third, from, other]) await node.call('CLUSTER', 'SETSLOT', slot, 'NODE', id);
+  await archive.seen('trouble');
+  await third.call('ACL', 'SETUSER', 'default', '+psync');
 
   await archive.seen('backup', 2);
   await third.call('SET', 'moves', 'has moved');
