@@ -35,12 +35,14 @@ it('finds a time between two writes, and refuses one that it does not hold', { t
 it('refuses a time while the first backup was made, as its data is from later', { timeout: 60_000 }, async () => {
   await using world = new World();
   // The server waits this long before it makes a snapshot.
-  const server = await startServer(world, { config: { 'repl-diskless-sync-delay': '2' } });
+  const server = await startServer(world, { config: { 'repl-diskless-sync-delay': '3' } });
   await server.call('SET', 'key', 'before');
   const starting = startArchive(world, server.port);
   await eventually('the archive follows', async () =>
     /state=online/.test(String(await server.call('INFO', 'replication'))),
   );
+  const beforeFlush = Date.now() + 400;
+  await eventually('the clock goes on', () => Date.now() > beforeFlush + 400);
   await server.call('FLUSHALL');
   const archive = await starting;
   const complete = Date.now();
@@ -53,7 +55,7 @@ it('refuses a time while the first backup was made, as its data is from later', 
   const { createdAt = '', durationMs = 0 } = backup?.manifest ?? {};
   expect(durationMs).toBeGreaterThan(1000);
   const at = (ms: number) => restored(world, archive.store, { at: new Date(Date.parse(createdAt) + ms) });
-  await expect(at(durationMs / 2)).rejects.toMatchObject({ code: 'archive/not-covered' });
+  await expect(at(beforeFlush - Date.parse(createdAt))).rejects.toMatchObject({ code: 'archive/not-covered' });
   expect(await at(Math.ceil(durationMs))).toEqual({ databases: {}, functions: null, modules: null });
 });
 
