@@ -7,6 +7,7 @@ import type { Server } from './server.ts';
 export async function openSlot(nodes: readonly Server[], keys: number): Promise<(count: number) => Promise<void>> {
   const [from, to] = nodes as [Server, Server];
   await from.call('EVAL', `for i = 1, ${keys} do redis.call('SET', '{b}:' .. i, i) end`, '1', '{b}');
+  await from.call('SLOWLOG', 'RESET');
   await to.call('CLUSTER', 'SETSLOT', '3300', 'IMPORTING', String(await from.call('CLUSTER', 'MYID')));
   await from.call('CLUSTER', 'SETSLOT', '3300', 'MIGRATING', String(await to.call('CLUSTER', 'MYID')));
   return async (count) => {

@@ -7,6 +7,7 @@ export default scenario({
     const { nodes, target } = await startCluster(world);
     const move = await openSlot(nodes, 200);
     await move(100);
+    await nodes[0]?.call('SLOWLOG', 'RESET');
     return { targets: [target], expect: { root: 'cluster/slot-open', says: ['slot 3300'] } };
   },
 });

@@ -30,7 +30,7 @@ export default defineCause({
   detection:
     'A node is migrating or importing a slot, and no key moves for 3 seconds. A reshard that makes progress is ' +
     'healthy. If the slot has no keys, it is a `warning`.',
-  advice: 'Make sure that no reshard is running. Then `redis-cli --cluster fix` moves the rest and closes the slot.',
+  advice: 'Make sure that no reshard is running. Then `redis-cli --cluster fix` joins the keys and closes the slot.',
   source: 'redis.io, CLUSTER SETSLOT',
   needs: ['cluster'],
   detect: (target) => {
@@ -53,7 +53,7 @@ export default defineCause({
         'move. Commands with several keys can fail there (TRYAGAIN).',
       evidence: cite('cluster', ...nodes),
       remedies: fix(
-        'Make sure that no reshard is running. Then move the remaining keys',
+        'Make sure that no reshard is running. Then bring the keys together on one node',
         administer(still.at, '--cluster', 'fix', still.at.subject),
         { keepsData: true },
       ),
