@@ -109,6 +109,11 @@ function notTakenHint({ isTooLong, isPartial }: NotTaken): string {
     : "Nothing was changed. Use a server that takes writes and is like the backup's.";
 }
 
+interface OpenSlot {
+  server: string;
+  /** Null: some have just moved. */
+  slot: number | null;
+}
 interface NotRestored {
   server: string;
   why: string;
@@ -130,8 +135,21 @@ export const backupErrors = defineErrors({
       [
         `Find the cause: rediscue diagnose ${quoted(target)}`,
         ...(others.length === 0 ? [] : ['Until then, copy the data of the nodes that work:']),
-        ...others.map(({ host, port }) => `  redis-cli -h ${quoted(host)} -p ${port} --rdb node-${port}.rdb`),
+        ...others.map(
+          ({ host, port }) => `  redis-cli -h ${quoted(host)} -p ${port} --rdb ${quoted(`node-${host}-${port}.rdb`)}`,
+        ),
       ].join('\n'),
+  },
+  slotOpen: {
+    code: 'backup/slot-open',
+    exit: 3,
+    when: 'A slot of the cluster is on its way to another node, and the command would miss some of its keys.',
+    say: ({ server, slot }: OpenSlot) =>
+      slot === null
+        ? 'a reshard is moving slots'
+        : `slot ${slot} is open on ${server}: a reshard is running, or was interrupted`,
+    hint: ({ server }: OpenSlot) =>
+      `Try again when it is done. If none is running, close the slot: redis-cli --cluster fix ${quoted(server)}`,
   },
   serverEmpty: {
     code: 'backup/server-empty',

@@ -1,4 +1,4 @@
-import { findSources } from '../../data/backup/sources/find.ts';
+import { settledSources } from '../../data/backup/sources/reshard.ts';
 import { type KeyServers, LiveServer, type LoadTarget } from '../../data/keys/index.ts';
 import { holdersIn } from '../../data/keys/live/holders.ts';
 import { inBackground } from '../../data/keys/live/in-background.ts';
@@ -14,7 +14,7 @@ export async function withPrimaries<Result>(
 ): Promise<Result> {
   const found: LoadTarget[] = [];
   try {
-    for (const group of await findSources(target, signal)) {
+    for (const group of await settledSources(target, signal)) {
       const [address] = holdersIn(group, target, true);
       if (address === undefined) continue;
       const server = await LiveServer.open(address, signal);

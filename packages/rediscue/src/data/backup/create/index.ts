@@ -7,7 +7,7 @@ import { discard, jsonContent, sweep } from '../objects.ts';
 import { Pace } from '../pace.ts';
 import { findSources, type SourceGroup } from '../sources/find.ts';
 import type { BackupStore } from '../stores/index.ts';
-import { assertSameSlots } from './moved-slots.ts';
+import { watchSlots } from './moved-slots.ts';
 import { openShard, saveShard } from './shard.ts';
 
 export interface CreateRequest {
@@ -45,7 +45,7 @@ export async function createBackup({
   const createdAt = new Date();
   const started = performance.now();
   const id = newId(createdAt, incident);
-  const groups = known ?? (await findSources(target, signal));
+  const { groups, assertStill } = await watchSlots(known ?? (await findSources(target, signal)), target, signal);
   // When one part fails, the others are not waited for.
   const failed = new AbortController();
   const working = AbortSignal.any([signal, failed.signal]);
@@ -88,7 +88,7 @@ export async function createBackup({
       sweep(store, working, new Date(Math.min(createdAt.getTime(), Date.now()))).catch(() => undefined),
     );
     const [beside, ...saved] = await allOrNone([extras, ...shards], failed);
-    await assertSameSlots(groups, target, signal);
+    await assertStill();
     const manifest: Manifest = {
       schema: 1,
       id,

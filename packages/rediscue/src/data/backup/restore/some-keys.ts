@@ -3,7 +3,7 @@ import type { KeyRecord } from '../../../redis/rdb/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import type { Manifest } from '../manifest.ts';
 import type { ReadableStore } from '../shard-content.ts';
-import { findSources } from '../sources/find.ts';
+import { settledSources } from '../sources/reshard.ts';
 import { readDumps } from './dumps.ts';
 import type { Loss } from './losses.ts';
 import { writeCountsOf } from './other-writers.ts';
@@ -94,7 +94,7 @@ export async function restoreKeys({
 }: RestoreKeysRequest): Promise<{ keys: number; left: number; evicted: number; losses: Loss[] }> {
   const destinations: Destination[] = [];
   try {
-    for (const group of await findSources(target, signal))
+    for (const group of await settledSources(target, signal))
       destinations.push(await openDestination(group, target, databases, signal));
     for (const { writer } of destinations) writer.onKeys = onKeys;
     const backup = { readable, manifest, signal };

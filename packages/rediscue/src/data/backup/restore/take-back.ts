@@ -3,8 +3,8 @@ import { mebibyte } from '../../../common/bytes.ts';
 import { type Command, RedisError, type Reply } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { backupErrors } from '../errors.ts';
-import { findSources } from '../sources/find.ts';
 import { readValue, type ValueSource } from '../sources/read-value.ts';
+import { settledSources } from '../sources/reshard.ts';
 import { oldestFormat, wholeValues } from '../sources/scan.ts';
 import type { RestoredName } from './restored-names.ts';
 import { openDestination } from './to-server.ts';
@@ -102,7 +102,7 @@ async function* batchesOf(names: Names, { target, signal }: Servers): AsyncGener
   const destinations: Destination[] = [];
   try {
     const databases = new Set(names.map(({ db }) => db));
-    for (const group of await findSources(target, signal))
+    for (const group of await settledSources(target, signal))
       destinations.push(await openDestination(group, target, databases, signal));
     for (const [destination, own] of Map.groupBy(names, ({ key }) => destinationOf(destinations, key)))
       for (const [db, all] of Map.groupBy(own, (each) => each.db)) {

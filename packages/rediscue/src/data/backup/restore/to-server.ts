@@ -3,10 +3,12 @@ import { openServer } from '../../../diagnose/probes/open-server.ts';
 import { ignoresSelect, RedisError } from '../../../redis/index.ts';
 import type { KeyRecord } from '../../../redis/rdb/index.ts';
 import type { Endpoint, Target } from '../../../redis/target/index.ts';
+import { haveMoved } from '../create/moved-slots.ts';
 import { backupErrors } from '../errors.ts';
 import type { Manifest } from '../manifest.ts';
 import type { ReadableStore } from '../shard-content.ts';
 import { findSources, type SourceGroup } from '../sources/find.ts';
+import { settledSources } from '../sources/reshard.ts';
 import { assertHolds } from './check-restored.ts';
 import { clear, hasRoom } from './clear.ts';
 import { readCurrentData } from './current-data.ts';
@@ -67,7 +69,7 @@ export async function restoreToServer({
   onProgress,
   signal,
 }: RestoreToServerRequest): Promise<RestoredData> {
-  const groups = await findSources(target, signal);
+  const groups = await settledSources(target, signal);
   const destinations: Destination[] = [];
   let isCleared = false;
   let expired = 0;
@@ -79,6 +81,9 @@ export async function restoreToServer({
     const planned = { ...backup, servers: destinations, samples: await proveAndSample(backup) };
     let transfer = await planTransfer(planned);
     assertAcceptable(transfer.losses, manifest, target, acceptsLosses);
+    // Reading the backup takes time, in which a reshard may have begun.
+    if (groups.some(({ slots }) => slots !== null) && haveMoved(groups, await settledSources(target, signal)))
+      throw backupErrors.slotOpen({ server: destinations[0]?.server ?? target.fact.name, slot: null });
     const before = await Promise.all(destinations.map(({ connection }) => writeCountsOf(connection, signal)));
     onProgress({ step: 'deleting the current data', keys: 0 });
     for (const { connection } of destinations) {
@@ -168,7 +173,7 @@ export async function assertWritable(
   databases: Iterable<number> = [],
 ): Promise<void> {
   const last = Math.max(0, ...databases);
-  for (const group of await findSources(target, signal))
+  for (const group of await settledSources(target, signal))
     if (last === 0) primaryOf(group, target);
     else (await openDestination(group, target, [last], signal)).connection.close();
 }
