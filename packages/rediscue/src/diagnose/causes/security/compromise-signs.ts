@@ -64,7 +64,8 @@ export default defineCause({
       evidence: ['config', 'keys', 'modules', 'role'],
       remedies: [
         fix(
-          'Save the evidence, then cut the server off from the network. Your application loses it too',
+          'Save the evidence, then cut the server off from the network. Your application loses it too' +
+            (isMisplaced ? ". Until `dir` and `dbfilename` are set back, each save writes the intruder's file" : ''),
           [
             administer(at, 'CONFIG', 'SET', 'bind', '127.0.0.1'),
             administer(at, 'CLIENT', 'KILL', 'TYPE', 'normal', 'SKIPME', 'yes'),
