@@ -67,12 +67,37 @@ export function forgotten(views: readonly NodeView[]): CauseFinding[] {
 
 const ownRanges = ({ view }: NodeView): ClusterNode['ranges'] => view.nodes.find(({ myself }) => myself)?.ranges ?? [];
 
-function join(members: readonly NodeView[], stranger: NodeView, id: string | null, slots: readonly Range[]): Action {
-  const { at, view } = stranger;
-  const [first] = members as [NodeView];
+function meeting(member: NodeView, { at, view }: NodeView) {
   const busPort = view.nodes.find(({ myself }) => myself)?.busPort;
   const host = at.get('connect')?.used ?? hostOf(at);
-  const meet = administer(first.at, ...words`CLUSTER MEET ${host} ${String(portOf(at))} ${busPort ?? []}`);
+  return administer(member.at, ...words`CLUSTER MEET ${host} ${String(portOf(at))} ${busPort ?? []}`);
+}
+
+/** Servers that all started with keys and without `nodes.conf`. The free slots of one may have keys on another. */
+export function introduced(views: readonly NodeView[]): Action {
+  const [first, ...others] = views as [NodeView, ...NodeView[]];
+  if (others.length === 0)
+    return fix(
+      'If there are other nodes, run `rediscue diagnose` with all their addresses. Only if there are none, assign ' +
+        `the free slots: \`redis-cli --cluster fix ${first.at.subject}\``,
+    );
+  const ranges = views.flatMap(ownRanges);
+  if (countOf(ranges) > countOf(without(ranges, [])))
+    return fix(
+      "Don't join these servers: several claim the same slot, and all but one would delete its keys. Restore a " +
+        'backup to a new cluster',
+    );
+  return fix(
+    'After `backup restore --dir`, run the commands that it printed. Otherwise join the servers, and diagnose again',
+    others.map((other) => meeting(first, other)),
+    { isConditional: true },
+  );
+}
+
+function join(members: readonly NodeView[], stranger: NodeView, id: string | null, slots: readonly Range[]): Action {
+  const { at } = stranger;
+  const [first] = members as [NodeView];
+  const meet = meeting(first, stranger);
   if (slots.length === 0) return fix(`Add ${at.subject} to the cluster`, meet);
   const rest = without(slots, ownRanges(stranger));
   if (atLeast(at, 7, 0) === false) return fix(`Restore the nodes.conf of ${at.subject} from a backup, and restart it`);

@@ -13,7 +13,7 @@ import {
 } from '../fixes/index.ts';
 import { atLeast, endpointAt, isWithoutCopy } from '../live/index.ts';
 import { clusterNodeAt, nodeId, nodeSeen } from '../topology-examples.ts';
-import { forgotten, strangersIn } from './forgotten-cluster.ts';
+import { forgotten, introduced, strangersIn } from './forgotten-cluster.ts';
 import { announcedBy, type ClusterView, clusterViews, isNodeGone } from './nodes.ts';
 import { allSlots, rangeWords, withoutOwner } from './slots.ts';
 
@@ -30,6 +30,11 @@ const oneFailed = [
   nodeSeen(b, { slots: 5462 }),
   nodeSeen(c, { slots: 5461, flags: ['master', 'fail'], linkState: 'disconnected' }),
 ];
+const alone = (address: string) =>
+  clusterNodeAt(address, [nodeSeen(address, { slots: 1, ranges: [[9000, 9000]] })], {
+    entry: true,
+    cluster: { state: 'fail', slotsAssigned: 1, slotsOk: 1, size: 1 },
+  });
 
 export default defineCause({
   code: 'cluster/slots-uncovered',
@@ -85,10 +90,12 @@ export default defineCause({
     const isPartial = judged.some((each) => each.missing === 0 && each.view.state === 'ok');
     const verify = diagnoseTarget(target);
     const owners = gone.map((node) => addressText(announcedBy(node, at)));
+    const areApart =
+      views.every((each) => each.view.knownNodes === 1) && views.some((each) => each.view.slotsAssigned > 0);
     const withoutOwner =
       unassigned === allSlots ? 'no slot was ever assigned' : `${numberText(unassigned)} slots are not assigned`;
     const reason = [
-      unassigned > 0 ? withoutOwner : null,
+      areApart ? `${at.subject} knows no other node` : unassigned > 0 && withoutOwner,
       owners.length > 0
         ? `${owners.join(', ')} ${owners.length === 1 ? 'is' : 'are'} down, and no replica took over`
         : null,
@@ -102,7 +109,7 @@ export default defineCause({
       .flatMap((replica) => endpointAt(target, announcedBy(replica, at)) ?? [])
       .filter((replica) => !isWithoutCopy(replica))
       .toSorted((x, y) => (y.infoNumber('slave_repl_offset') ?? -1) - (x.infoNumber('slave_repl_offset') ?? -1));
-    const isNew = unassigned === allSlots && view.knownNodes === 1;
+    const isNew = !areApart && unassigned === allSlots && view.knownNodes === 1;
     const symptom =
       missing > 0
         ? `${numberText(missing)} of ${numberText(allSlots)} cluster slots have no working node`
@@ -135,7 +142,7 @@ export default defineCause({
             { verify, runbook: 'promote-replica' },
           ),
         isNew && created(views),
-        unassigned > 0 && !isNew && assigned(first),
+        unassigned > 0 && !isNew && (areApart ? introduced(views) : assigned(first)),
         owners.map((owner) => fix(`Check ${owner}`, diagnoseServer(target, owner), { verify })),
       ],
     };
@@ -164,6 +171,11 @@ export default defineCause({
             }),
           },
         },
+      },
+      {
+        name: 'servers that know no other node claim the same slot',
+        offers: "Don't join",
+        facts: { endpoints: { [a]: alone(a), [b]: alone(b) } },
       },
       {
         name: 'a node has lost its nodes.conf and forgot the cluster',
@@ -257,11 +269,17 @@ function created(views: readonly NodeView[]): Action[] {
   ];
 }
 
+/** Each free range takes a command. */
+const maxRanges = 10;
+
 /**
  * The free slots go to the node that owns their neighbours. Most likely they were its own, and it still has their keys.
  */
 function assigned({ at, view }: NodeView): Action[] {
-  const steps = withoutOwner(view.nodes).flatMap((range) => {
+  const free = withoutOwner(view.nodes);
+  if (free.length > maxRanges)
+    return [fix(`If no node is missing, assign the free slots: \`redis-cli --cluster fix ${at.subject}\``)];
+  const steps = free.flatMap((range) => {
     const beside =
       view.nodes.find(({ ranges }) => ranges.some(([first]) => first === range[1] + 1)) ??
       view.nodes.find(({ ranges }) => ranges.some(([, last]) => last === range[0] - 1));

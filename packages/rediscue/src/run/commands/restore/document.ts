@@ -1,6 +1,7 @@
 import type { LastCommand } from '../../../data/archive/last-command.ts';
 import type { OtherSnapshot } from '../../../data/backup/from-files/file-times.ts';
 import type { RestoredExtras } from '../../../data/backup/restore/extras.ts';
+import type { NewNode } from '../../../data/backup/restore/join-cluster.ts';
 import type { Loss } from '../../../data/backup/restore/losses.ts';
 import type { Preview } from '../../../data/backup/restore/preview.ts';
 import type { RefusedWrites } from '../../../data/backup/restore/refused-writes.ts';
@@ -41,10 +42,11 @@ type Head = { schema: 1; id: string; to: string } & SourceFields;
 /** An older backup with data that this one lacks. */
 type FullerBackup = { id: string; keys: number } | null;
 
-export type FolderDocument = Head & { fullerBackup: FullerBackup; sentinelGroup: string | null } & (
-    | { restored: false }
-    | ({ restored: true; folders: RestoredFolder[] } & RestoredExtras)
-  );
+export type FolderDocument = Head & {
+  fullerBackup: FullerBackup;
+  sentinelGroup: string | null;
+  newNodes: NewNode[];
+} & ({ restored: false } | ({ restored: true; folders: RestoredFolder[] } & RestoredExtras));
 
 export type ServerDocument = Head & {
   fullerBackup: FullerBackup;

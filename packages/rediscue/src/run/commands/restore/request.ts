@@ -3,6 +3,7 @@ import type { Progress } from '../../../common/context.ts';
 import type { PointInTime } from '../../../data/archive/restore.ts';
 import type { DecryptionKeys } from '../../../data/backup/encryption/index.ts';
 import type { DataNames } from '../../../data/backup/restore/data-folder.ts';
+import type { NewNode } from '../../../data/backup/restore/join-cluster.ts';
 import type { Loss } from '../../../data/backup/restore/losses.ts';
 import type { Preview } from '../../../data/backup/restore/preview.ts';
 import type { RefusedWrites } from '../../../data/backup/restore/refused-writes.ts';
@@ -52,6 +53,7 @@ export interface FolderPlan {
   limits: string[];
   /** The Sentinel group that the backup comes from. */
   group: string | null;
+  newNodes: NewNode[];
 }
 
 interface TargetPlan {

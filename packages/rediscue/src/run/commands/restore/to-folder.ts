@@ -7,6 +7,7 @@ import { fullerDocument } from '../../../data/backup/emptied.ts';
 import type { Manifest } from '../../../data/backup/manifest.ts';
 import { type DataNames, defaultNames } from '../../../data/backup/restore/data-folder.ts';
 import { extraContent, type RestoredExtras } from '../../../data/backup/restore/extras.ts';
+import { newNodes } from '../../../data/backup/restore/join-cluster.ts';
 import { assertUnused } from '../../../data/backup/restore/running-server.ts';
 import { foldersOf, type RestoredFolder } from '../../../data/backup/restore/to-folder.ts';
 import type { ReadableStore } from '../../../data/backup/shard-content.ts';
@@ -36,16 +37,18 @@ export async function restoreIntoFolder(
   const names = own === null ? await savedNames(extras, manifest, signal) : namesIn(own);
   const limits = own === null ? [] : await limitLines(own, source, signal);
   const group = groupOf(manifest);
+  const nodes = await newNodes({ ...source, signal }, folder, own);
   const document = {
     schema: 1 as const,
     id: manifest.id,
     to: folder,
     fullerBackup: fullerDocument(fuller),
     sentinelGroup: group,
+    newNodes: nodes,
     ...source.about,
   };
   const kind = 'folder';
-  const plan: FolderPlan = { kind, source, folder, names, limits, group };
+  const plan: FolderPlan = { kind, source, folder, names, limits, group, newNodes: nodes };
   if (request.dryRun) return { kind, plan, outcome: 'planned', document: { ...document, restored: false } };
   if (!(await hasConsent(plan, request, errors.noConsent({ what: folder }), request)))
     return { kind, plan, outcome: 'declined' };

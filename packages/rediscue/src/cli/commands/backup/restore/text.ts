@@ -1,6 +1,7 @@
 import { quoted } from '../../../../common/quoted.ts';
 import { plural } from '../../../../common/text/layout.ts';
 import { total } from '../../../../data/backup/contents.ts';
+import { joinLines } from '../../../../data/backup/restore/join-cluster.ts';
 import { lossLines } from '../../../../data/backup/restore/losses.ts';
 import { previewLines } from '../../../../data/backup/restore/preview.ts';
 import type { RefusedWrites } from '../../../../data/backup/restore/refused-writes.ts';
@@ -47,11 +48,15 @@ function folderPlan({ source, folder, limits, group }: FolderPlan): string {
 }
 
 function folderLines(
-  { source, names, limits, group }: FolderPlan,
+  { source, names, limits, group, newNodes }: FolderPlan,
   { folders: restored, written, left }: RestoredFolders,
   undoId: string | null,
 ): string[] {
   const { manifest, title, fuller } = source;
+  const start =
+    group === null
+      ? `Now start the ${manifest.shards.length === 1 ? 'server' : 'servers'}.`
+      : 'Start the server only if all others of its group are stopped.';
   return [
     `Restored ${title}`,
     ...restored.map(
@@ -72,9 +77,7 @@ function folderLines(
     ...shrunkWarning(manifest, fuller),
     ...undoLine(undoId),
     ...groupLines(group),
-    group === null
-      ? `Now start the ${manifest.shards.length === 1 ? 'server' : 'servers'}.`
-      : 'Start the server only if all others of its group are stopped.',
+    ...(newNodes.length === 0 ? [start] : joinLines(newNodes)),
   ];
 }
 
