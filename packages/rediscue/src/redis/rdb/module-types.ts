@@ -27,6 +27,7 @@ const modules: Readonly<Record<string, string>> = {
   'ReJSON-RL': 'RedisJSON',
   ft_index0: 'RediSearch',
   scdtype00: 'RediSearch',
+  'Vk-Search': 'Valkey Search',
   'TSDB-TYPE': 'RedisTimeSeries',
   'MBbloom--': 'RedisBloom',
   MBbloomCF: 'RedisBloom',

@@ -2,7 +2,7 @@ import { Damage } from './damage.ts';
 import type { KeyRecord, ModuleType } from './key-record.ts';
 import { longLength, moduleTypeIn } from './module-types.ts';
 import type { StringReader } from './string-reader.ts';
-import { readNumber } from './strings.ts';
+import { readNumber, readStringHead } from './strings.ts';
 import { type ByteWindow, once, type Walk } from './window.ts';
 
 /** Bytes behind the announcement of a part: 1 and 2 are numbers of any length, 5 a string. */
@@ -13,7 +13,11 @@ const numberBytes = 8;
  * A module's value: parts that are each announced by what they are, until the end mark. No module is needed to read it.
  * Only the module knows how much memory the value takes: `record` gets the bytes of its strings and numbers.
  */
-export function* readModuleValue(strings: StringReader, record?: KeyRecord): Walk {
+export function* readModuleValue(
+  strings: StringReader,
+  record?: KeyRecord,
+  onString?: (beginning: string) => void,
+): Walk {
   const { from } = strings;
   const count = (bytes: number) => {
     if (record === undefined) return;
@@ -28,7 +32,9 @@ export function* readModuleValue(strings: StringReader, record?: KeyRecord): Wal
       const part = readNumber(from);
       if (part === 0) return true;
       if (part === 5) {
+        const beginning = onString === undefined ? '' : peekString(strings);
         count(strings.read(false));
+        onString?.(beginning);
         return false;
       }
       if (part === 1 || part === 2) readNumber(from);
@@ -46,6 +52,18 @@ export function* readModuleValue(strings: StringReader, record?: KeyRecord): Wal
   }
 }
 
+/** The first three bytes of the next string, in hexadecimal. */
+function peekString(strings: StringReader): string {
+  const { from, packed } = strings;
+  const start = from.at;
+  strings.peekPacked(readStringHead(from), 3);
+  from.at = start;
+  return packed.bytes.toString('hex', packed.start, packed.end).slice(0, 6);
+}
+
+/** How Valkey Search begins the section of an index: the type 1, then field 2 or 3. Source: `rdb_section.proto`. */
+const indexSections = ['080110', '08011a'];
+
 /** The value of a key: the module's identifier, then what it saved. */
 export function* readModuleKey(strings: StringReader, record: KeyRecord): Walk {
   const { from } = strings;
@@ -60,7 +78,7 @@ export function* readModuleKey(strings: StringReader, record: KeyRecord): Walk {
  */
 export function* skipModuleData(strings: StringReader): Walk<number> {
   const { from } = strings;
-  const indexes = yield* once(from, () => {
+  const { type, count } = yield* once(from, () => {
     const type = readModuleType(from);
     const offset = from.offset;
     if (readNumber(from) !== 2) throw new Damage('structure', offset, "a module's data without the time it is for");
@@ -68,9 +86,13 @@ export function* skipModuleData(strings: StringReader): Walk<number> {
     const start = from.at;
     const count = type === 'ft_index0' && readNumber(from) === 2 ? readNumber(from) : 0;
     from.at = start;
-    return count;
+    return { type, count };
   });
-  yield* readModuleValue(strings);
+  let indexes = count;
+  const onString = (beginning: string) => {
+    if (indexSections.includes(beginning)) indexes += 1;
+  };
+  yield* readModuleValue(strings, undefined, type === 'Vk-Search' ? onString : undefined);
   return indexes;
 }
 

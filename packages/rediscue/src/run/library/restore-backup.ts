@@ -10,11 +10,13 @@ import { assertCertain, findBackup } from '../../data/backup/catalogue.ts';
 import { findFullerBackup } from '../../data/backup/emptied.ts';
 import { originOf } from '../../data/backup/identity.ts';
 import type { KeptBackup, Manifest } from '../../data/backup/manifest.ts';
+import { notDumpedLines } from '../../data/backup/not-dumped.ts';
 import { storeAddress } from '../../data/backup/project-store.ts';
 import { readCurrentData } from '../../data/backup/restore/current-data.ts';
 import { shortageOf } from '../../data/backup/restore/shortage.ts';
 import { shardsOf, wholeClusterLines } from '../../data/backup/restore/slot-coverage.ts';
 import { assertWritable } from '../../data/backup/restore/to-server.ts';
+import { indexWarning, readIndexes } from '../../data/backup/search-indexes.ts';
 import { skippedLines } from '../../data/backup/skipped-lines.ts';
 import { findSources } from '../../data/backup/sources/find.ts';
 import { openStore } from '../../data/backup/stores/index.ts';
@@ -66,7 +68,7 @@ export const restoreBackup = defineRunbook({
     const isStopped = view.entries.every(isDown);
     if (!isStopped && given['accept-data-loss'] !== 'yes') await assertFits(situation, source);
     const plan = isStopped ? await toFolder(situation, source, keys) : await toServer(situation, source, keys);
-    return { title, operations: plan.operations, notes: [...notes, ...plan.notes] };
+    return { title, operations: plan.operations, notes: [...notes, ...notDumpedLines(manifest), ...plan.notes] };
   },
 });
 
@@ -84,6 +86,7 @@ async function toServer({ target, project, tools }: Situation, source: BackupSou
     ],
     notes: [
       ...wholeClusterLines(shardsOf(await findSources(target, tools.signal))),
+      ...indexWarning(wholeTarget(target), await readIndexes(target, tools.signal)),
       'Stop your apps first. They would see half the data, and their writes would mix with the restore.',
     ],
   };

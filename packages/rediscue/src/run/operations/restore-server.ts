@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { plural } from '../../common/plural.ts';
 import { explainInterruption } from '../../data/backup/explain-interruption.ts';
+import { notDumpedLines } from '../../data/backup/not-dumped.ts';
 import { readCurrentData } from '../../data/backup/restore/current-data.ts';
 import { lossFailure } from '../../data/backup/restore/losses.ts';
 import { saveCurrentData } from '../../data/backup/restore/safety-copy.ts';
@@ -11,6 +12,7 @@ import {
   type RestoreToServerRequest,
   restoreToServer,
 } from '../../data/backup/restore/to-server.ts';
+import { deletedIndexLines, indexesText, readIndexes } from '../../data/backup/search-indexes.ts';
 import { openStore } from '../../data/backup/stores/index.ts';
 import { BackupSource, dataName, keysIn, keysOf, openBackup, restoreCommands } from '../backup-source.ts';
 import { typedTarget } from '../by-hand.ts';
@@ -46,6 +48,13 @@ export const restoreServer = defineOperation<typeof Input, { keptAs: string | nu
     commands: restoreCommands(source, '--to', typedTarget(name)),
     seconds: 5 + Math.round((keys + (present ?? 0)) / 20_000),
   }),
+  // The plan of the restore names the indexes that it deletes itself.
+  foresee: async ({ name }, { target, signal, acceptsDataLoss }, way) => {
+    const indexes = way === 'do' || acceptsDataLoss ? null : await readIndexes(target, signal);
+    if (!indexes?.length) return [];
+    const why = `the undo empties ${typedTarget(name)}, which has ${indexesText(indexes)}`;
+    return [{ why, unless: 'If you can create indexes again with FT.CREATE, add --accept-data-loss.' }];
+  },
   save: async (input, tools) => {
     if (input.isEmpty) await assertStillEmpty(input.name, tools);
     return { keptAs: input.safety === null ? null : await saveData(input, tools) };
@@ -56,7 +65,7 @@ export const restoreServer = defineOperation<typeof Input, { keptAs: string | nu
     const restored = await restore({ readable, manifest, keptAs, acceptsLosses }, name, tools);
     const has = `${typedTarget(name)} has ${plural(restored.keys, 'key')}, ${comparisonOf(restored)}`;
     return {
-      text: [has, ...strayLines(restored.strayKeys).map((line) => line.slice(0, -1))].join('. '),
+      text: withLines(has, [...strayLines(restored.strayKeys), ...deletedIndexLines(restored.deletedIndexes)]),
       data: { ...restored, replacedKeys: present, keptAs },
       failure: lossFailure(restored.losses),
     };
@@ -68,16 +77,21 @@ export const restoreServer = defineOperation<typeof Input, { keptAs: string | nu
     // Applications may have written since the restore.
     const since = await saveData(input, tools);
     const { readable, manifest } = await openBackup({ ...source, id: keptAs ?? source.id, isRebuilt: false }, tools);
-    const { keys, losses } = await restore(
+    const { keys, losses, deletedIndexes } = await restore(
       { readable, manifest: keptAs === null ? { ...manifest, shards: [] } : manifest, keptAs, acceptsLosses: true },
       name,
       tools,
     );
     const now = keptAs === null ? 'is empty again' : `has its old ${plural(keys, 'key')} again`;
     const text = `${typedTarget(name)} ${now}. The data that this replaced is in backup ${since}`;
-    return { text, failure: lossFailure(losses) };
+    const lacks = [...deletedIndexLines(deletedIndexes), ...(keptAs === null ? [] : notDumpedLines(manifest))];
+    return { text: withLines(text, lacks), failure: lossFailure(losses) };
   },
 });
+
+/** The text of a step has no period at its end. */
+const withLines = (text: string, lines: readonly string[]): string =>
+  [text, ...lines.map((line) => line.slice(0, -1))].join('. ');
 
 function comparisonOf({ missing, isCompared, isUnreadable }: RestoredData): string {
   if (missing !== null) return 'and programs were writing to it during the restore';

@@ -6,6 +6,7 @@ import type { Endpoint, Target } from '../../../redis/target/index.ts';
 import { haveMoved } from '../create/moved-slots.ts';
 import { backupErrors } from '../errors.ts';
 import type { Manifest } from '../manifest.ts';
+import { readIndexes } from '../search-indexes.ts';
 import type { ReadableStore } from '../shard-content.ts';
 import { findSources, type SourceGroup } from '../sources/find.ts';
 import { settledSources } from '../sources/reshard.ts';
@@ -51,6 +52,8 @@ export interface RestoredData {
   /** The data that the server couldn't store. */
   losses?: Loss[];
   strayKeys?: StrayKeys;
+  /** Search indexes that the servers had before, and have no more. */
+  deletedIndexes?: string[];
 }
 
 const answerMs = 60_000;
@@ -81,6 +84,7 @@ export async function restoreToServer({
     const planned = { ...backup, servers: destinations, samples: await proveAndSample(backup) };
     let transfer = await planTransfer(planned);
     assertAcceptable(transfer.losses, manifest, target, acceptsLosses);
+    const indexes = (await readIndexes(target, signal)) ?? [];
     // Reading the backup takes time, in which a reshard may have begun.
     if (groups.some(({ slots }) => slots !== null) && haveMoved(groups, await settledSources(target, signal)))
       throw backupErrors.slotOpen({ server: destinations[0]?.server ?? target.fact.name, slot: null });
@@ -123,10 +127,13 @@ export async function restoreToServer({
     );
     await assertLead(destinations, target, signal);
     const { losses } = transfer;
+    const remaining = indexes.length === 0 ? [] : await readIndexes(target, signal);
+    const deletedIndexes = indexes.filter((name) => !remaining?.includes(name));
     const strayKeys = strayDocument(await findStrays(readable, manifest, signal));
     return {
       ...{ keys: (await readCurrentData(target, signal)).keys ?? written(), expired, ...proof },
       ...(losses.length > 0 && { losses }),
+      ...(deletedIndexes.length > 0 && { deletedIndexes }),
       ...(strayKeys !== null && { strayKeys }),
     };
   } catch (error) {

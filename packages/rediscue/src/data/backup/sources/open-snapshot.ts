@@ -4,6 +4,8 @@ import { replicationErrors } from '../../../redis/replication/errors.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { backupErrors } from '../errors.ts';
 import type { Manifest } from '../manifest.ts';
+import { notDumped } from '../not-dumped.ts';
+import { indexesText } from '../search-indexes.ts';
 import { type AttachedSource, attach } from './attach.ts';
 import type { SourceGroup } from './find.ts';
 import { type ScannedServer, scanServer } from './scan.ts';
@@ -44,9 +46,18 @@ export async function openSnapshot(
   }
 }
 
-const lacksOf = ({ functionsRefusal, streamRefusal }: ScannedServer, refusal: string): Manifest['notSaved'] =>
+function whyNoIndexes(names: string[] | null): string | null {
+  if (names === null) return 'FT._LIST was refused, so the server may have had some';
+  return names.length === 0 ? null : `the server had ${indexesText(names)}, which only FT.CREATE brings back`;
+}
+
+const lacksOf = (
+  { functionsRefusal, searchIndexes, streamRefusal }: ScannedServer,
+  refusal: string,
+): Manifest['notSaved'] =>
   Object.entries({
     'a single point in time': `its keys were read one after the other while programs could write, because ${refusal}`,
     functions: functionsRefusal,
     'how many entries were ever added to streams, and read by their groups': streamRefusal(),
+    [notDumped.indexes]: whyNoIndexes(searchIndexes),
   }).flatMap(([what, why]) => (why === null ? [] : [{ what, why }]));

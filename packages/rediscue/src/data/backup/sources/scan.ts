@@ -4,6 +4,7 @@ import { isUnknownCommand, withoutArguments } from '../../../redis/errors/reply.
 import { type Command, findUsedDatabases, parseInfo, RedisError, type Reply, text } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { backupErrors } from '../errors.ts';
+import { indexesIn } from '../search-indexes.ts';
 import type { AttachedSource } from './attach.ts';
 import { lengthOf, stringOf, timeOf } from './encode-rdb.ts';
 import type { SourceGroup } from './find.ts';
@@ -31,6 +32,8 @@ export type ScannedServer = Pick<AttachedSource, 'endpoint' | 'role'> & {
   hasExactExpiry: boolean;
   /** How it refuses to show its functions, if it may have some. */
   functionsRefusal: string | null;
+  /** Null: unknown. */
+  searchIndexes: string[] | null;
   /** Once the snapshot was read: how it refused to DUMP a stream, which other commands give only in part. */
   streamRefusal(): string | null;
 };
@@ -69,10 +72,12 @@ export async function scanServer(
   };
   let hasExactExpiry: boolean;
   let libraries: Reply;
+  let searchIndexes: string[] | null;
   try {
     await ask(['SCAN', '0', 'COUNT', '1']);
     hasExactExpiry = !((await call(['PEXPIRETIME', 'key'])) instanceof RedisError);
     libraries = await call(['FUNCTION', 'LIST', 'WITHCODE']);
+    searchIndexes = indexesIn(await call(['FT._LIST']));
   } catch (error) {
     connection.close();
     throw error;
@@ -90,6 +95,7 @@ export async function scanServer(
     ...candidate,
     hasExactExpiry,
     functionsRefusal: libraries instanceof RedisError && !isUnknownCommand(libraries) ? libraries.text : null,
+    searchIndexes,
     streamRefusal: () => scan.streamRefusal,
     replica: {
       start: { replicationId: '', offset: 0 },

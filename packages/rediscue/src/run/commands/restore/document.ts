@@ -51,6 +51,8 @@ export type FolderDocument = Head & {
 export type ServerDocument = Head & {
   fullerBackup: FullerBackup;
   isInUse: boolean;
+  /** Those of the target before the restore; null: unknown. */
+  searchIndexes: string[] | null;
   memoryShortage: Shortage | null;
   /** Null: unknown. */
   replacedKeys: number | null;

@@ -7,6 +7,7 @@ import { existingStore } from '../../../data/backup/chosen-store.ts';
 import { findFullerBackup } from '../../../data/backup/emptied.ts';
 import { originOf } from '../../../data/backup/identity.ts';
 import type { KeptBackup, Manifest } from '../../../data/backup/manifest.ts';
+import { notDumpedLines } from '../../../data/backup/not-dumped.ts';
 import { storeAddress } from '../../../data/backup/project-store.ts';
 import { readableStore } from '../../../data/backup/readable-store.ts';
 import { assertOpens, type ReadableStore } from '../../../data/backup/shard-content.ts';
@@ -52,6 +53,7 @@ export async function restoreBackup(request: RestoreRequest, context: Context): 
     ...(rebuilt ?? { readable, manifest }),
     title: titleOf(rebuilt?.manifest ?? manifest, rebuilt?.words),
     notes: [
+      ...notDumpedLines(manifest),
       // A point in time has the same data from whichever backup it starts, unless the archive ends before a newer one.
       ...(pointInTime === null || ('at' in pointInTime && pointInTime.at === 'latest') ? skippedLines(backup) : []),
       ...(rebuilt?.notes ?? (id === 'latest' ? await laterWrites(readable, backup, context.signal) : [])),

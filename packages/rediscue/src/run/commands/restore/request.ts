@@ -71,6 +71,8 @@ export interface ServerPlan extends TargetPlan {
   present: number | null;
   isEmpty: boolean;
   isInUse: boolean;
+  /** Those that it has now; null: unknown. */
+  searchIndexes: string[] | null;
   /** These three are null if nobody reads the plan. */
   refused: RefusedWrites | null;
   expiredKeys: number | null;

@@ -10,6 +10,7 @@ import { refusedWrites } from '../../../data/backup/restore/refused-writes.ts';
 import { shortageOf } from '../../../data/backup/restore/shortage.ts';
 import { shortageLines } from '../../../data/backup/restore/shortage-lines.ts';
 import { assertWritable, type RestoredData } from '../../../data/backup/restore/to-server.ts';
+import { indexWarning, readIndexes } from '../../../data/backup/search-indexes.ts';
 import { mayChangeData } from '../../consent.ts';
 import { refuseShortage } from '../../guard/harms.ts';
 import { restoreServer } from '../../operations/restore-server.ts';
@@ -44,6 +45,7 @@ export async function restoreAllData(
   const { keys: present, libraries } = await readCurrentData(target, signal);
   const shortage = await shortageOf(target, readable, manifest, signal);
   const isInUse = await isWrittenTo(target, signal);
+  const searchIndexes = await readIndexes(target, signal);
   // With --yes nobody reads the plan, and the restore reports both.
   const isPlanRead = request.dryRun || !request.yes;
   const refused = isPlanRead ? await refusedWrites(target, signal) : null;
@@ -64,6 +66,7 @@ export async function restoreAllData(
     present,
     isEmpty,
     isInUse,
+    searchIndexes,
     refused,
     expiredKeys,
     preview,
@@ -74,6 +77,7 @@ export async function restoreAllData(
     to: name,
     fullerBackup: fullerDocument(fuller),
     isInUse,
+    searchIndexes,
     memoryShortage: shortage,
     ...source.about,
   };
@@ -85,7 +89,9 @@ export async function restoreAllData(
   const change = { ...into, waiver: isEmpty || isKept ? null : '--no-backup', as: '--to' };
   if (!(await mayChangeData(plan, change, errors.noConsent({ what: name }), request, context)))
     return { kind, plan, outcome: 'declined' };
-  if (request.yes) for (const line of shortageLines(name, shortage)) request.note?.(`${line}\n`);
+  if (request.yes)
+    for (const line of [...shortageLines(name, shortage), ...indexWarning(name, searchIndexes)])
+      request.note?.(`${line}\n`);
   const operation = restoreServer({
     ...{ source: source.inJournal, name, present, isEmpty, acceptsLosses, keys: total(manifest).keys },
     safety: isKept ? await safetyScratchOf(request, context) : null,

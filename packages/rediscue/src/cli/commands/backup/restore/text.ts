@@ -8,6 +8,7 @@ import type { RefusedWrites } from '../../../../data/backup/restore/refused-writ
 import { shortageLines } from '../../../../data/backup/restore/shortage-lines.ts';
 import { strayLines } from '../../../../data/backup/restore/stray-keys.ts';
 import type { RestoredData } from '../../../../data/backup/restore/to-server.ts';
+import { deletedIndexLines, indexWarning } from '../../../../data/backup/search-indexes.ts';
 import type { Restore } from '../../../../run/commands/restore/index.ts';
 import type { FolderPlan, KeysPlan, RestorePlan, ServerPlan } from '../../../../run/commands/restore/request.ts';
 import type { RestoredKeys } from '../../../../run/commands/restore/some-keys.ts';
@@ -107,6 +108,7 @@ function serverPlan(plan: ServerPlan): string {
     ...previewLines(name, preview),
     isKept ? `A verified copy of the current data is saved first, in ${store.address}.` : '',
     isEmpty || isKept ? '' : 'The current data is not saved first: it will be lost.',
+    ...indexWarning(name, plan.searchIndexes),
     refused === null ? '' : refusedLine(refused),
     ...shortageLines(name, shortage),
     ...source.notes,
@@ -127,6 +129,7 @@ function serverLines({ source, name }: ServerPlan, restored: RestoredServer, und
     `Restored ${plural(keys, 'key')} to ${name}. ${proofText(restored)}`,
     ...lossLines(name, losses),
     ...strayLines(strayKeys),
+    ...deletedIndexLines(restored.deletedIndexes),
     `The data is from ${title}.`,
     ...(expired === 0 ? [] : [`${plural(expired, 'key')} of the backup had expired since then.`]),
     ...(missing ? [`These programs have deleted ${plural(missing, 'key')} of the backup again.`] : []),
