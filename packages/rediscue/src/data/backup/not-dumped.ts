@@ -1,7 +1,7 @@
 import type { Manifest } from './manifest.ts';
 
 /** Data of modules that a backup lacks if it was read key by key. Manifests store these names in `notSaved`. */
-export const notDumped = { indexes: 'search indexes' };
+export const notDumped = { indexes: 'search indexes', rules: 'compaction rules' };
 
 export const notDumpedLines = ({ notSaved }: Manifest): string[] =>
   notSaved

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { bytes } from '../../common/bytes.ts';
 import { plural } from '../../common/plural.ts';
 import { quoted } from '../../common/quoted.ts';
+import { lostRulesText } from '../../data/compaction-rules.ts';
 import { type DeleteResult, deleteKeys, grouped, keysErrors, restoreKeys } from '../../data/keys/index.ts';
 import { encodeCommands } from '../../redis/index.ts';
 import { runErrors } from '../errors.ts';
@@ -41,7 +42,7 @@ export const deleteKeysStep = defineOperation('delete-keys', Input, {
     return why === null ? [] : [{ why, unless: 'If you can lose these keys, add --accept-data-loss.' }];
   },
   do: async ({ pattern, database, keys, copy }, tools) => {
-    const total = { deleted: 0, tooBig: 0, failed: 0, firstFailure: null as string | null };
+    const total: DeleteResult = { deleted: 0, tooBig: 0, failed: 0, firstFailure: null };
     const select = encodeCommands([['SELECT', String(database)]]);
     await using file = copy === null ? null : await newCopy(copy, tools, select);
     const isSaved = () => file?.isEmpty === false;
@@ -56,6 +57,7 @@ export const deleteKeysStep = defineOperation('delete-keys', Input, {
           const done = await deleteKeys(server, pattern, file?.add ?? null, tools.signal, onProgress);
           total.deleted += done.deleted;
           total.tooBig += done.tooBig;
+          if (done.withoutRules) total.withoutRules = (total.withoutRules ?? 0) + done.withoutRules;
           total.failed += done.failed;
           total.firstFailure ??= done.firstFailure;
           sofar = 0;
@@ -72,6 +74,7 @@ export const deleteKeysStep = defineOperation('delete-keys', Input, {
     const { deleted, tooBig, failed, firstFailure } = total;
     const text =
       `${plural(deleted, 'key')} deleted` +
+      (total.withoutRules ? `. ${lostRulesText(total.withoutRules)}` : '') +
       (tooBig === 0
         ? ''
         : `. ${plural(tooBig, 'key')} over 1 MiB stayed, as a copy would block Redis: see --set save=no`);

@@ -4,6 +4,7 @@ import { errors } from '../../../common/errors.ts';
 import { jsonText } from '../../../common/json-text.ts';
 import { quoted } from '../../../common/quoted.ts';
 import { clean, plural } from '../../../common/text/layout.ts';
+import { lostRulesText } from '../../../data/compaction-rules.ts';
 import { keptName } from '../../../data/keys/change/kept-file.ts';
 import { grouped, type KeysReport, reportWithoutTokens, toPlanText } from '../../../data/keys/index.ts';
 import { deleteMatching } from '../../../run/commands/keys/delete.ts';
@@ -50,6 +51,7 @@ export async function runDelete(
             ? `To undo this, run \`${undo}\` with the same URL.`
             : `To undo this: ${undo}${text === undefined ? '' : ` ${quoted(text)}`}`,
         ]),
+    ...(document.withoutRules ? [`${lostRulesText(document.withoutRules)}.`] : []),
     ...(document.tooBig === 0
       ? []
       : [

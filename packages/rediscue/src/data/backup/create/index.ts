@@ -3,6 +3,7 @@ import type { Target } from '../../../redis/target/index.ts';
 import { type ContentTransform, encryptedEnding } from '../encryption/index.ts';
 import { manifestOf, newId, originOf } from '../identity.ts';
 import { type Manifest, sealed } from '../manifest.ts';
+import { notDumped } from '../not-dumped.ts';
 import { discard, jsonContent, sweep } from '../objects.ts';
 import { Pace } from '../pace.ts';
 import { findSources, type SourceGroup } from '../sources/find.ts';
@@ -102,7 +103,7 @@ export async function createBackup({
       encryption: encrypt === null ? null : 'age',
       shards: saved.map(({ shard }) => shard),
       ...beside,
-      notSaved: [...beside.notSaved, ...(saved[0]?.notSaved ?? [])],
+      notSaved: [...beside.notSaved, ...withoutRepeats(saved.flatMap(({ notSaved }) => notSaved))],
     };
     await store.put(manifestOf(id), jsonContent(sealed(manifest)), { signal, ifAbsent: true });
     await swept;
@@ -114,6 +115,10 @@ export async function createBackup({
     throw error;
   }
 }
+
+/** Each shard has time series of its own. All else that shards lack is said once. */
+const withoutRepeats = (all: Manifest['notSaved']): Manifest['notSaved'] =>
+  all.filter(({ what }, index) => what === notDumped.rules || all.findIndex((each) => each.what === what) === index);
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, each) => total + each, 0);
 

@@ -1,10 +1,12 @@
 import { isRediscueError } from '../../../common/errors.ts';
+import { numberText } from '../../../common/number-text.ts';
 import { replyClass } from '../../../redis/errors/reply.ts';
 import { replicationErrors } from '../../../redis/replication/errors.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { backupErrors } from '../errors.ts';
 import type { Manifest } from '../manifest.ts';
 import { notDumped } from '../not-dumped.ts';
+import { namesText } from '../restore/key-names.ts';
 import { indexesText } from '../search-indexes.ts';
 import { type AttachedSource, attach } from './attach.ts';
 import type { SourceGroup } from './find.ts';
@@ -52,7 +54,7 @@ function whyNoIndexes(names: string[] | null): string | null {
 }
 
 const lacksOf = (
-  { functionsRefusal, searchIndexes, streamRefusal }: ScannedServer,
+  { functionsRefusal, withRules, searchIndexes, streamRefusal }: ScannedServer,
   refusal: string,
 ): Manifest['notSaved'] =>
   Object.entries({
@@ -60,4 +62,9 @@ const lacksOf = (
     functions: functionsRefusal,
     'how many entries were ever added to streams, and read by their groups': streamRefusal(),
     [notDumped.indexes]: whyNoIndexes(searchIndexes),
+    [notDumped.rules]:
+      withRules.count === 0
+        ? null
+        : `DUMP left out the rules of ${numberText(withRules.count)} time series (${namesText(withRules)}), which ` +
+          'only TS.CREATERULE brings back',
   }).flatMap(([what, why]) => (why === null ? [] : [{ what, why }]));

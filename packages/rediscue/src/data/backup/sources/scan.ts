@@ -3,7 +3,9 @@ import { openServer } from '../../../diagnose/probes/open-server.ts';
 import { isUnknownCommand, withoutArguments } from '../../../redis/errors/reply.ts';
 import { type Command, findUsedDatabases, parseInfo, RedisError, type Reply, text } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
+import { seriesWithRules } from '../../compaction-rules.ts';
 import { backupErrors } from '../errors.ts';
+import { addKey, type NamedKeys } from '../restore/key-names.ts';
 import { indexesIn } from '../search-indexes.ts';
 import type { AttachedSource } from './attach.ts';
 import { lengthOf, stringOf, timeOf } from './encode-rdb.ts';
@@ -36,6 +38,8 @@ export type ScannedServer = Pick<AttachedSource, 'endpoint' | 'role'> & {
   searchIndexes: string[] | null;
   /** Once the snapshot was read: how it refused to DUMP a stream, which other commands give only in part. */
   streamRefusal(): string | null;
+  /** Once the snapshot was read: the time series whose compaction rules it lacks. */
+  withRules: NamedKeys;
 };
 
 interface Scan extends ValueSource {
@@ -44,6 +48,7 @@ interface Scan extends ValueSource {
   selected: number;
   hasExactExpiry: boolean;
   streamRefusal: string | null;
+  withRules: NamedKeys;
   /** Never throws on an error reply. */
   pipeline(commands: readonly Command[]): Promise<Reply[]>;
 }
@@ -87,6 +92,7 @@ export async function scanServer(
     selected: target.fact.database ?? 0,
     hasExactExpiry,
     streamRefusal: null,
+    withRules: { count: 0, names: [] },
     pipeline,
     call,
     ask,
@@ -97,6 +103,7 @@ export async function scanServer(
     functionsRefusal: libraries instanceof RedisError && !isUnknownCommand(libraries) ? libraries.text : null,
     searchIndexes,
     streamRefusal: () => scan.streamRefusal,
+    withRules: scan.withRules,
     replica: {
       start: { replicationId: '', offset: 0 },
       snapshotBytes: null,
@@ -130,7 +137,7 @@ async function* snapshotBy(scan: Scan, libraries: Reply): AsyncGenerator<Buffer,
         cursor = String(next);
         const keys = found.filter((key) => !seen.has(key.toString('latin1')));
         for (const key of keys) seen.add(key.toString('latin1'));
-        if (keys.length > 0) yield Buffer.concat(await valuesOf(keys, scan));
+        if (keys.length > 0) yield Buffer.concat(await valuesOf(keys, database, scan));
       }
       if (before === null || seen.size * 2 >= before) break;
       const after = await scan.call(['DBSIZE']);
@@ -144,7 +151,7 @@ async function* snapshotBy(scan: Scan, libraries: Reply): AsyncGenerator<Buffer,
   yield Buffer.concat([Buffer.from([ends]), Buffer.alloc(8)]);
 }
 
-async function valuesOf(keys: readonly Buffer[], scan: Scan): Promise<Buffer[]> {
+async function valuesOf(keys: readonly Buffer[], db: number, scan: Scan): Promise<Buffer[]> {
   const { server, hasExactExpiry } = scan;
   const expiry = hasExactExpiry ? 'PEXPIRETIME' : 'PTTL';
   const [time, ...replies] = await scan.pipeline([
@@ -166,6 +173,8 @@ async function valuesOf(keys: readonly Buffer[], scan: Scan): Promise<Buffer[]> 
     if (Number(left) >= 0) pieces.push(Buffer.from([expires]), timeOf(Number(left) + (hasExactExpiry ? 0 : nowMs)));
     pieces.push(Buffer.from([value.type]), stringOf(key), value.body);
   }
+  for (const key of await seriesWithRules(scan.pipeline, keys, (index) => replies[2 * index + 1]))
+    addKey(scan.withRules, { db, key });
   return pieces;
 }
 

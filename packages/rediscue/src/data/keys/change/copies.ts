@@ -1,6 +1,7 @@
 import { isRediscueError } from '../../../common/errors.ts';
 import { isErrorOf, isUnknownCommand } from '../../../redis/errors/reply.ts';
 import { type Command, isAtLeast, RedisError, type Reply, text } from '../../../redis/index.ts';
+import { seriesWithRules } from '../../compaction-rules.ts';
 import { keysErrors } from '../errors.ts';
 import type { LiveServer } from '../live/server.ts';
 import type { Ask } from './pages.ts';
@@ -17,6 +18,8 @@ const pieceBytes = 256 * 1024;
 interface Copies {
   keys: Buffer[];
   restores: Command[];
+  /** How many are time series whose compaction rules the commands don't bring back. */
+  withoutRules: number;
 }
 
 interface NotCopied {
@@ -82,7 +85,8 @@ export async function* copiesOf(
     for (const piece of piecesOf(small(some, exact), pieceBytes)) {
       const replies = await dumpsOf(ask, piece, onTooBig);
       const now = Date.now();
-      const copies: Copies = { keys: [], restores: [] };
+      const series = await seriesWithRules(ask, piece, (index) => replies[2 * index + 1]);
+      const copies: Copies = { keys: [], restores: [], withoutRules: series.length };
       for (const [index, key] of piece.entries()) {
         const [leftMs, value] = [replies[2 * index], replies[2 * index + 1]];
         if (value instanceof RedisError) onRefused(value);

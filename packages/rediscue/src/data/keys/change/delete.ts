@@ -10,6 +10,8 @@ export interface DeleteResult {
   /** Error replies, and the first one. */
   failed: number;
   firstFailure: string | null;
+  /** Time series that were saved without their compaction rules, if there are any. */
+  withoutRules?: number;
 }
 
 /**
@@ -52,6 +54,7 @@ export async function deleteKeys(
       change: async function* (keys, sizes, ask) {
         for await (const copies of copiesOf(server, ask, keys, sizes, { onTooBig, onRefused: fail })) {
           await keep(encodeCommands(copies.restores));
+          if (copies.withoutRules > 0) done.withoutRules = (done.withoutRules ?? 0) + copies.withoutRules;
           yield unlink(copies.keys);
         }
       },
