@@ -13,6 +13,7 @@ import type { KeptBackup, Manifest } from '../../data/backup/manifest.ts';
 import { notDumpedLines } from '../../data/backup/not-dumped.ts';
 import { storeAddress } from '../../data/backup/project-store.ts';
 import { readCurrentData } from '../../data/backup/restore/current-data.ts';
+import { leftBehindLines } from '../../data/backup/restore/left-behind.ts';
 import { shortageOf } from '../../data/backup/restore/shortage.ts';
 import { shardsOf, wholeClusterLines } from '../../data/backup/restore/slot-coverage.ts';
 import { assertWritable } from '../../data/backup/restore/to-server.ts';
@@ -79,6 +80,7 @@ async function toServer({ target, project, tools }: Situation, source: BackupSou
   const { keys: present, libraries } = await readCurrentData(target, tools.signal);
   const isEmpty = present === 0 && libraries === 0;
   const program = async () => (await findServerProgram(await namedProgram(project), tools.signal)).path;
+  const backup = { ...(await openBackup(source, { ...tools, folder: '' })), signal: tools.signal };
   const safety = isEmpty ? null : { program: await program(), scratch: tmpdir() };
   return {
     operations: [
@@ -87,6 +89,7 @@ async function toServer({ target, project, tools }: Situation, source: BackupSou
     notes: [
       ...wholeClusterLines(shardsOf(await findSources(target, tools.signal))),
       ...indexWarning(wholeTarget(target), await readIndexes(target, tools.signal)),
+      ...(await leftBehindLines(target, backup, Boolean(source.point))),
       'Stop your apps first. They would see half the data, and their writes would mix with the restore.',
     ],
   };

@@ -73,6 +73,8 @@ export interface ServerPlan extends TargetPlan {
   isInUse: boolean;
   /** Those that it has now; null: unknown. */
   searchIndexes: string[] | null;
+  /** Notes for a backup of another server. */
+  leftBehind: string[];
   /** These three are null if nobody reads the plan. */
   refused: RefusedWrites | null;
   expiredKeys: number | null;

@@ -4,6 +4,7 @@ import { total } from '../../../data/backup/contents.ts';
 import { fullerDocument } from '../../../data/backup/emptied.ts';
 import { readCurrentData } from '../../../data/backup/restore/current-data.ts';
 import { expiredIn } from '../../../data/backup/restore/expired-keys.ts';
+import { leftBehindLines } from '../../../data/backup/restore/left-behind.ts';
 import { isWrittenTo } from '../../../data/backup/restore/other-writers.ts';
 import { previewRestore } from '../../../data/backup/restore/preview.ts';
 import { refusedWrites } from '../../../data/backup/restore/refused-writes.ts';
@@ -56,6 +57,9 @@ export async function restoreAllData(
   const acceptsLosses = isEmpty || isKept;
   const situation = { isFile: 'file' in source.about, takesWrites: refused === null, acceptsLosses };
   const preview = isPlanRead ? await previewRestore(target, { readable, manifest, signal }, situation) : null;
+  const leftBehind = situation.isFile
+    ? []
+    : await leftBehindLines(target, { readable: source.extras, manifest, signal }, request.pointInTime !== null);
   const kind = 'server';
   const plan: ServerPlan = {
     kind,
@@ -67,6 +71,7 @@ export async function restoreAllData(
     isEmpty,
     isInUse,
     searchIndexes,
+    leftBehind,
     refused,
     expiredKeys,
     preview,

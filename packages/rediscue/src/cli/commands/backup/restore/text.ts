@@ -109,6 +109,7 @@ function serverPlan(plan: ServerPlan): string {
     isKept ? `A verified copy of the current data is saved first, in ${store.address}.` : '',
     isEmpty || isKept ? '' : 'The current data is not saved first: it will be lost.',
     ...indexWarning(name, plan.searchIndexes),
+    ...plan.leftBehind,
     refused === null ? '' : refusedLine(refused),
     ...shortageLines(name, shortage),
     ...source.notes,
@@ -122,7 +123,11 @@ function serverPlan(plan: ServerPlan): string {
     .join('\n');
 }
 
-function serverLines({ source, name }: ServerPlan, restored: RestoredServer, undoId: string | null): string[] {
+function serverLines(
+  { source, name, leftBehind }: ServerPlan,
+  restored: RestoredServer,
+  undoId: string | null,
+): string[] {
   const { manifest, title, fuller } = source;
   const { keys, expired, missing, keptAs: kept, losses, strayKeys } = restored;
   return [
@@ -131,6 +136,7 @@ function serverLines({ source, name }: ServerPlan, restored: RestoredServer, und
     ...strayLines(strayKeys),
     ...deletedIndexLines(restored.deletedIndexes),
     `The data is from ${title}.`,
+    ...leftBehind,
     ...(expired === 0 ? [] : [`${plural(expired, 'key')} of the backup had expired since then.`]),
     ...(missing ? [`These programs have deleted ${plural(missing, 'key')} of the backup again.`] : []),
     ...(kept === null ? [] : [`The old data is in backup ${kept}.`]),
