@@ -62,7 +62,7 @@ export class CacheKeys {
   readonly #redis: Redis;
   readonly #connection: Connection;
   readonly #prefix: string;
-  readonly #outbox = new Outbox(2 ** 20);
+  readonly #outbox: Outbox;
   /** A deletion that waits keeps the cache from reading Redis. Without the right for it, that would never end. */
   readonly #policy: Policy = (error) => {
     if (isDenial(error)) return 'fail';
@@ -72,15 +72,20 @@ export class CacheKeys {
   constructor(redis: Redis, name: string) {
     this.#redis = redis;
     this.#connection = connectionOf(redis);
+    this.#outbox = new Outbox(this.#connection, 2 ** 20);
     this.#prefix = prefixOf(redis, name);
   }
 
   async read(key: string): Promise<Entry | null> {
-    await this.#outbox.flush();
-    const entry = entryFrom(await this.#connection.send(['GET', this.#value(key)]));
+    const entry = entryFrom(await this.#get(this.#value(key)));
     if (entry === null) return null;
-    const versions = await Promise.all(entry.tags.map(([tag]) => this.#connection.send(['GET', this.#tag(tag)])));
+    const versions = await Promise.all(entry.tags.map(([tag]) => this.#get(this.#tag(tag))));
     return entry.tags.every(([, version], index) => String(versions[index]) === version) ? entry : null;
+  }
+
+  async #get(key: string): Promise<unknown> {
+    await this.#outbox.flush(key);
+    return this.#connection.send(['GET', key]);
   }
 
   /** Whether this process may load the value now. */

@@ -70,10 +70,11 @@ export class Locks {
   readonly #connection: Connection;
   readonly #prefix: string;
   readonly #options: LockOptions;
-  readonly #releases = new Outbox(2 ** 20);
+  readonly #releases: Outbox;
 
   constructor(redis: Redis, options: LockOptions) {
     this.#connection = connectionOf(redis);
+    this.#releases = new Outbox(this.#connection, 2 ** 20);
     this.#prefix = prefixOf(redis, 'lock');
     this.#options = options;
   }
@@ -87,7 +88,9 @@ export class Locks {
     const token = randomUUID();
     const releaseLater = (): void => {
       const send = () => this.#connection.script(release, [key], [token]);
-      this.#releases.write(token, null, (error) => (isDenial(error) ? 'fail' : 'wait'), send).catch(() => undefined);
+      this.#releases
+        .write(key + token, null, (error) => (isDenial(error) ? 'fail' : 'wait'), send)
+        .catch(() => undefined);
     };
     const claim = { connection: this.#connection, key, token, ttl: ttlMs, releaseLater };
     // The wait for the first connection must not use up the TTL.

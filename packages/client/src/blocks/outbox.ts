@@ -1,5 +1,7 @@
 import { RedisUnavailable } from '../breaker/unavailable.ts';
+import type { Slot } from '../clients/slot.ts';
 import { bytesOf } from './memory.ts';
+import type { Connection } from './redis.ts';
 import { isRefusal } from './refusals.ts';
 
 interface Write {
@@ -14,16 +16,22 @@ export type Policy = (error: RedisUnavailable) => 'wait' | 'fail' | 'fail-and-wa
 /**
  * Sends writes, and keeps those in memory that have to wait until Redis is back. A later write with the same name
  * replaces the earlier one. Pending writes are lost when the process exits.
+ *
+ * A name begins with the key of its write, or is a pattern that ends with `*`. In a cluster, each slot has its own
+ * queue, so that a shard that is away holds back nothing for the others.
  */
 export class Outbox {
+  readonly #connection: Connection;
   readonly #maxBytes: number;
   readonly #waiting = new Map<string, Write>();
+  readonly #queues = new Map<Slot, Map<string, Write>>();
+  readonly #flushing = new Map<Slot, Promise<void>>();
   readonly #latest = new Map<string, Write>();
   #bytes = 0;
-  #flushing: Promise<void> | undefined;
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(maxBytes: number) {
+  constructor(connection: Connection, maxBytes: number) {
+    this.#connection = connection;
     this.#maxBytes = maxBytes;
   }
 
@@ -49,18 +57,25 @@ export class Outbox {
     return this.#waiting.get(name)?.text;
   }
 
-  /** Sends what waits, in order, before something is read that it may change. Fails while Redis is away. */
-  flush(): Promise<void> {
-    if (this.#waiting.size === 0) return Promise.resolve();
-    this.#flushing ??= this.#sendAll().finally(() => {
-      this.#flushing = undefined;
-    });
-    return this.#flushing;
+  /** Sends what waits and may change this key, in order, before the key is read. Fails while its server is away. */
+  async flush(key: string): Promise<void> {
+    if (this.#waiting.size === 0) return;
+    for (const slot of new Set([undefined, this.#slotOf(key)])) await this.#flushQueue(slot);
   }
 
-  async #sendAll(): Promise<void> {
+  #slotOf(name: string): Slot {
+    return name.endsWith('*') ? undefined : this.#connection.slotOf(name);
+  }
+
+  #flushQueue(slot: Slot): Promise<void> {
+    const flushing = this.#flushing.get(slot) ?? this.#sendAll(slot).finally(() => this.#flushing.delete(slot));
+    this.#flushing.set(slot, flushing);
+    return flushing;
+  }
+
+  async #sendAll(slot: Slot): Promise<void> {
     let refusal: unknown;
-    for (const [name, write] of this.#waiting) {
+    for (const [name, write] of this.#queues.get(slot) ?? []) {
       // A later write is already on its way.
       if (this.#latest.has(name)) continue;
       // A server that refuses new values may still take deletions.
@@ -90,19 +105,25 @@ export class Outbox {
     }
     this.#remove(name);
     this.#waiting.set(name, write);
+    const slot = this.#slotOf(name);
+    this.#queues.set(slot, (this.#queues.get(slot) ?? new Map()).set(name, write));
     this.#bytes += bytes;
     this.#flushLater();
   }
 
   #remove(name: string): void {
     this.#bytes -= sizeOf(name, this.#waiting.get(name));
-    this.#waiting.delete(name);
+    if (this.#waiting.delete(name)) this.#queues.get(this.#slotOf(name))?.delete(name);
   }
 
   #flushLater(): void {
-    this.#timer ??= setTimeout(() => {
+    this.#timer ??= setTimeout(async () => {
+      for (const [slot, { size }] of this.#queues) {
+        if (size === 0) this.#queues.delete(slot);
+        else if (!this.#connection.isAway(slot)) await this.#flushQueue(slot).catch(() => undefined);
+      }
       this.#timer = undefined;
-      this.flush().catch(() => this.#flushLater());
+      if (this.#queues.size > 0) this.#flushLater();
     }, 500).unref();
   }
 }

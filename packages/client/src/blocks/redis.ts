@@ -1,9 +1,11 @@
 import { randomUUID } from 'node:crypto';
 import type { Breaker } from '../breaker/breaker.ts';
+import { ClusterBreaker } from '../breaker/cluster.ts';
 import { breakerFor } from '../breaker/index.ts';
 import { RedisUnavailable } from '../breaker/unavailable.ts';
 import type { ClientAdapter, Words } from '../clients/adapter.ts';
 import { adapterOf, type RedisClient } from '../clients/index.ts';
+import { type Slot, slotOf } from '../clients/slot.ts';
 import { TimeOver, within } from '../common/within.ts';
 import { faultOf } from '../faults/of-error.ts';
 import { isReply } from '../faults/origin.ts';
@@ -98,7 +100,23 @@ export class Connection {
   }
 
   get isCluster(): boolean {
-    return this.#adapter.settings.kind === 'cluster';
+    return this.#breaker instanceof ClusterBreaker;
+  }
+
+  /** `prefix`: what the key still lacks of the name that Redis sees. */
+  slotOf(key: string, prefix = this.#keyPrefix.text): Slot {
+    return this.isCluster && key !== '' ? slotOf(prefix + key) : undefined;
+  }
+
+  /** Whether commands for this slot fail at once. */
+  isAway(slot: Slot): boolean {
+    return this.#breaker.of(slot).isAway;
+  }
+
+  /** For a command whose keys already have the missing prefix. */
+  #breakerOf(words: Words): Breaker {
+    const { missing, text } = this.#keyPrefix;
+    return this.#breaker.of(this.slotOf(firstKey(words), missing === '' ? text : ''), words);
   }
 
   /** Ends when the client has its first connection, or can't get it soon. */
@@ -200,7 +218,8 @@ export class Connection {
 
   async #ask(words: Words, send = () => this.#pass(words)): Promise<unknown> {
     await this.started();
-    const outage = this.#breaker.refusal();
+    const breaker = this.#breakerOf(words);
+    const outage = this.#breaker.refusal(breaker);
     if (outage) throw outage;
     const command = { words, key: firstKey(words) };
     const since = performance.now();
@@ -210,8 +229,8 @@ export class Connection {
       this.#refusals.remove(command);
       return reply;
     } catch (error) {
-      if (error instanceof TimeOver) throw this.#breaker.late(since);
-      throw this.#explain(error as Error, command, this.#adapter.resends !== resends);
+      if (error instanceof TimeOver) throw breaker.late(since);
+      throw this.#explain(breaker, error as Error, command, this.#adapter.resends !== resends);
     }
   }
 
@@ -220,7 +239,8 @@ export class Connection {
    * free memory, such as a logout or the release of a lock.
    */
   #pass(words: Words): Promise<unknown> {
-    const { tester, trouble } = this.#breaker;
+    const { tester } = this.#breaker;
+    const { trouble } = this.#breakerOf(words);
     tester.isSending = trouble !== null && refusesWrites(trouble.fault);
     try {
       return this.#keyPrefix.send(words);
@@ -229,16 +249,16 @@ export class Connection {
     }
   }
 
-  #explain(error: Error, command: Command, wasResent: boolean): Error {
+  #explain(breaker: Breaker, error: Error, command: Command, wasResent: boolean): Error {
     const place = placeOfDenial(error);
     if (place !== null) {
-      const fault = denialOf(command, place, this.#breaker.tester.subject.name);
+      const fault = denialOf(command, place, breaker.tester.subject.name);
       if (!this.#options.isOptional || place === 'script') this.#refusals.add(command, fault);
       const mayHaveRun = wasResent || place === 'script';
       return new RedisUnavailable({ fault, since: performance.now(), cause: error, mayHaveRun });
     }
     if (isWrongCommand(error)) return error;
-    const explained = this.#breaker.explain(error, wasResent);
+    const explained = breaker.explain(error, wasResent);
     if (isReply(error) && isRefusal(explained)) this.#refusals.add(command, explained.fault);
     return explained;
   }

@@ -77,21 +77,20 @@ export class SessionCopies {
 
   async #readLogouts(): Promise<void> {
     // The ID may have a new session by now. If Redis can't say so any more, the logout counts.
-    for await (const ended of this.#logouts.read())
-      await this.#endIfMissing(ended, (keys) => this.#keys.missing(keys).catch(() => keys));
+    for await (const ended of this.#logouts.read()) await this.#endIfMissing(ended, true);
   }
 
   /** Finds what the stream doesn't have: logouts by older versions of this library, and keys deleted in other ways. */
   async #compare(): Promise<void> {
     // The sessions that were used last come first.
     const step = this.#uncompared.splice(-this.#keys.stepSize);
-    await this.#endIfMissing(step, (keys) => this.#keys.missing(keys));
+    await this.#endIfMissing(step, false);
   }
 
-  async #endIfMissing(keys: readonly string[], missing: (keys: string[]) => Promise<string[]>): Promise<void> {
+  async #endIfMissing(keys: readonly string[], withUnanswered: boolean): Promise<void> {
     const asked = new Map(keys.map((key) => [key, this.#memory.peek(key)] as const).filter(([, one]) => isStored(one)));
     if (asked.size === 0) return;
-    for (const key of await missing([...asked.keys()])) {
+    for (const key of await this.#keys.missing([...asked.keys()], withUnanswered)) {
       const copy = this.#memory.peek(key);
       // Redis may have confirmed a newer copy meanwhile.
       if (copy === asked.get(key) && isStored(copy)) this.end(key);

@@ -80,17 +80,18 @@ export class SessionKeys {
   }
 
   /** The keys that Redis doesn't have. Usually it has all, which one command shows, except in a cluster. */
-  async missing(keys: readonly string[]): Promise<string[]> {
+  async missing(keys: readonly string[], withUnanswered: boolean): Promise<string[]> {
     let hasCountFailed = false;
     if (this.#canCount && keys.length > 1) {
       const count = await this.#optional.send(['EXISTS', ...keys]).then(Number, () => null);
       if (count === keys.length) return [];
       hasCountFailed = count === null;
     }
-    const ttls = await Promise.all(keys.map((key) => this.#connection.send(['PTTL', key])));
+    // One shard may be away while the others answer.
+    const ttls = await Promise.all(keys.map((key) => this.#connection.send(['PTTL', key]).then(Number, () => null)));
     // Redis answers, so this user may not count, or there is a cluster behind a proxy.
-    if (hasCountFailed) this.#canCount = false;
-    return keys.filter((_, index) => Number(ttls[index]) === -2);
+    if (hasCountFailed && !ttls.includes(null)) this.#canCount = false;
+    return keys.filter((_, index) => ttls[index] === -2 || (withUnanswered && ttls[index] === null));
   }
 
   /** For a user who may not run scripts. */

@@ -72,7 +72,7 @@ export class Sessions<T> {
     this.#keys = new SessionKeys(connection);
     this.#logouts = new Logouts(connection, `${this.#prefix}logouts`);
     this.#copies = new SessionCopies(this.#keys, this.#logouts, memoryBytes, milliseconds(every));
-    this.#outbox = new Outbox(memoryBytes);
+    this.#outbox = new Outbox(connection, memoryBytes);
   }
 
   /** Null if there is no such session, or if it has expired. */
@@ -138,7 +138,7 @@ export class Sessions<T> {
   }
 
   async #read(key: string): Promise<string | null> {
-    await this.#outbox.flush().catch(async (error) => {
+    await this.#outbox.flush(key).catch(async (error) => {
       // A server that refuses writes still knows whether this session has ended.
       const waiting = this.#outbox.get(key);
       if (typeof waiting !== 'string') return;
@@ -204,7 +204,7 @@ export class Sessions<T> {
     const before = this.#copies.get(key);
     const trustedUntil = performance.now() + this.#trustMs;
     try {
-      await this.#outbox.flush();
+      await this.#outbox.flush(key);
       await this.#keys.writer(key, text, until)('always');
     } catch (error) {
       // It isn't retried, so only this error shows the application that it may be stored.

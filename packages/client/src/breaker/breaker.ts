@@ -1,11 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ClientAdapter, Words } from '../clients/adapter.ts';
+import type { Words } from '../clients/adapter.ts';
+import type { Slot } from '../clients/slot.ts';
 import { faultWith } from '../faults/causes.ts';
 import type { Fault } from '../faults/fault.ts';
 import { faultOf } from '../faults/of-error.ts';
 import { flag } from '../flags.ts';
 import { freesMemory, isWrite } from './commands.ts';
-import { concernsWrites, isDenied, Tester } from './tester.ts';
+import { concernsWrites, isDenied, type Link, Tester } from './tester.ts';
 import { disabled, mayHaveRun, RedisUnavailable, withoutLogin } from './unavailable.ts';
 
 export interface RedisState {
@@ -29,6 +30,13 @@ export interface Trouble {
   isVague: boolean;
 }
 
+/** The breakers of one client share them. */
+interface BreakerOptions {
+  /** Whether `protect` sees all commands of the client. */
+  isProtected: boolean;
+  patienceMs: number;
+}
+
 const firstPauseMs = 50;
 const maxPauseMs = 2000;
 const stepMs = 20;
@@ -41,22 +49,30 @@ const startMs = 5000;
 export class Breaker {
   trouble: Trouble | null = null;
   #state: RedisState['breaker'] = 'closed';
-  /** Whether `protect` sees all commands of the client. */
-  isProtected = false;
   /** Blocking commands that are under way, as far as `protect` sees them. Others on the connection wait for them. */
   blocking = 0;
-  patienceMs = 5000;
+  readonly options: BreakerOptions;
   readonly tester: Tester;
-  readonly #adapter: ClientAdapter;
+  readonly #adapter: Link;
+  readonly #onTrouble: (() => void) | undefined;
   #start: Promise<void> | undefined;
   readonly #listeners = new Set<(state: RedisState) => void>();
   #change = new Change();
 
-  constructor(adapter: ClientAdapter) {
+  constructor(adapter: Link, onTrouble?: () => void, options = { isProtected: false, patienceMs: 5000 }) {
     this.#adapter = adapter;
-    this.tester = new Tester(adapter);
-    // Without a listener, an error of the connection would end the process.
-    adapter.onError((error) => this.#blame(error));
+    this.#onTrouble = onTrouble;
+    this.options = options;
+    this.tester = new Tester(adapter, () => this.ping());
+  }
+
+  /** The breaker that decides on a command now. In a cluster, each shard has its own. */
+  of(_slot: Slot, _words?: Words): Breaker {
+    return this;
+  }
+
+  ping(): Promise<unknown> {
+    return this.#adapter.send(['PING']);
   }
 
   get state(): RedisState {
@@ -76,6 +92,12 @@ export class Breaker {
   /** Settles when something changes. */
   get change(): Promise<void> {
     return this.#change.happened;
+  }
+
+  /** Settles `change`. */
+  wake(): void {
+    this.#change.happen();
+    this.#change = new Change();
   }
 
   get isOpen(): boolean {
@@ -100,7 +122,7 @@ export class Breaker {
     // With `lazyConnect`, ioredis connects at its first command, which would never come.
     if (this.#adapter.library === 'ioredis') this.#adapter.connect();
     const until = performance.now() + startMs;
-    while (this.#isAway && this.#isConnecting && performance.now() < until) await sleep(10);
+    while (this.isAway && this.#isConnecting && performance.now() < until) await sleep(10);
   }
 
   /** True until there is evidence that the client can't connect. */
@@ -108,15 +130,15 @@ export class Breaker {
     return this.trouble === null || this.trouble.isVague || this.trouble.fault.code === 'app/never-connected';
   }
 
-  get #isAway(): boolean {
+  get isAway(): boolean {
     return !this.#adapter.isReady || this.stops(['PING']);
   }
 
   /** Why Redis executes nothing now, not even reads. Null if it does. For callers that don't want to wait. */
-  refusal(): RedisUnavailable | null {
+  refusal(shard: Breaker = this): RedisUnavailable | null {
     if (!flag('REDIS_ENABLED')) return disabled();
     if (!this.#adapter.isOpen) return this.#unnamed('The client is closed, or was never connected.');
-    return this.#isAway ? new RedisUnavailable(this.doubt()) : null;
+    return shard.isAway ? new RedisUnavailable(shard.doubt()) : null;
   }
 
   /** The error of a command, with its cause. `wasResent`: an earlier attempt may have run, whatever this one says. */
@@ -138,10 +160,11 @@ export class Breaker {
   /** The error of a command may mean that Redis can't be used. Null if it doesn't. */
   suspect(error: unknown): Trouble | null {
     if (error instanceof RedisUnavailable) return this.trouble;
-    return isDenied(error) ? null : this.#blame(error);
+    return isDenied(error) ? null : this.blame(error);
   }
 
-  #blame(error: unknown): Trouble | null {
+  /** The same for an error of the connection. */
+  blame(error: unknown): Trouble | null {
     const known = faultOf(error, 'ping', this.tester.subject);
     if (known === null) return null;
     const isVague = known.code === 'process/unresponsive';
@@ -152,6 +175,7 @@ export class Breaker {
       const now = performance.now();
       this.trouble = { fault, since: now, patientSince: now, cause: error, isVague };
       void this.#untilOver(this.trouble);
+      if (this.#onTrouble) queueMicrotask(this.#onTrouble);
     } else if (!isVague) Object.assign(this.trouble, { fault, cause: error, isVague });
     this.#judge();
     return this.trouble;
@@ -159,7 +183,7 @@ export class Breaker {
 
   /** The client isn't connected, or an answer is late. That alone says nothing about the cause. */
   doubt(): Trouble {
-    return this.trouble ?? (this.#blame(new Error('Connection timeout')) as Trouble);
+    return this.trouble ?? (this.blame(new Error('Connection timeout')) as Trouble);
   }
 
   /** Records a missing answer. While a blocking command runs, that means nothing. */
@@ -179,7 +203,7 @@ export class Breaker {
       // A wrong password that is sent again and again looks like an attack. The client notices when it is right.
       if (trouble.fault.meaning === 'settings' && this.#adapter.isOpen && !this.#adapter.isReady) continue;
       if (this.#state === 'open') this.#enter('half-open');
-      const fault = await this.tester.test(trouble.fault, this.isProtected);
+      const fault = await this.tester.test(trouble.fault, this.options.isProtected);
       // The application may have closed the client meanwhile.
       if (fault === null || !this.#adapter.isOpen) break;
       // Redis works again, and only this client has to connect.
@@ -209,16 +233,14 @@ export class Breaker {
     if (this.trouble === null || this.#state !== 'closed') return;
     const { fault, patientSince } = this.trouble;
     const canWait = fault.meaning !== 'settings' && fault.meaning !== 'full';
-    if (!canWait || performance.now() - patientSince > this.patienceMs) this.#enter('open');
+    if (!canWait || performance.now() - patientSince > this.options.patienceMs) this.#enter('open');
   }
 
   #enter(wanted: RedisState['breaker']): void {
     const state = flag('ENABLE_CIRCUIT_BREAKER') ? wanted : 'closed';
     const isNew = this.#state !== state;
     this.#state = state;
-    const change = this.#change;
-    this.#change = new Change();
-    change.happen();
+    this.wake();
     if (!isNew) return;
     const now = this.state;
     // An error of a listener is not caught here, like that of any event. But Redis must still be tested.

@@ -1,5 +1,7 @@
 import { adapterOf, type RedisClient } from '../clients/index.ts';
+import { slotMapOf } from '../clients/slot-map.ts';
 import { Breaker, type RedisState } from './breaker.ts';
+import { ClusterBreaker } from './cluster.ts';
 
 export type { RedisState } from './breaker.ts';
 export { RedisUnavailable } from './unavailable.ts';
@@ -8,7 +10,13 @@ const breakers = new WeakMap<RedisClient, Breaker>();
 
 /** All parts of this package that use a client share its breaker. The first one starts it. */
 export function breakerFor(client: RedisClient): Breaker {
-  const breaker = breakers.get(client) ?? new Breaker(adapterOf(client));
+  const existing = breakers.get(client);
+  if (existing) return existing;
+  const adapter = adapterOf(client);
+  const map = slotMapOf(client);
+  const breaker = map ? new ClusterBreaker(adapter, map) : new Breaker(adapter);
+  // Without a listener, an error of the connection would end the process.
+  adapter.onError((error) => breaker.blame(error));
   breakers.set(client, breaker);
   return breaker;
 }

@@ -8,7 +8,12 @@ import { ProbeFailure } from '../ready/attempt.ts';
 import { subjectFor } from '../ready/explain.ts';
 import { probe } from '../ready/probe.ts';
 
-const answerMs = 1000;
+export const answerMs = 1000;
+
+/** What a breaker is about: a client, or its connection to one primary of a cluster. */
+export type Link = Omit<ClientAdapter, 'resends' | 'around' | 'onError' | 'send'> & {
+  send(words: ['PING']): Promise<unknown>;
+};
 
 /** Finds out whether one client can use Redis again, and why not. */
 export class Tester {
@@ -16,9 +21,11 @@ export class Tester {
   isSending = false;
   /** Redis has answered since the last test began, perhaps too late for it. */
   isAnswered = false;
-  readonly #adapter: ClientAdapter;
+  readonly #adapter: Link;
+  readonly #sendPing: () => Promise<unknown>;
 
-  constructor(adapter: ClientAdapter) {
+  constructor(adapter: Link, sendPing: () => Promise<unknown>) {
+    this.#sendPing = sendPing;
     this.#adapter = adapter;
   }
 
@@ -54,7 +61,7 @@ export class Tester {
   async #ping(): Promise<'pong' | Fault | null> {
     try {
       this.isSending = true;
-      const answer = this.#adapter.send(['PING']);
+      const answer = this.#sendPing();
       this.isSending = false;
       await answer;
     } catch (error) {

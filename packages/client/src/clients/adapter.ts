@@ -1,5 +1,6 @@
 import type { TcpSocketConnectOpts } from 'node:net';
 import type { ConnectionOptions } from 'node:tls';
+import type { Slot } from './slot.ts';
 
 export type Words = readonly (string | Buffer)[];
 
@@ -40,6 +41,8 @@ export interface ConnectionSettings extends Access {
   entry(server: ServerAddress): Access;
   /** How to log in to a node that a cluster names, if that depends on the node. */
   named?(server: ServerAddress): Access;
+  /** For one shard of a cluster: whether a key belongs to it. */
+  hasKey?(key: string): boolean;
   /** The address that this client uses for one that a Sentinel or a cluster node names. */
   mapped(address: ServerAddress): ServerAddress;
 }
@@ -57,7 +60,7 @@ export const unknownSettings = (kind: ConnectionSettings['kind']): ConnectionSet
 });
 
 /** Runs around each command. It may refuse one, or change the error. */
-export type AroundCommand = (words: Words, send: () => Promise<unknown>) => Promise<unknown>;
+export type AroundCommand = (words: Words, send: () => Promise<unknown>, slot?: Slot) => Promise<unknown>;
 
 /** The interface that this package needs from a client library. */
 export interface ClientAdapter {

@@ -1,4 +1,5 @@
 import type { AroundCommand, Words } from './adapter.ts';
+import { type Slot, slotOf } from './slot.ts';
 
 /** No command has this name. */
 const batch = 'a batch';
@@ -21,7 +22,9 @@ export function markAsRun<Failure>(error: Failure): Failure {
 }
 
 type Exec = (asPipeline?: boolean) => Promise<unknown>;
-type Multi = Record<'exec' | 'EXEC' | 'execAsPipeline', Exec>;
+type Multi = Record<'exec' | 'EXEC' | 'execAsPipeline', Exec> & {
+  addCommand(key: unknown, ...rest: unknown[]): unknown;
+};
 
 /**
  * Completes what `multi()` of node-redis returns. `run` is for a cluster client, which sends its batches straight to a
@@ -33,9 +36,15 @@ export function wrapMulti(client: object, run?: AroundCommand): void {
   if (typeof begin !== 'function') return;
   owner.multi = owner.MULTI = function (this: unknown, ...args) {
     const multi = begin.apply(this, args);
-    const { exec, execAsPipeline } = multi;
+    const { exec, execAsPipeline, addCommand } = multi;
+    let slot: Slot;
+    if (run)
+      multi.addCommand = (key, ...rest) => {
+        slot ??= slotOf(key);
+        return addCommand.call(multi, key, ...rest);
+      };
     const send = (words: Words, method: Exec) =>
-      (run ? run(words, () => method.call(multi)) : method.call(multi)).catch((error) => {
+      (run ? run(words, () => method.call(multi), slot) : method.call(multi)).catch((error) => {
         // The other commands of the transaction were executed.
         throw error?.errorIndexes ? markAsRun(error) : error;
       });

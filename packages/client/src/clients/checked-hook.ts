@@ -11,7 +11,7 @@ export function installChecked(client: object, run: AroundCommand, install: (run
     hasArrived = true;
     return Promise.reject(new Error('@rediscue/client has checked its hook.'));
   };
-  install((words, send) => current(words, send));
+  install((words, send, slot) => current(words, send, slot));
   try {
     (client as { ping(): Promise<unknown> }).ping().catch(() => undefined);
   } catch {

@@ -3,6 +3,7 @@ import type { AroundCommand } from './adapter.ts';
 import { batchOf, transaction } from './batches.ts';
 import { replaceAutoPipelining } from './ioredis-pipelining.ts';
 import { limitResends } from './ioredis-resends.ts';
+import type { Slot } from './slot.ts';
 import { reportUnsupported } from './unsupported.ts';
 
 /** The parts that this package uses of the clients `Redis` and `Cluster` of ioredis. */
@@ -23,10 +24,11 @@ interface Command {
   promise: Promise<unknown>;
   resolve(reply: unknown): unknown;
   reject(error: Error): void;
+  getSlot?(): number | null;
 }
 
 interface Batch {
-  _queue?: { name: string }[];
+  _queue?: Command[];
   /** How many MULTI wait for their EXEC. */
   _transactions?: number;
   exec(callback?: (error: Error | null, results?: unknown) => void): Promise<unknown>;
@@ -54,6 +56,7 @@ const setup = /^(hello|auth|client|select|info|cluster|readonly|quit)$/i;
  */
 export function runAround(client: IoredisClient, run: AroundCommand): void {
   const send = client.sendCommand;
+  const { isCluster } = client as unknown as Internals;
   const beforeCommand = replaceAutoPipelining(client);
   const isStarting = followStart(client);
   const known = new WeakSet<Command>();
@@ -82,7 +85,7 @@ export function runAround(client: IoredisClient, run: AroundCommand): void {
         attempt = { done, failed: fail };
         pass();
       });
-    run([command.name, ...command.args], sendOnce).catch((error) => {
+    run([command.name, ...command.args], sendOnce, isCluster ? slotOfCommand(command) : undefined).catch((error) => {
       failed.add(command);
       reject(error);
     });
@@ -92,6 +95,8 @@ export function runAround(client: IoredisClient, run: AroundCommand): void {
   neverResend(client);
   limitResends(client);
 }
+
+const slotOfCommand = (command: Command): Slot => command.getSlot?.() ?? undefined;
 
 /** Whether the client is setting up a connection. ioredis 5 restores its database just before the event `ready`. */
 function followStart(client: IoredisClient): () => boolean {
@@ -117,10 +122,12 @@ function runAroundBatches(client: Internals, run: AroundCommand): void {
         const [callback] = all;
         // It also ends a transaction inside a pipeline, and a cluster client calls it again to follow a redirection.
         if (isSent || (name === 'pipeline' && batch._transactions)) return exec.apply(batch, all);
-        const results = run(name === 'multi' ? transaction : batchOf(batch._queue), () => {
+        const send = () => {
           isSent = true;
           return exec.call(batch);
-        });
+        };
+        const slot = client.isCluster ? batch._queue?.map(slotOfCommand).find((one) => one !== undefined) : undefined;
+        const results = run(name === 'multi' ? transaction : batchOf(batch._queue), send, slot);
         if (callback) results.then((all) => callback(null, all), callback);
         return results;
       };
@@ -147,7 +154,7 @@ function neverResend(client: IoredisClient): void {
     );
 }
 
-function refreshSlots(client: IoredisClient): void {
+export function refreshSlots(client: IoredisClient): void {
   if (client.status !== 'ready') return;
   (client as unknown as Internals).refreshSlotsCache?.((error) => {
     // An older client that has begun to connect meanwhile relies on this answer, and would wait for ever.

@@ -11,6 +11,7 @@ import { wrapMulti } from './batches.ts';
 import { NodeRedisAdapter, type NodeRedisClient } from './node-redis.ts';
 import { accessFrom, addressFrom, type NodeRedisOptions } from './node-redis-options.ts';
 import { runAroundSentinel, wordsOf } from './node-redis-sentinel.ts';
+import { slotOf } from './slot.ts';
 
 type AddressMap = Record<string, ServerAddress> | ((address: string) => ServerAddress | undefined);
 
@@ -138,7 +139,7 @@ export class NodeRedisClusterAdapter extends GroupAdapter {
   }
 
   override reconnect(): void {
-    // It follows its cluster by itself.
+    // The breaker of each shard replaces the connection to its node.
   }
 
   override send(words: Words): Promise<unknown> {
@@ -149,19 +150,19 @@ export class NodeRedisClusterAdapter extends GroupAdapter {
 
   protected override install(run: AroundCommand): void {
     wrapMulti(this.inner, run);
-    type Execute = (parser: { redisArgs: Words }, ...rest: unknown[]) => Promise<unknown>;
+    type Execute = (parser: { redisArgs: Words; firstKey?: unknown }, ...rest: unknown[]) => Promise<unknown>;
     type Work = (client: unknown) => unknown;
     type ExecuteOnNode = (key: unknown, isReadonly: boolean, options: unknown, work: Work) => Promise<unknown>;
     const inner = this.inner as unknown as { _executeWithPolicies?: Execute; _execute?: ExecuteOnNode };
     const { _executeWithPolicies: execute, _execute: executeOnNode } = inner;
     if (execute)
       inner._executeWithPolicies = function (parser, ...rest) {
-        return run(parser.redisArgs, () => execute.call(this, parser, ...rest));
+        return run(parser.redisArgs, () => execute.call(this, parser, ...rest), slotOf(parser.firstKey));
       };
     // Before 6.2, each command goes to one node.
     else if (executeOnNode)
       inner._execute = function (key, isReadonly, options, work) {
-        return run(wordsOf(work), () => executeOnNode.call(this, key, isReadonly, options, work));
+        return run(wordsOf(work), () => executeOnNode.call(this, key, isReadonly, options, work), slotOf(key));
       };
   }
 }

@@ -15,7 +15,7 @@ const ofClients: [Error, Origin][] = [
   [new nodeRedis.TimeoutReadError(5), 'connection'],
   [new Error('Command aborted due to connection close'), 'connection'],
   [Object.assign(new Error('read ECONNRESET'), { code: 'ECONNRESET', syscall: 'read' }), 'connection'],
-  [new nodeRedis.DisconnectsClientError(), 'unknown'],
+  [new nodeRedis.DisconnectsClientError(), 'connection'],
   [new nodeRedis.AbortReadError(), 'unknown'],
   [new Error('of a later version'), 'unknown'],
 ];

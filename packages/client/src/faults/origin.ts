@@ -75,6 +75,8 @@ const unsentTexts = beginningWith(
 const connectionTexts = beginningWith(
   'Socket closed unexpectedly',
   'Connection is closed',
+  // A cluster client of node-redis has dropped a node that is not in its new slot map.
+  'Disconnects client$',
   'Command aborted due to connection close',
   'Command timed out',
   '(Connection|Socket|Command) timeout\\b',

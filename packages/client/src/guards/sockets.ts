@@ -2,7 +2,6 @@ import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { Breaker } from '../breaker/breaker.ts';
 import { breakerFor } from '../breaker/index.ts';
-import type { ClientAdapter } from '../clients/adapter.ts';
 import { adapterOf, type RedisClient } from '../clients/index.ts';
 import type { Fault } from '../faults/fault.ts';
 import { acceptHandshake, refuseHandshake, sendClose } from './close-frame.ts';
@@ -39,7 +38,6 @@ export function guardSockets(client: RedisClient, options: SocketGuardOptions = 
 }
 
 export class SocketGuard {
-  readonly #adapter: ClientAdapter;
   readonly #breaker: Breaker;
   readonly #awayAfterMs: number;
   readonly #timer: NodeJS.Timeout;
@@ -55,9 +53,8 @@ export class SocketGuard {
     this.#retryMs = retryMs;
     this.#server = server;
     this.#awayAfterMs = awayAfterMs;
-    this.#adapter = adapterOf(client);
     this.#breaker = breakerFor(client);
-    this.#awaySince = this.#adapter.isReady ? null : performance.now() - awayAfterMs;
+    this.#awaySince = adapterOf(client).isReady ? null : performance.now() - awayAfterMs;
     this.#check();
     this.#timer = setInterval(() => this.#check(), Math.min(everyMs, awayAfterMs / 3)).unref();
     // A listener of the application may already have been called. It sees a socket that is closing.
@@ -116,7 +113,7 @@ export class SocketGuard {
   /** The breaker asks only after an error or a late answer. An application with open sockets may send nothing. */
   async #ask(): Promise<void> {
     this.#isAsking = true;
-    await this.#adapter.send(['PING']).catch((error) => this.#breaker.suspect(error));
+    await this.#breaker.ping().catch((error) => this.#breaker.suspect(error));
     this.#isAsking = false;
   }
 

@@ -1,3 +1,5 @@
+import type { Breaker } from '../breaker/breaker.ts';
+
 /** The commands between two ticks of the timer share the time of the second one. */
 interface Period {
   /** Null until the period is over. */
@@ -8,6 +10,8 @@ interface Period {
 /** A command that waits for its answer. */
 export interface PendingCommand {
   readonly period: Period;
+  /** Of the server that it was sent to. */
+  readonly breaker: Breaker;
   isOver: boolean;
   next: PendingCommand | null;
   reject(error: Error): void;
@@ -17,7 +21,7 @@ interface Events {
   /** Time has passed since the last command. */
   tick(): void;
   /** An answer is missing for so long that the connection should be tested. */
-  doubt(): void;
+  doubt(pending: PendingCommand): void;
   late(pending: PendingCommand, sentAt: number): void;
 }
 
@@ -29,8 +33,8 @@ const maxTickMs = 25;
  */
 export class Deadlines {
   #period: Period = { endedAt: null, isDoubted: false };
-  #oldest: PendingCommand = { period: this.#period, isOver: true, next: null, reject: () => undefined };
-  #latest = this.#oldest;
+  #oldest: PendingCommand | { isOver: true; next: null } = { isOver: true, next: null };
+  #latest: Pick<PendingCommand, 'next'> = this.#oldest;
   #isTicking = false;
   readonly #limitMs: number;
   readonly #doubtMs: number;
@@ -42,8 +46,8 @@ export class Deadlines {
     this.#events = events;
   }
 
-  add(reject: PendingCommand['reject']): PendingCommand {
-    const pending: PendingCommand = { period: this.#period, isOver: false, next: null, reject };
+  add(breaker: Breaker, reject: PendingCommand['reject']): PendingCommand {
+    const pending: PendingCommand = { period: this.#period, breaker, isOver: false, next: null, reject };
     // The oldest one is over only if all are.
     if (this.#oldest.isOver) this.#oldest = pending;
     else this.#latest.next = pending;
@@ -80,7 +84,7 @@ export class Deadlines {
       if (now - sentAt < this.#limitMs) {
         if (now - sentAt >= this.#doubtMs && !period.isDoubted) {
           period.isDoubted = true;
-          this.#events.doubt();
+          this.#events.doubt(one);
         }
         this.#wait();
         return;

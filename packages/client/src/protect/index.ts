@@ -15,7 +15,7 @@ const named = new Map<string, WeakRef<Breaker>>();
  */
 export function protect<Client extends RedisClient>(client: Client, options: ProtectOptions = {}): Client {
   const breaker = breakerFor(client);
-  if (breaker.isProtected) return client;
+  if (breaker.options.isProtected) return client;
   const adapter = adapterOf(client);
   adapter.around(new Protection(adapter, new ClientConnection(client), breaker, options).run);
   named.set(options.name ?? 'redis', new WeakRef(breaker));

@@ -4,6 +4,7 @@ import { disabled, mayHaveRun, RedisUnavailable } from '../breaker/unavailable.t
 import { type AroundCommand, type ClientAdapter, isScript, type Words } from '../clients/adapter.ts';
 import { isBatch, markAsRun, transaction } from '../clients/batches.ts';
 import type { ClientConnection, Subscriber } from '../clients/connection.ts';
+import type { Slot } from '../clients/slot.ts';
 import { TimeOver, within } from '../common/within.ts';
 import { isDisconnection, isReply, isServerWording } from '../faults/origin.ts';
 import { flag } from '../flags.ts';
@@ -49,6 +50,9 @@ const isTransaction = (words: Words): boolean => nameOf(words.slice(1)) === tran
 interface Call {
   readonly words: Words;
   readonly send: Send;
+  readonly slot: Slot;
+  /** Of the server that the last attempt went to. */
+  breaker: Breaker;
   readonly since: number;
   readonly context: Context;
   /** An attempt may have changed data, whatever later ones say. */
@@ -111,24 +115,25 @@ export class Protection {
     this.#breaker = breaker;
     this.#options = { deadlineMs: 5000, maxWaiting: 1000, repeat: 'reads', ...options };
     const { deadlineMs } = this.#options;
-    breaker.isProtected = true;
-    breaker.patienceMs = deadlineMs;
+    breaker.options.isProtected = true;
+    breaker.options.patienceMs = deadlineMs;
     this.#state = new ConnectionState(connection, () => breaker.tester.subject, deadlineMs);
     this.#deadlines = new Deadlines(deadlineMs, doubtMs, {
       tick: () => {
         this.#wasJustEnabled = false;
       },
-      doubt: () => breaker.miss(),
-      late: ({ reject }, sentAt) => reject(breaker.late(sentAt)),
+      doubt: (pending) => pending.breaker.miss(),
+      late: (pending, sentAt) => pending.reject(pending.breaker.late(sentAt)),
     });
     startHeartbeat(adapter, connection, deadlineMs);
   }
 
-  readonly run: AroundCommand = (words, send) => {
-    const isUsual = this.#breaker.trouble === null && this.#adapter.isReady && this.#state.isPlain && isOrdinary(words);
-    if (!isUsual) return this.#unusually(words, send);
+  readonly run: AroundCommand = (words, send, slot) => {
+    const breaker = this.#breaker.of(slot, words);
+    const isUsual = breaker.trouble === null && this.#adapter.isReady && this.#state.isPlain && isOrdinary(words);
+    if (!isUsual) return this.#unusually(words, send, slot, breaker);
     this.#wasJustEnabled ||= this.#readFlag();
-    return this.#wasJustEnabled ? this.#quickly(words, send) : Promise.reject(disabled());
+    return this.#wasJustEnabled ? this.#quickly(words, send, slot, breaker) : Promise.reject(disabled());
   };
 
   #readFlag(): boolean {
@@ -141,12 +146,12 @@ export class Protection {
   }
 
   /** Nearly every command comes this way, so that it has to be cheap. */
-  #quickly(words: Words, send: Send): Promise<unknown> {
+  #quickly(words: Words, send: Send, slot: Slot, breaker: Breaker): Promise<unknown> {
     return new Promise((resolve, reject) => {
       const began = timing.record === null ? 0 : performance.now();
       const { database } = this.#state;
       const answer = send();
-      const pending = this.#deadlines.add(reject);
+      const pending = this.#deadlines.add(breaker, reject);
       answer.then(
         (reply) => {
           this.#deadlines.end(pending);
@@ -160,6 +165,8 @@ export class Protection {
           const call = {
             words,
             send,
+            slot,
+            breaker,
             since,
             context: { names: [], database, transaction: null },
             mayHaveWritten: false,
@@ -170,7 +177,7 @@ export class Protection {
     });
   }
 
-  #unusually(words: Words, send: Send): Promise<unknown> {
+  #unusually(words: Words, send: Send, slot: Slot, breaker: Breaker): Promise<unknown> {
     if (this.#breaker.tester.isSending) {
       if (!this.#readFlag()) return Promise.reject(disabled());
       // Its PING would become a part of the application's transaction.
@@ -179,7 +186,7 @@ export class Protection {
     const selected = this.#selectForGood(words);
     if (selected) return selected;
     const context = this.#state.contextOf(words);
-    return this.#carefully({ words, send, since: performance.now(), context, mayHaveWritten: false });
+    return this.#carefully({ words, send, slot, breaker, since: performance.now(), context, mayHaveWritten: false });
   }
 
   /** Makes the client remember the database of a SELECT that was sent as a raw command. */
@@ -210,7 +217,7 @@ export class Protection {
         if (!this.#adapter.isOpen) return await answer;
         try {
           const reply = await answer;
-          return isBatch(words) && this.#adapter.library === 'ioredis' ? this.#explainAll(words, reply) : reply;
+          return isBatch(words) && this.#adapter.library === 'ioredis' ? this.#explainAll(call, reply) : reply;
         } catch (error) {
           if (error instanceof RedisUnavailable) throw error;
           await this.#mayRepeat(call, error);
@@ -220,7 +227,7 @@ export class Protection {
       this.#state.fail(words, context, error);
       if (!call.mayHaveWritten) throw error;
       if (!(error instanceof RedisUnavailable)) throw markAsRun(error);
-      const since = this.#breaker.trouble?.since ?? call.since;
+      const since = call.breaker.trouble?.since ?? call.since;
       throw error.mayHaveRun ? error : new RedisUnavailable({ ...error, cause: error.cause, since, mayHaveRun: true });
     } finally {
       timing.record?.(words, performance.now() - call.since);
@@ -228,7 +235,7 @@ export class Protection {
   }
 
   /** Nothing if the command can be sent now. */
-  #wait({ words, since, context }: Call, isRepeated: boolean): Promise<void> | undefined {
+  #wait({ words, slot, since, context }: Call, isRepeated: boolean): Promise<void> | undefined {
     // Once Redis has the MULTI, no command of the transaction may be left out.
     if (context.transaction !== null && context.transaction.epoch !== null) return undefined;
     if (!this.#readFlag()) throw disabled();
@@ -237,12 +244,15 @@ export class Protection {
     if (isSubscribing(words) && isRepeated) return this.#untilConnected();
     if (isSubscribing(words) && this.#adapter.isReady) return undefined;
     const stopped = context.transaction === null ? words : transaction;
-    return this.#breaker.stops(stopped) ? this.#untilPossible(stopped, since + this.#options.deadlineMs) : undefined;
+    if (!this.#breaker.of(slot, stopped).stops(stopped)) return undefined;
+    return this.#untilPossible(stopped, slot, since + this.#options.deadlineMs);
   }
 
-  #attempt({ words, send, since }: Call): Promise<unknown> {
+  #attempt(call: Call): Promise<unknown> {
+    const { words, send, slot } = call;
+    call.breaker = this.#breaker.of(slot, words);
     if (isSubscribing(words)) return this.#subscribe(send);
-    return isBlocking(words) ? this.#unlimited(send) : this.#limited(send, since);
+    return isBlocking(words) ? this.#unlimited(call) : this.#limited(call);
   }
 
   /** It has no deadline, because ioredis forgets a subscription that has failed. A dead connection is replaced. */
@@ -251,19 +261,21 @@ export class Protection {
     return send().finally(() => clearInterval(doubts));
   }
 
-  async #unlimited(send: Send): Promise<unknown> {
-    this.#breaker.blocking += 1;
+  async #unlimited({ send, breaker }: Call): Promise<unknown> {
+    // In a cluster, commands without a key may wait for it too.
+    const blocked = new Set([breaker, this.#breaker]);
+    for (const one of blocked) one.blocking += 1;
     try {
       return await send();
     } finally {
-      this.#breaker.blocking -= 1;
+      for (const one of blocked) one.blocking -= 1;
     }
   }
 
-  #limited(send: Send, since: number): Promise<unknown> {
+  #limited({ send, since, breaker }: Call): Promise<unknown> {
     return new Promise((resolve, reject) => {
       const limit = setTimeout(
-        () => setImmediate(() => reject(this.#breaker.late(since))),
+        () => setImmediate(() => reject(breaker.late(since))),
         Math.max(0, since + this.#options.deadlineMs - performance.now()),
       );
       send()
@@ -274,11 +286,11 @@ export class Protection {
 
   /** Returns if the command may be sent again, and throws what the application gets otherwise. */
   async #mayRepeat(call: Call, error: unknown): Promise<void> {
-    const { words, since, context } = call;
+    const { words, since, context, breaker } = call;
     const hasMaybeWritten = mayHaveWritten(words, error);
     call.mayHaveWritten ||= hasMaybeWritten;
     if (isScript(words) && isReply(error) && !isServerWording(error as Error)) throw error;
-    const trouble = this.#breaker.suspect(error);
+    const trouble = breaker.suspect(error);
     if (trouble === null || !this.#adapter.isOpen) throw error;
     if (isSubscribing(words) && isDisconnection(error)) return;
     const { meaning } = trouble.fault;
@@ -290,18 +302,18 @@ export class Protection {
     const isHarmless = repeat !== 'none' && (repeat === 'reads' ? isRead : isRepeatable)(words);
     if (isSingle && (!mayHaveRun(error) || isHarmless)) return;
     if (trouble.isVague)
-      await within(Math.min(namedMs, since + deadlineMs - performance.now()), this.#breaker.change).catch(() => 0);
+      await within(Math.min(namedMs, since + deadlineMs - performance.now()), breaker.change).catch(() => 0);
     throw new RedisUnavailable({ ...trouble, cause: error, mayHaveRun: true });
   }
 
   /** A pipeline of ioredis succeeds even if its connection breaks: each command has its own error. */
-  #explainAll(words: Words, results: unknown): unknown {
+  #explainAll({ words, breaker }: Call, results: unknown): unknown {
     if (!Array.isArray(results)) return results;
     const hasScripts = words.some((name) => isScript([name]));
     for (const result of results) {
       const error: unknown = result?.[0];
       if (!(error instanceof Error)) continue;
-      if (mayHaveRun(error)) result[0] = this.#breaker.explain(error, false);
+      if (mayHaveRun(error)) result[0] = breaker.explain(error, false);
       // A reply of ioredis names its command.
       else if (
         hasScripts &&
@@ -317,8 +329,8 @@ export class Protection {
     while (this.#adapter.isOpen && !this.#adapter.isReady);
   }
 
-  async #untilPossible(words: Words, until: number): Promise<void> {
-    const breaker = this.#breaker;
+  async #untilPossible(words: Words, slot: Slot, until: number): Promise<void> {
+    let breaker = this.#breaker.of(slot, words);
     if (!breaker.isOpen && this.#waiting >= this.#options.maxWaiting) throw new RedisUnavailable(breaker.doubt());
     this.#waiting += 1;
     try {
@@ -327,6 +339,7 @@ export class Protection {
         const leftMs = until - performance.now();
         if (breaker.isOpen || leftMs <= 0) throw new RedisUnavailable(trouble);
         await within(leftMs, breaker.change).catch(() => undefined);
+        breaker = this.#breaker.of(slot, words);
       }
     } finally {
       this.#waiting -= 1;

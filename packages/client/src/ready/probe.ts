@@ -33,11 +33,11 @@ export async function probe(
 /** Does what the application does. In a cluster, another node may have the key: returns its address. */
 async function tryOut(
   session: Session,
-  { kind }: ConnectionSettings,
+  { kind, hasKey }: ConnectionSettings,
   isWriting: boolean,
 ): Promise<ServerAddress | null> {
   const allowed = kind === 'cluster' ? new RegExp(`^MOVED|${isOwnKeyRefused.source}`) : isOwnKeyRefused;
-  const reply = await session.send(isWriting ? 'write' : 'ping', testCommand(isWriting), allowed);
+  const reply = await session.send(isWriting ? 'write' : 'ping', testCommand(isWriting, hasKey), allowed);
   if (!(reply instanceof ReplyError)) return null;
   if (isOwnKeyRefused.test(reply.message)) {
     await session.send('write', writeWithoutKey, isScriptRefused);
