@@ -11,10 +11,12 @@ import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { libraries } from '../matrix/matrix.ts';
 import { checkHistory } from './checker/index.ts';
 import { planFaults } from './plan.ts';
 import { describe, groupOf, Totals } from './report.ts';
 import { runRound } from './round.ts';
+import { endings, runSilentNode } from './silent-node.ts';
 
 /** Each round has new servers and apps, and the next seed. So the data stays small, and a round can be repeated. */
 const faultsPerRound = 100;
@@ -70,6 +72,16 @@ async function run({ faults, seed: firstSeed, library }: ReturnType<typeof readA
       console.log(`\n${again} All its violations and calls: ${file}\n`);
     }
     totals.add(history, violations);
+  }
+  for (const ending of endings) {
+    const name = `a cluster with a silent primary, until ${ending}`;
+    try {
+      await runSilentNode(createRequire(import.meta.url)(library), libraries, ending);
+      console.log(`${name}: clients ${libraries.length}, violations 0`);
+    } catch (error) {
+      hasHeld = false;
+      console.log(`✖ ${name}:\n${(error as Error).message}`);
+    }
   }
   console.log(`\n${totals}\n\n${hasHeld ? '✔ All rules held.' : '✖ The check failed.'}`);
   return hasHeld;
