@@ -41,5 +41,6 @@ test.each([
   await rediscue(world, [], { program: ['bash', '-c', commands.slice(0, -1).join('\n')] });
   await server.stop('SIGKILL');
   await server.start();
+  await eventually('it has loaded', async () => (await server.call('DBSIZE')) !== null);
   expect(await server.call('DBSIZE')).toBe(inBase + later);
 });

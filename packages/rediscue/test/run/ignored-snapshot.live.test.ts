@@ -1,7 +1,7 @@
 import { appendFileSync, copyFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { projectFolder, type Server, startServer, World } from '../../../../testbed/index.ts';
+import { eventually, projectFolder, type Server, startServer, World } from '../../../../testbed/index.ts';
 import { runCommand } from '../run.ts';
 import { Emergency } from './emergency.ts';
 
@@ -22,6 +22,7 @@ async function saveOrders(server: Server): Promise<Server> {
 async function startInUse(world: World, server: Server): Promise<Emergency> {
   appendFileSync(server.configFile, 'appendonly yes\n');
   await server.start();
+  await eventually('it has loaded', async () => (await server.call('DBSIZE')) !== null);
   await times(server, 900, "'set', 'job:' .. i, 'x'");
   await times(server, 300, "'del', 'job:' .. i");
   projectFolder(world, { '.env': `REDIS_URL=redis://127.0.0.1:${server.port}\n` });

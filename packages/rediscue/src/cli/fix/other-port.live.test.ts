@@ -82,7 +82,8 @@ test('a yes changes the port and keeps the old file; --yes alone is none', async
     ),
   ]);
   expect(text()).toBe(before.replace('33001', '33000'));
-  expect(filesIn(folder)).toHaveLength(2);
+  const copies = join(folder, '.rediscue/old-files');
+  expect(readdirSync(copies).map((name) => readFileSync(join(copies, name), 'utf8'))).toContain(before);
 });
 
 test.each([
