@@ -6,6 +6,7 @@ import { scriptsIn } from '../files/start-command.ts';
 
 /** A program that a command runs. */
 export interface Call {
+  /** Empty if only a run shows it. */
   path: string;
   /** The same without its folder and version. */
   program: string;
@@ -35,7 +36,7 @@ export function callsIn(command: readonly string[], folder: string): Call[] {
     }
   };
   const add = ([path, ...words]: readonly string[], cwd: string, isConditional: boolean): void => {
-    if (!path || calls.length >= maxCalls) return;
+    if (path === undefined || calls.length >= maxCalls) return;
     const program = basename(path).replace(/@.*/, '');
     const call = { path, program, words, cwd, isConditional };
     calls.push(call);

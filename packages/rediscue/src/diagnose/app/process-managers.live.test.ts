@@ -16,6 +16,8 @@ const scripts = {
 const files = {
   'package.json': JSON.stringify({ scripts }),
   'deploy.sh': '#!/bin/sh\npm2 reload all\npm2 save\n',
+  'entrypoint.sh': '#!/bin/sh\nservice redis-server start\nexec "$@"\n',
+  'venv.sh': '#!/bin/sh\nbrew services start redis\n$VENV/bin/python app.py\n',
   'either.sh': '#!/bin/sh\nif [ -n "$LIVE" ]; then pm2 start app.js; else node app.js; fi\n',
 };
 
@@ -30,6 +32,8 @@ test.each([
   ['service shop restart', '--log'],
   ['npm run dev', null],
   ['npm run loop', null],
+  ['./entrypoint.sh node app.js', null],
+  ['./venv.sh', null],
   ['sh either.sh', null],
   ['node app.js pm2 start', null],
   ['./service start', null],
