@@ -1,3 +1,5 @@
+import { join } from 'node:path';
+import { bytesOf } from '../common/bytes-of.ts';
 import type { Context } from '../common/context.ts';
 import { isOwnMachine } from '../common/own-machine.ts';
 import { isSameServer } from '../diagnose/files/environment/same-server.ts';
@@ -42,13 +44,26 @@ export async function sharedWithProduction(
   const read = (name: string) => filesAs(name, request, context.signal);
   const others = [...inFiles(await read('production')), ...(await inConfig(comparable, context))];
   const shared: SharedRedis[] = [];
-  for (const { fact } of comparable)
+  // Laravel makes its prefix of the app's name.
+  const usesName = /REDIS_PREFIX.*APP_NAME/.test(String(bytesOf(join(request.project, 'config/database.php'))));
+  const prefixesOf = async (name: string) => prefixesIn(await read(name), usesName);
+  for (const own of comparable)
     for (const { target, file, variant } of others) {
+      const { fact } = own;
       if (!isSameServer(fact, target.fact) || fact.primaryName !== target.fact.primaryName) continue;
-      const hasOwnPrefix = prefixesIn(await read(environment)) !== prefixesIn(await read(variant ?? 'production'));
+      if (file !== 'rediscue.yaml' && isOtherMachine(environment, own, target)) continue;
+      const hasOwnPrefix = (await prefixesOf(environment)) !== (await prefixesOf(variant ?? 'production'));
       shared.push({ name: fact.name, file, apartBy: apartBy(fact, target.fact, hasOwnPrefix) });
     }
   return shared;
+}
+
+/** Production's localhost isn't that of a developer, nor one where the same user has another password. */
+function isOtherMachine(environment: string, own: Target, { fact, credentials }: Target): boolean {
+  if (!fact.addresses.every(({ host }) => isOwnMachine(host))) return false;
+  if (/^(dev|development|local)$/i.test(environment)) return true;
+  const { password } = credentials;
+  return fact.username === own.fact.username && Boolean(password) && password !== own.credentials.password;
 }
 
 function apartBy(
@@ -62,11 +77,14 @@ function apartBy(
 }
 
 /** The first layer that has a variable wins. */
-function prefixesIn({ layers }: ProjectFiles): string {
-  const prefixes = layers
-    .flatMap(({ variables }) => variables)
-    .filter(({ name }) => /(REDIS|VALKEY|CACHE|KEY|QUEUE|BULL|SESSION|HORIZON).*(PREFIX|NAMESPACE)/i.test(name));
+function prefixesIn({ layers }: ProjectFiles, usesName: boolean): string {
+  const all = layers.flatMap(({ variables }) => variables);
+  const prefixes = all.filter(({ name }) =>
+    /(REDIS|VALKEY|CACHE|KEY|QUEUE|BULL|SESSION|HORIZON).*(PREFIX|NAMESPACE)/i.test(name),
+  );
   const values = new Map(prefixes.toReversed().map(({ name, value }) => [name, value]));
+  if (usesName && !values.has('REDIS_PREFIX'))
+    values.set('APP_NAME', all.find(({ name }) => name === 'APP_NAME')?.value?.toLowerCase() ?? 'laravel');
   return JSON.stringify([...values].filter(([, value]) => value).toSorted());
 }
 

@@ -6,6 +6,8 @@ const url = 'REDIS_URL=redis://127.0.0.1:PORT';
 const inYaml = (address: string) =>
   `targets:\n${['staging', 'production'].map((name) => `  ${name}: { url: "${address}", environment: ${name} }\n`).join('')}`;
 const copied = { '.env.staging': url, '.env.production': url };
+const named = { ...copied, '.env.staging': `${url}\nAPP_NAME=stage` };
+const laravel = { 'config/database.php': "<?php return ['prefix' => env('REDIS_PREFIX', env('APP_NAME').'_')];" };
 
 test.each<[string, Record<string, string>, string | undefined]>([
   ['a copied file', copied, 'failed'],
@@ -15,6 +17,10 @@ test.each<[string, Record<string, string>, string | undefined]>([
   ['rediscue.yaml', { 'rediscue.yaml': inYaml('redis://127.0.0.1:PORT') }, 'failed'],
   ['another database', { ...copied, '.env.staging': `${url}/1` }, 'passed'],
   ['another prefix', { ...copied, '.env.staging': `${url}\nREDIS_PREFIX=staging:` }, 'passed'],
+  ['another name', named, 'failed'],
+  ["another name in Laravel's prefix", { ...named, ...laravel }, 'passed'],
+  ['localhost with another password', { ...copied, '.env.production': url.replace('//', '//:Tq7wXn4H@') }, undefined],
+  ['localhost in development', { '.env.development': url, '.env.production': url }, undefined],
   ['one variable for both', { 'rediscue.yaml': inYaml('${REDIS_URL}'), '.env': url }, undefined],
   ['no file of production', { '.env': url, '.env.staging': url, '.env.production.example': url }, undefined],
   ['a waiver', { ...copied, 'rediscue.yaml': 'verify: { without: { separation: Two machines. } }' }, undefined],
@@ -23,7 +29,8 @@ test.each<[string, Record<string, string>, string | undefined]>([
   const server = await startServer(world);
   const filled = Object.entries(files).map(([name, text]) => [name, text.replace(/\bPORT/g, String(server.port))]);
   const folder = projectFolder(world, Object.fromEntries(filled));
-  const words = ['verify', '--env', 'staging', '--category', 'foundation', '--json'];
+  const environment = '.env.development' in files ? 'development' : 'staging';
+  const words = ['verify', '--env', environment, '--category', 'foundation', '--json'];
   const { stdout, stderr } = await runCommand(world, words, { folder });
   expect(stderr).toBe('');
   const { checks } = JSON.parse(stdout) as { checks: { name: string; status: string }[] };
