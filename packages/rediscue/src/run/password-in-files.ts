@@ -257,9 +257,12 @@ function withPassword(line: string, { name, part }: Sources[number], next: strin
 const passwordName = (host: string): string =>
   host.replace(/host$/i, (word) => (word === 'HOST' ? 'PASSWORD' : 'password'));
 
-/** The two parts of a line that sets the password of this host to nothing. */
+/** The two parts of a line that sets the password of this host to nothing, which Laravel writes as `null`. */
 function emptyPassword(line: string, host: string): { before: string; after: string } | null {
-  const [, before, name, after = ''] = /^(\W*(?:export\s+)?([\w.-]+)["']?\s*[=:]\s*["']?)(["']?\s*)$/.exec(line) ?? [];
+  const [, before, name, after = ''] =
+    /^(\W*(?:export\s+)?([\w.-]+)["']?\s*[=:]\s*["']?)(?:\(?(?:null|empty)\)?)?(["']?\s*|(?<=null)\s+#.*\s*)$/i.exec(
+      line,
+    ) ?? [];
   return before === undefined || name !== passwordName(host) ? null : { before, after };
 }
 

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { projectFolder, startServer, World } from '../../../../testbed/index.ts';
@@ -64,6 +64,7 @@ test.each([
   ['set-app-password', ['env']],
   ['set-app-password', []],
   ['rotate-passwords', ['server', 'env', 'cache']],
+  ['remove-old-passwords', ['server', 'cache']],
   ['remove-app-password', ['env', 'cache']],
 ])('%s refuses, with the password in %j', async (runbook, places) => {
   await using world = new World();
@@ -84,4 +85,12 @@ test('a password changes if the restart renews the cache', async () => {
   const { run, folder } = await laravel(world, ['server', 'env', 'cache'], more);
   expect(await run('run', 'set-app-password', '--yes')).toMatchObject({ status: 0 });
   expect(readFileSync(join(folder, '.env'), 'utf8')).not.toContain(password);
+});
+
+test("a first password replaces Laravel's null", async () => {
+  await using world = new World();
+  const { run, folder } = await laravel(world, []);
+  rmSync(join(folder, cache));
+  expect(await run('run', 'set-app-password', '--yes')).toMatchObject({ status: 0 });
+  expect(readFileSync(join(folder, '.env'), 'utf8')).not.toContain('null');
 });

@@ -9,6 +9,7 @@ import { isVouchedFor } from '../rotation/saved-by-hand.ts';
 import { defineRunbook, type Situation } from '../runbook.ts';
 import { textsOf } from '../server.ts';
 import { refuseLockedOutCopies } from './set-replica-password.ts';
+import { refuseCachedSettings } from './steps/cached-settings.ts';
 import { refuseWithoutLog, wholeGroup } from './steps/rotation.ts';
 import { sentinelSteps } from './steps/sentinels.ts';
 import { dataServers, refuseOwnStack } from './steps/servers.ts';
@@ -31,6 +32,8 @@ export const removeOldPasswords = defineRunbook({
     const { tools, target } = situation;
     const user = target.credentials.username ?? 'default';
     refuseOwnStack(dataServers(situation));
+    // It would keep the cached password, and remove that of `.env`.
+    refuseCachedSettings(situation, true);
     await refuseLockedOutCopies(situation);
     const servers = await wholeGroup(situation);
     const names: string[] = [];
