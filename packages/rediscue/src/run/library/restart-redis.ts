@@ -12,6 +12,7 @@ import { portOf } from '../../diagnose/causes/live/reach.ts';
 import { directive, isDown } from '../../diagnose/causes/live/server.ts';
 import { roleOf } from '../../diagnose/causes/live/topology.ts';
 import { otherStart } from '../../diagnose/causes/persistence/next-start.ts';
+import { intrudersPlace, wasFolderChanged } from '../../diagnose/causes/security/save-place.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
 import { shellLine } from '../../diagnose/fixes/shell.ts';
 import { stackIn } from '../../stack/owner.ts';
@@ -142,13 +143,21 @@ function refuseOldRole(at: EndpointView, project: string): void {
   });
 }
 
-/** A start finds its data where its file says. Names and folders can't be changed while it runs. */
+/** A start finds its data where its file says. */
 function refuseOtherFiles(at: EndpointView): void {
   const other = otherStart(at);
-  if (other?.kind !== 'files') return;
+  if (other?.kind === 'files')
+    throw runErrors.notPossible({
+      why: `${other.file} sets \`${other.setting}\`, and the data of ${at.subject} is in ${other.live}`,
+      instead: 'Change it back first, or stop the server and move its data: a restart would lose it.',
+    });
+  const isPlanted = Object.values(intrudersPlace(at)).some((each) => each !== null);
+  if (!isPlanted && !wasFolderChanged(at)) return;
   throw runErrors.notPossible({
-    why: `${other.file} sets \`${other.setting}\`, and the data of ${at.subject} is in ${other.live}`,
-    instead: 'Change it back first, or stop the server and move its data: a restart would lose it.',
+    why:
+      `${at.subject} would save its data as ${at.config('dir')}/${at.config('dbfilename')}, ` +
+      (isPlanted ? 'which an intruder may have chosen' : `but its file names ${at.get('data')?.configured}`),
+    instead: 'Check it first: rediscue diagnose',
   });
 }
 

@@ -5,6 +5,7 @@ import { configFileOf, dataOf } from '../example-servers.ts';
 import { type Action, administer, canRewrite, edit, fix } from '../fixes/index.ts';
 import { appendOnlyOn, directive, persists } from '../live/index.ts';
 import { wasFolderChanged, webFolders } from '../security/save-place.ts';
+import { keepFilesIn } from './recover.ts';
 
 const changed = dataOf({ directory: '/mnt/new', configured: '/var/lib/redis' });
 
@@ -29,7 +30,10 @@ function remediesFor(at: EndpointView, used: string, configured: string, place: 
     written === undefined && name !== undefined && name !== 'dump.rdb'
       ? `. Unless the start command names ${name}, first set \`dbfilename\` back to dump.rdb`
       : '';
-  const back = fix(`Unless you chose ${used}, go back to ${configured}. The save replaces the data there${doubt}`, [
+  const title = `Unless you chose ${used}, go back to ${configured}. Copy the data there first: the save replaces it`;
+  const back = fix(`${title}${doubt}`, [
+    keepFilesIn(at, configured, written),
+    doubt !== '' && { do: 'keep', file: `${configured}/dump.rdb` },
     administer(at, 'CONFIG', 'SET', 'dir', configured),
     written !== undefined && written !== name && administer(at, 'CONFIG', 'SET', 'dbfilename', written),
     save,

@@ -53,9 +53,9 @@ export const copyTo = (at: EndpointView, directory: string): Step[] => [
 ];
 
 /** Keeps the data files that this folder may already have, before the server's own replace them. */
-export function keepFilesIn(at: EndpointView, directory: string): Step[] {
+export function keepFilesIn(at: EndpointView, directory: string, snapshot = at.config('dbfilename')): Step[] {
   const log = appendOnlyOn(at) === true ? (at.config('appenddirname') ?? at.config('appendfilename')) : undefined;
-  const names = [at.config('dbfilename') ?? 'dump.rdb', ...(log === undefined ? [] : [log])];
+  const names = [snapshot ?? 'dump.rdb', ...(log === undefined ? [] : [log])];
   return names.map((name) => ({ do: 'keep', file: `${directory}/${name}` }));
 }
 
