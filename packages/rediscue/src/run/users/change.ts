@@ -52,13 +52,13 @@ export async function planChange(
   observe: () => Promise<Observation[]>,
 ): Promise<UserChange> {
   checkRules(user, rules);
-  await requireEveryNode(servers.map(({ at }) => at));
   const before = await Promise.all(servers.map(({ at }) => rightsOf(at, user)));
   const storages = await Promise.all(servers.map((server) => storageOf(server, user)));
   if (before.every((rights) => rights === null)) await refuseUnknown(servers, user, rules);
   // A mistake is reported at once, and not after clients were watched.
   for (const [index, server] of servers.entries())
     await refuseWrong(server, user, before[index] ?? null, rules, storages[index] as Storage);
+  await requireEveryNode(servers.map(({ at }) => at));
   const seen = await observe();
   const changes = servers.map(async (server, index): Promise<ServerChange> => {
     const now = before[index] ?? null;
