@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { detailOf, isRediscueError } from '../common/errors.ts';
 import { retry } from '../common/wait.ts';
-import { isPlanted } from '../diagnose/causes/security/save-place.ts';
+import { isPlanted } from '../diagnose/causes/security/planted-names.ts';
 import { openServer } from '../diagnose/probes/open-server.ts';
 import {
   type Command,
@@ -78,15 +78,20 @@ export class RunServer {
     return { folder, file };
   }
 
-  /** CONFIG REWRITE. Throws `run/not-possible` if the server could not start with that file, or must not. */
-  async rewriteConfig(): Promise<void> {
-    await this.refuseQuotes(null);
+  /** Throws `run/not-possible` if its snapshot would become a program or a login. */
+  async refusePlanted(): Promise<void> {
     const { folder, file } = await this.savePlace();
     if (isPlanted(folder, file))
       throw runErrors.notPossible({
-        why: `${this.name} would go on saving its data as ${folder}/${file}, which an intruder may have chosen`,
+        why: `${this.name} would save its data as ${folder}/${file}, which an intruder may have chosen`,
         instead: 'Check it first: rediscue diagnose',
       });
+  }
+
+  /** CONFIG REWRITE. Throws `run/not-possible` if the server could not start with that file, or must not. */
+  async rewriteConfig(): Promise<void> {
+    await this.refuseQuotes(null);
+    await this.refusePlanted();
     await this.call('CONFIG', 'REWRITE');
   }
 

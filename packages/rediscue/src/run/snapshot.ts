@@ -5,7 +5,7 @@ import { pipeline } from 'node:stream/promises';
 import { bytes } from '../common/bytes.ts';
 import { attach } from '../data/backup/sources/attach.ts';
 import { findSources } from '../data/backup/sources/find.ts';
-import { isPlanted } from '../diagnose/causes/security/save-place.ts';
+import { isPlanted } from '../diagnose/causes/security/planted-names.ts';
 import { runErrors } from './errors.ts';
 import type { RunServer } from './server.ts';
 import type { Tools } from './tools.ts';

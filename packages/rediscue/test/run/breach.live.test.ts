@@ -103,7 +103,12 @@ test.each([
   const commands = rootCauses.flatMap(({ remedies }) => remedies.flatMap((each) => each.commands)).join('\n');
   expect(commands).not.toMatch(/REWRITE|BGSAVE/);
   expect(commands).toContain('CONFIG SET dbfilename a.rdb');
-  if (name.endsWith('.php')) await runCommand(world, ['config', 'apply', 'hz=20', '--yes'], { folder });
+  if (name.endsWith('.php')) {
+    for (const setting of ['hz=20', 'save=1 1'])
+      await runCommand(world, ['config', 'apply', setting, '--yes'], { folder });
+    expect(String(await server.call('CONFIG', 'GET', 'save'))).toBe('save,3600 1');
+    expect((await runCommand(world, ['backup', 'create'], { folder })).stderr).toContain('backup/planted-file');
+  }
   expect(readFileSync(file, 'utf8')).not.toContain(path);
 
   expect((await emergency.run('contain-breach')).cured).toContain('security/compromise-signs');

@@ -163,6 +163,14 @@ export const backupErrors = defineErrors({
       "Copy the files in the server's data folder first. After `CONFIG SET repl-diskless-sync yes`, backups no " +
       'longer touch them.',
   },
+  plantedFile: {
+    code: 'backup/planted-file',
+    exit: 3,
+    when: 'The server sends its data by way of its snapshot file, and an intruder seems to have chosen that file.',
+    say: ({ server, file }: { server: string; file: string }) =>
+      `a backup would make ${server} write ${file}, which an intruder may have chosen`,
+    hint: 'After `CONFIG SET repl-diskless-sync yes`, a backup writes no file there. Then run `rediscue diagnose`.',
+  },
   notLoadable: {
     code: 'backup/not-loadable',
     exit: 3,

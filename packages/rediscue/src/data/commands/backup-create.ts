@@ -13,7 +13,7 @@ import { explainInterruption } from '../backup/explain-interruption.ts';
 import { hideNewStore } from '../backup/hide-new-store.ts';
 import type { Manifest } from '../backup/manifest.ts';
 import { findSources } from '../backup/sources/find.ts';
-import { assertNoneLost } from '../backup/sources/own-snapshot.ts';
+import { assertNoneLost, assertNotPlanted } from '../backup/sources/own-snapshot.ts';
 import { isUnknownServer } from '../backup/unknown-server.ts';
 
 export interface CreateRequest extends EncryptionKeys, Progress {
@@ -54,6 +54,7 @@ export async function backUp(request: CreateRequest, context: Context): Promise<
   const create = async () => {
     const groups = await findSources(target, signal);
     await assertNoneLost(target, groups, signal);
+    await assertNotPlanted(target, groups, signal);
     letServerGoFirst(groups);
     return createBackup({ target, groups, store, encrypt, incident, maxPerSecond, onProgress, signal });
   };

@@ -22,6 +22,7 @@ export const containBreach = defineRunbook({
   name: 'contain-breach',
   what: 'Lock an attacker out, and save the evidence',
   fits: ['security/compromise-signs'],
+  isForAllDatabases: true,
   isForEveryNode: true,
   minutes: 5,
   owner: 'the maintainers of Rediscue',

@@ -70,6 +70,8 @@ export const setConfig = defineOperation('set-config', Input, {
     const { server, settings, lasting } = input;
     const at = await tools.server(server);
     await refuseChanged(settings, at);
+    if (settings.some(({ name, to }) => (name === 'save' && to !== '') || (name === 'appendonly' && to === 'yes')))
+      await at.refusePlanted();
     const values = valuesOf(settings, 'to');
     const isAccepted = 'deletes' in input || input.mayDelete === true;
     const harm = await withoutEviction([at], values, isAccepted, () => set(at, values));

@@ -1,4 +1,5 @@
 import { isRediscueError } from '../../../common/errors.ts';
+import { isPlanted } from '../../../diagnose/causes/security/planted-names.ts';
 import { infoNumber, isAbove } from '../../../facts/info.ts';
 import { ConnectionLost, parseConfig, parseInfo } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
@@ -42,4 +43,29 @@ export async function assertNoneLost(
     return;
   }
   if (endangered !== null) throw backupErrors.serverEmpty({ server: endangered });
+}
+
+/** Such a server would also write an intruder's file. Throws `backup/planted-file`, unless a replica can be used. */
+export async function assertNotPlanted(
+  target: Target,
+  groups: readonly SourceGroup[],
+  signal: AbortSignal,
+): Promise<void> {
+  const names = ['dir', 'dbfilename', 'repl-diskless-sync'];
+  const alone = groups.filter(({ candidates }) => candidates.length === 1);
+  try {
+    for await (const { endpoint, replies } of askPrimaries(
+      target,
+      names.map((name) => ['CONFIG', 'GET', name]),
+      signal,
+      alone,
+    )) {
+      const [folder = '', file = '', diskless] = names.map((name, at) => parseConfig(replies[at] ?? null)?.get(name));
+      if (diskless === 'no' && isPlanted(folder, file))
+        throw backupErrors.plantedFile({ server: endpoint.subject, file: `${folder}/${file}` });
+    }
+  } catch (error) {
+    // Some proxies close the connection for CONFIG.
+    if (signal.aborted || !(error instanceof ConnectionLost)) throw error;
+  }
 }

@@ -4,7 +4,8 @@ import { configFile, serverProcess } from '../example-parts.ts';
 import { configFileOf, dataOf } from '../example-servers.ts';
 import { type Action, administer, canRewrite, edit, fix } from '../fixes/index.ts';
 import { appendOnlyOn, directive, persists } from '../live/index.ts';
-import { wasFolderChanged, webFolders } from '../security/save-place.ts';
+import { webFolders } from '../security/planted-names.ts';
+import { wasFolderChanged } from '../security/save-place.ts';
 import { keepFilesIn } from './recover.ts';
 
 const changed = dataOf({ directory: '/mnt/new', configured: '/var/lib/redis' });

@@ -2,7 +2,8 @@ import { type Address, addressText } from '../../../common/address.ts';
 import { isPrivateIpv4 } from '../../../common/own-machine.ts';
 import type { EndpointView } from '../define.ts';
 import { sourceOf } from '../live/index.ts';
-import { intrudersPlace, loginFiles, type SavePlace, systemFolders } from './save-place.ts';
+import { loginFiles, systemFolders } from './planted-names.ts';
+import { intrudersPlace, type SavePlace } from './save-place.ts';
 
 /** The traces that known attacks leave on a server. */
 export interface AttackTraces extends SavePlace {

@@ -2,18 +2,7 @@ import { resolve } from 'node:path/posix';
 import type { Cause, EndpointView } from '../define.ts';
 import { type Action, fix, type Step } from '../fixes/steps.ts';
 import { atLeast, directive } from '../live/index.ts';
-
-/** A file there is run, or lets somebody log in. */
-export const systemFolders = /^\/(var\/spool\/cron|etc\/(cron|init\.d|systemd|profile\.d|sudoers\.d))|\/\.ssh(\/|$)/;
-export const loginFiles = /^(authorized_keys2?|crontab|ld\.so\.preload|\.(bashrc|bash_profile|profile|zshrc))$/;
-const programFiles = /\.(so|php\d?|phtml|jspx?|as[hp]x?|cgi|pl|sh|py|elf)$/i;
-/** Others may get at a file there. Some servers were just started in such a folder, so that alone says nothing. */
-export const webFolders = /\/(www|wwwroot|webroot|html|htdocs|webapps|public|public_html)(\/|$)/;
-const usualFiles = /rdb|\.(db|dump|dat|bak|snapshot)$/i;
-
-/** The names alone show that a snapshot would become a program or a login. */
-export const isPlanted = (folder: string, file: string): boolean =>
-  systemFolders.test(folder) || loginFiles.test(file) || programFiles.test(file);
+import { isPlanted, systemFolders, usualFiles, webFolders } from './planted-names.ts';
 
 /**
  * A server hides its arguments, so that `--dir` may be one of them. It was not if the log from its start is still in
