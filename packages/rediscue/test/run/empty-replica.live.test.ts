@@ -1,5 +1,14 @@
 import { expect, test } from 'vitest';
-import { eventually, type Server, startCluster, startServer, World } from '../../../../testbed/index.ts';
+import {
+  eventually,
+  patientSentinels,
+  type Server,
+  startCluster,
+  startSentinels,
+  startServer,
+  World,
+} from '../../../../testbed/index.ts';
+import { runCommand } from '../run.ts';
 import { Emergency } from './emergency.ts';
 
 const roleOf = async (server: Server) => String(await server.call('ROLE')).split(',')[0];
@@ -30,4 +39,21 @@ test('nor in a cluster', async () => {
   await replica.start();
   await eventually('it is a replica', async () => (await roleOf(replica)) === 'slave');
   expect(await new Emergency(world).refusal('promote-replica', '--target', target)).toMatch(/has never copied/);
+});
+
+test('a running primary is not replaced while Sentinel prefers a replica that is cut off', async () => {
+  await using world = new World();
+  let priority = 0;
+  const { primary, replicas, target } = await startSentinels(world, {
+    replicas: 2,
+    replica: () => ({ config: { 'replica-priority': String(++priority) } }),
+    lines: patientSentinels,
+  });
+  const [preferred] = replicas as [Server];
+  await preferred.call('CONFIG', 'SET', 'masteruser', 'nobody', 'masterauth', 'wrong');
+  await preferred.call('CLIENT', 'KILL', 'TYPE', 'master');
+  await primary.call('SET', 'order', '1');
+  const { status, stdout } = await runCommand(world, ['run', 'promote-replica', '--target', target(), '--yes']);
+  expect([status, await roleOf(primary), await primary.call('DBSIZE')]).toEqual([3, 'master', 1]);
+  expect(stdout).toContain(`Sentinel prefers 127.0.0.1:${preferred.port}`);
 });

@@ -8,6 +8,7 @@ import {
   parseSentinelAddress,
   parseSentinelPeers,
   parseSentinelPrimaries,
+  parseSentinelReplicas,
   type Reply,
 } from '../../../redis/index.ts';
 import { redisCli } from '../../by-hand.ts';
@@ -109,6 +110,7 @@ async function relieve(
 ): Promise<{ to: string; connected: string }> {
   const peers = await peersOf(sentinel, name, tools);
   await untilActive(sentinel, tools);
+  await refuseCutOff(sentinel, name, from, tools);
   const old = await tools.server(from);
   const pause = ['CLIENT', 'PAUSE', String(pauseMs), 'WRITE'];
   let pausedAt = performance.now();
@@ -150,6 +152,41 @@ async function relieve(
     // If we are interrupted meanwhile, the pause lasts until Sentinel has made it a replica.
     if (isOnlyPrimary) await old.connection.call(['CLIENT', 'UNPAUSE'], { timeoutMs: 1000 }).catch(() => undefined);
   }
+}
+
+/**
+ * Sentinel takes the lowest priority, even if that replica is empty or cut off, and all others then copy it. Only among
+ * equals does the newest data win.
+ */
+async function refuseCutOff(sentinel: RunServer, name: string, from: string, tools: Tools): Promise<void> {
+  let preferred: string[] = [];
+  const isSafe = async () => {
+    const able = await candidatesOf(sentinel, name, tools);
+    const lowest = able.filter(({ priority }) => able.every((other) => priority <= other.priority));
+    preferred = lowest.map(({ address }) => address);
+    return lowest.length === 0 || lowest.some(({ linkOk }) => linkOk);
+  };
+  if (await until(isSafe, catchUpMs, tools)) return;
+  throw runErrors.notPossible({
+    why: `Sentinel prefers ${preferred.join(' or ')}, which doesn't copy ${from}. A failover would lose data`,
+    instead: 'Fix its replication, or set its replica-priority to 0. Find the cause: rediscue diagnose',
+  });
+}
+
+/** The replicas that Sentinel may choose. What it knows of their links can be ten seconds old, so they are asked. */
+async function candidatesOf(sentinel: RunServer, name: string, tools: Tools) {
+  const [reply = null] = await sentinel.all([['SENTINEL', 'SLAVES', name]]);
+  const able = (parseSentinelReplicas(reply) ?? []).filter((each) => each.downForMs === null && each.priority > 0);
+  return Promise.all(
+    able.map(async (replica) => {
+      const address = addressText(replica);
+      const link = await tools
+        .server(address)
+        .then(async (server) => (await server.info()).get('master_link_status'))
+        .catch(() => undefined);
+      return { address, priority: replica.priority, linkOk: link === undefined ? replica.linkOk : link === 'up' };
+    }),
+  );
 }
 
 /** The other Sentinels that answer. */
