@@ -31,3 +31,10 @@ test.each<[string, Record<string, string>, boolean]>([
   const codes = (JSON.parse(stdout) as { rootCauses: { code: string }[] }).rootCauses.map(({ code }) => code);
   expect([codes.includes('cluster/client-not-cluster-aware'), status]).toEqual([isFault, isFault ? 1 : 0]);
 });
+
+test('that node may be a replica', async () => {
+  await using world = new World();
+  const { nodes } = await startCluster(world, { primaries: 1, replicas: 1 });
+  const { stdout } = await runCommand(world, ['diagnose', `redis://127.0.0.1:${nodes[1]?.port}`]);
+  expect(stdout).toContain('Redis is working');
+});

@@ -31,7 +31,9 @@ export default defineCause({
       : learned?.from === 'sentinel' && learned.as === 'primary';
     const write = at.get('write');
     const isTried = write?.state !== 'not-asked';
-    const isRefused = isTried ? write?.error === 'READONLY' : at.isEntry && at.info('slave_read_only') === '1';
+    // A replica in a cluster redirects writes to its primary.
+    const wouldRefuse = at.isEntry && at.info('slave_read_only') === '1' && at.info('cluster_enabled') !== '1';
+    const isRefused = isTried ? write?.error === 'READONLY' : wouldRefuse;
     if (!meant || at.target.declared?.readOnly || !isRefused || refusesStale(at)) return null;
     const source = sourceOf(at);
     const primary = source && endpointAt(at.target, source);
