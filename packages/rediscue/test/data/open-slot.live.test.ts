@@ -60,6 +60,8 @@ test('or if they are on a primary that has no slot yet', async () => {
   const move = await eventually('they know each other', () => openSlot([from, fresh], 200));
   await eventually('keys have moved', () => move(100).then(() => true));
   expect(await run('backup', 'create')).toMatchObject({ status: 3, stderr: expect.stringContaining('slot 3300') });
+  await from.call('ACL', 'SETUSER', 'default', '-cluster|nodes');
+  expect((await run('backup', 'create')).stdout).toMatch(/Not saved: any keys .* new node/);
 });
 
 test('with a shard lost, each other node is copied to a file of its own', () => {

@@ -89,7 +89,7 @@ export async function createBackup({
       sweep(store, working, new Date(Math.min(createdAt.getTime(), Date.now()))).catch(() => undefined),
     );
     const [beside, ...saved] = await allOrNone([extras, ...shards], failed);
-    await assertStill();
+    const unchecked = await assertStill();
     const manifest: Manifest = {
       schema: 1,
       id,
@@ -103,7 +103,7 @@ export async function createBackup({
       encryption: encrypt === null ? null : 'age',
       shards: saved.map(({ shard }) => shard),
       ...beside,
-      notSaved: [...beside.notSaved, ...withoutRepeats(saved.flatMap(({ notSaved }) => notSaved))],
+      notSaved: [...unchecked, ...beside.notSaved, ...withoutRepeats(saved.flatMap(({ notSaved }) => notSaved))],
     };
     await store.put(manifestOf(id), jsonContent(sealed(manifest)), { signal, ifAbsent: true });
     await swept;

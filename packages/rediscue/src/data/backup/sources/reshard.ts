@@ -9,6 +9,8 @@ import { findSources, type SourceGroup } from './find.ts';
 export interface ReshardState {
   server: string;
   open: number[];
+  /** It refuses CLUSTER NODES, so `open` is empty whatever happens. */
+  hidesOpen: boolean;
   /** It moves keys to a primary without slots, which is no shard yet. */
   hasNewPeer: boolean;
   /** How often it has sent keys, and how many it has received. Null if it doesn't say. */
@@ -42,6 +44,7 @@ async function stateOf(group: SourceGroup, target: Target, signal: AbortSignal):
     return {
       server: endpoint.subject,
       open: open.map(({ slot }) => slot),
+      hidesOpen: nodes === undefined,
       hasNewPeer: open.some(({ peerId }) =>
         nodes?.some(({ id, role, slots }) => id === peerId && role === 'primary' && slots === 0),
       ),
