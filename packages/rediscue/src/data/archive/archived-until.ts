@@ -3,7 +3,7 @@ import { completeAt, type KeptBackup } from '../backup/manifest.ts';
 import type { ReadableStore } from '../backup/shard-content.ts';
 import { archiveErrors } from './errors.ts';
 import { listLimits } from './limits.ts';
-import { lineageOf, type Route, shardOn } from './lineage.ts';
+import { isBaseOf, lineageOf, type Route } from './lineage.ts';
 import { planReplay, restorablePeriods } from './replay-plan.ts';
 import { lastSegment } from './segment.ts';
 import { listTimelines } from './timeline.ts';
@@ -63,9 +63,7 @@ export async function archivedSpan(
   });
   const limits = await listLimits(readable.store, signal);
   // Its history leads to the same end, without a gap.
-  const first = backups.findLast(
-    ({ manifest }) => !limits.has(manifest.id) && lineages.every((spans) => shardOn(manifest, spans) !== undefined),
-  );
+  const first = backups.findLast(({ manifest }) => !limits.has(manifest.id) && isBaseOf(manifest, lineages));
   if (first === undefined) return null;
   const from = completeAt(first.manifest);
   return { from, until: new Date(Math.max(Number(from), Number(latest.until))) };

@@ -10,7 +10,7 @@ import type { Manifest } from '../backup/manifest.ts';
 import type { BackupStore } from '../backup/stores/index.ts';
 import type { Follower } from './follower.ts';
 import { listLimits } from './limits.ts';
-import { lineageOf, shardOn } from './lineage.ts';
+import { isBaseOf, lineageOf } from './lineage.ts';
 import { sweepArchive } from './sweep.ts';
 import { listTimelines } from './timeline.ts';
 
@@ -124,9 +124,7 @@ export class Bases {
     // After one that is dated in the future, no other would ever be due.
     const latest = backups
       .filter(({ manifest }) => !isInFuture(manifest.createdAt, Date.now()) && !limits.has(manifest.id))
-      .find(
-        ({ manifest }) => !manifest.incident && lineages.every((lineage) => shardOn(manifest, lineage) !== undefined),
-      );
+      .find(({ manifest }) => !manifest.incident && isBaseOf(manifest, lineages));
     this.#current = latest?.manifest ?? null;
     return latest === undefined ? 0 : Date.parse(latest.manifest.createdAt);
   }

@@ -302,7 +302,8 @@ export class Follower {
     // If the store fails below, the next attempt must not write into the old timeline.
     this.#writer = null;
     const continues = isContinued ? (this.#timeline?.id ?? null) : null;
-    const about = { target: originOf(target), slot, continues };
+    const isKnownShard = slot !== null && this.#endpoint !== null;
+    const about = { target: originOf(target), slot, continues, ...(isKnownShard && { isKnownShard }) };
     const timeline = await beginTimeline(store, start, about, { previous: this.#timeline, jump }, signal);
     if (jump !== this.#jumpBefore) this.#jumps += 1;
     this.#jumpBefore = null;

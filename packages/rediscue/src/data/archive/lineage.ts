@@ -37,11 +37,17 @@ export const spanOf = (
 export const shardOn = ({ shards }: Manifest, spans: readonly Span[]): Shard | undefined =>
   shards.find((shard) => spanOf(shard, spans) !== undefined);
 
+/** Whether a backup has the shards of these lineages, and none that was removed since. */
+export const isBaseOf = (manifest: Manifest, lineages: readonly (readonly Span[])[]): boolean =>
+  manifest.shards.length <= lineages.length && lineages.every((spans) => shardOn(manifest, spans) !== undefined);
+
 /** From the snapshot of one server to a point in time. */
 export interface Route {
   shard: Shard;
   /** When the snapshot was asked for: Unix time in milliseconds. */
   since: number;
+  /** The time that was asked for, if any. */
+  at?: number;
   /** The spans of the history between them, in order. The last one ends at the point in time. */
   spans: Span[];
 }

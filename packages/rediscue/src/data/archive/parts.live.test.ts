@@ -1,8 +1,11 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
-import { eventually, freePort, startCluster, startServer, World } from '../../../../../testbed/index.ts';
+import { eventually, freePort, type Server, startCluster, startServer, World } from '../../../../../testbed/index.ts';
 import { listBackups } from '../backup/catalogue.ts';
 import { contentsOf, restored, startArchive } from './archive.fixture.ts';
 import { archivedSpan, planReplay } from './restore.ts';
+import { readSegment, segmentsOf } from './segment.ts';
+import { listTimelines, type Timeline } from './timeline.ts';
 
 const never = new AbortController().signal;
 
@@ -80,3 +83,60 @@ it('stays with its shard when the first slot has moved to another one', { timeou
   await archive.end();
   expect(archive.events.filter(({ event }) => event === 'following')).toHaveLength(2);
 });
+
+it('makes a new backup if a shard was removed while it was stopped', { timeout: 180_000 }, async () => {
+  await using world = new World();
+  const [first, second] = (await startCluster(world, { primaries: 2 })).nodes as [Server, Server];
+  await (await startArchive(world, first.port)).end();
+  await first.call('CLUSTER', 'FORGET', String(await second.call('CLUSTER', 'MYID')));
+  await second.call('CLUSTER', 'RESET');
+  await first.call('CLUSTER', 'ADDSLOTSRANGE', '8192', '16383');
+  await eventually('one shard has all slots', async () => (await first.call('SET', 'a', 'in slot 15495')) === 'OK');
+  const archive = await startArchive(world, first.port);
+  await archive.seen('backup').finally(archive.end);
+});
+
+it('restores the time just before the history of a shard broke off', { timeout: 180_000 }, async () => {
+  await using world = new World();
+  const config = { 'enable-debug-command': 'yes' };
+  const [first, second] = (await startCluster(world, { primaries: 2, config })).nodes as [Server, Server];
+  await first.call('SET', 'b', 'in slot 3300');
+  const archive = await startArchive(world, first.port);
+  const { contents } = await contentsOf(first);
+  const at = new Date();
+  await sleep(200);
+  for (const node of [first, second]) await writeAndWait(node, 'FLUSHALL');
+  await first.call('DEBUG', 'CHANGE-REPL-ID');
+  await first.call('CLIENT', 'KILL', 'TYPE', 'replica');
+  await archive.seen('following', 3);
+  await archive.end();
+  expect(await restored(world, archive.store, { at })).toEqual(contents);
+});
+
+it('keeps a key that has left its shard, if its arrival is not stored yet', { timeout: 180_000 }, async () => {
+  await using world = new World();
+  const [from, to] = (await startCluster(world, { primaries: 2 })).nodes as [Server, Server];
+  await from.call('MSET', '{b}1', 'in slot 3300', '{b}2', 'too');
+  const { contents } = await contentsOf(from);
+  const { store, end } = await startArchive(world, from.port);
+  await to.call('CLUSTER', 'SETSLOT', '3300', 'IMPORTING', String(await from.call('CLUSTER', 'MYID')));
+  await from.call('CLUSTER', 'SETSLOT', '3300', 'MIGRATING', String(await to.call('CLUSTER', 'MYID')));
+  for (const key of ['{b}1', '{b}2']) {
+    await writeAndWait(from, 'MIGRATE', '127.0.0.1', String(to.port), key, '0', '30000');
+    await writeAndWait(to, 'FUNCTION', 'FLUSH');
+  }
+  await end();
+  const timeline = (await listTimelines(store, never)).timelines.find(({ slot }) => slot !== 0) as Timeline;
+  let hasFirst = false;
+  for await (const segment of segmentsOf(store, timeline.id, Date.parse(timeline.startedAt), Date.now(), never)) {
+    if (hasFirst) await store.remove(segment.name, { signal: never });
+    else hasFirst = (await readSegment({ store, decrypt: null }, segment, never)).bytes.includes('{b}1');
+  }
+  expect(await restored(world, store, { at: 'latest' })).toEqual(contents);
+});
+
+async function writeAndWait(server: Server, name: string, ...words: string[]): Promise<void> {
+  const client = await server.client();
+  await client.call(name, ...words);
+  expect(await client.call('WAIT', '1', '25000')).toBe(1);
+}

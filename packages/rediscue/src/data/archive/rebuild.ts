@@ -9,6 +9,7 @@ import type { ReadableStore } from '../backup/shard-content.ts';
 import { SnapshotServer } from '../backup/snapshot-server.ts';
 import { type BackupStore, openStore } from '../backup/stores/index.ts';
 import type { Route } from './lineage.ts';
+import { keepMovingKeys } from './moving-keys.ts';
 import { namesOf, replayed, type UsualName } from './replay.ts';
 
 export interface RebuildRequest {
@@ -58,7 +59,7 @@ export async function rebuild({
     servers.push(holder);
     const rebuilt = await openStore(join(holder.folder, 'rebuilt'), {});
     const shards: Shard[] = [];
-    for (const [index, route] of routes.entries()) {
+    for (const [index, route] of (await keepMovingKeys(readable, routes, signal)).entries()) {
       await using server = await replayed({ readable, route, program, scratch, usualName: usual, onStep, signal });
       onStep('saving the result');
       shards.push(await saveAs(`${manifest.id}/shard-${index + 1}.rdb.zst`, server, route, rebuilt, signal));

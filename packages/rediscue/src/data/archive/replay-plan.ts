@@ -182,7 +182,8 @@ function wholeUntil(manifest: Manifest, { timelines, limits, jumps, occurrence }
     const isLater = between === 0 ? at > Date.parse(manifest.createdAt) : between > 0 && at >= earliest;
     return isLater && at <= limit && shardOn(manifest, lineageOf(timelines, timeline)) === undefined;
   });
-  return Math.min(limit, ...joined.map(({ startedAt }) => Date.parse(startedAt) - joiningMs));
+  const ends = joined.map(({ startedAt, isKnownShard }) => Date.parse(startedAt) - (isKnownShard ? 0 : joiningMs));
+  return Math.min(limit, ...ends);
 }
 
 /** Without the timeline that can't be read, a restore would end too early, and unnoticed. */
@@ -233,6 +234,7 @@ async function routeFrom(
     if (until === null || until < shard.offset) continue;
     const before = lineage.slice(1, lineage.indexOf(first) + 1).toReversed();
     const route: Route = { shard, since, spans: [...before, { timeline: last, until }] };
+    if ('at' in point && point.at !== 'latest') route.at = point.at.getTime();
     if (!('beforeCommand' in point)) return { route, command: null };
     const renamed = await readRenamed(readable, target, signal);
     const command = await lastCommand(readable, route, point.beforeCommand, renamed, signal);

@@ -27,6 +27,8 @@ const Timeline = z.object({
   startedAt: z.iso.datetime(),
   /** The timeline whose bytes up to `offset` come before these; null: there is none. */
   continues: z.string().nullable(),
+  /** This run has followed the same shard of a cluster before, so it has not just joined. */
+  isKnownShard: z.boolean().optional(),
   /** Only if it begins because the clock was set back, to `startedAt`: the time before that. */
   clockWas: z.iso.datetime().optional(),
 });
@@ -41,7 +43,7 @@ const form = /^([0-9TZ]+_[0-9a-f]+)-([0-9a-f]{16})\.json$/;
 export async function beginTimeline(
   store: BackupStore,
   { replicationId, offset }: Position,
-  about: Pick<Timeline, 'target' | 'slot' | 'continues'>,
+  about: Pick<Timeline, 'target' | 'slot' | 'continues' | 'isKnownShard'>,
   { previous, jump }: { previous: Timeline | null; jump: SetBack | null },
   signal: AbortSignal,
 ): Promise<Timeline> {
