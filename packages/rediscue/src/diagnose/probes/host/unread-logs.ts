@@ -54,8 +54,9 @@ export async function unreadLogs(names: LogNames, parts: readonly FileCheck[], s
     ...(await Promise.all((await otherLogs(names)).map((file) => unread(file, since - recentMs, bornAt)))),
   ];
   const logs = found.filter((each) => each !== null);
-  // A small base is no sign of data by itself, but it may have a few keys, and its increments need it.
-  return logs.some(({ file, bytes }) => !file.endsWith('.rdb') || bytes > emptyBytes) ? logs : [];
+  const hasData = ({ file, bytes }: UnreadLog) => !file.endsWith('.rdb') || bytes > emptyBytes;
+  // A small base is no sign of data by itself, but it may have a few keys, and a new manifest needs it.
+  return logs.some(hasData) ? logs.filter((log) => hasData(log) || besides.includes(log.file)) : [];
 }
 
 const isEmpty = ({ keys, bytes }: FileCheck): boolean => (keys === null ? bytes < emptyBytes : keys === 0);
