@@ -16,10 +16,22 @@ const python = (name: string) => ({
   'app.py': `import os, redis\nr = redis.${name}.from_url(os.environ["REDIS_URL"])\n`,
 });
 
+const go = `package main
+import (
+  "os"
+  "github.com/redis/go-redis/v9"
+)
+func main() {
+  o, _ := redis.ParseURL(os.Getenv("REDIS_URL"))
+  redis.NewClusterClient(&redis.ClusterOptions{Addrs: []string{o.Addr}})
+}
+`;
+
 test.each<[string, Record<string, string>, boolean]>([
   ['no app', {}, false],
   ['createCluster', nodeRedis('createCluster({ rootNodes: [{ url }] })'), false],
   ['RedisCluster', python('RedisCluster'), false],
+  ['a URL that Go takes apart', { 'main.go': go, 'go.mod': 'module shop\n' }, false],
   ['createClient', nodeRedis('createClient({ url })'), true],
   ['Redis', python('Redis'), true],
   ['a log with MOVED', { 'app.log': 'ReplyError: MOVED 3999 127.0.0.1:6381\n' }, true],

@@ -99,7 +99,10 @@ export class ClientReader {
       this.#setLater(source);
     this.#handOver();
     if (this.#own.language.grammar.isScript) joinAlternatives(source, this.#clients);
+    const hasCluster = [...this.#clients.values()].some(({ isForCluster }) => isForCluster);
     return [...this.#clients].flatMap(([node, client]) => {
+      // `ParseURL` makes no client itself.
+      if (hasCluster && /^parse/i.test(this.#nameIn(node)?.name ?? '')) client.isForCluster = true;
       const place = placeOf(node);
       const uses = usesOfFound({ ...client, place, holder: node.kind === 'call' ? node.holder : null });
       const from = lacksAddress(client, uses) ? addressFrom(node, this.#own.project) : null;
