@@ -22,6 +22,8 @@ test('a replica that never synced is promoted only with the waiver', async () =>
   const words = ['promote-replica', '--target', `redis://127.0.0.1:${replica.port}`, '--set', 'fenced=yes'];
   expect(await emergency.refusal(...words)).toMatch(/has never copied/);
   expect(await roleOf(replica)).toBe('slave');
+  const { stdout } = await runCommand(world, ['diagnose', `redis://127.0.0.1:${replica.port}`, '--json']);
+  expect(stdout).toContain('has never copied its primary');
   await emergency.run(...words, '--set', 'accept-data-loss=yes');
   expect(await roleOf(replica)).toBe('master');
 });

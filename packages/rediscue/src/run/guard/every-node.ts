@@ -20,8 +20,8 @@ export async function requireEveryNode(servers: readonly RunServer[], { mayBeDow
     throw runErrors.notPossible({
       why: `the change wouldn't reach every node of the cluster: there was no answer from ${listOf(names)}`,
       instead:
-        'Start what is down, or remove it with CLUSTER FORGET. For a large cluster, add --budget 60s.\n' +
-        'See what is wrong: rediscue diagnose',
+        'Start what is down. A node that has no slots and is gone for good needs CLUSTER FORGET. For a large ' +
+        "cluster, add --budget 60s.\nRunbooks for emergencies don't wait for a node that is down: rediscue run",
     });
   return missing.length === 0 ? [] : [`Down, and not changed: ${listOf(missing.map(({ name }) => name))}.`];
 }

@@ -1,7 +1,17 @@
 import { riskOf } from '../../fixes/risk.ts';
 import { savesNothing } from '../declared/server.ts';
 import type { Cause, EndpointView, TargetView } from '../define.ts';
-import { appendOnlyOn, directive, isDown, isWatched, keyCounts, roleOf, sourceOf, standsAt } from '../live/index.ts';
+import {
+  appendOnlyOn,
+  directive,
+  isDown,
+  isWatched,
+  isWithoutCopy,
+  keyCounts,
+  roleOf,
+  sourceOf,
+  standsAt,
+} from '../live/index.ts';
 import { failedStart } from '../symptoms.ts';
 import { allKeys } from './keep-data.ts';
 import { isOfStack } from './own-stack.ts';
@@ -100,6 +110,7 @@ export const sparingReplicas = (primary: EndpointView | undefined, action: Actio
  * failed start: a person or a restart policy does the rest.
  */
 export function sparingOwnReplicas(at: EndpointView, { code, explains }: Cause, actions: readonly Action[]): Action[] {
+  if (isWithoutCopy(at)) return actions.map(sayingItIsEmpty);
   const isFailedStart =
     failedStart.some((each) => each === code) || failedStart.every((each) => explains?.includes(each));
   const isPortTaken = at.get('process')?.isServer === false || at.get('speak')?.state === 'other';
@@ -110,6 +121,11 @@ export function sparingOwnReplicas(at: EndpointView, { code, explains }: Cause, 
     own?.do === 'run' && step.do === 'run' && own.argv.every((word, index) => step.argv[index] === word);
   return spared(at, actions, (action) => action === first || action.steps.some(isStart));
 }
+
+const sayingItIsEmpty = (action: Action): Action =>
+  action.steps.some((step) => step.do === 'command' && step.words.join(' ') === 'REPLICAOF NO ONE')
+    ? { ...action, title: `${action.title}. It has never copied its primary, and has no keys` }
+    : action;
 
 /** A sentence for the title of a fix that gives replicas another primary, if one of them has data. */
 export const replacedData = ({ endpoints }: TargetView): string =>
