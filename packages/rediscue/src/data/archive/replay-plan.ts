@@ -346,13 +346,18 @@ async function periodsOf(backups: readonly KeptBackup[], search: Search): Promis
   }
   const endOf = (shard: Shard) => Math.max(...ends.filter(({ lineage }) => spanOf(shard, lineage)).map(({ at }) => at));
   const periods: Period[] = [];
+  let previous: Manifest | undefined;
   for (const { manifest } of backups.toReversed()) {
     const end = Math.min(...manifest.shards.map(endOf));
     if (!Number.isFinite(end)) continue;
     const [from, whole] = [Number(completeAt(manifest)), wholeUntil(manifest, search)];
     const ending = { until: Math.min(Math.max(from, end), whole), isCutOff: Number.isFinite(whole) };
     const last = periods.at(-1);
-    if (last === undefined || from > last.until) periods.push({ backup: manifest.id, from, ...ending });
+    // A server that starts again has other data, even if no time lies between.
+    const earlier = previous;
+    const isContinued = ends.some(({ lineage }) => earlier && shardOn(earlier, lineage) && shardOn(manifest, lineage));
+    previous = manifest;
+    if (last === undefined || from > last.until || !isContinued) periods.push({ backup: manifest.id, from, ...ending });
     else if (ending.until >= last.until) Object.assign(last, ending);
   }
   return periods;
