@@ -42,7 +42,11 @@ async function missingNodes(servers: readonly RunServer[]): Promise<{ name: stri
   const reached = new Set(servers.map(({ name }) => name));
   for (const server of servers) reached.add(text((await server.all([['CLUSTER', 'MYID']]))[0] ?? null) ?? '');
   return (parseClusterNodes(table) ?? [])
-    .filter(({ myself, flags }) => !myself && !flags.includes('handshake') && !flags.includes('noaddr'))
+    .filter(({ myself, flags }) => !myself && !flags.includes('handshake'))
+    .filter(({ flags, slots }) => slots > 0 || !flags.includes('noaddr'))
     .filter((node) => !reached.has(node.id) && !reached.has(addressText(node)))
-    .map((node) => ({ name: addressText(node), isDown: node.flags.some((flag) => flag.startsWith('fail')) }));
+    .map((node) => ({
+      name: node.flags.includes('noaddr') ? `the node ${node.id}` : addressText(node),
+      isDown: node.flags.some((flag) => flag.startsWith('fail') || flag === 'noaddr'),
+    }));
 }
