@@ -151,6 +151,8 @@ export const ObservedFact = z.object({
     wasKilled: z.boolean(),
     /** There were too many different clients, connections, variables or files to keep them all. */
     isCutShort: z.boolean(),
+    /** The command runs tests, so it was watched until it exited. */
+    isTestRun: z.literal(true).optional(),
     /** It ran in a copy of this container. `servers`: those of Redis that run in its networks. */
     container: z
       .object({

@@ -3,6 +3,7 @@ import { basename, resolve } from 'node:path';
 import { bytesOf } from '../../common/bytes-of.ts';
 import { callsOf, literalOf } from '../files/shell/index.ts';
 import { scriptsIn } from '../files/start-command.ts';
+import { recipeLines } from './makefile.ts';
 
 /** A program that a command runs. */
 export interface Call {
@@ -18,14 +19,17 @@ export interface Call {
 }
 
 const wrappers = /^(?:sudo|env|cross-env|exec|nohup|nice|time|timeout|p?npx|bunx|dotenvx?|env-cmd|bundle)$/;
+/** These are wrappers with `run`. */
+const runners = /^(?:uv|poetry|pipenv|pdm|hatch|coverage)$/;
 const packageManagers = /^(?:npm|yarn|pnpm|bun)$/;
-const folderOptions = /^(?:--prefix|--cwd|--dir|-C)$/;
-const valuedOptions = /^(?:-[efpu]|--package|--env-file)$/;
+const verbs = /^(?:run|run-script|exec|dlx)$/;
+const folderOptions = /^(?:--prefix|--cwd|--dir|--directory|-C)$/;
+const valuedOptions = /^(?:-[efpuF]|--(?:package|env-file|filter|with|python|group|extra|project))$/;
 /** Scripts may call each other without end. */
 const maxCalls = 500;
 const maxTextBytes = 2 ** 20;
 
-/** The command, and what it runs through wrappers, shell scripts and package.json, as far as their text shows. */
+/** The command, and what it runs through wrappers, scripts, package.json and make, as far as their text shows. */
 export function callsIn(command: readonly string[], folder: string): Call[] {
   const calls: Call[] = [];
   const addScript = (script: unknown, { cwd, isConditional }: Call): void => {
@@ -42,9 +46,16 @@ export function callsIn(command: readonly string[], folder: string): Call[] {
     calls.push(call);
     const rest = afterOptions(words);
     const [first = ''] = rest;
-    if (wrappers.test(program)) add(rest, cwd, isConditional);
-    else if (packageManagers.test(program)) {
-      const home = resolve(cwd, optionValues(words, folderOptions)[0] ?? '');
+    const home = resolve(cwd, optionValues(words, folderOptions)[0] ?? '');
+    if (wrappers.test(program) || (runners.test(program) && words.includes('run'))) add(rest, cwd, isConditional);
+    else if (/^python[\d.]*$/.test(program) && words.includes('-m'))
+      add(words.slice(words.indexOf('-m') + 1), cwd, isConditional);
+    else if (/^g?make$/.test(program)) {
+      const names = [...optionValues(words, /^(?:-f|--file)$/), 'GNUmakefile', 'makefile', 'Makefile'];
+      const text = names.map((name) => smallText(resolve(home, name))).find((each) => each !== null) ?? '';
+      const goals = words.filter((word, index) => isOperand(word, words[index - 1]));
+      for (const line of recipeLines(text, goals)) addScript(line, { ...call, cwd: home });
+    } else if (packageManagers.test(program)) {
       const scripts = scriptsIn(smallText(resolve(home, 'package.json')));
       if (!Object.hasOwn(scripts, first)) add(rest, home, isConditional);
       else for (const when of ['pre', '', 'post']) addScript(scripts[when + first], { ...call, cwd: home });
@@ -59,13 +70,12 @@ export function callsIn(command: readonly string[], folder: string): Call[] {
   return calls;
 }
 
+const isOperand = (word: string, previous = ''): boolean =>
+  !/^(?:-|\w+=|\d+[sm]?$)/.test(word) && !valuedOptions.test(previous) && !folderOptions.test(previous);
+
 /** The words from the program or script that a wrapper is given. */
 function afterOptions(words: readonly string[]): readonly string[] {
-  const start = words.findIndex(
-    (word, index) =>
-      !/^(?:-|\w+=|(?:\d+[sm]?|run|run-script|exec|dlx)$)/.test(word) &&
-      ![valuedOptions, folderOptions].some((options) => options.test(words[index - 1] ?? '')),
-  );
+  const start = words.findIndex((word, index) => isOperand(word, words[index - 1]) && !verbs.test(word));
   return start === -1 ? [] : words.slice(start);
 }
 

@@ -11,6 +11,7 @@ import { until } from '../../common/wait.ts';
 import type { ObservedFact } from '../../facts/observed.ts';
 import { AppOutput } from './app-output.ts';
 import { type AppProcess, startApp } from './app-process.ts';
+import { callsIn } from './calls.ts';
 import { Collector } from './collector.ts';
 import { hookVariablesInFiles } from './env-files.ts';
 import { appErrors } from './errors.ts';
@@ -25,6 +26,7 @@ import { pythonHook } from './python-hook.ts';
 import { redisSettingsIn } from './redis-setting.ts';
 import { rubyHook } from './ruby-hook.ts';
 import { strace } from './strace/index.ts';
+import { runsTestsOnce } from './test-run.ts';
 import { reasonToStop, type Times, usualTimes } from './when-to-stop.ts';
 
 export interface ObserveRequest {
@@ -111,7 +113,11 @@ const lastWaitMs = 2000;
 /** Starts the app on this machine, watches what it does with Redis, and stops it. */
 export async function observeApp(request: ObserveRequest): Promise<Observation> {
   refuseOnWindows('watching an app');
-  return observe(request, (context) => startHere(request, context));
+  const isTestRun = runsTestsOnce(callsIn(request.command, request.cwd));
+  const keep = isTestRun || (request.keep ?? false);
+  const observation = await observe({ ...request, keep }, (context) => startHere(request, context));
+  if (isTestRun) observation.fact.run.isTestRun = true;
+  return observation;
 }
 
 /** The same for an app that `start` starts. */

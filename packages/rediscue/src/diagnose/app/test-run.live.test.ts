@@ -1,0 +1,43 @@
+import { expect, test } from 'vitest';
+import { World } from '../../../../../testbed/index.ts';
+import { callsIn } from './calls.ts';
+import { appFolder, lines, observed } from './observe.fixture.ts';
+import { runsTestsOnce } from './test-run.ts';
+
+const scripts = { test: 'node app.js', ci: 'jest && echo ok', start: 'jest && node app.js', tdd: 'jest --watch' };
+const files = {
+  'package.json': JSON.stringify({ scripts }),
+  Makefile: lines('RUN := uv run', 'serve: unit', '\t$(RUN) app.py', 'ci: unit ci', 'unit:', '\t@$(RUN) \\', 'pytest'),
+  'app.js': 'setTimeout(() => {}, 500);',
+};
+
+test.each([
+  ['.venv/bin/pytest -q', true],
+  ['python3 -u -m pytest', true],
+  ['uv run --with redis python -m unittest', true],
+  ['poetry run coverage run -m pytest', true],
+  ['python manage.py test', true],
+  ['bundle exec rspec', true],
+  ['bin/rails test:system', true],
+  ['go test ./...', true],
+  ['node --test', true],
+  ['pnpm --filter api exec vitest', true],
+  ['npm run ci', true],
+  ['make -j 2 ci', true],
+  ['make', false],
+  ['npm start', false],
+  ['npm run tdd', false],
+  ['npm test -- --watch', false],
+  ['rails server -e test', false],
+  ['uv run --with pytest app.py', false],
+])('%s is a test run: %s', async (line, expected) => {
+  await using world = new World();
+  expect(runsTestsOnce(callsIn(line.split(' '), appFolder(world, files)))).toBe(expected);
+});
+
+test('a test run is watched until it exits', async () => {
+  await using world = new World();
+  const request = { command: ['node', '--test', 'app.js'], times: { limitMs: 1 } };
+  const { fact } = await observed(appFolder(world, files), request);
+  expect(fact.run).toMatchObject({ isTestRun: true, endedBy: 'exit', status: 0 });
+});
