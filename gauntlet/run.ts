@@ -1,5 +1,5 @@
 // Makes real faults with real servers and judges what `rediscue diagnose` says of them.
-// usage: npm run gauntlet -- [PART-OF-ID …] [--jobs N] [--only alone|together] [--verbose]
+// usage: npm run gauntlet -- [PART-OF-ID …] [--jobs N] [--only alone|together] [--watched] [--verbose]
 import { readdirSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { writeResult } from '../scripts/check/result.ts';
@@ -15,6 +15,7 @@ const { values, positionals } = parseArgs({
   options: {
     jobs: { type: 'string', default: '4' },
     only: { type: 'string' },
+    watched: { type: 'boolean', default: false },
     verbose: { type: 'boolean', default: false },
   },
 });
@@ -59,7 +60,7 @@ async function inParallel(queue: typeof scenarios, jobs: number): Promise<void> 
   await Promise.all(
     Array.from({ length: jobs }, async () => {
       for (let one = waiting.shift(); one; one = waiting.shift())
-        tell(await strangers.beside(one.id, () => runScenario(one.id, one.scenario)));
+        tell(await strangers.beside(one.id, () => runScenario(one.id, one.scenario, values.watched)));
     }),
   );
 }

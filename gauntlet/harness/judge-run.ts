@@ -3,7 +3,7 @@ import { leaksIn } from '../../testbed/index.ts';
 import type { Run } from './diagnose.ts';
 import type { Expectation } from './scenario.ts';
 
-const isSerious = ({ severity }: { severity: string }) => severity === 'critical' || severity === 'error';
+export const isSerious = ({ severity }: { severity: string }) => severity === 'critical' || severity === 'error';
 
 /** Time limit for a run. On a busy machine it is longer. */
 const budgetMs = () => 10_500 * Math.max(1, (loadavg()[0] ?? 0) / availableParallelism() / 2);

@@ -4,6 +4,7 @@ import { complaints } from './judge-run.ts';
 import type { Arranged, Scenario } from './scenario.ts';
 import { endSessionsThrough } from './sessions.ts';
 import { type Fixed, tryFix } from './try-fix.ts';
+import { hiddenByWatching, withApp } from './watched.ts';
 
 export interface Outcome {
   id: string;
@@ -25,8 +26,8 @@ function withTimeForEngine(arranged: Arranged): Arranged {
   return { ...arranged, options: [...options, '--budget', '25s'] };
 }
 
-/** Creates the fault, diagnoses it, fixes it, and diagnoses again. */
-export async function runScenario(id: string, scenario: Scenario): Promise<Outcome> {
+/** Creates the fault, diagnoses it, fixes it, and diagnoses again. `isWatched`: only compares with a watched app. */
+export async function runScenario(id: string, scenario: Scenario, isWatched = false): Promise<Outcome> {
   const outcome = (
     state: Outcome['state'],
     wrong: string[],
@@ -52,8 +53,15 @@ export async function runScenario(id: string, scenario: Scenario): Promise<Outco
     arranged = await scenario.arrange(world);
     if (scenario.needs?.includes('containers')) arranged = withTimeForEngine(arranged);
     const isHealthySystem = arranged.expect.root === null;
+    if (isWatched) {
+      const watched = withApp(arranged, world.folder);
+      if (watched === null) return outcome('skipped', []);
+      const hidden = await hiddenByWatching(watched, world.folder);
+      return outcome(hidden.length === 0 ? 'passed' : 'failed', hidden, isHealthySystem);
+    }
     const run = await runDiagnose(arranged, world.folder);
     const wrong = complaints(run, arranged.expect, world.secrets);
+    if (arranged.app) wrong.push(...(await hiddenByWatching(arranged, world.folder)));
     const fix = isHealthySystem || wrong.length > 0 ? null : await tryFix(run, arranged, world.folder);
     if (fix?.state === 'failed') wrong.push(...fix.complaints.map((text) => `after the first fix: ${text}`));
     if (fix?.state !== 'healed' && (arranged.heal || arranged.healed)) {

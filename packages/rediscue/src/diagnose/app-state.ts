@@ -4,6 +4,7 @@ import { isGiven, lineText, logOf, reportsRedisWorks } from './causes/app/health
 import { hostedErrors } from './causes/app/hosted-errors.ts';
 import { isFailure, loggedErrors } from './causes/app/logged-errors.ts';
 import { attemptsOf, observedOf } from './causes/app/watched/attempts.ts';
+import { otherFailure } from './causes/app/watched/tally.ts';
 import type { ProjectView } from './causes/view.ts';
 import type { JudgedFinding } from './findings.ts';
 import type { Report } from './report/contract.ts';
@@ -28,12 +29,17 @@ export function appState(
   );
   const event = errors[0]?.event ?? (has('app/readiness-timeout') ? gaveUp : undefined);
   const gotReply = attemptsOf(project).some(({ connection }) => gotGoodReply(connection));
-  const otherwise = gotReply || reportsRedisWorks(project) ? 'works' : 'not-seen';
+  const otherwise = (gotReply && !hasOtherFailure(project)) || reportsRedisWorks(project) ? 'works' : 'not-seen';
   const app = fails ? 'fails' : otherwise;
   if (log === undefined || event?.error === undefined) return { app };
   const by = errors[0]?.row.origin === 'server-log' ? 'server' : 'app';
   const { error, text, lastLine: line, count } = event;
-  return { app, loggedError: { by, error, text, log: log.file, line, count } };
+  return { app, loggedError: { by, error, text, log: event.file ?? log.file, line, count } };
+}
+
+export function hasOtherFailure(project: ProjectView): boolean {
+  const observed = observedOf(project);
+  return observed !== undefined && otherFailure(observed) !== null;
 }
 
 const emptyWhy = ({ file }: AppLogFact): string =>

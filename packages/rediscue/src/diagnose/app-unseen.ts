@@ -1,11 +1,12 @@
 import { milliseconds } from '../common/text/layout.ts';
 import { connectionAddress, gotGoodReply, hadHook } from '../facts/connection-state.ts';
 import type { NotChecked } from '../facts/index.ts';
-import { appParts } from '../facts/not-checked.ts';
+import { appParts, failsThere } from '../facts/not-checked.ts';
 import type { ObservedFact } from '../facts/observed.ts';
 import { stateOf } from './causes/app/health-checks.ts';
 import { addressOf, sentences, settingOf } from './causes/app/logged-words.ts';
 import { attemptsOf, isInCode, observedOf } from './causes/app/watched/attempts.ts';
+import { otherFailure } from './causes/app/watched/tally.ts';
 import { placeText } from './causes/declared/places.ts';
 import type { ProjectView } from './causes/view.ts';
 
@@ -18,12 +19,12 @@ export function unseenOfApp(project: ProjectView, isUnknown: boolean): NotChecke
     (target) => !isInCode(target) && !attemptsOf(project).some(({ declaredAlike }) => declaredAlike.includes(target)),
   );
   return [
-    ...(isUnknown ? [{ what: appParts.app, why: whyUnknown(observed, project) }] : []),
+    ...(isUnknown ? [{ what: appParts.app, why: otherFailure(observed) ?? whyUnknown(observed, project) }] : []),
     ...(limits === null ? [] : [{ what: appParts.connections, why: limits }]),
     ...unused.map((target) => ({
       what: settingOf(target) ?? target.name,
       why: `your app didn't connect to ${addressOf(target)} while it was watched${
-        stateOf(target) === 'failing' ? ", and Redis doesn't work there" : ''
+        stateOf(target) === 'failing' ? failsThere : ''
       }`,
     })),
   ];

@@ -1,7 +1,7 @@
 import { plural } from '../common/plural.ts';
 import { neverConnected } from '../facts/connection-state.ts';
 import type { Facts, NotChecked } from '../facts/index.ts';
-import { appState, unclearInLog } from './app-state.ts';
+import { appState, hasOtherFailure, unclearInLog } from './app-state.ts';
 import { unseenOfApp } from './app-unseen.ts';
 import { observedOf } from './causes/app/watched/attempts.ts';
 import type { Cause, Severity } from './causes/define.ts';
@@ -97,7 +97,8 @@ export function judge(facts: Facts, causes: readonly Cause[]): Judgement {
   const observed = observedOf(project);
   const isAppUnseen = observed !== undefined && appState(project, judged).app === 'not-seen';
   // A server that is down is an answer even so, unless the app is known not to have tried it.
-  const isAppUnknown = isAppUnseen && (status !== 'down' || neverConnected(observed));
+  const isAnswer = status === 'down' || (status === 'degraded' && hasOtherFailure(project));
+  const isAppUnknown = isAppUnseen && (!isAnswer || neverConnected(observed));
   return {
     project,
     status: isAppUnknown ? 'unknown' : status,

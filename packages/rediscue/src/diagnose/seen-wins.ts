@@ -5,6 +5,7 @@ import { reportsRedisWorks } from './causes/app/health-checks.ts';
 import { type Attempt, attemptsOf } from './causes/app/watched/attempts.ts';
 import { answers } from './causes/declared/doubt.ts';
 import type { ProjectView, TargetView } from './causes/view.ts';
+import { isExplainedBy } from './detect.ts';
 import type { JudgedFinding } from './findings.ts';
 
 /** Guesses about how the app connects. Others, such as a password in a file, hold whatever the app does. */
@@ -31,6 +32,13 @@ const isOpaque = (attempts: readonly Attempt[]): boolean =>
 
 export const isOfWatchedApp = ({ found }: JudgedFinding): boolean => found.evidence.includes('observed');
 
+/** A guess about a setting predicted what the app then ran into. */
+const isConfirmedBy = ({ cause, target }: JudgedFinding, seen: JudgedFinding): boolean =>
+  cause.code.startsWith('config/') &&
+  seen.target === target &&
+  !seen.found.isAppsOwn &&
+  isExplainedBy(seen.cause.code, cause);
+
 /** Observations of the app override guesses from its code, and checks that connect differently from the app. */
 export function withoutContradicted(findings: readonly JudgedFinding[], project: ProjectView): JudgedFinding[] {
   const wasSeen = attemptsOf(project).length > 0;
@@ -38,7 +46,8 @@ export function withoutContradicted(findings: readonly JudgedFinding[], project:
   const ofApp = findings.filter(isOfWatchedApp);
   return findings.flatMap((finding) => {
     const { cause, basis, severity, target, isEntry, isRead } = finding;
-    if (basis === 'inferred' && aboutUse.test(cause.code)) return [];
+    if (basis === 'inferred' && aboutUse.test(cause.code))
+      return ofApp.some((each) => isConfirmedBy(finding, each)) ? finding : [];
     if (!wasSeen || isOfWatchedApp(finding)) return finding;
     // The files may be about another way to run the app, such as in a container.
     if (isRead) return severity === 'critical' || severity === 'error' ? { ...finding, severity: 'warning' } : finding;

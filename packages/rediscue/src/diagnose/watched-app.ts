@@ -37,8 +37,12 @@ export async function diagnoseApp(
   const chosen = await targetsOf(request, null, signal);
   if (run.isCancelled?.()) return null;
   const judging = import('./verdict.ts');
+  // A server that the app has filled with connections is empty again once the app is gone.
+  let checking: Promise<Facts> | undefined;
+  const check = (seen: Observation) => (checking ??= factsOfObservation(seen, request, chosen, signal));
   const observation = await observeApp({
     ...run,
+    beforeStop: async (seen) => run.isCancelled?.() || check(seen),
     cwd: project,
     project,
     environment,
@@ -46,7 +50,8 @@ export async function diagnoseApp(
     secrets: chosen.targets.flatMap(({ credentials }) => credentials.password ?? []),
   });
   if (run.isCancelled?.()) return null;
-  const facts = await factsOfObservation(observation, request, chosen, signal);
+  const facts = await check(observation);
+  addFact(facts, 'observed', thisMachine, observation.fact);
   const read = (file: string) => bytesOf(join(project, file));
   return { report: (await judging).verdictOn(facts, performance.now() - started, read), facts };
 }
@@ -63,11 +68,7 @@ async function factsOfObservation(
 ): Promise<Facts> {
   const { fact } = observation;
   const asked = { ...request, said: outputAsLog(fact, request.project) };
-  if (fact.connections.length === 0) {
-    const facts = await factsFor(asked, signal, withoutPredicted(chosen, fact));
-    addFact(facts, 'observed', thisMachine, fact);
-    return facts;
-  }
+  if (fact.connections.length === 0) return factsFor(asked, signal, withoutPredicted(chosen, fact));
   const { filesIn, targetsOfVariables } = await import('./project.ts');
   const { project, environment } = request;
   const until = performance.now() + request.budgetMs * searchShare;
@@ -79,7 +80,6 @@ async function factsOfObservation(
   const search = new ProjectSearch(files, fact);
   const traced = traceConnections(observation, [...declaredHere(chosen), ...unread], search, environment);
   const facts = await factsFor({ ...asked, mayPingLogged: false }, signal, withTraced(chosen, traced));
-  addFact(facts, 'observed', thisMachine, fact);
   addFact(facts, 'appTrace', thisMachine, {
     connections: traced.connections,
     clientsAt: traced.clientsAt,

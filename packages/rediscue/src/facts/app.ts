@@ -162,6 +162,9 @@ export const AppLogFact = z.object({
       kind: z.enum(appLogKinds),
       /** Its ID in the table of errors. Facts of earlier versions have none. */
       error: z.string().optional(),
+      hasStack: z.literal(true).optional(),
+      /** A watched app wrote it to this file, and not to its output. */
+      file: z.string().optional(),
       /** First and last line of those alike; null where the lines before are too many to count. */
       line: z.number().int().nullable(),
       lastLine: z.number().int().nullable(),

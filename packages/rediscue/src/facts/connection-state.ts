@@ -1,6 +1,6 @@
 import { addressText } from '../common/address.ts';
 import { isLoopback } from '../common/own-machine.ts';
-import type { ObservedConnection, ObservedFact, ObservedRefusal } from './observed.ts';
+import type { ObservedConnection, ObservedFact, ObservedLoss, ObservedRefusal } from './observed.ts';
 import type { FilePlace } from './shared.ts';
 
 /** `shadowOf` of a declared target that the watched app didn't use as it is written. */
@@ -60,3 +60,35 @@ export const hadHook = ({ seenBy }: ObservedFact['run']): boolean =>
 
 /** Only a hook sees every attempt. System calls miss a lookup that fails before it is sent. */
 export const neverConnected = ({ run, connections }: ObservedFact): boolean => hadHook(run) && connections.length === 0;
+
+export const endedBadly = ({ endedBy, status, hasCrashed }: ObservedFact['run']): boolean =>
+  endedBy === 'exit' ? status !== 0 : hasCrashed === true;
+
+export const endedWell = ({ endedBy, status }: ObservedFact['run']): boolean => endedBy === 'exit' && status === 0;
+
+/** Something failed, and worked later. That explains errors which the app has printed. */
+export const hasRecovered = ({ connections }: ObservedFact): boolean =>
+  connections.some(
+    ({ isHealed, refusals, losses = [] }) =>
+      isHealed ||
+      losses.some((loss) => loss.isHealed) ||
+      // Clients fall back from HELLO, and follow redirects, without a word.
+      refusals.some((each) => each.isFault && each.isHealed && each.command !== 'HELLO' && each.redirect === null),
+  );
+
+/** Clients repeat a command at once, if at all. */
+const repeatMs = 750;
+
+/** The losses that the app had the time to make up for, and didn't. An idle connection matters only if it complains. */
+export const lossesOf = ({ losses = [] }: ObservedConnection, { run, said }: ObservedFact): ObservedLoss[] =>
+  losses.filter(({ isHealed, during, atMs }) => {
+    if (isHealed || (during !== 'command' && endedWell(run))) return false;
+    if (during === 'idle' && !said.events.some(({ kind, isRedis }) => isRedis && kind === 'connection-lost'))
+      return false;
+    const isOver = run.endedBy === 'exit' || endedBadly(run);
+    return isOver || run.durationMs - atMs >= (during === 'command' ? repeatMs : pendingMs);
+  });
+
+/** Libraries try these to learn about the server, and do without them. */
+export const isOptionalCommand = (command: string | null): boolean =>
+  /^(?:CONFIG|CLIENT|INFO|CLUSTER|COMMAND|MODULE)\b/.test(command ?? '');

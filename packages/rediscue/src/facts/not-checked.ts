@@ -11,3 +11,6 @@ export const logPart = (kind: keyof typeof logPrefixes, name: string): string =>
 
 export const isAboutLog = ({ what }: { what: string }): boolean =>
   Object.values(logPrefixes).some((prefix) => what.startsWith(prefix));
+
+/** Ends the note on a declared Redis that a watched app didn't use. */
+export const failsThere = ", and Redis doesn't work there";

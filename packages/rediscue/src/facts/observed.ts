@@ -66,8 +66,27 @@ const ObservedRefusal = z.object({
   isFault: z.boolean(),
   /** The same command, or the login, worked later; or the client followed the redirect. */
   isHealed: z.boolean(),
+  /** The same command worked later, perhaps with other arguments. */
+  workedLater: z.literal(true).optional(),
+  /** The app's output shows that it didn't expect this error. */
+  isUnhandled: z.literal(true).optional(),
 });
 export type ObservedRefusal = z.infer<typeof ObservedRefusal>;
+
+/** A connection that had worked was ended, and not by the app. */
+const ObservedLoss = z.object({
+  how: z.enum(['closed', 'reset', 'timed-out']),
+  /** `listening`: it had subscribed, or waited in a blocking command. */
+  during: z.enum(['command', 'listening', 'idle']),
+  command: z.string().nullable(),
+  /** The time since its last reply. Messages of a subscription aren't seen. */
+  quietMs: time,
+  count,
+  atMs: time,
+  /** The app repeated the command, listened again, or connected again. */
+  isHealed: z.boolean(),
+});
+export type ObservedLoss = z.infer<typeof ObservedLoss>;
 
 /** Connections with the same client, address, login and result. Only those that are meant for Redis are kept. */
 const ObservedConnection = z.object({
@@ -101,13 +120,16 @@ const ObservedConnection = z.object({
   /** Replies that are no errors. Those to the handshake (HELLO, AUTH, CLIENT, SELECT) are in `handshakeReplies`. */
   goodReplies: count,
   handshakeReplies: count,
+  /** The app's own commands that worked: not those that clients send by themselves. Earlier facts have none. */
+  commands: z.array(z.string()).optional(),
   refusals: z.array(ObservedRefusal),
+  losses: z.array(ObservedLoss).optional(),
   count,
   /** How many were open when watching stopped, or when their process exited. */
   stillOpen: count,
   firstAtMs: time,
   lastAtMs: time,
-  /** It failed, and later a connection to the same address, or of the same client, worked. */
+  /** It failed, and later a connection to the same address, or of the same client, worked. Or a test meant it. */
   isHealed: z.boolean(),
 });
 export type ObservedConnection = z.infer<typeof ObservedConnection>;
@@ -147,6 +169,8 @@ export const ObservedFact = z.object({
     /** The app's exit code, or the signal that stopped it. */
     status: count.nullable(),
     signal: z.string().nullable(),
+    /** Its output ends with a crash. A file watcher goes on after that. */
+    hasCrashed: z.literal(true).optional(),
     /** It didn't exit after SIGTERM, and got SIGKILL. */
     wasKilled: z.boolean(),
     /** There were too many different clients, connections, variables or files to keep them all. */

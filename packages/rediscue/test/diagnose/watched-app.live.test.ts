@@ -170,7 +170,7 @@ test('on a terminal, an app that works keeps running after a no, and Ctrl-C then
     environment: { REDIS_URL: `redis://127.0.0.1:${server.port}` },
     next: { cue: 'Still watching', keys: '\x03' },
   });
-  expect(text).toMatch(/Stop it now\?[\s\S]*Still watching[\s\S]*Your app works with Redis/);
+  expect(text).toMatch(/Stop it now\?[\s\S]*Still watching[\s\S]*Your app connected to Redis/);
   expect(status).toBe(0);
 });
 

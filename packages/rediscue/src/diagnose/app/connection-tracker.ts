@@ -6,7 +6,9 @@ import {
   type Connection,
   hasFailed,
   ipAddresses,
+  isHandshake,
   isHealed,
+  isOwnCommand,
   isRefusalHealed,
   keyOf,
   merged,
@@ -15,6 +17,7 @@ import {
   Successes,
 } from './connections.ts';
 import type { EventOf, HookEvent } from './events.ts';
+import { Losses } from './losses.ts';
 import { readRefusal } from './refusals.ts';
 
 export interface TrackerOptions {
@@ -44,8 +47,6 @@ const limits = { merged: 300, open: 20_000, places: 1000 };
 const maxCommands = 500;
 
 const redisPorts = new Set([6379, 6380, 26379]);
-const handshake = /^(?:HELLO|AUTH|CLIENT|SELECT|READONLY)(?: |$)/;
-const housekeeping = /^(?:INFO|PING|CLUSTER|COMMAND|ROLE|QUIT|ASKING)(?: |$)/;
 /** The client of Upstash speaks HTTP. */
 const isRedisPackage = (name: string): boolean => /redis|valkey/i.test(name) && !/upstash|rediscue/.test(name);
 
@@ -67,6 +68,7 @@ export class ConnectionTracker {
   readonly #open = new Set<Connection>();
   readonly #closed = new Map<string, Connection>();
   readonly #places = new Map<string, Successes>();
+  readonly #losses = new Losses();
   #order = 0;
   #working = { now: 0, most: 0, sinceMs: 0 };
   #isCutShort = false;
@@ -86,7 +88,7 @@ export class ConnectionTracker {
         .filter((refusal) => refusal.isFault && !isRefusalHealed(refusal, each, this.#places.values()))
         .map(({ firstAtMs }) => firstAtMs),
     ]);
-    failures.push(...otherFailuresMs);
+    failures.push(...otherFailuresMs, ...this.#losses.failuresMs);
     const replies = all.flatMap(({ firstGoodAtMs }) => firstGoodAtMs ?? []);
     return {
       hasConnections: all.length > 0,
@@ -120,8 +122,12 @@ export class ConnectionTracker {
         knownBy: knownBy ?? 'address',
         refusals: [...each.refusals.values()].map((refusal) => {
           const { healedBy, last, owner, ...shown } = refusal;
-          return { ...shown, isHealed: isRefusalHealed(refusal, each, this.#places.values()) };
+          const isHealed = isRefusalHealed(refusal, each, this.#places.values());
+          const workedLater = !isHealed && isRefusalHealed({ ...refusal, healedBy: 'command' }, each, []);
+          return { ...shown, isHealed, ...(workedLater && { workedLater }) };
         }),
+        commands: [...each.commands],
+        losses: this.#losses.of(each),
         isHealed: isHealed(each),
       };
     });
@@ -166,7 +172,7 @@ export class ConnectionTracker {
       ...{ host, addresses: [], port, path, tls: event.tls ?? false },
       ...{ knownBy: null, result: 'connecting', errorCode: null, answeredWith: null },
       ...{ login: null, database: null, isSentinel: false, hasSent: false },
-      ...{ goodReplies: 0, handshakeReplies: 0, refusals: new Map(), count: 1, stillOpen: 1 },
+      ...{ goodReplies: 0, handshakeReplies: 0, commands: [], refusals: new Map(), count: 1, stillOpen: 1 },
       ...{ firstAtMs: atMs, lastAtMs: atMs, failedAtMs: null, firstGoodAtMs: null },
       ...{ first: this.#order, firstFailure: 0, lastFailure: 0, owner: client?.successes ?? nobody, place: nobody },
     };
@@ -216,17 +222,21 @@ export class ConnectionTracker {
       case 'connected':
         if (connection.result === 'connecting') connection.result = 'connected';
         if (event.address !== undefined) connection.addresses = ipAddresses([event.address]);
+        if (connection.knownBy !== null) this.#losses.onConnected(connection);
         return;
       case 'tls':
         connection.tls = true;
         return;
       case 'failed':
+        if (/^(?:ECONNRESET|EPIPE|ETIMEDOUT)$/.test(event.code))
+          this.#losses.add(connection, event.code === 'ETIMEDOUT' ? 'timed-out' : 'reset', event.unanswered);
         connection.addresses = ipAddresses([...connection.addresses, ...(event.addresses ?? [])]);
         if (connection.knownBy === null && this.#isSetForRedis(connection)) this.#markAsRedis(connection, 'address');
         if (this.#fail(connection, event.during === 'tls' ? 'tls-failed' : resultOf(event.code), event.code))
           this.#close(sockets, event.connection, false);
         return;
       case 'closed':
+        if (event.by === 'server') this.#losses.add(connection, 'closed', event.unanswered);
         if (event.by === 'server' && connection.hasSent) this.#fail(connection, 'dropped', null);
         this.#close(sockets, event.connection, false);
         return;
@@ -236,6 +246,7 @@ export class ConnectionTracker {
         return;
       case 'sent':
         this.#markAsRedis(connection, 'protocol');
+        this.#losses.onConnected(connection);
         connection.hasSent = true;
         if (connection.result === 'connecting' && connection.addresses.length > 0) connection.result = 'connected';
         return;
@@ -256,7 +267,7 @@ export class ConnectionTracker {
     }
   }
 
-  /** Only the first failure counts, and none after a reply: a client opens a new connection then. */
+  /** Only the first failure counts, and one after a reply is a loss instead. */
   #fail(connection: Connection, result: Connection['result'], errorCode: string | null): boolean {
     if (connection.result !== 'connecting' && connection.result !== 'connected') return false;
     connection.result = result;
@@ -271,21 +282,22 @@ export class ConnectionTracker {
     const { connection } = open;
     this.#markAsAnswered(open, command);
     if (!open.isWorking) open.earlierServerReply = connection.owner.serverReply;
-    const isHandshake = handshake.test(command);
+    const { commands } = connection;
+    if (isOwnCommand(command) && !commands.includes(command) && commands.length < maxCommands) commands.push(command);
     const added = Math.min(count, 1e9);
-    if (isHandshake) connection.handshakeReplies += added;
+    if (isHandshake(command)) connection.handshakeReplies += added;
     else connection.goodReplies += added;
     // Redis takes these without a login.
     if (command === 'QUIT' || command === 'RESET') return;
     connection.firstGoodAtMs ??= connection.lastAtMs;
     // A client of Sentinels asks them and subscribes to their news, and does nothing else there.
     const isOfServer =
-      !connection.isSentinel && !isHandshake && !(connection.owner.usesSentinel && /SUBSCRIBE$/.test(command));
+      !connection.isSentinel && !isHandshake(command) && !(connection.owner.usesSentinel && /SUBSCRIBE$/.test(command));
     for (const successes of new Set([connection.owner, connection.place])) {
       successes.reply = this.#order;
       if (open.needsLogin) successes.login = this.#order;
       if (isOfServer) successes.serverReply = this.#order;
-      if (isOfServer && !housekeeping.test(command)) successes.dataReply = this.#order;
+      if (isOfServer && isOwnCommand(command)) successes.dataReply = this.#order;
       if (successes.commands.size < maxCommands || successes.commands.has(command))
         successes.commands.set(command, this.#order);
     }
@@ -316,6 +328,7 @@ export class ConnectionTracker {
     const { connection } = open;
     this.#markAsRedis(connection, 'protocol');
     Object.assign(connection, { result: 'replied', errorCode: null, answeredWith: null });
+    this.#losses.onAnswer(connection, command);
     connection.hasSent ||= command !== '';
     connection.isSentinel ||= command.startsWith('SENTINEL');
     connection.owner.usesSentinel ||= connection.isSentinel;

@@ -23,7 +23,8 @@ export type Refusal = Omit<ObservedRefusal, 'isHealed'> & { healedBy: HealedBy; 
 
 /** One connection, or several equal ones. */
 export interface Connection
-  extends Omit<ObservedConnection, 'id' | 'host' | 'knownBy' | 'refusals' | 'isHealed' | 'login'> {
+  extends Omit<ObservedConnection, 'id' | 'host' | 'knownBy' | 'refusals' | 'isHealed' | 'login' | 'losses'> {
+  commands: string[];
   /** Not masked. */
   host: string | null;
   login: { user: string | null; password: string } | null;
@@ -40,6 +41,12 @@ export interface Connection
   owner: Successes;
   place: Successes;
 }
+
+export const isHandshake = (command: string): boolean => /^(?:HELLO|AUTH|CLIENT|SELECT|READONLY)(?: |$)/.test(command);
+
+/** Clients send the others by themselves. */
+export const isOwnCommand = (command: string): boolean =>
+  !isHandshake(command) && !/^(?:INFO|PING|CLUSTER|COMMAND|ROLE|QUIT|ASKING|SENTINEL|)(?: |$)/.test(command);
 
 const maxRefusals = 50;
 const maxAddresses = 8;
@@ -88,6 +95,7 @@ export function merged(one: Connection | undefined, other: Connection): Connecti
     hasSent: older.hasSent || newer.hasSent,
     goodReplies: older.goodReplies + newer.goodReplies,
     handshakeReplies: older.handshakeReplies + newer.handshakeReplies,
+    commands: [...new Set([...older.commands, ...newer.commands])],
     refusals,
     count: older.count + newer.count,
     stillOpen: older.stillOpen + newer.stillOpen,

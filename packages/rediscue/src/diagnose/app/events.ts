@@ -85,8 +85,10 @@ export const HookEvent = z.discriminatedUnion('event', [
     code: z.string().regex(/^[\w./-]{1,80}$/),
     during: z.enum(['connect', 'tls', 'use']),
     addresses: z.array(z.string()).optional(),
+    unanswered: command.optional(),
   }),
-  event('closed', { connection: id, by: z.enum(['app', 'server']) }),
+  /** `unanswered`, here and in `failed`: the oldest command that has no reply yet. */
+  event('closed', { connection: id, by: z.enum(['app', 'server']), unanswered: command.optional() }),
 
   /** The first bytes that the app sent are a RESP command. Once per connection. Others are not followed further. */
   event('sent', { connection: id, command }),

@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -16,7 +17,9 @@ import { Collector } from './collector.ts';
 import { hookVariablesInFiles } from './env-files.ts';
 import { appErrors } from './errors.ts';
 import { projectVariable, socketVariable } from './events.ts';
+import { withHandling } from './handled.ts';
 import { listenForHooks } from './hook-socket.ts';
+import { followLogs } from './log-files.ts';
 import { Secrets } from './masked-stream.ts';
 import type { Launch, Mechanism, MechanismContext } from './mechanism.ts';
 import { nodeHook } from './node-hook.ts';
@@ -52,6 +55,8 @@ export interface ObserveRequest {
    * as with `keep`. The signal aborts if the app exits meanwhile. The app's output is held back during the question.
    */
   mayStop?(why: 'works' | 'time', signal: AbortSignal): Promise<boolean>;
+  /** Gets what was seen while the app still runs. The app is stopped when it settles. Not called if the app exits. */
+  beforeStop?(observation: Observation): Promise<unknown>;
   /** `stopping`: SIGTERM was sent. `waiting`: the app is still there 2 s later. `killing`: SIGKILL was sent. */
   onStep?(step: 'stopping' | 'waiting' | 'killing'): void;
   /** Ctrl-C: the app is stopped, and what was seen is returned, with `endedBy: 'user'`. */
@@ -70,7 +75,7 @@ export interface Observation {
   hosts: ReadonlyMap<number, string>;
 }
 
-type WatchRequest = Omit<ObserveRequest, 'cwd' | 'environment' | 'input'>;
+type WatchRequest = Omit<ObserveRequest, 'cwd' | 'environment' | 'input'> & { isTestRun?: boolean };
 
 export interface StartContext extends Pick<MechanismContext, 'project' | 'openSource'> {
   /** Runs at the end in any case, in reverse order. */
@@ -115,9 +120,7 @@ export async function observeApp(request: ObserveRequest): Promise<Observation> 
   refuseOnWindows('watching an app');
   const isTestRun = runsTestsOnce(callsIn(request.command, request.cwd));
   const keep = isTestRun || (request.keep ?? false);
-  const observation = await observe({ ...request, keep }, (context) => startHere(request, context));
-  if (isTestRun) observation.fact.run.isTestRun = true;
-  return observation;
+  return observe({ ...request, keep, isTestRun }, (context) => startHere(request, context));
 }
 
 /** The same for an app that `start` starts. */
@@ -136,6 +139,8 @@ export async function observe(request: WatchRequest, start: Start): Promise<Obse
   });
   const said = new OutputBuffer({ secrets: secrets.values, redisAddresses });
   const openSource = () => collector.openSource();
+
+  const logs = followLogs(project);
 
   const cleanUps: (() => unknown)[] = [];
   let startedAt = new Date().toISOString();
@@ -157,22 +162,30 @@ export async function observe(request: WatchRequest, start: Start): Promise<Obse
     const watched = { app, groups, output, collector, said, now, times: { ...usualTimes, ...request.times } };
     const endedBy = await watch(watched, request);
     const durationMs = now();
+    const logged = logs();
     let wasKilled = false;
+    const observation = (): Observation => {
+      const { seenBy, isCutShort, passwords, hosts, ...seen } = collector.result();
+      const command = maskArguments(request.command).shown.map((word) => secrets.hide(word));
+      const exit = app.exit ?? { status: null, signal: null };
+      const run: ObservedFact['run'] = {
+        ...{ command, seenBy, startedAt, durationMs, endedBy, ...exit, wasKilled, isCutShort },
+        ...(said.endsWithCrash && { hasCrashed: true }),
+        ...(request.isTestRun && { isTestRun: true }),
+      };
+      return { fact: withHandling({ run, ...seen, said: said.readWith(logged) }), passwords, hosts };
+    };
     if (endedBy !== 'exit') {
       await drain();
       collector.stop();
       isWatching = false;
+      await settledOrKilled(request.beforeStop?.(observation()), request.killSignal);
       wasKilled = await stop(watched, request);
     }
     await until(() => output.isComplete && app.exit !== null, lastWaitMs, polling);
     await finish();
     await drain();
-
-    const { seenBy, isCutShort, passwords, hosts, ...seen } = collector.result();
-    const command = maskArguments(request.command).shown.map((word) => secrets.hide(word));
-    const exit = app.exit ?? { status: null, signal: null };
-    const run = { command, seenBy, startedAt, durationMs, endedBy, ...exit, wasKilled, isCutShort };
-    return { fact: { run, ...seen, said: said.read() }, passwords, hosts };
+    return observation();
   } finally {
     for (const cleanUp of cleanUps.reverse()) await cleanUp();
   }
@@ -294,6 +307,12 @@ async function ask(
     watched.app.passInput(true);
     watched.output.hold(false);
   }
+}
+
+/** Whoever started the work hears of its failure, after the app has been stopped in the usual way. */
+async function settledOrKilled(work: unknown, killSignal: AbortSignal | undefined): Promise<void> {
+  const settled = Promise.allSettled([work]);
+  if (!killSignal?.aborted) await Promise.race([settled, ...(killSignal ? [once(killSignal, 'abort')] : [])]);
 }
 
 /** SIGTERM, and SIGKILL if the app is still there after its time. Returns whether that was needed. */

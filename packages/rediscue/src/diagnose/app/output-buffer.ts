@@ -1,6 +1,8 @@
 import { stripVTControlCharacters } from 'node:util';
 import type { AppLogFact } from '../../facts/app.ts';
+import { errorRow } from '../../redis/errors/table/index.ts';
 import { readAppLog } from '../probes/app/log/index.ts';
+import type { LogText } from './log-files.ts';
 
 const maxTail = 192 * 1024;
 const maxEarlier = 64 * 1024;
@@ -48,6 +50,29 @@ export class OutputBuffer {
     this.#nextReadMs = nowMs + 5 * (performance.now() - began);
     this.#failingSinceMs = isFailing ? (this.#failingSinceMs ?? nowMs) : null;
     return this.#failingSinceMs;
+  }
+
+  /** Node.js ends a crash with its version, and a file watcher then waits for a change. */
+  get endsWithCrash(): boolean {
+    const last = stripVTControlCharacters(this.#tail.slice(-2000)).trimEnd().split('\n').slice(-2);
+    const [before = '', line = ''] = last.length === 1 ? ['', ...last] : last;
+    const isOfNode = /(?:^|: )Node\.js v[\d.]+$/.test(line) && /(?:^|: ?)$/.test(before);
+    return isOfNode || /\[nodemon\] app crashed|^Failed running '/.test(line);
+  }
+
+  /** Adds the errors that only these log files have: many frameworks write to both. */
+  readWith(logs: readonly LogText[]): AppLogFact {
+    const said = this.read();
+    for (const { file, text } of logs) {
+      const tail = { text, skippedBytes: 0, skippedLines: null };
+      const added = readAppLog(file, tail, { ...this.#options, from: 'argument' }).events.filter(
+        ({ error, isRedis }) =>
+          errorRow(error ?? '')?.origin !== 'server-log' &&
+          !said.events.some((known) => known.error === error && known.isRedis === isRedis),
+      );
+      said.events.push(...added.map((event) => ({ ...event, file })));
+    }
+    return said;
   }
 
   read(): AppLogFact {

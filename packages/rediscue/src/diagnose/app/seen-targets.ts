@@ -30,6 +30,13 @@ export function isUsedAsDeclared(target: Target, connection: ObservedConnection,
   return database === null || database === (fact.database ?? 0);
 }
 
+/** A setting that clients can't read as it was meant explains a failed connection that differs from it. */
+export function isMiswritten(target: Target, connection: ObservedConnection): boolean {
+  if (hostFault(connection) !== null) return false;
+  const lacksPassword = hasAddress(target, connection) && !target.credentials.password;
+  return target.fact.problems.some(({ kind, tolerated }) => kind === 'invalid-url' && (!tolerated || lacksPassword));
+}
+
 interface SeenAs {
   password: string | null;
   /** The line that most likely decides where it goes, and whether that line has the address. */

@@ -2,13 +2,13 @@ import { rememberPassword } from '../../common/secrets/known-secrets.ts';
 import type { ConnectionTrace, DeclaredPassword } from '../../facts/app-trace.ts';
 import { clientFrames, faultsOf, hasFailed } from '../../facts/connection-state.ts';
 import type { FilePlace } from '../../facts/index.ts';
-import type { ObservedConnection } from '../../facts/observed.ts';
+import type { ObservedConnection, ObservedFact } from '../../facts/observed.ts';
 import { writtenAt, writtenName } from '../../facts/source-name.ts';
 import { buildTarget, type Environment, partsOfTarget, type Target } from '../../redis/target/index.ts';
 import { comparePasswords, type WrittenPassword } from '../files/find-password.ts';
 import type { Observation } from './observe.ts';
 import type { ProjectSearch } from './project-search.ts';
-import { asUnused, freeName, hasAddress, isUsedAsDeclared, targetOfConnection } from './seen-targets.ts';
+import { asUnused, freeName, hasAddress, isMiswritten, isUsedAsDeclared, targetOfConnection } from './seen-targets.ts';
 
 /** The targets to check after an app was watched. */
 export interface TracedTargets {
@@ -46,7 +46,8 @@ export function traceConnections(
     const lines = search.linesOf(connection, hosts.get(connection.id));
     const databaseAt = connection.database && isBad(connection) ? search.withDatabase(connection.database) : null;
     const isUsed = (each: Target) => isUsedAsDeclared(each, connection, password);
-    let target = declared.find(isUsed) ?? used.find(isUsed) ?? null;
+    const miswritten = isBad(connection) ? declared.find((each) => isMiswritten(each, connection)) : undefined;
+    let target = declared.find(isUsed) ?? miswritten ?? used.find(isUsed) ?? null;
     if (target === null && used.length < maxTargets) {
       const place = lines[0]?.place ?? clientFrames(connection, fact)[0] ?? clientsAt[0];
       const atAddress = declared.find((each) => hasAddress(each, connection));
@@ -61,6 +62,14 @@ export function traceConnections(
     if (target !== null && !used.includes(target)) used.push(target);
     return { connection, password, lines, databaseAt, target };
   });
+  // That the app works with one of its settings is no evidence against another one that it has read.
+  if (
+    !fact.run.isTestRun &&
+    seen.every(({ target }) => target !== null && declared.includes(target) && wasRead(target, fact))
+  )
+    used.push(
+      ...declared.filter((target) => !used.includes(target) && wasRead(target, fact) && isOtherUse(target, used)),
+    );
   const asDeclared = used.filter((target) => declared.includes(target));
   const named = [...asDeclared];
   for (const target of used.filter((each) => !asDeclared.includes(each))) {
@@ -90,6 +99,18 @@ export function traceConnections(
     };
   });
   return { used, unused, connections, clientsAt };
+}
+
+const wasRead = ({ fact: { sources } }: Target, { variables }: ObservedFact): boolean =>
+  variables.some(
+    ({ name, action, wasSet, at }) =>
+      name === sources[0]?.name && action === 'read' && wasSet && at.frames.length > 0 && at.through === null,
+  );
+
+/** REDIS_HOST beside REDIS_URL is only another way to say the same. QUEUE_REDIS_URL isn't. */
+function isOtherUse(target: Target, used: readonly Target[]): boolean {
+  const useOf = ({ fact }: Target) => fact.sources[0]?.name?.replace(/_?(?:URL|URI|HOST|PORT|ADDR\w*)$/, '');
+  return used.every((each) => useOf(each) !== useOf(target));
 }
 
 const passwordVariables = (environment: Environment): WrittenPassword[] =>

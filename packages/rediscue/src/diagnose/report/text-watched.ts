@@ -1,7 +1,8 @@
 import { numberText } from '../../common/number-text.ts';
 import { quoted } from '../../common/quoted.ts';
 import { clean, milliseconds, place, plural, wrap } from '../../common/text/layout.ts';
-import { clientFrames, connectionAddress, faultsOf, hasFailed } from '../../facts/connection-state.ts';
+import { clientFrames, connectionAddress, faultsOf, gotGoodReply, hasFailed } from '../../facts/connection-state.ts';
+import { failsThere } from '../../facts/not-checked.ts';
 import type { ConnectionResult, ObservedConnection, ObservedFact } from '../../facts/observed.ts';
 import type { Report } from './contract.ts';
 import type { RenderOptions } from './options.ts';
@@ -26,16 +27,25 @@ const results: Readonly<Record<Exclude<ConnectionResult, 'replied'>, string>> = 
   failed: 'failed',
 };
 
-function resultText(connection: ObservedConnection): string {
-  const { result, count, isHealed, goodReplies, handshakeReplies } = connection;
-  if (result !== 'replied') {
-    const times = count > 1 ? ` (${numberText(count)} times)` : '';
-    return `${results[result]}${times}${isHealed ? ', but only at first' : ''}`;
-  }
-  const [fault] = faultsOf(connection);
-  if (fault !== undefined) return `${fault.prefix}${fault.command === null ? '' : ` for ${fault.command}`}`;
-  if (goodReplies > 0) return 'good replies';
-  return handshakeReplies > 0 ? 'connected, no command yet' : `only errors${isHealed ? ', but only at first' : ''}`;
+const times = (count: number): string => (count > 1 ? ` (${numberText(count)} times)` : '');
+const shownCommands = 4;
+
+/** The tally of a connection: what worked, what was refused, and whether it was lost. */
+function resultText(connection: ObservedConnection, { run }: ObservedFact): string {
+  const { result, count, isHealed, goodReplies, commands, losses = [] } = connection;
+  const excuse = run.isTestRun ? ', in a test' : ', but only at first';
+  if (result !== 'replied') return `${results[result]}${times(count)}${isHealed ? excuse : ''}`;
+  const against = [
+    ...faultsOf(connection)
+      .slice(0, 2)
+      .map(({ prefix, command, count }) => `${prefix}${command === null ? '' : ` for ${command}`}${times(count)}`),
+    ...losses.map((loss) => `${loss.isHealed ? 'reconnected' : 'connection lost'}${times(loss.count)}`),
+  ];
+  const named = commands?.map((name, index) => (index < shownCommands ? name : '…')).slice(0, shownCommands + 1) ?? [];
+  const tally = [...(named.length > 0 ? [`good replies to ${named.join(', ')}`] : []), ...new Set(against)];
+  if (tally.length > 0) return tally.join('; ');
+  if (commands === undefined && goodReplies > 0) return 'good replies';
+  return gotGoodReply(connection) ? 'only connected' : `only errors${isHealed ? excuse : ''}`;
 }
 
 const maxRows = 5;
@@ -53,7 +63,7 @@ export function watchedApp(report: Report, { width, verbose }: RenderOptions): s
   const relevant = observed.connections.filter((each) => each.result !== 'connecting' || hasFailed(each, observed));
   const cells = (relevant.length > 0 ? relevant : observed.connections).map((each) => {
     const [made] = clientFrames(each, observed);
-    return [made ? place(made) : '', connectionAddress(each), resultText(each)].map(clean);
+    return [made ? place(made) : '', connectionAddress(each), resultText(each, observed)].map(clean);
   });
   const rows = [...new Map(cells.map((row) => [row.join('\n'), row])).values()];
   const shown = verbose ? rows : rows.slice(0, maxRows);
@@ -68,5 +78,8 @@ export function watchedApp(report: Report, { width, verbose }: RenderOptions): s
         : wrap(row.filter(Boolean).join(', '), width - 6, '      ', '    '),
     ),
     ...(rows.length > shown.length ? [`    … and ${plural(rows.length - shown.length, 'more line')} with -v`] : []),
+    ...report.notChecked
+      .filter(({ why }) => report.app === 'works' && !verbose && why.endsWith(failsThere))
+      .flatMap(({ what, why }) => wrap(clean(`${what}: ${why}.`), width - 2, '  ')),
   ];
 }

@@ -1,4 +1,5 @@
 import { plural } from '../../common/text/layout.ts';
+import { gotGoodReply } from '../../facts/connection-state.ts';
 import type { FactData } from '../../facts/index.ts';
 import type { Report, RootCause } from './contract.ts';
 import { isSwitchedOff } from './declared-at.ts';
@@ -22,9 +23,16 @@ export const isAppUnknown = (report: Report): boolean =>
 
 function ofApp(report: Report): string | null {
   const { app, status, rootCauses } = report;
-  if (observedIn(report) === undefined) return null;
-  if (isAppUnknown(report)) return "Your app wasn't seen to use Redis";
-  if (app === 'works' && status === 'healthy') return 'Your app works with Redis';
+  const connections = observedIn(report)?.connections;
+  if (connections === undefined) return null;
+  if (isAppUnknown(report))
+    return connections.some(gotGoodReply)
+      ? 'Your app failed, although Redis answered it'
+      : "Your app wasn't seen to use Redis";
+  if (app === 'works' && status === 'healthy')
+    return connections.every(({ commands }) => commands?.length === 0)
+      ? 'Your app connected to Redis, but read and wrote nothing'
+      : 'Your app works with Redis';
   if (app === 'works' && status !== 'unknown')
     return `Your app got good replies, but ${need(counts(report).reduce((a, b) => a + b))}`;
   if (app !== 'fails') return null;

@@ -349,6 +349,9 @@ class Connection:
     def is_unanswered(self):
         return self.has_sent and not self.has_reply
 
+    def awaited(self):
+        return self.waiting[0][0] if self.waiting and self.is_followed else None
+
     def fail(self, code):
         if self.phase == 'connect':
             # "No IPv6 here" says less than the refusal at the name's other address.
@@ -358,7 +361,7 @@ class Connection:
                 self.key, self.next_address = self.next_address, None
                 unfinished.append(self)
                 return
-        self.report('failed', code=code, during=self.phase, addresses=self.tried or None)
+        self.report('failed', code=code, during=self.phase, addresses=self.tried or None, unanswered=self.awaited())
         self.end()
 
     def on_closed(self, by='app'):
@@ -368,7 +371,7 @@ class Connection:
             return self.fail('ETIMEDOUT')
         if self.phase == 'tls' and by == 'server':
             return self.fail('ECONNRESET')
-        self.report('closed', by=by)
+        self.report('closed', by=by, unanswered=self.awaited())
         self.end()
 
     def end(self):

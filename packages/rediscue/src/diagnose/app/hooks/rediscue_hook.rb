@@ -224,8 +224,12 @@ module RediscueHook
       fail_with(code) if code && !(code == 'ETIMEDOUT' && @phase == :use && !unanswered?)
     end
 
+    def awaited
+      @waiting.dig(0, 0) if @is_followed
+    end
+
     def fail_with(code, during = @phase)
-      report(:failed, code: code, during: during, addresses: @tried.empty? ? nil : @tried)
+      report(:failed, code: code, during: during, addresses: @tried.empty? ? nil : @tried, unanswered: awaited)
       @phase, @is_followed = :over, false
     end
 
@@ -235,7 +239,7 @@ module RediscueHook
       # Clients wait outside the socket's methods, so their timeout shows only in that they close it.
       return fail_with('ETIMEDOUT') if by == :app && now - @since > 0.2 && (@phase != :use || unanswered?)
 
-      report(:closed, by: by)
+      report(:closed, by: by, unanswered: awaited)
       @phase, @is_followed = :over, false
     end
 

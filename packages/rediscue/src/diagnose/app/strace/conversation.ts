@@ -109,6 +109,11 @@ export class Conversation {
     return this.#hasSent ? 'use' : null;
   }
 
+  /** The oldest command without a reply, if commands and replies can still be paired. */
+  get awaited(): string | undefined {
+    return this.#protocol === 'resp' && this.#lost === null ? this.#waiting[0] : undefined;
+  }
+
   sent(chunk: Chunk): void {
     const { bytes } = chunk;
     if (this.#protocol === 'unknown') {

@@ -227,7 +227,14 @@ export class Trace {
 
   #fail(connection: Connection, code: string, during: 'connect' | 'tls' | 'use'): void {
     connection.state = 'over';
-    this.#options.send({ event: 'failed', connection: connection.id, code, during, addresses: connection.tried });
+    this.#options.send({
+      event: 'failed',
+      connection: connection.id,
+      code,
+      during,
+      addresses: connection.tried,
+      unanswered: connection.conversation.awaited,
+    });
   }
 
   #onUse(call: SystemCall, connection: Connection): void {
@@ -281,7 +288,7 @@ export class Trace {
   #close(connection: Connection, by: 'app' | 'server'): void {
     this.#announce(connection);
     connection.state = 'over';
-    this.#options.send({ event: 'closed', connection: connection.id, by });
+    this.#options.send({ event: 'closed', connection: connection.id, by, unanswered: connection.conversation.awaited });
   }
 }
 

@@ -1,39 +1,18 @@
 import { cutEnd } from '../../../common/cut.ts';
 import { dayMs } from '../../../common/duration.ts';
-import { faultsOf, gotGoodReply, hasFailed } from '../../../facts/connection-state.ts';
 import type { AppLogEvent, AppLogFact, AppLook, NeighboursFact } from '../../../facts/index.ts';
-import type { ObservedFact } from '../../../facts/observed.ts';
-import { errorRow } from '../../../redis/errors/table/index.ts';
-import { hostAndPort, usedAddress } from '../../../redis/errors/used-address.ts';
 import type { EndpointView, FilePlace, ProjectView, TargetView } from '../define.ts';
 import { kubectlStep, run, type Step } from '../fixes/index.ts';
 import { isDown, isReachedInPlace, isUsable, quoted } from '../live/index.ts';
+import { countsAgainst } from './watched/tally.ts';
 
 export const looksOf = (project: ProjectView): readonly AppLook[] => project.machine.get('app')?.looks ?? [];
 
 /** The application's log. For a watched app, only the errors that its connections don't show better. */
 export function logOf({ machine }: ProjectView): AppLogFact | undefined {
   const [log, observed] = [machine.get('appLog'), machine.get('observed')];
-  return log && observed ? { ...log, events: log.events.filter((event) => addsTo(observed, event)) } : log;
+  return log && observed ? { ...log, events: log.events.filter((event) => countsAgainst(observed, event)) } : log;
 }
-
-function addsTo(observed: ObservedFact, event: AppLogEvent): boolean {
-  const { connections, clients, run } = observed;
-  const isExplained =
-    connections.some((each) => hasFailed(each, observed) || faultsOf(each).length > 0) ||
-    clients.some(({ usedAfterClose }) => usedAfterClose !== null);
-  if (isExplained) return false;
-  if (!connections.some(gotGoodReply) || (run.endedBy === 'exit' && run.status !== 0 && !isHealed(observed)))
-    return true;
-  const row = errorRow(event.error ?? '');
-  if (row?.origin === 'client' && row.level !== 'vague') return !isHealed(observed);
-  // A process that couldn't be seen may have written it.
-  const port = hostAndPort(usedAddress(event) ?? '')?.port ?? null;
-  return port !== null && !connections.some((each) => each.port === port);
-}
-
-const isHealed = ({ connections }: ObservedFact): boolean =>
-  connections.some((each) => each.isHealed || each.refusals.some((refusal) => refusal.isFault && refusal.isHealed));
 
 /**
  * Other servers that the application needs and that refuse its login now. A name that is unknown here may be known
@@ -138,7 +117,7 @@ export function follow({ file, container, pod }: AppLogFact): Step[] {
 }
 
 /** `app.log:42`, `line 42 of the log`. */
-export function lineText({ file }: AppLogFact, { lastLine }: AppLogEvent): string {
+export function lineText(log: AppLogFact, { lastLine, file = log.file }: AppLogEvent): string {
   if (file === '-') return lastLine === null ? 'the log' : `line ${lastLine} of the log`;
   return lastLine === null ? file : `${file}:${lastLine}`;
 }

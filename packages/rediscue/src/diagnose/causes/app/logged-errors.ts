@@ -236,7 +236,7 @@ function isMeant({ log, event, row, address }: LoggedError, project: ProjectView
 function follows(error: LoggedError, other: LoggedError): boolean {
   if (!isFailure(other) || other.row.level === 'vague') return false;
   if (error.address !== null && other.address !== null && error.address !== other.address) return false;
-  if (error.row.level === 'vague') return true;
+  if (error.row.level === 'vague' || (error.row.id === 'client/exception' && other.row !== error.row)) return true;
   return error.row.kind === 'connection-lost' && other.row.kind !== 'connection-lost' && other.severity === 'critical';
 }
 

@@ -12,6 +12,7 @@ export default defineWatchedCause({
     'even if the application hides the error.',
   detection:
     'With `rediscue diagnose -- COMMAND`, a connection fails or Redis refuses a command, and no later try works. ' +
+    'It also counts a lost command or subscription that is never repeated. ' +
     'Errors that have a cause of their own, such as NOAUTH, are reported as that cause. If the application goes on ' +
     'after a refused CONFIG, CLIENT, INFO or the like, it is a warning.',
   advice: 'Go through the likely causes in the report. Then run the same command again.',

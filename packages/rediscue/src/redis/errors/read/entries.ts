@@ -51,10 +51,10 @@ export class EntrySplitter {
   #open: Entry | null = null;
   #indent = 0;
   /**
-   * The line that the open entry still needs: the exception that ends a Python trace, or the reason of a configuration
-   * error.
+   * The line that the open entry still needs: the exception that ends a Python trace, the reason of a configuration
+   * error, or the heading after a failed test of pytest.
    */
-  #awaits: 'exception' | 'trace' | 'reason' | null = null;
+  #awaits: 'exception' | 'trace' | 'reason' | 'end-of-test' | null = null;
 
   constructor(onEntry: (entry: Entry) => void) {
     this.#onEntry = onEntry;
@@ -128,12 +128,14 @@ export class EntrySplitter {
       if (entry.message.startsWith('File')) this.#indent = Math.max(0, indent - 2);
       addFrame(entry, line);
     } else if (fatalConfig.test(entry.message)) this.#awaits = 'reason';
+    else if (/^_{3,} (?:ERROR at|[Tt]est)/.test(entry.message)) this.#awaits = 'end-of-test';
   }
 
   /** Adds a line to the open entry, if it belongs there. */
   #continues(entry: Entry, line: string, indent: number, hasTime: boolean): boolean {
     const text = line.slice(indent);
     const isIndented = indent > this.#indent;
+    if (this.#awaits === 'end-of-test') return continuesTest(entry, text) && !(hasTime && /^\W?\d/.test(text));
     if (this.#awaits === 'reason') {
       if (!/^(?:Reading the configuration|>>> )/.test(text)) this.#awaits = null;
       return this.#addDetail(entry, text);
@@ -164,6 +166,16 @@ export class EntrySplitter {
     else return false;
     return true;
   }
+}
+
+/** pytest has its own form of a trace, with much source code, which may name errors that never happened. */
+function continuesTest(entry: Entry, text: string): boolean {
+  if (/^(?:_{3,}|={3,}|-{3,}) /.test(text)) return false;
+  const [, file, line] = /^(\S{1,300}\.py):(\d+):/.exec(text) ?? [];
+  if (file !== undefined) addFrame(entry, `File "${file}", line ${line}`);
+  else if (text.startsWith('File "')) addFrame(entry, text);
+  else if (/^E {2}/.test(text) || isException(text)) addCause(entry, text.replace(/^E {2}/, ''));
+  return true;
 }
 
 /** All entries of a text. */

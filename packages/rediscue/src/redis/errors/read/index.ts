@@ -6,6 +6,7 @@ import type { LogKind } from '../../../facts/log-kinds.ts';
 import { matchText, type RowMatch } from '../match.ts';
 import type { ErrorRow } from '../row.ts';
 import { addressIn, type ErrorAddress, errorAddressText } from './address.ts';
+import { clientException } from './client-exception.ts';
 import { EntrySplitter } from './entries.ts';
 import { type Entry, fullMessage } from './entry.ts';
 import { overlap } from './lines.ts';
@@ -32,6 +33,7 @@ export interface ErrorMatch {
   address: ErrorAddress | null;
   /** The text has a rediss:// or tls:// URL, or the error is one of TLS. */
   usesTls: boolean;
+  hasStack: boolean;
   /** The line with the error. */
   text: string;
   /** Explanations of the names and numbers in the error, from the row's hints. */
@@ -173,7 +175,8 @@ export class ErrorReader {
     this.#order.take(entry.time);
     const said = fullMessage(entry);
     const { rows, logKind } = matchText(said, entry.format === 'server');
-    const [best, ...others] = rows;
+    const raised = rows.every(({ row }) => row.origin === 'app') ? clientException(entry) : null;
+    const [best, ...others] = raised === null ? rows : [raised, ...rows];
     // The pieces of a long line overlap.
     const isRepeated = entry.isCut && best?.row === this.#lastRow && said.slice(0, overlap).includes(best.wording);
     this.#lastRow = best?.row ?? null;
@@ -285,6 +288,7 @@ export class ErrorReader {
         /\b(?:rediss|valkeys|tls):\/\//.test(said) ||
         (row.kind === 'tls' && row.code !== 'tls/server-is-plaintext') ||
         onlyTls.test(`${clues.host}:${clues.port}`),
+      hasStack: entry.trace.length + last.trace.length > 0,
       text: shownText(group, mask),
       notes: (row.hints ?? []).map((hint) => hint(clues)).filter((note) => typeof note === 'string'),
       count,
@@ -307,6 +311,8 @@ const recoveryOf = ({ dependency, service }: Group, ofApp: ReturnType<typeof rec
 function addressOf(row: ErrorRow, line: string, said: string): ErrorAddress | null {
   // A piece of a broken URL may be a piece of its password. A server's lines name its clients and peers.
   if (row.quotesSecret || (row.origin === 'server-log' && row.code !== 'network/port-taken')) return null;
+  // Nothing says what an address in an unknown message is.
+  if (row.id === 'client/exception') return null;
   const own = addressIn(line);
   if (said === line || (own !== null && !('port' in own && own.port === null))) return own;
   const other = addressIn(said);

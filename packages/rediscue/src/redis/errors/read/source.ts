@@ -3,7 +3,7 @@ import type { Entry } from './entry.ts';
 
 /** Paths of packages and of the language itself. We want the application's own line. */
 const foreign = new RegExp(
-  'node_modules|node:|internal/|site-packages|dist-packages|lib/python|<frozen|/usr/(lib|local/go)|' +
+  'node_modules|node:|internal/|site-packages|dist-packages|lib/python|<frozen|/usr/(lib|share/php|local/go)|' +
     '/pkg/mod/|(?:^|/)vendor/|/gems/|lib/ruby|runtime/',
 );
 const foreignJava = new RegExp(

@@ -79,10 +79,19 @@ export const appRows = rowsOf('app', [
   },
   {
     id: 'app-log/http-5xx',
-    shared: ['HTTP/', 'status', 'Internal Server Error', 'Service Unavailable', 'Bad Gateway', 'responded with 5'],
+    shared: [
+      'HTTP/',
+      'status',
+      'Internal Server Error',
+      'Service Unavailable',
+      'Bad Gateway',
+      'responded with 5',
+      '500 in #',
+    ],
     when: new RegExp(
       String.raw`\bHTTP/[\d.]{1,4}"?\s{1,4}5\d\d\b|\bstatus(?:[_ ]?code)?["']?\s{0,4}[=:]?\s{0,4}5\d\d\b|` +
-        String.raw`\b5\d\d (?:Internal Server Error|Service Unavailable|Bad Gateway)|responded with 5\d\d`,
+        String.raw`\b5\d\d (?:Internal Server Error|Service Unavailable|Bad Gateway)|responded with 5\d\d|` +
+        String.raw`\b(?:GET|POST|PUT|PATCH|DELETE) /\S{0,300} 500 in \d`,
       'i',
     ),
     level: 'vague',

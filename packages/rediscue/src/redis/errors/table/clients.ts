@@ -339,6 +339,24 @@ export const clientRows = rowsOf('client', [
     examples: ['org.springframework.data.redis.serializer.SerializationException: Cannot deserialize'],
   },
   {
+    id: 'client/exception',
+    title: 'The Redis client raised an exception',
+    meaning: "Rediscue doesn't know this message, but its stack trace runs through a Redis client.",
+    causes: [
+      "An option of the client doesn't fit its use, or a value isn't in the form that the client expects.",
+      "The client doesn't fit the version of the library that uses it, or the runtime.",
+    ],
+    hints: [
+      ifText(/UnicodeDecodeError/, 'The client decodes binary values, such as pickles. Remove `decode_responses`.'),
+      ifText(
+        /\(middleware\)|edge-runtime|[/]edge[/]/,
+        'The Edge runtime has no sockets. Use the Node.js runtime there.',
+      ),
+    ],
+    check: checks.project,
+    examples: ['TypeError: x is undefined\n    at parse (/app/node_modules/ioredis/built/Redis.js:10:5)'],
+  },
+  {
     id: 'client/nil',
     says: ['redis: nil', 'redigo: nil returned'],
     level: 'warning',

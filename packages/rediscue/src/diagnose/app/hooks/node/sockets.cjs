@@ -121,6 +121,7 @@ function fail(connection, error) {
     // With TLS 1.3, a server refuses the client's certificate after the handshake.
     during: code.startsWith('ERR_SSL_') ? 'tls' : connection.phase,
     addresses: tried.length > 0 ? tried : connection.addresses,
+    unanswered: connection.talk?.unanswered(),
   });
 }
 
@@ -128,7 +129,7 @@ function close(socket, connection, by) {
   connections.delete(socket);
   if (connection.client !== undefined) connection.client.sockets -= 1;
   connection.talk?.flush();
-  send({ event: 'closed', connection: connection.id, by });
+  send({ event: 'closed', connection: connection.id, by, unanswered: connection.talk?.unanswered() });
 }
 
 function onWrite(connection, data, encoding) {

@@ -66,6 +66,10 @@ class Talk {
     return this.hasSent && !this.hasReply;
   }
 
+  unanswered() {
+    return this.isLost ? undefined : this.waiting[this.next]?.command;
+  }
+
   onCommand({ words, length }) {
     const [word = '', first = ''] = words;
     const name = /^[a-z][\w.-]{0,39}$/i.test(word) ? word.toUpperCase() : 'UNKNOWN';

@@ -1,15 +1,14 @@
-import { gotGoodReply } from '../../../../facts/connection-state.ts';
 import type { ObservedConnection, ObservedRefusal } from '../../../../facts/observed.ts';
 import type { ErrorRow } from '../../../../redis/errors/row.ts';
 import { errorRow } from '../../../../redis/errors/table/index.ts';
 import { type CauseCode, catalogue } from '../../catalogue.ts';
 import { placeText } from '../../declared/places.ts';
-import type { Severity } from '../../define.ts';
-import { change } from '../../fixes/index.ts';
+import { fix } from '../../fixes/index.ts';
 import { stateOf } from '../health-checks.ts';
 import { explainingCodes } from '../logged-errors.ts';
 import { sentences } from '../logged-words.ts';
 import { type AppFinding, type Attempt, about, addressPlaces, clientPlaces, clientText } from './attempts.ts';
+import { refusalSeverity } from './tally.ts';
 
 /** Rows of the table of errors, by the codes of OpenSSL and of the system. */
 const byCode: readonly (readonly [RegExp, string])[] = [
@@ -75,18 +74,8 @@ export function connectionError(attempt: Attempt): AppFinding | null {
     where,
     causedBy: [...explainingCodes(row), ...(connection.tls ? ['tls/server-is-plaintext'] : [])],
     likely: row.causes,
-    remedies: change('Fix what applies, and run the app again', where[0]),
+    remedies: fix('Fix what applies, and run the app again'),
   };
-}
-
-/** Libraries try these to learn about the server, and do without them. */
-const optionalCommand = /^(?:CONFIG|CLIENT|INFO|CLUSTER|COMMAND|MODULE|HELLO)\b/;
-
-function severityOf({ command }: ObservedRefusal, row: ErrorRow | undefined, attempt: Attempt): Severity {
-  if (row?.class === 'login' || command === 'SELECT' || command === null) return 'critical';
-  const { endedBy, status } = attempt.observed.run;
-  const goesOn = gotGoodReply(attempt.connection) && (endedBy !== 'exit' || status === 0);
-  return row?.level === 'warning' || (goesOn && optionalCommand.test(command)) ? 'warning' : 'error';
 }
 
 /** Redis refused a command. After a refused login, the other commands fail for the same reason. */
@@ -111,7 +100,7 @@ function refusalFinding(refusal: ObservedRefusal, row: ErrorRow | undefined, att
   const what = isSelect && connection.database !== null ? `SELECT ${connection.database}` : command;
   const who = calls[0] ? placeText(calls[0]) : clientText(attempt);
   const did = what === null ? `connects to ${address}` : `sends ${what} to ${address}`;
-  const severity = severityOf(refusal, row, attempt);
+  const severity = refusalSeverity(refusal, connection, attempt.observed);
   return {
     ...about(attempt),
     which: [address, refusal.error ?? prefix, ...(row?.class === 'no-right' && command ? [command] : [])],
@@ -127,9 +116,8 @@ function refusalFinding(refusal: ObservedRefusal, row: ErrorRow | undefined, att
     where,
     causedBy: row && severity !== 'warning' && explainingCodes(row),
     likely: row?.causes,
-    remedies: change(
+    remedies: fix(
       severity === 'warning' ? 'Check that your app can do without it' : 'Fix what applies, and run the app again',
-      where[0],
     ),
   };
 }

@@ -5,6 +5,7 @@ import { type AppFinding, type Attempt, attemptsOf } from './attempts.ts';
 import { closedClients, leakedClients } from './clients.ts';
 import { connectionError, refusals } from './errors.ts';
 import { noPassword, otherLogin, otherScheme } from './logins.ts';
+import { lostConnections } from './lost.ts';
 
 /** Ways in which an app differs from its settings. The first that fits explains all errors of a connection. */
 const rules = [noAddress, otherFamily, otherAddress, ownContainer, otherScheme, noPassword, otherLogin];
@@ -12,12 +13,10 @@ const rules = [noAddress, otherFamily, otherAddress, ownContainer, otherScheme, 
 function findingsOf(attempt: Attempt): AppFinding[] {
   // Old cached settings are no mistake of the client.
   const isCached = attempt.target !== undefined && hiddenByCache(attempt.target) !== undefined;
-  for (const rule of isCached ? [] : rules) {
-    const finding = rule(attempt);
-    if (finding !== null) return [finding];
-  }
+  const mistake = (isCached ? [] : rules).map((rule) => rule(attempt)).find((finding) => finding !== null);
+  if (mistake) return [mistake, ...lostConnections(attempt)];
   const failed = connectionError(attempt);
-  return failed === null ? refusals(attempt) : [failed];
+  return failed === null ? [...refusals(attempt), ...lostConnections(attempt)] : [failed];
 }
 
 /** Every cause asks for them. */

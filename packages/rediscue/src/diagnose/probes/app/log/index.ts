@@ -95,6 +95,7 @@ function eventOf(match: ErrorMatch, isGiven: boolean, isOver: boolean): AppLogEv
     text: match.text,
     ...(match.notes.length > 0 && { notes: match.notes }),
     ...(match.usesTls && { usesTls: true }),
+    ...(match.hasStack && { hasStack: true }),
     isOver,
   };
 }

@@ -1,0 +1,42 @@
+import { writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { type Run, runDiagnose } from './diagnose.ts';
+import { isSerious } from './judge-run.ts';
+import type { Arranged } from './scenario.ts';
+
+const ioredis = JSON.stringify(createRequire(import.meta.url).resolve('ioredis'));
+/** It prints its errors and goes on, as servers do. */
+const reader = `const redis = new (require(${ioredis}))(process.env.REDIS_URL).on('error', console.error);
+redis.get('greeting').then(() => process.exit(), console.error);
+setTimeout(() => process.exit(), 2000);`;
+
+/** The same scenario with an app that uses its Redis; null if that has no URL that a client takes. */
+export function withApp(arranged: Arranged, cwd: string): Arranged | null {
+  const { app, command, targets = [], env, options = [] } = arranged;
+  if (app !== undefined) return arranged;
+  const url = targets[0] ?? env?.REDIS_URL ?? '';
+  if (command === 'audit' || targets.length > 1 || options.length > 0 || !url.startsWith('redis://')) return null;
+  const file = join(cwd, 'reader');
+  writeFileSync(file, reader);
+  return { ...arranged, targets: [], env: { ...env, REDIS_URL: url }, app: [process.execPath, file] };
+}
+
+const seriousCodes = ({ report }: Run): string[] => report?.rootCauses.filter(isSerious).map(({ code }) => code) ?? [];
+
+/** More evidence never gives a worse answer: what plain `diagnose` or `--log` finds, watching the app finds too. */
+export async function hiddenByWatching(arranged: Arranged, cwd: string): Promise<string[]> {
+  const { app: _, ...plain } = arranged;
+  const watched = await runDiagnose(arranged, cwd);
+  const log = join(cwd, 'output');
+  writeFileSync(log, watched.stderr);
+  const found = seriousCodes(watched);
+  const wrong: string[] = [];
+  for (const options of [[], ['--log', log]]) {
+    const [code] = seriousCodes(await runDiagnose({ ...plain, options }, cwd));
+    // The error in a log is only a symptom, for which watching may know the cause.
+    if (code === undefined || found.includes(code) || (code === 'app/logged-error' && found.length > 0)) continue;
+    wrong.push(`${options[0] ?? 'plain diagnose'} finds ${code}, and watching ${found.join(', ') || 'nothing'}`);
+  }
+  return wrong;
+}

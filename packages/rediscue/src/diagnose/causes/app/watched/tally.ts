@@ -1,0 +1,75 @@
+import {
+  endedBadly,
+  endedWell,
+  faultsOf,
+  gotGoodReply,
+  hasFailed,
+  hasRecovered,
+  isOptionalCommand,
+  lossesOf,
+} from '../../../../facts/connection-state.ts';
+import type { AppLogEvent } from '../../../../facts/index.ts';
+import type { ObservedConnection, ObservedFact, ObservedRefusal } from '../../../../facts/observed.ts';
+import { errorRow } from '../../../../redis/errors/table/index.ts';
+import { hostAndPort, usedAddress } from '../../../../redis/errors/used-address.ts';
+import type { Severity } from '../../define.ts';
+
+export function refusalSeverity(
+  { command, error, isUnhandled }: ObservedRefusal,
+  connection: ObservedConnection,
+  { run, said }: ObservedFact,
+): Severity {
+  const row = errorRow(error ?? '');
+  const isTurnedAway = row?.class === 'login' || error === 'reply/max-clients' || command === null;
+  // A client that does without HELLO has healed its refusal.
+  if (isTurnedAway || command === 'SELECT' || command === 'HELLO') return 'critical';
+  if (isUnhandled) return 'error';
+  const gotFurther = Boolean(connection.commands?.length) || said.events.some((each) => each.error !== error);
+  const goesOn = gotGoodReply(connection) && (gotFurther || !endedBadly(run));
+  return row?.level === 'warning' || (goesOn && isOptionalCommand(command)) ? 'warning' : 'error';
+}
+
+const wasSeenToFail = (observed: ObservedFact): boolean =>
+  observed.clients.some(({ usedAfterClose }) => usedAfterClose !== null) ||
+  observed.connections.some(
+    (each) =>
+      hasFailed(each, observed) ||
+      lossesOf(each, observed).length > 0 ||
+      faultsOf(each).some((refusal) => refusalSeverity(refusal, each, observed) !== 'warning'),
+  );
+
+/** Mistakes in the code, which no outage causes. */
+const ofCode = /^client\/(?:exception|argument-type|serializer|event-loop|forked)$/;
+
+/** A printed error counts, unless the connections show it better, or show that it is over. */
+export function countsAgainst(observed: ObservedFact, event: AppLogEvent): boolean {
+  const { connections, run } = observed;
+  if (wasSeenToFail(observed)) return false;
+  if (!connections.some(gotGoodReply)) return true;
+  const row = errorRow(event.error ?? '');
+  if (row === undefined || connections.some(({ refusals }) => refusals.some(({ error }) => error === row.id)))
+    return false;
+  // A process that couldn't be seen may have written it.
+  const port = hostAndPort(usedAddress(event) ?? '')?.port ?? null;
+  if (ofCode.test(row.id) || (port !== null && !connections.some((each) => each.port === port))) return true;
+  if (/^connection\/(?:reply-)?timeout$/.test(row.id)) return !connections.some(({ isHealed }) => isHealed);
+  if (hasRecovered(observed)) return false;
+  if (endedBadly(run) || (row.origin === 'client' && row.level !== 'vague')) return true;
+  // The app was stopped before it could make up for this loss.
+  if (event.kind === 'connection-lost' && connections.some(({ losses }) => losses?.length)) return false;
+  return row.origin !== 'app' && row.level !== 'warning' && !endedWell(run);
+}
+
+/** Why an app that got good replies gets no tick, although nothing blames Redis. Null if nothing speaks against it. */
+export function otherFailure(observed: ObservedFact): string | null {
+  const { run, said, connections } = observed;
+  if (!connections.some(gotGoodReply)) return null;
+  // An outage that is over explains what the app has printed.
+  const { events, unknown = [] } = hasRecovered(observed) ? { events: [] } : said;
+  const strange = unknown.find((line) => /(?:redis|valkey)\b/i.test(line) && /(?:error|exception|failed):/i.test(line));
+  if (strange !== undefined) return `it printed an error that Rediscue doesn't know: ${strange}`;
+  const unrelated = 'and nothing points to Redis. Its output may say why';
+  if (endedBadly(run)) return `${run.isTestRun ? 'its tests failed' : 'it stopped with an error'}, ${unrelated}`;
+  const hasFailedRequest = events.some(({ kind, text }) => kind === 'http-5xx' && /\b500\b/.test(text));
+  return hasFailedRequest && !endedWell(run) ? `a request failed with status 500, ${unrelated}` : null;
+}

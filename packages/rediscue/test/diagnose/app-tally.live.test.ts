@@ -1,0 +1,109 @@
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { nodeProject, startServer, World } from '../../../../testbed/index.ts';
+import type { Report } from '../../src/diagnose/report/contract.ts';
+import { rediscue } from '../run.ts';
+
+/** These apps go on after an error, as servers do. */
+const head = `const Redis = require('ioredis'), fs = require('node:fs'), url = process.env.REDIS_URL;
+const redis = new Redis(url), once = { retryStrategy: null };
+const kill = (type) => redis.client('KILL', 'TYPE', type), ignore = () => {};
+const alive = setInterval(ignore, 1000);
+`;
+const badSet = "redis.set('a', '1', 'SOON')";
+const lostSet = (options: string) => `const other = new Redis(url, ${options}); await other.get('a');
+  await redis.client('PAUSE', 60000, 'WRITE'); other.set('a', '1').catch(ignore);
+  while (!(await redis.client('LIST')).includes('cmd=set'));
+  await kill('normal'); await redis.client('UNPAUSE');`;
+const lostChannel = (options: string) => `await new Redis(url, ${options}).subscribe('news'); await kill('pubsub');`;
+const oldError = 'ReplyError: ERR syntax error\n';
+const outage = "await new Redis(1, once).on('error', ignore).get('a').catch(ignore); await redis.get('a');";
+
+interface Situation {
+  name: string;
+  code: string;
+  app: Report['app'];
+  says: RegExp;
+  config?: Record<string, string>;
+  files?: Record<string, string>;
+  login?: string;
+  options?: string[];
+}
+
+const situations: Situation[] = [
+  { name: 'a printed refusal', code: `await ${badSet}`, app: 'fails', says: /app.cjs:\d+ sends SET/ },
+  {
+    name: 'a refusal that is logged, and then done right',
+    code: `await ${badSet}.catch((error) => console.log(error.message)); await redis.set('a', '1')`,
+    ...{ app: 'works', says: /good replies to SET/ },
+  },
+  {
+    name: 'an error in a log file only',
+    code: `await ${badSet}.catch((error) => fs.appendFileSync('log/development.log', error.stack))`,
+    ...{ files: { 'log/development.log': '' }, app: 'fails', says: /sends SET/ },
+  },
+  {
+    name: 'an error that the log file had before',
+    code: `await ${badSet}.catch(ignore); fs.appendFileSync('log/development.log', 'started')`,
+    ...{ files: { 'log/development.log': oldError }, app: 'works', says: /read and wrote nothing/ },
+  },
+  {
+    name: 'an unknown exception of the client, beside a refused CONFIG',
+    code: `await redis.config('SET', 'save', '').catch(ignore); await redis.set('a', Object.create(null))`,
+    ...{ config: { user: 'default on nopass ~* &* +@all -config|set' }, app: 'fails', says: /Cannot convert object/ },
+  },
+  {
+    name: "an exception of the app's own callback",
+    code: "await redis.get('a'); redis.on('end', () => JSON.parse('{')).disconnect()",
+    ...{ app: 'not-seen', says: /failed, although Redis answered it/ },
+  },
+  {
+    name: 'a printed time-out',
+    code: `const slow = new Redis(url); await slow.get('a');
+      slow.options.commandTimeout = 20; await slow.blpop('b', 1)`,
+    ...{ app: 'fails', says: /Command timed out/ },
+  },
+  { name: 'a lost command', code: lostSet('once'), app: 'fails', says: /never repeated the SET/ },
+  { name: 'a repeated command', code: lostSet('{}'), app: 'works', says: /reconnected/ },
+  { name: 'a lost subscription', code: lostChannel('once'), app: 'fails', says: /never sent SUBSCRIBE again/ },
+  { name: 'a renewed subscription', code: lostChannel('{}'), app: 'works', says: /reconnected/ },
+  {
+    name: 'a server that is full only while the app runs',
+    code: "await redis.get('a'); for (let n = 0; n < 9; n++) await new Redis(url, once).get('a')",
+    ...{ config: { maxclients: '6' }, app: 'fails', says: /its limit is reached/ },
+  },
+  {
+    name: 'a URL that lacks the colon before its password',
+    code: "redis.on('error', ignore); await redis.get('a')",
+    ...{ config: { requirepass: 'Zk3pQ9vLm2' }, login: 'Zk3pQ9vLm2@', app: 'fails', says: /colon/ },
+  },
+  {
+    name: 'a test that expects an outage',
+    ...{ code: `${outage} process.exit()`, options: ['--test'], app: 'works', says: /refused, in a test/ },
+  },
+  {
+    name: 'the same beside a failed test',
+    ...{ code: `${outage} process.exit(1)`, options: ['--test'], app: 'not-seen', says: /tests failed/ },
+  },
+];
+
+test.each(situations)('$name', async ({ code, app, says, config = {}, files, login = '', options = [] }) => {
+  await using world = new World();
+  const password = config.requirepass;
+  const { port } = await startServer(world, { config, ...(password && { login: { password } }) });
+  const folder = nodeProject(world, {
+    ...files,
+    'app.cjs': `${head}(async () => { ${code} })().catch(console.error);`,
+  });
+  const environment = { REDIS_URL: `redis://${login}127.0.0.1:${port}` };
+  const diagnose = (...words: string[]) => rediscue(world, ['diagnose', ...words], { folder, environment });
+  const facts = join(world.folder, 'facts.json');
+  const command = [process.execPath, ...options, 'app.cjs'];
+  const watched = await diagnose('--json', '--budget', '60s', '--save-facts', facts, '--', ...command);
+  const { stdout: text } = await diagnose('--facts', facts);
+  const document = JSON.parse(watched.stdout);
+  expect((document.report ?? document).app, text).toBe(app);
+  expect(text.replace(/\s+/g, ' ')).toMatch(says);
+  expect(watched.status).toBe(app && { works: 0, fails: 1, 'not-seen': 3 }[app]);
+  expect(text.startsWith('✔') || text.startsWith('[ok]')).toBe(app === 'works');
+});
