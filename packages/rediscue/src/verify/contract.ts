@@ -22,7 +22,10 @@ export const CheckResult = z.object({
   }),
   what: z.string().meta({ description: 'What is true if it passes.' }),
   summary: z.string().meta({ description: 'What was measured, or why it fails or did not run.' }),
-  hint: z.string().nullable().meta({ description: 'What to do about a failure without a `cause`.' }),
+  hint: z
+    .string()
+    .nullable()
+    .meta({ description: 'What to do about a failure without a `cause`. If the check passed, a warning.' }),
   because: z.string().nullable().meta({ description: 'The check whose failure explains why this one did not run.' }),
   cause: RootCause.nullable().meta({ description: 'The root cause, as `rediscue diagnose` reports it.' }),
   servers: z.array(CountedServer).meta({ description: 'The servers that took part.' }),

@@ -12,6 +12,7 @@ import { reachTargets } from '../diagnose/reach.ts';
 import { type DiagnoseOptions, requestOf } from '../run/diagnose/request.ts';
 import { channelContextOf, channelsOf } from '../watch/notices/channels.ts';
 import separation from './checks/foundation/separation.ts';
+import { requireEnvironment } from './known-environment.ts';
 import { sharedWithProduction, sharesKeys } from './shared-redis.ts';
 import type { AppAddresses, Subject } from './subject.ts';
 import { UsedRedis } from './used-redis.ts';
@@ -56,6 +57,7 @@ export async function findSubject(
     const isCompared = environment !== null && config?.settings.verify?.without?.[separation.name] === undefined;
     const own = reached.map(({ target }) => target);
     const shared = isCompared ? await sharedWithProduction(environment, own, request, context) : [];
+    if (environment !== null && !sharesKeys(shared)) requireEnvironment(environment, { targets: own, layers }, request);
     const { report, facts } = await diagnose({ ...request, write: request.write && !sharesKeys(shared) }, signal);
     const channelContext = channelContextOf(context.folder, { environment: variables });
     const ofProject = variablesOf(variables, layers);

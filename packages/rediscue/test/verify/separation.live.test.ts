@@ -37,3 +37,23 @@ test.each<[string, Record<string, string>, string | undefined]>([
   expect(checks.find(({ name }) => name === 'separation')?.status).toBe(expected);
   expect(String(await server.call('INFO', 'commandstats')).includes('cmdstat_set:')).toBe(expected !== 'failed');
 });
+
+const refused = 'Nothing here names a Redis for';
+
+test.each<[string, Record<string, string>, string, string]>([
+  ['only a template', { '.env': url, '.env.staging.template': url }, 'staging', refused],
+  ['a misspelt name', { '.env': url, '.env.staging': url }, 'stagin', refused],
+  ['a file without Redis', { '.env': url, '.env.staging': 'DEBUG=0' }, 'staging', refused],
+  ['its own machine', { '.env': `${url}\nAPP_ENV=staging` }, 'staging', 'is ready'],
+  ['development', { '.env': url }, 'dev', 'is ready'],
+  ['a target for all', { 'rediscue.yaml': 'targets: { main: "redis://127.0.0.1:PORT" }' }, 'staging', '✔ instance'],
+  ["production's server", { ...copied, '.env.staging': `${url}/1` }, 'staging', '! separation'],
+])('--env with %s', async (_, files, environment, expected) => {
+  await using world = new World();
+  const server = await startServer(world);
+  const filled = Object.entries(files).map(([name, text]) => [name, text.replace(/\bPORT/g, String(server.port))]);
+  const folder = projectFolder(world, Object.fromEntries(filled));
+  const words = ['verify', '--env', environment, '--category', 'foundation'];
+  const { stdout, stderr } = await runCommand(world, words, { folder });
+  expect(stdout + stderr).toContain(expected);
+});

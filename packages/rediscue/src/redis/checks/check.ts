@@ -17,6 +17,8 @@ export interface Proof {
   summary: string;
   /** Empty only for a check that isn't about Redis. */
   servers: readonly CountedServer[];
+  /** A risk that remains, and what to do about it. */
+  hint?: string | null;
 }
 
 /** A server that took part in a check, and what it counted itself. */
@@ -89,7 +91,8 @@ export async function runCheck<Subject>(
     return { name, what, status, summary, hint, servers, durationMs: performance.now() - began };
   };
   try {
-    return result('passed', await check.run(subject));
+    const seen = await check.run(subject);
+    return result('passed', seen, typeof seen === 'string' ? null : seen.hint);
   } catch (thrown) {
     signal?.throwIfAborted();
     if (thrown instanceof CheckLeftOut) return result('left-out', thrown.message);

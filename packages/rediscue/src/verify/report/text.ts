@@ -56,8 +56,11 @@ function table(checks: readonly CheckResult[], options: RenderOptions, paint: Pa
   ];
 
   function line(check: CheckResult): string[] {
-    const { name, status, summary } = check;
-    const first = `    ${paint(colours[status], marks[status])} ${name.padEnd(width)}  ${outcome(check)}`;
+    const { name, status, summary, hint } = check;
+    const warns = status === 'passed' && hint !== null;
+    const mark = warns ? paint('yellow', '!') : paint(colours[status], marks[status]);
+    const first = `    ${mark} ${name.padEnd(width)}  ${outcome(check)}`;
+    if (warns) return [first, ...wrap(clean(`${summary} ${hint}`), options.width - 6, '      ')];
     return options.verbose && status === 'passed'
       ? [first, ...wrap(clean(summary), options.width - 6, '      ').map((text) => paint('dim', text))]
       : [first];

@@ -64,6 +64,12 @@ const canonical = (word: string): string | null =>
 /** Some word of the name is that of a usual environment: `shop-prod`. */
 export const isEnvironment = (name: string): boolean => name.split(/[._-]/).some((word) => canonical(word) !== null);
 
+/** A path or a word names that environment, in any spelling: `settings/prod.py` names `production`. */
+export function namesEnvironment(text: string, environment: string): boolean {
+  const spelled = (name: string) => name.split(/[/._-]/).map((word) => canonical(word) ?? word.toLowerCase());
+  return ` ${spelled(text).join(' ')} `.includes(` ${spelled(environment).join(' ')} `);
+}
+
 const words = Object.keys(spellings).join('|');
 const ofFile = new RegExp(
   `(?:^|[/._-])(${words})(?:/__init__)?\\.(?:py|[cm]?[jt]s|json5?|ya?ml|toml|ini|php|exs)$`,

@@ -19,6 +19,7 @@ export default defineCheck({
     const sentences = shared.map(
       ({ name, apartBy }) => `Production uses the server of ${name} too, with another ${apartBy}.`,
     );
-    return { summary: [...new Set(sentences)].join(' '), servers: [] };
+    const hint = `Load, full memory or a failover there hits production too. Give ${environment} a Redis of its own.`;
+    return { summary: [...new Set(sentences)].join(' '), servers: [], hint };
   },
 });
