@@ -100,3 +100,7 @@ test.each<[string, Parameters<typeof rendered>, string]>([
 test('refused: no provider', () => {
   expect(() => terraform.render(deploymentOf({}))).toThrow('stack.deploy.cloud');
 });
+
+test('the budget at which Upstash throttles is a variable', () => {
+  expect(JSON.stringify(fileOf(upstash))).toMatch(/budget += var\.upstash_budget/);
+});

@@ -18,6 +18,9 @@ export function upstash(deployment: CloudDeployment): Plan {
     blocks: [
       variable('upstash_email', expression('string'), 'Account at Upstash.'),
       variable('upstash_api_key', expression('string'), 'Its key for the API.', { sensitive: true }),
+      variable('upstash_budget', expression('number'), 'Monthly limit in US dollars. Upstash throttles beyond it.', {
+        default: 20,
+      }),
       {
         type: 'provider',
         labels: ['upstash'],
@@ -34,6 +37,7 @@ export function upstash(deployment: CloudDeployment): Plan {
           tls: true,
           eviction: settings['maxmemory-policy'] !== 'noeviction',
           auto_scale: true,
+          budget: expression('var.upstash_budget'),
         },
         blocks: [guarded],
       },
@@ -41,6 +45,10 @@ export function upstash(deployment: CloudDeployment): Plan {
     endpoint: expression(`${database}.endpoint`),
     port: expression(`${database}.port`),
     password: expression(`${database}.password`),
-    byHand: ['Set TF_VAR_upstash_email and TF_VAR_upstash_api_key in your environment.', ...byHand],
+    byHand: [
+      'Set TF_VAR_upstash_email and TF_VAR_upstash_api_key in your environment.',
+      'At $20 a month, Upstash throttles the database until the next month. TF_VAR_upstash_budget changes that limit.',
+      ...byHand,
+    ],
   };
 }
