@@ -7,7 +7,7 @@ const name =
   "digits and hyphens that starts with a letter and doesn't end with a hyphen, such as shop";
 const commandText = () => commandLine('npm run test:integration');
 const port = 'a port from 1 to 65535';
-const places = 'kubernetes or compose';
+const places = 'kubernetes, compose or vercel';
 const value = 'a text, a number, true or false';
 
 /** The application that uses the stack: what tests, builds and deploys it. */
@@ -41,8 +41,9 @@ export const DeployedApp = z
           description: 'Path that answers with 200 when the application works, Redis included.',
           default: '/health',
         }),
-      runsOn: z.enum(['kubernetes', 'compose'], { error: places }).optional().meta({
-        description: 'Where it runs in production: in a Kubernetes cluster, or on a server with Docker Compose.',
+      runsOn: z.enum(['kubernetes', 'compose', 'vercel'], { error: places }).optional().meta({
+        description:
+          'Where it runs in production: in a Kubernetes cluster, on a server with Docker Compose, or at Vercel.',
         default: 'kubernetes',
       }),
       commands: z

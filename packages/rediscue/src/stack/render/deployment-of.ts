@@ -5,6 +5,7 @@ import { refuseOwned, refuseShape } from '../files/refusals.ts';
 import { shapeOf } from '../files/shape.ts';
 import { profiles } from '../profiles.ts';
 import type { AgentDeployment, Deployment } from './deployment.ts';
+import { renderErrors } from './errors.ts';
 import { defaultImage } from './images.ts';
 import { emptyProject, type Project } from './project.ts';
 import { refuseDeployment, refuseHarmfulDirectives } from './refusals.ts';
@@ -17,6 +18,12 @@ export function deploymentOf(settings: StackSettings, project: Project = emptyPr
   const shape = shapeOf(elsewhere, null);
   refuseShape(shape, elsewhere);
   refuseOwned(settings);
+  if (deploy.app?.runsOn === 'vercel' && deploy.cloud === undefined)
+    throw renderErrors.cannotRender({
+      setting: 'stack.deploy.app.runsOn',
+      why: "an app at Vercel can't reach a Redis in your own cluster or Compose network",
+      right: 'Set stack.deploy.cloud, for example to { provider: upstash, region: eu-central-1 }.',
+    });
   const { topology, primaries, replicas, sentinels, quorum, tls } = shape;
   const deployment: Deployment = {
     name: deploy.name ?? 'redis',

@@ -53,24 +53,32 @@ export function deploymentPage(deployment: Deployment): string {
     'The workflow `.github/workflows/deliver.yml` (`rediscue render github-actions`) does this on each push to `main`:',
     list(
       'test with a Redis like this one',
-      'build the image, start it, and check that it works',
+      ...(runsOn === 'vercel' ? [] : ['build the image, start it, and check that it works']),
       ...(cloud === null ? ['apply changed settings of Redis'] : []),
       `deploy \`${appName}\` and check it`,
       'go back to the version before where a step fails',
       'tell your chat how it ended',
     ),
     '## Roll back by hand',
-    runsOn === 'kubernetes'
-      ? commands(`kubectl rollout undo deployment/${appName}`, `kubectl rollout status deployment/${appName}`)
-      : commands(
-          'tar -xzf release.before.tgz',
-          'docker compose --file compose.production.yaml --env-file release.env up --detach --no-deps --wait ' +
-            `${appName}`,
-        ),
+    {
+      kubernetes: commands(
+        `kubectl rollout undo deployment/${appName}`,
+        `kubectl rollout status deployment/${appName}`,
+      ),
+      compose: commands(
+        'tar -xzf release.before.tgz',
+        `docker compose --file compose.production.yaml --env-file release.env up --detach --no-deps --wait ${appName}`,
+      ),
+      vercel: 'Give `vercel rollback` the URL of the deployment before.',
+    }[runsOn],
     '## What was deployed',
-    runsOn === 'kubernetes'
-      ? commands(`kubectl get configmap ${appName}-deployments --output 'jsonpath={.data.deployments\\.jsonl}'`)
-      : commands('tail deployments.jsonl'),
+    {
+      kubernetes: commands(
+        `kubectl get configmap ${appName}-deployments --output 'jsonpath={.data.deployments\\.jsonl}'`,
+      ),
+      compose: commands('tail deployments.jsonl'),
+      vercel: commands('vercel list --environment production'),
+    }[runsOn],
   );
 }
 

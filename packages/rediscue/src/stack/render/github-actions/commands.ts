@@ -9,12 +9,15 @@ export interface Commands {
   unit: string;
   /** Null when there are only unit tests. */
   integration: string | null;
+  /** Runs against production, after a deployment. */
+  smoke: string | null;
   migrate: string | null;
 }
 
 const usual = {
-  unit: ['test:unit', 'unit', 'test-unit', 'test'],
+  unit: ['test:coverage', 'test:unit', 'unit', 'test-unit', 'test'],
   integration: ['test:integration', 'integration', 'test-integration', 'test:e2e', 'e2e'],
+  smoke: ['test:smoke'],
 } as const;
 
 /** By the project's lock file. */
@@ -68,6 +71,7 @@ export function commandsOf({ app, project }: Deployment): Commands {
     node: own === null ? null : { versionFile, install: installers.find(([file]) => has(file))?.[1] ?? 'npm install' },
     unit,
     integration: integration === unit ? null : integration,
+    smoke: found('smoke'),
     migrate: checked('migrate'),
   };
 }

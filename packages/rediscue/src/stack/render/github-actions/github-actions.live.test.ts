@@ -36,8 +36,15 @@ const rendered = (
 const textOf = (...of: Parameters<typeof rendered>): string =>
   rendered(...of).files.find(({ path }) => path.endsWith('deliver.yml'))?.text ?? '';
 
+const nextAtVercel: Parameters<typeof rendered> = [
+  { runsOn: 'vercel' },
+  { deploy: { cloud: { provider: 'upstash', region: 'eu-central-1' } } },
+  { 'package.json': scripts({ test: 'jest', 'test:coverage': 'jest --coverage', 'test:smoke': 'jest smoke' }) },
+];
+
 const cases: Record<string, Parameters<typeof rendered>> = {
   defaults: [],
+  'Next.js at Vercel': nextAtVercel,
   'a server with compose': [
     { runsOn: 'compose', commands: { migrate: 'npm run migrate' }, variables: { LOG_LEVEL: 'warn', WORKERS: 2 } },
   ],
@@ -109,6 +116,7 @@ test.each<[string, Parameters<typeof rendered>, string]>([
     [{ commands: { unit: 'make chek' } }],
     'the Makefile has no target chek',
   ],
+  ['Vercel without a managed Redis', [{ runsOn: 'vercel' }], "can't reach"],
   ['a project without tests', [{}, {}, { ...sources, 'package.json': scripts({}) }], 'the project has no tests'],
   ['a project without a Dockerfile', [{}, {}, { 'package.json': sources['package.json'] }], 'Dockerfile'],
 ])('refused: %s', (_, given, told) => {
@@ -285,6 +293,31 @@ describe.skipIf(!can('jq') && !process.env.CI)(`each step in bash (${capabilitie
     expect(runner.run('try', /^curl/).result).toBe('failure');
   });
 
+  test.each([
+    [undefined, 'success', false],
+    [/^npx .* deploy/, 'rolled-back', false],
+    [/^curl/, 'rolled-back', true],
+    [/test:smoke/, 'rolled-back', true],
+  ])('Next.js at Vercel, where %s fails', (fail, result, goesBack) => {
+    using runner = new Runner(rendered(...nextAtVercel).files);
+    expect(runner.run('test').result).toBe('success');
+    expect(runner.calls).toContain('npm run test:coverage');
+    expect(runner.read('environment')).toMatch(/^REDIS_URL=rediss:\/\/app:\w{64}@shop-1:6379\nNODE_EXTRA_CA_CERTS=/m);
+    expect(runner.run('deploy', fail).outputs).toEqual({ result });
+    expect(runner.calls.includes('rollback dpl_old')).toBe(goesBack);
+    expect(runner.calls).not.toContain('vercel-secret');
+    runner.run('report');
+    expect(runner.read('message')).toContain(fail ? 'is back' : 'is live');
+  });
+
+  test('the stack of the tests has every secret that it mounts', () => {
+    using runner = new Runner(rendered({}, { deploy: { postgres: {}, agent: {} } }).files);
+    runner.run('test');
+    const mounted = runner.read('.github/redis/compose.yaml').match(/(?<!run\/)secrets\/[\w.-]+|agent\.env/g) ?? [];
+    expect(mounted).toContain('secrets/postgres');
+    expect(mounted.filter((path) => runner.read(`.github/redis/${path}`) === '')).toEqual([]);
+  });
+
   test('what a project runs in its tests runs here too', () => {
     const runner = new Runner(
       rendered({ commands: { unit: 'make test' } }, {}, { ...sources, Makefile: 'test:\n' }).files,
@@ -293,7 +326,6 @@ describe.skipIf(!can('jq') && !process.env.CI)(`each step in bash (${capabilitie
       },
     );
     onTestFinished(() => runner[Symbol.dispose]());
-    runner.write('bin/npm', '#!/bin/sh\necho "npm $*" >> "$CALLS"\n', true);
     const { result, log } = runner.run('test');
     expect([result, log]).toEqual(['success', expect.stringContaining('unit: primary')]);
     expect(runner.calls).toContain('npm ci\n');

@@ -30,9 +30,22 @@ function redisForTests(deployment: Deployment): RenderedFile[] {
   ];
 }
 
+/** The first server starts as the primary. A client for one server can't use a cluster, so that has no URL. */
+function urlForTests(deployment: Deployment): string | null {
+  const here = asSeen(deployment);
+  if (here.topology === 'cluster' || here.app.variables?.REDIS_URL !== undefined) return null;
+  const first = inProduction({ ...here, topology: 'standalone' })?.entryPoints[0];
+  return first === undefined ? null : `${here.tls ? 'rediss' : 'redis'}://${first.host}:${first.port}`;
+}
+
 /** A cloud provider has one address for clients, and always TLS. */
 function asSeen(deployment: Deployment): Deployment {
-  const onCompose = { ...deployment, monitoring: false, app: { ...deployment.app, runsOn: 'compose' as const } };
+  const onCompose = {
+    ...deployment,
+    monitoring: false,
+    agent: null,
+    app: { ...deployment.app, runsOn: 'compose' as const },
+  };
   if (deployment.cloud === null) return onCompose;
   const managed = { ...onCompose, cloud: null, tls: true };
   return deployment.topology === 'cluster'
@@ -46,18 +59,27 @@ export const githubActions: Format = {
   folder: '.github',
   render: (deployment) => {
     const { runsOn = 'kubernetes' } = deployment.app;
-    if (deployment.project.files().kind('Dockerfile') !== 'file')
+    if (runsOn === 'vercel' && deployment.app.commands?.migrate !== undefined)
+      throw renderErrors.cannotRender({
+        setting: 'stack.deploy.app.commands.migrate',
+        why: 'Vercel has no image to run it in',
+        right: "Move it to your project's build command.",
+      });
+    if (runsOn !== 'vercel' && deployment.project.files().kind('Dockerfile') !== 'file')
       throw renderErrors.cannotRender({
         setting: 'Dockerfile',
         why: 'the project has none, so no image can be built',
-        right: 'Add one, then render again.',
+        right: 'Add one, or set stack.deploy.app.runsOn to vercel. Then render again.',
       });
     return {
       files: [
-        { path: 'workflows/deliver.yml', text: workflowText(deployment, commandsOf(deployment)) },
+        {
+          path: 'workflows/deliver.yml',
+          text: workflowText(deployment, commandsOf(deployment), urlForTests(deployment)),
+        },
         script('deployment.sh', 'deploy/deploy.sh'),
         script(`${runsOn}.sh`, 'deploy/place.sh'),
-        script('try.sh', 'deploy/try.sh'),
+        ...(runsOn === 'vercel' ? [] : [script('try.sh', 'deploy/try.sh')]),
         script('report.sh', 'deploy/report.sh'),
         script('redis.sh', 'redis/redis.sh'),
         ...redisForTests(deployment).map((file) => ({ ...file, path: `redis/${file.path}` })),
@@ -73,6 +95,7 @@ const accounts = {
   compose:
     'the secret DEPLOY_KEY (an SSH key), and the variables DEPLOY_HOST (user@server), DEPLOY_KNOWN_HOSTS and ' +
     'DEPLOY_FOLDER',
+  vercel: 'the secret VERCEL_TOKEN, and the variables VERCEL_ORG_ID and VERCEL_PROJECT_ID',
 };
 
 function byHand({ app, cloud, project }: Deployment): string[] {
@@ -84,9 +107,11 @@ function byHand({ app, cloud, project }: Deployment): string[] {
     `Give it the variable APP_URL (where people reach the application) and ${accounts[runsOn]}.`,
     'Set the secret DEPLOY_WEBHOOK to the webhook of your chat. It gets the result of each deployment.',
     ...(isOwnRegistry ? ['Set the variable REGISTRY_USERNAME and the secret REGISTRY_PASSWORD.'] : []),
-    runsOn === 'kubernetes'
-      ? `The application has to be a Deployment \`${name}\` with a container \`${name}\`.`
-      : 'Log in to the registry on your server: docker login',
+    {
+      kubernetes: `The application has to be a Deployment \`${name}\` with a container \`${name}\`.`,
+      compose: 'Log in to the registry on your server: docker login',
+      vercel: 'At Vercel, set REDIS_URL, deploy once, and turn off its own deployments of the branch main.',
+    }[runsOn],
     ...(runsOn === 'compose' && project.files().kind('compose.production.yaml') === null
       ? ['Commit compose.production.yaml too: rediscue render env']
       : []),

@@ -3,7 +3,7 @@
 set -euo pipefail
 cd "$(dirname "$0")"
 mkdir -p secrets
-for user in app replication sentinel metrics admin; do openssl rand -hex 32 > "secrets/$user"; done
+for user in app replication sentinel metrics admin postgres; do openssl rand -hex 32 > "secrets/$user"; done
 password=$(cat secrets/app)
 echo "::add-mask::$password"
 
@@ -24,4 +24,9 @@ sudo tee --append /etc/hosts < hosts > /dev/null
 {
   sed "s|^REDIS_TLS_CA_FILE=.*|REDIS_TLS_CA_FILE=$PWD/secrets/ca.crt|" variables
   echo "REDIS_PASSWORD=$password"
+  # Tests also get the primary as a URL, from the argument. An image gets only what production gives it.
+  if [ $# -gt 0 ]; then
+    echo "REDIS_URL=${1%%//*}//app:$password@${1#*//}"
+    if [ -e secrets/ca.crt ]; then echo "NODE_EXTRA_CA_CERTS=$PWD/secrets/ca.crt"; fi
+  fi
 } >> "$GITHUB_ENV"

@@ -4,7 +4,7 @@ set -euo pipefail
 what="$APP ${GITHUB_SHA:0:7} by $GITHUB_ACTOR"
 case "$TESTS:$BUILD:$TRIAL:$DEPLOYMENT:$RESULT" in
   success:success:success:success:*) text="✔ $what is live." ;;
-  success:success:success:skipped:*) text="✔ $what is built. Only the branch main is deployed." ;;
+  success:success:success:skipped:*) text="✔ $what is ${REACHED:-built}. Only the branch main is deployed." ;;
   *:*:*:*:rolled-back) text="✖ $what failed in production. The version before it is back." ;;
   success:success:success:failure:*) text="✖ $what failed in production and was not rolled back. Check it now." ;;
   *cancelled*) text="✖ $what was cancelled. Check which version is live." ;;

@@ -22,9 +22,13 @@ const outside = {
     actor: 'maria',
     token: 'token-secret',
   },
-  vars: { APP_URL: 'https://shop.example' } as Record<string, string>,
+  vars: { APP_URL: 'https://shop.example', VERCEL_ORG_ID: 'team_1', VERCEL_PROJECT_ID: 'prj_1' } as Record<
+    string,
+    string
+  >,
   secrets: {
     KUBECONFIG_TEXT: 'kubeconfig-secret',
+    VERCEL_TOKEN: 'vercel-secret',
     DEPLOY_KEY: 'key-secret',
     DEPLOY_WEBHOOK: 'https://chat.example/webhook-secret',
   } as Record<string, string>,
@@ -32,7 +36,8 @@ const outside = {
 
 /**
  * Runs the `run:` steps of a rendered workflow like GitHub: in bash, in a folder with the rendered files. `docker`,
- * `kubectl`, `curl` and `sudo` are fakes that record their calls. `ssh` runs its commands in the folder `server`.
+ * `kubectl`, `curl`, `sudo`, `npm` and `npx` are fakes that record their calls. `ssh` runs its commands in the folder
+ * `server`.
  */
 export class Runner {
   readonly folder = mkdtempSync(join(tmpdir(), 'rediscue-runner-'));
@@ -213,5 +218,7 @@ const standIns = {
   *'create configmap'*) file=\${line#*--from-file=}; cp "\${file%% *}" "$HOME/kept" ;;
   *'create --filename -') cat > "$HOME/created" ;;
 esac`,
+  npm: noted,
+  npx: `${noted}case $3 in inspect) echo '{"id":"dpl_old"}' ;; deploy) echo https://new.example ;; esac`,
   ssh: `${noted}bash -c "\${!#}"`,
 };

@@ -26,8 +26,11 @@ const withVersions = (text: string): string =>
 
 const checkout: Step = { uses: use('actions/checkout'), with: { 'persist-credentials': false } };
 
+/** Vercel builds from the sources. */
+const hasImage = ({ app }: Deployment): boolean => app.runsOn !== 'vercel';
+
 /** The pipeline: test, build, try, deploy, and roll back when that fails. */
-export function workflowText(deployment: Deployment, commands: Commands): string {
+export function workflowText(deployment: Deployment, commands: Commands, redisUrl: string | null): string {
   const { app } = deployment;
   const { name = 'app', health = '/health' } = app;
   const workflow = {
@@ -41,11 +44,10 @@ export function workflowText(deployment: Deployment, commands: Commands): string
     },
     env: { APP: name, HEALTH: health },
     jobs: {
-      test: testJob(deployment, commands),
-      image: imageJob(deployment),
-      try: tryJob(deployment),
+      test: testJob(deployment, commands, redisUrl),
+      ...(hasImage(deployment) && { image: imageJob(deployment), try: tryJob(deployment) }),
       deploy: deployJob(deployment, commands),
-      report: reportJob,
+      report: reportJob(deployment),
     },
   };
   return withVersions(yamlText(workflow, 'Rendered by `rediscue render github-actions` from rediscue.yaml.'));
@@ -53,25 +55,26 @@ export function workflowText(deployment: Deployment, commands: Commands): string
 
 const startRedis: Step = { name: 'Start Redis as in production', run: '.github/redis/redis.sh' };
 
-function testJob({ app }: Deployment, { node, unit, integration }: Commands) {
-  const setUp: Step[] =
-    node === null
-      ? []
-      : [
-          {
-            uses: use('actions/setup-node'),
-            with: node.versionFile === null ? { 'node-version': 'lts/*' } : { 'node-version-file': node.versionFile },
-          },
-          { name: 'Install', run: node.install },
-        ];
+const setUp = (node: Commands['node']): Step[] =>
+  node === null
+    ? []
+    : [
+        {
+          uses: use('actions/setup-node'),
+          with: node.versionFile === null ? { 'node-version': 'lts/*' } : { 'node-version-file': node.versionFile },
+        },
+        { name: 'Install', run: node.install },
+      ];
+
+function testJob({ app }: Deployment, { node, unit, integration }: Commands, redisUrl: string | null) {
   return {
     'runs-on': machine,
     'timeout-minutes': 20,
     ...(app.variables === undefined ? {} : { env: app.variables }),
     steps: [
       checkout,
-      ...setUp,
-      startRedis,
+      ...setUp(node),
+      redisUrl === null ? startRedis : { ...startRedis, run: `${startRedis.run} ${redisUrl}` },
       { name: 'Unit tests', run: unit },
       ...(integration === null ? [] : [{ name: 'Integration tests', run: integration }]),
       {
@@ -163,6 +166,9 @@ const tryJob = (deployment: Deployment) => ({
   ],
 });
 
+const fromRepository = (...names: string[]) =>
+  Object.fromEntries(names.map((name) => [name, expression(`vars.${name}`)]));
+
 /** Secrets for the first step only, and variables for all steps. */
 const targets = {
   kubernetes: ({ name, sentinels, cloud }: Deployment) => ({
@@ -174,13 +180,21 @@ const targets = {
   }),
   compose: () => ({
     secrets: ['DEPLOY_KEY'],
-    variables: Object.fromEntries(
-      ['DEPLOY_HOST', 'DEPLOY_KNOWN_HOSTS', 'DEPLOY_FOLDER'].map((name) => [name, expression(`vars.${name}`)]),
-    ),
+    variables: fromRepository('DEPLOY_HOST', 'DEPLOY_KNOWN_HOSTS', 'DEPLOY_FOLDER'),
   }),
+  vercel: () => ({ secrets: ['VERCEL_TOKEN'], variables: fromRepository('VERCEL_ORG_ID', 'VERCEL_PROJECT_ID') }),
 };
 
-function deployJob(deployment: Deployment, { migrate }: Commands) {
+const smokeTests = (run: string): Step => ({
+  name: 'Smoke tests',
+  id: 'smoke-tests',
+  'timeout-minutes': 5,
+  env: { REDIS_URL: expression('secrets.REDIS_URL') },
+  run,
+});
+
+function deployJob(deployment: Deployment, { node, migrate, smoke }: Commands) {
+  const isImage = hasImage(deployment);
   const { secrets, variables } = targets[deployment.app.runsOn ?? 'kubernetes'](deployment);
   // GitHub ends a job after six hours.
   const redisMinutes = deployment.cloud === null ? Math.min(355, Math.ceil(rolloutSeconds(deployment) / 60)) : 0;
@@ -191,18 +205,23 @@ function deployJob(deployment: Deployment, { migrate }: Commands) {
     run: `.github/deploy/deploy.sh ${word}`,
   });
   return {
-    needs: ['image', 'try'],
+    needs: isImage ? ['image', 'try'] : 'test',
     if: expression("github.ref == 'refs/heads/main'"),
     'runs-on': machine,
-    // Five minutes are for the application, and for rolling it back.
-    'timeout-minutes': 5 + redisMinutes,
+    // Five minutes are for the application, and for rolling it back. A build and smoke tests need more.
+    'timeout-minutes': Math.min(360, 5 + redisMinutes + (isImage ? 0 : 20) + (smoke === null ? 0 : 10)),
     environment: { name: 'production', url: expression('vars.APP_URL') },
     // One deployment at a time, whatever started it.
     concurrency: { group: 'production', 'cancel-in-progress': false },
     outputs: { result: expression('steps.record.outputs.result') },
-    env: { IMAGE: expression('needs.image.outputs.image'), APP_URL: expression('vars.APP_URL'), ...variables },
+    env: {
+      IMAGE: expression(isImage ? 'needs.image.outputs.image' : 'github.sha'),
+      APP_URL: expression('vars.APP_URL'),
+      ...variables,
+    },
     steps: [
       checkout,
+      ...(smoke === null ? [] : setUp(node)),
       step('Connect, and keep what runs now', 'connect', {
         env: Object.fromEntries(secrets.map((name) => [name, expression(`secrets.${name}`)])),
       }),
@@ -210,21 +229,25 @@ function deployJob(deployment: Deployment, { migrate }: Commands) {
         ? [step('Apply the settings of Redis', 'configure', { 'timeout-minutes': redisMinutes })]
         : []),
       ...(migrate === null ? [] : [step('Migrate the database', 'migrate', { env: { MIGRATE: migrate } })]),
-      step('Deploy the image', 'release'),
+      step(isImage ? 'Deploy the image' : 'Build and deploy at Vercel', 'release'),
       step('Check production', 'smoke'),
+      ...(smoke === null ? [] : [smokeTests(smoke)]),
       step('Roll back', 'roll-back', {
         if: expression("(failure() || cancelled()) && steps.connect.outcome == 'success'"),
       }),
       step('Record the deployment', 'record', {
         if: expression("always() && steps.connect.outcome == 'success'"),
-        env: { SMOKE: expression('steps.smoke.outcome'), ROLLED_BACK: expression('steps.roll-back.outcome') },
+        env: {
+          SMOKE: expression(`steps.${smoke === null ? 'smoke' : 'smoke-tests'}.outcome`),
+          ROLLED_BACK: expression('steps.roll-back.outcome'),
+        },
       }),
     ],
   };
 }
 
-const reportJob = {
-  needs: ['test', 'image', 'try', 'deploy'],
+const reportJob = (deployment: Deployment) => ({
+  needs: ['test', ...(hasImage(deployment) ? ['image', 'try'] : []), 'deploy'],
   if: expression(`always() && ${isPushed}`),
   'runs-on': machine,
   'timeout-minutes': 5,
@@ -235,12 +258,13 @@ const reportJob = {
       run: '.github/deploy/report.sh',
       env: {
         TESTS: expression('needs.test.result'),
-        BUILD: expression('needs.image.result'),
-        TRIAL: expression('needs.try.result'),
+        ...(hasImage(deployment)
+          ? { BUILD: expression('needs.image.result'), TRIAL: expression('needs.try.result') }
+          : { BUILD: 'success', TRIAL: 'success', REACHED: 'tested' }),
         DEPLOYMENT: expression('needs.deploy.result'),
         RESULT: expression('needs.deploy.outputs.result'),
         DEPLOY_WEBHOOK: expression('secrets.DEPLOY_WEBHOOK'),
       },
     },
   ],
-};
+});
