@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { foundInFiles } from '../../found-in-files.fixture.ts';
+import { auditOf, foundInFiles } from '../../found-in-files.fixture.ts';
+import { itemsOf } from '../../report/same-cause.ts';
 
 /** What Terraform's files show. */
 const found = (texts: string | Record<string, string>) =>
@@ -86,4 +87,11 @@ describe('delivery/unknown-attribute', () => {
   ])('none: %s', async (_, text) => {
     expect(await found(text)).toEqual([]);
   });
+});
+
+test('different faults are not shown as the same', async () => {
+  const text = 'resource "upstash_redis_database" "a" {\n  persistence = true\n  password = "x"\n}\n';
+  const report = await auditOf({ 'main.tf': text });
+  const roots = report.rootCauses.filter(({ code }) => code === 'delivery/unknown-attribute');
+  expect(itemsOf(report, roots)).toHaveLength(3);
 });

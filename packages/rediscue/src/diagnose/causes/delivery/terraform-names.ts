@@ -36,7 +36,7 @@ const wrong = (
   faultInFile({
     which,
     summary,
-    fix: exact ? `Write \`${exact.replace}\`` : 'Correct the name, or remove it',
+    fix: exact ? `Write \`${exact.replace}\`` : `Correct \`${which.split('.').at(-1)}\`, or remove it`,
     places,
     exact,
   });
@@ -102,15 +102,19 @@ const asOf = ({ upTo, asOf: date }: AttributeTable): string =>
 function withoutSource({ name, source, isForRedis, complete }: Provider, place: FilePlace): Verdict {
   const right = foreignProviders[name];
   if (right === undefined || !isForRedis || !complete) return null;
+  const says = (summary: string) =>
+    faultInFile({
+      which: name,
+      summary,
+      fix: `Set \`source = "${right}"\` in \`required_providers\``,
+      places: [place],
+    });
   if (source === null)
-    return wrong(
-      name,
-      `The provider \`${name}\` has no source, so Terraform looks for hashicorp/${name}, which does not exist. ` +
-        `Add \`source = "${right}"\` to \`required_providers\`.`,
-      [place],
+    return says(
+      `The provider \`${name}\` has no source, so Terraform looks for hashicorp/${name}, which does not exist.`,
     );
   const isHashicorps = source.toLowerCase() === `hashicorp/${name}`;
-  return isHashicorps && wrong(name, `There is no provider ${source}. Use ${right}.`, [place]);
+  return isHashicorps && says(`There is no provider ${source}. Use ${right}.`);
 }
 
 /** The versions that a constraint names: 5.30 of `~> 5.30`; nothing if none is set. */
