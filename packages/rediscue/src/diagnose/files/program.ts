@@ -48,6 +48,10 @@ export interface Program {
   /** It shares the network of its host. */
   hostNetwork: boolean;
   mounts: Mount[];
+  /** An init container that exits before the others start. */
+  isInit?: true;
+  /** Its configuration, if an init container copies that from a ConfigMap. */
+  copiedConf?: { configMap: string; key: string };
   /** Only for what runs in a cluster: the content of one of its files. Null: not known. */
   mountedFile?: (path: string) => string | null;
   /** `command` as words with `CMD-SHELL` or `CMD` left out: a shell's line is one word. Null: switched off. */

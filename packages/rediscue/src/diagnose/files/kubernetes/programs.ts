@@ -26,7 +26,8 @@ export function programOf(
 ): ContainerProgram {
   const { node, program: name, isInit } = container;
   const environment = environmentOf(node, name, look);
-  const probes = isInit && textAt(node, 'restartPolicy') !== 'Always' ? [] : probesOf(node);
+  const exitsFirst = isInit && textAt(node, 'restartPolicy') !== 'Always';
+  const probes = exitsFirst ? [] : probesOf(node);
   const hostNetwork = isTrueAt(workload.spec, 'hostNetwork');
   const image = scalarAt(node, 'image');
   const workingFolder = textAt(node, 'workingDir');
@@ -36,6 +37,7 @@ export function programOf(
     place: scalarAt(node, 'name')?.place ?? node.place,
     group,
     runs: 'pod',
+    ...(exitsFirst && { isInit: true }),
     variant: workload.manifest.variant,
     image: image && !isFilledIn(image.text) ? { value: image.text, place: image.place } : null,
     command: commandOf(node, name, environment.lookup, look),

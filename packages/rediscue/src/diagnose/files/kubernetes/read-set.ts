@@ -1,6 +1,7 @@
 import { isServerImage } from '../../../common/image-name.ts';
 import type { ObjectOf } from '../../../facts/index.ts';
 import type { Declarations, ServiceLinks } from '../reading.ts';
+import { followCopiedConf } from './copied-conf.ts';
 import { danglingOf, makesStores, type ProjectLookup } from './gaps.ts';
 import type { Lookup, MissingReference } from './lookup.ts';
 import type { Manifest } from './manifest.ts';
@@ -85,6 +86,7 @@ function run(workload: Workload, context: Context): WorkloadPrograms {
     namespace,
     containers: workload.containers.map((container) => programOf(workload, container, group, look)),
   };
+  followCopiedConf(running, look);
   checkVolumes(workload, look, (name) =>
     set.manifests.some(
       (each) => each.kind === 'PersistentVolumeClaim' && each.name === name && sameNamespace(each.namespace, namespace),

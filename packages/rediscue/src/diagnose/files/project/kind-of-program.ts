@@ -27,7 +27,7 @@ export function kindOfProgram(program: Program): ProgramKind {
   if (image !== null && isRedisTool(image)) return 'neighbour';
   if (image !== null && isSentinelImage(image)) return 'sentinel';
   if (words.some(isServerWord)) return 'redis';
-  if (image !== null && isServerImage(image)) return 'redis';
+  if (image !== null && isServerImage(image)) return program.isInit ? 'neighbour' : 'redis';
   if (program.format === 'redis-conf') return program.name.includes('sentinel') ? 'sentinel' : 'redis';
   if (image !== null && isNeighbour(imageName(image))) return 'neighbour';
   const [started = ''] =

@@ -64,15 +64,18 @@ export function serverSettings(program: Program, files: Files, configMaps: reado
   };
 }
 
-/** The configuration at a path inside a pod, where a key of a ConfigMap is mounted there. */
+/** The configuration at a path inside a pod, where a key of a ConfigMap is mounted or copied there. */
 function ofConfigMap(program: Program, path: string, configMaps: readonly ConfigMap[]): RedisConf | null {
   const covering = program.mounts.filter(
     ({ kind, target }) => kind === 'config' && (target === path || path.startsWith(`${target.replace(/\/$/, '')}/`)),
   );
+  const { copiedConf } = program;
+  const names = copiedConf ? [copiedConf.configMap] : covering.map(({ source }) => source);
   const [map, ...others] = configMaps.filter(
-    ({ name, variant }) => variant === program.variant && covering.some(({ source }) => source === name),
+    ({ name, variant }) => variant === program.variant && names.includes(name),
   );
-  const found = others.length > 0 ? undefined : map?.texts.find(({ key }) => key === basename(path));
+  const found =
+    others.length > 0 ? undefined : map?.texts.find(({ key }) => key === (copiedConf?.key ?? basename(path)));
   if (!found) return null;
   const { place, text, isLineByLine } = found;
   const conf = parseRedisConf(place.file, text);

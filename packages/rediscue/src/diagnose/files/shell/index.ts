@@ -1,3 +1,4 @@
+export { copyIn } from './copy.ts';
 export { assignmentIn, parseShell } from './parse.ts';
 export { isRelevant } from './relevant.ts';
 export { callsOf, commandOfLine, isServerCall, type ShellCall, variablesOf } from './set-by-line.ts';
