@@ -16,6 +16,7 @@ const maxBytes = 64 * 1024 * 1024;
  */
 export async function readCloud(files: readonly string[], folder: string): Promise<JoinAnswers> {
   const { readCloudFacts } = await import('./cloud/facts/index.ts');
+  const { badValues } = await import('./files/project/bad-values.ts');
   const sources: Parameters<typeof readCloudFacts>[0][number][] = [];
   for (const file of new Set(files)) {
     const name = file === '-' ? 'standard input' : shown(file, folder);
@@ -27,6 +28,7 @@ export async function readCloud(files: readonly string[], folder: string): Promi
       (file, fault) =>
         errors.cloudFactsInvalid({ place: { file, line: fault.line }, why: fault.message }, { cause: fault }),
       answers,
+      badValues,
     );
 }
 

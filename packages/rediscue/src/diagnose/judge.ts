@@ -10,7 +10,7 @@ import type { ProjectView } from './causes/view.ts';
 import { chainTo, type Explanations, explained, explanations, isOfItsFile, nearest, severityRank } from './explain.ts';
 import { detectAll, type JudgedFinding } from './findings.ts';
 import { isJudged, nothingDeclared } from './judged.ts';
-import { outsiders } from './outsiders.ts';
+import { outsiders, uncheckedServices } from './outsiders.ts';
 import type { Report } from './report/contract.ts';
 import { urgencyOf, urgencyRank } from './report/urgency.ts';
 import { closedToUs, isOfWatchedApp, isOnlyClosedToUs, withoutContradicted } from './seen-wins.ts';
@@ -91,7 +91,8 @@ export function judge(facts: Facts, causes: readonly Cause[]): Judgement {
   const unknown = unanswered(project, facts).filter(
     ({ target }) => !roots.some(({ finding, severity }) => severity === 'critical' && finding.target === target),
   );
-  const isIncomplete = unknown.length > 0 || (facts.look === 'files' && facts.isCutShort === true);
+  const deployed = uncheckedServices(project);
+  const isIncomplete = unknown.length + deployed.length > 0 || (facts.look === 'files' && facts.isCutShort === true);
   const judged = findings.map((finding) => ({ finding, explainedBy: nearest(finding, by) }));
   const status = statusOf(worst, unexplained.length > 0, project, isIncomplete);
   const observed = observedOf(project);
@@ -114,6 +115,7 @@ export function judge(facts: Facts, causes: readonly Cause[]): Judgement {
       ...unclearInLog(project),
       ...doubted(project),
       ...outsiders(project),
+      ...deployed,
       ...usersLeftOut(project),
       ...facts.notChecked,
       ...project.cloud.unasked,

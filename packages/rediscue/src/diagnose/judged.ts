@@ -10,6 +10,7 @@ const aboutRedis = [
   'redis-conf',
   'managed-redis',
   'off-switch',
+  'deployed-template',
   'prometheus-config',
   'prometheus-rules',
   'alertmanager-config',

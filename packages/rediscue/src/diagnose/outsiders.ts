@@ -1,6 +1,6 @@
 import type { NotChecked } from '../facts/index.ts';
 import { clientOf } from './causes/cloud/clients/index.ts';
-import { titleOf } from './causes/cloud/cloud.ts';
+import { instanceFor, isOnThisMachine, targetsFor, titleOf } from './causes/cloud/cloud.ts';
 import type { Outside, ProjectView } from './causes/view.ts';
 import { shellLine } from './fixes/shell.ts';
 
@@ -26,6 +26,19 @@ export function outsiders(project: ProjectView): NotChecked[] {
               'the firewall and the routes'),
       },
     ];
+  });
+}
+
+/** Deployed services of whose Redis nothing is known, if only a local one was checked: it can't answer for theirs. */
+export function uncheckedServices(project: ProjectView): NotChecked[] {
+  const { cloud, targets } = project;
+  if (targets.length === 0 || !targets.every(isOnThisMachine)) return [];
+  if (cloud.services.some((each) => instanceFor(cloud, each) || targetsFor(project, each).length > 0)) return [];
+  return cloud.services.flatMap(({ name, variables }) => {
+    const address = variables.find((each) => each.host !== null || /(URL|HOST)$/.test(each.name));
+    if (address === undefined) return [];
+    const why = `only a Redis on this machine was checked. Run this again with the address in its ${address.name}`;
+    return { what: `the Redis of ${name}`, why };
   });
 }
 

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { FilePlace, SecretShape } from './shared.ts';
+import { BadValue, FilePlace, SecretShape } from './shared.ts';
 
 export const CloudProvider = z.enum(['google', 'aws', 'azure', 'railway', 'upstash', 'redis-cloud', 'other']);
 /**
@@ -148,6 +148,7 @@ const Service = z.object({
   serving: z.array(Revision),
   /** Of the latest template. */
   variables: z.array(Variable),
+  badValues: z.array(BadValue).optional(),
   /** Variables of Redis that what serves has otherwise; null: what serves is not known in full. */
   pending: z.array(z.object({ variable: z.string(), is: z.enum(['changed', 'added', 'removed']) })).nullable(),
   /** A newer template than the one that the service is set to run. */

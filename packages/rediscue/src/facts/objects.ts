@@ -3,7 +3,7 @@ import { cloudObjects } from './cloud-objects.ts';
 import { monitoringObjects } from './monitoring-objects.ts';
 import { objectOf } from './object-of.ts';
 import { pipelineObjects } from './pipeline-objects.ts';
-import { FilePlace, SecretShape } from './shared.ts';
+import { BadValue, FilePlace, SecretShape } from './shared.ts';
 
 /** Lines for which a server refuses to start. */
 const RefusedLines = z.array(
@@ -187,6 +187,8 @@ const DeclaredObject = z.discriminatedUnion('kind', [
     library: z.string(),
     readAt: FilePlace,
   }),
+  /** A bad value in a template that is copied into place. `variant`: the environment in the template's name. */
+  objectOf('deployed-template', { ...BadValue.shape, copiedAt: FilePlace, variant: z.string().nullable() }),
   /** A switch that makes the application run without Redis. */
   objectOf('off-switch', {}),
   /** A server that people start by itself, by a guide of the project: its application then runs on the host. */

@@ -46,3 +46,13 @@ export const FilePlace = z.object({
   column: z.number().int().positive().optional(),
 });
 export type FilePlace = z.infer<typeof FilePlace>;
+
+/** A variable whose value can't work, wherever it is set. `text` and `reason` hold no secret. */
+export const BadValue = z.object({
+  variable: z.string(),
+  kind: z.enum(['placeholder', 'unexpanded-variable', 'invalid-url']),
+  part: z.string(),
+  text: z.string().nullable(),
+  reason: z.string(),
+});
+export type BadValue = z.infer<typeof BadValue>;

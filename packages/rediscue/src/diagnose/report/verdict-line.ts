@@ -116,6 +116,7 @@ function ofTargets(report: Report): string {
   switch (status) {
     case 'unknown':
       if (only === undefined) return 'Redis could not be checked';
+      if (checked > 0 && checked + off === count) return 'Not every Redis of your app could be checked';
       if (checked > 0) return `${count - checked - off} of ${count} Redis targets could not be checked`;
       return count === 1 ? `${only.name} could not be checked` : `None of the ${count} Redis targets could be checked`;
     case 'healthy':

@@ -118,10 +118,10 @@ export async function diagnosisOf(
   if (options.saveFacts !== undefined) await saveFacts(options.saveFacts, facts);
   // With saved facts, the report itself is the answer.
   const isUnchecked = report.status === 'unknown' && options.facts === undefined;
-  return { report, project, failure: isUnchecked ? whyUnchecked(checked) : null };
+  return { report, project, failure: isUnchecked ? await whyUnchecked(checked) : null };
 }
 
-function whyUnchecked({ report, facts }: Checked): RediscueError {
+async function whyUnchecked({ report, facts }: Checked): Promise<RediscueError> {
   const { targets, notChecked } = report;
   if (isAppUnknown(report) || (containersIn(report)?.isNamed && targets.length === 0))
     return errors.appNotSeen({ why: notChecked[0]?.why ?? 'nothing was seen' });
@@ -129,6 +129,10 @@ function whyUnchecked({ report, facts }: Checked): RediscueError {
   const reason = notChecked.find(
     ({ what }) => targets.length === 0 || targets.some(({ name }) => what.startsWith(name)),
   );
+  const { uncheckedServices } = await import('../../diagnose/outsiders.ts');
+  const { projectView } = await import('../../diagnose/view.ts');
+  const [deployed] = reason === undefined ? uncheckedServices(projectView(facts)) : [];
+  if (deployed !== undefined) return errors.nothingLookedAt({ why: deployed.why, isInCluster: false });
   const why = reason?.why ?? (targets.length === 0 ? 'no file here names one' : 'this machine cannot reach it');
   // Servers could be contacted from here, so another place to run this wouldn't help.
   const isLate = (facts.outOfTime?.servers.length ?? 0) > 0 || facts.facts.some(({ probe }) => probe === 'ping');

@@ -66,7 +66,7 @@ function ofService(service: CloudService, project: ProjectView): Verdict {
 }
 
 /** Creates an instance that the service can reach. */
-function create(service: CloudService, project: ProjectView): Action {
+export function create(service: CloudService, project: ProjectView): Action {
   const { name, region, project: account } = service;
   const network = service.network ?? connectorOf(project.cloud, service)?.network ?? 'default';
   return fix(

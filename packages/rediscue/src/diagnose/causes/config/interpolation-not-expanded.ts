@@ -12,6 +12,7 @@ import {
 import { configFile, loginRefused, notConnected, problem } from '../example-parts.ts';
 import { administer, changeUser, correct, edit, fix, keepSettings, type Step, setPassword } from '../fixes/index.ts';
 import { agreesInFiles, isOnlyRead, works } from '../live/index.ts';
+import { inServices } from './deployed-values.ts';
 
 const literal = { set: true, placeholder: null, variable: '${REDIS_PASSWORD}', weak: null, padded: false };
 
@@ -142,6 +143,7 @@ export default defineCause({
     'replication/link-down',
   ],
   detect: (target) => [...(works(target) ? [] : clientSide(target)), ...target.endpoints.flatMap(serverSide)],
+  inCloud: inServices('unexpanded-variable'),
   inFiles: (project) =>
     project
       .objects('redis-conf')

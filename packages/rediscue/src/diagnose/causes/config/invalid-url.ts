@@ -14,6 +14,7 @@ import {
 import { notConnected, problem } from '../example-parts.ts';
 import { type Action, change, correct, edit, fix } from '../fixes/index.ts';
 import { isOnlyRead, works } from '../live/index.ts';
+import { inServices, inTemplates } from './deployed-values.ts';
 
 /** The invalid text, if it is not a secret and not in the reason already. */
 const quoteInvalidText = ({ text, reason }: Problem): string =>
@@ -195,7 +196,8 @@ export default defineCause({
         };
       }),
   ],
-  inFiles: [refusedForms, urlsOfServices],
+  inCloud: inServices('invalid-url'),
+  inFiles: [refusedForms, urlsOfServices, inTemplates('invalid-url')],
   examples: {
     bad: [
       {

@@ -4,6 +4,7 @@ import { loginRefused, notConnected, problem } from '../example-parts.ts';
 import type { EndpointExample } from '../examples.ts';
 import { correct } from '../fixes/index.ts';
 import { agreesInFiles, isOnlyRead, works } from '../live/index.ts';
+import { inServices, inTemplates } from './deployed-values.ts';
 
 const noHost: EndpointExample = {
   ...notConnected,
@@ -70,6 +71,8 @@ export default defineCause({
       };
     });
   },
+  inCloud: inServices('placeholder'),
+  inFiles: inTemplates('placeholder'),
   examples: {
     bad: [
       {
@@ -98,8 +101,17 @@ export default defineCause({
           target: { password: { placeholder: 'changeme' } },
         },
       },
+      {
+        name: 'a Dockerfile copies the template into place',
+        files: {
+          '.env.staging.template': 'REDIS_HOST=your-redis-instance-ip\n',
+          Dockerfile: 'FROM node:24\nCOPY .env.staging.template .env\n',
+        },
+        at: '.env.staging.template:1',
+      },
     ],
     good: [
+      { name: 'nothing copies the template', files: { '.env.staging.template': 'REDIS_HOST=your-redis-host\n' } },
       {
         name: 'the password is changeme, and it works: security/weak-password',
         facts: { target: { password: { placeholder: 'changeme' } } },

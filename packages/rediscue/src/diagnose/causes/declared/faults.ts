@@ -218,7 +218,7 @@ export const renderInstead =
 
 const maxPlaces = 20;
 
-interface FaultInFile extends Pick<CauseFinding, 'summary' | 'which'> {
+interface FaultInFile extends Pick<CauseFinding, 'summary' | 'which' | 'severity'> {
   fix: string;
   /** It is corrected at the first one. */
   places: readonly [FilePlace, ...FilePlace[]];

@@ -1,6 +1,7 @@
 import { maskSecrets } from '../../../common/secrets/index.ts';
 import type { CloudFact } from '../../../facts/index.ts';
 import { shapeOfSecret } from '../../../facts/secret-shape.ts';
+import type { BadValue } from '../../../facts/shared.ts';
 import type { CollectedFacts } from './collected.ts';
 import { at } from './json.ts';
 import type { Part } from './schema.ts';
@@ -12,8 +13,11 @@ type Variable = CloudFact['services'][number]['variables'][number];
 type PendingChange = NonNullable<CloudFact['services'][number]['pending']>[number];
 type RawVariable = Part<'revisions'>['variables'][number];
 
+/** Reads a service's variables by the rules for files, while their texts are still known. */
+export type ValueReader = (variables: Pick<RawVariable, 'name' | 'value'>[]) => BadValue[];
+
 /** All of it joined, without the text of any secret: what facts may keep. */
-export function cloudFact(from: CollectedFacts): CloudFact {
+export function cloudFact(from: CollectedFacts, badValues: ValueReader): CloudFact {
   const instances = withoutNodes(from.instances);
   const hosts = new Set(from.instances.flatMap(({ endpoints }) => endpoints.map(({ host }) => plain(host))));
   const services = latestOf(from.services, ({ provider, name, project, region, group }) =>
@@ -31,11 +35,13 @@ export function cloudFact(from: CollectedFacts): CloudFact {
       const { own, pending, newer } = templatesOf(service, from, hosts);
       const hasFailed = from.revisions.some((each) => each.name === service.latest && each.hasFailed);
       const undeployed = service.undeployed.filter(({ variable }) => own.some(({ name }) => name === variable));
+      const bad = badValues(own.map(asAppSees));
       return {
         ...service,
         ...networkOf({ ...service, subnets }, from),
         ...(hasFailed && { rollout: 'failed' as const }),
         variables: own.map((each) => shown(each, from)),
+        ...(bad.length > 0 && { badValues: bad }),
         pending,
         newer,
         undeployed,
@@ -52,6 +58,14 @@ export function cloudFact(from: CollectedFacts): CloudFact {
     unasked: [],
   };
 }
+
+/** References that a platform replaces before the app starts. */
+const platformReference = /\$\(\w+\)|\$\{\{|^@Microsoft\./;
+
+const asAppSees = ({ name, value, refersTo }: RawVariable) => ({
+  name,
+  value: refersTo || platformReference.test(value ?? '') ? null : value,
+});
 
 /** The nodes of a replication group are described apart, and with what its own description lacks. */
 function withoutNodes(all: CollectedFacts['instances']): CollectedFacts['instances'] {

@@ -5,7 +5,7 @@ import { aws } from './aws.ts';
 import { azure } from './azure.ts';
 import { type CollectedFacts, Keeper, nothingCollected } from './collected.ts';
 import { NotUnderstood, piecesOf } from './documents.ts';
-import { cloudFact } from './fact.ts';
+import { cloudFact, type ValueReader } from './fact.ts';
 import { google } from './google.ts';
 import { type Json, text } from './json.ts';
 import { isOfLogin, refusedDocument, refusedText } from './refusals.ts';
@@ -43,6 +43,7 @@ export function readCloudFacts(
   sources: readonly Source[],
   toError: (file: string, fault: NotUnderstood) => Error,
   answers: readonly Answer[] = [],
+  badValues: ValueReader = () => [],
 ): CloudFact {
   const all = nothingCollected();
   for (const { file, text: content } of sources) {
@@ -54,7 +55,7 @@ export function readCloudFacts(
   }
   // A file may be old, so the last statement about a thing wins.
   for (const { asked, says } of answers) visit(says, { into: new Keeper(all, { file: asked }), label: asked }, 0);
-  return cloudFact(all);
+  return cloudFact(all, badValues);
 }
 
 function readFile(content: string, file: string, all: CollectedFacts): void {

@@ -16,6 +16,7 @@ import { clientsWithoutPassword } from './clients-without-password.ts';
 import { type Consumer, consumersOf, lacksEnvFile, type RunningContainer } from './consumers.ts';
 import { credentialsProviderOf } from './credentials-provider.ts';
 import type { DeclaredTarget, ProjectModel } from './declared-target.ts';
+import { deployedTemplates } from './deployed-templates.ts';
 import { documentedForms } from './documented-forms.ts';
 import { doubtAbout, ownAuthority } from './doubts.ts';
 import { emptyLogins } from './empty-logins.ts';
@@ -120,6 +121,7 @@ function modelOf(files: Files, readers: readonly Reader[], running: readonly Run
       ...switches,
       ...missingVariables(consumers, reading, files),
       ...hosted,
+      ...deployedTemplates(files),
       ...documentedForms(consumers, files),
       ...celeryResults(consumers, files),
       ...clientsApart(consumers, targets, files, hosted),

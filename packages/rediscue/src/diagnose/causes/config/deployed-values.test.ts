@@ -1,0 +1,80 @@
+import { expect, test } from 'vitest';
+import { readCloudFacts } from '../../cloud/facts/index.ts';
+import { filesOf } from '../../files/files.fixture.ts';
+import { badValues } from '../../files/project/bad-values.ts';
+import { foundInFiles } from '../../found-in-files.fixture.ts';
+import { addFact } from '../../index.ts';
+import { factsOfFiles } from '../../project.ts';
+import { theCloud } from '../../subjects.ts';
+import { verdictOn } from '../../verdict.ts';
+
+/** A value of null comes from a secret. */
+async function deployedWith(variables: Record<string, string | null>, files: Record<string, string> = {}) {
+  const env = Object.entries(variables).map(([name, value]) =>
+    value === null ? { name, valueFrom: { secretKeyRef: { name: 'redis', key: '1' } } } : { name, value },
+  );
+  const service = {
+    apiVersion: 'serving.knative.dev/v1',
+    kind: 'Service',
+    metadata: { name: 'api', labels: { 'cloud.googleapis.com/location': 'us-central1' } },
+    spec: { template: { spec: { containers: [{ env }] } } },
+    status: { latestCreatedRevisionName: 'api-1', latestReadyRevisionName: 'api-1' },
+  };
+  const text = `$ gcloud redis instances list --region us-central1\n[]\n${JSON.stringify(service)}`;
+  const cloud = readCloudFacts([{ file: 'cloud.txt', text }], (_, fault) => fault, [], badValues);
+  expect(JSON.stringify(cloud)).not.toContain('Tq7w');
+  const facts = await factsOfFiles(filesOf(files));
+  addFact(facts, 'cloud', theCloud, cloud);
+  return verdictOn(facts, 0);
+}
+
+test.each<[Record<string, string | null>, RegExp]>([
+  [{ REDIS_HOST: 'your-redis-instance-ip' }, /^critical .*REDIS_HOST of api .*placeholder.*no Redis instance/],
+  [{ REDIS_URL: 'redis://:Tq7wXn4H@<host>:6379' }, /^critical .*placeholder/],
+  [{ REDIS_HOST: '${CACHE_HOST}' }, /^critical .*literal text/],
+  [{ REDIS_HOST: 'cache.acme.io', REDIS_PORT: '<port>' }, /^critical .*REDIS_PORT/],
+  [{ REDIS_HOST: 'cache.acme.io', REDIS_PASSWORD: 'changeme' }, /^warning .*REDIS_PASSWORD/],
+  [{ REDIS_URL: 'redis://:Tq7w#Xn4H@cache.acme.io' }, /^warning .*not valid/],
+  [{ REDIS_HOST: 'your-redis-host', REDIS_URL: null }, /^$/],
+  [{ REDIS_HOST: 'your-redis-host', REDIS_URL: 'redis://cache.acme.io' }, /^$/],
+  [{ REDIS_HOST: 'your-redis-host', REDIS_ENABLED: 'false' }, /^$/],
+  [{ REDIS_HOST: '$(CACHE_HOST)' }, /^$/],
+  [{ REDIS_URL: 'cache.acme.io:6380,password=Tq7wXn4H,ssl=True' }, /^$/],
+  [{ UPSTASH_REDIS_REST_URL: 'https://shop-1.upstash.io' }, /^$/],
+])('a service with %j', async (variables, expected) => {
+  const found = (await deployedWith(variables)).rootCauses.filter(({ code }) => code.startsWith('config/'));
+  expect(found.map(({ severity, summary }) => `${severity} ${summary}`).join('\n')).toMatch(expected);
+});
+
+test("a local Redis doesn't answer for a deployed one", async () => {
+  const report = await deployedWith({ REDIS_HOST: 'cache.acme.io' }, { '.env': 'REDIS_HOST=localhost' });
+  expect(report.status).toBe('unknown');
+  expect(report.notChecked.map(({ what }) => what)).toContain('the Redis of api');
+});
+
+const template = { '.env.staging.template': 'REDIS_HOST=your-redis-instance-ip\nREDIS_PORT=6379\n' };
+const copy = 'cp .env.staging.template .env';
+const Dockerfile = 'FROM node:24\nCOPY .env.staging.template .env\n';
+
+test.each<[Record<string, string>, number]>([
+  [{ Dockerfile }, 1],
+  [{ Dockerfile, '.env': 'REDIS_HOST=localhost' }, 1],
+  [{ Dockerfile: `FROM node:24\nCOPY . .\nRUN npm ci && ${copy}` }, 1],
+  [{ 'scripts/deploy.sh': copy }, 1],
+  [{ 'setup.sh': copy }, 0],
+  [{ 'deploy.sh': `[ -f .env ] || ${copy}` }, 0],
+  [{ 'deploy.sh': `if [ ! -f .env ]; then\n${copy}\nfi` }, 0],
+  [{ 'deploy.sh': `${copy}\nsed -i "s/your-redis-instance-ip/$IP/" .env` }, 0],
+  [{ Dockerfile: `${Dockerfile}FROM node:24\n` }, 0],
+  [{ Dockerfile: `${Dockerfile}COPY .env.real .env\n` }, 0],
+  [{ Dockerfile: `${Dockerfile}ENV REDIS_HOST=cache\n` }, 0],
+  [{ Dockerfile, 'deploy.sh': 'gcloud run deploy api --set-secrets REDIS_URL=redis:latest' }, 0],
+  [{ Dockerfile, 'compose.yaml': 'services: { api: { build: ., env_file: secrets } }' }, 0],
+])('a template beside %j', async (files, count) => {
+  expect(await foundInFiles({ ...template, ...files }, /placeholder/)).toHaveLength(count);
+});
+
+test('a deployed service overrides a template', async () => {
+  const { findings } = await deployedWith({ REDIS_HOST: 'cache.acme.io' }, { ...template, Dockerfile });
+  expect(findings.map(({ code }) => code)).not.toContain('config/placeholder-value');
+});
