@@ -130,5 +130,19 @@ test('OpenTelemetry gets metrics, and spans while ENABLE_TRACING is on', async (
   expect(exported.map(({ descriptor }: { descriptor: { name: string } }) => descriptor.name)).toEqual(
     expect.arrayContaining(['db_client_operation_duration', 'circuit_breaker_state', 'ai_requests']),
   );
+
+  const port = await freePort();
+  const late = protect(await nodeRedis(port), { name: 'late', deadlineMs: 100 });
+  late.connect().catch(() => undefined);
+  const faults = async (): Promise<number[]> => {
+    await late.get('a').catch(() => undefined);
+    const { resourceMetrics } = await reader.collect();
+    const points: { attributes: Record<string, string>; value: number }[] =
+      resourceMetrics.scopeMetrics[0].metrics.flatMap(({ dataPoints }: { dataPoints: unknown[] }) => dataPoints);
+    return points.filter(({ attributes: { service, code } }) => service === 'late' && code).map(({ value }) => value);
+  };
+  await eventually('the fault is reported', async () => (await faults()).some((since) => since > 0));
+  await startServer(world, { port });
+  await eventually('the fault has ended', async () => Math.max(...(await faults())) === 0);
   await reader.shutdown();
 });

@@ -1,7 +1,7 @@
 import { flag } from '../flags.ts';
 import { measures } from './all.ts';
 import { type CommandContext, onTrace, operationOf, startCounting } from './channels.ts';
-import { Histogram } from './measures.ts';
+import { Histogram, type Sample } from './measures.ts';
 
 type Attributes = Record<string, string | number>;
 
@@ -58,8 +58,12 @@ export function useOpenTelemetry({ trace, metrics }: OpenTelemetryApi): void {
       type === 'counter'
         ? meter.createObservableCounter(name.replace(/_total$/, ''), { description })
         : meter.createObservableGauge(name, { description });
+    // OpenTelemetry keeps exporting the last value of a series that is gone, such as that of a past fault.
+    const series = new Map<string, Sample>();
     observable.addCallback((result) => {
-      for (const { labels, value } of measure.samples) result.observe(value, labels);
+      for (const [key, { labels }] of series) series.set(key, { labels, value: 0 });
+      for (const sample of measure.samples) series.set(JSON.stringify(sample.labels), sample);
+      for (const { labels, value } of series.values()) result.observe(value, labels);
     });
   }
   const tracer = trace.getTracer(scope);

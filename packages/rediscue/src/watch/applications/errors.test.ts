@@ -16,4 +16,6 @@ test('an application says how many errors it has, and why it cannot use Redis', 
   expect(errors.states).toEqual([{ name: 'shop', errorsPerMinute: 4, fault: 'process/loading' }]);
   errors.record('shop', 45_000, page(3));
   expect(errors.states).toMatchObject([{ fault: null }]);
+  errors.record('shop', 50_000, page(3, fault.replace('1766340000', '0')));
+  expect(errors.states).toMatchObject([{ fault: null }]);
 });

@@ -30,7 +30,7 @@ export class ApplicationErrors {
     const isSameRun = errors >= (before.at(-1)?.errors ?? 0);
     const kept = before.filter((reading) => isSameRun && at - reading.at <= windowMs);
     this.#readings.set(name, isUp ? [...kept, { at, errors }] : []);
-    const fault = samples.find((sample) => sample.name === 'redis_client_fault_since_timestamp_seconds')?.labels?.code;
+    const fault = samples.find(isCurrentFault)?.labels?.code;
     if (fault === undefined) this.#faults.delete(name);
     else this.#faults.set(name, fault);
   }
@@ -44,6 +44,9 @@ export class ApplicationErrors {
     });
   }
 }
+
+const isCurrentFault = ({ name, value }: Sample): boolean =>
+  name === 'redis_client_fault_since_timestamp_seconds' && value > 0;
 
 const isError = ({ name, labels }: Sample): boolean =>
   name === 'redis_client_connection_failures_total' ||

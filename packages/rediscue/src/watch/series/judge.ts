@@ -55,7 +55,7 @@ function judge(rule: AlertRule, now: Evaluation, passed: ExceededLimit[]): void 
     if (!isBeyond(bad, limit, value)) continue;
     const labels = labelsOf(value, about, keptBy(measure));
     if (!only.every((condition) => holds(condition, joined(rule, condition.measure, labels, now)))) continue;
-    if (except && isPresent(joined(rule, except, labels, now))) continue;
+    if (except && isPositive(joined(rule, except, labels, now))) continue;
     const lostHosts = rule.followsLostServer ? now.series.lostHosts(value.watched.subject.group, now.at) : [];
     const [counter] = selectionsOf(measure);
     const growth = counter && rule.quietSeconds && now.growthOf(counter, value.watched, 1000 * rule.quietSeconds);
@@ -87,7 +87,7 @@ function outcomeOf(rule: AlertRule, labels: Labels, now: Evaluation): Outcome {
       const other = joined(rule, condition.measure, labels, now);
       return other !== undefined && !other.isPartial && !holds(condition, other);
     }) ||
-    (except !== undefined && isPresent(joined(rule, except, labels, now)));
+    (except !== undefined && isPositive(joined(rule, except, labels, now)));
   return isOver ? 'good' : 'no-data';
 }
 
@@ -97,7 +97,7 @@ const isBeyond = (bad: AlertRule['bad'], limit: number, { value }: Value): boole
 const holds = (condition: Condition, value: Value | undefined): boolean =>
   value !== undefined && ('above' in condition ? value.value > condition.above : value.value < condition.below);
 
-const isPresent = (value: Value | undefined): boolean => value !== undefined && !Number.isNaN(value.value);
+const isPositive = (value: Value | undefined): boolean => value !== undefined && value.value > 0;
 
 /** Another measure's value for the same subject, and for the same disk or route if it has those labels too. */
 function joined({ about }: AlertRule, measure: Measure, labels: Labels, now: Evaluation): Value | undefined {

@@ -51,7 +51,7 @@ export interface AlertRule {
   levels: readonly [Level, ...Level[]];
   /** The subject is judged only while all of these hold: there is traffic, it is a primary. */
   only?: readonly Condition[];
-  /** Subjects that are left out, by a metric that they have. */
+  /** Subjects that are left out, by a metric that is above 0 for them. */
   except?: Measure;
   /** How long it stays after the value is good again, so that it doesn't flap. Default: 0. */
   resolveSeconds?: number;

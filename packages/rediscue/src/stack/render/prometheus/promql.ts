@@ -24,7 +24,7 @@ export function conditionOf(rule: AlertRule, { limit }: Level): string {
       const fires = `ALERTS{alertname="${alertName(rule)}", alertstate="firing"}`;
       return `and ${same} (${comparison(each, about)}${each.isOnlyForStart ? ` or ${same} ${fires}` : ''})`;
     }),
-    ...(except === undefined ? [] : [`unless ${on(except)} ${promqlOf(except, about)}`]),
+    ...(except === undefined ? [] : [`unless ${on(except)} ${promqlOf(except, about)} > 0`]),
   ].join('\n');
 }
 

@@ -18,6 +18,9 @@ const served = (path: string, secondsPerRequest: number, more = '') => ({
 });
 
 /** Rules on the application's own metrics, with OpenTelemetry's names if it defines them. */
+/** With OpenTelemetry, the series of a fault stays after it has ended. */
+const pastFault = { 'redis_client_fault_since_timestamp_seconds{service="redis",code="process/loading"}': 0 };
+
 export const application = defineRules([
   {
     id: 'app-connections-fail',
@@ -180,7 +183,10 @@ export const application = defineRules([
     says: '{subject} no longer calls {service}, which kept failing: the circuit breaker is open.',
     cause: 'app/endpoint-failing',
     examples: {
-      bad: [{ 'circuit_breaker_state{service="cache"}': 1 }],
+      bad: [
+        { 'circuit_breaker_state{service="cache"}': 1 },
+        { 'circuit_breaker_state{service="cache"}': 1, ...pastFault },
+      ],
       good: [{ 'circuit_breaker_state{service="cache"}': 0 }],
     },
   },
@@ -198,7 +204,7 @@ export const application = defineRules([
           'redis_client_fault_since_timestamp_seconds{service="redis",code="network/nothing-listening"}': 1_766_340_000,
         },
       ],
-      good: [{ 'circuit_breaker_state{service="redis"}': 0 }],
+      good: [{ 'circuit_breaker_state{service="redis"}': 0 }, pastFault],
     },
   },
 ]);
