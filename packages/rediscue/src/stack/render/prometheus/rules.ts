@@ -39,7 +39,8 @@ export function rulesFile(sources: readonly Source[]): string {
 }
 
 const comment =
-  'Alerts on Redis, written by `rediscue render`. `rediscue explain CAUSE` has a page for the cause of each.';
+  'Alerts on Redis, written by `rediscue render`. `rediscue explain CAUSE` has a page for the cause of each.\n' +
+  `Scrape Redis every ${probeSeconds} s: with fewer samples, the alerts on refused writes never fire.`;
 
 const records = [
   {
@@ -49,7 +50,9 @@ const records = [
     expr: [
       '1 - clamp_max(count by (group) (',
       // KeyDB's active replicas take writes, and Upstash names no role.
-      '  redis_instance_info{role=~"master|active-replica|",redis_mode!="sentinel"}',
+      '  redis_instance_info{role=~"master|active-replica|"}',
+      // Neither does a Sentinel. With Valkey, the label `redis_mode` is empty, so it can't tell them apart.
+      '  unless on (group, instance) (redis_instance_info{role=""} and on (group, instance) redis_sentinel_tilt)',
       '  unless on (group, instance) redis_cluster_state == 0',
       '), 1)',
       'or clamp_max(count by (group) (redis_up), 1)',
