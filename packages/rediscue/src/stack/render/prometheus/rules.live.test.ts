@@ -46,6 +46,18 @@ unitTest('five primaries that have nothing to do with each other, and a cluster 
   runTests({ 'rules.yml': rules, 'healthy.test.yml': healthyServers('rules.yml') }),
 );
 
+unitTest('in a Prometheus with other jobs, only those of Redis raise RedisNoData', () => {
+  const own = ['redis', 'rediscue', 'valkey_exporter', 'sentinel', 'host', 'certificate', 'application', 'monitoring'];
+  const input = [...own, 'postgres', 'kubelet'].map((job) => ({ series: `up{job="${job}"}`, values: '0x3' }));
+  const firing = {
+    expr: 'count by (job) (ALERTS{alertname="RedisNoData"})',
+    eval_time: '3m',
+    exp_samples: own.map((job) => ({ labels: `{job="${job}"}`, value: 1 })),
+  };
+  const tests = [{ interval: '1m', input_series: input, promql_expr_test: [firing] }];
+  return runTests({ 'rules.yml': rules, 'jobs.test.yml': JSON.stringify({ rule_files: ['rules.yml'], tests }) });
+});
+
 test('ids and names are unique, and every alert says how urgent it is and what to do', () => {
   expect(new Set(all.map(({ id }) => id)).size).toBe(all.length);
   const alerts = parsed.groups.flatMap((group) => group.rules).filter(({ alert }) => alert !== undefined);

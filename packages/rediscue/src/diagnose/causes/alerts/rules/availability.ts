@@ -5,6 +5,9 @@ import { increase, isZero, type Measure, value } from '../measure.ts';
 /** 99.9 % of the time a primary takes commands. */
 const budget = 0.001;
 
+/** The jobs that `rediscue render` writes, and others about Redis. A shared Prometheus scrapes much more. */
+const ownJobs = '.*(redis|valkey).*|sentinel|host|certificate|application|monitoring';
+
 const unavailable = (seconds: number): Measure => ({ kind: 'share-of-time', metric: 'rediscue:unavailable', seconds });
 
 /** The budget burns in the long window, and still does in the short one. */
@@ -98,7 +101,7 @@ export const availability = defineRules([
   {
     id: 'no-data',
     about: 'target',
-    ...isZero('up'),
+    ...isZero('up', { where: { job: ownJobs } }),
     levels: [warning(1, 60)],
     says: 'No data from {subject}: if something breaks there, no alert says so.',
     cause: 'monitoring/target-missing',
