@@ -2,8 +2,9 @@ import type { Dashboard, MappingType } from '@grafana/schema';
 import type { Options as LogsOptions } from '@grafana/schema/dist/esm/raw/composable/logs/panelcfg/x/LogsPanelCfg_types.gen';
 import type { Options as StatOptions } from '@grafana/schema/dist/esm/raw/composable/stat/panelcfg/x/StatPanelCfg_types.gen';
 import type { Options as TableOptions } from '@grafana/schema/dist/esm/raw/composable/table/panelcfg/x/TablePanelCfg_types.gen';
+import { alertName } from '../../../diagnose/causes/alerts/index.ts';
 import { startJitterSeconds } from '../prometheus/promql.ts';
-import { chart, type FieldsOf, positioned, ruleChart, type SizedPanel, sources } from './panel.ts';
+import { chart, type FieldsOf, positioned, ruleChart, ruleOf, type SizedPanel, sources } from './panel.ts';
 
 const instant = (expr: string) => [
   { refId: 'A', datasource: sources.prometheus, expr, instant: true, range: false, format: 'table' },
@@ -47,6 +48,17 @@ const change = (name: string, expr: string, iconColor: string) => ({
   ...{ expr, titleFormat: `${name}: {{instance}}`, step: '15s' },
 });
 
+/** For each group. 0: it takes writes. 1: no primary answers. 2: a primary refuses writes, or is full. */
+export const writeState = [
+  'rediscue:unavailable == 1',
+  'or on (group) 2 * group by (group) (',
+  '  increase(redis_errors_total{err=~"OOM|NOREPLICAS|MISCONF"}[30s]) > 0',
+  '  unless on (group, instance) redis_instance_info{role="slave"}',
+  `  or ALERTS{alertname="${alertName(ruleOf('memory-full'))}"}`,
+  ')',
+  'or on (group) rediscue:unavailable',
+].join('\n');
+
 const state: SizedPanel = {
   type: 'stat',
   title: 'Can applications write?',
@@ -55,7 +67,7 @@ const state: SizedPanel = {
     {
       refId: 'A',
       datasource: sources.prometheus,
-      expr: 'rediscue:unavailable',
+      expr: writeState,
       instant: true,
       legendFormat: '{{group}}',
     },
@@ -66,7 +78,11 @@ const state: SizedPanel = {
       mappings: [
         {
           type: 'value' as MappingType.ValueToText,
-          options: { 0: { text: 'Yes', color: 'green' }, 1: { text: 'No primary answers', color: 'red' } },
+          options: {
+            0: { text: 'Yes', color: 'green' },
+            1: { text: 'No primary answers', color: 'red' },
+            2: { text: 'No, writes are refused', color: 'red' },
+          },
         },
       ],
     },
