@@ -7,7 +7,9 @@ export const images = {
   fluentBit: 'fluent/fluent-bit:5.1.1',
   jaeger: 'jaegertracing/jaeger:2.20.0',
   // The variant with a shell, which reads the password from its file.
-  redisExporter: 'oliver006/redis_exporter:v1.88.0-alpine',
+  // 1.87 and 1.88 send COMMANDLOG to servers that don't have it, and the errors raise alerts. Check another version
+  // with `npm run alerts`.
+  redisExporter: 'oliver006/redis_exporter:v1.86.0-alpine',
   hostExporter: 'prom/node-exporter:v1.12.1',
   certificateExporter: 'prom/blackbox-exporter:v0.28.0',
 } as const;

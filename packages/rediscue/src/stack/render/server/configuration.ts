@@ -52,8 +52,8 @@ export const sentinelConfiguration = ({ profile }: Deployment): string =>
 export function usersOf(member: 'node' | 'sentinel', deployment: Deployment): string {
   // Only `rediscue up` has a supervisor.
   const users = rightsOf(member, versionOf(deployment), deployment.topology).filter(([name]) => name !== 'supervisor');
-  // redis_exporter reads Valkey's log of commands, and a refusal would look like an attack. Redis does not start with
-  // that right.
+  // Since 1.87, redis_exporter reads Valkey's log of commands, and a refusal would look like an attack. Redis does not
+  // start with that right.
   const more = (name: string) =>
     name === 'metrics' && member === 'node' && hasCommandLog(deployment) ? ' +commandlog|len' : '';
   return `${[defaultUserOff, ...users.map(([name, rights]) => `user ${name} on ${rights}${more(name)}`)].join('\n')}\n`;
