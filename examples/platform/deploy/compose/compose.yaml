@@ -299,6 +299,7 @@ services:
       GF_ANALYTICS_REPORTING_ENABLED: "false"
       GF_ANALYTICS_CHECK_FOR_UPDATES: "false"
       GF_ANALYTICS_CHECK_FOR_PLUGIN_UPDATES: "false"
+      GF_PLUGINS_PREINSTALL_AUTO_UPDATE: "false"
     ports:
       - 127.0.0.1:3000:3000
     secrets: [grafana-admin]
@@ -322,7 +323,7 @@ services:
       start_period: 30s
   redis-exporter:
     <<: *always
-    image: oliver006/redis_exporter:v1.88.0-alpine
+    image: oliver006/redis_exporter:v1.86.0-alpine
     entrypoint:
       - sh
       - -c

@@ -13,6 +13,7 @@ pipeline:
       path: /containers/*/*-json.log
       parser: docker-json
       db: /state/positions.db
+      read_from_head: "on"
       refresh_interval: "5"
       skip_long_lines: "on"
   outputs:

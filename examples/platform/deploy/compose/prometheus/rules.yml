@@ -1,4 +1,5 @@
 # Alerts on Redis, written by `rediscue render`. `rediscue explain CAUSE` has a page for the cause of each.
+# Scrape Redis every 5 s: with fewer samples, the alerts on refused writes never fire.
 
 groups:
   - name: redis-probes
@@ -7,7 +8,8 @@ groups:
       - record: rediscue:no_primary
         expr: |-
           1 - clamp_max(count by (group) (
-            redis_instance_info{role=~"master|active-replica|",redis_mode!="sentinel"}
+            redis_instance_info{role=~"master|active-replica|"}
+            unless on (group, instance) (redis_instance_info{role=""} and on (group, instance) redis_sentinel_tilt)
             unless on (group, instance) redis_cluster_state == 0
           ), 1)
           or clamp_max(count by (group) (redis_up), 1)
@@ -105,7 +107,7 @@ groups:
           cause: process/crashed
           next: rediscue diagnose, or rediscue explain process/crashed
       - alert: RedisNoData
-        expr: up < 1
+        expr: up{job=~".*(redis|valkey).*|sentinel|host|certificate|application|monitoring"} < 1
         for: 1m
         labels:
           severity: warning
@@ -301,7 +303,7 @@ groups:
       - alert: RedisMemoryNearLimit
         expr: |-
           redis_memory_used_bytes / (redis_memory_max_bytes > 0) > 0.8
-          unless on (group, host, instance) redis_instance_info{maxmemory_policy=~"(allkeys|volatile)-.+"}
+          unless on (group, host, instance) redis_instance_info{maxmemory_policy=~"(allkeys|volatile)-.+"} > 0
         for: 5m
         keep_firing_for: 5m
         labels:
@@ -315,7 +317,7 @@ groups:
       - alert: RedisMemoryNearLimit
         expr: |-
           redis_memory_used_bytes / (redis_memory_max_bytes > 0) > 0.85
-          unless on (group, host, instance) redis_instance_info{maxmemory_policy=~"(allkeys|volatile)-.+"}
+          unless on (group, host, instance) redis_instance_info{maxmemory_policy=~"(allkeys|volatile)-.+"} > 0
         for: 2m
         keep_firing_for: 5m
         labels:
@@ -356,7 +358,7 @@ groups:
         expr: |-
           ((redis_memory_max_bytes > 0) - redis_memory_used_bytes) / (deriv(redis_memory_used_bytes[6h]) > 0) < 259200
           and on (group, host, instance) (redis_memory_used_bytes / (redis_memory_max_bytes > 0) > 0.5)
-          unless on (group, host, instance) redis_instance_info{maxmemory_policy=~"(allkeys|volatile)-.+"}
+          unless on (group, host, instance) redis_instance_info{maxmemory_policy=~"(allkeys|volatile)-.+"} > 0
         for: 1h
         labels:
           severity: warning

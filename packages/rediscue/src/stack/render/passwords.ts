@@ -12,6 +12,8 @@ export const secretFilesOf = ({ passwords }: Pick<Deployment, 'passwords'>): str
   ...passwords.previous.map((name) => `${name}.previous`),
 ];
 
+export const secretsIgnored: RenderedFile = { path: 'secrets/.gitignore', text: '*\n' };
+
 /** A new password for each user, in its own file. Existing files stay: see `RenderedFile.secret`. */
 export const passwordFiles = (): RenderedFile[] =>
   secretNames.map((name) => ({ path: `secrets/${name}`, text: newSecret(), secret: true }));

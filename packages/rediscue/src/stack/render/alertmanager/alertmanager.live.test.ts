@@ -1,21 +1,16 @@
-import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { can, capabilities, eventually, listenHttp, projectFolder, World } from '../../../../../../testbed/index.ts';
+import { can, capabilities, eventually, projectFolder, World } from '../../../../../../testbed/index.ts';
 import type { AlertChannel } from '../../../config/schema/index.ts';
 import { deploymentOf } from '../deployment-of.ts';
-import { monitoringContainers } from '../monitoring/index.ts';
-import { runHere } from '../monitoring/local.fixture.ts';
 import { alertmanager } from './index.ts';
+import { startAlertmanager } from './running.fixture.ts';
 
 const rendered = (channel: AlertChannel) => {
   const { files } = alertmanager.render(deploymentOf({ deploy: { alerts: { page: channel, ticket: channel } } }));
   return Object.fromEntries(files.map(({ path, text }) => [path, text]));
 };
 const path = 'alertmanager/alertmanager.yml';
-const container =
-  monitoringContainers(deploymentOf({})).find(({ name }) => name === 'alertmanager') ??
-  expect.fail('there is no Alertmanager');
 
 /** Receiver fields that the amtool of Debian doesn't know yet, from the documentation of Alertmanager 0.34. */
 const newer: Partial<Record<AlertChannel, Record<string, readonly string[]>>> = {
@@ -74,26 +69,7 @@ describe.skipIf(!can('monitoring') && !process.env.CI)(`amtool (${capabilities.m
 
   test('one dead machine with 30 servers is one message', async () => {
     await using world = new World();
-    const sent: string[] = [];
-    const channel = await listenHttp(world, (_, body) => {
-      sent.push(body);
-      return { status: 200, body: 'ok' };
-    });
-    const texts = rendered('slack');
-    const folder = projectFolder(world, {
-      ...texts,
-      [path]: (texts[path] ?? '')
-        .replaceAll('/run/secrets', join(world.folder, 'project/secrets'))
-        .replace('group_wait: 5s', 'group_wait: 1s'),
-      'secrets/alerts-page': `http://127.0.0.1:${channel.port}/`,
-      'secrets/alerts-ticket': `http://127.0.0.1:${channel.port}/`,
-    });
-    const address = await runHere(world, container, {
-      program: 'prometheus-alertmanager',
-      listen: '--web.listen-address',
-      paths: { '/etc/alertmanager': join(folder, 'alertmanager'), '=/alertmanager': `=${join(world.folder, 'data')}` },
-      ready: '/-/ready',
-    });
+    const { address, sent, post } = await startAlertmanager(world);
     const alert = (alertname: string, group: string, summary: string) => ({
       labels: { alertname, host: 'db-7', group, wake: 'page', severity: 'critical' },
       annotations: { summary },
@@ -102,11 +78,7 @@ describe.skipIf(!can('monitoring') && !process.env.CI)(`amtool (${capabilities.m
       alert('RedisUnavailable', `shop-${index}`, `shop-${index} has no primary`),
     );
     const alerts = [alert('RedisHostDown', '', 'The machine db-7 does not answer'), ...dependants];
-    await fetch(`http://${address}/api/v2/alerts`, {
-      method: 'POST',
-      headers: { 'content-type': 'application/json' },
-      body: JSON.stringify(alerts),
-    });
+    await post(alerts);
     const states = async () =>
       ((await (await fetch(`http://${address}/api/v2/alerts`)).json()) as { status: { state: string } }[]).map(
         ({ status }) => status.state,
@@ -117,5 +89,24 @@ describe.skipIf(!can('monitoring') && !process.env.CI)(`amtool (${capabilities.m
     );
     await eventually('the message is there', () => sent.length > 0);
     expect(sent).toEqual([expect.stringContaining('The machine db-7 does not answer')]);
+  });
+
+  test('a message tells resolved alerts from current ones', async () => {
+    await using world = new World();
+    const { sent, post } = await startAlertmanager(world);
+    const [cart, shop] = ['cart', 'shop'].map((instance) => ({
+      labels: { alertname: 'RedisAppWithoutRedis', instance, wake: 'page' },
+      annotations: { summary: `${instance} fails.` },
+    }));
+    const messageAfter = async (...alerts: unknown[]) => {
+      await post(alerts);
+      return JSON.parse(await eventually('the message is there', () => sent.shift())).attachments[0];
+    };
+    expect(await messageAfter(cart, shop)).toMatchObject({ title: 'cart fails. (2 alerts)' });
+    expect(await messageAfter({ ...cart, endsAt: new Date() })).toMatchObject({
+      title: 'shop fails.',
+      text: expect.stringMatching(/^shop fails.\nSince .*\nResolved: cart fails.\n$/),
+    });
+    expect(await messageAfter({ ...shop, endsAt: new Date() })).toMatchObject({ title: 'Resolved: shop fails.' });
   });
 });

@@ -2,6 +2,7 @@ import type { AlertChannel } from '../../../config/schema/index.ts';
 import { alertName, alertRules, subjectLabels } from '../../../diagnose/causes/alerts/index.ts';
 import type { Deployment } from '../deployment.ts';
 import type { Format, RenderedFile } from '../format.ts';
+import { secretsIgnored } from '../passwords.ts';
 import { yamlText } from '../yaml.ts';
 
 const kinds = ['page', 'ticket'] as const;
@@ -14,7 +15,7 @@ export const alertmanager: Format = {
   what: 'Alertmanager: who gets which alert, and one message for one fault',
   folder: 'deploy/monitoring',
   render: (deployment) => ({
-    files: alertmanagerFiles(deployment),
+    files: [...alertmanagerFiles(deployment), secretsIgnored],
     byHand: receiversByHand(deployment),
     next: ['amtool check-config alertmanager/alertmanager.yml'],
   }),
@@ -133,14 +134,19 @@ function configuration({ alerts }: Deployment): string {
   );
 }
 
-/** The message states the problem and the next step. The service adds times and links. */
-const message = `{{ define "rediscue.title" }}{{ if eq .Status "resolved" }}Resolved: {{ end }}\
-{{ with index .Alerts 0 }}{{ .Annotations.summary }}{{ end }}\
-{{ if gt (len .Alerts) 1 }} ({{ len .Alerts }} alerts){{ end }}{{ end }}
+/**
+ * The message states the problem and the next step. The service adds times and links. While one alert of a group still
+ * fires, the message also has those that were resolved since the last one.
+ */
+const message = `{{ define "rediscue.title" }}{{ $alerts := .Alerts.Firing }}\
+{{ if not $alerts }}Resolved: {{ $alerts = .Alerts.Resolved }}{{ end }}\
+{{ with index $alerts 0 }}{{ .Annotations.summary }}{{ end }}\
+{{ if gt (len $alerts) 1 }} ({{ len $alerts }} alerts){{ end }}{{ end }}
 
-{{ define "rediscue.text" }}{{ range .Alerts }}{{ .Annotations.summary }}
-{{ with .Annotations.limit }}Limit: {{ . }}. {{ end }}Cause: {{ .Annotations.cause }}. Since {{ .StartsAt.UTC.Format \
-"2006-01-02 15:04:05" }} UTC.
-Next: {{ .Annotations.next }}
+{{ define "rediscue.text" }}{{ range .Alerts.Firing }}{{ .Annotations.summary }}
+{{ with .Annotations.limit }}Limit: {{ . }}. {{ end }}{{ with .Annotations.cause }}Cause: {{ . }}. {{ end }}\
+Since {{ .StartsAt.UTC.Format "2006-01-02 15:04:05" }} UTC.
+{{ with .Annotations.next }}Next: {{ . }}
+{{ end }}{{ end }}{{ range .Alerts.Resolved }}Resolved: {{ .Annotations.summary }}
 {{ end }}{{ end }}
 `;

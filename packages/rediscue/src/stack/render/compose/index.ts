@@ -6,7 +6,7 @@ import type { Container } from '../container.ts';
 import type { Deployment } from '../deployment.ts';
 import type { Format } from '../format.ts';
 import { monitoringByHand, monitoringContainers, monitoringFiles } from '../monitoring/index.ts';
-import { passwordFiles } from '../passwords.ts';
+import { passwordFiles, secretsIgnored } from '../passwords.ts';
 import { postgresContainers, postgresFiles } from '../postgres/index.ts';
 import { serverContainers } from '../server/containers.ts';
 import { serverFiles } from '../server/index.ts';
@@ -29,7 +29,7 @@ export const compose: Format = {
       ...postgresFiles(deployment),
       ...(deployment.monitoring ? monitoringFiles(deployment) : []),
       ...passwordFiles(),
-      { path: 'secrets/.gitignore', text: '*\n' },
+      secretsIgnored,
     ].map((file) => ('secret' in file ? { ...file, mounted: true as const } : file)),
     byHand: [...agentInComposeByHand(deployment), ...(deployment.monitoring ? monitoringByHand(deployment) : [])],
     next: ['docker compose -f deploy/compose/compose.yaml up -d --wait'],

@@ -3,6 +3,7 @@ import { newSecret } from '../../files/secrets.ts';
 import type { Deployment } from '../deployment.ts';
 import type { Format, RenderedFile } from '../format.ts';
 import { ports } from '../monitoring/ports.ts';
+import { secretsIgnored } from '../passwords.ts';
 import { yamlText } from '../yaml.ts';
 import { applicationDashboard } from './application-dashboard.ts';
 import { sources } from './panel.ts';
@@ -16,7 +17,7 @@ export const grafana: Format = {
   name: 'grafana',
   what: 'Grafana: datasources and dashboards',
   folder: 'deploy/monitoring',
-  render: (deployment) => ({ files: grafanaFiles(deployment), byHand: [], next: [] }),
+  render: (deployment) => ({ files: [...grafanaFiles(deployment), secretsIgnored], byHand: [], next: [] }),
 };
 
 export const grafanaFiles = ({ applications }: Deployment): RenderedFile[] => [

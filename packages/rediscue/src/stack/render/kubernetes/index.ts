@@ -1,7 +1,7 @@
 import { agentInClusterByHand } from '../agent/kubernetes.ts';
 import { certificateFiles } from '../certificates.ts';
 import type { Format, RenderedFile } from '../format.ts';
-import { passwordFiles } from '../passwords.ts';
+import { passwordFiles, secretsIgnored } from '../passwords.ts';
 import { serverFiles } from '../server/index.ts';
 import { yamlText } from '../yaml.ts';
 import { hostNames, rendersCertificate } from './certificates.ts';
@@ -41,7 +41,7 @@ export const kubernetes: Format = {
         ...configuration,
         ...(monitoring && !hasPrometheusOperator(deployment) ? monitoringParts(deployment) : []),
         ...passwordFiles(),
-        { path: 'secrets/.gitignore', text: '*\n' },
+        secretsIgnored,
       ],
       byHand: [
         ...steps.byHand,

@@ -54,6 +54,8 @@ const fluentBit = {
         parser: 'docker-json',
         // The position in each log, to continue after a restart.
         db: '/state/positions.db',
+        // For logs without a position: other containers start before this one.
+        read_from_head: 'on',
         refresh_interval: '5',
         skip_long_lines: 'on',
       },

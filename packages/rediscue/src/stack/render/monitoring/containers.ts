@@ -53,6 +53,8 @@ export const monitoringContainers = (deployment: Deployment): readonly Container
       GF_ANALYTICS_REPORTING_ENABLED: 'false',
       GF_ANALYTICS_CHECK_FOR_UPDATES: 'false',
       GF_ANALYTICS_CHECK_FOR_PLUGIN_UPDATES: 'false',
+      // The data sources are plugins. An update unloads them, and then fails on the read-only file system.
+      GF_PLUGINS_PREINSTALL_AUTO_UPDATE: 'false',
     },
     ports: [{ port: ports.grafana, published: ports.grafana }],
     files: [

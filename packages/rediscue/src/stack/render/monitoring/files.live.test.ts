@@ -3,9 +3,11 @@ import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { can, capabilities, faultsAgainst, projectFolder, World } from '../../../../../../testbed/index.ts';
 import { audit } from '../../../diagnose/audit.ts';
+import { alertmanager } from '../alertmanager/index.ts';
 import { compose } from '../compose/index.ts';
 import { deploymentOf } from '../deployment-of.ts';
 import type { RenderedFile } from '../format.ts';
+import { grafana } from '../grafana/index.ts';
 import { usersOf } from '../server/configuration.ts';
 import { monitoringContainers, monitoringFiles } from './index.ts';
 
@@ -27,6 +29,24 @@ test.each([
   ]);
 });
 
+test.each([alertmanager, grafana, compose])('git ignores the secrets of $name', async (format) => {
+  await using world = new World();
+  const rendered = format.render(deploymentOf({ deploy: { monitoring: true } })).files;
+  const cwd = projectFolder(world, Object.fromEntries(rendered.map(({ path, text }) => [path, text])));
+  world.run('git', ['init', '-q'], { cwd });
+  const added = world.run('git', ['ls-files', '--others', '--exclude-standard'], { cwd }).split('\n');
+  expect(rendered.filter(({ secret, path }) => secret && added.includes(path))).toEqual([]);
+});
+
+test("Grafana doesn't update plugins on its read-only file system", () => {
+  const container = monitoringContainers(deployment).find(({ name }) => name === 'grafana');
+  expect(container?.environment).toMatchObject({ GF_PLUGINS_PREINSTALL_AUTO_UPDATE: 'false' });
+});
+
+test('Fluent Bit reads what was logged before its first start', () => {
+  expect(parse(textOf('monitoring/fluent-bit.yml')).pipeline.inputs).toMatchObject([{ read_from_head: 'on' }]);
+});
+
 test('every file and secret that a container mounts is rendered', () => {
   const paths = files.map(({ path }) => path);
   const rendered = (source: string) => paths.some((path) => path === source || path.startsWith(`${source}/`));
@@ -40,7 +60,7 @@ test('every file and secret that a container mounts is rendered', () => {
   ).toEqual([]);
 });
 
-test('the user of the exporter may ask what this exporter asks of each server', () => {
+test('the user of the exporter may read the log of commands, where a server has one', () => {
   const rights = (image: string) => usersOf('node', deploymentOf({ deploy: { image } }));
   expect(rights('valkey/valkey:8.1.4-alpine')).toContain('+commandlog|len');
   // Sentinels have no such command, and don't start with a right to it.
