@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { can, capabilities, eventually, freePort, type Server, startServer, World } from '../../../../testbed/index.ts';
+import { startAlertmanager } from '../../src/stack/render/alertmanager/running.fixture.ts';
 import alert from '../../src/verify/checks/observability/alert.ts';
 import metrics from '../../src/verify/checks/observability/metrics.ts';
 import { subjectAt } from './subject.ts';
@@ -103,6 +104,14 @@ describe.skipIf(!can('monitoring') && !process.env.CI)(`real monitoring (${capab
     const { summary } = await alert.run(of(redis, settings('test -n "$REDISCUE_ALERT"')));
     expect(summary).toMatch(/ It arrived [\d.]+ m?s later\.$/);
     await expect(alert.run(of(redis, settings('false')))).rejects.toThrow('But it never arrived, says `false`.');
+  });
+
+  test('the test alert arrives through the Alertmanager of `rediscue render`', async () => {
+    await using own = new World();
+    const { address, sent } = await startAlertmanager(own);
+    const settings = { alert: { alertmanager: `http://${address}` } };
+    await alert.run(subjectAt(`redis://127.0.0.1:${redis.port}`, { settings }));
+    expect(sent[0]).toContain('Test of Redis alerts');
   });
 });
 

@@ -19,8 +19,11 @@ export async function alertByAlertmanager(alertmanager: Alertmanager, subject: S
   const { within = '', labels: given } = subject.settings.alert ?? {};
   const limitMs = parseDuration(within) ?? defaultLimitMs;
   const id = randomUUID();
+  const severity = given?.severity ?? 'critical';
+  // The routes of `rediscue render` go by this label.
+  const wake = severity === 'critical' ? 'page' : 'ticket';
   // Most routes group by name, and a group waits for minutes between two notifications.
-  const labels = { alertname: `RediscueTest_${id.slice(0, 8)}`, severity: 'critical', ...given, verification: id };
+  const labels = { alertname: `RediscueTest_${id.slice(0, 8)}`, severity, wake, ...given, verification: id };
   const text = `Test of Redis alerts: ${id}`;
   const before = await alertmanager.sent();
   const began = performance.now();
