@@ -25,6 +25,10 @@ const tasks = {
   fuzz: { needs: [], run: [built, ['packages/rediscue/test/fuzz/run.ts', ...args]] },
   soak: { needs: [installServer], run: [['scripts/build.mjs'], ['packages/rediscue/test/stack/soak/run.ts', ...args]] },
   jobs: { needs: [installServer], run: [['scripts/build.mjs'], ['packages/rediscue/test/stack/jobs/run.ts', ...args]] },
+  alerts: {
+    needs: [installTestPackages, installServer],
+    run: [built, ['packages/rediscue/test/stack/alerts/run.ts', ...args]],
+  },
   consistency: {
     needs: [installServer],
     run: [['scripts/build/client.mjs'], ['packages/client/test/consistency/run.ts', ...args]],

@@ -76,7 +76,7 @@ export class ManagedStack {
     }
   }
 
-  login(username: 'app' | 'admin' | 'supervisor'): Login {
+  login(username: 'app' | 'admin' | 'metrics' | 'supervisor'): Login {
     const secrets = JSON.parse(readFileSync(join(this.folder, 'secrets.json'), 'utf8')) as Record<string, string>;
     return { username, password: secrets[username] as string };
   }
