@@ -19,7 +19,14 @@ export function unseenOfApp(project: ProjectView, isUnknown: boolean): NotChecke
     (target) => !isInCode(target) && !attemptsOf(project).some(({ declaredAlike }) => declaredAlike.includes(target)),
   );
   return [
-    ...(isUnknown ? [{ what: appParts.app, why: otherFailure(observed) ?? whyUnknown(observed, project) }] : []),
+    ...(isUnknown
+      ? [
+          {
+            what: appParts.app,
+            why: runsElsewhere(observed) ?? otherFailure(observed) ?? whyUnknown(observed, project),
+          },
+        ]
+      : []),
     ...(limits === null ? [] : [{ what: appParts.connections, why: limits }]),
     ...unused.map((target) => ({
       what: settingOf(target) ?? target.name,
@@ -28,6 +35,18 @@ export function unseenOfApp(project: ProjectView, isUnknown: boolean): NotChecke
       }`,
     })),
   ];
+}
+
+/** The app that does the work is not the process that was watched. */
+function runsElsewhere({ run, connections }: ObservedFact): string | null {
+  if (run.wasPortTaken && (run.port === undefined || run.endedBy === 'exit'))
+    return (
+      `it ${run.endedBy === 'exit' ? 'exited' : "couldn't start"} because its port is already in use. Another copy ` +
+      'may be running: stop it and run this again, or give its log to `rediscue diagnose --log`'
+    );
+  if (run.usedSpring && connections.length === 0)
+    return "Spring ran it in a preloaded process, which can't be watched. Run this again with `DISABLE_SPRING=1`";
+  return null;
 }
 
 function whyUnknown({ run, connections, clients }: ObservedFact, { targets }: ProjectView): string {
@@ -41,11 +60,12 @@ function whyUnknown({ run, connections, clients }: ObservedFact, { targets }: Pr
   const [made] = clients.flatMap(({ madeAt }) => madeAt.frames);
   const working = targets.find((target) => stateOf(target) === 'healthy');
   const setting = working && settingOf(working);
+  const open = run.port === undefined ? '' : `open http://localhost:${run.port}, `;
   return sentences(
     `${ran}, and ${isBlind ? 'printed no error of Redis that Rediscue knows' : 'no connection to Redis was seen'}.`,
     made && `It created a client in ${placeText(made)}.`,
     working && `Redis works from here at ${addressOf(working)}${setting ? `, with ${setting}` : ''}.`,
-    run.endedBy === 'time' && 'Many apps connect only when they need to: add `--keep`, and do what fails.',
+    run.endedBy === 'time' && `Many apps connect only when they need to: add \`--keep\`, ${open}and do what fails.`,
     run.endedBy === 'exit' && run.status !== 0 && 'Its output may say why it failed.',
   ).replace(/\.$/, '');
 }

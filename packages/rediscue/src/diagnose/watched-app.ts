@@ -11,6 +11,7 @@ import type { AppLogFact, Fact, Facts } from '../facts/index.ts';
 import type { ObservedFact } from '../facts/observed.ts';
 import type { IgnoredOption } from '../facts/project.ts';
 import type { Target } from '../redis/target/index.ts';
+import { isGenerated } from './app/call-site.ts';
 import { type Observation, type ObserveRequest, observeApp } from './app/observe.ts';
 import { ProjectSearch } from './app/project-search.ts';
 import { type TracedTargets, traceConnections } from './app/trace.ts';
@@ -115,7 +116,10 @@ export function outputAsLog({ said, run }: ObservedFact, project: string): AppLo
   const root = realpathSync(project);
   const events = said.events.map(({ source, ...event }) => {
     const file = source && relative(root, resolve(root, source.file));
-    return { ...event, source: file === null || file.startsWith('..') ? null : { ...source, file } };
+    return {
+      ...event,
+      source: file === null || file.startsWith('..') || isGenerated(file) ? null : { ...source, file },
+    };
   });
   const fromMs = Date.parse(run.startedAt);
   return { ...said, events, file: '-', from: 'argument', written: { fromMs, untilMs: fromMs + run.durationMs } };

@@ -177,6 +177,12 @@ export const ObservedFact = z.object({
     isCutShort: z.boolean(),
     /** The command runs tests, so it was watched until it exited. */
     isTestRun: z.literal(true).optional(),
+    /** The port on which it took requests. */
+    port: count.optional(),
+    /** It printed that its port is in use. */
+    wasPortTaken: z.literal(true).optional(),
+    /** It printed that Spring, the preloader of Rails, runs it. */
+    usedSpring: z.literal(true).optional(),
     /** It ran in a copy of this container. `servers`: those of Redis that run in its networks. */
     container: z
       .object({
@@ -191,6 +197,8 @@ export const ObservedFact = z.object({
   connections: z.array(ObservedConnection),
   /** In the order in which it happened. */
   variables: z.array(ObservedVariable),
+  /** Variables that Turborepo had and the app didn't, and Turborepo's settings. */
+  droppedByTurbo: z.object({ file: z.string(), names: z.array(z.string()) }).optional(),
   /** The project's files that the app opened, without source code and packages. Relative to its folder. */
   files: z.array(z.string()),
   /** The errors in the app's output, until watching stopped. */

@@ -6,6 +6,8 @@ export interface ProcessRow {
   pid: number;
   parent: number;
   group: number;
+  /** It runs, or waits for a processor or a disk. */
+  isBusy: boolean;
 }
 
 /** The processes that have not exited. Null if there is neither /proc nor a `ps` that works. */
@@ -18,7 +20,9 @@ function rowFromProc(pid: number): ProcessRow[] {
   const stat = readProc(procPath(pid, 'stat'));
   if (stat === null) return [];
   const [state = 'X', parent, group] = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-  return 'ZXx'.includes(state) ? [] : [{ pid, parent: Number(parent), group: Number(group) }];
+  return 'ZXx'.includes(state)
+    ? []
+    : [{ pid, parent: Number(parent), group: Number(group), isBusy: 'RD'.includes(state) }];
 }
 
 /** These options are the same on macOS, the BSDs and Linux. */
@@ -26,11 +30,14 @@ export function tableFromPs(): Promise<ProcessRow[] | null> {
   const command = withSystemTools('ps -A -o pid= -o ppid= -o pgid= -o stat=');
   return new Promise((resolve) => {
     execFile('/bin/sh', ['-c', command], { timeout: 5000, maxBuffer: 2 ** 24 }, (error, text) => {
-      const rows = [...text.matchAll(/^\s*(\d+)\s+(\d+)\s+(\d+)\s+[^Z\s]/gm)].map(([, pid, parent, group]) => ({
-        pid: Number(pid),
-        parent: Number(parent),
-        group: Number(group),
-      }));
+      const rows = [...text.matchAll(/^\s*(\d+)\s+(\d+)\s+(\d+)\s+([^Z\s])/gm)].map(
+        ([, pid, parent, group, state]) => ({
+          pid: Number(pid),
+          parent: Number(parent),
+          group: Number(group),
+          isBusy: state === 'R' || state === 'D',
+        }),
+      );
       resolve(error === null && rows.length > 0 ? rows : null);
     });
   });

@@ -13,6 +13,10 @@ const packageFolders = [
   /(?:^|\/)vendor\/([^/]+\/[^/]+)\//,
 ];
 
+/** Nobody edits the files in these folders, so they are no places. */
+export const isGenerated = (file: string): boolean =>
+  /(?:^|\/)(?:dist|\.(?:next|nuxt|output|nitro|svelte-kit|webpack|vercel|serverless))\//.test(file);
+
 /** The path within the project; null for a file outside of it. */
 export function inProject(project: string, file: string): string | null {
   const path = isAbsolute(file) ? relative(project, file) : '';
@@ -31,13 +35,16 @@ export function packageOf(file: string): string | null {
 export function readStack(project: string, stack: Stack): { site: CallSite; packages: string[] } {
   const frames: CallSite['frames'] = [];
   const packages: string[] = [];
+  let hasReachedApp = false;
   for (const [file, line] of stack) {
     // The project itself may be in a folder of packages.
     const own = inProject(project, file);
     const name = packageOf(own ?? file);
     if (name !== null) {
-      if (frames.length === 0) packages.push(name);
-    } else if (own !== null && own.length <= 500 && line > 0 && frames.length < maxOwnFrames) {
+      if (!hasReachedApp) packages.push(name);
+    } else if (own !== null && own.length <= 500 && frames.length < maxOwnFrames) {
+      hasReachedApp = true;
+      if (line <= 0 || isGenerated(own)) continue;
       const last = frames.at(-1);
       if (last?.file !== own || last.line !== line) frames.push({ file: own, line });
     }

@@ -16,6 +16,8 @@ export interface Call {
   cwd: string;
   /** It is in a block of a script, and may never run. */
   isConditional: boolean;
+  /** The text of the script that it is in. For make, that is the Makefile too, with the files that it includes. */
+  script: string;
 }
 
 const wrappers = /^(?:sudo|env|cross-env|exec|nohup|nice|time|timeout|p?npx|bunx|dotenvx?|env-cmd|bundle)$/;
@@ -33,16 +35,17 @@ const maxTextBytes = 2 ** 20;
 export function callsIn(command: readonly string[], folder: string): Call[] {
   const calls: Call[] = [];
   const addScript = (script: unknown, { cwd, isConditional }: Call): void => {
-    for (const { words, command } of typeof script === 'string' ? callsOf(script) : []) {
+    if (typeof script !== 'string') return;
+    for (const { words, command } of callsOf(script)) {
       const line = words.map((word) => literalOf(word) ?? '');
       if (line[0] === 'cd') cwd = resolve(cwd, line[1] ?? '');
-      else add(line, cwd, isConditional || command.depth > 0);
+      else add(line, cwd, isConditional || command.depth > 0, script);
     }
   };
-  const add = ([path, ...words]: readonly string[], cwd: string, isConditional: boolean): void => {
+  const add = ([path, ...words]: readonly string[], cwd: string, isConditional: boolean, script = ''): void => {
     if (path === undefined || calls.length >= maxCalls) return;
     const program = basename(path).replace(/@.*/, '');
-    const call = { path, program, words, cwd, isConditional };
+    const call = { path, program, words, cwd, isConditional, script };
     calls.push(call);
     const rest = afterOptions(words);
     const [first = ''] = rest;
@@ -53,6 +56,8 @@ export function callsIn(command: readonly string[], folder: string): Call[] {
     else if (/^g?make$/.test(program)) {
       const names = [...optionValues(words, /^(?:-f|--file)$/), 'GNUmakefile', 'makefile', 'Makefile'];
       const text = names.map((name) => smallText(resolve(home, name))).find((each) => each !== null) ?? '';
+      const included = [...text.matchAll(/^\s*-?include +(.+)/gm)].flatMap(([, list = '']) => list.split(' '));
+      call.script = [script, text, ...included.map((name) => smallText(resolve(home, name)))].join('\n');
       const goals = words.filter((word, index) => isOperand(word, words[index - 1]));
       for (const line of recipeLines(text, goals)) addScript(line, { ...call, cwd: home });
     } else if (packageManagers.test(program)) {

@@ -16,16 +16,16 @@ const hookVariables = {
  */
 export function hookVariablesInFiles({ command, environment }: Launch, cwd: string) {
   const calls = callsIn(command, cwd);
-  const assignments = calls.flatMap((call) =>
-    envFilesOf(call, environment)
-      .flatMap((file) => parseDotenv(smallText(resolve(call.cwd, file)) ?? ''))
-      .map((assignment) => ({ ...assignment, call })),
-  );
+  const assignments = assignmentsIn(calls, environment);
   const values: Record<string, string> = {};
   const unset: string[] = [];
   for (const [name, onlyForApp] of Object.entries(hookVariables)) {
     const [first, ...others] = assignments.filter((each) => each.name === name);
-    if (first === undefined || environment[name] !== undefined) continue;
+    if (environment[name] !== undefined) continue;
+    // The same goes for a default in a Makefile or a script.
+    const hasDefault = calls.some(({ script }) => new RegExp(`\\b${name}\\s*\\?=|\\{${name}:?[-=][^}]`).test(script));
+    if (hasDefault) unset.push(name);
+    if (hasDefault || first === undefined) continue;
     const { value, call } = first;
     // Loaders differ in which file wins, and in what these characters mean.
     const isCertain = !call.isConditional && !/[$#\\]/.test(value) && others.every((each) => each.value === value);
@@ -35,6 +35,13 @@ export function hookVariablesInFiles({ command, environment }: Launch, cwd: stri
   }
   return { values, unset };
 }
+
+export const assignmentsIn = (calls: readonly Call[], environment: Launch['environment']) =>
+  calls.flatMap((call) =>
+    envFilesOf(call, environment)
+      .flatMap((file) => parseDotenv(smallText(resolve(call.cwd, file)) ?? ''))
+      .map((assignment) => ({ ...assignment, call })),
+  );
 
 /** The files that a program loads before the app starts. */
 function envFilesOf({ program, words }: Call, { UV_ENV_FILE }: Launch['environment']): string[] {

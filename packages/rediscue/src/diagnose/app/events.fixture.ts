@@ -45,7 +45,10 @@ export async function eventsOf(
     ...variables,
   };
   const openSource = () => ({ send: (event: HookEvent) => void lines.push(JSON.stringify(event)), close() {} });
-  const prepared = await mechanism({ command, environment }, { project, cwd: project, folder, openSource });
+  const prepared = await mechanism(
+    { command, environment },
+    { project, cwd: project, folder, calls: [], unset: [], openSource },
+  );
   const [program = '', ...words] = prepared?.command ?? command;
   const child = spawn(program, words, { cwd: project, env: prepared?.environment ?? environment });
   world.defer(() => child.kill('SIGKILL'));

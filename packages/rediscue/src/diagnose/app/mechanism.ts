@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import type { Call } from './calls.ts';
 import type { HookEvent } from './events.ts';
 
 /** A hook is a plain file in this folder. The build copies it into `dist/`. */
@@ -9,7 +10,7 @@ export interface Launch {
   command: readonly string[];
   /** It already has the variables of `events.ts`. */
   environment: Readonly<Record<string, string | undefined>>;
-  /** A variable that would load a hook is left to the app's env file. */
+  /** A variable that would load a hook is left to the app's env file, or a script replaces it. */
   lacksHook?: boolean;
 }
 
@@ -18,6 +19,9 @@ export interface MechanismContext {
   project: string;
   /** The folder in which the app starts. */
   cwd: string;
+  calls: readonly Call[];
+  /** The variables that must not be set, because that would hide the app's own value. */
+  unset: readonly string[];
   /** A private folder with a short path without spaces, for links and named pipes. It is removed afterwards. */
   folder: string;
   /** For a mechanism that runs inside Rediscue: the same as a hook's connection to the socket. Send `hello` first. */

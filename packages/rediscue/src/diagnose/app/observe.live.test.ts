@@ -231,5 +231,9 @@ test('the app gets standard input only if asked', async () => {
 test('ps lists this process as /proc does', async ({ skip }) => {
   const own = async (table: typeof processTable) => (await table())?.find(({ pid }) => pid === process.pid);
   skip((await tableFromPs()) === null && spawnSync('ps').error !== undefined, 'ps is not installed');
-  expect(await own(tableFromPs)).toEqual({ ...(await own(processTable)), parent: process.ppid });
+  expect(await own(tableFromPs)).toEqual({
+    ...(await own(processTable)),
+    isBusy: expect.any(Boolean),
+    parent: process.ppid,
+  });
 });

@@ -1,10 +1,9 @@
 import { once } from 'node:events';
 import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { errors } from '../../common/errors.ts';
-import { findProgram } from '../../common/find-program.ts';
 import { processTable } from '../../common/os/process-table.ts';
 import { refuseOnWindows } from '../../common/os/windows.ts';
 import { maskArguments } from '../../common/secrets/index.ts';
@@ -12,7 +11,8 @@ import { until } from '../../common/wait.ts';
 import type { ObservedFact } from '../../facts/observed.ts';
 import { AppOutput } from './app-output.ts';
 import { type AppProcess, startApp } from './app-process.ts';
-import { callsIn } from './calls.ts';
+import { pathWith } from './app-program.ts';
+import { type Call, callsIn } from './calls.ts';
 import { Collector } from './collector.ts';
 import { hookVariablesInFiles } from './env-files.ts';
 import { appErrors } from './errors.ts';
@@ -28,8 +28,10 @@ import { ProcessGroups } from './process-groups.ts';
 import { pythonHook } from './python-hook.ts';
 import { redisSettingsIn } from './redis-setting.ts';
 import { rubyHook } from './ruby-hook.ts';
+import { StartUp } from './start-up.ts';
 import { strace } from './strace/index.ts';
 import { runsTestsOnce } from './test-run.ts';
+import { droppedByTurbo } from './turbo.ts';
 import { reasonToStop, type Times, usualTimes } from './when-to-stop.ts';
 
 export interface ObserveRequest {
@@ -59,6 +61,10 @@ export interface ObserveRequest {
   beforeStop?(observation: Observation): Promise<unknown>;
   /** `stopping`: SIGTERM was sent. `waiting`: the app is still there 2 s later. `killing`: SIGKILL was sent. */
   onStep?(step: 'stopping' | 'waiting' | 'killing'): void;
+  /** The command runs tests, so it is watched as with `keep`. */
+  onTestRun?(): void;
+  /** The app has opened its port, and can be used. */
+  onPort?(port: number): void;
   /** Ctrl-C: the app is stopped, and what was seen is returned, with `endedBy: 'user'`. */
   signal?: AbortSignal;
   /** A second Ctrl-C: SIGKILL at once. */
@@ -86,7 +92,7 @@ export interface StartContext extends Pick<MechanismContext, 'project' | 'openSo
 
 interface StartedApp {
   app: AppProcess;
-  processes: Pick<ProcessGroups, 'update' | 'signal'>;
+  processes: Pick<ProcessGroups, 'update' | 'signal'> & Partial<Pick<ProcessGroups, 'members'>>;
   /** Waits until the events that were written so far have been read. */
   drain(): Promise<void>;
   /** Called when the app has exited. */
@@ -104,6 +110,7 @@ interface WatchedApp {
   output: AppOutput;
   collector: Collector;
   said: OutputBuffer;
+  startUp: StartUp;
   times: Times;
   now(): number;
 }
@@ -118,9 +125,14 @@ const lastWaitMs = 2000;
 /** Starts the app on this machine, watches what it does with Redis, and stops it. */
 export async function observeApp(request: ObserveRequest): Promise<Observation> {
   refuseOnWindows('watching an app');
-  const isTestRun = runsTestsOnce(callsIn(request.command, request.cwd));
+  const calls = callsIn(request.command, request.cwd);
+  const isTestRun = runsTestsOnce(calls);
+  if (isTestRun) request.onTestRun?.();
   const keep = isTestRun || (request.keep ?? false);
-  return observe({ ...request, keep, isTestRun }, (context) => startHere(request, context));
+  const observation = await observe({ ...request, keep, isTestRun }, (context) => startHere(request, calls, context));
+  const dropped = droppedByTurbo(calls, observation.fact, request);
+  if (dropped) observation.fact.droppedByTurbo = dropped;
+  return observation;
 }
 
 /** The same for an app that `start` starts. */
@@ -138,6 +150,7 @@ export async function observe(request: WatchRequest, start: Start): Promise<Obse
     isRedisSetting: redisSettingsIn(project),
   });
   const said = new OutputBuffer({ secrets: secrets.values, redisAddresses });
+  const startUp = new StartUp(redisAddresses);
   const openSource = () => collector.openSource();
 
   const logs = followLogs(project);
@@ -154,12 +167,16 @@ export async function observe(request: WatchRequest, start: Start): Promise<Obse
     const { app, processes: groups, drain, finish } = await start({ project, openSource, defer, onStart });
     let isWatching = true;
     const output = new AppOutput(app, secrets, {
-      raw: (stream, text) => isWatching && said.add(stream, text),
+      raw: (stream, text) => {
+        if (!isWatching) return;
+        said.add(stream, text);
+        startUp.addOutput(text);
+      },
       masked: request.onOutput,
     });
     cleanUps.push(() => output.end());
 
-    const watched = { app, groups, output, collector, said, now, times: { ...usualTimes, ...request.times } };
+    const watched = { app, groups, output, collector, said, startUp, now, times: { ...usualTimes, ...request.times } };
     const endedBy = await watch(watched, request);
     const durationMs = now();
     const logged = logs();
@@ -170,6 +187,7 @@ export async function observe(request: WatchRequest, start: Start): Promise<Obse
       const exit = app.exit ?? { status: null, signal: null };
       const run: ObservedFact['run'] = {
         ...{ command, seenBy, startedAt, durationMs, endedBy, ...exit, wasKilled, isCutShort },
+        ...startUp.facts,
         ...(said.endsWithCrash && { hasCrashed: true }),
         ...(request.isTestRun && { isTestRun: true }),
       };
@@ -193,6 +211,7 @@ export async function observe(request: WatchRequest, start: Start): Promise<Obse
 
 async function startHere(
   request: ObserveRequest,
+  calls: readonly Call[],
   { project, openSource, defer, onStart }: StartContext,
 ): Promise<StartedApp> {
   const folder = privateFolder();
@@ -203,7 +222,7 @@ async function startHere(
   const earlier = await processTable();
   const groups: ProcessGroups = new ProcessGroups(folder, `${socketVariable}=${socket}`, hooks.pids, earlier);
   defer(() => groups.close());
-  const { launch, finish } = await prepare(request, socket, { project, cwd: request.cwd, folder, openSource });
+  const { launch, finish } = await prepare(request, socket, { project, cwd: request.cwd, calls, folder, openSource });
   defer(finish);
 
   onStart();
@@ -225,28 +244,28 @@ const mechanisms: readonly Mechanism[] = [nodeHook, pythonHook, rubyHook, strace
 async function prepare(
   { command, environment, cwd }: ObserveRequest,
   socket: string,
-  context: MechanismContext,
+  context: Omit<MechanismContext, 'unset'>,
 ): Promise<{ launch: Launch; finish(): Promise<void> }> {
   // Checked here, because a mechanism that wraps the command would report it as the app's own failure.
   const [program = ''] = command;
-  const path = (environment.PATH ?? '/usr/bin:/bin').split(':').map((folder) => resolve(cwd, folder));
-  if (program === '' || (!program.includes('/') && (await findProgram(program, path.join(':'))) === null))
+  const path = environment.PATH ?? '/usr/bin:/bin';
+  const PATH = program.includes('/') ? path : await pathWith(program, path, cwd);
+  if (program === '' || PATH === null)
     throw appErrors.cannotStart({ program: maskArguments([program]).shown.join(), code: 'ENOENT' });
   const { values, unset } = hookVariablesInFiles({ command, environment }, cwd);
   let launch: Launch = {
     command,
     lacksHook: unset.length > 0,
-    environment: { ...environment, ...values, [socketVariable]: socket, [projectVariable]: context.project },
+    environment: { ...environment, ...values, PATH, [socketVariable]: socket, [projectVariable]: context.project },
   };
   const finishers: (() => Promise<void>)[] = [];
   for (const mechanism of mechanisms) {
-    const { finish, ...changes } = (await mechanism(launch, context)) ?? {};
+    const { finish, ...changes } = (await mechanism(launch, { ...context, unset })) ?? {};
     launch = { ...launch, ...changes };
     if (finish !== undefined) finishers.push(finish);
   }
-  const variables = Object.entries(launch.environment).filter(([name]) => !unset.includes(name));
   return {
-    launch: { ...launch, environment: Object.fromEntries(variables) },
+    launch,
     finish: async () => {
       for (const finish of finishers.splice(0)) await finish();
     },
@@ -254,17 +273,19 @@ async function prepare(
 }
 
 /** Returns when the app has exited, or should be stopped. */
-async function watch(watched: WatchedApp, { keep = false, mayStop, signal }: WatchRequest): Promise<EndedBy> {
-  const { app, collector, said, now, times } = watched;
+async function watch(watched: WatchedApp, { keep = false, mayStop, onPort, signal }: WatchRequest): Promise<EndedBy> {
+  const { app, groups, collector, said, startUp, now, times } = watched;
   const hasExited = exitCheck(watched);
   let isKept = keep;
   for (; !signal?.aborted; await sleep(app.exit === null ? 4 * tickMs : tickMs)) {
     if (await hasExited()) return 'exit';
+    const port = groups.members && startUp.update(groups.members, now());
+    if (port) onPort?.(port);
     if (isKept) continue;
     const progress = collector.progress();
     // Observed traffic takes priority over the app's output: an app may not print that an error is over.
     const failingSinceMs = progress.failingSinceMs ?? (progress.hasConnections ? null : said.failingSinceMs(now()));
-    const reason = reasonToStop({ ...progress, failingSinceMs }, now(), times);
+    const reason = reasonToStop({ ...progress, failingSinceMs }, now(), times, startUp);
     if (reason === null) continue;
     if (reason === 'fails' || mayStop === undefined || (await ask(watched, (over) => mayStop(reason, over), signal)))
       return reason === 'time' ? 'time' : 'verdict';

@@ -45,6 +45,8 @@ rm -rf "$0"
  * process as long as the group has a member, and an empty group is forgotten at the next `update`.
  */
 export class ProcessGroups {
+  /** The app's processes at the last `update`. */
+  members: readonly ProcessRow[] = [];
   readonly #guard: ChildProcess;
   readonly #marker: string;
   readonly #hookPids: () => number[];
@@ -96,6 +98,7 @@ export class ProcessGroups {
     const reporting = hasProc() ? [] : this.#hookPids();
     if (table === null) this.#keep(new Set([...this.#groups].filter((group) => signalGroup(group, 0))));
     else this.#keep(new Set([...this.#groupsIn(table, reporting), ...added]));
+    this.members = (table ?? []).filter(({ group }) => this.#groups.has(group));
     return this.#groups.size > 0;
   }
 

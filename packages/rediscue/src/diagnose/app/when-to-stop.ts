@@ -1,4 +1,5 @@
 import type { Progress } from './connection-tracker.ts';
+import type { StartUp } from './start-up.ts';
 
 export interface Times {
   /** How long a failure may take to heal, and how long further clients are waited for. */
@@ -11,15 +12,23 @@ export interface Times {
 
 export const usualTimes: Times = { settleMs: 3000, limitMs: 30_000, graceMs: 30_000 };
 
+/** An app that stays busy gets so many times the limit. */
+const busyLimits = 4;
+/** A server that works gets so many times `settleMs` to be used. */
+const settlesForUse = 5;
+
 /** Why the app can be stopped now; null if it has to be watched for longer. Times count from its start. */
 export function reasonToStop(
   { failingSinceMs, workingSinceMs, isWaiting }: Omit<Progress, 'hasConnections'>,
   nowMs: number,
   { settleMs, limitMs }: Pick<Times, 'settleMs' | 'limitMs'>,
+  { openedAtMs, busyAtMs }: Pick<StartUp, 'openedAtMs' | 'busyAtMs'> = { openedAtMs: null, busyAtMs: null },
 ): 'fails' | 'works' | 'time' | null {
+  const compilesUntilMs = busyAtMs === null ? 0 : busyAtMs + 2 * settleMs;
+  const endMs = Math.max((openedAtMs ?? 0) + limitMs, Math.min(compilesUntilMs, busyLimits * limitMs));
   // A failure gets its time to heal even after the limit, but one after another don't.
-  if (failingSinceMs !== null) return nowMs >= Math.min(failingSinceMs, limitMs) + settleMs ? 'fails' : null;
-  const isWorking = workingSinceMs !== null && !isWaiting;
-  if (nowMs >= limitMs) return isWorking ? 'works' : 'time';
-  return isWorking && nowMs >= workingSinceMs + settleMs ? 'works' : null;
+  if (failingSinceMs !== null) return nowMs >= Math.min(failingSinceMs, endMs) + settleMs ? 'fails' : null;
+  if (workingSinceMs === null || isWaiting) return nowMs >= endMs ? 'time' : null;
+  const usableUntilMs = openedAtMs === null ? 0 : openedAtMs + settlesForUse * settleMs;
+  return nowMs >= Math.min(endMs, Math.max(workingSinceMs + settleMs, usableUntilMs)) ? 'works' : null;
 }

@@ -17,7 +17,7 @@ export async function appCommand(call: DiagnoseCall, world: World): Promise<stri
   const command = call.arguments.slice(dashesAt);
   const [name] = command;
   const project = resolve(world.folder, options.project ?? '.');
-  if (name === undefined || !(await isProgram(name, project, world))) {
+  if (name === undefined || !(await isProgram(command, project, world))) {
     if (options.keep) throw errors.keepWithoutCommand({});
     return null;
   }

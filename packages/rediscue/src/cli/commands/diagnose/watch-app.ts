@@ -33,6 +33,7 @@ export function appControls(options: DiagnoseCall['options'], world: World): App
   const isForProgram = formatOf(options) !== 'text';
   const [stop, kill] = [new AbortController(), new AbortController()];
   let endsByCtrlC = keep;
+  let isTestRun = false;
   let isStopping = false;
   let isCancelled = false;
   const onInterrupt = (signal: string) => {
@@ -56,6 +57,16 @@ export function appControls(options: DiagnoseCall['options'], world: World): App
   return {
     keep,
     mayStop,
+    onTestRun: () => {
+      isTestRun = true;
+      endsByCtrlC = true;
+      if (!keep) world.note('Waiting for the tests to finish. Press Ctrl-C for the report.\n');
+    },
+    onPort: (port) => {
+      if (isTestRun) return;
+      endsByCtrlC = true;
+      world.note(`Open http://localhost:${port}, and do what fails. Press Ctrl-C for the report.\n`);
+    },
     onOutput: (stream, text) => world.passOn?.(isForProgram ? 'stderr' : stream, text),
     onStep: (step) => {
       isStopping = true;

@@ -21,7 +21,19 @@ function leave(folder) {
   for (const name of Object.keys(env)) if (name.startsWith('REDISCUE_OBSERVE_')) delete env[name];
 }
 
+/** Turborepo passes NODE_OPTIONS on, but not our variables. See `hookPath` in `../node-hook.ts`. */
+function restoreVariables() {
+  const folder = /(\/[\w./-]*?rediscue-\w+)\/\.\.\//.exec(process.env.NODE_OPTIONS ?? '')?.[1];
+  if (folder === undefined) return;
+  const { readFileSync, statSync } = require('node:fs');
+  // After the run, another user could make a folder of that name.
+  if (statSync(folder).uid !== process.getuid()) return;
+  process.env.REDISCUE_OBSERVE_PROJECT = readFileSync(`${folder}/project`, 'utf8');
+  process.env.REDISCUE_OBSERVE_SOCKET = `${folder}/events`;
+}
+
 function install() {
+  if (!process.env.REDISCUE_OBSERVE_SOCKET) restoreVariables();
   const socket = process.env.REDISCUE_OBSERVE_SOCKET;
   const project = process.env.REDISCUE_OBSERVE_PROJECT;
   const installed = Symbol.for('rediscue.hook');

@@ -4,6 +4,7 @@ const { constants, fstatSync, openSync, readFileSync, statSync, writeSync } = re
 const { connect } = require('node:net');
 const { dirname } = require('node:path');
 const { fileURLToPath } = require('node:url');
+const { sourceOf } = require('./source-maps.cjs');
 
 const hookFolder = `${dirname(__dirname)}/`;
 const maxBlockedMs = 5000;
@@ -123,14 +124,17 @@ function capture(limit = maxFrames) {
 function framesOf(trace) {
   const frames = [];
   for (const text of String(trace.stack).split('\n')) {
-    const match = /^\s+at (async )?(?:.*? \()??((?:file:\/\/|node:|\/).*?):(\d+):\d+\)?$/.exec(text);
+    const match = /^\s+at (async )?(?:.*? \()??((?:file:\/\/|node:|webpack-internal:|\/).*?):(\d+):(\d+)\)?$/.exec(
+      text,
+    );
     if (match === null) continue;
-    const file = match[2].startsWith('file:') ? fileURLToPath(match[2]) : match[2];
-    const isHook = file.startsWith(hookFolder);
+    const name = match[2].startsWith('file:') ? fileURLToPath(match[2]) : match[2];
+    const isHook = name.startsWith(hookFolder);
     if (isHook && frames.length === 0) continue;
+    const { file, line } = isHook ? { file: name, line: 0 } : sourceOf(name, Number(match[3]), Number(match[4]));
     frames.push({
       file,
-      line: Number(match[3]),
+      line,
       isAsync: match[1] !== undefined,
       isHook,
       isNode: file.startsWith('node:'),

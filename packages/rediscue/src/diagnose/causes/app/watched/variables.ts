@@ -1,4 +1,4 @@
-import type { ObservedVariable } from '../../../../facts/observed.ts';
+import type { ObservedFact, ObservedVariable } from '../../../../facts/observed.ts';
 import { configuredName, writtenAt, writtenName } from '../../../../facts/source-name.ts';
 import type { TargetFact } from '../../../../facts/target.ts';
 import { placeText } from '../../declared/places.ts';
@@ -66,6 +66,21 @@ function settingFor(target: TargetView | undefined): Source | undefined {
   return written && configuredName({ sources: [written] }) === null ? written : undefined;
 }
 
+/** Turborepo gives a task only the variables that its settings list. */
+function droppedByTurbo({ droppedByTurbo: dropped, variables }: ObservedFact): LostSetting | null {
+  if (dropped === undefined) return null;
+  const { file } = dropped;
+  const names = dropped.names.filter((name) => !variables.some((each) => each.name === name && each.action === 'set'));
+  const read = variables.find(({ name, wasSet }) => !wasSet && names.includes(name) && addressName.test(name));
+  if (read === undefined) return null;
+  return {
+    sentence: `${lineText(read)} reads ${read.name}, but Turborepo doesn't pass it on.`,
+    places: [{ file }, ...placesOf(read)],
+    remedy: change(`Add ${names.join(', ')} to the list \`globalPassThroughEnv\``, { file }),
+    isProven: true,
+  };
+}
+
 /** The app read a variable that has no value: the declared one, which nothing loads, or one with another name. */
 export function readUnset(
   { observed, connection, lines, search }: Attempt,
@@ -73,6 +88,8 @@ export function readUnset(
 ): LostSetting | null {
   const source = settingFor(declared);
   const name = source ? writtenName(source) : null;
+  const dropped = droppedByTurbo(observed);
+  if (dropped !== null) return dropped;
   const before = observed.variables.filter(({ atMs }) => atMs <= connection.firstAtMs);
   const hadValue = (wanted: string) => before.some((each) => each.name === wanted && each.wasSet);
   const unset = before.filter(
