@@ -29,6 +29,10 @@ test('a reshard that has stopped is backed up whole, and nothing changes its key
     expect(stdout + stderr).toMatch(/slot\s+3300\s+is\s+open/i);
     expect(status).not.toBe(0);
   }
+  for (const node of nodes) await node.call('ACL', 'SETUSER', 'default', '-cluster|nodes');
+  const blind = await run(...restore, '--yes');
+  expect(blind.stdout + blind.stderr).toMatch(/CLUSTER\s+NODES/);
+  for (const node of nodes) await node.call('ACL', 'SETUSER', 'default', '+cluster|nodes');
   expect(await Promise.all(nodes.map((node) => node.call('DBSIZE')))).toEqual([100, 100, 0]);
   world.run('redis-cli', ['--cluster', 'fix', `127.0.0.1:${nodes[0]?.port}`]);
   expect((await run('undo', '--yes')).status).toBe(0);

@@ -151,6 +151,13 @@ export const backupErrors = defineErrors({
     hint: ({ server }: OpenSlot) =>
       `Try again when it is done. If none is running, close the slot: redis-cli --cluster fix ${quoted(server)}`,
   },
+  slotsHidden: {
+    code: 'backup/slots-hidden',
+    exit: 3,
+    when: "A restore would empty a cluster, but its user can't see whether a reshard has left a slot open.",
+    say: ({ server }: { server: string }) => `${server} refuses CLUSTER NODES, which shows whether a slot is open`,
+    hint: () => 'Nothing was deleted. Give the user +cluster|nodes, and try again.',
+  },
   serverEmpty: {
     code: 'backup/server-empty',
     exit: 3,

@@ -72,7 +72,7 @@ export async function restoreToServer({
   onProgress,
   signal,
 }: RestoreToServerRequest): Promise<RestoredData> {
-  const groups = await settledSources(target, signal);
+  const groups = await settledSources(target, signal, { empties: true });
   const destinations: Destination[] = [];
   let isCleared = false;
   let expired = 0;
@@ -86,7 +86,10 @@ export async function restoreToServer({
     assertAcceptable(transfer.losses, manifest, target, acceptsLosses);
     const indexes = (await readIndexes(target, signal)) ?? [];
     // Reading the backup takes time, in which a reshard may have begun.
-    if (groups.some(({ slots }) => slots !== null) && haveMoved(groups, await settledSources(target, signal)))
+    if (
+      groups.some(({ slots }) => slots !== null) &&
+      haveMoved(groups, await settledSources(target, signal, { empties: true }))
+    )
       throw backupErrors.slotOpen({ server: destinations[0]?.server ?? target.fact.name, slot: null });
     const before = await Promise.all(destinations.map(({ connection }) => writeCountsOf(connection, signal)));
     onProgress({ step: 'deleting the current data', keys: 0 });
@@ -180,7 +183,7 @@ export async function assertWritable(
   databases: Iterable<number> = [],
 ): Promise<void> {
   const last = Math.max(0, ...databases);
-  for (const group of await settledSources(target, signal))
+  for (const group of await settledSources(target, signal, { empties: true }))
     if (last === 0) primaryOf(group, target);
     else (await openDestination(group, target, [last], signal)).connection.close();
 }

@@ -1,5 +1,6 @@
 import { isRediscueError } from '../../../common/errors.ts';
-import { ConnectionLost, infoParts, parseClusterNodes, parseInfo } from '../../../redis/index.ts';
+import { replyClass } from '../../../redis/errors/reply.ts';
+import { ConnectionLost, infoParts, parseClusterNodes, parseInfo, RedisError } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { backupErrors } from '../errors.ts';
 import { askPrimaries } from './ask-primaries.ts';
@@ -11,6 +12,8 @@ export interface ReshardState {
   open: number[];
   /** It refuses CLUSTER NODES, so `open` is empty whatever happens. */
   hidesOpen: boolean;
+  /** That is because of the user. A proxy without the command follows open slots itself. */
+  lacksRight: boolean;
   /** It moves keys to a primary without slots, which is no shard yet. */
   hasNewPeer: boolean;
   /** How often it has sent keys, and how many it has received. Null if it doesn't say. */
@@ -45,6 +48,7 @@ async function stateOf(group: SourceGroup, target: Target, signal: AbortSignal):
       server: endpoint.subject,
       open: open.map(({ slot }) => slot),
       hidesOpen: nodes === undefined,
+      lacksRight: replies[0] instanceof RedisError && replyClass(replies[0].text) === 'no-right',
       hasNewPeer: open.some(({ peerId }) =>
         nodes?.some(({ id, role, slots }) => id === peerId && role === 'primary' && slots === 0),
       ),
@@ -54,10 +58,20 @@ async function stateOf(group: SourceGroup, target: Target, signal: AbortSignal):
   return null;
 }
 
-/** The shards, for a command that changes keys. In an open slot, it would stop halfway. Throws `backup/slot-open`. */
-export async function settledSources(target: Target, signal: AbortSignal): Promise<SourceGroup[]> {
+/**
+ * The shards, for a command that changes keys. In an open slot, it would stop halfway. Throws `backup/slot-open`.
+ * `empties`: it deletes all keys first, so it has to be sure.
+ */
+export async function settledSources(
+  target: Target,
+  signal: AbortSignal,
+  { empties = false } = {},
+): Promise<SourceGroup[]> {
   const groups = await findSources(target, signal);
-  const state = (await reshardStates(groups, target, signal)).find((each) => each?.open.length);
+  const states = await reshardStates(groups, target, signal);
+  const blind = empties ? states.find((each) => each?.lacksRight) : undefined;
+  if (blind) throw backupErrors.slotsHidden({ server: blind.server });
+  const state = states.find((each) => each?.open.length);
   if (state) throw backupErrors.slotOpen({ server: state.server, slot: state.open[0] ?? 0 });
   return groups;
 }
