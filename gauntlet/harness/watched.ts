@@ -7,8 +7,9 @@ import type { Arranged } from './scenario.ts';
 
 const ioredis = JSON.stringify(createRequire(import.meta.url).resolve('ioredis'));
 /** It prints its errors and goes on, as servers do. */
-const reader = `const redis = new (require(${ioredis}))(process.env.REDIS_URL).on('error', console.error);
-redis.get('greeting').then(() => process.exit(), console.error);
+const writer = `const redis = new (require(${ioredis}))(process.env.REDIS_URL).on('error', console.error);
+const replica = process.env.REDIS_READ_URL;
+redis.set('greeting', 'hello').then(() => process.exit(), console.error);
 setTimeout(() => process.exit(), 2000);`;
 
 /** The same scenario with an app that uses its Redis; null if that has no URL that a client takes. */
@@ -17,10 +18,13 @@ export function withApp(arranged: Arranged, cwd: string): Arranged | null {
   if (app !== undefined) return arranged;
   const url = targets[0] ?? env?.REDIS_URL ?? '';
   if (command === 'audit' || targets.length > 1 || options.length > 0 || !url.startsWith('redis://')) return null;
-  const file = join(cwd, 'reader');
-  writeFileSync(file, reader);
+  const file = join(arranged.project ?? cwd, 'writer');
+  writeFileSync(file, writer);
   return { ...arranged, targets: [], env: { ...env, REDIS_URL: url }, app: [process.execPath, file] };
 }
+
+/** ioredis does without a password that the server doesn't want, and a health URL is that of another app. */
+const notOfWriter = ['auth/server-has-no-password', 'app/endpoint-failing'];
 
 const seriousCodes = ({ report }: Run): string[] => report?.rootCauses.filter(isSerious).map(({ code }) => code) ?? [];
 
@@ -35,7 +39,13 @@ export async function hiddenByWatching(arranged: Arranged, cwd: string): Promise
   for (const options of [[], ['--log', log]]) {
     const [code] = seriousCodes(await runDiagnose({ ...plain, options }, cwd));
     // The error in a log is only a symptom, for which watching may know the cause.
-    if (code === undefined || found.includes(code) || (code === 'app/logged-error' && found.length > 0)) continue;
+    if (
+      code === undefined ||
+      notOfWriter.includes(code) ||
+      found.includes(code) ||
+      (code === 'app/logged-error' && found.length > 0)
+    )
+      continue;
     wrong.push(`${options[0] ?? 'plain diagnose'} finds ${code}, and watching ${found.join(', ') || 'nothing'}`);
   }
   return wrong;

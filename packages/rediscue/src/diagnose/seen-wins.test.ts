@@ -115,3 +115,9 @@ test('a connection without a reply proves nothing, and one that waits in vain ha
   expect(withResult('connected')).toMatchObject({ status: 'unknown', app: 'not-seen' });
   expect(withResult('connecting')).toMatchObject({ status: 'down', app: 'fails' });
 });
+
+test("a queue's client that was left at the default, beside a worker with an address", () => {
+  const clients = [1, 2].map((id) => client({ id, madeAt: { ...calledAt('config.ru', id), through: 'sidekiq' } }));
+  const connections = [connection(local), connection({ id: 2, client: 2 })];
+  expect(reportOn({ app: { clients, connections } }).first?.summary).toContain('never reach the workers');
+});

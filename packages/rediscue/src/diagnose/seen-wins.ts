@@ -16,6 +16,8 @@ const keepsAppOut = anyPattern(
   /^(?:config|network|tls|auth|container)\/(?!connection-limit)|^process\/not-running$/,
   /^cluster\/client-not-cluster-aware$|^replication\/write-to-replica$|^sentinel\/asked-as-redis$/,
 );
+/** Such a server greets a client as any other does, and refuses only some commands. */
+const showsInUse = /^(?:cluster|replication|sentinel)\//;
 /** These depend on credentials and certificates that only the app has. */
 const needsAppsSettings = /^auth\/|^tls\/(?:untrusted-issuer|name-mismatch|client-certificate-required)$/;
 
@@ -29,6 +31,11 @@ const gotIn = (attempts: readonly Attempt[]): boolean =>
 const isOpaque = (attempts: readonly Attempt[]): boolean =>
   attempts.length > 0 &&
   attempts.every((each) => isFaultless(each) && !each.connection.hasSent && !each.trace?.isDeclared);
+
+const hasOnlyGreeted = (project: ProjectView, name: string | null): boolean =>
+  attemptsOf(project).every(
+    ({ connection, target }) => target?.name === name && connection.commands?.length === 0 && !connection.isSentinel,
+  );
 
 export const isOfWatchedApp = ({ found }: JudgedFinding): boolean => found.evidence.includes('observed');
 
@@ -54,7 +61,12 @@ export function withoutContradicted(findings: readonly JudgedFinding[], project:
     if (!isEntry || severity !== 'critical') return finding;
     const attempts = attemptsAt(project, target);
     const isNamed = ofApp.some((each) => each.target === target && each.found.causedBy?.includes(cause.code));
-    if (gotIn(attempts) && !isNamed && keepsAppOut.test(cause.code)) return [];
+    if (gotIn(attempts) && !isNamed && keepsAppOut.test(cause.code)) {
+      if (!showsInUse.test(cause.code) || !attempts.some(({ trace }) => trace?.isDeclared)) return [];
+      if (hasOnlyGreeted(project, target)) return finding;
+      // The app has only read so far.
+      return cause.code === 'replication/write-to-replica' ? { ...finding, severity: 'warning' } : [];
+    }
     return isOpaque(attempts) && needsAppsSettings.test(cause.code) ? [] : finding;
   });
 }

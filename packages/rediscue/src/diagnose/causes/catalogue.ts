@@ -187,6 +187,7 @@ export const catalogue = {
   'app/other-address': 'critical',
   'app/redis-error': 'critical',
   'app/client-closed': 'error',
+  'app/flush-deletes-jobs': 'error',
   'app/client-leak': 'critical',
   'app/readiness-timeout': 'critical',
   'app/metrics-missing': 'warning',

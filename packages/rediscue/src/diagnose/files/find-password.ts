@@ -12,12 +12,13 @@ const maxLength = 500;
 const comment = /^\s*(?:#|\/\/|;)/;
 const setting = /([\w.-]{0,60}(?:pass(?:word|wd)?|pwd|secret|auth))["']?\s*(?:=>|[=:])\s*(\S.*)/i;
 const inUrl = /(?:([\w.-]{1,60})["']?\s*[=:]\s*["']?)?\b(?:redis|valkey)s?:\/\/[^\s:/@]*:(\S+)@/i;
+const inQuery = /[?&](auth|password)=([^\s&"']+)/i;
 
 /** The values of all lines that look as if they set a password, of Redis or of anything else. */
 export function passwordsIn(file: string, text: string): WrittenPassword[] {
   return text.split(/\r?\n/).flatMap((line, index) => {
     if (line.length > maxLength || comment.test(line)) return [];
-    const [, name = null, written] = inUrl.exec(line) ?? setting.exec(line) ?? [];
+    const [, name = null, written] = inUrl.exec(line) ?? inQuery.exec(line) ?? setting.exec(line) ?? [];
     if (written === undefined) return [];
     const value = /^(["'])(.*?)\1(?:[\s,;}]|$)/.exec(written)?.[2] ?? written.trimEnd();
     // These are no values: they are empty, or name a variable.

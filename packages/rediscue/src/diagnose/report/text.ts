@@ -68,7 +68,9 @@ function brief(report: Report, options: RenderOptions, paint: Paint): string[][]
   // Standing advice, however serious, doesn't hide what is happening now.
   const isOnlyAdvice = report.status === 'degraded' && !serious.some(isHappening);
   const current = isOnlyAdvice ? lesser.filter(isHappening).slice(0, maxWarnings) : [];
-  const warnings = serious.length === 0 && report.status !== 'down' ? lesser.slice(0, maxWarnings) : [];
+  // Beside an app whose fault wasn't found, standing advice would look like the answer.
+  const fitting = isAppUnknown(report) ? lesser.filter(isHappening) : lesser;
+  const warnings = serious.length === 0 && report.status !== 'down' ? fitting.slice(0, maxWarnings) : [];
   const hidden = {
     warnings: lesser.length - warnings.length - current.length,
     folded: foldedLine(folded),

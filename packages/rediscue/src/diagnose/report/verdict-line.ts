@@ -38,6 +38,7 @@ function ofApp(report: Report): string | null {
   if (app !== 'fails') return null;
   const fatal = rootCauses.filter(({ severity }) => severity === 'critical');
   if (status === 'down') return `Your app can't ${lostBy(fatal)} Redis`;
+  if (rootCauses[0]?.code === 'app/flush-deletes-jobs') return 'Your app deletes its own jobs';
   return rootCauses[0]?.code === 'app/other-address'
     ? 'Your app uses another Redis than the configured one'
     : 'Your app gets errors when it uses Redis';
@@ -106,6 +107,17 @@ const hasClient = ({ evidence }: Report, name: string): boolean =>
       (data as Partial<FactData<'consumers'>> | null)?.consumers?.some(({ client }) => client),
   );
 
+/** A server that can't be reached is reported once, although several targets may use it. */
+function targetsHurtBy({ evidence, targets }: Report, { code, target }: RootCause): string[] {
+  if (target === null) return [];
+  const serverOf = (name: string) => evidence.find((each) => each.probe === 'target' && each.target === name)?.subject;
+  const server = /^(?:network|process)\//.test(code) ? serverOf(target) : undefined;
+  return [
+    target,
+    ...targets.map(({ name }) => name).filter((name) => server !== undefined && serverOf(name) === server),
+  ];
+}
+
 function ofTargets(report: Report): string {
   const { status, targets, rootCauses, findings } = report;
   const unread = report.isCutShort ? ', but not all files of this project were read' : '';
@@ -147,7 +159,7 @@ function ofTargets(report: Report): string {
         return critical.every(({ code }) => code.startsWith('security/'))
           ? 'Your Redis has a critical security problem'
           : 'Your data is at risk';
-      const hurt = new Set(fatal.flatMap(({ target }) => target ?? []));
+      const hurt = new Set(fatal.flatMap((root) => targetsHurtBy(report, root)));
       // The setting that a client misses is a target too, but the app doesn't use it beside the wrong one.
       const isMissed = fatal.some(({ code }) => code === 'app/wrong-variable');
       const used = isMissed ? targets.filter(({ name }) => hurt.has(name) || hasClient(report, name)).length : count;

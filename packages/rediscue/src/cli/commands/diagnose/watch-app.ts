@@ -36,6 +36,8 @@ export function appControls(options: DiagnoseCall['options'], world: World): App
   let isTestRun = false;
   let isStopping = false;
   let isCancelled = false;
+  /** Sets the report apart from the app's output. */
+  let gap = '';
   const onInterrupt = (signal: string) => {
     isCancelled ||= signal !== 'SIGINT' || (!endsByCtrlC && !isStopping);
     (isStopping ? kill : stop).abort();
@@ -67,7 +69,10 @@ export function appControls(options: DiagnoseCall['options'], world: World): App
       endsByCtrlC = true;
       world.note(`Open http://localhost:${port}, and do what fails. Press Ctrl-C for the report.\n`);
     },
-    onOutput: (stream, text) => world.passOn?.(isForProgram ? 'stderr' : stream, text),
+    onOutput: (stream, text) => {
+      gap = text.endsWith('\n') ? '\n' : '\n\n';
+      world.passOn?.(isForProgram ? 'stderr' : stream, text);
+    },
     onStep: (step) => {
       isStopping = true;
       if (steps[step] !== null) world.note(steps[step]);
@@ -75,6 +80,9 @@ export function appControls(options: DiagnoseCall['options'], world: World): App
     signal: stop.signal,
     killSignal: kill.signal,
     isCancelled: () => isCancelled,
-    [Symbol.dispose]: () => catching?.[Symbol.dispose](),
+    [Symbol.dispose]: () => {
+      catching?.[Symbol.dispose]();
+      if (gap !== '') world.note(gap);
+    },
   };
 }

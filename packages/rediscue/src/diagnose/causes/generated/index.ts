@@ -3,6 +3,7 @@ import type { Cause, Scope } from '../define.ts';
 import appClientClosed from '../app/client-closed.ts';
 import appClientLeak from '../app/client-leak.ts';
 import appEndpointFailing from '../app/endpoint-failing.ts';
+import appFlushDeletesJobs from '../app/flush-deletes-jobs.ts';
 import appLeftWithoutRedis from '../app/left-without-redis.ts';
 import appLoggedError from '../app/logged-error.ts';
 import appMetricsMissing from '../app/metrics-missing.ts';
@@ -412,6 +413,7 @@ export const causes: readonly Cause[] = [
   appOtherAddress as Cause<Scope>,
   appRedisError as Cause<Scope>,
   appClientClosed as Cause<Scope>,
+  appFlushDeletesJobs as Cause<Scope>,
   appClientLeak as Cause<Scope>,
   appReadinessTimeout as Cause<Scope>,
   appMetricsMissing as Cause<Scope>,

@@ -13,7 +13,8 @@ export default defineCause({
   detection:
     'At least 100 jobs wait, the queue grew between two readings, and its oldest job has waited for a minute. Where ' +
     'jobs have no time, it takes a minute of work or 1,000 jobs. Also: the workers are unknown, no job is running, ' +
-    'and the oldest of at least 10 has waited for an hour. It is an error if the memory will be full within an hour.',
+    'and the oldest of at least 10 has waited for an hour, or 100 wait in a queue of Laravel. ' +
+    'It is an error if the memory will be full within an hour.',
   advice: "Start more workers, or find out what makes the jobs slow. Don't delete the queue: its jobs have not run.",
   explains: ['memory/big-key', 'memory/near-limit'],
   detect: (at) => queueFindings(at, 'queue/backlog'),
@@ -29,6 +30,11 @@ export default defineCause({
         facts: withQueue({ ...laravel, waiting: 40, oldestMs: dayMs, inPerSecond: 0 }),
         says: 'is not moving',
         offers: 'queue:work --queue=mail',
+      },
+      {
+        name: '200 jobs of Laravel without a time',
+        facts: withQueue({ ...laravel, waiting: 200, oldestMs: null, inPerSecond: 0 }),
+        says: 'is not moving',
       },
     ],
     good: [

@@ -97,7 +97,10 @@ function backlog(queue: Queue, all: Queues): QueueMessage | null {
   const length = waiting ?? 0;
   const isLate = oldestMs === null ? length >= (out ? out * 60 : 1000) : oldestMs >= minuteMs;
   const isGrowing = length >= 100 && isLate && grows(growth, all);
-  const isForgotten = out === 0 && workers === null && !queue.active && length >= 10 && (oldestMs ?? 0) >= hourMs;
+  // Laravel lists the jobs that are running, so none means that nobody works. Older versions give jobs no time.
+  const isLeft = queue.library === 'laravel' && length >= 100 && (oldestMs ?? minuteMs) >= minuteMs;
+  const isOld = isLeft || (length >= 10 && (oldestMs ?? 0) >= hourMs);
+  const isForgotten = out === 0 && workers === null && !queue.active && isOld;
   if (!isGrowing && !isForgotten) return null;
   const { worker, one } = unitOf(queue);
   const who = workers ? `The ${workers === 1 ? worker : plural(workers, worker)}` : `The ${worker}s`;

@@ -3,6 +3,7 @@ import { anyPattern } from '../../../common/any-pattern.ts';
 import { isOwnSource, isShowcase } from '../path-kinds.ts';
 import type { Files, Reader, ReadingProblem, Use } from '../reading.ts';
 import { jsonRefusal } from '../refusal/json.ts';
+import { iniFile, sessionStore } from './ini.ts';
 import { laravelFile, readLaravel } from './laravel.ts';
 import { readSources } from './source.ts';
 import { readSymfony, symfonyFile } from './symfony.ts';
@@ -74,7 +75,7 @@ const isOld = ([major = 0, minor = 0, patch = 0]: readonly number[]): boolean =>
 export const phpReader: Reader = {
   id: 'php',
   detect: (path) =>
-    (/\.php$/i.test(path) || symfonyFile.test(path) || packageFile.test(path)) &&
+    (/\.php$/i.test(path) || symfonyFile.test(path) || packageFile.test(path) || iniFile.test(path)) &&
     isOwnSource(path) &&
     !isShowcase(path) &&
     !aside.test(path) &&
@@ -110,6 +111,7 @@ export const phpReader: Reader = {
       ...settings,
       ...nextcloudLogins(code.uses, files),
       ...cacheWithoutHost(files),
+      ...paths.filter((path) => iniFile.test(path)).flatMap((path) => sessionStore(path, files.text(path) ?? '')),
     ];
     problems.push(...code.problems);
     return { uses: withEmptyLogins(uses, files), objects: laravel.objects, files: [...laravel.files], problems };

@@ -1,11 +1,12 @@
-import { dirname } from 'node:path/posix';
+import { dirname, join } from 'node:path/posix';
 import { Evaluator } from '../code/evaluate.ts';
 import { projectOf } from '../code/project.ts';
 import { asValue, type Shape, type Table } from '../code/shape.ts';
 import { parse } from '../code/syntax/parser.ts';
+import { parseDotenv } from '../dotenv/parse.ts';
 import type { DeclaredObject, Files, ReadingProblem, Use } from '../reading.ts';
 import { none, variablesIn } from '../settings/index.ts';
-import { fixedText } from '../settings/value.ts';
+import { fixedText, joinedValue, orElse, textValue, type Value } from '../settings/value.ts';
 import { addressValue } from './forms.ts';
 import { php } from './language.ts';
 import { namesServer, partsOf, useOfName, usesOfParts, usesOfShape } from './settings.ts';
@@ -66,7 +67,8 @@ export function readLaravel(
     if (table === null) continue;
     const folder = dirname(dirname(path));
     const application = applications.get(folder) ?? { uses: [], objects: [], drivers: new Map() };
-    if (!(name === 'database' ? readDatabase(table, application) : readDriver(name, table, application))) continue;
+    if (!(name === 'database' ? readDatabase(table, application, folder, files) : readDriver(name, table, application)))
+      continue;
     applications.set(folder, application);
     reading.files.add(path);
   }
@@ -118,9 +120,11 @@ const tableAt = (table: Table, key: string): Table | null => {
 };
 
 /** `'redis' => ['client' => …, 'options' => …, 'default' => […], 'cache' => […], 'clusters' => […]]` */
-function readDatabase(table: Table, application: Application): boolean {
+function readDatabase(table: Table, application: Application, folder: string, files: Files): boolean {
   const redis = tableAt(table, 'redis');
-  if (redis === null || !table.entries.has('connections')) return false;
+  if (redis === null || !(table.entries.has('connections') || files.kind(join(folder, 'artisan')))) return false;
+  const localText = (shape: Shape) => textHere(asValue(shape), folder, files);
+  const unread: Use[] = [];
   for (const [name, connection] of redis.entries) {
     if (connection.kind !== 'table' || name === 'options' || name === 'client') continue;
     if (name === 'clusters')
@@ -128,12 +132,37 @@ function readDatabase(table: Table, application: Application): boolean {
         application.uses.push(...clusterUses(own, members));
         application.objects.push(...unreadLogin(redis, members));
       }
-    else if (namesServer(connection))
-      application.uses.push(
-        ...usesOfShape(connection, { library: 'laravel', use: connectionUse(name) }).map((use) => neutral(use, name)),
-      );
+    else {
+      const usesOf = (own: Table) =>
+        namesServer(own)
+          ? usesOfShape(own, { library: 'laravel', use: connectionUse(name) }).map((use) => neutral(use, name))
+          : [];
+      const isSocket =
+        localText(entry(connection, 'scheme')) === 'unix' && localText(entry(redis, 'client')) === 'predis';
+      application.uses.push(...usesOf(isSocket ? atSocket(connection) : connection));
+      if (isSocket) unread.push(...usesOf(connection));
+    }
   }
+  const isRead = ({ variable }: Use) => application.uses.some((use) => use.variable === variable);
+  application.uses.push(...unread.filter((use) => !isRead(use)).flatMap(unused));
   return true;
+}
+
+/** The value that `env()` returns on this machine. */
+function textHere(value: Value, folder: string, files: Files): string | null {
+  const [name] = variablesIn(value);
+  if (name === undefined) return fixedText(value);
+  const entries = parseDotenv(files.text(join(folder, '.env')) ?? '');
+  return files.environment[name] ?? entries.findLast((each) => each.name === name)?.value ?? fixedText(value);
+}
+
+/** With the scheme `unix`, Predis reads `path` instead of the host and the port. */
+function atSocket(connection: Table): Table {
+  const path = asValue(entry(connection, 'path'));
+  if (!('place' in path)) return connection;
+  const url = joinedValue([textValue('unix://', path.place), path], path.place);
+  const entries = new Map([...connection.entries].filter(([key]) => !/^(?:host|port|path|scheme)$/.test(key)));
+  return { ...connection, entries: entries.set('url', orElse(asValue(entry(connection, 'url')), url)) };
 }
 
 const connectionUse = (name: string): string | null => (name === 'default' ? null : useOfName(name));

@@ -278,3 +278,21 @@ test('damaged files never throw', () => {
     read({ 'config/packages/a.yaml': text });
   expect(workMs() - start).toBeLessThan(1250);
 });
+
+test('Laravel with Predis takes a socket instead of the host, if the scheme says so', () => {
+  const database = `<?php return ['connections' => [], 'redis' => ['client' => 'predis', 'default' => [
+    'scheme' => env('REDIS_SCHEME', 'tcp'), 'path' => env('REDIS_PATH'), 'host' => env('REDIS_HOST', 'localhost')]]];`;
+  const usesWith = (scheme: string) =>
+    String(uses({ 'config/database.php': database, '.env': `CACHE_DRIVER=redis\nREDIS_SCHEME=${scheme}\n` }));
+  expect(usesWith('tcp')).toContain('localhost');
+  expect(usesWith('unix')).not.toContain('localhost');
+  expect(usesWith('unix')).toMatch(/REDIS_PATH|unix:/);
+});
+
+test("php.ini has the server of PHP's sessions", () => {
+  const ini = (handler: string) => ({
+    'php.ini': `session.save_handler = ${handler}\r\nsession.save_path = "tcp://s:6391?auth=a%2Bb, tcp://t:1"\r\n`,
+  });
+  expect(uses(ini('redis'))).toEqual([[null, 'REDIS_SESSION_URL', 'redis://:a%2Bb@s:6391']]);
+  expect(uses(ini('memcache'))).toEqual([]);
+});

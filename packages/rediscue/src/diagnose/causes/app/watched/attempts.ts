@@ -1,6 +1,12 @@
 import { isSourceCode } from '../../../../common/source-code.ts';
 import type { AppTraceFact, ConnectionTrace } from '../../../../facts/app-trace.ts';
-import { clientFrames, connectionAddress, faultsOf, hasFailed } from '../../../../facts/connection-state.ts';
+import {
+  clientFrames,
+  connectionAddress,
+  faultsOf,
+  hasFailed,
+  isAtDefault,
+} from '../../../../facts/connection-state.ts';
 import type { ObservedConnection, ObservedFact, ObservedRefusal } from '../../../../facts/observed.ts';
 import type { CauseCode } from '../../catalogue.ts';
 import { placeOf, placeText } from '../../declared/places.ts';
@@ -82,8 +88,9 @@ export const clientPlaces = ({ frames, guessedClient }: Attempt): FilePlace[] =>
 
 /** The source of its address: the setting, or a line that has it, and then its client. */
 export function addressPlaces(attempt: Attempt): FilePlace[] {
-  const { trace, target, lines } = attempt;
-  const setting = trace?.isDeclared && target ? placeOf(target, 'host') : undefined;
+  const { trace, target, lines, connection } = attempt;
+  const part = connection.result === 'refused' && !isAtDefault(connection) ? 'port' : 'host';
+  const setting = trace?.isDeclared && target ? placeOf(target, part) : undefined;
   return [...(setting ? [setting] : lines), ...clientPlaces(attempt)];
 }
 

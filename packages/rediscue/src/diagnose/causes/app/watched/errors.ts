@@ -50,6 +50,13 @@ function errorId({ result, errorCode, answeredWith, hasSent, path }: ObservedCon
 const codeOf = (row: ErrorRow | undefined): CauseCode =>
   row?.code !== undefined && row.code in catalogue ? (row.code as CauseCode) : 'app/redis-error';
 
+function whyNotHere({ id, kind }: ErrorRow): string {
+  if (kind === 'tls') return 'TLS works from here, so the client has other settings for it.';
+  return /\/(?:socket-denied|forbidden)$/.test(id)
+    ? 'Rediscue may connect, so the app runs as a user with fewer rights.'
+    : 'Redis works there now, so the fault may be over, or come and go.';
+}
+
 /** The connection failed. A check from here that finds the same, or its cause, says more than this. */
 export function connectionError(attempt: Attempt): AppFinding | null {
   const { connection, address, target } = attempt;
@@ -65,10 +72,7 @@ export function connectionError(attempt: Attempt): AppFinding | null {
     summary: sentences(
       `${clientText(attempt)} can't connect to ${address}${code}.`,
       `${row.title}.`,
-      works &&
-        (row.kind === 'tls'
-          ? 'TLS works from here, so the client has other settings for it.'
-          : 'Redis works there now, so the fault may be over, or come and go.'),
+      works && whyNotHere(row),
     ),
     why: `the application can't connect to ${address}${code}`,
     where,
@@ -114,7 +118,7 @@ function refusalFinding(refusal: ObservedRefusal, row: ErrorRow | undefined, att
     ),
     why: `the application ${did}, and gets ${prefix}`,
     where,
-    causedBy: row && severity !== 'warning' && explainingCodes(row),
+    causedBy: row && severity !== 'warning' && [...explainingCodes(row), ...(isSelect ? ['config/invalid-url'] : [])],
     likely: row?.causes,
     remedies: fix(
       severity === 'warning' ? 'Check that your app can do without it' : 'Fix what applies, and run the app again',

@@ -4,6 +4,7 @@ import { noAddress, otherAddress, otherFamily, ownContainer } from './addresses.
 import { type AppFinding, type Attempt, attemptsOf } from './attempts.ts';
 import { closedClients, leakedClients } from './clients.ts';
 import { connectionError, refusals } from './errors.ts';
+import { flushedJobs, splitQueues } from './jobs.ts';
 import { noPassword, otherLogin, otherScheme } from './logins.ts';
 import { lostConnections } from './lost.ts';
 
@@ -38,6 +39,8 @@ function judged(project: ProjectView): AppFinding[] {
       .filter((attempt) => !isLeak(attempt))
       .flatMap(findingsOf),
     ...closedClients(project),
+    ...flushedJobs(project),
+    ...splitQueues(project),
     ...leaks.map(({ client: _, ...leak }) => leak),
   ];
   const keys = all.map(({ code, which }) => JSON.stringify([code, which]));

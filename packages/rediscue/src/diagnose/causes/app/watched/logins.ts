@@ -51,7 +51,7 @@ const changes = {
   quoted: ['quotes around', null, 'Remove the quotes: whatever reads this value keeps them'],
   padded: ['white space around', null, 'Remove the white space or the line break around the password'],
   encoded: ['a percent-encoded form of', null, 'Decode the password if you take it out of a URL'],
-  decoded: ['a percent-decoded form of', null, 'Percent-encode the password if you put it into a URL'],
+  decoded: ['a percent-decoded form of', null, 'In a URL, percent-encode the password: + as %2B, and % as %25'],
   other: ['another password than', null, 'Give the client the declared password'],
 } as const;
 

@@ -3,7 +3,7 @@ import { configuredName, writtenAt, writtenName } from '../../../../facts/source
 import type { TargetFact } from '../../../../facts/target.ts';
 import { placeText } from '../../declared/places.ts';
 import type { FilePlace, TargetView } from '../../define.ts';
-import { type Action, change } from '../../fixes/index.ts';
+import { type Action, change, fix } from '../../fixes/index.ts';
 import { useReadOption } from '../ignored-options.ts';
 import type { Attempt } from './attempts.ts';
 
@@ -128,7 +128,10 @@ export function readUnset(
   return {
     sentence: `${lineText(other)} reads ${other.name}, which isn't set.`,
     places: placesOf(other),
-    remedy: change(`Set ${other.name}${name === null ? '' : `, or read ${name} instead`}`, lines[0] ?? lineOf(other)),
+    remedy:
+      name !== null && ofApp.includes(other)
+        ? change(`Write ${name} instead of ${other.name}, or set ${other.name}`, lines[0] ?? lineOf(other))
+        : fix(`Set ${other.name} in your app's environment${name === null ? '' : `, to match ${name}`}`),
     isProven: false,
   };
 }

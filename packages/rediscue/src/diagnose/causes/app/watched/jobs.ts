@@ -1,0 +1,74 @@
+import { gotGoodReply, isAtDefault } from '../../../../facts/connection-state.ts';
+import type { ProjectView } from '../../define.ts';
+import { change, fix } from '../../fixes/index.ts';
+import { hasAddress } from '../logged-errors.ts';
+import { type AppFinding, type Attempt, about, attemptsOf, clientPlaces, clientText } from './attempts.ts';
+
+const queuePackage =
+  /^(?:sidekiq|activejob|resque|celery|kombu|rq|django_rq|dramatiq|arq|huey|(?:@nestjs\/)?bull(?:mq)?)$/;
+const cachePackage = /cache|keyv|^(?:activesupport|django|django_redis)$/;
+
+/** The package that the app called when it got its client, or its connection. */
+function packageOf({ connection, observed }: Attempt, kind: RegExp): string | undefined {
+  const client = observed.clients.find(({ id }) => id === connection.client);
+  return [client?.madeAt.through ?? '', connection.openedAt?.through ?? ''].find((name) => kind.test(name));
+}
+
+const databaseOf = ({ connection }: Attempt): number => connection.database ?? 0;
+
+const isSameServer = (one: Attempt, other: Attempt): boolean =>
+  one.address === other.address || one.target?.entries.some((at) => hasAddress(at, other.address)) === true;
+
+/** The app empties a database in which it also keeps jobs. Tests do that on purpose. */
+export function flushedJobs(project: ProjectView): AppFinding[] {
+  const attempts = attemptsOf(project).filter(({ observed }) => !observed.run.isTestRun);
+  return attempts.flatMap((attempt): AppFinding | [] => {
+    const flush = ['FLUSHALL', 'FLUSHDB'].find((name) => attempt.connection.commands?.includes(name));
+    if (flush === undefined) return [];
+    const beside = attempts.filter(
+      (each) => isSameServer(attempt, each) && (flush === 'FLUSHALL' || databaseOf(each) === databaseOf(attempt)),
+    );
+    const queue = beside.map((each) => packageOf(each, queuePackage)).find(Boolean);
+    const push = beside
+      .flatMap(({ connection }) => connection.commands ?? [])
+      .find((name) => /^(?:[LR]PUSH|XADD|EVAL)$/.test(name));
+    if (queue === undefined && push === undefined) return [];
+    const isCertain = queue !== undefined && packageOf(attempt, cachePackage) !== undefined;
+    const what = flush === 'FLUSHALL' ? 'all databases' : `database ${databaseOf(attempt)}`;
+    return {
+      ...about(attempt),
+      code: 'app/flush-deletes-jobs',
+      severity: isCertain ? 'error' : 'warning',
+      summary:
+        `${clientText(attempt)} empties ${what} of ${attempt.address} with ${flush}. That also deletes ` +
+        (queue ? `the jobs that ${queue} keeps there.` : `what the app adds there with ${push}, which may be jobs.`),
+      where: clientPlaces(attempt),
+      remedies: fix(
+        flush === 'FLUSHALL'
+          ? "Empty only the cache's own database, with FLUSHDB"
+          : 'Give the cache another database number in its URL, or in Rails a `namespace`',
+      ),
+    };
+  });
+}
+
+/** One side of a queue library has an address, and the other one has been left at the default. */
+export function splitQueues(project: ProjectView): AppFinding[] {
+  const ofQueues = attemptsOf(project).filter((each) => packageOf(each, queuePackage) && gotGoodReply(each.connection));
+  const left = ofQueues.find(({ connection, lines }) => isAtDefault(connection) && lines.length === 0);
+  const set = ofQueues.find(({ connection }) => !isAtDefault(connection) && !connection.isSentinel);
+  if (left === undefined || set === undefined || left.trace?.isDeclared) return [];
+  return [
+    {
+      ...about(left),
+      code: 'app/other-address',
+      severity: 'warning',
+      explainsNothing: true,
+      summary:
+        `${clientText(left)} uses queues at ${left.address}, the default, and another one at ${set.address}. ` +
+        'Jobs on one server never reach the workers of the other.',
+      where: [clientPlaces(left), clientPlaces(set)],
+      remedies: change(`Give both ${set.address}. Sidekiq needs \`configure_client\` too`, clientPlaces(left)[0]),
+    },
+  ];
+}

@@ -1,0 +1,17 @@
+import type { Use } from '../reading.ts';
+import { textValue } from '../settings/value.ts';
+import { usesOfShape } from './settings.ts';
+
+/** Others, such as those of an image, are for a PHP that runs elsewhere. */
+export const iniFile = /^(?:public\/)?(?:php|\.user)\.ini$/;
+
+/** The first server in which PHP keeps its sessions. */
+export function sessionStore(file: string, text: string): Use[] {
+  if (!/^[ \t]*session\.save_handler\s*=\s*["']?redis\b/m.test(text)) return [];
+  const lines = text.split('\n');
+  const index = lines.findLastIndex((line) => /^\s*session\.save_path\s*=/.test(line));
+  const address = /=\s*["']?((?:tcp|tls):\/\/[^\s"',]+)/.exec(lines[index] ?? '')?.[1];
+  // PHP fills in variables, reads `auth[]` as a user too, and `+` as a space. Only watching it shows the result.
+  if (address === undefined || /\$\{|auth\[|\+/.test(address)) return [];
+  return usesOfShape(textValue(address, { file, line: index + 1 }), { library: 'phpredis', use: 'SESSION' });
+}
