@@ -31,9 +31,9 @@ export function requireEnvironment(
   const isItsOwn = ({ fact: { sources, addresses } }: Target) =>
     // An environment may inherit the address of a shared server, but not that of a developer's own.
     (exists && addresses.some(({ host }) => !isOwnMachine(host))) ||
-    sources
-      .filter(({ part = 'host' }) => ['host', 'port', 'database'].includes(part))
-      .some(({ kind, place }) => kind !== 'file' || (place !== null && isItsFile(place.file)));
+    sources.some(({ kind, place, part = 'host' }) =>
+      kind === 'file' ? place !== null && isItsFile(place.file) : ['host', 'port', 'database'].includes(part),
+    );
   if (targets.some(isItsOwn)) return;
   const name = printable(environment);
   throw errors.badValue({

@@ -45,6 +45,12 @@ test.each<[string, Record<string, string>, string, string]>([
   ['a misspelt name', { '.env': url, '.env.staging': url }, 'stagin', refused],
   ['a file without Redis', { '.env': url, '.env.staging': 'DEBUG=0' }, 'staging', refused],
   ['its own machine', { '.env': `${url}\nAPP_ENV=staging` }, 'staging', 'is ready'],
+  [
+    'only credentials of its own',
+    { '.env': 'REDIS_HOST=127.0.0.1\nREDIS_PORT=PORT', '.env.staging': 'REDIS_USERNAME=default\nREDIS_PASSWORD=Tq7w' },
+    'staging',
+    '✔ instance',
+  ],
   ['development', { '.env': url }, 'dev', 'is ready'],
   ['a target for all', { 'rediscue.yaml': 'targets: { main: "redis://127.0.0.1:PORT" }' }, 'staging', '✔ instance'],
   ["production's server", { ...copied, '.env.staging': `${url}/1` }, 'staging', '! separation'],
