@@ -1,7 +1,8 @@
+import { isOwnMachine } from '../common/own-machine.ts';
 import type { NotChecked } from '../facts/index.ts';
 import { clientOf } from './causes/cloud/clients/index.ts';
 import { instanceFor, isOnThisMachine, targetsFor, titleOf } from './causes/cloud/cloud.ts';
-import type { Outside, ProjectView } from './causes/view.ts';
+import type { Outside, ProjectView, TargetView } from './causes/view.ts';
 import { shellLine } from './fixes/shell.ts';
 
 /**
@@ -33,11 +34,17 @@ export function outsiders(project: ProjectView): NotChecked[] {
 export function uncheckedServices(project: ProjectView): NotChecked[] {
   const { cloud, targets } = project;
   if (targets.length === 0 || !targets.every(isOnThisMachine)) return [];
-  if (cloud.services.some((each) => instanceFor(cloud, each) || targetsFor(project, each).length > 0)) return [];
+  // A service's `localhost` is another one, unless this runs inside it. Then the address doesn't come from a file.
+  const isGiven = ({ declared }: TargetView) => declared?.sources.some(({ kind }) => kind !== 'file');
+  if (cloud.services.some((each) => instanceFor(cloud, each) || targetsFor(project, each).some(isGiven))) return [];
   return cloud.services.flatMap(({ name, variables }) => {
     const address = variables.find((each) => each.host !== null || /(URL|HOST)$/.test(each.name));
     if (address === undefined) return [];
-    const why = `only a Redis on this machine was checked. Run this again with the address in its ${address.name}`;
+    const next =
+      address.host !== null && isOwnMachine(address.host)
+        ? `${address.name} of ${name} is ${address.host}, which works only if a Redis runs inside that service`
+        : `Run this again with the address in its ${address.name}`;
+    const why = `only a Redis on this machine was checked. ${next}`;
     return { what: `the Redis of ${name}`, why };
   });
 }

@@ -50,7 +50,7 @@ export type FilePlace = z.infer<typeof FilePlace>;
 /** A variable whose value can't work, wherever it is set. `text` and `reason` hold no secret. */
 export const BadValue = z.object({
   variable: z.string(),
-  kind: z.enum(['placeholder', 'unexpanded-variable', 'invalid-url']),
+  kind: z.enum(['placeholder', 'unexpanded-variable', 'invalid-url', 'tls-conflict']),
   part: z.string(),
   text: z.string().nullable(),
   reason: z.string(),

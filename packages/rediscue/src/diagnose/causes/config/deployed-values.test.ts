@@ -38,6 +38,8 @@ test.each<[Record<string, string | null>, RegExp]>([
   [{ REDIS_HOST: 'your-redis-host', REDIS_URL: null }, /^$/],
   [{ REDIS_HOST: 'your-redis-host', REDIS_URL: 'redis://cache.acme.io' }, /^$/],
   [{ REDIS_HOST: 'your-redis-host', REDIS_ENABLED: 'false' }, /^$/],
+  [{ REDIS_URL: 'rediss://cache.acme.io', REDIS_TLS: 'false' }, /^warning In api, REDIS_TLS switches TLS off/],
+  [{ REDIS_HOST: '${sm://redis-host}' }, /^$/],
   [{ REDIS_HOST: '$(CACHE_HOST)' }, /^$/],
   [{ REDIS_URL: 'cache.acme.io:6380,password=Tq7wXn4H,ssl=True' }, /^$/],
   [{ UPSTASH_REDIS_REST_URL: 'https://shop-1.upstash.io' }, /^$/],
@@ -46,8 +48,8 @@ test.each<[Record<string, string | null>, RegExp]>([
   expect(found.map(({ severity, summary }) => `${severity} ${summary}`).join('\n')).toMatch(expected);
 });
 
-test("a local Redis doesn't answer for a deployed one", async () => {
-  const report = await deployedWith({ REDIS_HOST: 'cache.acme.io' }, { '.env': 'REDIS_HOST=localhost' });
+test.each(['cache.acme.io', 'localhost'])("a local Redis doesn't answer for a deployed one at %s", async (host) => {
+  const report = await deployedWith({ REDIS_HOST: host }, { '.env': 'REDIS_HOST=localhost' });
   expect(report.status).toBe('unknown');
   expect(report.notChecked.map(({ what }) => what)).toContain('the Redis of api');
 });
@@ -61,6 +63,15 @@ test.each<[Record<string, string>, number]>([
   [{ Dockerfile, '.env': 'REDIS_HOST=localhost' }, 1],
   [{ Dockerfile: `FROM node:24\nCOPY . .\nRUN npm ci && ${copy}` }, 1],
   [{ 'scripts/deploy.sh': copy }, 1],
+  [{ 'deploy.sh': `${copy}\nchmod 600 .env\nscp .env web:` }, 1],
+  [{ 'deploy.sh': `${copy}\nnano .env` }, 0],
+  [{ 'deploy.sh': `${copy}\ncat secrets | tee -a .env` }, 0],
+  [{ 'deploy.sh': `${copy}\nnpm run build\nrm .env` }, 0],
+  [{ 'deploy.sh': `${copy}\ndoppler run -- npm start` }, 0],
+  [{ 'deploy.sh': `${copy}\nsource /etc/app/secrets` }, 0],
+  [{ '.devcontainer/Dockerfile': Dockerfile }, 0],
+  [{ Dockerfile, Jenkinsfile: 'sh "docker run -e REDIS_HOST=cache app"' }, 0],
+  [{ Dockerfile, 'package.json': '{"scripts":{"deploy":"fly deploy -e REDIS_HOST=cache"}}' }, 0],
   [{ 'setup.sh': copy }, 0],
   [{ 'deploy.sh': `[ -f .env ] || ${copy}` }, 0],
   [{ 'deploy.sh': `if [ ! -f .env ]; then\n${copy}\nfi` }, 0],
@@ -72,6 +83,12 @@ test.each<[Record<string, string>, number]>([
   [{ Dockerfile, 'compose.yaml': 'services: { api: { build: ., env_file: secrets } }' }, 0],
 ])('a template beside %j', async (files, count) => {
   expect(await foundInFiles({ ...template, ...files }, /placeholder/)).toHaveLength(count);
+});
+
+test('a TLS conflict in a copied template is reported once', async () => {
+  const files = { Dockerfile, '.env.staging.template': 'REDIS_URL=rediss://cache.acme.io\nREDIS_TLS=false\n' };
+  expect(await foundInFiles(files, /tls-setting/)).toHaveLength(1);
+  expect(await foundInFiles({ ...files, '.env': 'REDIS_HOST=localhost' }, /tls-setting/)).toHaveLength(1);
 });
 
 test('a deployed service overrides a template', async () => {

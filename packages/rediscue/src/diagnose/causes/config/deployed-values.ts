@@ -8,6 +8,7 @@ import type { ProjectView, Verdict } from '../define.ts';
 import { fix } from '../fixes/index.ts';
 
 function sentence({ variable, kind, part, text, reason }: BadValue, owner: string): string {
+  if (kind === 'tls-conflict') return `In ${owner}, ${reason} (${variable}). One of the two has no effect.`;
   const fault = {
     placeholder: `is still a placeholder${text ? ` (${text})` : ''}`,
     'unexpanded-variable': `is the literal text ${text ?? 'of a variable'}`,
@@ -16,8 +17,9 @@ function sentence({ variable, kind, part, text, reason }: BadValue, owner: strin
   return `The ${part === 'url' ? 'URL' : part} in ${variable} of ${owner} ${fault}.`;
 }
 
-/** The server may have the same odd password, and code that wasn't read may take another form of address. */
-const mayWork = ({ kind, part }: BadValue): boolean => kind === 'invalid-url' || /password|username/i.test(part);
+/** The server may have the same odd password, and code that wasn't read may take another form or ignore a switch. */
+const mayWork = ({ kind, part }: BadValue): boolean =>
+  kind === 'invalid-url' || kind === 'tls-conflict' || /password|username/i.test(part);
 
 /** Bad values of one kind in the services of any provider. */
 export const inServices =
@@ -33,6 +35,7 @@ export const inServices =
       const isListed = listOf(project, provider, (each) => each !== null && each === region) !== undefined;
       return badValues.map((bad) => {
         if (bad.kind !== kind || (bad.part === 'host' && working.includes(bad.text ?? ''))) return null;
+        if (kind === 'tls-conflict' && working.length > 0) return null;
         const isCertain = !mayWork(bad) && (!hasRedis || bad.part === 'port');
         const lacksInstance = isCertain && bad.part !== 'port' && isListed && project.cloud.instances.length === 0;
         return faultOfService(project, service, {

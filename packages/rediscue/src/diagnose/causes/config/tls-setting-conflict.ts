@@ -4,11 +4,17 @@ import { noHandshake, notSpoken, problem, tls } from '../example-parts.ts';
 import { correct, useScheme } from '../fixes/index.ts';
 import { isOnlyRead } from '../live/index.ts';
 import { speaksPlain, speaksTls } from '../tls/certificate.ts';
+import { inServices, inTemplates } from './deployed-values.ts';
 
 const reason = 'REDIS_TLS_ENABLED switches TLS on, the scheme `redis` says the opposite';
 const conflict = problem('tls-conflict', 'switch', reason, {
   text: 'REDIS_TLS_ENABLED',
   place: { file: '.env', line: 4 },
+});
+
+const copiedTemplate = (isOn: boolean) => ({
+  '.env.staging.template': `REDIS_URL=rediss://cache.acme.io\nREDIS_TLS=${isOn}\n`,
+  Dockerfile: 'FROM node:24\nCOPY .env.staging.template .env\n',
 });
 
 /** Files do not show whether the server uses TLS, only that one of the two settings has no effect. */
@@ -50,6 +56,8 @@ export default defineCause({
       remedies: useScheme(target, `Turn TLS ${wantsTls ? 'off' : 'on'} in the URL too`, !wantsTls),
     }));
   },
+  inCloud: inServices('tls-conflict'),
+  inFiles: inTemplates('tls-conflict'),
   examples: {
     bad: [
       {
@@ -70,8 +78,10 @@ export default defineCause({
           tls: noHandshake({ state: 'silent', plainAnswer: 'resp' }),
         },
       },
+      { name: 'a copied template has both settings', files: copiedTemplate(false), at: '.env.staging.template:1' },
     ],
     good: [
+      { name: 'the settings of a copied template agree', files: copiedTemplate(true) },
       {
         name: 'the settings contradict each other, but the connection works',
         facts: { target: { problems: [conflict] } },

@@ -59,8 +59,8 @@ export function cloudFact(from: CollectedFacts, badValues: ValueReader): CloudFa
   };
 }
 
-/** References that a platform replaces before the app starts. */
-const platformReference = /\$\(\w+\)|\$\{\{|^@Microsoft\./;
+/** References that a platform replaces before the app starts, and those of Spring to a secret: `${sm://host}`. */
+const platformReference = /\$\(\w+\)|\$\{(?:\{|sm[:@])|^@Microsoft\./;
 
 const asAppSees = ({ name, value, refersTo }: RawVariable) => ({
   name,

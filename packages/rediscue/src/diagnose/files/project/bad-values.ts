@@ -1,4 +1,4 @@
-import type { BadValue } from '../../../facts/shared.ts';
+import { BadValue } from '../../../facts/shared.ts';
 import { targetsFromLayers } from '../environment/index.ts';
 import type { Variable } from '../reading.ts';
 import { effectiveLayers } from './effective-layers.ts';
@@ -11,8 +11,9 @@ export function badValues(given: readonly Pick<Variable, 'name' | 'value'>[]): B
     if (problems.some(({ kind }) => kind === 'disabled')) return [];
     return problems.flatMap(({ kind, part, text, reason, tolerated }) => {
       const variable = (sources.find((source) => source.part === part) ?? sources[0])?.name;
-      const isBad = kind === 'placeholder' || kind === 'unexpanded-variable' || (kind === 'invalid-url' && !tolerated);
-      return isBad && variable ? [{ variable, kind, part, text, reason }] : [];
+      const known = BadValue.shape.kind.options.find((each) => each === kind);
+      if (!known || !variable || (kind === 'invalid-url' && tolerated)) return [];
+      return [{ variable, kind: known, part, text, reason }];
     });
   });
 }

@@ -18,13 +18,19 @@ interface Copy {
 }
 
 const deployScript = /(?:deploy|release).*\.(?:ba)?sh$/i;
-const deploymentFile = /\.(?:(?:ba)?sh|ya?ml|toml|tf|bicep|service)$|Makefile$|(?:task|app|vercel)[^/]*\.json$/;
+const deploymentFile =
+  /\.(?:(?:ba)?sh|ya?ml|toml|tf|bicep|service)$|(?:Make|Jenkins)file$|(?:package|(?:task|app|vercel)[^/]*)\.json$/;
 /** Ways to set variables without naming them. */
 const setsAny = /env[_-](?:vars[_-])?file|envFrom|EnvironmentFile|envsubst|\bsed\b.*\.env|[>:] *\S*\.env(?![\w.])/;
+/** Variables from a secret manager, or from a file outside the project. */
+const loadsSecrets = /\b(?:doppler|infisical|op|chamber)\W+(?:run|exec)\b|^[ \t]*(?:source|\.) +\/\S*(?:secret|\.env)/m;
+/** Commands that leave the content of a file as it is. */
+const keepsContent = /^(?:cat|chmod|chown|cp|echo|grep|ls|rsync|scp|source|\.|tar|test|\[+|zip)$/;
 
 const isDeployment = (path: string): boolean =>
   (isDockerfile(path) || deploymentFile.test(path)) &&
   !isForeign(path) &&
+  !path.includes('.devcontainer/') &&
   !['development', 'test'].some((name) => namesEnvironment(basename(path), name));
 
 /** Bad values in templates that a Dockerfile or a deploy script copies to an env file, and that nothing overrides. */
@@ -36,7 +42,7 @@ export function deployedTemplates(files: Files): ObjectOf<'deployed-template'>[]
       const file = [join(dirname(copiedAt.file), source), join(source)].find((path) => files.paths.includes(path));
       if (file === undefined || !isTemplateName(basename(file))) return [];
       const others = deployments.map((path) => (files.text(path) ?? '').replace(/^[ \t]*#.*/gm, '')).join('\n');
-      if (setsAny.test(others)) return [];
+      if (setsAny.test(others) || loadsSecrets.test(others)) return [];
       const assignments = parseDotenv(files.text(file) ?? '');
       // A reference may be replaced when the file is read.
       const values = new Map(assignments.map(({ name, value }) => [name, value.includes('$') ? null : value]));
@@ -74,9 +80,14 @@ function inImage(file: string, text: string): Copy[] {
 
 /** A copy behind a condition usually makes a first file, which a person then fills in. */
 const inScript = (file: string, text: string, firstLine = 1): Copy[] =>
-  callsOf(text).flatMap(({ words, command }) => {
+  callsOf(text).flatMap(({ words, command }, index, calls) => {
     const copy = copyIn(words.map(literalOf));
     if (copy === null || command.depth > 0) return [];
+    const isChangedLater = calls.slice(index + 1).some((call) => {
+      const [program, ...rest] = call.words.map((word) => basename(literalOf(word) ?? ''));
+      return rest.includes(basename(copy.target)) && !keepsContent.test(program ?? '');
+    });
+    if (isChangedLater) return [];
     const before = text.slice(0, command.from).split('\n');
     const isConditional = /\|\||\[|\btest\b/.test(before.at(-1) ?? '');
     return isConditional ? [] : [{ ...copy, place: { file, line: firstLine + before.length - 1 } }];

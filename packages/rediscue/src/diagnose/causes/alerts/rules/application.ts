@@ -17,10 +17,10 @@ const served = (path: string, secondsPerRequest: number, more = '') => ({
   [`${requests}{http_route="${path}"${more}}`]: { perSecond: 10 },
 });
 
-/** Rules on the application's own metrics, with OpenTelemetry's names if it defines them. */
 /** With OpenTelemetry, the series of a fault stays after it has ended. */
 const pastFault = { 'redis_client_fault_since_timestamp_seconds{service="redis",code="process/loading"}': 0 };
 
+/** Rules on the application's own metrics, with OpenTelemetry's names if it defines them. */
 export const application = defineRules([
   {
     id: 'app-connections-fail',
