@@ -22,6 +22,7 @@ const tasks = {
   },
   unit: { needs: [], run: [['scripts/check.ts', '--unit', ...args]] },
   gauntlet: { needs: [installTestPackages, installServer], run: [['scripts/build.mjs'], ['gauntlet/run.ts', ...args]] },
+  'real-apps': { needs: [installServer], run: [['scripts/build.mjs'], ['gauntlet/real-apps/run.ts', ...args]] },
   fuzz: { needs: [], run: [built, ['packages/rediscue/test/fuzz/run.ts', ...args]] },
   soak: { needs: [installServer], run: [['scripts/build.mjs'], ['packages/rediscue/test/stack/soak/run.ts', ...args]] },
   jobs: { needs: [installServer], run: [['scripts/build.mjs'], ['packages/rediscue/test/stack/jobs/run.ts', ...args]] },

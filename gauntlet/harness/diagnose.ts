@@ -53,7 +53,7 @@ export async function runDiagnose(
   const facts = existsSync(file) ? readFileSync(file, 'utf8') : '';
   rmSync(file, { force: true });
   const { status = null, stdout = '', stderr = '' } = reply ?? {};
-  return { report: parse(stdout), exit: status, wallMs, stdout, stderr, facts };
+  return { report: parseReport(stdout), exit: status, wallMs, stdout, stderr, facts };
 }
 
 interface Surroundings extends Pick<Arranged, 'env' | 'through'> {
@@ -102,7 +102,7 @@ function runAlone([command = '', ...args]: string[], cwd: string, env: NodeJS.Pr
   });
 }
 
-function parse(text: string): Report | null {
+export function parseReport(text: string): Report | null {
   try {
     const document = JSON.parse(text) as Report;
     return Array.isArray(document.rootCauses) ? document : null;

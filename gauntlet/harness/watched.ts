@@ -26,18 +26,29 @@ export function withApp(arranged: Arranged, cwd: string): Arranged | null {
 /** ioredis does without a password that the server doesn't want, and a health URL is that of another app. */
 const notOfWriter = ['auth/server-has-no-password', 'app/endpoint-failing'];
 
-const seriousCodes = ({ report }: Run): string[] => report?.rootCauses.filter(isSerious).map(({ code }) => code) ?? [];
+const seriousCodes = ({ report }: Pick<Run, 'report'>): string[] =>
+  report?.rootCauses.filter(isSerious).map(({ code }) => code) ?? [];
 
 /** More evidence never gives a worse answer: what plain `diagnose` or `--log` finds, watching the app finds too. */
 export async function hiddenByWatching(arranged: Arranged, cwd: string): Promise<string[]> {
   const { app: _, ...plain } = arranged;
-  const watched = await runDiagnose(arranged, cwd);
+  return foundOnlyUnwatched(await runDiagnose(arranged, cwd), plain, cwd);
+}
+
+/** The same comparison, for an app that was already watched. */
+export async function foundOnlyUnwatched(
+  watched: Pick<Run, 'report' | 'stderr'>,
+  plain: Partial<Arranged>,
+  cwd: string,
+): Promise<string[]> {
   const log = join(cwd, 'output');
   writeFileSync(log, watched.stderr);
   const found = seriousCodes(watched);
   const wrong: string[] = [];
   for (const options of [[], ['--log', log]]) {
-    const [code] = seriousCodes(await runDiagnose({ ...plain, options }, cwd));
+    const run = await runDiagnose({ ...plain, options }, cwd);
+    if (run.exit === null) wrong.push(`${options[0] ?? 'plain diagnose'} did not finish`);
+    const [code] = seriousCodes(run);
     // The error in a log is only a symptom, for which watching may know the cause.
     if (
       code === undefined ||

@@ -4,6 +4,7 @@ import type { NotChecked } from '../facts/index.ts';
 import { reportsRedisWorks } from './causes/app/health-checks.ts';
 import { type Attempt, attemptsOf } from './causes/app/watched/attempts.ts';
 import { answers } from './causes/declared/doubt.ts';
+import { lostServer } from './causes/symptoms.ts';
 import type { ProjectView, TargetView } from './causes/view.ts';
 import { isExplainedBy } from './detect.ts';
 import type { JudgedFinding } from './findings.ts';
@@ -27,6 +28,8 @@ const attemptsAt = (project: ProjectView, target: string | null): Attempt[] =>
 const isFaultless = ({ hasFailed }: Attempt): boolean => !hasFailed;
 const gotIn = (attempts: readonly Attempt[]): boolean =>
   attempts.every(isFaultless) && attempts.some(({ connection }) => gotGoodReply(connection));
+const wasCutOff = (attempts: readonly Attempt[]): boolean =>
+  attempts.some(({ connection }) => connection.losses?.some(({ isHealed }) => !isHealed));
 /** Nothing shows with which password and certificates it connects. */
 const isOpaque = (attempts: readonly Attempt[]): boolean =>
   attempts.length > 0 &&
@@ -60,6 +63,8 @@ export function withoutContradicted(findings: readonly JudgedFinding[], project:
     if (isRead) return severity === 'critical' || severity === 'error' ? { ...finding, severity: 'warning' } : finding;
     if (!isEntry || severity !== 'critical') return finding;
     const attempts = attemptsAt(project, target);
+    // Earlier replies say nothing about a server that has gone since.
+    if (lostServer.some((code) => code === cause.code) && wasCutOff(attempts)) return finding;
     const isNamed = ofApp.some((each) => each.target === target && each.found.causedBy?.includes(cause.code));
     if (gotIn(attempts) && !isNamed && keepsAppOut.test(cause.code)) {
       if (!showsInUse.test(cause.code) || !attempts.some(({ trace }) => trace?.isDeclared)) return [];

@@ -12,6 +12,8 @@ test.each([
   python(['/app/views.py', client.replace('redis', 'coredis')], 'KeyError: 3'),
   pytest(client, 'KeyError: 3'),
   'TypeError: no\n    at f (/app/node_modules/.pnpm/x@1/node_modules/@keyv/redis/index.js:1:1)',
+  'web:dev: TypeError: no\nweb:dev:     at f (/app/node_modules/ioredis/index.js:1:1)',
+  '@shop/api:start:dev: TypeError: no\n@shop/api:start:dev:     at f (/app/node_modules/ioredis/index.js:1:1)',
   "NoMethodError (undefined method):\n  from /var/lib/gems/redis-client-0.22.0/lib/a.rb:3:in `call'",
   'local.ERROR: odd\n[stacktrace]\n#0 /app/vendor/predis/predis/src/Client.php(12): f()',
   'Uncaught TypeError: odd\nStack trace:\n#0 /app/index.php(12): Redis->get()',

@@ -12,12 +12,15 @@ const date = String.raw`\d{4}-\d\d-\d\d`;
 const clock = String.raw`\d\d:\d\d:\d\d`;
 const isoStamp = String.raw`${date}T[\d:.]{8,18}(?:Z|[+-]\d\d:?\d\d)`;
 const level = '(?:TRACE|DEBUG|INFO|NOTICE|WARN|WARNING|ERROR|CRITICAL|FATAL)';
+/** Any word would also match `user:password: `. */
+const script = '(?:dev|start|serve|preview|watch|worker|build|test)';
 
-/** Compose and pm2, kubectl, concurrently. */
+/** Compose and pm2, kubectl, concurrently, Turborepo. */
 const writers = [
   String.raw`(?<service>(?!${level} )(?:\d{1,3}\|)?[a-zA-Z][\w.-]{0,80}) {1,40}\| ?`,
   String.raw`\[(?<pod>pod/[^\]\s]{1,200})\] `,
   String.raw`(?<process>(?:\[\d{1,2}\] ){1,3})(?!\d+ \w{3} )`,
+  String.raw`(?<task>[@a-z][\w./-]{0,80}:${script}(?::[\w-]{1,30})?):(?: |$)`,
 ];
 const times = [
   // Heroku, journalctl and syslog.
@@ -38,9 +41,10 @@ const pattern = new RegExp(`^(?:${writers.join('|')})?(?:${times.join('|')})?`);
 export function prefixOf(line: string): Prefix {
   const { 0: prefix = '', groups = {} } = pattern.exec(line) ?? {};
   const { service, pod, process, unit, machine, stream, component, time, flyTime, awsTime, stamp, plain } = groups;
+  const named = service ?? pod ?? process ?? groups.task;
   return {
     length: prefix.length,
-    writer: service ?? pod ?? process ?? unit?.replace(/\[\d+\]$/, '') ?? machine ?? stream ?? component ?? null,
+    writer: named ?? unit?.replace(/\[\d+\]$/, '') ?? machine ?? stream ?? component ?? null,
     time: time ?? flyTime ?? awsTime ?? stamp ?? plain ?? null,
     platform: platformIn(groups),
   };
