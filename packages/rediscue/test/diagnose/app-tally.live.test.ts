@@ -107,3 +107,19 @@ test.each(situations)('$name', async ({ code, app, says, config = {}, files, log
   expect(watched.status).toBe(app && { works: 0, fails: 1, 'not-seen': 3 }[app]);
   expect(text.startsWith('✔') || text.startsWith('[ok]')).toBe(app === 'works');
 });
+
+test("earlier replies don't hide that the server is down now", async () => {
+  await using world = new World();
+  const { port, pid } = await startServer(world);
+  const folder = nodeProject(world, {
+    'app.cjs': `const redis = new (require('ioredis'))(process.env.REDIS_URL, { retryStrategy: null });
+      redis.get('a').then(() => process.kill(${pid})); setInterval(() => {}, 1000);`,
+  });
+  const environment = { REDIS_URL: `redis://127.0.0.1:${port}` };
+  const { status, stdout } = await rediscue(world, ['diagnose', '--', process.execPath, 'app.cjs'], {
+    folder,
+    environment,
+  });
+  expect(stdout).toContain('Nothing is running');
+  expect(status).toBe(1);
+});
