@@ -6,6 +6,7 @@ const kept = [
   'project',
   'service',
   'container',
+  'pid',
   'context',
   'namespace',
   'log',

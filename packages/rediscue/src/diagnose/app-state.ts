@@ -11,7 +11,12 @@ import type { Report } from './report/contract.ts';
 import { isOfWatchedApp } from './seen-wins.ts';
 
 /** Findings that the application's own URL or log shows. `loggedErrors` has the rest. */
-const symptoms: readonly string[] = ['app/endpoint-failing', 'app/readiness-timeout', 'app/pool-exhausted'];
+const symptoms: readonly string[] = [
+  'app/endpoint-failing',
+  'app/readiness-timeout',
+  'app/pool-exhausted',
+  'app/running-with-other-settings',
+];
 
 /** The observed state of the application, and the error that a report begins with. */
 export function appState(

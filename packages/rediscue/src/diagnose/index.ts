@@ -49,6 +49,10 @@ const serversShare = 0.5;
 
 /** `given`: the targets, if they are chosen already. */
 export async function factsFor(request: DiagnoseRequest, signal: AbortSignal, given?: ChosenTargets): Promise<Facts> {
+  const running =
+    request.process || request.findsRunningApps
+      ? await (await import('./running-apps.ts')).findRunningApps(request, signal)
+      : null;
   const started = performance.now();
   // However long the files took: a server that is given no time looks as if it were down.
   const left = () => Math.max(request.budgetMs * serversShare, request.budgetMs - (performance.now() - started));
@@ -57,7 +61,8 @@ export async function factsFor(request: DiagnoseRequest, signal: AbortSignal, gi
     : null;
   const cluster = joined?.cluster ?? activeTunnel()?.cluster ?? null;
   try {
-    const chosen = given ?? (await targetsOf({ ...request, budgetMs: left() }, cluster, signal));
+    const found = given ?? (await targetsOf({ ...request, budgetMs: left() }, cluster, signal));
+    const chosen = running?.withOwnTargets(found) ?? found;
     const isWatched = request.said !== undefined || request.isAppKnown === true;
     const { model, layers, opened } = chosen;
     // Targets that are declared for other machines can't be checked from here, but their files can be judged.
@@ -92,6 +97,7 @@ export async function factsFor(request: DiagnoseRequest, signal: AbortSignal, gi
     };
     const facts = await gather(targets, options, signal, model, cluster);
     if (hasNothing) requireLoggedError(facts, chosen.notChecked);
+    addFact(facts, 'runningApps', thisMachine, await running?.finish(chosen, facts));
     const backups = await request.backups;
     const { fact: hosting, logs } = await cloud;
     addFact(facts, 'cloud', theCloud, hosting);
@@ -109,7 +115,7 @@ export async function factsFor(request: DiagnoseRequest, signal: AbortSignal, gi
     );
     return {
       ...facts,
-      budgetMs: request.budgetMs,
+      budgetMs: request.budgetMs + (request.process?.windowMs ?? 0),
       ...(chosen.isCutShort && { isCutShort: true }),
       notChecked: [
         ...chosen.notChecked,

@@ -39,6 +39,10 @@ export interface DiagnoseRequest {
   said?: AppLogFact;
   /** One container is checked, so the URLs and logs that this machine's settings name aren't. */
   isAppKnown?: boolean;
+  /** Whether the user's own processes in the project are compared with its files. */
+  findsRunningApps?: boolean;
+  /** One process to compare in their place. Its window is added to the budget. */
+  process?: { pid: number; windowMs: number };
   /** Whether an address that only a log names may get a PING: only if a person has started this run. */
   mayPingLogged?: boolean;
   /** The providers' facts about instances, services and secrets. */

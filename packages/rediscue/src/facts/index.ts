@@ -13,6 +13,7 @@ import { ObservedFact } from './observed.ts';
 import * as place from './place.ts';
 import * as project from './project.ts';
 import { QueuesFact } from './queues.ts';
+import { RunningAppsFact } from './running-apps.ts';
 import * as server from './server.ts';
 import type { CommandResult } from './shared.ts';
 import { RivalsFact, TargetFact } from './target.ts';
@@ -73,6 +74,7 @@ export const factSchemas = {
   observed: ObservedFact,
   appTrace: AppTraceFact,
   appContainers: AppContainersFact,
+  runningApps: RunningAppsFact,
   switchedOff: app.SwitchedOffFact,
   program: project.ProgramFact,
   dangling: project.DanglingFact,

@@ -14,3 +14,5 @@ export const isAboutLog = ({ what }: { what: string }): boolean =>
 
 /** Ends the note on a declared Redis that a watched app didn't use. */
 export const failsThere = ", and Redis doesn't work there";
+
+export const runningAppPart = 'your running app';

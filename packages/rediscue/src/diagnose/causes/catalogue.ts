@@ -195,6 +195,7 @@ export const catalogue = {
   'app/pool-exhausted': 'error',
   'app/wrong-variable': 'critical',
   'app/never-connected': 'critical',
+  'app/running-with-other-settings': 'warning',
   'app/left-without-redis': 'error',
   'cloud/instance-missing': 'critical',
   'cloud/instance-not-ready': 'critical',

@@ -1,7 +1,8 @@
 import { numberText } from '../../common/number-text.ts';
 import { clean, wrap } from '../../common/text/layout.ts';
 import type { AppLogFact, HostedLogsFact } from '../../facts/index.ts';
-import { isAboutLog } from '../../facts/not-checked.ts';
+import { isAboutLog, runningAppPart } from '../../facts/not-checked.ts';
+import type { RunningAppsFact } from '../../facts/running-apps.ts';
 import type { Report, RootCause } from './contract.ts';
 import type { RenderOptions } from './options.ts';
 import { containerCommand, containersIn, missingContainers } from './text-container.ts';
@@ -26,6 +27,18 @@ export function likelyCauses({ likely = [] }: RootCause, { width }: RenderOption
 }
 
 const noProof = "That doesn't prove that your app works.";
+
+/** What the system shows of an app that already runs; null if none does. */
+function runningApp({ evidence, notChecked }: Report): string | null {
+  const fact = evidence.find(({ probe }) => probe === 'runningApps')?.data as RunningAppsFact | undefined;
+  if (fact === undefined) return null;
+  const app = fact.apps.find(({ connections }) => connections.length > 0) ?? fact.apps[0];
+  const unread = notChecked.find(({ what }) => what === runningAppPart);
+  if (app === undefined) return `The process was not checked: ${unread?.why}.`;
+  const servers = [...new Set(app.connections.map(({ to }) => to))].slice(0, 3).join(', ');
+  const seen = servers ? `and connects to ${servers}. ${noProof}` : 'but no TCP connection to Redis was seen.';
+  return `${app.program} (PID ${app.pid}) is running, ${seen}`;
+}
 
 /** A green tick is about Redis. This says what it covers of the app. */
 export function appNotSeen(report: Report, options: RenderOptions): string[] {
@@ -55,12 +68,17 @@ export function appNotSeen(report: Report, options: RenderOptions): string[] {
   }
   const closer = containerCommand(report);
   if (log === undefined && containersIn(report)?.isNamed) return text('Your app itself was not checked.');
-  const how = closer || startCommand ? 'run it like this' : 'add its start command, such as';
+  const running = runningApp(report);
+  const byLog = '    rediscue diagnose --log app.log';
+  // A second copy of an app that runs would find its port taken.
+  if (log === undefined && running !== null) return [...text(`${running} If it fails, add its log, such as:`), byLog];
+  const command = closer ?? (startCommand && `rediscue diagnose -- ${startCommand}`);
+  const how = command ? 'run it like this' : 'add `--` and its start command, or its log, such as';
   if (log === undefined)
     return [
       ...missingContainers(report, options),
       ...text(`Your app itself was not checked. If it fails, ${how}:`),
-      `    ${closer ?? `rediscue diagnose -- ${startCommand ?? 'npm start'}`}`,
+      command ? `    ${command}` : byLog,
     ];
   const name = log.file === '-' ? 'The log' : log.file;
   const [unknown] = log.unknown ?? [];

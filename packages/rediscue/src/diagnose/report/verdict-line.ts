@@ -13,6 +13,7 @@ export function verdictLine(report: Report): string {
     ofApp(report) ??
     ofContainer(report) ??
     ofLog(report) ??
+    ofRunningApp(report) ??
     (report.look === 'files' || isOnlyRead(report) ? ofFiles(report) : ofTargets(report))
   );
 }
@@ -43,6 +44,11 @@ function ofApp(report: Report): string | null {
     ? 'Your app uses another Redis than the configured one'
     : 'Your app gets errors when it uses Redis';
 }
+
+const ofRunningApp = ({ status, rootCauses: [worst] }: Report): string | null =>
+  status === 'degraded' && worst?.code === 'app/running-with-other-settings'
+    ? "Your running app can't log in to Redis"
+    : null;
 
 function ofContainer(report: Report): string | null {
   const [worst] = report.rootCauses;

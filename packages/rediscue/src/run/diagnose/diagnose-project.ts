@@ -1,4 +1,5 @@
 import type { Context, Progress } from '../../common/context.ts';
+import { durationOf } from '../../common/duration-option.ts';
 import { errors, type RediscueError } from '../../common/errors.ts';
 import { milliseconds, plural } from '../../common/text/layout.ts';
 import { saveFacts } from '../../diagnose/facts-file.ts';
@@ -16,6 +17,8 @@ import { type DiagnoseOptions, requestOf } from './request.ts';
 export interface CheckOptions extends DiagnoseOptions, Pick<Progress, 'progress'> {
   /** The file to save the facts in. */
   saveFacts?: string | undefined;
+  /** Also checks the apps that already run, or only the one with this ID. Only the command line asks for that. */
+  running?: { pid: string | undefined };
 }
 
 export interface Checked {
@@ -51,10 +54,24 @@ export async function diagnoseProject(options: DiagnoseOptions, context: Context
 
 /** `rediscue diagnose` without an app. Throws `diagnose/no-target`. */
 export async function diagnoseServers(options: CheckOptions, context: Context & Progress): Promise<Diagnosis> {
-  const request = await requestOf(options, context);
+  const request = await withRunningApps(options, context);
   const checked = await checkTargets(request, options, context);
   const again = async () => (await diagnose(request, context.signal)).report;
   return { ...(await diagnosisOf(checked, request, options, context)), again };
+}
+
+async function withRunningApps(options: CheckOptions, context: Context): Promise<DiagnoseRequest> {
+  const { running } = options;
+  if (running?.pid === undefined) {
+    const request = await requestOf(options, context);
+    const isOfProject = request.targets.length === 0 && !request.kubernetes;
+    return running && isOfProject && process.platform !== 'win32' ? { ...request, findsRunningApps: true } : request;
+  }
+  const windowMs = durationOf('--window', options.window ?? '10s', 10, 600_000);
+  const { namedProcess } = await import('../../diagnose/probes/running/find.ts');
+  const { pid, folder } = await namedProcess(running.pid, context.folder, context.signal);
+  const request = await requestOf({ ...options, project: options.project ?? folder, window: undefined }, context);
+  return { ...request, process: { pid, windowMs } };
 }
 
 /** `rediscue diagnose -- COMMAND` */
@@ -87,7 +104,8 @@ export async function checkTargets(
   options: CheckOptions,
   context: Context & Progress,
 ): Promise<Checked> {
-  const { targets, budgetMs } = request;
+  const { targets } = request;
+  const budgetMs = request.budgetMs + (request.process?.windowMs ?? 0);
   const started = performance.now();
   const what = targets.length === 0 ? "this project's Redis" : plural(targets.length, 'target');
   using _ = options.progress?.(

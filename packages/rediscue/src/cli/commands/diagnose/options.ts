@@ -20,6 +20,11 @@ export const options = {
     value: 'NAME',
     what: 'The same for a container of Docker or Podman, by its name or ID. It needs no project.',
   },
+  pid: {
+    type: 'string',
+    value: 'PID',
+    what: "Compare this running process's Redis variables and connections with the files.",
+  },
   copy: {
     type: 'boolean',
     what:
@@ -40,7 +45,7 @@ export const options = {
     type: 'string',
     value: 'DURATION',
     example: '200ms',
-    what: 'Measure rates over this time. Default: 200ms.',
+    what: 'Measure rates over this time. Default: 200ms. With --pid: follow its connections this long. Default: 10s.',
   },
   sample: {
     type: 'boolean',

@@ -40,6 +40,7 @@ async function check(
   given: DiagnoseCall,
   world: World,
 ): Promise<{ diagnosis: Diagnosis; call: DiagnoseCall; command?: string[]; isContainer?: boolean }> {
+  refuseBesidePid(given);
   const container = containerCall(given);
   if (container !== null)
     return (await import('./in-container.ts')).checkInContainer(container, given, optionsOf(given, world), world);
@@ -53,7 +54,18 @@ async function check(
     return { diagnosis: await diagnoseCommand({ ...optionsOf(call, world), command, onStart }, world), call, command };
   }
   const { call, pasted } = await withErrorText(given);
-  return { diagnosis: await diagnoseServers({ ...optionsOf(call, world), pasted }, world), call };
+  const running = { pid: call.options.pid };
+  return { diagnosis: await diagnoseServers({ ...optionsOf(call, world), pasted, running }, world), call };
+}
+
+function refuseBesidePid({ options, arguments: words, dashesAt = words.length }: DiagnoseCall): void {
+  const others = ['service', 'container', 'facts', 'context', 'namespace'] as const;
+  const option = others.find((name) => options[name] !== undefined);
+  if (options.pid === undefined || (option === undefined && dashesAt === words.length)) return;
+  throw errors.conflictingOptions({
+    options: `${option ? `--${option}` : 'a command'} and --pid`,
+    why: '--pid checks a process that already runs on this machine.',
+  });
 }
 
 const optionsOf = ({ arguments: targets, options }: DiagnoseCall, { progress }: World): CheckOptions => ({

@@ -13,6 +13,7 @@ import appPoolExhausted from '../app/pool-exhausted.ts';
 import appReadinessBlind from '../app/readiness-blind.ts';
 import appReadinessTimeout from '../app/readiness-timeout.ts';
 import appRedisError from '../app/redis-error.ts';
+import appRunningWithOtherSettings from '../app/running-with-other-settings.ts';
 import appWrongVariable from '../app/wrong-variable.ts';
 import authChannelDenied from '../auth/channel-denied.ts';
 import authCommandDenied from '../auth/command-denied.ts';
@@ -421,6 +422,7 @@ export const causes: readonly Cause[] = [
   appPoolExhausted as Cause<Scope>,
   appWrongVariable as Cause<Scope>,
   appNeverConnected as Cause<Scope>,
+  appRunningWithOtherSettings as Cause<Scope>,
   appLeftWithoutRedis as Cause<Scope>,
   cloudInstanceMissing as Cause<Scope>,
   cloudInstanceNotReady as Cause<Scope>,

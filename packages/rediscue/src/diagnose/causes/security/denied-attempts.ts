@@ -1,5 +1,6 @@
 import { clientHost } from '../../../common/address.ts';
 import { daySeconds } from '../../../common/duration.ts';
+import { isLoopback } from '../../../common/own-machine.ts';
 import { defineCause } from '../define.ts';
 import { administer, fix } from '../fixes/index.ts';
 import { hostOf, sourceOf, standsAt } from '../live/index.ts';
@@ -42,9 +43,13 @@ export default defineCause({
       .slice(0, 5)
       .map((name) => `"${name}"`)
       .join(', ');
-    const clients = [...new Set(entries.map(({ client }) => clientHost(client)).filter((client) => client !== ''))]
-      .slice(0, 5)
-      .join(', ');
+    const hosts = [...new Set(entries.map(({ client }) => clientHost(client)).filter((client) => client !== ''))];
+    const clients = hosts.slice(0, 5).join(', ');
+    const remote = hosts.filter((host) => !isLoopback(host)).slice(0, 5);
+    const advice =
+      hosts.length > 0 && remote.length === 0
+        ? "Give that client on the server's own machine its new password, and restart it"
+        : `Close the port to ${remote.join(', ') || 'them'}, or give that client its new password`;
     const what = [
       logins >= thresholds.refusals ? `${logins} logins` : null,
       commands >= thresholds.refusals ? `${commands} commands` : null,
@@ -55,7 +60,7 @@ export default defineCause({
       summary: `${at.subject} refused ${what} as ${users}${clients ? ` from ${clients}` : ''} in the last day.`,
       evidence: ['acl'],
       remedies: [
-        fix(`Close the port to ${clients || 'them'}, or give that client its new password`, [], {
+        fix(advice, [], {
           verify: administer(at, 'ACL', 'LOG', '50'),
         }),
         fix('See who it was', [administer(at, 'ACL', 'LOG', '50'), administer(at, 'CLIENT', 'LIST')]),
@@ -78,6 +83,27 @@ export default defineCause({
                   username: 'admin',
                   ageSeconds: 600,
                   client: '198.51.100.9:4711',
+                },
+              ],
+            },
+          },
+        },
+      },
+      {
+        name: 'a local app has an old password',
+        offers: "on the server's own machine",
+        facts: {
+          acl: {
+            log: {
+              state: 'ok',
+              value: [
+                {
+                  count: 9,
+                  reason: 'auth',
+                  object: 'AUTH',
+                  username: 'default',
+                  ageSeconds: 1,
+                  client: '127.0.0.1:4711',
                 },
               ],
             },

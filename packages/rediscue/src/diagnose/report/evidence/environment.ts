@@ -128,6 +128,13 @@ export const environment = {
         ({ host, port, login }) => `Redis answers on ${addressText({ host, port })}${loginText(login)}`,
       ),
     ),
+  runningApps: ({ apps }) =>
+    apps
+      .map(
+        ({ program, pid, connections }) =>
+          `${program} (PID ${pid}): ${plural(connections.length, 'connection')} to Redis`,
+      )
+      .join('; ') || 'no process could be read',
   switchedOff: ({ since }) => `Redis is switched off in the application since ${since}`,
   otherStores: ({ stores }) =>
     list(

@@ -19,6 +19,7 @@ export default defineCheck({
   what: 'The app itself uses this Redis.',
   causes: [
     'app/never-connected',
+    'app/running-with-other-settings',
     'app/left-without-redis',
     'cloud/change-not-deployed',
     'config/change-not-applied',

@@ -1,0 +1,46 @@
+import type { Facts } from '../facts/index.ts';
+import type { RunningAppsFact } from '../facts/running-apps.ts';
+import { Candidates } from './probes/running/find.ts';
+import { thisSystem } from './probes/running/system.ts';
+import type { DiagnoseRequest } from './request.ts';
+import { compare, targetsIn } from './running-compare.ts';
+import type { ChosenTargets } from './targets.ts';
+
+/** Begins to check the apps that already run. A named process is followed for its window first. */
+export async function findRunningApps(request: DiagnoseRequest, signal: AbortSignal) {
+  const { project, budgetMs, process: named } = request;
+  const deadline = AbortSignal.timeout(Math.ceil(budgetMs + (named?.windowMs ?? 0)));
+  const candidates = new Candidates(project, thisSystem(AbortSignal.any([signal, deadline])));
+  // `lsof` is slow, so it runs while the servers are checked.
+  const found = candidates.find(named?.pid);
+  if (named) await found.then(() => candidates.follow(named.windowMs, signal));
+  return {
+    /** A named process may get its Redis from a service or a shell, and from no file. */
+    withOwnTargets(chosen: ChosenTargets): ChosenTargets {
+      if (!named || request.targets.length > 0 || request.config?.settings.targets) return chosen;
+      const targets = targetsIn(candidates.processes[0]?.variables ?? {});
+      const names = targets.flatMap(({ fact }) => fact.sources.map(({ name }) => name));
+      const isInFile = chosen.layers.some(({ variables }) => variables.some(({ name }) => names.includes(name)));
+      return targets.length === 0 || isInFile ? chosen : { ...chosen, targets, model: null };
+    },
+    /** Adds to `notChecked` what the system doesn't show. */
+    async finish(chosen: ChosenTargets, { facts, notChecked }: Facts): Promise<RunningAppsFact | undefined> {
+      await found;
+      await candidates.sample();
+      notChecked.push(...candidates.notChecked);
+      const compared = candidates.processes.map((each) => ({ ...each, ...compare(each, candidates, chosen, facts) }));
+      // A reloader has the variables of its child, but only the child's connections show what is used.
+      const isStarter = ({ pid, app }: (typeof compared)[number]) =>
+        app.connections.length === 0 && compared.some(({ parent, isClient }) => parent === pid && isClient);
+      const clients = compared.filter((each) => named || (each.isClient && !isStarter(each)));
+      const hasUnixSocket = chosen.targets.some(({ fact }) => fact.path !== null);
+      for (const { pid, variables } of clients) {
+        const why = "the system doesn't show them";
+        if (variables === null) notChecked.push({ what: `the variables of process ${pid}`, why });
+        if (hasUnixSocket) notChecked.push({ what: `the Unix sockets of process ${pid}`, why: 'only TCP is checked' });
+      }
+      const apps = clients.map(({ app }) => app);
+      return named || apps.length > 0 ? { windowMs: named?.windowMs ?? null, apps } : undefined;
+    },
+  };
+}
