@@ -71,10 +71,14 @@ export const hasRecovered = ({ connections }: ObservedFact): boolean =>
   connections.some(
     ({ isHealed, refusals, losses = [] }) =>
       isHealed ||
-      losses.some((loss) => loss.isHealed) ||
+      losses.some((loss) => loss.isHealed && loss.during !== 'idle') ||
       // Clients fall back from HELLO, and follow redirects, without a word.
       refusals.some((each) => each.isFault && each.isHealed && each.command !== 'HELLO' && each.redirect === null),
   );
+
+/** A connection was replaced. If it was idle, that explains only what the app has printed about its connections. */
+export const hasReconnected = ({ connections }: ObservedFact): boolean =>
+  connections.some(({ losses }) => losses?.some(({ isHealed }) => isHealed));
 
 /** Clients repeat a command at once, if at all. */
 const repeatMs = 750;

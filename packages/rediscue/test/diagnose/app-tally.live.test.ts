@@ -11,9 +11,10 @@ const kill = (type) => redis.client('KILL', 'TYPE', type), ignore = () => {};
 const alive = setInterval(ignore, 1000);
 `;
 const badSet = "redis.set('a', '1', 'SOON')";
-const lostSet = (options: string) => `const other = new Redis(url, ${options}); await other.get('a');
-  await redis.client('PAUSE', 60000, 'WRITE'); other.set('a', '1').catch(ignore);
-  while (!(await redis.client('LIST')).includes('cmd=set'));
+const lostSet = (options: string, call = "other.set('a', '1')") => `const other = new Redis(url, ${options});
+  await ${call}; await other.get('a');
+  await redis.client('PAUSE', 60000, 'WRITE'); ${call}.catch(ignore);
+  while (!/cmd=(set|eval)/.test(await redis.client('LIST')));
   await kill('normal'); await redis.client('UNPAUSE');`;
 const lostChannel = (options: string) => `await new Redis(url, ${options}).subscribe('news'); await kill('pubsub');`;
 const oldError = 'ReplyError: ERR syntax error\n';
@@ -65,6 +66,33 @@ const situations: Situation[] = [
   },
   { name: 'a lost command', code: lostSet('once'), app: 'fails', says: /never repeated the SET/ },
   { name: 'a repeated command', code: lostSet('{}'), app: 'works', says: /reconnected/ },
+  {
+    name: 'a repeated script',
+    code: lostSet("{ scripts: { one: { lua: 'return 1', numberOfKeys: 0 } } }", 'other.one()'),
+    ...{ app: 'works', says: /reconnected/ },
+  },
+  {
+    name: 'a repeated transaction',
+    code: `const save = (client) => client.multi().set('a', '1').exec();
+      ${lostSet('once', 'save(other)')} await save(new Redis(url))`,
+    ...{ app: 'works', says: /reconnected/ },
+  },
+  {
+    name: 'an error of the client, after an idle connection was replaced',
+    code: `const other = new Redis(url); await other.get('a'); await kill('normal');
+      await new Promise((done) => other.once('ready', done)); await other.connect()`,
+    ...{ app: 'fails', says: /already connect/ },
+  },
+  {
+    name: 'a count of no failures',
+    code: "await redis.get('a'); console.log('redis queue: done: 3, failed: 0'); process.exit()",
+    ...{ app: 'works', says: /good replies to GET/ },
+  },
+  {
+    name: 'an unknown error in a log file',
+    code: "await redis.get('a'); fs.writeFileSync('app.log', 'Redis error: odd')",
+    ...{ app: 'not-seen', says: /Redis error: odd/ },
+  },
   { name: 'a lost subscription', code: lostChannel('once'), app: 'fails', says: /never sent SUBSCRIBE again/ },
   { name: 'a renewed subscription', code: lostChannel('{}'), app: 'works', says: /reconnected/ },
   {

@@ -26,6 +26,7 @@ test.each([
 
 test.each([
   'connect ECONNREFUSED redis://cache:6379',
+  'AssertionError: 1 != 2',
   'GET http://localhost:8080/users/@bob 200',
   'auth service listens on 0.0.0.0:8080',
   'auth: failed for shop.k7q2x9.ng.0001.use1.cache.amazonaws.com:6379',

@@ -37,7 +37,10 @@ const plainWords =
   'genexpr|stdin|function|unknown|none|null|empty|redacted|hidden|masked';
 const placeholder = `<(?:${plainWords})(?:[ _-](?:${plainWords})){0,5}>(?=[\\s'".,:;!?)\\]]|$)`;
 /** Passwords in ACL rules: `>new`, `<old`, `!digest`, `#digest`. */
-const aclPassword = new RegExp(`(^|[\\s'"])(?:(${placeholder})|([>!]|<(?!->\\s)|#(?=[0-9a-f]{64}))[^\\s'"]+)`, 'gi');
+const aclPassword = new RegExp(
+  `(^|[\\s'"])(?:(${placeholder})|(>|!(?!==?\\s)|<(?!->\\s)|#(?=[0-9a-f]{64}))[^\\s'"]+)`,
+  'gi',
+);
 
 /**
  * Takes out what may be a secret: passwords in URLs, in options and directives, ACL passwords, and what a client sent.

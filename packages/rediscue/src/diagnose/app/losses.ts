@@ -9,6 +9,9 @@ const parting = /^(?:QUIT|SHUTDOWN)$/;
 const poolRetryMs = 3000;
 const maxLosses = 100;
 
+/** On a new connection, ioredis sends a script's text instead of its hash. */
+const withoutHash = (command: string | null) => command?.replace('EVALSHA', 'EVAL');
+
 interface Loss extends ObservedLoss {
   key: string;
   connection: Connection;
@@ -19,7 +22,9 @@ interface Use {
   lastCommand: string;
   lastAtMs: number;
   subscription: string | null;
+  /** A transaction is repeated from its start, so it counts as one command, at its end. */
   hasOwnCommand: boolean;
+  isInTransaction: boolean;
 }
 
 /** Connections that worked and were then ended by the other side, and whether the app made up for each. */
@@ -65,17 +70,19 @@ export class Losses {
   /** Keys aren't seen. A command counts as repeated if it comes first on a new connection, or soon on an old one. */
   onAnswer(connection: Connection, answered: string): void {
     const { firstAtMs, lastAtMs } = connection;
-    const { subscription = null, hasOwnCommand = false } = this.#uses.get(connection) ?? {};
+    const { subscription = null, hasOwnCommand = false, isInTransaction = false } = this.#uses.get(connection) ?? {};
     this.#heal(connection, ({ during, command, atMs }) => {
-      if (command !== answered) return during === 'idle' && firstAtMs >= atMs;
+      if (withoutHash(command) !== withoutHash(answered)) return during === 'idle' && firstAtMs >= atMs;
       return during === 'listening' || !hasOwnCommand || (firstAtMs < atMs && lastAtMs - atMs < poolRetryMs);
     });
     const kept = answered.endsWith('UNSUBSCRIBE') || answered === 'RESET' ? null : subscription;
+    const goesOn = isInTransaction ? !/^(?:EXEC|DISCARD|UNWATCH)$/.test(answered) : /^(?:MULTI|WATCH)$/.test(answered);
     this.#uses.set(connection, {
       lastCommand: answered,
       lastAtMs,
       subscription: subscribing.test(answered) ? answered : kept,
-      hasOwnCommand: hasOwnCommand || isOwnCommand(answered),
+      hasOwnCommand: hasOwnCommand || (isOwnCommand(answered) && !goesOn),
+      isInTransaction: goesOn,
     });
   }
 

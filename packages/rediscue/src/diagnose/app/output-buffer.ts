@@ -65,7 +65,9 @@ export class OutputBuffer {
     const said = this.read();
     for (const { file, text } of logs) {
       const tail = { text, skippedBytes: 0, skippedLines: null };
-      const added = readAppLog(file, tail, { ...this.#options, from: 'argument' }).events.filter(
+      const { events, unknown } = readAppLog(file, tail, { ...this.#options, from: 'argument' });
+      if (unknown) said.unknown = [...new Set([...(said.unknown ?? []), ...unknown])];
+      const added = events.filter(
         ({ error, isRedis }) =>
           errorRow(error ?? '')?.origin !== 'server-log' &&
           !said.events.some((known) => known.error === error && known.isRedis === isRedis),

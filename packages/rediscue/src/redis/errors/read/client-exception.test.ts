@@ -28,6 +28,9 @@ test.each([
   python(['/app/worker.py', client], 'asyncio.exceptions.CancelledError'),
   python(['/redis-shop/.venv/lib/python3.12/site-packages/flask/app.py'], 'KeyError: 3'),
   pytest('cart.py', 'assert 1 == 2'),
+  ...['_ test_with_a_long_name _', '____ CartTests.test_total ____'].map(
+    (heading) => `${heading}\n\n    error = redis.ConnectionError('Connection refused')\nE   assert 1 == 2`,
+  ),
   'TypeError: no\n    at f (/app/lib/redis.js:1:1)',
 ])("isn't: %s", (text) => {
   expect(readErrors(text).matches).toEqual([]);

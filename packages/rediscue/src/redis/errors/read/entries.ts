@@ -128,7 +128,7 @@ export class EntrySplitter {
       if (entry.message.startsWith('File')) this.#indent = Math.max(0, indent - 2);
       addFrame(entry, line);
     } else if (fatalConfig.test(entry.message)) this.#awaits = 'reason';
-    else if (/^_{3,} (?:ERROR at|[Tt]est)/.test(entry.message)) this.#awaits = 'end-of-test';
+    else if (testHeading.test(entry.message)) this.#awaits = 'end-of-test';
   }
 
   /** Adds a line to the open entry, if it belongs there. */
@@ -168,9 +168,12 @@ export class EntrySplitter {
   }
 }
 
+/** A long name leaves room for only one underscore, and a class of unittest may have any name. */
+const testHeading = /^_+ (?:ERROR at|(?:\w+\.)?[Tt]est)/;
+
 /** pytest has its own form of a trace, with much source code, which may name errors that never happened. */
 function continuesTest(entry: Entry, text: string): boolean {
-  if (/^(?:_{3,}|={3,}|-{3,}) /.test(text)) return false;
+  if (/^(?:_{3,}|={3,}|-{3,}) /.test(text) || testHeading.test(text)) return false;
   const [, file, line] = /^(\S{1,300}\.py):(\d+):/.exec(text) ?? [];
   if (file !== undefined) addFrame(entry, `File "${file}", line ${line}`);
   else if (text.startsWith('File "')) addFrame(entry, text);

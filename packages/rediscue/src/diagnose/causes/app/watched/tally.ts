@@ -4,6 +4,7 @@ import {
   faultsOf,
   gotGoodReply,
   hasFailed,
+  hasReconnected,
   hasRecovered,
   isOptionalCommand,
   lossesOf,
@@ -54,11 +55,18 @@ export function countsAgainst(observed: ObservedFact, event: AppLogEvent): boole
   if (ofCode.test(row.id) || (port !== null && !connections.some((each) => each.port === port))) return true;
   if (/^connection\/(?:reply-)?timeout$/.test(row.id)) return !connections.some(({ isHealed }) => isHealed);
   if (hasRecovered(observed)) return false;
-  if (endedBadly(run) || (row.origin === 'client' && row.level !== 'vague')) return true;
+  const isOfClient = row.origin === 'client' && row.level !== 'vague';
+  if (hasReconnected(observed)) return isOfClient && row.id !== 'client/not-open';
+  if (endedBadly(run) || isOfClient) return true;
   // The app was stopped before it could make up for this loss.
   if (event.kind === 'connection-lost' && connections.some(({ losses }) => losses?.length)) return false;
   return row.origin !== 'app' && row.level !== 'warning' && !endedWell(run);
 }
+
+/** `failed: 0` and `error: null` say that there is none. */
+const isErrorOfRedis = (line: string): boolean =>
+  /(?:redis|valkey)\b/i.test(line) &&
+  /(?:error|exception|failed):(?!\s*(?:0|null|<?nil>?|none|undefined|false)\s*(?:[,;|})]|\w+[:=]|\.?$))/i.test(line);
 
 /** Why an app that got good replies gets no tick, although nothing blames Redis. Null if nothing speaks against it. */
 export function otherFailure(observed: ObservedFact): string | null {
@@ -66,7 +74,7 @@ export function otherFailure(observed: ObservedFact): string | null {
   if (!connections.some(gotGoodReply)) return null;
   // An outage that is over explains what the app has printed.
   const { events, unknown = [] } = hasRecovered(observed) ? { events: [] } : said;
-  const strange = unknown.find((line) => /(?:redis|valkey)\b/i.test(line) && /(?:error|exception|failed):/i.test(line));
+  const strange = hasReconnected(observed) ? undefined : unknown.find(isErrorOfRedis);
   if (strange !== undefined) return `it printed an error that Rediscue doesn't know: ${strange}`;
   const unrelated = 'and nothing points to Redis. Its output may say why';
   if (endedBadly(run)) return `${run.isTestRun ? 'its tests failed' : 'it stopped with an error'}, ${unrelated}`;
