@@ -175,7 +175,7 @@ export const ObservedFact = z.object({
     wasKilled: z.boolean(),
     /** There were too many different clients, connections, variables or files to keep them all. */
     isCutShort: z.boolean(),
-    /** The command runs tests, so it was watched until it exited. */
+    /** The command runs tests, so it was watched until it exited or stalled. */
     isTestRun: z.literal(true).optional(),
     /** The port on which it took requests. */
     port: count.optional(),

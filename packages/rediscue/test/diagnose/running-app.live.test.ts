@@ -72,6 +72,18 @@ test('an old address is one warning for all workers, which the agent and MCP do 
   expect(evidence.map(({ probe }) => probe)).not.toContain('runningApps');
 });
 
+test('an app that runs as a Python module is found, and a test runner is not', async () => {
+  writeFileSync(
+    join(folder, 'shop.py'),
+    'import socket\ns = socket.create_server(("127.0.0.1", 0))\nprint()\ns.accept()',
+  );
+  const REDIS_URL = url.replace(password, world.secret());
+  await start({ REDIS_URL }, ['python3', '-u', '-m', 'unittest', 'shop.py']);
+  expect((await diagnose()).found).toEqual([]);
+  await start({ REDIS_URL }, ['python3', '-u', '-m', 'shop']);
+  expect((await diagnose()).found).toHaveLength(1);
+});
+
 test('refusals from before its start are not its failure', async () => {
   const REDIS_URL = url.replace(password, world.secret());
   const earlier = await start({ REDIS_URL });

@@ -32,7 +32,7 @@ import { StartUp } from './start-up.ts';
 import { strace } from './strace/index.ts';
 import { runsTestsOnce } from './test-run.ts';
 import { droppedByTurbo } from './turbo.ts';
-import { reasonToStop, type Times, usualTimes } from './when-to-stop.ts';
+import { haveTestsStalled, reasonToStop, type Times, usualTimes } from './when-to-stop.ts';
 
 export interface ObserveRequest {
   /** The program and its arguments, as the user typed them. No shell reads them. */
@@ -61,7 +61,7 @@ export interface ObserveRequest {
   beforeStop?(observation: Observation): Promise<unknown>;
   /** `stopping`: SIGTERM was sent. `waiting`: the app is still there 2 s later. `killing`: SIGKILL was sent. */
   onStep?(step: 'stopping' | 'waiting' | 'killing'): void;
-  /** The command runs tests, so it is watched as with `keep`. */
+  /** The command runs tests, so it is watched until they finish or stall. */
   onTestRun?(): void;
   /** The app has opened its port, and can be used. */
   onPort?(port: number): void;
@@ -128,8 +128,7 @@ export async function observeApp(request: ObserveRequest): Promise<Observation> 
   const calls = callsIn(request.command, request.cwd);
   const isTestRun = runsTestsOnce(calls);
   if (isTestRun) request.onTestRun?.();
-  const keep = isTestRun || (request.keep ?? false);
-  const observation = await observe({ ...request, keep, isTestRun }, (context) => startHere(request, calls, context));
+  const observation = await observe({ ...request, isTestRun }, (context) => startHere(request, calls, context));
   const dropped = droppedByTurbo(calls, observation.fact, request);
   if (dropped) observation.fact.droppedByTurbo = dropped;
   return observation;
@@ -170,7 +169,7 @@ export async function observe(request: WatchRequest, start: Start): Promise<Obse
       raw: (stream, text) => {
         if (!isWatching) return;
         said.add(stream, text);
-        startUp.addOutput(text);
+        startUp.addOutput(text, now());
       },
       masked: request.onOutput,
     });
@@ -273,7 +272,10 @@ async function prepare(
 }
 
 /** Returns when the app has exited, or should be stopped. */
-async function watch(watched: WatchedApp, { keep = false, mayStop, onPort, signal }: WatchRequest): Promise<EndedBy> {
+async function watch(
+  watched: WatchedApp,
+  { keep = false, isTestRun, mayStop, onPort, signal }: WatchRequest,
+): Promise<EndedBy> {
   const { app, groups, collector, said, startUp, now, times } = watched;
   const hasExited = exitCheck(watched);
   let isKept = keep;
@@ -283,6 +285,7 @@ async function watch(watched: WatchedApp, { keep = false, mayStop, onPort, signa
     if (port) onPort?.(port);
     if (isKept) continue;
     const progress = collector.progress();
+    if (isTestRun && !haveTestsStalled(progress, now(), times, startUp)) continue;
     // Observed traffic takes priority over the app's output: an app may not print that an error is over.
     const failingSinceMs = progress.failingSinceMs ?? (progress.hasConnections ? null : said.failingSinceMs(now()));
     const reason = reasonToStop({ ...progress, failingSinceMs }, now(), times, startUp);

@@ -16,6 +16,7 @@ export class StartUp {
   openedAtMs: number | null = null;
   /** When it last used the processor, as a compiler does. */
   busyAtMs: number | null = null;
+  printedAtMs = 0;
   readonly facts: Pick<ObservedFact['run'], 'port' | 'wasPortTaken' | 'usedSpring'> = {};
   readonly #printedPorts = new Set<number>();
   readonly #redisAddresses: readonly string[];
@@ -26,7 +27,8 @@ export class StartUp {
     this.#redisAddresses = redisAddresses;
   }
 
-  addOutput(piece: string): void {
+  addOutput(piece: string, nowMs: number): void {
+    this.printedAtMs = nowMs;
     const text = stripVTControlCharacters(this.#tail + piece);
     this.#tail = text.slice(-100);
     if (portIsTaken.test(text)) this.facts.wasPortTaken = true;

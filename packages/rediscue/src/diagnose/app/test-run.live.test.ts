@@ -3,6 +3,7 @@ import { World } from '../../../../../testbed/index.ts';
 import { callsIn } from './calls.ts';
 import { appFolder, lines, observed } from './observe.fixture.ts';
 import { runsTestsOnce } from './test-run.ts';
+import { haveTestsStalled, usualTimes } from './when-to-stop.ts';
 
 const scripts = { test: 'node app.js', ci: 'jest && echo ok', start: 'jest && node app.js', tdd: 'jest --watch' };
 const files = {
@@ -33,6 +34,23 @@ test.each([
 ])('%s is a test run: %s', async (line, expected) => {
   await using world = new World();
   expect(runsTestsOnce(callsIn(line.split(' '), appFolder(world, files)))).toBe(expected);
+});
+
+test('a test run that never exits is stopped', async () => {
+  await using world = new World();
+  const request = { command: ['node', '--test', 'app.js'], times: { limitMs: 1, stalledMs: 200 } };
+  const { fact } = await observed(appFolder(world, { 'app.js': 'setInterval(() => {}, 500);' }), request);
+  expect(fact.run).toMatchObject({ isTestRun: true, endedBy: 'time' });
+});
+
+test.each([
+  [{ failingSinceMs: 1000, printedAtMs: 2000 }, 32_000],
+  [{ failingSinceMs: 1000, printedAtMs: 120_000 }, 121_000],
+  [{ failingSinceMs: 1000, workingSinceMs: 500, printedAtMs: 200_000 }, 320_000],
+  [{ busyAtMs: 200_000 }, 320_000],
+])('with %j, tests have stalled after %i ms', (given, atMs) => {
+  const state = { failingSinceMs: null, workingSinceMs: null, printedAtMs: 0, busyAtMs: null, ...given };
+  expect([atMs - 1, atMs].map((nowMs) => haveTestsStalled(state, nowMs, usualTimes, state))).toEqual([false, true]);
 });
 
 test('a test run is watched until it exits', async () => {

@@ -8,14 +8,29 @@ export interface Times {
   limitMs: number;
   /** From SIGTERM to SIGKILL. */
   graceMs: number;
+  /** How long a test run may make no progress. */
+  stalledMs: number;
 }
 
-export const usualTimes: Times = { settleMs: 3000, limitMs: 30_000, graceMs: 30_000 };
+export const usualTimes: Times = { settleMs: 3000, limitMs: 30_000, graceMs: 30_000, stalledMs: 120_000 };
 
 /** An app that stays busy gets so many times the limit. */
 const busyLimits = 4;
 /** A server that works gets so many times `settleMs` to be used. */
 const settlesForUse = 5;
+
+/** A client that stays open, or keeps reconnecting, keeps a test runner from exiting. So does a watch mode. */
+export function haveTestsStalled(
+  { failingSinceMs, workingSinceMs }: Pick<Progress, 'failingSinceMs' | 'workingSinceMs'>,
+  nowMs: number,
+  { limitMs, stalledMs }: Pick<Times, 'limitMs' | 'stalledMs'>,
+  { printedAtMs, busyAtMs }: Pick<StartUp, 'printedAtMs' | 'busyAtMs'>,
+): boolean {
+  const activeAtMs = Math.max(printedAtMs, busyAtMs ?? 0);
+  if (failingSinceMs === null || workingSinceMs !== null) return nowMs >= activeAtMs + stalledMs;
+  // Redis has never worked, and the client may print its error forever.
+  return nowMs >= Math.min(Math.max(printedAtMs, failingSinceMs) + limitMs, failingSinceMs + stalledMs);
+}
 
 /** Why the app can be stopped now; null if it has to be watched for longer. Times count from its start. */
 export function reasonToStop(

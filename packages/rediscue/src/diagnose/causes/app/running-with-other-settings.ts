@@ -10,7 +10,12 @@ import { sentences } from './logged-words.ts';
 const recentSeconds = 10;
 
 /** Redis refused the login of one of its connections. Or it keeps refusing this machine, and the app has none. */
-function isRefused({ connections, startedAtMs }: RunningApp, { part }: Difference, at: EndpointView): boolean {
+function isRefused(
+  { connections, startedAtMs }: RunningApp,
+  { part }: Difference,
+  at: EndpointView,
+  windowMs: number,
+): boolean {
   const log = at.get('acl')?.log;
   if (log?.state !== 'ok' || at.get('auth')?.outcome === 'rejected') return false;
   const user = at.target.declared?.username ?? 'default';
@@ -20,7 +25,9 @@ function isRefused({ connections, startedAtMs }: RunningApp, { part }: Differenc
     if (reason !== 'auth' || (username === user) !== (part === 'password')) return false;
     if (connections.some(({ from }) => from === client)) return true;
     if (startedAtMs === null || at.nowMs - ageSeconds * 1000 < startedAtMs) return false;
-    return ageSeconds < recentSeconds && count > 1 && isLocal(client) && !connections.some(({ isSteady }) => isSteady);
+    // With --pid, the user does what fails at any time in the window, and maybe only once.
+    const isCurrent = ageSeconds < recentSeconds + windowMs / 1000 && (count > 1 || windowMs > 0);
+    return isCurrent && isLocal(client) && !connections.some(({ isSteady }) => isSteady);
   });
 }
 
@@ -28,7 +35,8 @@ function findingOf(app: RunningApp, difference: Difference, project: ProjectView
   const { part, variable, address, configured, place, isFileNewer } = difference;
   const endpoints = project.targets.find(({ name }) => name === difference.target)?.endpoints ?? [];
   const isLogin = part === 'password' || part === 'user';
-  const refusing = isLogin ? endpoints.find((at) => isRefused(app, difference, at)) : undefined;
+  const windowMs = project.machine.get('runningApps')?.windowMs ?? 0;
+  const refusing = isLogin ? endpoints.find((at) => isRefused(app, difference, at, windowMs)) : undefined;
   // It is connected, and may have taken the file's value when it started.
   if (part !== 'address' && !refusing && !isFileNewer && app.connections.some(({ isSteady }) => isSteady)) return null;
   const who = `Your running app (${app.program}, PID ${app.pid})`;
@@ -58,7 +66,11 @@ function findingOf(app: RunningApp, difference: Difference, project: ProjectView
   };
 }
 
-function running(difference: Partial<Difference>, refusedAgo?: number, isConnected = false): ExampleFacts {
+function running(
+  difference: Partial<Difference>,
+  refusedAgo?: number,
+  { isConnected = false, windowMs = 0 } = {},
+): ExampleFacts {
   const [configured, target] = ['redis.example:6379', 'redis://:***@redis.example:6379/0'];
   const usual = { variable: 'REDIS_URL', address: configured, place: { file: '.env', line: 1 }, isFileNewer: false };
   const differences = [{ ...usual, part: 'password' as const, configured, target, ...difference }];
@@ -68,7 +80,10 @@ function running(difference: Partial<Difference>, refusedAgo?: number, isConnect
   return {
     endpoints: { [configured]: { acl: { log: { state: 'ok', value } } } },
     machine: {
-      runningApps: { windowMs: null, apps: [{ pid: 812, startedAtMs: 0, program: 'node', connections, differences }] },
+      runningApps: {
+        windowMs: windowMs || null,
+        apps: [{ pid: 812, startedAtMs: 0, program: 'node', connections, differences }],
+      },
     },
   };
 }
@@ -100,7 +115,12 @@ export default defineCause({
         says: 'started before .env changed',
       },
       { name: 'its old password is refused', facts: running({}, 1), says: 'refusing logins' },
+      {
+        name: 'it was refused early in the window of --pid',
+        facts: running({}, 25, { windowMs: 30_000 }),
+        says: 'refusing logins',
+      },
     ],
-    good: [{ name: 'it stays connected, and another client is refused', facts: running({}, 1, true) }],
+    good: [{ name: 'it stays connected, and another client is refused', facts: running({}, 1, { isConnected: true }) }],
   },
 });

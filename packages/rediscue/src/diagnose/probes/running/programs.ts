@@ -11,13 +11,15 @@ const tools = anyPattern(
   /^(?:[gn]?vim?(?:\..*)?|nano|emacs.*|hx|zed|code|cursor|idea|electron)$/,
   /^(?:(?:redis|valkey|keydb)-(?:cli|server|sentinel|benchmark|check-.*|commander)|iredis|redis_exporter)$/,
   /^(?:ssh|socat|nc(?:\..*)?|ncat|telnet|stunnel\d?|haproxy|kubectl|docker.*|podman)$/,
-  /^(?:pytest|jest|vitest|mocha|rspec|phpunit)$/,
+  /^(?:pytest|unittest|jest|vitest|mocha|rspec|phpunit)$/,
 );
 const ofEditor = /\/\.(?:vscode|cursor)[\w-]*\/|^\/Applications\/|JetBrains|lang(?:uage)?-?server/;
 
 /** Shells, editors, tunnels, test runners and the programs of Redis are no app, whatever they are connected to. */
 export const isTool = ({ executable, words }: Process): boolean =>
-  [executable, ...words.slice(0, 2)].some((word) => tools.test(basename(word)) || ofEditor.test(word));
+  [executable, ...words.filter((_, index) => index < 2 || words[index - 1] === '-m')].some(
+    (word) => tools.test(basename(word)) || ofEditor.test(word),
+  );
 
 export const isRediscue = ({ words }: Process): boolean =>
   words.some((word) => /^rediscue\b|\/rediscue(?:\.mjs)?$|\/rediscue\/(?:dist|src)\//.test(word));
@@ -27,10 +29,19 @@ const servers = /^(?:uvicorn|g?unicorn|hypercorn|daphne|flask|fastapi|puma|rails
 const workers = /^(?:celery|rq|arq|dramatiq|sidekiq)\b/;
 const maxScriptBytes = 1024 * 1024;
 
+/** The files that an interpreter's argument may mean. After `-m`, it is a Python module. */
+function filesOf(word: string, previous?: string): string[] {
+  if (previous !== '-m') return [word, `${word}.js`];
+  const path = word.replaceAll('.', '/');
+  return [path, `src/${path}`].flatMap((each) => [`${each}.py`, `${each}/__main__.py`]);
+}
+
 /** The text of the project's file that an interpreter runs; null if it runs something else. */
 function scriptOf({ executable, words }: Process, folder: string, project: string): string | null {
   if (!runtimes.test(basename(executable))) return null;
-  const paths = words.slice(1).flatMap((word) => [resolve(folder, word), resolve(folder, `${word}.js`)]);
+  const paths = words
+    .slice(1)
+    .flatMap((word, index) => filesOf(word, words[index]).map((file) => resolve(folder, file)));
   const path = paths.find((each) => existsSync(each) && statSync(each, { throwIfNoEntry: false })?.isFile());
   if (!path || !isWithin(path, project) || /\/(?:node_modules|\.?venv|vendor)\//.test(path)) return null;
   const size = statSync(path, { throwIfNoEntry: false })?.size ?? 0;
