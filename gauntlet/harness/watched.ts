@@ -26,8 +26,11 @@ export function withApp(arranged: Arranged, cwd: string): Arranged | null {
 /** ioredis does without a password that the server doesn't want, and a health URL is that of another app. */
 const notOfWriter = ['auth/server-has-no-password', 'app/endpoint-failing'];
 
+/** An address that nobody has is silent or has no route, depending on when it is asked. */
 const seriousCodes = ({ report }: Pick<Run, 'report'>): string[] =>
-  report?.rootCauses.filter(isSerious).map(({ code }) => code) ?? [];
+  report?.rootCauses
+    .filter(isSerious)
+    .map(({ code }) => (code === 'network/filtered' ? 'network/unreachable' : code)) ?? [];
 
 /** More evidence never gives a worse answer: what plain `diagnose` or `--log` finds, watching the app finds too. */
 export async function hiddenByWatching(arranged: Arranged, cwd: string): Promise<string[]> {

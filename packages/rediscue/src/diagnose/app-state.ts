@@ -5,6 +5,7 @@ import { hostedErrors } from './causes/app/hosted-errors.ts';
 import { isFailure, loggedErrors } from './causes/app/logged-errors.ts';
 import { attemptsOf, observedOf } from './causes/app/watched/attempts.ts';
 import { otherFailure } from './causes/app/watched/tally.ts';
+import { lostServer } from './causes/symptoms.ts';
 import type { ProjectView } from './causes/view.ts';
 import type { JudgedFinding } from './findings.ts';
 import type { Report } from './report/contract.ts';
@@ -26,8 +27,17 @@ export function appState(
   const serious = findings.map(({ finding }) => finding).filter(isFailure);
   const has = (code: string) => serious.some(({ cause }) => cause.code === code);
   const errors = has('app/logged-error') ? [...loggedErrors(project), ...hostedErrors(project)].filter(isFailure) : [];
+  const hasLostServer = serious.some(
+    ({ cause, target, isEntry }) =>
+      isEntry &&
+      lostServer.some((code) => code === cause.code) &&
+      attemptsOf(project).some((attempt) => attempt.target?.name === target),
+  );
   const fails =
-    symptoms.some(has) || serious.some(isOfWatchedApp) || errors.some(({ row }) => row.origin !== 'server-log');
+    hasLostServer ||
+    symptoms.some(has) ||
+    serious.some(isOfWatchedApp) ||
+    errors.some(({ row }) => row.origin !== 'server-log');
   const log = errors[0]?.log ?? logOf(project);
   const gaveUp = log?.events.findLast(
     ({ kind, isRedis, isOver }) => kind === 'readiness-timeout' && isRedis && !isOver,

@@ -89,7 +89,8 @@ export const lossesOf = ({ losses = [] }: ObservedConnection, { run, said }: Obs
     if (isHealed || (during !== 'command' && endedWell(run))) return false;
     if (during === 'idle' && !said.events.some(({ kind, isRedis }) => isRedis && kind === 'connection-lost'))
       return false;
-    const isOver = run.endedBy === 'exit' || endedBadly(run);
+    const hasGivenUp = said.events.some(({ error }) => error === 'client/not-open');
+    const isOver = run.endedBy === 'exit' || endedBadly(run) || hasGivenUp;
     return isOver || run.durationMs - atMs >= (during === 'command' ? repeatMs : pendingMs);
   });
 

@@ -51,7 +51,11 @@ const situations: Situation[] = [
   {
     name: 'an unknown exception of the client, beside a refused CONFIG',
     code: `await redis.config('SET', 'save', '').catch(ignore); await redis.set('a', Object.create(null))`,
-    ...{ config: { user: 'default on nopass ~* &* +@all -config|set' }, app: 'fails', says: /Cannot convert object/ },
+    ...{
+      config: { user: 'default on nopass ~* &* +@all -config|set' },
+      app: 'fails',
+      says: /TypeError.*client raised/,
+    },
   },
   {
     name: "an exception of the app's own callback",
@@ -148,6 +152,6 @@ test("earlier replies don't hide that the server is down now", async () => {
     folder,
     environment,
   });
-  expect(stdout).toContain('Nothing is running');
+  expect(stdout).toMatch(/Your app can't reach Redis[\s\S]*Nothing is running/);
   expect(status).toBe(1);
 });

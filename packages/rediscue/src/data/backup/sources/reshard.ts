@@ -1,6 +1,6 @@
 import { isRediscueError } from '../../../common/errors.ts';
-import { replyClass } from '../../../redis/errors/reply.ts';
-import { ConnectionLost, infoParts, parseClusterNodes, parseInfo, RedisError } from '../../../redis/index.ts';
+import { isErrorOf } from '../../../redis/errors/reply.ts';
+import { ConnectionLost, infoParts, parseClusterNodes, parseInfo } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { backupErrors } from '../errors.ts';
 import { askPrimaries } from './ask-primaries.ts';
@@ -48,7 +48,7 @@ async function stateOf(group: SourceGroup, target: Target, signal: AbortSignal):
       server: endpoint.subject,
       open: open.map(({ slot }) => slot),
       hidesOpen: nodes === undefined,
-      lacksRight: replies[0] instanceof RedisError && replyClass(replies[0].text) === 'no-right',
+      lacksRight: isErrorOf(replies[0], 'no-right'),
       hasNewPeer: open.some(({ peerId }) =>
         nodes?.some(({ id, role, slots }) => id === peerId && role === 'primary' && slots === 0),
       ),

@@ -2,14 +2,17 @@ import { expect, test } from 'vitest';
 import { readErrors } from './index.ts';
 
 const python = (files: string[], last: string) =>
-  `Traceback (most recent call last):\n${files.map((file) => `  File "${file}", line 3, in f\n    f()\n`).join('')}${last}`;
+  'Traceback (most recent call last):\n' +
+  `${files.map((file) => `  File "${file}", line 3, in f\n    f()\n`).join('')}${last}`;
 const client = '/app/.venv/lib/python3.12/site-packages/redis/client.py';
 const pytest = (file: string, error: string) =>
-  `____ test_cart ____\n\n>       cart()\n    # Connection refused\n\ntest_cart.py:4: \n_ _ _\n${file}:9: in f\nE   ${error}\n=== 1 failed ===`;
+  '____ test_cart ____\n\n>       cart()\n    # Connection refused\n\n' +
+  `test_cart.py:4: \n_ _ _\n${file}:9: in f\nE   ${error}\n=== 1 failed ===`;
 
 test.each([
   python(['/app/views.py', client], 'UnicodeDecodeError: invalid start byte'),
   python(['/app/views.py', client.replace('redis', 'coredis')], 'KeyError: 3'),
+  python([client, '/opt/hooks/rediscue_hook.py'], 'OSError: odd'),
   pytest(client, 'KeyError: 3'),
   'TypeError: no\n    at f (/app/node_modules/.pnpm/x@1/node_modules/@keyv/redis/index.js:1:1)',
   'web:dev: TypeError: no\nweb:dev:     at f (/app/node_modules/ioredis/index.js:1:1)',

@@ -25,7 +25,7 @@ export function refusalSeverity(
   // A client that does without HELLO has healed its refusal.
   if (isTurnedAway || command === 'SELECT' || command === 'HELLO') return 'critical';
   if (isUnhandled) return 'error';
-  const gotFurther = Boolean(connection.commands?.length) || said.events.some((each) => each.error !== error);
+  const gotFurther = Boolean(connection.commands?.length) || said.events.some((each) => ofCode.test(each.error ?? ''));
   const goesOn = gotGoodReply(connection) && (gotFurther || !endedBadly(run));
   return row?.level === 'warning' || (goesOn && isOptionalCommand(command)) ? 'warning' : 'error';
 }
