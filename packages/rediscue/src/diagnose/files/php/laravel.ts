@@ -12,8 +12,8 @@ import { php } from './language.ts';
 import { namesServer, partsOf, useOfName, usesOfParts, usesOfShape } from './settings.ts';
 
 /**
- * Which driver Laravel takes for one of its parts. Its connections count only where a driver is Redis': every Laravel
- * project declares them, used or not.
+ * Which driver Laravel takes for one of its parts. The connections of its template count only where a driver is Redis':
+ * it declares them, used or not.
  */
 interface Driver {
   /** Variables that choose it, the stronger first. */
@@ -49,6 +49,8 @@ interface Application {
   objects: DeclaredObject[];
   /** By the file that chooses it. */
   drivers: Map<string, Driver>;
+  /** Its database.php isn't Laravel's template, so Redis was put there to be used. */
+  isHandWritten?: boolean;
 }
 
 /** Reads the settings of all Laravel applications. `usesFacade`: folders of files that call Redis directly. */
@@ -72,7 +74,7 @@ export function readLaravel(
     applications.set(folder, application);
     reading.files.add(path);
   }
-  for (const [folder, { uses, objects, drivers }] of applications) {
+  for (const [folder, { uses, objects, drivers, isHandWritten }] of applications) {
     const usual = Object.entries(usualDrivers)
       .filter(([name]) => !drivers.has(name))
       .map(([, variables]): Driver => ({ variables, fallback: null, redis: ['redis'] }));
@@ -81,7 +83,7 @@ export function readLaravel(
       .concat(files.paths)
       .some((path) => /\.env$/.test(path) && /^REDIS_CLIENT=predis/m.test(files.text(path) ?? ''));
     if (isUsed && !isPredis) reading.objects.push(...objects);
-    reading.uses.push(...(isUsed || usesFacade(folder) ? uses : uses.flatMap(unused)));
+    reading.uses.push(...(isUsed || isHandWritten || usesFacade(folder) ? uses : uses.flatMap(unused)));
   }
   return reading;
 }
@@ -122,7 +124,9 @@ const tableAt = (table: Table, key: string): Table | null => {
 /** `'redis' => ['client' => …, 'options' => …, 'default' => […], 'cache' => […], 'clusters' => […]]` */
 function readDatabase(table: Table, application: Application, folder: string, files: Files): boolean {
   const redis = tableAt(table, 'redis');
-  if (redis === null || !(table.entries.has('connections') || files.kind(join(folder, 'artisan')))) return false;
+  const isHandWritten = !table.entries.has('connections');
+  if (redis === null || (isHandWritten && !files.kind(join(folder, 'artisan')))) return false;
+  application.isHandWritten = isHandWritten;
   const localText = (shape: Shape) => textHere(asValue(shape), folder, files);
   const unread: Use[] = [];
   for (const [name, connection] of redis.entries) {

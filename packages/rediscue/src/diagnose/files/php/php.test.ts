@@ -296,3 +296,13 @@ test("php.ini has the server of PHP's sessions", () => {
   expect(uses(ini('redis'))).toEqual([[null, 'REDIS_SESSION_URL', 'redis://:a%2Bb@s:6391']]);
   expect(uses(ini('memcache'))).toEqual([]);
 });
+
+test("Laravel's connections count without a driver if they aren't part of its template", () => {
+  const usesWith = (others: string) =>
+    uses({
+      artisan: '',
+      'config/database.php': `<?php return [${others} 'redis' => ['default' => ['host' => env('REDIS_HOST', 'a')]]];`,
+    });
+  expect(usesWith('')).toContainEqual(['REDIS_HOST', 'REDIS_HOST', 'a']);
+  expect(usesWith("'connections' => [],")).not.toContainEqual(['REDIS_HOST', 'REDIS_HOST', 'a']);
+});
