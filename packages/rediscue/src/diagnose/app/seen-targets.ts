@@ -30,9 +30,24 @@ export function isUsedAsDeclared(target: Target, connection: ObservedConnection,
   return database === null || database === (fact.database ?? 0);
 }
 
-/** A setting that clients can't read as it was meant explains a failed connection that differs from it. */
-export function isMiswritten(target: Target, connection: ObservedConnection): boolean {
-  if (hostFault(connection) !== null) return false;
+/** Where a client goes that misreads a URL: to its host, to its own default, or to a piece of the URL. */
+function mayBeMisread({ fact, credentials }: Target, connection: ObservedConnection, host: string): boolean {
+  if (connection.path !== null) return fact.path !== null;
+  const { port } = connection;
+  const pieces = ['redis', 'rediss', credentials.username, ...(credentials.password ?? '').split(/[@:/?#]/)];
+  return (
+    isAtDefault(connection) ||
+    fact.addresses.some((at) => isSameHost(at.host, host) && [null, at.port, 6379].includes(port)) ||
+    pieces.some((piece) => piece?.toLowerCase() === host.toLowerCase())
+  );
+}
+
+/**
+ * A setting that clients can't read as it was meant explains a failed connection that differs from it. `host` is the
+ * connection's host before it was masked.
+ */
+export function isMiswritten(target: Target, connection: ObservedConnection, host = hostOf(connection)): boolean {
+  if (hostFault(connection) !== null || !mayBeMisread(target, connection, host)) return false;
   const lacksPassword = hasAddress(target, connection) && !target.credentials.password;
   return target.fact.problems.some(({ kind, tolerated }) => kind === 'invalid-url' && (!tolerated || lacksPassword));
 }

@@ -43,20 +43,23 @@ export function traceConnections(
   const seen = current.map((connection) => {
     const password = passwords.get(connection.id) ?? null;
     if (password !== null) rememberPassword(password);
-    const lines = search.linesOf(connection, hosts.get(connection.id));
+    const host = hosts.get(connection.id);
+    const lines = search.linesOf(connection, host);
     const databaseAt = connection.database && isBad(connection) ? search.withDatabase(connection.database) : null;
     const isUsed = (each: Target) => isUsedAsDeclared(each, connection, password);
-    const miswritten = isBad(connection) ? declared.find((each) => isMiswritten(each, connection)) : undefined;
+    // A setting that has this very address explains the connection better than one that may have been misread.
+    const atAddress = declared.filter((each) => hasAddress(each, connection));
+    const suspects = atAddress.length > 0 ? atAddress : declared;
+    const miswritten = isBad(connection) ? suspects.find((each) => isMiswritten(each, connection, host)) : undefined;
     let target = declared.find(isUsed) ?? miswritten ?? used.find(isUsed) ?? null;
     if (target === null && used.length < maxTargets) {
       const place = lines[0]?.place ?? clientFrames(connection, fact)[0] ?? clientsAt[0];
-      const atAddress = declared.find((each) => hasAddress(each, connection));
       target = targetOfConnection(connection, {
         password,
         place,
         isWritten: lines.length > 0,
         databaseAt,
-        declared: atAddress,
+        declared: atAddress[0],
       });
     }
     if (target !== null && !used.includes(target)) used.push(target);
@@ -153,7 +156,7 @@ function declaredPassword(login: RefusedLogin, written: readonly WrittenPassword
   rememberPassword(value);
   const sent = compared(value);
   // The app itself sent this password there, although damaged. Any other one may be for another server.
-  const isMeantForIt = target !== null && isLike(meant) && sent !== 'same';
+  const isMeantForIt = target !== null && hasAddress(target, connection) && isLike(meant) && sent !== 'same';
   const whole = isMeantForIt ? buildTarget({ ...partsOfTarget(target), password: value, problems: [] }) : null;
   return { sent, name, place, target: whole && check(whole) };
 }
