@@ -1,7 +1,7 @@
-import { milliseconds } from '../common/text/layout.ts';
+import { milliseconds, plural } from '../common/text/layout.ts';
 import { connectionAddress, gotGoodReply, hadHook } from '../facts/connection-state.ts';
 import type { NotChecked } from '../facts/index.ts';
-import { appParts, failsThere } from '../facts/not-checked.ts';
+import { appParts, failsThere, unreadLogNote } from '../facts/not-checked.ts';
 import type { ObservedFact } from '../facts/observed.ts';
 import { stateOf } from './causes/app/health-checks.ts';
 import { addressOf, sentences, settingOf } from './causes/app/logged-words.ts';
@@ -28,6 +28,7 @@ export function unseenOfApp(project: ProjectView, isUnknown: boolean): NotChecke
         ]
       : []),
     ...(limits === null ? [] : [{ what: appParts.connections, why: limits }]),
+    ...(observed.unreadLogs ?? []).map(unreadLogNote),
     ...unused.map((target) => ({
       what: settingOf(target) ?? target.name,
       why: `your app didn't connect to ${addressOf(target)} while it was watched${
@@ -65,6 +66,9 @@ function whyUnknown({ run, connections, clients }: ObservedFact, { targets }: Pr
     `${ran}, and ${isBlind ? 'printed no error of Redis that Rediscue knows' : 'no connection to Redis was seen'}.`,
     made && `It created a client in ${placeText(made)}.`,
     working && `Redis works from here at ${addressOf(working)}${setting ? `, with ${setting}` : ''}.`,
+    run.requests !== undefined &&
+      `It got ${plural(run.requests, 'request')}. If ${run.requests === 1 ? 'that' : 'those'} should use Redis, the ` +
+        'app does without it: a cache or a session store that lacks its Redis option stays in memory.',
     run.endedBy === 'time' && `Many apps connect only when they need to: add \`--keep\`, ${open}and do what fails.`,
     run.endedBy === 'exit' && run.status !== 0 && 'Its output may say why it failed.',
   ).replace(/\.$/, '');

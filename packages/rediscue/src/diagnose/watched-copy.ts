@@ -52,10 +52,19 @@ export async function diagnoseCopy(
   const judging = import('./verdict.ts');
   const servers = await serversBeside(found, signal);
   const declared = chosen.targets.flatMap(({ fact }) => fact.path ?? fact.addresses.map(addressText));
+  const inContainer = ({ fact, ...rest }: Observation): Observation => ({
+    ...rest,
+    fact: { ...fact, run: { ...fact.run, container: { name: entry.name, hasOwnNetwork, servers } } },
+  });
+  // A server that the copy has filled with connections is empty again once the copy is gone.
+  let checking: Promise<Facts> | undefined;
+  const check = (seen: Observation) =>
+    (checking ??= factsOfCopy(inContainer(seen), app, { ...request, ownStack: null, mayPingLogged: false }, signal));
   const observation = await observe(
     {
       times: { graceMs },
       ...run,
+      beforeStop: async (seen) => run.isCancelled?.() || check(seen),
       command: entry.command,
       project: request.project,
       redisAddresses: [...declared, ...servers.map(addressText)],
@@ -64,9 +73,8 @@ export async function diagnoseCopy(
     startCopy(found, found.paths),
   );
   if (run.isCancelled?.()) return null;
-  observation.fact.run.container = { name: entry.name, hasOwnNetwork, servers };
-  const facts = await factsOfCopy(observation, app, { ...request, ownStack: null, mayPingLogged: false }, signal);
-  addFact(facts, 'observed', thisMachine, observation.fact);
+  const facts = await check(observation);
+  addFact(facts, 'observed', thisMachine, inContainer(observation).fact);
   addFact(facts, 'appContainers', thisMachine, app.fact);
   const read = (file: string) => bytesOf(join(request.project, file));
   return { report: (await judging).verdictOn(facts, performance.now() - started, read), facts };

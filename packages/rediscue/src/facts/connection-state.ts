@@ -66,6 +66,10 @@ export const endedBadly = ({ endedBy, status, hasCrashed }: ObservedFact['run'])
 
 export const endedWell = ({ endedBy, status }: ObservedFact['run']): boolean => endedBy === 'exit' && status === 0;
 
+/** The tests had to be stopped, so nobody knows whether they pass. */
+export const hasUnfinishedTests = ({ isTestRun, endedBy }: ObservedFact['run']): boolean =>
+  isTestRun === true && endedBy !== 'exit';
+
 /** Something failed, and worked later. That explains errors which the app has printed. */
 export const hasRecovered = ({ connections }: ObservedFact): boolean =>
   connections.some(

@@ -1,3 +1,5 @@
+import type { UnreadLog } from './observed.ts';
+
 // The JSON of reports and of saved facts has only `what` and `why`. Entries that a report looks for again get their
 // `what` from here, so that writer and reader can't drift apart.
 
@@ -14,5 +16,13 @@ export const isAboutLog = ({ what }: { what: string }): boolean =>
 
 /** Ends the note on a declared Redis that a watched app didn't use. */
 export const failsThere = ", and Redis doesn't work there";
+
+export const unreadLogNote = ({ file, why }: UnreadLog): { what: string; why: string } => ({
+  what: file,
+  why:
+    why === 'too-long'
+      ? 'only its last 64 MiB were searched for errors'
+      : "your app may have logged errors there, but Rediscue can't read the file",
+});
 
 export const runningAppPart = 'your running app';

@@ -148,6 +148,10 @@ const ObservedVariable = z.object({
 });
 export type ObservedVariable = z.infer<typeof ObservedVariable>;
 
+/** A log file that grew while the app was watched. Of one that is `too-long`, the last 64 MiB were read. */
+const UnreadLog = z.object({ file: z.string(), why: z.enum(['unreadable', 'too-long']) });
+export type UnreadLog = z.infer<typeof UnreadLog>;
+
 export const observers = ['output', 'node', 'python', 'ruby', 'strace'] as const;
 export type Observer = (typeof observers)[number];
 
@@ -179,6 +183,8 @@ export const ObservedFact = z.object({
     isTestRun: z.literal(true).optional(),
     /** The port on which it took requests. */
     port: count.optional(),
+    /** The HTTP requests that it got, up to 1,000 for each process. Only Node.js shows them. */
+    requests: count.optional(),
     /** It printed that its port is in use. */
     wasPortTaken: z.literal(true).optional(),
     /** It printed that Spring, the preloader of Rails, runs it. */
@@ -203,5 +209,8 @@ export const ObservedFact = z.object({
   files: z.array(z.string()),
   /** The errors in the app's output, until watching stopped. */
   said: AppLogFact,
+  /** Those of them that came when its last failure with Redis had been over for some seconds. */
+  saidAfterRecovery: AppLogFact.optional(),
+  unreadLogs: z.array(UnreadLog).optional(),
 });
 export type ObservedFact = z.infer<typeof ObservedFact>;

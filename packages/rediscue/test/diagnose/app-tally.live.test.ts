@@ -6,7 +6,7 @@ import { rediscue } from '../run.ts';
 
 /** These apps go on after an error, as servers do. */
 const head = `const Redis = require('ioredis'), fs = require('node:fs'), url = process.env.REDIS_URL;
-const redis = new Redis(url), once = { retryStrategy: null };
+const redis = new Redis(url, { lazyConnect: !!process.env.LAZY }), once = { retryStrategy: null };
 const kill = (type) => redis.client('KILL', 'TYPE', type), ignore = () => {};
 const alive = setInterval(ignore, 1000);
 `;
@@ -29,6 +29,8 @@ interface Situation {
   files?: Record<string, string>;
   login?: string;
   options?: string[];
+  /** Its client connects at the first command. */
+  isLazy?: boolean;
 }
 
 const situations: Situation[] = [
@@ -97,6 +99,17 @@ const situations: Situation[] = [
     code: "await redis.get('a'); fs.writeFileSync('app.log', 'Redis error: odd')",
     ...{ app: 'not-seen', says: /Redis error: odd/ },
   },
+  {
+    name: 'an error at the start of a long log, among many logs',
+    code: `for (let n = 0; n < 12; n++) fs.writeFileSync(n + '.log', 'started');
+      await ${badSet}.catch((error) => fs.writeFileSync('z.log', error.stack + '\\nRedis GET a (1 ms)'.repeat(3e5)))`,
+    ...{ app: 'fails', says: /sends SET/ },
+  },
+  {
+    name: 'a log that is too long to be read',
+    code: "await redis.get('a'); fs.writeFileSync('app.log', ''); fs.truncateSync('app.log', 65 << 20); process.exit()",
+    ...{ app: 'works', says: /app\.log: only its last 64 MiB/ },
+  },
   { name: 'a lost subscription', code: lostChannel('once'), app: 'fails', says: /never sent SUBSCRIBE again/ },
   { name: 'a renewed subscription', code: lostChannel('{}'), app: 'works', says: /reconnected/ },
   {
@@ -110,6 +123,14 @@ const situations: Situation[] = [
     ...{ config: { requirepass: 'Zk3pQ9vLm2' }, login: 'Zk3pQ9vLm2@', app: 'fails', says: /colon/ },
   },
   {
+    name: 'a server that is used, and never connects',
+    code: `const server = require('node:http').createServer((_, answer) => answer.end()).listen(0, '127.0.0.1');
+      await new Promise((done) => server.once('listening', done));
+      for (const path of ['/a', '/b']) await fetch('http://127.0.0.1:' + server.address().port + path);
+      process.exit()`,
+    ...{ isLazy: true, app: 'not-seen', says: /It got 2 requests/ },
+  },
+  {
     name: 'a test that expects an outage',
     ...{ code: `${outage} process.exit()`, options: ['--test'], app: 'works', says: /refused, in a test/ },
   },
@@ -119,7 +140,8 @@ const situations: Situation[] = [
   },
 ];
 
-test.each(situations)('$name', async ({ code, app, says, config = {}, files, login = '', options = [] }) => {
+test.each(situations)('$name', async (situation) => {
+  const { code, app, says, config = {}, files, login = '', options = [], isLazy } = situation;
   await using world = new World();
   const password = config.requirepass;
   const { port } = await startServer(world, { config, ...(password && { login: { password } }) });
@@ -127,7 +149,7 @@ test.each(situations)('$name', async ({ code, app, says, config = {}, files, log
     ...files,
     'app.cjs': `${head}(async () => { ${code} })().catch(console.error);`,
   });
-  const environment = { REDIS_URL: `redis://${login}127.0.0.1:${port}` };
+  const environment = { REDIS_URL: `redis://${login}127.0.0.1:${port}`, ...(isLazy && { LAZY: '1' }) };
   const diagnose = (...words: string[]) => rediscue(world, ['diagnose', ...words], { folder, environment });
   const facts = join(world.folder, 'facts.json');
   const command = [process.execPath, ...options, 'app.cjs'];

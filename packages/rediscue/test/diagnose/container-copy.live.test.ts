@@ -70,6 +70,17 @@ describe.skipIf(!can('containers') && !process.env.CI)('a copy of a container (n
     },
   );
 
+  test('the server is checked while the copy still has its connections', async () => {
+    shop.write(
+      'pool.cjs',
+      "if (!require('node:fs').existsSync('/.rediscue')) process.exit();\nprocess.on('SIGTERM', process.exit);\n" +
+        "for (let n = 0; n < 20; n++) new (require('ioredis'))(process.env.REDIS_URL).get('a');\n",
+    );
+    await shop.run('pool-1', null, ['node', 'pool.cjs'], shop.urlOption);
+    const { report } = await shop.diagnose(['--container', 'pool-1', '--copy']);
+    expect(JSON.stringify(report.evidence)).toMatch(/"connected_clients":"?2\d/);
+  });
+
   test.skipIf(!can('rubyClients') && !process.env.CI)('Ruby: localhost is the container itself', async () => {
     shop.write('app.rb', "require 'redis'\nRedis.new(host: '127.0.0.1').incr('hits') rescue nil\n");
     await shop.run('ruby-1', null, ['/usr/bin/ruby', 'app.rb']);

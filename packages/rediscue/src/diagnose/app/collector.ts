@@ -18,6 +18,7 @@ export interface Source {
 export interface CollectedEvents extends Pick<ObservedFact, 'clients' | 'connections' | 'variables' | 'files'> {
   seenBy: Observer[];
   isCutShort: boolean;
+  requests: number;
   passwords: Map<number, string>;
   hosts: Map<number, string>;
 }
@@ -46,6 +47,7 @@ export class Collector {
   readonly #variables = new Map<string, ObservedVariable>();
   readonly #files = new Set<string>();
   #reporters = 0;
+  #requests = 0;
   #isCutShort = false;
   #isStopped = false;
   #progress: Progress | null = null;
@@ -87,6 +89,7 @@ export class Collector {
     return {
       seenBy: [...this.#seenBy],
       isCutShort: isCutShort || this.#isCutShort,
+      requests: this.#requests,
       clients: structuredClone([...this.#clients.values()]),
       connections,
       variables: [...this.#variables.values()],
@@ -105,6 +108,7 @@ export class Collector {
     if (event.event === 'hello') {
       if (!event.isLauncher) this.#seenBy.add(event.by);
     } else if (event.event === 'variable') this.#addVariable(reporter, event);
+    else if (event.event === 'request') this.#requests += 1;
     else if (event.event === 'file') {
       const path = inProject(this.#options.project, event.path);
       if (path !== null && packageOf(path) === null && this.#hasRoom(this.#files, limits.files))

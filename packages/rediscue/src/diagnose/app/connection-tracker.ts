@@ -36,6 +36,8 @@ export interface Progress {
   hasConnections: boolean;
   /** When the oldest failure began that has not healed. */
   failingSinceMs: number | null;
+  /** When a connection last failed or was lost, or a command was refused, whether that has healed or not. */
+  lastFailureMs: number | null;
   /** When a client last got its first good reply, or more connections worked than ever before. */
   workingSinceMs: number | null;
   /** A connection waits for a server that has not replied to anybody yet. */
@@ -89,10 +91,16 @@ export class ConnectionTracker {
         .map(({ firstAtMs }) => firstAtMs),
     ]);
     failures.push(...otherFailuresMs, ...this.#losses.failuresMs);
+    const everFailed = all.flatMap((each) => [
+      ...(hasFailed(each.result) ? [each.lastAtMs] : []),
+      ...[...each.refusals.values()].flatMap(({ isFault, lastAtMs }) => (isFault ? lastAtMs : [])),
+    ]);
+    everFailed.push(...this.#losses.timesMs);
     const replies = all.flatMap(({ firstGoodAtMs }) => firstGoodAtMs ?? []);
     return {
       hasConnections: all.length > 0,
       failingSinceMs: failures.length === 0 ? null : Math.min(...failures),
+      lastFailureMs: everFailed.length === 0 ? null : Math.max(...everFailed),
       workingSinceMs: replies.length === 0 ? null : Math.max(this.#working.sinceMs, ...replies),
       isWaiting: [...this.#open].some(
         ({ knownBy, result, hasSent, tls, place }) =>

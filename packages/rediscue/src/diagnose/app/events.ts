@@ -121,6 +121,8 @@ export const HookEvent = z.discriminatedUnion('event', [
    * a read of `*`. A few frames are enough.
    */
   event('variable', { name: z.string().max(200), action: z.enum(['read', 'set']), wasSet: z.boolean(), stack }),
+  /** The app's HTTP server got a request. After the first 1,000, a hook leaves them out. */
+  event('request', {}),
   /** The app opened a file in the project's folder for reading. Absolute path, once per file. */
   event('file', { path: z.string() }),
 ]);

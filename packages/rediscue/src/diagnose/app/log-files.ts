@@ -1,11 +1,14 @@
 import { closeSync, openSync, readdirSync, readSync, type Stats, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { StringDecoder } from 'node:string_decoder';
 import { isSystemError } from '../../common/system-error.ts';
+import type { UnreadLog } from '../../facts/observed.ts';
+import { BoundedText } from './bounded-text.ts';
 
 /** Where Laravel, Rails, Symfony and most other apps keep their logs. */
 const folders = ['storage/logs', 'log', 'var/log', 'logs', '.'];
-const maxFiles = 10;
-const maxBytes = 1024 * 1024;
+const maxBytes = 64 * 1024 * 1024;
+const pieceBytes = 1024 * 1024;
 
 /** These logs are a guess: most of the folders don't exist, and a file may be rotated away at any time. */
 function ifThere<T>(read: () => T[]): T[] {
@@ -25,11 +28,12 @@ function logsIn(project: string): Map<string, Stats> {
 }
 
 function textOf(path: string, from: number, to: number): string {
-  const bytes = Buffer.alloc(Math.min(to - from, maxBytes));
+  const [text, decoder, piece] = [new BoundedText(2 * pieceBytes), new StringDecoder(), Buffer.alloc(pieceBytes)];
   const descriptor = openSync(path, 'r');
   try {
-    const text = bytes.toString('utf8', 0, readSync(descriptor, bytes, 0, bytes.length, to - bytes.length));
-    return bytes.length < to - from ? text.slice(text.indexOf('\n') + 1) : text;
+    for (let at = from; at < to; at += pieceBytes)
+      text.add(decoder.write(piece.subarray(0, readSync(descriptor, piece, 0, Math.min(pieceBytes, to - at), at))));
+    return text.text;
   } finally {
     closeSync(descriptor);
   }
@@ -40,17 +44,26 @@ export interface LogText {
   text: string;
 }
 
-/** Returns a function that reads the end of what the project's log files have gained since now. */
-export function followLogs(project: string): () => LogText[] {
-  const before = logsIn(project);
-  return () =>
-    [...logsIn(project)]
-      .flatMap(([file, now]) => {
-        // By its inode, as rotation gives an old log a new name.
-        const known = [...before.values()].find(({ ino, size }) => ino === now.ino && size <= now.size);
-        const from = known?.size ?? 0;
-        return now.isFile() && now.size > from ? [{ file, from, to: now.size }] : [];
-      })
-      .slice(0, maxFiles)
-      .flatMap(({ file, from, to }) => ifThere(() => [{ file, text: textOf(join(project, file), from, to) }]));
+export type LogReader = () => { texts: LogText[]; unread: UnreadLog[] };
+
+/** Returns a function that reads what the project's log files have gained since now. */
+export function followLogs(project: string): LogReader {
+  // By inode, as rotation gives an old log a new name.
+  const before = new Map([...logsIn(project).values()].map(({ ino, size }) => [ino, size]));
+  return () => {
+    const read: ReturnType<LogReader> = { texts: [], unread: [] };
+    for (const [file, now] of logsIn(project)) {
+      const known = before.get(now.ino) ?? 0;
+      const gained = known <= now.size ? now.size - known : now.size;
+      if (!now.isFile() || gained === 0) continue;
+      try {
+        read.texts.push({ file, text: textOf(join(project, file), now.size - Math.min(gained, maxBytes), now.size) });
+        if (gained > maxBytes) read.unread.push({ file, why: 'too-long' });
+      } catch (error) {
+        if (!isSystemError(error)) throw error;
+        read.unread.push({ file, why: 'unreadable' });
+      }
+    }
+    return read;
+  };
 }

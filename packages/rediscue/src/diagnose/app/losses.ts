@@ -37,6 +37,10 @@ export class Losses {
     return [...this.#all.values()].flatMap(({ isHealed, during, atMs }) => (isHealed || during === 'idle' ? [] : atMs));
   }
 
+  get timesMs(): number[] {
+    return [...this.#all.values()].map(({ atMs }) => atMs);
+  }
+
   of(connection: Connection): ObservedLoss[] {
     const own = keyOf(connection);
     return [...this.#all.values()].flatMap(({ key, connection: _, ...loss }) => (key === own ? loss : []));
@@ -54,7 +58,7 @@ export class Losses {
     const key = keyOf(connection);
     const kind = `${key} ${command}`;
     const earlier = this.#all.get(kind);
-    if (earlier === undefined && this.#all.size >= maxLosses) return;
+    if (earlier === undefined && !this.#makeRoom()) return;
     const atMs = connection.lastAtMs;
     this.#all.set(kind, {
       ...{ key, connection, how, command, during: command === null ? 'idle' : busy },
@@ -84,6 +88,13 @@ export class Losses {
       hasOwnCommand: hasOwnCommand || (isOwnCommand(answered) && !goesOn),
       isInTransaction: goesOn,
     });
+  }
+
+  /** Losses that cost nothing never take the place of one that may. Without room, the app has failed in any case. */
+  #makeRoom(): boolean {
+    if (this.#all.size < maxLosses) return true;
+    const harmless = [...this.#all].find(([, { isHealed, during }]) => isHealed || during === 'idle');
+    return harmless !== undefined && this.#all.delete(harmless[0]);
   }
 
   #heal({ owner, place }: Connection, isMadeUpFor: (loss: Loss) => boolean): void {

@@ -9,6 +9,7 @@ import { refuseOnWindows } from '../../common/os/windows.ts';
 import { maskArguments } from '../../common/secrets/index.ts';
 import { until } from '../../common/wait.ts';
 import type { ObservedFact } from '../../facts/observed.ts';
+import { AfterRecovery } from './after-recovery.ts';
 import { AppOutput } from './app-output.ts';
 import { type AppProcess, startApp } from './app-process.ts';
 import { pathWith } from './app-program.ts';
@@ -110,6 +111,7 @@ interface WatchedApp {
   output: AppOutput;
   collector: Collector;
   said: OutputBuffer;
+  afterRecovery: AfterRecovery;
   startUp: StartUp;
   times: Times;
   now(): number;
@@ -148,7 +150,9 @@ export async function observe(request: WatchRequest, start: Start): Promise<Obse
     mask: (text) => secrets.mask(text),
     isRedisSetting: redisSettingsIn(project),
   });
-  const said = new OutputBuffer({ secrets: secrets.values, redisAddresses });
+  const reading = { secrets: secrets.values, redisAddresses };
+  const said = new OutputBuffer(reading);
+  const afterRecovery = new AfterRecovery(project, reading);
   const startUp = new StartUp(redisAddresses);
   const openSource = () => collector.openSource();
 
@@ -169,28 +173,33 @@ export async function observe(request: WatchRequest, start: Start): Promise<Obse
       raw: (stream, text) => {
         if (!isWatching) return;
         said.add(stream, text);
+        afterRecovery.add(stream, text);
         startUp.addOutput(text, now());
       },
       masked: request.onOutput,
     });
     cleanUps.push(() => output.end());
 
-    const watched = { app, groups, output, collector, said, startUp, now, times: { ...usualTimes, ...request.times } };
+    const times = { ...usualTimes, ...request.times };
+    const watched = { app, groups, output, collector, said, afterRecovery, startUp, now, times };
     const endedBy = await watch(watched, request);
     const durationMs = now();
-    const logged = logs();
+    const { texts, unread } = logs();
+    const later = afterRecovery.read();
+    const optional = { ...(later && { saidAfterRecovery: later }), ...(unread.length > 0 && { unreadLogs: unread }) };
     let wasKilled = false;
     const observation = (): Observation => {
-      const { seenBy, isCutShort, passwords, hosts, ...seen } = collector.result();
+      const { seenBy, isCutShort, requests, passwords, hosts, ...seen } = collector.result();
       const command = maskArguments(request.command).shown.map((word) => secrets.hide(word));
       const exit = app.exit ?? { status: null, signal: null };
       const run: ObservedFact['run'] = {
         ...{ command, seenBy, startedAt, durationMs, endedBy, ...exit, wasKilled, isCutShort },
         ...startUp.facts,
+        ...(requests > 0 && { requests }),
         ...(said.endsWithCrash && { hasCrashed: true }),
         ...(request.isTestRun && { isTestRun: true }),
       };
-      return { fact: withHandling({ run, ...seen, said: said.readWith(logged) }), passwords, hosts };
+      return { fact: withHandling({ run, ...seen, said: said.readWith(texts), ...optional }), passwords, hosts };
     };
     if (endedBy !== 'exit') {
       await drain();
@@ -276,15 +285,16 @@ async function watch(
   watched: WatchedApp,
   { keep = false, isTestRun, mayStop, onPort, signal }: WatchRequest,
 ): Promise<EndedBy> {
-  const { app, groups, collector, said, startUp, now, times } = watched;
+  const { app, groups, collector, said, afterRecovery, startUp, now, times } = watched;
   const hasExited = exitCheck(watched);
   let isKept = keep;
   for (; !signal?.aborted; await sleep(app.exit === null ? 4 * tickMs : tickMs)) {
     if (await hasExited()) return 'exit';
     const port = groups.members && startUp.update(groups.members, now());
     if (port) onPort?.(port);
-    if (isKept) continue;
     const progress = collector.progress();
+    afterRecovery.update(progress, now(), times.settleMs);
+    if (isKept) continue;
     if (isTestRun && !haveTestsStalled(progress, now(), times, startUp)) continue;
     // Observed traffic takes priority over the app's output: an app may not print that an error is over.
     const failingSinceMs = progress.failingSinceMs ?? (progress.hasConnections ? null : said.failingSinceMs(now()));

@@ -2,43 +2,37 @@ import { stripVTControlCharacters } from 'node:util';
 import type { AppLogFact } from '../../facts/app.ts';
 import { errorRow } from '../../redis/errors/table/index.ts';
 import { readAppLog } from '../probes/app/log/index.ts';
+import { BoundedText } from './bounded-text.ts';
 import type { LogText } from './log-files.ts';
 
 const maxTail = 192 * 1024;
-const maxEarlier = 64 * 1024;
-/** Lines that are worth keeping when the output is too long: errors, and those that say that one is over. */
-const mayMatter = /redis|valkey|err|exception|fail|refused|fatal|panic|time.?out|connect/i;
+const maxUnfinished = 64 * 1024;
+
+export interface OutputOptions {
+  secrets: readonly string[];
+  redisAddresses: readonly string[];
+}
 
 /** Keeps a bounded part of the app's output in memory, and finds the errors in it. */
 export class OutputBuffer {
-  readonly #options: { secrets: readonly string[]; redisAddresses: readonly string[] };
-  /** Lines that have left the tail, and may matter. */
-  #earlier = '';
-  #tail = '';
-  #skippedBytes = 0;
+  readonly #options: OutputOptions;
+  readonly #lines = new BoundedText(maxTail);
   /** The unfinished line of each stream, so that lines of the two don't mix. */
   readonly #unfinished = { stdout: '', stderr: '' };
   #isChanged = false;
   #nextReadMs = 0;
   #failingSinceMs: number | null = null;
 
-  constructor(options: { secrets: readonly string[]; redisAddresses: readonly string[] }) {
+  constructor(options: OutputOptions) {
     this.#options = options;
   }
 
   add(stream: 'stdout' | 'stderr', text: string): void {
     const whole = this.#unfinished[stream] + text;
     const end = whole.lastIndexOf('\n') + 1;
-    this.#unfinished[stream] = whole.slice(end, end + maxEarlier);
-    this.#tail += whole.slice(0, end);
+    this.#unfinished[stream] = whole.slice(end, end + maxUnfinished);
+    this.#lines.add(whole.slice(0, end));
     this.#isChanged = true;
-    if (this.#tail.length <= maxTail) return;
-    const cut = this.#tail.indexOf('\n', this.#tail.length - maxTail / 2) + 1;
-    const dropped = this.#tail.slice(0, cut);
-    this.#tail = this.#tail.slice(cut);
-    this.#skippedBytes += Buffer.byteLength(dropped);
-    const lines = [...this.#earlier.split('\n'), ...dropped.split('\n').filter((line) => mayMatter.test(line))];
-    this.#earlier = newest(lines.filter((line) => line !== '' && line.length < 4000));
   }
 
   /** When an error of Redis appeared that is not over. Reading takes at most about a fifth of the time. */
@@ -54,7 +48,7 @@ export class OutputBuffer {
 
   /** Node.js ends a crash with its version, and a file watcher then waits for a change. */
   get endsWithCrash(): boolean {
-    const last = stripVTControlCharacters(this.#tail.slice(-2000)).trimEnd().split('\n').slice(-2);
+    const last = stripVTControlCharacters(this.#lines.tail.slice(-2000)).trimEnd().split('\n').slice(-2);
     const [before = '', line = ''] = last.length === 1 ? ['', ...last] : last;
     const isOfNode = /(?:^|: )Node\.js v[\d.]+$/.test(line) && /(?:^|: ?)$/.test(before);
     return isOfNode || /\[nodemon\] app crashed|^Failed running '/.test(line);
@@ -79,20 +73,9 @@ export class OutputBuffer {
 
   read(): AppLogFact {
     const unfinished = Object.values(this.#unfinished).filter((line) => line !== '');
-    const text = stripVTControlCharacters(this.#earlier + this.#tail + unfinished.join('\n'));
-    const skippedBytes = this.#skippedBytes;
+    const text = stripVTControlCharacters(this.#lines.text + unfinished.join('\n'));
+    const { skippedBytes } = this.#lines;
     const tail = { text, skippedBytes, skippedLines: skippedBytes === 0 ? 0 : null };
     return readAppLog("the app's output", tail, { ...this.#options, from: 'argument' });
   }
-}
-
-/** The last lines that fit. Those that name Redis are the last to go. */
-function newest(lines: readonly string[]): string {
-  const room = { redis: maxEarlier / 2, other: maxEarlier / 2 };
-  const kept = lines.toReversed().filter((line) => {
-    const kind = /redis|valkey|6379/i.test(line) ? 'redis' : 'other';
-    room[kind] -= line.length + 1;
-    return room[kind] >= 0;
-  });
-  return kept.reduce((text, line) => `${line}\n${text}`, '');
 }

@@ -34,7 +34,7 @@ export function haveTestsStalled(
 
 /** Why the app can be stopped now; null if it has to be watched for longer. Times count from its start. */
 export function reasonToStop(
-  { failingSinceMs, workingSinceMs, isWaiting }: Omit<Progress, 'hasConnections'>,
+  { failingSinceMs, workingSinceMs, isWaiting }: Omit<Progress, 'hasConnections' | 'lastFailureMs'>,
   nowMs: number,
   { settleMs, limitMs }: Pick<Times, 'settleMs' | 'limitMs'>,
   { openedAtMs, busyAtMs }: Pick<StartUp, 'openedAtMs' | 'busyAtMs'> = { openedAtMs: null, busyAtMs: null },

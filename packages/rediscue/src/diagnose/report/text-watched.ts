@@ -2,7 +2,7 @@ import { numberText } from '../../common/number-text.ts';
 import { quoted } from '../../common/quoted.ts';
 import { clean, milliseconds, place, plural, wrap } from '../../common/text/layout.ts';
 import { clientFrames, connectionAddress, faultsOf, gotGoodReply, hasFailed } from '../../facts/connection-state.ts';
-import { failsThere } from '../../facts/not-checked.ts';
+import { failsThere, unreadLogNote } from '../../facts/not-checked.ts';
 import type { ConnectionResult, ObservedConnection, ObservedFact } from '../../facts/observed.ts';
 import type { Report } from './contract.ts';
 import type { RenderOptions } from './options.ts';
@@ -70,6 +70,10 @@ export function watchedApp(report: Report, { width, verbose }: RenderOptions): s
   const widths = [0, 1].map((column) => Math.max(0, ...shown.map((row) => row[column]?.length ?? 0)));
   const line = (row: string[]) =>
     row.map((cell, column) => (widths[column] ? cell.padEnd(widths[column] + 3) : cell)).join('');
+  const doubts = [
+    ...report.notChecked.filter(({ why }) => why.endsWith(failsThere)),
+    ...(observed.unreadLogs ?? []).map(unreadLogNote),
+  ];
   return [
     ...wrap(clean(head), width - 2, '  '),
     ...shown.flatMap((row) =>
@@ -78,8 +82,8 @@ export function watchedApp(report: Report, { width, verbose }: RenderOptions): s
         : wrap(row.filter(Boolean).join(', '), width - 6, '      ', '    '),
     ),
     ...(rows.length > shown.length ? [`    … and ${plural(rows.length - shown.length, 'more line')} with -v`] : []),
-    ...report.notChecked
-      .filter(({ why }) => report.app === 'works' && !verbose && why.endsWith(failsThere))
-      .flatMap(({ what, why }) => wrap(clean(`${what}: ${why}.`), width - 2, '  ')),
+    ...(report.app === 'works' && !verbose ? doubts : []).flatMap(({ what, why }) =>
+      wrap(clean(`${what}: ${why}.`), width - 2, '  '),
+    ),
   ];
 }

@@ -1,5 +1,5 @@
 import { plural } from '../../common/text/layout.ts';
-import { gotGoodReply } from '../../facts/connection-state.ts';
+import { gotGoodReply, hasUnfinishedTests } from '../../facts/connection-state.ts';
 import type { FactData } from '../../facts/index.ts';
 import type { Report, RootCause } from './contract.ts';
 import { isSwitchedOff } from './declared-at.ts';
@@ -24,12 +24,15 @@ export const isAppUnknown = (report: Report): boolean =>
 
 function ofApp(report: Report): string | null {
   const { app, status, rootCauses } = report;
-  const connections = observedIn(report)?.connections;
-  if (connections === undefined) return null;
-  if (isAppUnknown(report))
-    return connections.some(gotGoodReply)
-      ? 'Your app failed, although Redis answered it'
-      : "Your app wasn't seen to use Redis";
+  const observed = observedIn(report);
+  if (observed === undefined) return null;
+  const { connections, run } = observed;
+  if (isAppUnknown(report)) {
+    if (!connections.some(gotGoodReply)) return "Your app wasn't seen to use Redis";
+    return hasUnfinishedTests(run)
+      ? "Your tests didn't finish, although Redis answered them"
+      : 'Your app failed, although Redis answered it';
+  }
   if (app === 'works' && status === 'healthy')
     return connections.every(({ commands }) => commands?.length === 0)
       ? 'Your app connected to Redis, but read and wrote nothing'

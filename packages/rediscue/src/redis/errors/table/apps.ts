@@ -87,11 +87,12 @@ export const appRows = rowsOf('app', [
       'Bad Gateway',
       'responded with 5',
       '500 in #',
+      '500 #',
     ],
     when: new RegExp(
       String.raw`\bHTTP/[\d.]{1,4}"?\s{1,4}5\d\d\b|\bstatus(?:[_ ]?code)?["']?\s{0,4}[=:]?\s{0,4}5\d\d\b|` +
         String.raw`\b5\d\d (?:Internal Server Error|Service Unavailable|Bad Gateway)|responded with 5\d\d|` +
-        String.raw`\b(?:GET|POST|PUT|PATCH|DELETE) /\S{0,300} 500 in \d`,
+        String.raw`\b(?:GET|POST|PUT|PATCH|DELETE) /\S{0,300} 500 (?:in \d|[\d.]{1,12} ms)`,
       'i',
     ),
     level: 'vague',
@@ -101,6 +102,6 @@ export const appRows = rowsOf('app', [
     check: checks.project,
     related: ['app/endpoint-failing'],
     kind: 'http-5xx',
-    examples: ['GET /health/redis responded with 503'],
+    examples: ['GET /health/redis responded with 503', 'GET /health/redis 500 12.201 ms - 148'],
   },
 ]);

@@ -6,6 +6,8 @@ import { type AppFinding, type Attempt, about, attemptsOf, clientPlaces, clientT
 
 const queuePackage =
   /^(?:sidekiq|activejob|resque|celery|kombu|rq|django_rq|dramatiq|arq|huey|(?:@nestjs\/)?bull(?:mq)?)$/;
+/** Packages that only pass jobs on to another one. */
+const queueBehind: Readonly<Record<string, string>> = { activejob: 'sidekiq', kombu: 'celery', django_rq: 'rq' };
 const cachePackage = /cache|keyv|^(?:activesupport|django|django_redis)$/;
 
 /** The package that the app called when it got its client, or its connection. */
@@ -52,11 +54,18 @@ export function flushedJobs(project: ProjectView): AppFinding[] {
   });
 }
 
+function queueLibrary(attempt: Attempt): string | undefined {
+  const name = packageOf(attempt, queuePackage)?.replace('@nestjs/', '');
+  return name && (queueBehind[name] ?? name);
+}
+
 /** One side of a queue library has an address, and the other one has been left at the default. */
 export function splitQueues(project: ProjectView): AppFinding[] {
-  const ofQueues = attemptsOf(project).filter((each) => packageOf(each, queuePackage) && gotGoodReply(each.connection));
+  const ofQueues = attemptsOf(project).filter((each) => queueLibrary(each) && gotGoodReply(each.connection));
   const left = ofQueues.find(({ connection, lines }) => isAtDefault(connection) && lines.length === 0);
-  const set = ofQueues.find(({ connection }) => !isAtDefault(connection) && !connection.isSentinel);
+  const set = ofQueues
+    .filter((each) => left && queueLibrary(each) === queueLibrary(left))
+    .find(({ connection }) => !isAtDefault(connection) && !connection.isSentinel);
   if (left === undefined || set === undefined || left.trace?.isDeclared) return [];
   return [
     {

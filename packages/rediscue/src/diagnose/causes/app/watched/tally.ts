@@ -6,10 +6,11 @@ import {
   hasFailed,
   hasReconnected,
   hasRecovered,
+  hasUnfinishedTests,
   isOptionalCommand,
   lossesOf,
 } from '../../../../facts/connection-state.ts';
-import type { AppLogEvent } from '../../../../facts/index.ts';
+import type { AppLogEvent, AppLogFact } from '../../../../facts/index.ts';
 import type { ObservedConnection, ObservedFact, ObservedRefusal } from '../../../../facts/observed.ts';
 import { errorRow } from '../../../../redis/errors/table/index.ts';
 import { hostAndPort, usedAddress } from '../../../../redis/errors/used-address.ts';
@@ -42,6 +43,10 @@ const wasSeenToFail = (observed: ObservedFact): boolean =>
 /** Mistakes in the code, which no outage causes. */
 const ofCode = /^client\/(?:exception|argument-type|serializer|event-loop|forked)$/;
 
+/** Test runners and buffered output print old errors at the end, so then the time of an error says nothing. */
+const saidLater = ({ run, saidAfterRecovery }: ObservedFact): Pick<AppLogFact, 'events' | 'unknown'> =>
+  (run.isTestRun || endedWell(run) ? undefined : saidAfterRecovery) ?? { events: [] };
+
 /** A printed error counts, unless the connections show it better, or show that it is over. */
 export function countsAgainst(observed: ObservedFact, event: AppLogEvent): boolean {
   const { connections, run } = observed;
@@ -53,13 +58,15 @@ export function countsAgainst(observed: ObservedFact, event: AppLogEvent): boole
   // A process that couldn't be seen may have written it.
   const port = hostAndPort(usedAddress(event) ?? '')?.port ?? null;
   if (ofCode.test(row.id) || (port !== null && !connections.some((each) => each.port === port))) return true;
-  if (/^connection\/(?:reply-)?timeout$/.test(row.id)) return !connections.some(({ isHealed }) => isHealed);
-  if (hasRecovered(observed)) return false;
+  const mayBeOver = !saidLater(observed).events.some(({ error, isOver }) => error === row.id && !isOver);
+  if (/^connection\/(?:reply-)?timeout$/.test(row.id))
+    return !(mayBeOver && connections.some(({ isHealed }) => isHealed));
+  if (mayBeOver && hasRecovered(observed)) return false;
   const isOfClient = row.origin === 'client' && row.level !== 'vague';
-  if (hasReconnected(observed)) return isOfClient && row.id !== 'client/not-open';
+  if (mayBeOver && hasReconnected(observed)) return isOfClient && row.id !== 'client/not-open';
   if (endedBadly(run) || isOfClient) return true;
   // The app was stopped before it could make up for this loss.
-  if (event.kind === 'connection-lost' && connections.some(({ losses }) => losses?.length)) return false;
+  if (mayBeOver && event.kind === 'connection-lost' && connections.some(({ losses }) => losses?.length)) return false;
   return row.origin !== 'app' && row.level !== 'warning' && !endedWell(run);
 }
 
@@ -72,12 +79,17 @@ const isErrorOfRedis = (line: string): boolean =>
 export function otherFailure(observed: ObservedFact): string | null {
   const { run, said, connections } = observed;
   if (!connections.some(gotGoodReply)) return null;
-  // An outage that is over explains what the app has printed.
-  const { events, unknown = [] } = hasRecovered(observed) ? { events: [] } : said;
-  const strange = hasReconnected(observed) ? undefined : unknown.find(isErrorOfRedis);
+  // An outage that is over explains what the app printed meanwhile.
+  const unexplained = hasRecovered(observed) ? saidLater(observed) : said;
+  const strange = (hasReconnected(observed) ? saidLater(observed) : unexplained).unknown?.find(isErrorOfRedis);
   if (strange !== undefined) return `it printed an error that Rediscue doesn't know: ${strange}`;
+  if (hasUnfinishedTests(run)) {
+    const isOpen = connections.some(({ stillOpen }) => stillOpen > 0);
+    const hint = isOpen ? '. A Redis client was still open, which can keep a test runner from exiting' : '';
+    return `its tests had to be stopped, so their result isn't known${hint}`;
+  }
   const unrelated = 'and nothing points to Redis. Its output may say why';
   if (endedBadly(run)) return `${run.isTestRun ? 'its tests failed' : 'it stopped with an error'}, ${unrelated}`;
-  const hasFailedRequest = events.some(({ kind, text }) => kind === 'http-5xx' && /\b500\b/.test(text));
+  const hasFailedRequest = unexplained.events.some(({ kind, text }) => kind === 'http-5xx' && /\b500\b/.test(text));
   return hasFailedRequest && !endedWell(run) ? `a request failed with status 500, ${unrelated}` : null;
 }

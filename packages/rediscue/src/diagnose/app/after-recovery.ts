@@ -1,0 +1,34 @@
+import type { AppLogFact } from '../../facts/app.ts';
+import type { Progress } from './connection-tracker.ts';
+import { followLogs, type LogReader } from './log-files.ts';
+import { OutputBuffer, type OutputOptions } from './output-buffer.ts';
+
+/** What an app prints and logs once its last failure with Redis is over. That failure can't explain it. */
+export class AfterRecovery {
+  readonly #project: string;
+  readonly #options: OutputOptions;
+  #failedAtMs: number | null = null;
+  #since: { said: OutputBuffer; logs: LogReader } | null = null;
+
+  constructor(project: string, options: OutputOptions) {
+    this.#project = project;
+    this.#options = options;
+  }
+
+  /** `settleMs`: how long requests that began during the failure may still fail, and other clients wait to retry. */
+  update({ failingSinceMs, lastFailureMs }: Progress, nowMs: number, settleMs: number): void {
+    if (lastFailureMs === null) return;
+    this.#failedAtMs = failingSinceMs === null ? Math.max(lastFailureMs, this.#failedAtMs ?? 0) : nowMs;
+    if (nowMs < this.#failedAtMs + settleMs) this.#since = null;
+    else this.#since ??= { said: new OutputBuffer(this.#options), logs: followLogs(this.#project) };
+  }
+
+  add(stream: 'stdout' | 'stderr', text: string): void {
+    this.#since?.said.add(stream, text);
+  }
+
+  /** Undefined if nothing has failed, or if the failure isn't over. */
+  read(): AppLogFact | undefined {
+    return this.#since?.said.readWith(this.#since.logs().texts);
+  }
+}
