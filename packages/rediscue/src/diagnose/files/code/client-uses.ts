@@ -117,9 +117,17 @@ export function withAddress(
   ignored?: Use['ignored'],
 ): ClientPart[] {
   if (!alone || parts.some(({ setting }) => addresses.has(setting))) return [...parts];
-  const fixed = textValue(alone.address, place);
+  const port = parts.find(({ setting, value }) => setting === 'PORT' && value.kind !== 'none');
+  // The default port would be a wrong guess.
+  if (port?.value.kind === 'unknown') return [...parts];
   const why = { isDefault: true as const, ...(ignored && { ignored }) };
-  if (!alone.address.includes('://')) return [{ setting: 'HOST', value: fixed, ...why }, ...parts];
+  // A whole URL would beat the port that the client is given.
+  if (port || !alone.address.includes('://'))
+    return [
+      { setting: 'HOST', value: textValue(alone.address.replace(/^\w+:\/\/|:\d+$/g, ''), place), ...why },
+      ...parts,
+    ];
+  const fixed = textValue(alone.address, place);
   const variables = alone.variable?.split(' ') ?? [];
   const value = variables.reduceRight<Value>((otherwise, name) => variableValue(name, place, otherwise), fixed);
   return [{ setting: 'URL', value, ...why }, ...parts];

@@ -79,3 +79,16 @@ test('a client that is made where no variable is set shows what others fall back
   const text = `import Redis from 'ioredis';\nconst r = ${url} ? new Redis(${url}) : new Redis();`;
   expect(read('js', text)).toEqual(['REDIS_URL=$REDIS_URL=redis://localhost:6379']);
 });
+
+test.each([
+  ['py', 'import redis\nredis.Redis(port=6392, db=2)', 'localhost'],
+  ['rb', 'require "redis"\nRedis.new(port: 6392, db: 2)', 'localhost'],
+  ['php', "<?php new Predis\\Client(['port' => 6392, 'database' => 2]);", '127.0.0.1'],
+] as const)('a client with a port and no host takes only the default host: %s', (language, text, host) => {
+  expect(read(language, text)).toEqual([`REDIS_HOST=${host}`, 'REDIS_PORT=6392', 'REDIS_DB=2']);
+});
+
+test('no default counts beside a port that the files do not show', () => {
+  expect(read('py', 'import redis\nredis.Redis(port=find())')).toEqual([]);
+  expect(read('js', "import Redis from 'ioredis';\nnew Redis({ port: find() });")).toEqual([]);
+});
