@@ -34,3 +34,16 @@ describe('planted secrets', () => {
     );
   });
 });
+
+test('a comparison is no ACL password', () => {
+  for (const line of ['retries >= 3', 'if (a <= b)', 'required: { node: ">=18.17.0" }', 'needs redis >=6.2, found 5'])
+    expect(maskSecrets(line)).toBe(line);
+  for (const line of [
+    'got >=k3Qv81xZ',
+    'got >=48151623',
+    'ACL SETUSER app >=18',
+    'user app on >=1.2',
+    'on >= ~* +@all',
+  ])
+    expect(maskSecrets(line)).toMatch(/>\*{3}(?: |$)/);
+});

@@ -41,6 +41,9 @@ const aclPassword = new RegExp(
   `(^|[\\s'"])(?:(${placeholder})|(>|!(?!==?\\s)|<(?!->\\s)|#(?=[0-9a-f]{64}))[^\\s'"]+)`,
   'gi',
 );
+/** `a >= b`, `node >=18.2`. Among ACL rules, this too is a password. */
+const comparison = /^[\s'"]?[<>]=(?:v?\d{1,3}(?:\.(?:\d{1,3}|[x*])){0,2}[,;.)]?)?$/;
+const aclRules = /\bacl\b|setuser|\buser\s+\S+\s+(?:on|off|[<>~&+-])|[\s'"](?:[+-]@\w|[~&]\S*\*)/i;
 
 /**
  * Takes out what may be a secret: passwords in URLs, in options and directives, ACL passwords, and what a client sent.
@@ -50,6 +53,8 @@ export const maskText = (text: string): string => maskSecrets(text).slice(0, max
 
 /** The same at full length. */
 export function maskSecrets(text: string): string {
+  const isOperator = (word: string): boolean =>
+    /^>>>?$/.test(word.trim()) || (comparison.test(word) && !aclRules.test(text));
   return text
     .replace(urlPassword, '$1***@')
     .replace(listedPassword, '$1***')
@@ -61,7 +66,7 @@ export function maskSecrets(text: string): string {
     .replace(cliPassword, '$1***')
     .replace(option, '$1***')
     .replace(aclPassword, (whole: string, before: string, prose: string | undefined, sign: string) =>
-      prose !== undefined || (sign === '>' && /^>>>?$/.test(whole.trim())) ? whole : `${before}${sign}***`,
+      prose !== undefined || isOperator(whole) ? whole : `${before}${sign}***`,
     )
     .replace(clientLine, hideRestIn)
     .replace(/>>> 'user .*/gi, hideRestIn)
