@@ -4,7 +4,8 @@ import type { Entry } from './entry.ts';
 /** Paths of packages, of the language itself and of our hooks. We want the application's own line. */
 const foreign = new RegExp(
   'node_modules|node:|internal/|site-packages|dist-packages|lib/python|<frozen|/usr/(lib|share/php|local/go)|' +
-    '/pkg/mod/|(?:^|/)vendor/|/gems/|lib/ruby|runtime/|/node/(?:sockets|report|clients)[.]cjs|rediscue_hook',
+    '/pkg/mod/|(?:^|/)vendor/|/gems/|lib/ruby|runtime/|rediscue_hook|' +
+    String.raw`(?:\.rediscue|rediscue[/\\]dist|diagnose[/\\]app)[/\\]hooks[/\\]`,
 );
 const foreignJava = new RegExp(
   String.raw`^(java|javax|jakarta|sun|jdk|kotlin|scala|reactor|io\.(lettuce|netty|micrometer)|redis\.clients|` +
