@@ -139,6 +139,8 @@ export interface AlteredValue {
   why: string;
   /** How to write the value so that it is read as it is meant; null where the program has no way. */
   instead: string | null;
+  /** Set if the value is a URL of which only the password differs. */
+  part?: 'password';
 }
 
 /** A program with only the given fields. By default, it runs on a host. */

@@ -1,6 +1,7 @@
 import type { Forms } from '../code/language.ts';
 import { verificationIn } from '../code/options.ts';
 import { asValue, type Shape } from '../code/shape.ts';
+import type { AlteredValue } from '../reading.ts';
 import { type ClientPart, joinedValue, unknown, type Value } from '../settings/index.ts';
 import { fixedText } from '../settings/value.ts';
 
@@ -73,8 +74,13 @@ export function addressValue(value: Value, depth = 0): Value {
     };
   // `redis:?host[a]&host[b]` names several, in a form of Symfony's own.
   if (value.kind === 'text' && /^rediss?:[?(]/i.test(value.text)) return unknown;
-  return value.kind === 'text' ? { ...value, text: redisScheme(value.text) } : value;
+  if (value.kind !== 'text') return value;
+  const text = redisScheme(value.text);
+  const hasPlus = text !== redisScheme(value.text.replaceAll('+', '%2B')) && /:[^:@]*%20[^:@]*@/.test(text);
+  return { ...value, text, ...(hasPlus && { altered: plusAsSpace }) };
 }
+
+const plusAsSpace: AlteredValue = { why: 'PHP reads `+` as a space', instead: 'with `%2B` for `+`', part: 'password' };
 
 /** `tcp://host:6379?database=2&password=…` as one address that all understand. */
 function redisScheme(given: string): string {
@@ -85,9 +91,11 @@ function redisScheme(given: string): string {
   const match = /^(rediss?:\/\/)([^/?@]+)\/?\?(.*)$/s.exec(text);
   if (!match) return text;
   const query = new URLSearchParams(match[3]);
-  const password = query.get('password') ?? query.get('auth');
-  const login =
-    password === null ? '' : `${encodeURIComponent(query.get('username') ?? '')}:${encodeURIComponent(password)}@`;
+  // PhpRedis also takes `auth[]=user&auth[]=password`, and `auth[user]=…&auth[pass]=…`.
+  const pair = ['auth[]', 'auth[0]', 'auth[1]', 'auth[user]', 'auth[pass]'].flatMap((name) => query.getAll(name));
+  const password = query.get('password') ?? query.get('auth') ?? pair.at(-1);
+  const user = query.get('username') ?? pair.at(-2) ?? '';
+  const login = password === undefined ? '' : `${encodeURIComponent(user)}:${encodeURIComponent(password)}@`;
   const database = query.get('database') ?? query.get('dbindex');
   return `${match[1]}${login}${match[2]}${database === null ? '' : `/${database}`}`;
 }
@@ -96,7 +104,7 @@ function redisScheme(given: string): string {
 function savePathParts(value: Value): ClientPart[] {
   const [start] = value.kind === 'joined' ? value.parts : [value];
   if (!/^(tcp|tls|rediss?|unix):/i.test(start ? (fixedText(start) ?? '') : '')) return [];
-  const first = value.kind === 'text' ? { ...value, text: value.text.replace(/[,?].*$/s, '') } : value;
+  const first = value.kind === 'text' ? { ...value, text: value.text.replace(/,.*$/s, '') } : value;
   return [{ setting: 'URL', value: addressValue(first) }];
 }
 

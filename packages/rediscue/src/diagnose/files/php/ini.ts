@@ -11,7 +11,7 @@ export function sessionStore(file: string, text: string): Use[] {
   const lines = text.split('\n');
   const index = lines.findLastIndex((line) => /^\s*session\.save_path\s*=/.test(line));
   const address = /=\s*["']?((?:tcp|tls):\/\/[^\s"',]+)/.exec(lines[index] ?? '')?.[1];
-  // PHP fills in variables, reads `auth[]` as a user too, and `+` as a space. Only watching it shows the result.
-  if (address === undefined || /\$\{|auth\[|\+/.test(address)) return [];
+  // PHP fills in variables. Only watching it shows the result.
+  if (address === undefined || address.includes('${')) return [];
   return usesOfShape(textValue(address, { file, line: index + 1 }), { library: 'phpredis', use: 'SESSION' });
 }

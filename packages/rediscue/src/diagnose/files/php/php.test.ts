@@ -306,3 +306,22 @@ test("Laravel's connections count without a driver if they aren't part of its te
   expect(usesWith('')).toContainEqual(['REDIS_HOST', 'REDIS_HOST', 'a']);
   expect(usesWith("'connections' => [],")).not.toContainEqual(['REDIS_HOST', 'REDIS_HOST', 'a']);
 });
+
+describe.each([
+  ['php.ini', (path: string) => `session.save_handler = redis\nsession.save_path = "${path}"\n`],
+  [
+    'index.php',
+    (path: string) => `<?php ini_set('session.save_handler', 'redis'); ini_set('session.save_path', '${path}');`,
+  ],
+])('the password of session.save_path in %s', (file, textWith) => {
+  test.each([
+    ['auth=a%2Bb', ':a%2Bb', undefined],
+    ['auth=a%20b&prefix=c+d', ':a%20b', undefined],
+    ['auth[]=me&auth[]=ab', 'me:ab', undefined],
+    ['auth[pass]=ab&auth[user]=me', 'me:ab', undefined],
+    ['auth=a+b', ':a%20b', 'with `%2B` for `+`'],
+  ])('%s', (query, login, instead) => {
+    const [use] = read({ [file]: textWith(`tcp://s:6391?${query}`) }).uses ?? [];
+    expect([use?.fallback, use?.altered?.instead]).toEqual([`redis://${login}@s:6391`, instead]);
+  });
+});

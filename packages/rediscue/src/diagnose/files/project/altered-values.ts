@@ -11,7 +11,7 @@ export function markAltered({ fact }: Target, all: ReadonlyMap<FilePlace, Altere
   for (const { name, place, part } of fact.sources) {
     const altered = place === null ? undefined : all.get(place);
     if (altered === undefined) continue;
-    const isPassword = part === 'password' || /PASS|AUTH|SECRET/i.test(name ?? '');
+    const isPassword = altered.part === 'password' || /PASS|AUTH|SECRET/i.test(name ?? '');
     fact.problems.push(
       problem('altered-value', part ?? (isPassword ? 'password' : 'url'), altered.why, {
         corrected: altered.instead,

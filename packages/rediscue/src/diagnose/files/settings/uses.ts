@@ -95,9 +95,11 @@ function fixedUse(meaning: Meaning, value: Extract<Value, { kind: 'text' }>, con
   const { library } = context;
   if (library === null && meaning.setting === 'PORT' && isNoPort(value.text)) return [];
   const said = spoken(meaning, value.text, context);
-  return said === null
-    ? []
-    : [{ variable: null, means: meansOf(said.meaning), fallback: said.text, place: value.place, library }];
+  if (said === null) return [];
+  const { place, altered } = value;
+  return [
+    { variable: null, means: meansOf(said.meaning), fallback: said.text, place, library, ...(altered && { altered }) },
+  ];
 }
 
 function variableUses(meaning: Meaning, value: Extract<Value, { kind: 'variable' }>, context: Context): Use[] {

@@ -1,10 +1,10 @@
 import type { FilePlace } from '../../../facts/index.ts';
 import type { Setting } from '../environment/names.ts';
-import type { Use, Yields } from '../reading.ts';
+import type { AlteredValue, Use, Yields } from '../reading.ts';
 
 /** The value of an expression in code, or in a settings file, as far as files show it. */
 export type Value =
-  | { kind: 'text'; text: string; place: FilePlace }
+  | { kind: 'text'; text: string; place: FilePlace; altered?: AlteredValue }
   /**
    * A variable of the environment, and what counts where it is not set. `yields`: when that counts; absent: which of
    * two comes first is not known. `isSilent`: only the library asks for it, and no code names it. `isCut`: code changes
