@@ -19,7 +19,12 @@ const further = (more: number): string =>
   more === 0 ? '' : `; ${more} more ${more === 1 ? 'line is' : 'lines are'} wrong`;
 
 /** `masked`: a target as reports print it, with `***` for its password. */
-type NoTarget = { startCommand?: string | null; masked?: string };
+type NoTarget = {
+  startCommand?: string | null;
+  masked?: string;
+  /** The settings of a framework declare a Redis. `variable` makes one of its drivers use it. */
+  unused?: { by: string; file: string; variable: string | null } | undefined;
+};
 
 /** Errors of every command. */
 export const errors = defineErrors({
@@ -192,16 +197,20 @@ export const errors = defineErrors({
     code: 'diagnose/no-target',
     exit: 2,
     when: 'You named no Redis, and no URL was found in the environment or in the project.',
-    say: ({ masked }: NoTarget) =>
-      masked
-        ? `${masked} hides its password, and neither the environment nor this project has that URL`
-        : 'no Redis URL found in the environment or in this project',
-    hint: ({ masked, startCommand }: NoTarget) =>
-      masked
-        ? 'Run this in the folder of the project that uses it. Or leave `***` out, and set REDIS_PASSWORD.'
+    say: ({ masked, unused }: NoTarget) => {
+      if (masked) return `${masked} hides its password, and neither the environment nor this project has that URL`;
+      if (unused) return `${unused.file} declares a Redis, but none of ${unused.by}'s drivers uses it`;
+      return 'no Redis URL found in the environment or in this project';
+    },
+    hint: ({ masked, startCommand, unused }: NoTarget) => {
+      if (masked)
+        return 'Run this in the folder of the project that uses it. Or leave `***` out, and set REDIS_PASSWORD.';
+      const advice = unused?.variable
+        ? `If a package uses it, check it anyway: \`${unused.variable}=redis rediscue diagnose\`.`
         : 'Add a URL, such as redis://127.0.0.1:6379, set REDIS_URL, or run this in your project folder. ' +
-          'Put the password in REDIS_PASSWORD.' +
-          (startCommand ? ` Or see where your app connects: rediscue diagnose -- ${startCommand}` : ''),
+          'Put the password in REDIS_PASSWORD.';
+      return startCommand ? `${advice} Or see where your app connects: rediscue diagnose -- ${startCommand}` : advice;
+    },
   },
   appNotSeen: {
     code: 'diagnose/app-not-seen',

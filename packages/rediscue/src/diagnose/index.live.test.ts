@@ -70,6 +70,13 @@ describe('what is checked', () => {
     await expect(run({ project })).rejects.toThrow('no Redis URL found');
   });
 
+  test("a Redis that none of Laravel's drivers uses is named", async () => {
+    const project = projectFolder(world, {
+      'config/database.php': "<?php return ['connections' => [], 'redis' => ['default' => ['host' => 'a']]];",
+    });
+    await expect(run({ project })).rejects.toMatchObject({ unused: { place: { file: 'config/database.php' } } });
+  });
+
   test('an env file outside of the project declares nothing, and is named', async () => {
     const shared = projectFolder(world, { 'shared/.env': 'REDIS_URL=redis://127.0.0.1:1\n', 'app/main.py': '' });
     symlinkSync('../shared/.env', `${shared}/app/.env`);

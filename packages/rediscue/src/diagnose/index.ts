@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { bytesOf } from '../common/bytes-of.ts';
-import type { Fact, FactData, Facts, NotChecked, ProbeName } from '../facts/index.ts';
+import type { Fact, FactData, Facts, NotChecked, ObjectOf, ProbeName } from '../facts/index.ts';
 import type { Target } from '../redis/target/index.ts';
 import { settingsOf } from './app.ts';
 import { appServices } from './app-services.ts';
@@ -20,9 +20,12 @@ import { type ChosenTargets, targetsOf } from './targets.ts';
 export class NoTarget extends Error {
   /** Files that couldn't be read, and may name one. */
   readonly notChecked: readonly NotChecked[];
-  constructor(notChecked: readonly NotChecked[]) {
+  /** A Redis that is declared, but seems unused. */
+  readonly unused: ObjectOf<'unused-redis'> | undefined;
+  constructor(notChecked: readonly NotChecked[], model: ProjectModel | null) {
     super('no Redis URL found in the environment or in this project');
     this.notChecked = notChecked;
+    this.unused = model?.objects.find((object) => object.kind === 'unused-redis');
     this.name = 'NoTarget';
   }
 }
@@ -76,7 +79,7 @@ export async function factsFor(request: DiagnoseRequest, signal: AbortSignal, gi
     const hasNothing = targets.length === 0 && !hasMore && !isStopped && !chosen.isCutShort;
     // The log of an app beside a Redis may name what no file does.
     if (hasNothing && (model === null || appServices(model, [], request.project, true).length === 0))
-      throw new NoTarget([...(joined?.notChecked ?? []), ...chosen.notChecked]);
+      throw new NoTarget([...(joined?.notChecked ?? []), ...chosen.notChecked], model);
     const cloud =
       typeof request.cloud === 'function' ? request.cloud(hostsOf(targets)) : { fact: request.cloud, logs: [] };
     const podLogs = cluster && model && (() => cluster.appLogs(model.targets));
@@ -96,7 +99,7 @@ export async function factsFor(request: DiagnoseRequest, signal: AbortSignal, gi
       ...(piped && { logPlatform: piped.platform }),
     };
     const facts = await gather(targets, options, signal, model, cluster);
-    if (hasNothing) requireLoggedError(facts, chosen.notChecked);
+    if (hasNothing) requireLoggedError(facts, chosen);
     addFact(facts, 'runningApps', thisMachine, await running?.finish(chosen, facts));
     const backups = await request.backups;
     const { fact: hosting, logs } = await cloud;
@@ -131,13 +134,13 @@ export async function factsFor(request: DiagnoseRequest, signal: AbortSignal, gi
 }
 
 /** Throws NoTarget unless the log of a container has an error of Redis that isn't over. */
-function requireLoggedError({ facts }: Facts, notChecked: readonly NotChecked[]): void {
+function requireLoggedError({ facts }: Facts, { notChecked, model }: ChosenTargets): void {
   const dataOf = <K extends ProbeName>(probe: K) => facts.find((fact): fact is Fact<K> => fact.probe === probe)?.data;
   if (dataOf('appLog')?.events.some(({ isRedis, isOver }) => isRedis && !isOver)) return;
   const unknown = (dataOf('appContainers')?.containers ?? []).flatMap(({ name, service }) =>
     name === null ? [] : { what: name, why: `to see which Redis it uses, run: rediscue diagnose --service ${service}` },
   );
-  throw new NoTarget([...unknown, ...notChecked]);
+  throw new NoTarget([...unknown, ...notChecked], model);
 }
 
 /** For an application that runs elsewhere, only a given log is known. */

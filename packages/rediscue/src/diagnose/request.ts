@@ -37,6 +37,8 @@ export interface DiagnoseRequest {
   log?: ApplicationLog;
   /** The errors in the output of an app that was watched. It has stopped, so its URLs and other logs aren't checked. */
   said?: AppLogFact;
+  /** Channels whose subscribers are counted. */
+  channels?: readonly string[];
   /** One container is checked, so the URLs and logs that this machine's settings name aren't. */
   isAppKnown?: boolean;
   /** Whether the user's own processes in the project are compared with its files. */

@@ -15,6 +15,7 @@ const grants: Partial<Record<ProbeName, string>> = {
   latency: '+latency|latest',
   memory: '+memory|stats',
   modules: '+module|list',
+  channels: '+pubsub|numsub +pubsub|numpat',
   role: '+role',
   script: '+function|stats',
   keys: '+scan +memory|usage +type',

@@ -80,7 +80,8 @@ async function factsOfObservation(
   );
   const search = new ProjectSearch(files, fact);
   const traced = traceConnections(observation, [...declaredHere(chosen), ...unread], search, environment);
-  const facts = await factsFor({ ...asked, mayPingLogged: false }, signal, withTraced(chosen, traced));
+  const channels = publishedChannels(fact, chosen);
+  const facts = await factsFor({ ...asked, channels, mayPingLogged: false }, signal, withTraced(chosen, traced));
   addFact(facts, 'appTrace', thisMachine, {
     connections: traced.connections,
     clientsAt: traced.clientsAt,
@@ -89,6 +90,15 @@ async function factsOfObservation(
     ignoredOptions: ignoredOptionsIn(chosen),
   });
   return facts;
+}
+
+/** If the app has published: the channels in its code, each without and with the prefix that Laravel adds. */
+function publishedChannels({ connections }: ObservedFact, { model }: ChosenTargets): string[] {
+  if (!connections.some(({ commands }) => commands?.includes('PUBLISH'))) return [];
+  const names = (model?.objects ?? []).flatMap(({ kind, name, data }) =>
+    kind === 'prefixed-channel' ? [name, data.prefix + name] : [],
+  );
+  return [...new Set(names)];
 }
 
 export function dotenvImports({ variables }: ObservedFact, search: ProjectSearch): AppTraceFact['dotenvImports'] {

@@ -46,6 +46,7 @@ export const factSchemas = {
   latency: server.LatencyFact,
   memory: server.MemoryStatsFact,
   modules: server.ModulesFact,
+  channels: server.ChannelsFact,
   role: server.RoleFact,
   script: server.ScriptFact,
   keys: server.KeysFact,

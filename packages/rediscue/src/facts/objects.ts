@@ -163,6 +163,13 @@ const DeclaredObject = z.discriminatedUnion('kind', [
     /** The option from which the library reads the credentials for all nodes. */
     instead: z.string(),
   }),
+  /** A Redis that the settings of a framework declare, and that none of its drivers uses. */
+  objectOf('unused-redis', {
+    /** The variable that makes a driver use it, with the value `redis`. */
+    variable: z.string().nullable(),
+  }),
+  /** A channel, by its name in the code that publishes to it, to which Laravel adds a prefix. */
+  objectOf('prefixed-channel', { prefix: z.string(), prefixAt: FilePlace }),
   /** A client of node-redis, by its name in the code, in a project that never calls `connect()`. */
   objectOf('client-without-connect', {
     package: z.string(),

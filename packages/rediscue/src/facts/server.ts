@@ -169,6 +169,11 @@ export const ModulesFact = asked(
   z.array(z.object({ name: z.string(), version: z.string(), path: z.string().nullable() })),
 );
 
+/** PUBSUB NUMSUB for channels that the project's code names, and PUBSUB NUMPAT. */
+export const ChannelsFact = asked(
+  z.object({ subscribers: z.array(z.object({ channel: z.string(), count: z.number() })), patterns: z.number() }),
+);
+
 /** ROLE. */
 export const RoleFact = asked(
   z.discriminatedUnion('role', [

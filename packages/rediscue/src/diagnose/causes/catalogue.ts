@@ -188,6 +188,7 @@ export const catalogue = {
   'app/redis-error': 'critical',
   'app/client-closed': 'error',
   'app/flush-deletes-jobs': 'error',
+  'app/channel-prefixed': 'error',
   'app/client-leak': 'critical',
   'app/readiness-timeout': 'critical',
   'app/metrics-missing': 'warning',

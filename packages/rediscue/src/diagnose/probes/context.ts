@@ -40,6 +40,8 @@ export interface ProbeOptions {
   app?: AppSettings | null;
   /** The errors in the output of an app that was watched. */
   said?: AppLogFact;
+  /** Channels whose subscribers are counted. */
+  channels?: readonly string[];
   /** The platform that the given log is from. */
   logPlatform?: AppLogFact['platform'];
   /** The targets that were named, as they were typed. */

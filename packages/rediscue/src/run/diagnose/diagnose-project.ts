@@ -119,7 +119,8 @@ export function diagnoseTargets(request: DiagnoseRequest, context: Context & Pro
   return diagnose(request, context.signal).catch((thrown: unknown) => {
     if (!(thrown instanceof NoTarget)) throw thrown;
     for (const { what, why } of thrown.notChecked.slice(0, 3)) context.note?.(`Not checked: ${what}: ${why}\n`);
-    throw errors.noTarget({ startCommand: startCommandIn(request.project) }, { cause: thrown });
+    const unused = thrown.unused && { by: thrown.unused.name, file: thrown.unused.place.file, ...thrown.unused.data };
+    throw errors.noTarget({ startCommand: startCommandIn(request.project), unused }, { cause: thrown });
   });
 }
 

@@ -1,5 +1,6 @@
 // Generated from the folders beside this one by `node scripts/docs.ts`; not to be edited.
 import type { Cause, Scope } from '../define.ts';
+import appChannelPrefixed from '../app/channel-prefixed.ts';
 import appClientClosed from '../app/client-closed.ts';
 import appClientLeak from '../app/client-leak.ts';
 import appEndpointFailing from '../app/endpoint-failing.ts';
@@ -415,6 +416,7 @@ export const causes: readonly Cause[] = [
   appRedisError as Cause<Scope>,
   appClientClosed as Cause<Scope>,
   appFlushDeletesJobs as Cause<Scope>,
+  appChannelPrefixed as Cause<Scope>,
   appClientLeak as Cause<Scope>,
   appReadinessTimeout as Cause<Scope>,
   appMetricsMissing as Cause<Scope>,

@@ -3,12 +3,13 @@ import { Evaluator } from '../code/evaluate.ts';
 import { projectOf } from '../code/project.ts';
 import { asValue, type Shape, type Table } from '../code/shape.ts';
 import { parse } from '../code/syntax/parser.ts';
-import { parseDotenv } from '../dotenv/parse.ts';
 import type { DeclaredObject, Files, ReadingProblem, Use } from '../reading.ts';
 import { none, variablesIn } from '../settings/index.ts';
-import { fixedText, joinedValue, orElse, textValue, type Value } from '../settings/value.ts';
+import { fixedText, joinedValue, orElse, textValue } from '../settings/value.ts';
 import { addressValue } from './forms.ts';
 import { php } from './language.ts';
+import { prefixedChannels } from './laravel-channels.ts';
+import { entry, tableAt, textHere } from './laravel-values.ts';
 import { namesServer, partsOf, useOfName, usesOfParts, usesOfShape } from './settings.ts';
 
 /**
@@ -49,8 +50,10 @@ interface Application {
   objects: DeclaredObject[];
   /** By the file that chooses it. */
   drivers: Map<string, Driver>;
-  /** Its database.php isn't Laravel's template, so Redis was put there to be used. */
-  isHandWritten?: boolean;
+  /** The section `redis` of database.php. */
+  redis?: Table;
+  /** That file has no SQL connections, so Redis isn't there just because Laravel's template has it. */
+  hasOnlyRedis?: boolean;
 }
 
 /** Reads the settings of all Laravel applications. `usesFacade`: folders of files that call Redis directly. */
@@ -74,18 +77,29 @@ export function readLaravel(
     applications.set(folder, application);
     reading.files.add(path);
   }
-  for (const [folder, { uses, objects, drivers, isHandWritten }] of applications) {
+  for (const [folder, { uses, objects, drivers, redis, hasOnlyRedis }] of applications) {
     const usual = Object.entries(usualDrivers)
       .filter(([name]) => !drivers.has(name))
       .map(([, variables]): Driver => ({ variables, fallback: null, redis: ['redis'] }));
-    const isUsed = [...drivers.values(), ...usual].some((driver) => isRedis(driver, folder, files));
-    const isPredis = paths
-      .concat(files.paths)
-      .some((path) => /\.env$/.test(path) && /^REDIS_CLIENT=predis/m.test(files.text(path) ?? ''));
-    if (isUsed && !isPredis) reading.objects.push(...objects);
-    reading.uses.push(...(isUsed || isHandWritten || usesFacade(folder) ? uses : uses.flatMap(unused)));
+    const all = [...drivers.values(), ...usual];
+    const isUsed = hasOnlyRedis || usesFacade(folder) || all.some((driver) => isRedis(driver, folder, files));
+    reading.uses.push(...(isUsed ? uses : uses.flatMap(unused)));
+    if (!isUsed) reading.objects.push(...unusedRedis(uses, all));
+    else if (objects.length > 0 && !isRedis(predis, folder, files)) reading.objects.push(...objects);
+    if (redis) reading.objects.push(...prefixedChannels(redis, folder, paths, files));
   }
   return reading;
+}
+
+/** The client is chosen like a driver. */
+const predis: Driver = { variables: ['REDIS_CLIENT'], fallback: null, redis: ['predis'] };
+
+/** A package may still use it, so the user should learn why it isn't checked. */
+function unusedRedis([first]: readonly Use[], drivers: readonly Driver[]): DeclaredObject[] {
+  if (first === undefined) return [];
+  const driver = drivers.find(({ variables, redis }) => variables.length > 0 && redis.includes('redis'));
+  const data = { variable: driver?.variables[0] ?? null };
+  return [{ kind: 'unused-redis', name: 'Laravel', place: first.place, data }];
 }
 
 /** Nothing connects with it, so what its variables say doesn't matter. */
@@ -115,18 +129,13 @@ function returned(path: string, text: string, problems: ReadingProblem[]): Table
   return shape.kind === 'table' ? shape : null;
 }
 
-const entry = (table: Table, key: string): Shape => table.entries.get(key) ?? none;
-const tableAt = (table: Table, key: string): Table | null => {
-  const found = entry(table, key);
-  return found.kind === 'table' ? found : null;
-};
-
 /** `'redis' => ['client' => …, 'options' => …, 'default' => […], 'cache' => […], 'clusters' => […]]` */
 function readDatabase(table: Table, application: Application, folder: string, files: Files): boolean {
   const redis = tableAt(table, 'redis');
-  const isHandWritten = !table.entries.has('connections');
-  if (redis === null || (isHandWritten && !files.kind(join(folder, 'artisan')))) return false;
-  application.isHandWritten = isHandWritten;
+  const hasOnlyRedis = !table.entries.has('connections');
+  if (redis === null || (hasOnlyRedis && !files.kind(join(folder, 'artisan')))) return false;
+  application.redis = redis;
+  application.hasOnlyRedis = hasOnlyRedis;
   const localText = (shape: Shape) => textHere(asValue(shape), folder, files);
   const unread: Use[] = [];
   for (const [name, connection] of redis.entries) {
@@ -150,14 +159,6 @@ function readDatabase(table: Table, application: Application, folder: string, fi
   const isRead = ({ variable }: Use) => application.uses.some((use) => use.variable === variable);
   application.uses.push(...unread.filter((use) => !isRead(use)).flatMap(unused));
   return true;
-}
-
-/** The value that `env()` returns on this machine. */
-function textHere(value: Value, folder: string, files: Files): string | null {
-  const [name] = variablesIn(value);
-  if (name === undefined) return fixedText(value);
-  const entries = parseDotenv(files.text(join(folder, '.env')) ?? '');
-  return files.environment[name] ?? entries.findLast((each) => each.name === name)?.value ?? fixedText(value);
 }
 
 /** With the scheme `unix`, Predis reads `path` instead of the host and the port. */

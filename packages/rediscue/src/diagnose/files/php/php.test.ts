@@ -325,3 +325,70 @@ describe.each([
     expect([use?.fallback, use?.altered?.instead]).toEqual([`redis://${login}@s:6391`, instead]);
   });
 });
+
+const laravel = (redis: string, others: Record<string, string> = {}): Record<string, string> => ({
+  'composer.json': '{ "require": { "laravel/framework": "^11" } }',
+  'config/database.php': `<?php return ['connections' => [], 'redis' => [\n${redis}]];`,
+  ...others,
+});
+const connection = "'default' => ['host' => env('REDIS_HOST', 'a')]";
+
+test("a Redis that none of Laravel's drivers uses comes with the variable that makes one use it", () => {
+  expect(read(laravel(connection)).objects).toMatchObject([
+    { kind: 'unused-redis', data: { variable: 'CACHE_STORE' } },
+  ]);
+  expect(read(laravel(connection), { CACHE_STORE: 'redis' }).objects).toEqual([]);
+});
+
+test("the login of Laravel's cluster counts whenever its connections do, unless Predis is chosen", () => {
+  const cluster = "'clusters' => ['default' => [['host' => 'a', 'password' => env('REDIS_PASSWORD')]]]";
+  const kindsWith = (others: Record<string, string>) => read(laravel(cluster, others)).objects?.map(({ kind }) => kind);
+  const facade = { 'app/A.php': '<?php use Illuminate\\Support\\Facades\\Redis;' };
+  expect(kindsWith(facade)).toEqual(['cluster-login']);
+  expect(kindsWith({ artisan: '', 'config/database.php': `<?php return ['redis' => [${cluster}]];` })).toEqual([
+    'cluster-login',
+  ]);
+  expect(kindsWith({ ...facade, '.env.production': 'REDIS_CLIENT=predis' })).toEqual([]);
+});
+
+test("Laravel's scheme comes from the env file of its environment", () => {
+  const project = laravel(
+    "'client' => 'predis', 'default' => ['scheme' => env('REDIS_SCHEME'), 'path' => '/r.sock', 'host' => 'a']",
+    { '.env': 'CACHE_STORE=redis\nREDIS_SCHEME=tcp', '.env.staging': 'KIND=unix\nREDIS_SCHEME=${KIND}' },
+  );
+  expect(uses(project)).toContainEqual([null, 'REDIS_HOST', 'a']);
+  expect(uses(project, { APP_ENV: 'staging' })).toEqual([[null, 'REDIS_URL', 'unix:///r.sock']]);
+});
+
+describe("the prefix of Laravel's channels", () => {
+  const channels = (prefix: string, others: Record<string, string> = {}) =>
+    read(
+      laravel(`'options' => ['prefix' => ${prefix}],\n${connection}`, {
+        'app/A.php': `<?php Redis::publish('orders', 1);\n// Redis::publish('old', 1);\nRedis::publish('user.'.$id, 1);`,
+        ...others,
+      }),
+    ).objects?.flatMap(({ kind, name, data }) => (kind === 'prefixed-channel' ? data.prefix + name : []));
+  const template = "env('REDIS_PREFIX', Str::slug(env('APP_NAME', 'laravel'), '_').'_database_')";
+  const newer = "env('REDIS_PREFIX', Str::slug((string) env('APP_NAME', 'laravel')).'-database-')";
+
+  test.each([
+    ["'shop:'", '', ['shop:orders']],
+    [template, '', ['laravel_database_orders']],
+    [template, 'APP_NAME="My Shop"', ['my_shop_database_orders']],
+    [newer, 'APP_NAME=My_Shop', ['my-shop-database-orders']],
+    [template, 'REDIS_PREFIX=a_', ['a_orders']],
+    [template, 'REDIS_PREFIX=', []],
+    [template, 'REDIS_PREFIX=null', []],
+    [template, 'APP_NAME=Bücher', []],
+    ['find()', '', []],
+  ])('%s with %j', (prefix, env, names) => {
+    expect(channels(prefix, { '.env': env })).toEqual(names);
+  });
+
+  test('is the cached one, and unknown if code changes it', () => {
+    const cached =
+      "<?php return array (\n  'database' =>\n    'redis' =>\n      'options' =>\n        'prefix' => 'old_',\n";
+    expect(channels(template, { 'bootstrap/cache/config.php': cached })).toEqual(['old_orders']);
+    expect(channels(template, { 'app/B.php': "<?php $client->setOption(Redis::OPT_PREFIX, '');" })).toEqual([]);
+  });
+});

@@ -5,6 +5,7 @@ import type { CompareReadings, ServerProbe } from '../interface.ts';
 import { noteStall } from '../stall.ts';
 import { acl } from './acl.ts';
 import { Asker } from './asker.ts';
+import { channels } from './channels.ts';
 import { clients, isCulpritWanted } from './clients.ts';
 import { cluster } from './cluster.ts';
 import { config, takesOneNameOnly } from './config.ts';
@@ -33,6 +34,7 @@ export const questions: readonly Question[] = [
   memory,
   modules,
   script,
+  channels,
   cluster,
 ];
 

@@ -44,19 +44,21 @@ export async function probe(
     speaks = 'data',
     primaryName = null,
     during,
+    channels = [],
   }: {
     login?: Login;
     admin?: Login;
     speaks?: ReachedServer['speaks'];
     primaryName?: string | null;
     during?: () => unknown;
+    channels?: string[];
   } = {},
 ): Promise<ProbeResult> {
   const connection = await open(port, login);
   const adminConnection = admin ? await open(port, admin) : null;
   const before = connection.commands + (adminConnection?.commands ?? 0);
   const context = new ProbeContext(
-    { budgetMs: 10_000, windowMs: 100, write: true, project: '.', environment: {} },
+    { budgetMs: 10_000, windowMs: 100, write: true, project: '.', environment: {}, channels },
     new AbortController().signal,
   );
   const fact = { name: 'target', kind: 'server', primaryName, database: 0, tls: false } as Target['fact'];

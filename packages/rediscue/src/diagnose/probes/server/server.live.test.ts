@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { type Server, startServer, World } from '../../../../../../testbed/index.ts';
-import { isBefore7, type Login, probe, value } from './probed.fixture.ts';
+import { isBefore7, type Login, open, probe, value } from './probed.fixture.ts';
 
 describe('a server', () => {
   let world: World;
@@ -47,6 +47,21 @@ describe('a server', () => {
       requirepass: { set: true, weak: null },
       masterauth: { set: true },
       'tls-key-file-pass': { set: false },
+    });
+  });
+
+  it('counts the subscribers of the given channels', async () => {
+    const subscriber = await open(server.port, login);
+    await subscriber.call(['SUBSCRIBE', 'orders'], { timeoutMs: 5000 });
+    const seen = await probe(server.port, { login, channels: ['shop_orders', 'orders'] }).finally(() =>
+      subscriber.close(),
+    );
+    expect(value(seen.get('channels'))).toEqual({
+      subscribers: [
+        { channel: 'shop_orders', count: 0 },
+        { channel: 'orders', count: 1 },
+      ],
+      patterns: 0,
     });
   });
 

@@ -137,6 +137,13 @@ export const server = {
           .map(([name, count]) => `${name} ${count}`),
       ),
     ),
+  channels: (data) =>
+    answered<'channels'>(data, ({ subscribers, patterns }) =>
+      list([
+        ...subscribers.map(({ channel, count }) => `subscribers of ${channel}: ${count}`),
+        `patterns: ${patterns}`,
+      ]),
+    ),
   modules: (data) => answered<'modules'>(data, (value) => list(value.map(({ name }) => name)) || 'no modules'),
   role: (data) =>
     answered<'role'>(data, (value) => {

@@ -2,6 +2,7 @@ import { hiddenByCache } from '../../config/cached-settings.ts';
 import type { ProjectView } from '../../define.ts';
 import { noAddress, otherAddress, otherFamily, ownContainer } from './addresses.ts';
 import { type AppFinding, type Attempt, attemptsOf } from './attempts.ts';
+import { prefixedChannels } from './channels.ts';
 import { closedClients, leakedClients } from './clients.ts';
 import { connectionError, refusals } from './errors.ts';
 import { flushedJobs, splitQueues } from './jobs.ts';
@@ -41,6 +42,7 @@ function judged(project: ProjectView): AppFinding[] {
     ...closedClients(project),
     ...flushedJobs(project),
     ...splitQueues(project),
+    ...prefixedChannels(project),
     ...leaks.map(({ client: _, ...leak }) => leak),
   ];
   const keys = all.map(({ code, which }) => JSON.stringify([code, which]));
