@@ -88,7 +88,7 @@ function redisScheme(given: string): string {
     .replace(/^tcp:\/\//i, 'redis://')
     .replace(/^(tls|ssl):\/\//i, 'rediss://')
     .replace(/^unix:(?!\/\/)/i, 'unix://');
-  const match = /^(rediss?:\/\/)([^/?@]+)\/?\?(.*)$/s.exec(text);
+  const match = /^(rediss?:\/\/)([^/?@]+)\/?\?(.*)$/s.exec(text) ?? /^(unix:\/\/)(\/[^?@]+)\?(.*)$/s.exec(text);
   if (!match) return text;
   const query = new URLSearchParams(match[3]);
   // PhpRedis also takes `auth[]=user&auth[]=password`, and `auth[user]=…&auth[pass]=…`.
@@ -97,7 +97,8 @@ function redisScheme(given: string): string {
   const user = query.get('username') ?? pair.at(-2) ?? '';
   const login = password === undefined ? '' : `${encodeURIComponent(user)}:${encodeURIComponent(password)}@`;
   const database = query.get('database') ?? query.get('dbindex');
-  return `${match[1]}${login}${match[2]}${database === null ? '' : `/${database}`}`;
+  const beforeDatabase = match[1] === 'unix://' ? '?db=' : '/';
+  return `${match[1]}${login}${match[2]}${database === null ? '' : beforeDatabase + database}`;
 }
 
 /** `ini_set('session.save_path', 'tcp://redis:6379?weight=1, tcp://other')`: the first server. */

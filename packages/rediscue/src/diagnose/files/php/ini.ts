@@ -10,7 +10,7 @@ export function sessionStore(file: string, text: string): Use[] {
   if (!/^[ \t]*session\.save_handler\s*=\s*["']?redis\b/m.test(text)) return [];
   const lines = text.split('\n');
   const index = lines.findLastIndex((line) => /^\s*session\.save_path\s*=/.test(line));
-  const address = /=\s*["']?((?:tcp|tls):\/\/[^\s"',]+)/.exec(lines[index] ?? '')?.[1];
+  const address = /=\s*["']?((?:tcp|tls|unix):\/\/[^\s"',]+)/.exec(lines[index] ?? '')?.[1];
   // PHP fills in variables. Only watching it shows the result.
   if (address === undefined || address.includes('${')) return [];
   return usesOfShape(textValue(address, { file, line: index + 1 }), { library: 'phpredis', use: 'SESSION' });

@@ -324,6 +324,11 @@ describe.each([
     const [use] = read({ [file]: textWith(`tcp://s:6391?${query}`) }).uses ?? [];
     expect([use?.fallback, use?.altered?.instead]).toEqual([`redis://${login}@s:6391`, instead]);
   });
+
+  test('at a socket', () => {
+    const [use] = read({ [file]: textWith('unix:///r.sock?auth=ab&database=2') }).uses ?? [];
+    expect(use?.fallback).toBe('unix://:ab@/r.sock?db=2');
+  });
 });
 
 const laravel = (redis: string, others: Record<string, string> = {}): Record<string, string> => ({
