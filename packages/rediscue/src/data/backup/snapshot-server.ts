@@ -1,7 +1,7 @@
 import { rename, stat, unlink } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { type Command, ConnectionLost, parseInfo, parseKeyspace, RedisError, type Reply } from '../../redis/index.ts';
-import { moduleWith } from '../../redis/rdb/index.ts';
+import { missingModuleType, moduleWith } from '../../redis/rdb/index.ts';
 import { ScratchServer } from '../../redis/scratch-server.ts';
 import { backupErrors } from './errors.ts';
 import { moduleLines } from './modules.ts';
@@ -68,7 +68,7 @@ export class SnapshotServer implements AsyncDisposable {
     this.#limitMs = limitFor(size);
     if (!(await this.#server.start(configuration(databases) + modules, this.#limitMs))) {
       const output = await this.#server.output();
-      const missing = missingModule(output);
+      const missing = missingModuleType.exec(output)?.[1] ?? null;
       const other = refusesFormat.test(output) ? await whyOtherSnapshot(this.snapshotFile) : null;
       if (missing === null) throw this.#notLoadable(other ?? lastWords(output));
       if (!(await this.#startWithModules(configuration(databases))))
@@ -162,10 +162,6 @@ export class SnapshotServer implements AsyncDisposable {
 }
 
 const refusesFormat = /Can't handle RDB format version|Wrong signature/;
-
-/** The data type of a module that the server lacks. */
-const missingModule = (output: string): string | null =>
-  /no matching module(?: type)? '([^']*)'/.exec(output)?.[1] ?? null;
 
 /** Why it did not start, as the end of its log has it. */
 function lastWords(output: string): string {

@@ -22,6 +22,12 @@ export function moduleTypeIn(identifier: bigint): string {
   ).join('');
 }
 
+/**
+ * The type that a server misses when it loads a snapshot. A damaged byte can also read as the start of a module's
+ * value. The number after it then rarely has more than 32 bits, so the name starts with five A's, as no module's does.
+ */
+export const missingModuleType = /no matching module(?: type)? '(?!A{5})(?<module>[^']*)'/;
+
 /** Which module has a data type. Source: the names that each module registers. */
 const modules: Readonly<Record<string, string>> = {
   'ReJSON-RL': 'RedisJSON',

@@ -1,3 +1,4 @@
+import { missingModuleType } from '../../rdb/module-types.ts';
 import { type Rule, rule } from './rule.ts';
 
 /** Loading and saving snapshots and append-only logs. */
@@ -21,7 +22,11 @@ export const persistenceRules: readonly Rule[] = [
   rule('rdb-corrupt', 'Unknown RDB string encoding', /(?<reason>Unknown RDB string encoding type \d+)/, {
     how: 'structure',
   }),
-  rule('rdb-needs-module', "module data I can't load", /no matching module(?: type)? '(?<module>[^']*)'/),
+  rule('rdb-needs-module', "module data I can't load", missingModuleType),
+  rule('rdb-corrupt', "module data I can't load", /no matching module(?: type)? 'A{5}/, {
+    how: 'unknown-type',
+    reason: 'invalid module type',
+  }),
   rule(
     'rdb-corrupt',
     'Internal error in RDB reading',

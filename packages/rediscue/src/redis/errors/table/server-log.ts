@@ -130,10 +130,14 @@ export const serverLogRows = rowsOf('server-log', [
     logKinds: ['rdb-needs-module'],
     overAt: started,
     title: "The data file needs a module that isn't loaded",
-    meaning: "The server doesn't start. The file isn't damaged.",
-    causes: ['The file was written by Redis Stack or Redis 8. Start that image, or load the module.'],
+    meaning: "The server doesn't start.",
+    causes: [
+      'The file was written by Redis Stack or Redis 8. Start that image, or load the module.',
+      'If the name of the type looks random, the file is damaged. Restore a backup.',
+    ],
     check: checks.machine,
     code: 'persistence/format-too-new',
+    related: ['persistence/snapshot-corrupt', 'persistence/log-corrupt'],
     examples: ["The RDB file contains AUX module data I can't load: no matching module 'scdtype00'"],
   },
   {
@@ -148,7 +152,10 @@ export const serverLogRows = rowsOf('server-log', [
     ],
     check: checks.machine,
     code: 'persistence/snapshot-corrupt',
-    examples: ['Wrong RDB checksum expected: (1a2b) got (3c4d). Aborting now.'],
+    examples: [
+      'Wrong RDB checksum expected: (1a2b) got (3c4d). Aborting now.',
+      "The RDB file contains module data I can't load: no matching module type 'AAAAAAAAA'",
+    ],
   },
   {
     id: 'server-log/aof-corrupt',

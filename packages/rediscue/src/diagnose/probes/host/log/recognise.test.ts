@@ -119,6 +119,13 @@ describe('what lines say', () => {
       'rdb-needs-module',
       { module: 'MBbloom--' },
     ],
+    ...["type 'AAAAAAAAA'", "type 'AAAAAAAAG'", "type 'AAAAAFhYW'", "'AAAAAAAAA'"].map(
+      (type): [string, 'rdb-corrupt', Record<string, string>] => [
+        `The RDB file contains module data I can't load: no matching module ${type}`,
+        'rdb-corrupt',
+        { reason: 'invalid module type' },
+      ],
+    ),
     [
       "Fatal error: can't open the RDB file dump.rdb for reading: Permission denied",
       'rdb-unreadable',
