@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { readCloudFacts } from '../../cloud/facts/index.ts';
 import { filesOf } from '../../files/files.fixture.ts';
 import { badValues } from '../../files/project/bad-values.ts';
-import { foundInFiles } from '../../found-in-files.fixture.ts';
+import { auditOf, foundInFiles } from '../../found-in-files.fixture.ts';
 import { addFact } from '../../index.ts';
 import { factsOfFiles } from '../../project.ts';
 import { theCloud } from '../../subjects.ts';
@@ -78,11 +78,98 @@ test.each<[Record<string, string>, number]>([
   [{ 'deploy.sh': `${copy}\nsed -i "s/your-redis-instance-ip/$IP/" .env` }, 0],
   [{ Dockerfile: `${Dockerfile}FROM node:24\n` }, 0],
   [{ Dockerfile: `${Dockerfile}COPY .env.real .env\n` }, 0],
+  [{ Dockerfile: `${Dockerfile}COPY .env.local .env.local\n` }, 0],
+  [{ Dockerfile: `${Dockerfile}COPY package.json .env.local ./\n` }, 0],
+  [{ Dockerfile: `${Dockerfile}COPY .env.local .\n`, '.env.local': 'REDIS_URL=redis://cache' }, 0],
+  [{ Dockerfile: `${Dockerfile}COPY .env.local .\n`, '.env.local': 'DEBUG=1' }, 1],
+  [{ Dockerfile: `${Dockerfile}COPY .env.defaults .\n` }, 1],
+  [{ Dockerfile: `${Dockerfile}COPY .env* ./\n` }, 0],
+  [{ Dockerfile: `${Dockerfile}COPY secrets/.env /app/\n` }, 0],
+  [{ Dockerfile: `${Dockerfile}COPY --from=secrets /out/.env .\n` }, 0],
+  [{ Dockerfile: `${Dockerfile}COPY . .\n` }, 1],
+  [{ Dockerfile: `${Dockerfile}COPY . .\n`, '.env': 'REDIS_HOST=cache' }, 0],
+  [{ Dockerfile: `${Dockerfile}COPY . .\n`, '.env': 'REDIS_HOST=cache', '.dockerignore': '.env' }, 1],
+  [{ 'deploy.sh': `${copy}\n[ -f .env.real ] && cp .env.real .env` }, 0],
+  [{ 'deploy.sh': `${copy}\ncp "$SECRETS" .env` }, 0],
+  [{ 'deploy.sh': `${copy}\ncp /etc/shop/.env .` }, 0],
+  [{ 'deploy.sh': `${copy}\nvercel env pull .env.local` }, 0],
+  [{ 'deploy.sh': `${copy}\ncat secrets > .env.local` }, 0],
   [{ Dockerfile: `${Dockerfile}ENV REDIS_HOST=cache\n` }, 0],
   [{ Dockerfile, 'deploy.sh': 'gcloud run deploy api --set-secrets REDIS_URL=redis:latest' }, 0],
   [{ Dockerfile, 'compose.yaml': 'services: { api: { build: ., env_file: secrets } }' }, 0],
 ])('a template beside %j', async (files, count) => {
   expect(await foundInFiles({ ...template, ...files }, /placeholder/)).toHaveLength(count);
+});
+
+const compose = (api = ''): string => `services:\n  api:\n    build: .\n${api}  cache:\n    image: redis:7.4\n`;
+const app = {
+  '.env.staging.template': 'REDIS_HOST=localhost\n',
+  'package.json': '{"dependencies":{"ioredis":"5.9.0","dotenv":"17.0.0"}}',
+  'app.js': "const Redis = require('ioredis');\nnew Redis({ host: process.env.REDIS_HOST });\n",
+  Dockerfile: `FROM node:24\nCOPY . .\nCOPY .env.staging.template .env\n`,
+  'compose.yaml': compose(),
+};
+const byScript = { Dockerfile: 'FROM node:24\nCOPY . .\n', 'compose.yaml': compose('    env_file: .env\n') };
+
+test.each<[string, Record<string, string>, number]>([
+  ['an image', {}, 1],
+  ['an image, over a local file', { '.env': 'REDIS_HOST=cache' }, 1],
+  ['a script that starts compose', { ...byScript, 'deploy.sh': `${copy}\ndocker compose up -d` }, 1],
+  ['a script that builds the image', { Dockerfile: byScript.Dockerfile, 'deploy.sh': `${copy}\ndocker compose up` }, 1],
+  ['a script for a machine', { ...byScript, 'deploy.sh': `${copy}\nscp .env web:` }, 0],
+  ['a script for another stack', { ...byScript, 'deploy.sh': `${copy}\ndocker compose -f live.yml up` }, 0],
+  ["the host's network", { 'compose.yaml': compose('    network_mode: host\n') }, 0],
+  ['a shared network', { 'compose.yaml': compose('    network_mode: service:cache\n') }, 0],
+  ['compose sets it', { 'compose.yaml': compose('    environment: { REDIS_HOST: cache }\n') }, 0],
+  ['compose has an env file', { 'compose.yaml': compose('    env_file: .env\n') }, 0],
+  ['the folder is mounted', { 'compose.yaml': compose('    volumes: [".:/app"]\n'), '.env': 'REDIS_HOST=cache' }, 0],
+  ['ENV sets it', { Dockerfile: `${app.Dockerfile}ENV REDIS_HOST=cache\n` }, 0],
+  ['a later copy', { Dockerfile: `${app.Dockerfile}COPY .env.local .\n` }, 0],
+  ['an earlier stage', { Dockerfile: `${app.Dockerfile}FROM node:24\nCOPY . .\n` }, 0],
+  [
+    'compose builds another stage',
+    {
+      Dockerfile: `FROM node:24 AS dev\nCOPY . .\n${app.Dockerfile}`,
+      'compose.yaml': compose().replace('build: .', 'build: { context: ., target: dev }'),
+    },
+    0,
+  ],
+  [
+    'Redis in the same container',
+    {
+      Dockerfile: `${app.Dockerfile}CMD redis-server --daemonize yes && node app.js\n`,
+      'compose.yaml': 'services:\n  api:\n    build: .\n',
+    },
+    0,
+  ],
+])('localhost in a template: %s', async (_, files, count) => {
+  const found = await foundInFiles({ ...app, ...files }, /localhost/);
+  expect(found.filter((each) => each.includes('.env.staging.template:1'))).toHaveLength(count);
+});
+
+test('a template replaces the local file in an image', async () => {
+  const files = { ...app, '.env.staging.template': 'REDIS_HOST=cache\n', '.env': 'REDIS_HOST=localhost\n' };
+  expect(await foundInFiles(files, /localhost/)).toEqual([]);
+});
+
+test.each([
+  ['.env.local', 1],
+  ['.env.preview', 0],
+])('localhost in %s, which an image of Next.js has beside a correct template', async (file, count) => {
+  const files = {
+    ...app,
+    'package.json': '{"dependencies":{"ioredis":"5.9.0","next":"16.0.0"}}',
+    '.env.staging.template': 'REDIS_HOST=cache\n',
+    [file]: 'REDIS_HOST=localhost\n',
+  };
+  expect(await foundInFiles(files, /localhost/)).toHaveLength(count);
+});
+
+test("a placeholder in a container's template is reported once", async () => {
+  const { findings } = await auditOf({ ...app, ...template });
+  expect(findings.filter(({ code }) => code.startsWith('config/')).map(({ code }) => code)).toEqual([
+    'config/placeholder-value',
+  ]);
 });
 
 test('a TLS conflict in a copied template is reported once', async () => {

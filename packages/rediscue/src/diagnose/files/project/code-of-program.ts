@@ -1,11 +1,13 @@
-import { dirname, join, relative } from 'node:path/posix';
+import { basename, dirname, join, relative } from 'node:path/posix';
 import { isElsewhere } from '../compose/paths.ts';
-import { anyProgram } from '../dotenv/programs.ts';
+import { isDockerfile } from '../dockerfile/names.ts';
+import { anyProgram, envProgramOf } from '../dotenv/programs.ts';
 import { groupsOf } from '../environment/names.ts';
 import { sourceFileOf } from '../images/index.ts';
 import type { Files, FolderVariables, Mount, Program, Use } from '../reading.ts';
 import { isWithin } from './app-root.ts';
 import { mayContain } from './code-in-image.ts';
+import { type DeployedTemplate, isCopiedFor, isStronger } from './deployed-templates.ts';
 import type { RawLayer } from './effective-layers.ts';
 import { envFiles } from './env-files.ts';
 import { isIgnoredBy } from './ignore-file.ts';
@@ -27,6 +29,7 @@ interface ProjectContext {
   images: readonly Program[];
   /** All that run code of this project. */
   applications: readonly Program[];
+  templates: readonly DeployedTemplate[];
   files: Files;
   rootOf(path: string): string;
 }
@@ -133,27 +136,51 @@ const mountedPaths = ({ mounts }: Program): string[] =>
 
 /**
  * A file that is mounted by itself, or those that lie in a mounted folder or in the image, if the application's
- * libraries read env files.
+ * libraries read env files. A template that is copied into place replaces the file of that name.
  */
-function envFilesIn(program: Program, folder: string | null, { variables, images, files }: ProjectContext): RawLayer[] {
+function envFilesIn(program: Program, folder: string | null, projectContext: ProjectContext): RawLayer[] {
+  const { variables, images, templates, files } = projectContext;
   if (program.runs === 'host') return [];
   const mounted = mountedPaths(program);
   const single = variables.filter(({ file }) => mounted.includes(file));
-  if (single.length > 0)
-    return single.map(({ file, variables: own }) => ({
-      origin: { kind: 'env-file', file, setting: null },
-      variables: own,
-    }));
-  if (folder === null) return [];
+  if (single.length > 0) return single.map(({ file, variables: own }) => layerOf(file, own));
   const image = images.find(({ place }) => place.file === program.dockerfile);
   const context = program.folder ?? '.';
+  const isMounted = (path: string) => mounted.some((source) => isWithin(path, source));
   const isInImage = (file: string) =>
     image?.copied?.some(({ source }) => isWithin(file, join(context, source))) === true &&
     isIgnoredBy(files.text(join(context, '.dockerignore')) ?? '', relative(context, file)) !== true;
+  const isGiven = ({ target, place }: DeployedTemplate): boolean => {
+    const reader = folder === null ? anyProgram : envProgramOf(folder, files);
+    const isLoaded = reader !== anyProgram && (basename(target) === '.env' || reader.order.length > 1);
+    // A mounted folder hides what the image has there.
+    if (isDockerfile(place.file)) return isLoaded && !isMounted(folder ?? '.');
+    const file = join(target);
+    // An env file that is here is judged itself.
+    if (files.kind(file) !== null) return false;
+    const isPassed = program.layers.some(({ origin }) => origin.kind === 'env-file' && origin.file === file);
+    return isPassed || (isLoaded && dirname(file) === folder && (isMounted(file) || isInImage(file)));
+  };
+  const copied = templates.filter((each) => isCopiedFor(program, each, files) && isGiven(each));
   const isRead = ({ file, readBy }: FolderVariables) =>
-    readBy !== anyProgram && (mounted.some((source) => isWithin(file, source)) || isInImage(file));
-  return envFiles(folder, program.variant, variables.filter(isRead));
+    readBy !== anyProgram &&
+    (isMounted(file) || isInImage(file)) &&
+    !copied.some(({ target }) => basename(target) === basename(file));
+  const found = folder === null ? [] : envFiles(folder, program.variant, variables.filter(isRead));
+  const stronger = found.filter(
+    ({ origin }) => origin.kind === 'env-file' && copied.some(({ target }) => isStronger(origin.file, target)),
+  );
+  return [
+    ...stronger,
+    ...copied.map(({ source, variables: own }) => layerOf(source, own)),
+    ...found.filter((layer) => !stronger.includes(layer)),
+  ];
 }
+
+const layerOf = (file: string, variables: RawLayer['variables']): RawLayer => ({
+  origin: { kind: 'env-file', file, setting: null },
+  variables,
+});
 
 export const settingsFile = /\.(ya?ml|toml|json|ini|cfg|conf|env|properties)$/;
 

@@ -8,6 +8,7 @@ import { settingsOf, withArguments } from './arguments.ts';
 import { withCachedSettings } from './cached-settings.ts';
 import { type Code, codeOf, isMountedInto, maySet } from './code-of-program.ts';
 import { connectionsOf } from './connections.ts';
+import type { DeployedTemplate } from './deployed-templates.ts';
 import { environmentOfDotnet } from './dotnet-rules.ts';
 import { type Effective, effectiveLayers, matters, type RawLayer, type Unread } from './effective-layers.ts';
 import { envFiles, filesFor, modeIn, ofApplication, readsMode } from './env-files.ts';
@@ -63,7 +64,8 @@ export interface RunningContainer {
 export function consumersOf(
   reading: ProjectReading,
   files: Files,
-  running: readonly RunningContainer[] = [],
+  running: readonly RunningContainer[],
+  templates: readonly DeployedTemplate[],
 ): Consumer[] {
   const rootOf = appRoots(files);
   const applications = reading.programs.filter((program) => program.format !== 'dockerfile' && mayUseRedis(program));
@@ -71,7 +73,7 @@ export function consumersOf(
   const mounted = new Map(reading.uses.map((use) => [use, readerOf(use)]));
   const others = reading.uses.filter((use) => mounted.get(use) === undefined);
   const images = reading.programs.filter(({ format }) => format === 'dockerfile');
-  const around = { uses: others, variables: reading.variables, images, applications, files, rootOf };
+  const around = { uses: others, variables: reading.variables, images, applications, templates, files, rootOf };
   const codes = new Map(applications.map((program) => [program, codeOf(program, around)]));
   const programs = [...codes].map(([program, code]) => {
     const settings = reading.uses.filter((use) => mounted.get(use) === program);

@@ -16,7 +16,7 @@ import { clientsWithoutPassword } from './clients-without-password.ts';
 import { type Consumer, consumersOf, lacksEnvFile, type RunningContainer } from './consumers.ts';
 import { credentialsProviderOf } from './credentials-provider.ts';
 import type { DeclaredTarget, ProjectModel } from './declared-target.ts';
-import { deployedTemplates } from './deployed-templates.ts';
+import { badTemplateValues, deployedTemplates } from './deployed-templates.ts';
 import { documentedForms } from './documented-forms.ts';
 import { doubtAbout, ownAuthority } from './doubts.ts';
 import { emptyLogins } from './empty-logins.ts';
@@ -86,7 +86,8 @@ function modelOf(files: Files, readers: readonly Reader[], running: readonly Run
     [...reading.variables, ...reading.programs.flatMap(({ layers }) => layers)].flatMap(({ variables }) => variables),
   );
   const switches: DeclaredObject[] = [];
-  const consumers = consumersOf(reading, files, running);
+  const templates = deployedTemplates(files);
+  const consumers = consumersOf(reading, files, running, templates);
   for (const consumer of consumers)
     for (const stack of consumer.stacks) {
       const leftOut = leftOutIn(stack);
@@ -121,7 +122,10 @@ function modelOf(files: Files, readers: readonly Reader[], running: readonly Run
       ...switches,
       ...missingVariables(consumers, reading, files),
       ...hosted,
-      ...deployedTemplates(files),
+      ...badTemplateValues(
+        templates,
+        consumers.flatMap(({ given }) => given),
+      ),
       ...documentedForms(consumers, files),
       ...celeryResults(consumers, files),
       ...clientsApart(consumers, targets, files, hosted),
