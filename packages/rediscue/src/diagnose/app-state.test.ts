@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { AppFact, AppLogFact } from '../facts/index.ts';
+import type { ObservedConnection } from '../facts/observed.ts';
 import { health, look, refused } from './causes/app/example-looks.ts';
+import { connection, observed } from './causes/app/watched/examples.ts';
 import { type EndpointExample, exampleFacts, exampleNow } from './causes/examples.ts';
 import { readAppLog } from './probes/app/log/index.ts';
 import type { Report } from './report/contract.ts';
@@ -103,6 +105,69 @@ describe('beside a Redis that refuses connections', () => {
     const report = reportOn('Error: connect ECONNREFUSED 127.0.0.1:6379', { redis: refused });
     expect(verdict(report)).toEqual(['down, fails', 'app/other-address', 'network/nothing-listening']);
   });
+});
+
+describe('the output of a watched app', () => {
+  function watching(text: string, connections: ObservedConnection[], name = 'REDIS_URL'): string {
+    const said = readAppLog('-', { text, skippedBytes: 0, skippedLines: 0 }, { from: 'argument' });
+    const target = 'redis://:***@redis.example:6379/0';
+    const appTrace = {
+      connections: connections.map(({ id }) => ({
+        id,
+        target,
+        isDeclared: true,
+        lines: [],
+        databaseAt: null,
+        password: null,
+      })),
+      ...{ clientsAt: [], otherServers: [], dotenvImports: [] },
+    };
+    const redis: EndpointExample = { target: { sources: [{ kind: 'file', name, place: { file: '.env', line: 1 } }] } };
+    const machine = { appLog: said, appTrace, observed: observed({ said, connections, clients: [] }) };
+    const report = verdictOn(exampleFacts({ endpoints: { 'redis.example:6379': redis }, machine }), 1);
+    return `${report.app} ${screen(report).replace(/\s+/g, ' ')}`;
+  }
+  const subscriber = connection({ commands: ['SUBSCRIBE'], stillOpen: 0 });
+  const ofPredis = 'Error while reading line from the server. [tcp://redis.example:6379]';
+  const ofPython = 'redis.exceptions.TimeoutError: Timeout reading from redis.example:6379';
+
+  test.each([
+    [ofPredis, 'read_write_timeout'],
+    ['RedisException: read error on connection to redis.example:6379', 'OPT_READ_TIMEOUT'],
+    [ofPython, 'Turn off the read timeout'],
+  ])('a subscriber that has closed its own connection: %s', (text, setting) => {
+    expect(watching(text, [subscriber])).toContain(setting);
+    expect(watching(text, [subscriber])).not.toMatch(/other side|TLS|somewhere else/);
+  });
+
+  test("a subscriber's timeout is not blamed for a loss, or beside other commands", () => {
+    const loss = { how: 'closed', during: 'listening', command: 'SUBSCRIBE', quietMs: 9, count: 1, atMs: 9 } as const;
+    expect(watching(ofPredis, [{ ...subscriber, losses: [{ ...loss, isHealed: false }] }])).not.toContain('itself');
+    const other = connection({ id: 2, commands: ['GET'], stillOpen: 0 });
+    expect(watching(ofPython, [subscriber, other])).not.toContain("Redis didn't close it");
+  });
+
+  test('good replies rule out TLS and another machine', () => {
+    const text = watching('RedisException: Redis server redis.example:6379 went away', [connection()]);
+    expect(text).toContain('Likely causes');
+    expect(text).not.toMatch(/TLS|somewhere else/);
+  });
+
+  test("Celery's AMQP error counts only if Redis is set as the broker", () => {
+    const last = 'kombu.exceptions.OperationalError: [Errno 111] Connection refused';
+    const trace = `Traceback (most recent call last):\n  File "/v/site-packages/amqp/transport.py", line 1\n${last}`;
+    for (const text of [trace, last]) {
+      expect(watching(text, [], 'CELERY_BROKER_URL')).toMatch(/^fails .*AMQP broker.*from \.celery import/);
+      expect(watching(text, [], 'CELERY_RESULT_BACKEND')).toMatch(/^not-seen .*It logged an error: .kombu/);
+    }
+  });
+
+  test.each([
+    ['TypeError: no\nGET / 500 in 3ms', 'It logged an error: "TypeError: no"'],
+    ['GET / 500 in 3ms', 'It logged a failed request: "GET / 500'],
+    ['Error: connect ECONNREFUSED 127.0.0.1:5432', 'It logged an error: "Error: connect'],
+    ['Compiled with 0 errors', 'was seen. Redis works'],
+  ])('an app that never used Redis printed %s', (text, says) => expect(watching(text, [])).toContain(says));
 });
 
 describe('the log of a container', () => {

@@ -1,10 +1,11 @@
 import { gotGoodReply } from '../facts/connection-state.ts';
 import type { AppLogFact, NotChecked } from '../facts/index.ts';
-import { isGiven, lineText, logOf, reportsRedisWorks } from './causes/app/health-checks.ts';
+import { brief, isGiven, lineText, logOf, reportsRedisWorks } from './causes/app/health-checks.ts';
 import { hostedErrors } from './causes/app/hosted-errors.ts';
 import { isFailure, loggedErrors } from './causes/app/logged-errors.ts';
 import { attemptsOf, observedOf } from './causes/app/watched/attempts.ts';
 import { otherFailure } from './causes/app/watched/tally.ts';
+import { quoted } from './causes/live/index.ts';
 import { lostServer } from './causes/symptoms.ts';
 import type { ProjectView } from './causes/view.ts';
 import type { JudgedFinding } from './findings.ts';
@@ -55,6 +56,14 @@ export function appState(
 export function hasOtherFailure(project: ProjectView): boolean {
   const observed = observedOf(project);
   return observed !== undefined && otherFailure(observed) !== null;
+}
+
+/** An error that nothing ties to Redis may be why an app never got to it. An exception says more than a status. */
+export function printedError({ events, unknown, otherException }: AppLogFact): string | undefined {
+  const current = events.filter(({ isOver }) => !isOver);
+  const error = unknown?.[0] ?? current.findLast(({ kind }) => kind !== 'http-5xx')?.text ?? otherException;
+  const text = error ?? current.at(-1)?.text;
+  return text && `It logged ${error === undefined ? 'a failed request' : 'an error'}: ${quoted(brief(text))}.`;
 }
 
 const emptyWhy = ({ file }: AppLogFact): string =>

@@ -3,6 +3,7 @@ import { connectionAddress, gotGoodReply, hadHook } from '../facts/connection-st
 import type { NotChecked } from '../facts/index.ts';
 import { appParts, failsThere, unreadLogNote } from '../facts/not-checked.ts';
 import type { ObservedFact } from '../facts/observed.ts';
+import { printedError } from './app-state.ts';
 import { stateOf } from './causes/app/health-checks.ts';
 import { addressOf, sentences, settingOf } from './causes/app/logged-words.ts';
 import { attemptsOf, isInCode, observedOf } from './causes/app/watched/attempts.ts';
@@ -50,7 +51,7 @@ function runsElsewhere({ run, connections }: ObservedFact): string | null {
   return null;
 }
 
-function whyUnknown({ run, connections, clients }: ObservedFact, { targets }: ProjectView): string {
+function whyUnknown({ run, connections, clients, said }: ObservedFact, { targets }: ProjectView): string {
   const silent = connections.find((each) => !each.isHealed && !gotGoodReply(each));
   if (silent !== undefined)
     return `it connected to ${connectionAddress(silent)}, but no reply was seen. It may be idle, or wait for a job`;
@@ -64,6 +65,7 @@ function whyUnknown({ run, connections, clients }: ObservedFact, { targets }: Pr
   const open = run.port === undefined ? '' : `open http://localhost:${run.port}, `;
   return sentences(
     `${ran}, and ${isBlind ? 'printed no error of Redis that Rediscue knows' : 'no connection to Redis was seen'}.`,
+    printedError(said),
     made && `It created a client in ${placeText(made)}.`,
     working && `Redis works from here at ${addressOf(working)}${setting ? `, with ${setting}` : ''}.`,
     run.requests !== undefined &&

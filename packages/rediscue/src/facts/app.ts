@@ -153,6 +153,8 @@ export const AppLogFact = z.object({
   lastEntry: z.number().int().optional(),
   /** Lines that look like errors of Redis, and that the table of errors doesn't have. */
   unknown: z.array(z.string()).optional(),
+  /** The first exception that the table doesn't have, and that doesn't name Redis. */
+  otherException: z.string().optional(),
   format: z.enum(['text', 'json']),
   /** Lines that were read, and bytes before them that were not. */
   lines: z.number().int(),

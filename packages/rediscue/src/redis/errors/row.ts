@@ -98,6 +98,14 @@ export const checks = {
   keys: { what: 'To see what uses the memory:', command: 'rediscue keys {url}' },
 } as const satisfies Record<string, Check>;
 
+const neverWorks = 'If it never works: ';
+
+/** A cause that one good reply rules out. */
+export const ifItNeverWorks = (cause: string): string => neverWorks + cause;
+
+export const causesAfterReplies = ({ causes }: ErrorRow): string[] =>
+  causes.filter((cause) => !cause.startsWith(neverWorks));
+
 /** A hint for texts that match. `$1` is the first group of the pattern. */
 export const ifText =
   (pattern: RegExp, sentence: string): Hint =>

@@ -1,7 +1,7 @@
 import { isOwnMachine } from '../../../common/own-machine.ts';
 import { hostAndPort } from '../../../redis/errors/used-address.ts';
 import { placeOf, placeText } from '../declared/places.ts';
-import { type CauseFinding, defineCause } from '../define.ts';
+import { type CauseFinding, defineCause, type ProjectView } from '../define.ts';
 import { type Action, change, fix, run } from '../fixes/index.ts';
 import { hasNoReadyPod } from '../live/index.ts';
 import { event, withLog } from './example-looks.ts';
@@ -14,9 +14,11 @@ import {
   type LoggedError,
   loggedErrors,
   namesOf,
+  wentToDefaultBroker,
 } from './logged-errors.ts';
 import { difference, isClientDefault, likelyOf, pingText, sentences } from './logged-words.ts';
 import { startedAt, startedTooEarly } from './started-too-early.ts';
+import { ownReadTimeout, workingAttempts } from './watched/read-timeout.ts';
 
 /** The codes that explain this very error. Another fault of the same server is another thing. */
 function causesOf({ row, address, targets, isOtherAddress }: LoggedError): string[] {
@@ -80,7 +82,7 @@ function localhostAtPlatform(error: LoggedError): Partial<CauseFinding> | null {
   };
 }
 
-function findingOf(error: LoggedError): CauseFinding {
+function findingOf(error: LoggedError, project: ProjectView): CauseFinding {
   const { log, event, row, severity, address, looked, targets, isOtherAddress, doubt } = error;
   const [working] = targets.filter((target) => stateOf(target) === 'healthy');
   const declared = working ?? (address === null ? undefined : targets[0]);
@@ -99,7 +101,7 @@ function findingOf(error: LoggedError): CauseFinding {
       ? sentences(
           `${title}.`,
           row.meaning,
-          !event.isRedis && "The log doesn't say whether this is about Redis.",
+          !event.isRedis && !wentToDefaultBroker(error, project) && "The log doesn't say whether this is about Redis.",
           isPlain && (targets.length === 0 ? pingText(error) : working && difference(error, working)),
           isPlain && targets.length === 0 && written[0] && `The address is in ${placeText(written[0])}.`,
         )
@@ -110,13 +112,13 @@ function findingOf(error: LoggedError): CauseFinding {
     concerns: isOtherAddress ? [] : usedEndpoints(failing.length > 0 ? failing : targets),
     causedBy: causesOf(error),
     explainsNothing: !isFailure(error),
-    likely: doubt === null && likelyOf(error),
+    likely: doubt === null && likelyOf(error, workingAttempts(error, project).length > 0),
     remedies: isFailure(error)
       ? nextStep(error)
       : fix(
           doubt === null ? (row.causes[0] ?? row.title) : 'If your app still fails, restart it and check its new log',
         ),
-    ...(isFailure(error) && (localhostAtPlatform(error) ?? startedTooEarly(error))),
+    ...(isFailure(error) && (localhostAtPlatform(error) ?? ownReadTimeout(error, project) ?? startedTooEarly(error))),
   };
 }
 
@@ -144,7 +146,10 @@ export default defineCause({
     'services do not count. If another finding explains the error, that one is the root cause.',
   advice: 'Go through the likely causes in the report. Then restart the application, and check its new log.',
   explains: ['app/endpoint-failing', 'app/readiness-timeout'],
-  detect: (project) => [...loggedErrors(project).map(findingOf), ...hostedErrors(project).map(hostedFinding)],
+  detect: (project) => [
+    ...loggedErrors(project).map((error) => findingOf(error, project)),
+    ...hostedErrors(project).map(hostedFinding),
+  ],
   examples: {
     bad: [
       { name: 'the log has NOAUTH, and Redis works', facts: withLog([noPassword]), says: 'Redis works from here' },

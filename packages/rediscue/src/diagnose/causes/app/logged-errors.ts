@@ -206,14 +206,23 @@ function cameWhileWritten(error: Unjudged): boolean {
 }
 
 /** Celery goes to RabbitMQ on localhost when its setting doesn't arrive. */
-export const wentToDefaultBroker = ({ event, address, looked }: LoggedError, { targets }: ProjectView): boolean =>
-  event.dependency === 'rabbitmq' &&
-  isOwnMachine(hostAndPort(address ?? '')?.host ?? '') &&
-  looked?.lines?.length === 0 &&
-  targets.some(({ declared }) => declared?.sources.some(({ name }) => /broker/i.test(name ?? '')));
+export function wentToDefaultBroker({ event, row, address, looked }: LoggedError, { targets }: ProjectView): boolean {
+  const isAtDefault =
+    event.dependency === 'rabbitmq' &&
+    isOwnMachine(hostAndPort(address ?? '')?.host ?? '') &&
+    looked?.lines?.length === 0;
+  // A worker names the address. A process that sends a task doesn't.
+  const isOfSender = address === null && row.id === 'queue/no-amqp-broker';
+  return (
+    (isAtDefault || isOfSender) &&
+    targets.some(({ declared }) => declared?.sources.some(({ name }) => /broker/i.test(name ?? '')))
+  );
+}
 
 function isOfRedis(error: LoggedError, project: ProjectView): boolean {
-  const { event, address, looked, targets } = error;
+  const { event, row, address, looked, targets } = error;
+  // Redis may hold only the results or the cache.
+  if (row.id === 'queue/no-amqp-broker' && project.targets.length > 0) return wentToDefaultBroker(error, project);
   if (event.isRedis || wentToDefaultBroker(error, project)) return true;
   if (event.dependency !== null || address === null) return false;
   return targets.length > 0 || looked?.lines?.[0]?.namesRedis === true;

@@ -1,6 +1,8 @@
 import { isLoopback } from '../../../common/own-machine.ts';
+import { gotGoodReply } from '../../../facts/connection-state.ts';
 import type { LoggedAddress } from '../../../facts/index.ts';
 import { writtenName } from '../../../facts/source-name.ts';
+import { causesAfterReplies } from '../../../redis/errors/row.ts';
 import { hostAndPort } from '../../../redis/errors/used-address.ts';
 import { placeText } from '../declared/places.ts';
 import type { TargetView } from '../define.ts';
@@ -51,7 +53,7 @@ export function difference(error: LoggedError, target: TargetView): string | nul
   return `${works}${whatElse(error, target)}.`;
 }
 
-function whatElse({ row, address }: LoggedError, { declared, entries: [at] }: TargetView): string {
+function whatElse({ row, address }: LoggedError, { declared, entries: [at], project }: TargetView): string {
   const hasPassword = declared?.password.set === true;
   const isOpen = at?.get('auth')?.openWithoutLogin === true;
   if (row.kind === 'no-auth' || row.kind === 'wrong-password') {
@@ -69,8 +71,13 @@ function whatElse({ row, address }: LoggedError, { declared, entries: [at] }: Ta
     return `. Its version is ${at.info('valkey_version') ?? at.info('redis_version')}`;
   if (row.code === 'tls/server-is-plaintext' && declared?.tls === false)
     return ', without TLS. So your app does something else: it uses TLS';
-  if (row.kind === 'connection-lost' && declared?.tls === true) return ', with TLS. Your app may connect without TLS';
+  const observed = project.machine.get('observed');
+  if (row.kind === 'connection-lost' && declared?.tls === true && !observed?.connections.some(gotGoodReply))
+    return ', with TLS. Your app may connect without TLS';
   if (row.kind === 'tls' && declared?.tls === true) return ', so your app has other settings for TLS';
+  // A watched app ran here.
+  if (isOfConnection(row) && address !== null && observed !== undefined && !observed.run.container)
+    return ', so the fault may be over, or come and go';
   if (isOfConnection(row))
     return address === null
       ? ', so your app does something else, or the fault comes and goes'
@@ -79,7 +86,10 @@ function whatElse({ row, address }: LoggedError, { declared, entries: [at] }: Ta
 }
 
 /** Hints from the error's own names and numbers come before the usual causes. */
-export const likelyOf = ({ event, row }: LoggedError): string[] => [...(event.notes ?? []), ...row.causes];
+export const likelyOf = ({ event, row }: LoggedError, gotReplies = false): string[] => [
+  ...(event.notes ?? []),
+  ...(gotReplies ? causesAfterReplies(row) : row.causes),
+];
 
 /** Why a client uses its default, although an address is set. */
 export const lostSettings = [

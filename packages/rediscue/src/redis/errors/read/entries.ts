@@ -33,6 +33,9 @@ const serverPrefix =
   /^\s*(?:\d{1,8}:[MSCX] |\[\d{1,8}\] )(\d{1,2} \w{3}(?: \d{4})? [\d:.]{8,12}|[\dT:.+Z-]{12,35}) [#*.-] /;
 const fatalConfig = /FATAL CONFIG FILE ERROR|^Reading the configuration file, at line/;
 
+/** Next.js indents each message by one space, and puts a sign or the request's method first. */
+const isMarked = /^ (?:[⨯⚠✓○]|GET|POST|PUT|PATCH|DELETE) /;
+
 /** A line's origin. A collector's timestamp is preferred to the app's own, which often has no zone. */
 type Origin = Pick<Entry, 'index' | 'isCut' | 'writer'> & { time: string | null };
 
@@ -154,7 +157,7 @@ export class EntrySplitter {
       this.#awaits = null;
       addCause(entry, text);
     } else if (entry.format === 'json') return false;
-    else if (isIndented) return this.#addDetail(entry, text);
+    else if (isIndented) return !isMarked.test(line) && this.#addDetail(entry, text);
     else if (/^(?:goroutine \d+ \[|created by |Stack trace:$|\[stacktrace\]$)/.test(text)) addFrame(entry, line);
     else return /^[}\]][,;]?$/.test(text) || (entry.trace.length > 0 && /^[\w./*()-]{1,300}\([^()]*\)$/.test(text));
     return true;

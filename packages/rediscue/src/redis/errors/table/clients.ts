@@ -1,4 +1,4 @@
-import { checks, ifText, rowsOf } from '../row.ts';
+import { checks, ifItNeverWorks, ifText, rowsOf } from '../row.ts';
 
 /** Errors that client libraries raise by themselves. */
 export const clientRows = rowsOf('client', [
@@ -349,8 +349,9 @@ export const clientRows = rowsOf('client', [
     hints: [
       ifText(/UnicodeDecodeError/, 'The client decodes binary values, such as pickles. Remove `decode_responses`.'),
       ifText(
-        /\(middleware\)|edge-runtime|[/]edge[/]/,
-        'The Edge runtime has no sockets. Use the Node.js runtime there.',
+        /edge-runtime|[/]server[/]edge[/]|\[(?:middleware|app)-edge/,
+        "The client is loaded in the Edge runtime, which has no sockets. Set `runtime: 'nodejs'` in the `config` of " +
+          "the middleware (Next.js 15.5), or remove `runtime = 'edge'` from the route.",
       ),
     ],
     check: checks.project,
@@ -523,7 +524,7 @@ export const clientRows = rowsOf('client', [
     title: "The app's pool has no connection to give",
     meaning: "Pools say this both when they can't connect and when all their connections are in use.",
     causes: [
-      "If it never works: Redis isn't running at that address, or needs TLS or a password.",
+      ifItNeverWorks("Redis isn't running at that address, or needs TLS or a password."),
       "If it fails under load: the pool is too small, connections aren't given back, or Redis is slow.",
     ],
     check: checks.path,

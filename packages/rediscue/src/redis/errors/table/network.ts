@@ -1,5 +1,5 @@
 import { placeholderIn } from '../../../common/secrets/placeholder.ts';
-import { checks, type Hint, ifHost, ifText, rowsOf } from '../row.ts';
+import { checks, type Hint, ifHost, ifItNeverWorks, ifText, rowsOf } from '../row.ts';
 import { stackExchangeHints } from './timeout-numbers.ts';
 
 const isLoopback = (host: string | null): boolean => /^(?:localhost|127\.0\.0\.1|::1)$/.test(host ?? '');
@@ -436,7 +436,7 @@ export const networkRows = rowsOf('connection', [
     title: 'No answer came in time',
     meaning: "The text doesn't say whether the client was connecting, or waiting for a reply.",
     causes: [
-      'If it never works: a firewall drops the packets, or only one side uses TLS.',
+      ifItNeverWorks('a firewall drops the packets, or only one side uses TLS.'),
       'If it fails at times: a slow command blocks the server, or the server is frozen or overloaded.',
       'The app itself is too busy, or its connection was dropped while it was idle.',
     ],
@@ -521,7 +521,7 @@ export const networkRows = rowsOf('connection', [
     title: 'The connection was closed by the other side',
     meaning: 'The server or something in between closed it, without an error reply.',
     causes: [
-      'If it never works: the server needs TLS. Use rediss:// (Predis: tls://).',
+      ifItNeverWorks('the server needs TLS. Use rediss:// (Predis: tls://).'),
       "If it comes after a pause: the server's `timeout`, " +
         "a proxy or the client's read timeout closes idle connections.",
       'The server has restarted or failed over.',

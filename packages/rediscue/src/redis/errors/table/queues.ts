@@ -108,6 +108,24 @@ export const queueRows = rowsOf('client', [
     examples: ["Cannot route message for exchange 'reply.celery.pidbox': Table empty or key no longer exists."],
   },
   {
+    id: 'queue/no-amqp-broker',
+    // With Redis as the broker, the text is that of redis-py, and has the address.
+    shared: [
+      'kombu.exceptions.OperationalError: [Errno #] Connection refused',
+      'kombu.exceptions.OperationalError: [WinError 10061]',
+    ],
+    title: 'Celery connects to an AMQP broker, not to Redis',
+    meaning: "Without a broker setting, Celery uses RabbitMQ on localhost:5672. The broker's port refuses it.",
+    causes: [
+      "This process doesn't load your Celery app, so `shared_task` uses a default one. In Django, add " +
+        '`from .celery import app as celery_app` to the `__init__.py` beside celery.py.',
+      "Celery doesn't read the setting. `CELERY_BROKER_URL` needs `namespace='CELERY'` in `config_from_object`.",
+      "RabbitMQ is meant, and isn't running.",
+    ],
+    check: checks.project,
+    examples: ['kombu.exceptions.OperationalError: [Errno 111] Connection refused'],
+  },
+  {
     id: 'queue/broker-lost',
     shared: ['Connection to broker lost'],
     level: 'vague',

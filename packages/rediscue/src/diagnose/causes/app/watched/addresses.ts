@@ -18,11 +18,11 @@ import {
   isBroken,
   isInCode,
 } from './attempts.ts';
-import { ignoredByClient, readAt, readTooEarly, readUnset } from './variables.ts';
+import { ignoredByClient, passAddress, readAt, readTooEarly, readUnset } from './variables.ts';
 
 const hostFaults = {
   url: ['a whole URL', 'Give it to the client as a URL, or give only the host name as its host'],
-  'with-port': ['a host with its port', 'Give the host and the port separately'],
+  'with-port': ['a host with its port', 'Give the host and the port separately, as the options `host` and `port`'],
   quotes: ['a value with quotes or spaces around it', 'Remove the quotes or spaces from the value'],
   unset: ['a variable that was never filled in', 'Set the variable that the host comes from'],
 } as const;
@@ -132,14 +132,14 @@ export function otherAddress(attempt: Attempt): AppFinding | null {
     why: `the application connects to ${address}, not to ${meant.address}`,
     where,
     likely: isUnexplained && (read || meant.declared === undefined ? lostSettings.slice(-1) : lostSettings),
-    remedies: lost?.remedy ?? useMeant(attempt, meant),
+    remedies: lost?.remedy ?? useMeant(attempt, meant, read),
   };
 }
 
-function useMeant(attempt: Attempt, meant: IntendedServer): Action {
+function useMeant(attempt: Attempt, meant: IntendedServer, read: FilePlace | undefined): Action {
   const { address, lines, connection } = attempt;
   const [line] = lines;
-  if (line === undefined) return change(`Make sure that ${meant.address} reaches the client`, clientPlaces(attempt)[0]);
+  if (line === undefined) return passAddress(attempt, meant, clientPlaces(attempt)[0] ?? read);
   const [to] = meant.declared?.declared?.addresses ?? [];
   const host = hostOf(connection);
   // Only where nothing but the address differs.

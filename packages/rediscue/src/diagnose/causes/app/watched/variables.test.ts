@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { TargetView } from '../../define.ts';
 import { type Attempt, isInCode } from './attempts.ts';
-import { calledAt, connection, observed } from './examples.ts';
-import { readUnset } from './variables.ts';
+import { calledAt, client, connection, observed } from './examples.ts';
+import { passAddress, readUnset } from './variables.ts';
 
 test('of a host and a port that are not set, the host is named', () => {
   const variables = ['REDIS_HOST', 'REDIS_PORT'].map((name, at) => ({
@@ -11,6 +11,20 @@ test('of a host and a port that are not set, the host is named', () => {
   }));
   const attempt = { observed: observed({ variables }), connection: connection(), lines: [] } as unknown as Attempt;
   expect(readUnset(attempt, undefined)?.sentence).toBe("cache.js:1 reads REDIS_HOST, which isn't set.");
+});
+
+test.each([
+  ['@nestjs/bull', 'a.ts', 'redis: { host: url.hostname, port: Number(url.port || 6379), db: 2 }'],
+  ['bullmq', 'a.js', 'connection: { url: process.env.REDIS_URL }'],
+  ['redis', 'a.js', 'createClient({ url: process.env.REDIS_URL })'],
+  ['ioredis', 'a.js', 'new Redis(process.env.REDIS_URL)'],
+  ['redis', 'a.py', 'Redis.from_url(os.environ["REDIS_URL"])'],
+])('a client of %s at its default is told what to write in %s', (through, file, code) => {
+  const clients = [client({ madeAt: { ...calledAt(file, 1), through } })];
+  const attempt = { observed: observed({ clients }), connection: connection() } as Attempt;
+  const sources = [{ kind: 'file', name: 'REDIS_URL', place: { file: '.env', line: 1 } }];
+  const declared = { declared: { sources, database: 2 }, consumers: [] } as unknown as TargetView;
+  expect(passAddress(attempt, { address: 'cache:6380', declared }, { file, line: 1 }).title).toContain(code);
 });
 
 test.each([

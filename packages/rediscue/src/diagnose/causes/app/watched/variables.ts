@@ -1,6 +1,7 @@
 import type { ObservedFact, ObservedVariable } from '../../../../facts/observed.ts';
 import { configuredName, writtenAt, writtenName } from '../../../../facts/source-name.ts';
 import type { TargetFact } from '../../../../facts/target.ts';
+import { urlFrom } from '../../../clients/advice.ts';
 import { placeText } from '../../declared/places.ts';
 import type { FilePlace, TargetView } from '../../define.ts';
 import { type Action, change, fix } from '../../fixes/index.ts';
@@ -35,6 +36,15 @@ const placesOf = (...variables: ObservedVariable[]): FilePlace[] => variables.fl
 const runDotenvFirst = (loader: FilePlace): Action =>
   change("Run dotenv before your app's own modules", loader, { insertBelow: "import 'dotenv/config';" });
 
+/** How a file's language loads an env file. */
+function loaderFor(reader: FilePlace | undefined, envFile: string): string | undefined {
+  const path = envFile === '.env' ? '' : `'${envFile}'`;
+  const file = reader?.file ?? '';
+  if (file.endsWith('.py')) return `dotenv.load_dotenv(${path})`;
+  if (file.endsWith('.rb')) return `Dotenv.load(${path})`;
+  return /\.[cm]?[jt]sx?$/.test(file) ? `node --env-file=${envFile}` : undefined;
+}
+
 /** The variable that the app read before it was set, and only then. */
 export function readTooEarly({ observed, connection, search }: Attempt): LostSetting | null {
   const { variables } = observed;
@@ -50,7 +60,12 @@ export function readTooEarly({ observed, connection, search }: Attempt): LostSet
     return {
       sentence: `${lineText(read)} reads ${name} before ${lineText(set)} sets it.`,
       places: placesOf(read, set),
-      remedy: loader ? runDotenvFirst(loader) : change(`Load your settings before ${lineText(read)} runs`, lineOf(set)),
+      remedy: loader
+        ? runDotenvFirst(loader)
+        : change(
+            `Load your settings before ${lineText(read)} runs: move this code to a file that is imported first`,
+            lineOf(set),
+          ),
       isProven: true,
     };
   }
@@ -111,10 +126,14 @@ export function readUnset(
         remedy: runDotenvFirst(loader),
         isProven: true,
       };
+    const how = loaderFor(lineOf(own), file);
     return {
       sentence: `${lineText(own)} reads ${name}, but it isn't set: the app doesn't load ${file}.`,
       places: placesOf(own),
-      remedy: change(`Load ${file} when the app starts, or export ${name}`, lineOf(own)),
+      remedy: change(
+        `Load ${file} when the app starts, or export ${name}${how ? `. \`${how}\` loads it` : ''}`,
+        lineOf(own),
+      ),
       isProven: true,
     };
   }
@@ -149,6 +168,45 @@ export function ignoredByClient({ search, frames }: Attempt): LostSetting | null
     remedy: useReadOption(ignored),
     isProven: true,
   };
+}
+
+/** The table of advice has other names for these packages. */
+const adviceNames: Readonly<Record<string, string>> = { redis: 'node-redis', '@redis/client': 'node-redis' };
+
+/** The library that gets the address at this place: the one that the source shows, or else the one that was called. */
+function libraryAt({ observed, connection }: Attempt, declared: TargetView | undefined, { file }: FilePlace): string {
+  const inSource = declared?.consumers.find(({ client }) => client?.place.file === file)?.client?.library;
+  const client = observed.clients.find(({ id }) => id === connection.client);
+  const called = client?.madeAt.through?.replace(/^@nestjs\//, '') ?? client?.library ?? '';
+  return inSource ?? (/\.[cm]?[jt]sx?$/.test(file) ? adviceNames[called] : undefined) ?? called;
+}
+
+/** What to write so that a client at its default gets the address. */
+export function passAddress(
+  attempt: Attempt,
+  { address, declared }: { address: string; declared?: TargetView },
+  place: FilePlace | undefined,
+): Action {
+  const source = settingFor(declared);
+  const name = source ? writtenName(source) : null;
+  const variable = /ur[il]/i.test(name ?? '') ? name : null;
+  const library = place && libraryAt(attempt, declared, place);
+  const what = variable ?? `the URL of ${address}`;
+  // Bull 3 ignores a URL in `redis`, and Nest has no other place for one. All versions read its parts.
+  if (library === 'bull') {
+    const { password, username, database, tls } = declared?.declared ?? {};
+    const parts = [
+      'host: url.hostname, port: Number(url.port || 6379)',
+      username && 'username: url.username',
+      password?.set && 'password: decodeURIComponent(url.password)',
+      database && `db: ${database}`,
+      tls && 'tls: {}',
+    ].filter(Boolean);
+    const url = variable ? `process.env.${variable}` : `'redis://${address}'`;
+    return change(`Give Bull the parts of \`url = new URL(${url})\`: \`redis: { ${parts.join(', ')} }\``, place);
+  }
+  const form = place && urlFrom(variable, library ?? '', place.file);
+  return change(form ? `Pass ${what} to the client, as in \`${form}\`` : `Pass ${address} to the client`, place);
 }
 
 /** The line that read the declared variable when it had its value. */

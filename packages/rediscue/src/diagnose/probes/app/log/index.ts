@@ -24,12 +24,14 @@ export function readAppLog(
   const startEnds = !isGiven && from !== 'platform';
   const events = matches.flatMap((match) => eventOf(match, isGiven, isOver(match, matches, startEnds)) ?? []);
   const strange = unknown.filter((line) => namesRedis(line) && errorWords.test(line));
+  const otherException = unknown.find((line) => !namesRedis(line) && exceptionName.test(line));
   return {
     file,
     ...(from && { from }),
     ...(isGiven && written && { written }),
     ...(isGiven && firstLine !== null && { lastEntry: firstLine + lastEntryOf(text) }),
     ...(isGiven && strange.length > 0 && { unknown: strange }),
+    ...(isGiven && otherException !== undefined && { otherException }),
     format,
     lines,
     skippedBytes,
@@ -39,6 +41,8 @@ export function readAppLog(
 
 /** `failover` and `errors=0` are no errors. */
 const errorWords = /(?:error|exception)\b|\b(?:fatal|panic|failed|ERR|cannot|can't|unable)\b/i;
+
+const exceptionName = /(?:Error|Exception)\]?: |\bpanic: /;
 
 /** No entry is longer than this many lines. */
 const lastLines = 300;
