@@ -15,3 +15,11 @@ test('repeats no password, and nothing that was read from standard input', () =>
   expect(repeatedCall('diagnose', { arguments: ['redis://:hunter2@cache'], options: {} })).toBeNull();
   expect(repeatedCall('diagnose', { arguments: [], options: { facts: '-' } })).toBeNull();
 });
+
+test('repeats no command of an app that the report masks', () => {
+  const call = { arguments: [], options: {} };
+  expect(repeatedCall('diagnose', call, ['exporter', '-v'])).toBe('rediscue diagnose -- exporter -v');
+  expect(repeatedCall('diagnose', call, ['exporter', '-redis.password', 'hunter2'])).toBeNull();
+  expect(repeatedCall('diagnose', call, ['env', 'REDIS_PASSWORD=hunter2', 'exporter'])).toBeNull();
+  expect(repeatedCall('diagnose', call, ['exporter', 'hunter2'], ['exporter', '***'])).toBeNull();
+});

@@ -19,7 +19,8 @@ export async function runDiagnose(given: DiagnoseCall, world: World): Promise<Ou
   const isJson = formatOf(given.options) === 'json';
   const { diagnosis, call, command, isContainer } = await check(given, world);
   const { report, project, failure, again } = diagnosis;
-  const repeated = repeatedCall('diagnose', call, command);
+  const { observedIn } = await import('../../../diagnose/report/text-watched.ts');
+  const repeated = repeatedCall('diagnose', call, command, observedIn(report)?.run.command);
   const options = { ...call.options, again: repeated, folder: project, canFix: !isContainer };
   const notes = options['save-facts'] === undefined ? [] : [`Facts saved in ${options['save-facts']}`];
   const { manual } = await import('../../../diagnose/verdict.ts');
