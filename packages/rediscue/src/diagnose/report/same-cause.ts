@@ -16,6 +16,8 @@ export function itemsOf(report: Report, roots: readonly RootCause[]): CauseItem[
   const items: (CauseItem & { key: string; names: Set<string> })[] = [];
   for (const root of roots) {
     const name = nameOf(report, root);
+    // Two databases of one server are two targets, with the same warnings about that server.
+    if (root.severity === 'warning' && items.some((item) => isRepeated(item, root, name))) continue;
     const key = JSON.stringify([root.code, root.severity, withoutAddress(firstFix(root)?.title), root.question?.text]);
     // Two causes on one server are two things to fix.
     const same = name === null ? undefined : items.find((item) => item.key === key && !item.names.has(name));
@@ -27,6 +29,11 @@ export function itemsOf(report: Report, roots: readonly RootCause[]): CauseItem[
   }
   return items;
 }
+
+const isRepeated = (item: CauseItem & { names: Set<string> }, root: RootCause, name: string | null): boolean =>
+  name !== null &&
+  item.names.has(name) &&
+  [item, ...item.others].some((each) => each.root.code === root.code && each.root.summary === root.summary);
 
 const withoutAddress = (title = ''): string => title.replace(/\S+:\d+/g, '');
 

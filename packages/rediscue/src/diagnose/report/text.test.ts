@@ -16,6 +16,12 @@ describe('the text of a report', () => {
     expect(renderText(sample, { ...plain, verbose: true })).toMatchSnapshot();
   });
 
+  it('shows a warning about a server once, although two targets use that server', () => {
+    const warnings = sample.rootCauses.slice(0, 1).map((root): RootCause => ({ ...root, severity: 'warning' }));
+    const textOf = (rootCauses: RootCause[]) => renderText({ ...healthySample, rootCauses }, plain);
+    expect(textOf([...warnings, ...warnings])).toBe(textOf(warnings));
+  });
+
   it('is short when Redis is healthy', () => {
     expect(renderText(healthySample, plain)).toMatchInlineSnapshot(`
       "✔ Redis is working

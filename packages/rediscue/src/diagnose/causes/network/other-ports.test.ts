@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
+import { judgementOn } from '../../verdict.ts';
 import { projectView } from '../../view.ts';
-import { unconnected } from '../example-parts.ts';
+import { configFile, logOf, unconnected } from '../example-parts.ts';
+import { deadServer, expectedByFile } from '../example-servers.ts';
 import { type ExampleFacts, exampleFacts } from '../examples.ts';
 import { didYouMean, rightPort } from './other-ports.ts';
 
@@ -49,4 +51,18 @@ test('without another server, and where another declaration names it, nothing is
   expect(
     didYouMean(beside([33000], { 'redis://127.0.0.1:33000/0': { endpoints: { '127.0.0.1:33000': {} } } })),
   ).toBeNull();
+});
+
+test.each([
+  ['an installed package that has never run', 'common-place', {}, 7001],
+  ['a package whose server has run', 'common-place', { log: logOf('ready') }, undefined],
+  ["the project's own server", 'project', {}, undefined],
+] as const)('whether another Redis is offered beside %s', (_, foundBy, more, port) => {
+  const candidates = [
+    { host: '127.0.0.1', port: 7001, login: 'not-tried' as const, configInProject: null, role: null },
+  ];
+  const own = { ...deadServer, expected: expectedByFile, configFile: configFile([['port', '6379']], { foundBy }) };
+  const facts = exampleFacts({ endpoints: { [refused]: { ...own, ...more, elsewhere: { candidates, unknown: [] } } } });
+  const [root] = judgementOn(facts).roots;
+  expect([root?.finding.cause.code, root?.finding.found.question?.port]).toEqual(['process/not-running', port]);
 });
