@@ -87,7 +87,7 @@ export class TargetMeter implements Disposable {
       return {
         endpoint,
         meter: new ServerMeter({ server: endpoint.subject, open, sample, hotKeys: true, nameHosts, signal }),
-        queueMeter: new QueueMeter(open, signal),
+        queueMeter: new QueueMeter(open, target.fact.database ?? 0, signal),
       };
     });
   }

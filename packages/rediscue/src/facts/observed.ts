@@ -185,6 +185,8 @@ export const ObservedFact = z.object({
     port: count.optional(),
     /** The HTTP requests that it got, up to 1,000 for each process. Only Node.js shows them. */
     requests: count.optional(),
+    /** Those of them that had got no answer for 3 s when watching stopped, although the app was idle. */
+    hangingRequests: count.optional(),
     /** It printed that its port is in use. */
     wasPortTaken: z.literal(true).optional(),
     /** It printed that Spring, the preloader of Rails, runs it. */

@@ -83,6 +83,7 @@ const ClientEntry = z.object({
   outputBufferBytes: z.number(),
   queryBufferBytes: z.number(),
   totalBytes: z.number(),
+  database: z.number().optional(),
   flags: z.string(),
   library: z.string(),
 });

@@ -19,6 +19,8 @@ export interface CollectedEvents extends Pick<ObservedFact, 'clients' | 'connect
   seenBy: Observer[];
   isCutShort: boolean;
   requests: number;
+  /** Those that hang. Beside answered ones only pages count, as any other request may be a long poll. */
+  hangingRequests: number;
   passwords: Map<number, string>;
   hosts: Map<number, string>;
 }
@@ -48,6 +50,7 @@ export class Collector {
   readonly #files = new Set<string>();
   #reporters = 0;
   #requests = 0;
+  readonly #overdue = { pages: 0, others: 0 };
   #isCutShort = false;
   #isStopped = false;
   #progress: Progress | null = null;
@@ -86,10 +89,12 @@ export class Collector {
 
   result(): CollectedEvents {
     const { connections, passwords, hosts, isCutShort } = this.#connections.result();
+    const { pages, others } = this.#overdue;
     return {
       seenBy: [...this.#seenBy],
       isCutShort: isCutShort || this.#isCutShort,
       requests: this.#requests,
+      hangingRequests: pages + others === this.#requests ? this.#requests : pages,
       clients: structuredClone([...this.#clients.values()]),
       connections,
       variables: [...this.#variables.values()],
@@ -109,6 +114,7 @@ export class Collector {
       if (!event.isLauncher) this.#seenBy.add(event.by);
     } else if (event.event === 'variable') this.#addVariable(reporter, event);
     else if (event.event === 'request') this.#requests += 1;
+    else if (event.event === 'request-overdue') this.#overdue[event.isPage ? 'pages' : 'others'] += event.change;
     else if (event.event === 'file') {
       const path = inProject(this.#options.project, event.path);
       if (path !== null && packageOf(path) === null && this.#hasRoom(this.#files, limits.files))

@@ -123,6 +123,8 @@ export const HookEvent = z.discriminatedUnion('event', [
   event('variable', { name: z.string().max(200), action: z.enum(['read', 'set']), wasSet: z.boolean(), stack }),
   /** The app's HTTP server got a request. After the first 1,000, a hook leaves them out. */
   event('request', {}),
+  /** `1`: a request has waited for 3 s in an idle app. `-1`: it was answered after all. `isPage`: it asks for HTML. */
+  event('request-overdue', { isPage: z.boolean(), change: z.literal([1, -1]) }),
   /** The app opened a file in the project's folder for reading. Absolute path, once per file. */
   event('file', { path: z.string() }),
 ]);

@@ -189,13 +189,14 @@ export async function observe(request: WatchRequest, start: Start): Promise<Obse
     const optional = { ...(later && { saidAfterRecovery: later }), ...(unread.length > 0 && { unreadLogs: unread }) };
     let wasKilled = false;
     const observation = (): Observation => {
-      const { seenBy, isCutShort, requests, passwords, hosts, ...seen } = collector.result();
+      const { seenBy, isCutShort, requests, hangingRequests, passwords, hosts, ...seen } = collector.result();
       const command = maskArguments(request.command).shown.map((word) => secrets.hide(word));
       const exit = app.exit ?? { status: null, signal: null };
       const run: ObservedFact['run'] = {
         ...{ command, seenBy, startedAt, durationMs, endedBy, ...exit, wasKilled, isCutShort },
         ...startUp.facts,
         ...(requests > 0 && { requests }),
+        ...(hangingRequests > 0 && { hangingRequests }),
         ...(said.endsWithCrash && { hasCrashed: true }),
         ...(request.isTestRun && { isTestRun: true }),
       };

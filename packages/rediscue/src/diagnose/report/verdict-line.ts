@@ -44,6 +44,7 @@ function ofApp(report: Report): string | null {
   if (status === 'down') return `Your app can't ${lostBy(fatal)} Redis`;
   if (rootCauses[0]?.code === 'app/flush-deletes-jobs') return 'Your app deletes its own jobs';
   if (rootCauses[0]?.code === 'app/channel-prefixed') return "Your app's messages probably reach nobody";
+  if (rootCauses[0]?.code === 'queue/no-worker') return "Your app's jobs reach no worker";
   return rootCauses[0]?.code === 'app/other-address'
     ? 'Your app uses another Redis than the configured one'
     : 'Your app gets errors when it uses Redis';

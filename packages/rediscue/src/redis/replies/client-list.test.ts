@@ -25,6 +25,7 @@ it('reads a line of 2.8 and leaves unknown what it does not show', () => {
       bytesReceived: undefined,
       bytesSent: undefined,
       commands: undefined,
+      database: 0,
       flags: 'N',
       library: '',
     },

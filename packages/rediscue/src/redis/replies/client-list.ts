@@ -21,6 +21,7 @@ export interface ClientLine {
   commands: number | undefined;
   /** `psub`: its PSUBSCRIBE patterns. */
   patterns: number | undefined;
+  database?: number | undefined;
   flags: string;
   library: string;
 }
@@ -65,6 +66,7 @@ export function parseClientLine(line: string): ClientLine | undefined {
     bytesSent: count('tot-net-out'),
     commands: count('tot-cmds'),
     patterns: count('psub'),
+    database: count('db'),
     flags: clip(parts.get('flags') ?? '', 32),
     library: clip([parts.get('lib-name'), parts.get('lib-ver')].filter(Boolean).join(' '), 128),
   };

@@ -58,7 +58,7 @@ function install() {
   }
   safely(() => require('./node/clients.cjs').watchClients());
   safely(() => require('./node/sockets.cjs').watchSockets());
-  safely(() => require('./node/sockets.cjs').watchRequests());
+  safely(() => require('./node/requests.cjs').watchRequests());
   safely(() => require('./node/settings.cjs').watchFiles(project));
   safely(() => require('./node/settings.cjs').watchVariables());
 }

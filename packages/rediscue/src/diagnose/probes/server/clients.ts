@@ -121,6 +121,7 @@ function entryOf(line: ClientLine): Entry | undefined {
     queryBufferBytes,
     // Before 6.2 only the sum of the two buffers is known.
     totalBytes: line.totalBytes ?? outputBufferBytes + queryBufferBytes,
+    ...(line.database !== undefined && { database: line.database }),
     flags: line.flags,
     library: line.library,
   };

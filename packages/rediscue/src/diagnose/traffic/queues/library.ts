@@ -34,14 +34,14 @@ export interface State
   ends?: Ends | undefined;
 }
 
-export type Client = Pick<ClientLine, 'name' | 'command' | 'flags'>;
+export type Client = Pick<ClientLine, 'name' | 'command' | 'flags' | 'database'>;
 
 /** The context in which a library's queues are read. */
 export interface Source {
   lookup: Lookup;
   /** The server's clock. */
   nowMs: number;
-  /** All connections. Null: unknown. */
+  /** All connections to the queues' database. Null: unknown. */
   clients(): Promise<readonly Client[] | null>;
   /** The reading before, of the queue with this key. */
   earlier(key: string): State | undefined;

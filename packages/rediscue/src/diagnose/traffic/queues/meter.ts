@@ -24,6 +24,7 @@ const searchEvery = 10;
  */
 export class QueueMeter implements Disposable {
   readonly #open: () => Promise<Connection>;
+  readonly #database: number;
   readonly #signal: AbortSignal;
   #session: { connection: Connection; reader: QueueReader } | null = null;
   #first: Promise<unknown> | null = null;
@@ -33,8 +34,9 @@ export class QueueMeter implements Disposable {
   #hasQueues = false;
   #sentEarlier = 0;
 
-  constructor(open: () => Promise<Connection>, signal: AbortSignal) {
+  constructor(open: () => Promise<Connection>, database: number, signal: AbortSignal) {
     this.#open = open;
+    this.#database = database;
     this.#signal = signal;
   }
 
@@ -72,7 +74,10 @@ export class QueueMeter implements Disposable {
       return null;
     }
     const info = answered.value;
-    this.#session ??= { connection, reader: new QueueReader({ ask, mayRead: await ownKeys(info, ask) }, info) };
+    this.#session ??= {
+      connection,
+      reader: new QueueReader({ ask, mayRead: await ownKeys(info, ask) }, info, this.#database),
+    };
     const { reader } = this.#session;
     this.#hasQueues = await reader.find({ info, keys, steps: isSearchDue ? searchSteps : 0 });
     const queues = await reader.read(info, () => listClients(ask));

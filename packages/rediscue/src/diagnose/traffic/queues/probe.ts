@@ -9,7 +9,7 @@ import type { Asker } from '../../probes/server/asker.ts';
 import { readScan, shownKey } from '../../probes/server/keys/rows.ts';
 import { answer, type Outcome } from '../../probes/server/question.ts';
 import type { ServerView } from '../../probes/server/server-view.ts';
-import { isInSlots, listClients } from './lookup.ts';
+import { isInSlots, listClients, type QueueServer } from './lookup.ts';
 import { withEarlierReading } from './rates.ts';
 import { QueueReader } from './reader.ts';
 
@@ -33,7 +33,8 @@ export async function probeQueues(
   const scanned = answer(sample, readScan);
   // Workers connect to the primary, so a replica would show none.
   if (info === null || info.get('role') === 'slave' || scanned.state !== 'ok') return null;
-  const reader = new QueueReader({ ask: (commands) => asker.askKeys(commands), mayRead: readableKeys(server) }, info);
+  const asked: QueueServer = { ask: (commands) => asker.askKeys(commands), mayRead: readableKeys(server) };
+  const reader = new QueueReader(asked, info, server.target.fact.database ?? 0);
 
   const listed = server.known('clients');
   const biggest = server.known('keys')?.biggest.filter(({ key }) => !isPattern(key)) ?? [];

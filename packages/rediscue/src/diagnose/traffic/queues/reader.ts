@@ -38,10 +38,13 @@ const usedBy: Readonly<Record<ScannedType, readonly string[]>> = {
 export class QueueReader {
   readonly #finder = new QueueFinder();
   readonly #lookup: Lookup;
+  readonly #database: number;
   #isComplete = false;
   #earlier: { atMs: number; dataBytes: number | undefined; states: Map<string, State> } | null = null;
 
-  constructor(server: QueueServer, info: Info) {
+  /** `database` is the one that the connection to the server has selected. */
+  constructor(server: QueueServer, info: Info, database = 0) {
+    this.#database = database;
     const { version = '0', flavour } = parseVersion(info) ?? {};
     this.#lookup = new Lookup(server, flavour === 'valkey' || isAtLeast(version, '7.0') ? 'EVAL_RO' : 'EVAL');
   }
@@ -81,10 +84,12 @@ export class QueueReader {
       if (!computed.has(id)) computed.set(id, compute());
       return computed.get(id) as Promise<T>;
     };
+    // A worker in another database takes none of these jobs.
+    const isHere = ({ database = this.#database }: Client) => database === this.#database;
     const source: Source = {
       lookup: this.#lookup,
       nowMs: (infoNumber(info, 'server_time_usec') ?? Date.now() * 1000) / 1000,
-      clients: () => once('clients', clients),
+      clients: () => once('clients', async () => (await clients())?.filter(isHere) ?? null),
       earlier: (key) => earlier?.states.get(idOf({ key })),
       once,
     };

@@ -1,7 +1,6 @@
 'use strict';
 // Follows each outgoing connection. A TLS socket is a socket too, and is seen before encryption. The prototype is
 // wrapped, because `connect` removes a socket's own `write`, and clients remove listeners.
-const { subscribe } = require('node:diagnostics_channel');
 const { Socket } = require('node:net');
 const { connectingClient } = require('./clients.cjs');
 const { capture, framesOf, safely, send, stackOf, wrap } = require('./report.cjs');
@@ -32,12 +31,6 @@ function watchSockets() {
     'emit',
     (socket, connection, [name, ...args]) => events.has(name) && onEvent(socket, connection, name, ...args),
   );
-}
-
-/** Requests show that the app was in use, also if it never connects. */
-function watchRequests() {
-  let left = 1000;
-  subscribe('http.server.request.start', () => left-- > 0 && safely(() => send({ event: 'request' })));
 }
 
 /** These methods are inherited, and are looked up at each call: `domain` and tracers replace them later. */
@@ -162,4 +155,4 @@ function talkOf(connection) {
   return connection.talk;
 }
 
-module.exports = { watchRequests, watchSockets };
+module.exports = { watchSockets };

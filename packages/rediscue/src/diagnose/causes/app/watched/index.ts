@@ -5,7 +5,7 @@ import { type AppFinding, type Attempt, attemptsOf } from './attempts.ts';
 import { prefixedChannels } from './channels.ts';
 import { closedClients, leakedClients } from './clients.ts';
 import { connectionError, refusals } from './errors.ts';
-import { flushedJobs, splitQueues } from './jobs.ts';
+import { flushedJobs, splitQueues, strandedJobs } from './jobs.ts';
 import { noPassword, otherLogin, otherScheme } from './logins.ts';
 import { lostConnections } from './lost.ts';
 
@@ -43,6 +43,7 @@ function judged(project: ProjectView): AppFinding[] {
     ...flushedJobs(project),
     ...splitQueues(project),
     ...prefixedChannels(project),
+    ...strandedJobs(project),
     ...leaks.map(({ client: _, ...leak }) => leak),
   ];
   const keys = all.map(({ code, which }) => JSON.stringify([code, which]));

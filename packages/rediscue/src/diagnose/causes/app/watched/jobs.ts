@@ -1,8 +1,17 @@
 import { gotGoodReply, isAtDefault } from '../../../../facts/connection-state.ts';
 import type { ProjectView } from '../../define.ts';
 import { change, fix } from '../../fixes/index.ts';
+import { queueProblems } from '../../queue/rules.ts';
 import { hasAddress } from '../logged-errors.ts';
-import { type AppFinding, type Attempt, about, attemptsOf, clientPlaces, clientText } from './attempts.ts';
+import {
+  type AppFinding,
+  type Attempt,
+  about,
+  addressPlaces,
+  attemptsOf,
+  clientPlaces,
+  clientText,
+} from './attempts.ts';
 
 const queuePackage =
   /^(?:sidekiq|activejob|resque|celery|kombu|rq|django_rq|dramatiq|arq|huey|(?:@nestjs\/)?bull(?:mq)?)$/;
@@ -80,4 +89,46 @@ export function splitQueues(project: ProjectView): AppFinding[] {
       remedies: change(`Give both ${set.address}. Sidekiq needs \`configure_client\` too`, clientPlaces(left)[0]),
     },
   ];
+}
+
+const sent = ({ connection }: Attempt, command: RegExp): boolean =>
+  connection.commands?.some((name) => command.test(name)) === true;
+const addsJobs = /^(?:[LR]PUSH|EVAL(?:SHA)?)$/;
+const waitsForJobs = /^(?:B[LRZ]\w*POP\w*|BLMOVE)$/;
+
+const isSameDatabase = (one: Attempt, other: Attempt): boolean =>
+  isSameServer(one, other) && databaseOf(one) === databaseOf(other);
+
+/** The app's jobs wait where no worker is, and its worker waits in another database or on another server. */
+export function strandedJobs(project: ProjectView): AppFinding[] {
+  const attempts = attemptsOf(project).filter((each) => queueLibrary(each) && !each.observed.run.isTestRun);
+  const workers = attempts.filter((each) => sent(each, waitsForJobs));
+  return attempts.flatMap((adder): AppFinding | [] => {
+    const library = queueLibrary(adder);
+    const worker = workers.find((each) => queueLibrary(each) === library);
+    if (!sent(adder, addsJobs) || !worker || workers.some((each) => isSameDatabase(adder, each))) return [];
+    const left = (adder.target?.entries ?? [])
+      .flatMap((at) => at.value('queues') ?? [])
+      .flatMap(queueProblems)
+      .find(({ code, queue }) => code === 'queue/no-worker' && queue.library === library);
+    if (left === undefined) return [];
+    const isOneServer = isSameServer(adder, worker);
+    const placeOf = (each: Attempt) => (isOneServer ? `database ${databaseOf(each)}` : each.address);
+    const where = addressPlaces(adder);
+    return {
+      ...about(adder),
+      which: [left.queue.key],
+      code: 'queue/no-worker',
+      severity: 'error',
+      isAppsOwn: true,
+      summary:
+        `${clientText(adder)} adds jobs to \`${left.queue.name}\` in ${placeOf(adder)}, where no worker takes them. ` +
+        `Your app's worker waits in ${placeOf(worker)}.`,
+      where: [...where, ...addressPlaces(worker)],
+      remedies: change(
+        `Give both the same URL, with ${placeOf(adder)} to run the jobs that wait. Or start a worker there too`,
+        addressPlaces(worker)[0] ?? where[0],
+      ),
+    };
+  });
 }

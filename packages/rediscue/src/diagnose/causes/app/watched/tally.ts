@@ -1,3 +1,4 @@
+import { plural } from '../../../../common/plural.ts';
 import {
   endedBadly,
   endedWell,
@@ -75,6 +76,14 @@ const isErrorOfRedis = (line: string): boolean =>
   /(?:redis|valkey)\b/i.test(line) &&
   /(?:error|exception|failed):(?!\s*(?:0|null|<?nil>?|none|undefined|false)\s*(?:[,;|})]|\w+[:=]|\.?$))/i.test(line);
 
+function hangingText(count: number, { clients }: ObservedFact): string {
+  const hasPromises = clients.some(({ library }) => /^(?:redis|@(?:node-)?redis\/client)$/.test(library ?? ''));
+  const hint =
+    '. Since version 4, node-redis ignores callbacks, so code that passes one waits forever. For such code, as in ' +
+    'connect-redis before version 7, version 4 has `legacyMode: true`';
+  return `${plural(count, 'request')} got no answer${hasPromises ? hint : ', and nothing points to Redis'}`;
+}
+
 /** Why an app that got good replies gets no tick, although nothing blames Redis. Null if nothing speaks against it. */
 export function otherFailure(observed: ObservedFact): string | null {
   const { run, said, connections } = observed;
@@ -90,6 +99,7 @@ export function otherFailure(observed: ObservedFact): string | null {
   }
   const unrelated = 'and nothing points to Redis. Its output may say why';
   if (endedBadly(run)) return `${run.isTestRun ? 'its tests failed' : 'it stopped with an error'}, ${unrelated}`;
+  if (run.hangingRequests && !endedWell(run)) return hangingText(run.hangingRequests, observed);
   const hasFailedRequest = unexplained.events.some(({ kind, text }) => kind === 'http-5xx' && /\b500\b/.test(text));
   return hasFailedRequest && !endedWell(run) ? `a request failed with status 500, ${unrelated}` : null;
 }
