@@ -63,12 +63,14 @@ function whyUnknown({ run, connections, clients, said }: ObservedFact, { targets
   const working = targets.find((target) => stateOf(target) === 'healthy');
   const setting = working && settingOf(working);
   const open = run.port === undefined ? '' : `open http://localhost:${run.port}, `;
+  const error = printedError(said);
   return sentences(
     `${ran}, and ${isBlind ? 'printed no error of Redis that Rediscue knows' : 'no connection to Redis was seen'}.`,
-    printedError(said),
+    error,
     made && `It created a client in ${placeText(made)}.`,
     working && `Redis works from here at ${addressOf(working)}${setting ? `, with ${setting}` : ''}.`,
-    run.requests !== undefined &&
+    !error &&
+      run.requests !== undefined &&
       `It got ${plural(run.requests, 'request')}. If ${run.requests === 1 ? 'that' : 'those'} should use Redis, the ` +
         'app does without it: a cache or a session store that lacks its Redis option stays in memory.',
     run.endedBy === 'time' && `Many apps connect only when they need to: add \`--keep\`, ${open}and do what fails.`,
