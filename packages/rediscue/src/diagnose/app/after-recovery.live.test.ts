@@ -19,7 +19,7 @@ async function watched(during: string, after: string): Promise<ObservedFact> {
     })();`;
   const stop = new AbortController();
   const { fact } = await observed(appFolder(world, { 'app.js': app }), {
-    ...{ keep: true, signal: stop.signal, times: { settleMs: 1000 } },
+    ...{ keep: true, signal: stop.signal, times: { settleMs: 1000 }, redisAddresses: [`localhost:${port}`] },
     onOutput: (_, text) => text.includes('the end') && stop.abort(),
   });
   return fact;
@@ -41,4 +41,18 @@ test('an outage that is over explains no later failure of a request', async () =
 test('nor a later error of the client in a log file', async () => {
   const fact = await watched('', gaveUp);
   expect(fact.said.events.map((event) => countsAgainst(fact, event))).toEqual([true]);
+});
+
+test('a full buffer of the output may hold errors of that time', async () => {
+  const buffer = "console.log('GET /cart 500 12.201 ms - 148\\n' + 'GET / 200 1.5 ms - 9\\n'.repeat(380))";
+  expect(otherFailure(await watched('', buffer))).toBeNull();
+  expect(otherFailure(await watched('', `${buffer}; ${sleep} ${buffer}`))).toMatch(/status 500/);
+});
+
+test('a connection that is closed before its first command explains an error too', async () => {
+  const unused = `const socket = require('node:net').connect(redis.options.port).resume();
+    while (await redis.client('KILL', 'TYPE', 'normal') === 0);
+    console.log('SocketClosedUnexpectedlyError: Socket closed unexpectedly'); ${sleep}`;
+  const fact = await watched('', unused);
+  expect(fact.said.events.map((event) => countsAgainst(fact, event))).toEqual([false]);
 });

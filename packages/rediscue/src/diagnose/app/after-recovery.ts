@@ -3,12 +3,15 @@ import type { Progress } from './connection-tracker.ts';
 import { followLogs, type LogReader } from './log-files.ts';
 import { OutputBuffer, type OutputOptions } from './output-buffer.ts';
 
+/** Into a pipe, Ruby, Python and C write their standard output in blocks of about 4 or 8 KiB. */
+const minBlock = 3000;
+
 /** What an app prints and logs once its last failure with Redis is over. That failure can't explain it. */
 export class AfterRecovery {
   readonly #project: string;
   readonly #options: OutputOptions;
   #failedAtMs: number | null = null;
-  #since: { said: OutputBuffer; logs: LogReader } | null = null;
+  #since: { said: OutputBuffer; logs: LogReader; wasFlushed?: true } | null = null;
 
   constructor(project: string, options: OutputOptions) {
     this.#project = project;
@@ -24,7 +27,10 @@ export class AfterRecovery {
   }
 
   add(stream: 'stdout' | 'stderr', text: string): void {
-    this.#since?.said.add(stream, text);
+    if (this.#since === null) return;
+    // The first block may have been in the app's buffer since the failure.
+    if (stream === 'stdout' && text.length >= minBlock && !this.#since.wasFlushed) this.#since.wasFlushed = true;
+    else this.#since.said.add(stream, text);
   }
 
   /** Undefined if nothing has failed, or if the failure isn't over. */

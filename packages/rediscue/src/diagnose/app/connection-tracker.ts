@@ -72,6 +72,8 @@ export class ConnectionTracker {
   readonly #places = new Map<string, Successes>();
   readonly #losses = new Losses();
   #order = 0;
+  /** When a server last closed a connection that was never used. That is no loss, but clients print it too. */
+  #unusedClosedAtMs: number | null = null;
   #working = { now: 0, most: 0, sinceMs: 0 };
   #isCutShort = false;
 
@@ -96,6 +98,7 @@ export class ConnectionTracker {
       ...[...each.refusals.values()].flatMap(({ isFault, lastAtMs }) => (isFault ? lastAtMs : [])),
     ]);
     everFailed.push(...this.#losses.timesMs);
+    if (this.#unusedClosedAtMs !== null) everFailed.push(this.#unusedClosedAtMs);
     const replies = all.flatMap(({ firstGoodAtMs }) => firstGoodAtMs ?? []);
     return {
       hasConnections: all.length > 0,
@@ -246,6 +249,7 @@ export class ConnectionTracker {
       case 'closed':
         if (event.by === 'server') this.#losses.add(connection, 'closed', event.unanswered);
         if (event.by === 'server' && connection.hasSent) this.#fail(connection, 'dropped', null);
+        else if (event.by === 'server' && connection.knownBy !== null) this.#unusedClosedAtMs = connection.lastAtMs;
         this.#close(sockets, event.connection, false);
         return;
       case 'other-protocol':
