@@ -55,3 +55,14 @@ test('an error is still known after megabytes of other output', () => {
   expect([lines < 10_000, skippedBytes > 2_000_000]).toEqual([true, true]);
   expect(said.failingSinceMs(5)).toBe(5);
 });
+
+test.each([
+  ['the app', '    at onMessage (/shop/news.js:2:30)\n', []],
+  ['the client', '', ['client/exception']],
+])('long output keeps the frames that show an exception to be that of %s', (_, own, errors) => {
+  const said = new OutputBuffer({ secrets: [], redisAddresses: [] });
+  const client = '    at emit (/shop/node_modules/@redis/client/dist/lib/client/index.js:57:9)\n';
+  for (let turn = 0; turn < 3000; turn += 1) said.add('stderr', `RangeError: too far\n${own}${client.repeat(3)}`);
+  said.add('stdout', 'GET /health 200\n'.repeat(20_000));
+  expect(said.read().events.map(({ error }) => error)).toEqual(errors);
+});

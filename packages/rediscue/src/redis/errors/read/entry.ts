@@ -40,12 +40,13 @@ export const newEntry = (index: number, message: string): Entry => ({
   isCut: false,
 });
 
+const frame = new RegExp(
+  String.raw`^\s*(?:at \S|File "|from \S{1,300}(?::\d| \(\d)|\.\.\. \d+ (?:more|common)|#\d+ [/{[A-Z]|` +
+    String.raw`--- End of |\S{1,300}\.(?:rb:\d+:in |go:\d+(?: \+0x|$))|\(\w+(?: [\d.]+)?\) \S{1,300}:\d+: )`,
+);
+
 /** A stack frame of Node.js, Java, .NET, Python, Ruby, PHP, Go, Rust or Elixir. */
-export const isFrame = (line: string): boolean =>
-  new RegExp(
-    String.raw`^\s*(?:at \S|File "|from \S{1,300}(?::\d| \(\d)|\.\.\. \d+ (?:more|common)|#\d+ [/{[A-Z]|` +
-      String.raw`--- End of |\S{1,300}\.(?:rb:\d+:in |go:\d+(?: \+0x|$))|\(\w+(?: [\d.]+)?\) \S{1,300}:\d+: )`,
-  ).test(line);
+export const isFrame = (line: string): boolean => frame.test(line);
 
 /** The line of an exception, or of its cause. */
 export const isException = (line: string): boolean =>
