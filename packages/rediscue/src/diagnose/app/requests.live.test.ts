@@ -11,7 +11,7 @@ const appOf = (port: number, paths: string[], accept: string) => `const http = r
   const compile = () => { const from = Date.now(); while (Date.now() < from + 60); };
   const answers = {
     '/now': (to) => to.end(), '/stream': (to) => to.write('a'), '/slow': (to) => atTurn(18, () => to.end()),
-    '/compiled': () => setInterval(compile, 50),
+    '/events': (to) => to.setHeader('Content-Type', 'text/event-stream'), '/compiled': () => setInterval(compile, 50),
   };
   const server = http.createServer(({ url }, to) => redis.get('a').then(() => answers[url]?.(to)));
   server.listen(0, '127.0.0.1', () => {
@@ -26,6 +26,7 @@ test.concurrent.each([
   [['/now', '/never'], 'text/html', true],
   [['/now', '/never'], '*/*', false],
   [['/stream', '/slow'], 'text/html', false],
+  [['/events'], 'text/event-stream', false],
   [['/compiled'], 'text/html', false],
 ])('whether a request for %j as %s hangs', async (paths, accept, hangs) => {
   await using world = new World();

@@ -32,8 +32,10 @@ function follow(request, response) {
     const isOverdue = waitedMs >= overdueMs;
     if (processorMs() - usedMs < idleMs) waitedMs += everyMs;
     usedMs = processorMs();
+    // A stream of events may send its headers only with its first event.
+    const isAnswered = response.headersSent || `${response.getHeader('content-type')}`.startsWith('text/event-stream');
     // A caller that left early may never get an answer. One that left after a long wait has given up.
-    if (response.headersSent || (response.destroyed && !isOverdue)) {
+    if (isAnswered || (response.destroyed && !isOverdue)) {
       clearInterval(timer);
       if (isOverdue) safely(() => send({ event: 'request-overdue', isPage, change: -1 }));
     } else if (!isOverdue && waitedMs >= overdueMs) safely(() => send({ event: 'request-overdue', isPage, change: 1 }));
