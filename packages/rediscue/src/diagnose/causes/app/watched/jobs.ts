@@ -107,11 +107,15 @@ export function strandedJobs(project: ProjectView): AppFinding[] {
     const library = queueLibrary(adder);
     const worker = workers.find((each) => queueLibrary(each) === library);
     if (!sent(adder, addsJobs) || !worker || workers.some((each) => isSameDatabase(adder, each))) return [];
-    const left = (adder.target?.entries ?? [])
-      .flatMap((at) => at.value('queues') ?? [])
+    const there = (adder.target?.entries ?? []).flatMap((at) => at.value('queues') ?? []);
+    const left = there
       .flatMap(queueProblems)
       .find(({ code, queue }) => code === 'queue/no-worker' && queue.library === library);
-    if (left === undefined) return [];
+    // Keys aren't seen, so the app's jobs may go to another queue there, which has a worker.
+    const hasWorker = there
+      .flatMap(({ queues }) => queues)
+      .some((queue) => queue.library === library && (queue.workers || queue.workersListenTo.length > 0));
+    if (left === undefined || hasWorker) return [];
     const isOneServer = isSameServer(adder, worker);
     const placeOf = (each: Attempt) => (isOneServer ? `database ${databaseOf(each)}` : each.address);
     const where = addressPlaces(adder);
