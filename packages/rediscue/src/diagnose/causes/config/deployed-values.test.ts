@@ -182,3 +182,13 @@ test('a deployed service overrides a template', async () => {
   const { findings } = await deployedWith({ REDIS_HOST: 'cache.acme.io' }, { ...template, Dockerfile });
   expect(findings.map(({ code }) => code)).not.toContain('config/placeholder-value');
 });
+
+test.each([
+  'RUN cd web && cp .env.staging.template .env',
+  'WORKDIR /shop/web\nRUN cp .env.staging.template .env\nWORKDIR /shop',
+  'COPY web/.env.staging.template web/.env',
+])("the template of another folder isn't the app's: %s", async (lines) => {
+  const web = { 'web/package.json': '{}', 'web/.env.staging.template': app['.env.staging.template'] };
+  const files = { ...app, ...web, '.env': 'REDIS_HOST=cache', Dockerfile: `FROM node:24\nCOPY . .\n${lines}\n` };
+  expect(await foundInFiles(files, /localhost/)).toEqual([]);
+});

@@ -139,7 +139,7 @@ const mountedPaths = ({ mounts }: Program): string[] =>
  * libraries read env files. A template that is copied into place replaces the file of that name.
  */
 function envFilesIn(program: Program, folder: string | null, projectContext: ProjectContext): RawLayer[] {
-  const { variables, images, templates, files } = projectContext;
+  const { variables, images, templates, files, rootOf } = projectContext;
   if (program.runs === 'host') return [];
   const mounted = mountedPaths(program);
   const single = variables.filter(({ file }) => mounted.includes(file));
@@ -150,11 +150,12 @@ function envFilesIn(program: Program, folder: string | null, projectContext: Pro
   const isInImage = (file: string) =>
     image?.copied?.some(({ source }) => isWithin(file, join(context, source))) === true &&
     isIgnoredBy(files.text(join(context, '.dockerignore')) ?? '', relative(context, file)) !== true;
-  const isGiven = ({ target, place }: DeployedTemplate): boolean => {
+  const isGiven = ({ source, target, place }: DeployedTemplate): boolean => {
     const reader = folder === null ? anyProgram : envProgramOf(folder, files);
     const isLoaded = reader !== anyProgram && (basename(target) === '.env' || reader.order.length > 1);
+    const isOwn = isWithin(folder ?? '.', rootOf(source));
     // A mounted folder hides what the image has there.
-    if (isDockerfile(place.file)) return isLoaded && !isMounted(folder ?? '.');
+    if (isDockerfile(place.file)) return isLoaded && isOwn && !isMounted(folder ?? '.');
     const file = join(target);
     // An env file that is here is judged itself.
     if (files.kind(file) !== null) return false;

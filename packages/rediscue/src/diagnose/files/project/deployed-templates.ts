@@ -128,11 +128,19 @@ function envCopies(file: string, files: Files): Copy[] {
 const pathOf = (source: string, file: string, files: Files): string | null =>
   [join(dirname(file), source), join(source)].find((path) => files.kind(path) === 'file') ?? null;
 
+/** The same after `cd` or WORKDIR, whose path may end with a folder of the project. */
+const pathIn = (folder: string, source: string, file: string, files: Files): string | null =>
+  [...folder.split('/'), '']
+    .map((_, at, steps) => pathOf(join(...steps.slice(at), source), file, files))
+    .find((path) => path !== null) ?? null;
+
 /** Only the last stage runs. Earlier ones often copy a template so that the app compiles. */
 function inImage(file: string, text: string, files: Files): Copy[] {
   const stage = readDockerfile(file, text)?.stages.at(-1);
   if (stage === undefined) return [];
-  const runs = linesOf(text).instructions.filter(({ name, line }) => name === 'RUN' && line > (stage.place.line ?? 0));
+  const own = linesOf(text).instructions.filter(({ line }) => line > (stage.place.line ?? 0));
+  const runs = own.filter(({ name }) => name === 'RUN');
+  const folderAt = (at: number) => own.findLast(({ name, line }) => name === 'WORKDIR' && line < at)?.text.trim();
   if (runs.some((run) => /\brm\b.*\.env\b/.test(run.text))) return [];
   const copies = stage.copies.flatMap(({ sources, target, place, isOfContext }) =>
     sources.flatMap((source): Copy[] => {
@@ -149,7 +157,7 @@ function inImage(file: string, text: string, files: Files): Copy[] {
       }));
     }),
   );
-  return [...copies, ...runs.flatMap((run) => inScript(file, run.text, files, run.line))].toSorted(
+  return [...copies, ...runs.flatMap((run) => inScript(file, run.text, files, run.line, folderAt(run.line)))].toSorted(
     (a, b) => (a.place.line ?? 0) - (b.place.line ?? 0),
   );
 }
@@ -168,16 +176,18 @@ function envFilesOf(folder: string, context: string, files: Files): string[] {
 }
 
 /** A copy behind a condition usually makes a first file, which a person then fills in. */
-const inScript = (file: string, text: string, files: Files, firstLine = 1): Copy[] =>
-  callsOf(text).flatMap(({ words, command }): Copy[] => {
+function inScript(file: string, text: string, files: Files, firstLine = 1, firstFolder = ''): Copy[] {
+  let folder = firstFolder;
+  return callsOf(text).flatMap(({ words, command }): Copy[] => {
     const before = text.slice(0, command.from).split('\n');
     const place = { file, line: firstLine + before.length - 1 };
     const literals = words.map(literalOf);
+    if (literals[0] === 'cd') folder = literals[1] ?? '';
     const copy = copyIn(literals);
     if (copy !== null) {
       const isConditional = command.depth > 0 || /\|\||\[|\btest\b/.test(before.at(-1) ?? '');
       const target = copy.target === '.' ? basename(copy.source) : copy.target;
-      return [{ source: isConditional ? null : pathOf(copy.source, file, files), target, place }];
+      return [{ source: isConditional ? null : pathIn(folder, copy.source, file, files), target, place }];
     }
     // Any other command may write the env files that it names. One that copies writes only the last.
     const [program, ...rest] = literals.map((word) => word ?? '');
@@ -186,3 +196,4 @@ const inScript = (file: string, text: string, files: Files, firstLine = 1): Copy
     const written = /^(?:cp|rsync|scp)$/.test(name) ? rest.slice(-1) : rest;
     return written.map((target) => ({ source: null, target, place }));
   });
+}
