@@ -45,6 +45,7 @@ test('a test run that never exits is stopped', async () => {
 
 test.each([
   [{ failingSinceMs: 1000, printedAtMs: 2000 }, 32_000],
+  [{ failingSinceMs: 1000, printedAtMs: 2000, busyAtMs: 40_000 }, 70_000],
   [{ failingSinceMs: 1000, printedAtMs: 120_000 }, 121_000],
   [{ failingSinceMs: 1000, workingSinceMs: 500, printedAtMs: 200_000 }, 320_000],
   [{ busyAtMs: 200_000 }, 320_000],

@@ -29,7 +29,7 @@ export function haveTestsStalled(
   const activeAtMs = Math.max(printedAtMs, busyAtMs ?? 0);
   if (failingSinceMs === null || workingSinceMs !== null) return nowMs >= activeAtMs + stalledMs;
   // Redis has never worked, and the client may print its error forever.
-  return nowMs >= Math.min(Math.max(printedAtMs, failingSinceMs) + limitMs, failingSinceMs + stalledMs);
+  return nowMs >= Math.min(Math.max(activeAtMs, failingSinceMs) + limitMs, failingSinceMs + stalledMs);
 }
 
 /** Why the app can be stopped now; null if it has to be watched for longer. Times count from its start. */
