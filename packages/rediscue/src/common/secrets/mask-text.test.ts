@@ -47,3 +47,8 @@ test('a comparison is no ACL password', () => {
   ])
     expect(maskSecrets(line)).toMatch(/>\*{3}(?: |$)/);
 });
+
+test('a long line with many comparisons, as in minified code, is masked in linear time', () => {
+  const line = 'a >= b '.repeat(25_000);
+  expect(maskSecrets(line) === line).toBe(true);
+}, 10_000);

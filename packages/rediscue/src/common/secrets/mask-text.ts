@@ -53,8 +53,8 @@ export const maskText = (text: string): string => maskSecrets(text).slice(0, max
 
 /** The same at full length. */
 export function maskSecrets(text: string): string {
-  const isOperator = (word: string): boolean =>
-    /^>>>?$/.test(word.trim()) || (comparison.test(word) && !aclRules.test(text));
+  const mayCompare = /[<>]=/.test(text) && !aclRules.test(text);
+  const isOperator = (word: string): boolean => /^>>>?$/.test(word.trim()) || (mayCompare && comparison.test(word));
   return text
     .replace(urlPassword, '$1***@')
     .replace(listedPassword, '$1***')
