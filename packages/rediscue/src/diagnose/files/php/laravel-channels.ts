@@ -48,7 +48,8 @@ function prefixOf(redis: Table, folder: string, files: Files): { prefix: string;
     cached === null
       ? (textHere(value, folder, files) ?? fromAppName(prefixAt, folder, files))
       : cachedConnection(cached, 'options').get('prefix')?.value;
-  return prefix === undefined ? null : { prefix, prefixAt };
+  // `env()` makes a boolean of the text `false`.
+  return prefix === undefined || /^\(?false\)?$/i.test(prefix) ? null : { prefix, prefixAt };
 }
 
 function fromAppName({ file, line = 0 }: FilePlace, folder: string, files: Files): string | undefined {

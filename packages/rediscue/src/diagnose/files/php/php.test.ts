@@ -384,6 +384,7 @@ describe("the prefix of Laravel's channels", () => {
     [template, 'REDIS_PREFIX=a_', ['a_orders']],
     [template, 'REDIS_PREFIX=', []],
     [template, 'REDIS_PREFIX=null', []],
+    [template, 'REDIS_PREFIX=false', []],
     [template, 'APP_NAME=Bücher', []],
     ['find()', '', []],
   ])('%s with %j', (prefix, env, names) => {
