@@ -54,15 +54,15 @@ test('without another server, and where another declaration names it, nothing is
 });
 
 test.each([
-  ['an installed package that has never run', 'common-place', {}, 7001],
-  ['a package whose server has run', 'common-place', { log: logOf('ready') }, undefined],
-  ["the project's own server", 'project', {}, undefined],
-] as const)('whether another Redis is offered beside %s', (_, foundBy, more, port) => {
+  ['a package whose log is unreadable, or in the journal', 'common-place', {}],
+  ['a package whose server has run', 'common-place', { log: logOf('ready') }],
+  ["the project's own server", 'project', {}],
+] as const)('no other Redis is offered beside %s', (_, foundBy, more) => {
   const candidates = [
     { host: '127.0.0.1', port: 7001, login: 'not-tried' as const, configInProject: null, role: null },
   ];
   const own = { ...deadServer, expected: expectedByFile, configFile: configFile([['port', '6379']], { foundBy }) };
   const facts = exampleFacts({ endpoints: { [refused]: { ...own, ...more, elsewhere: { candidates, unknown: [] } } } });
   const [root] = judgementOn(facts).roots;
-  expect([root?.finding.cause.code, root?.finding.found.question?.port]).toEqual(['process/not-running', port]);
+  expect([root?.finding.cause.code, root?.finding.found.question]).toEqual(['process/not-running', undefined]);
 });

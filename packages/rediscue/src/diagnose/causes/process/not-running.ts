@@ -5,7 +5,6 @@ import { logOf, serverProcess } from '../example-parts.ts';
 import { configFileOf, deadServer, expectedByFile } from '../example-servers.ts';
 import { change, declaredStart, fix, isOfStoppedStack, run, start, stoppedStack } from '../fixes/index.ts';
 import { ago, hurt, isDown, isSocket, portOf, replicationNeighbours } from '../live/index.ts';
-import { didYouMean } from '../network/other-ports.ts';
 
 /** A sentence on how the server stopped, from the end of its log; empty if unknown. */
 function lastWord(at: EndpointView): string {
@@ -86,14 +85,11 @@ export default defineCause({
     if (at.get('containers') === undefined && (isContainer || declaredStart(at)?.runs === 'container')) return null;
     const log = at.get('log');
     const place = expected[0]?.place ?? { file: at.get('configFile')?.file ?? '' };
-    // A package that is installed, but has never run, is no proof that the app is meant to use its server.
-    const isOnlyInstalled = log === undefined && at.get('configFile')?.foundBy === 'common-place';
-    const question = isOnlyInstalled ? didYouMean(at) : null;
+    // No other port is offered: without a log, an unused package looks like a server that has crashed.
     return {
-      ...(question !== null && { question }),
       summary: `Redis isn't running on ${at.subject}.${lastWord(at)}`,
       why: `no server is running on ${at.subject}, although ${place.file} configures one`,
-      evidence: ['connect', 'expected', 'configFile', 'log', question && 'elsewhere'],
+      evidence: ['connect', 'expected', 'configFile', 'log'],
       where: expected.length > 0 ? expected.map((each) => each.place) : place,
       ...hurt(at, 'critical'),
       ...replicationNeighbours(at),
