@@ -17,12 +17,15 @@ export const isAboutLog = ({ what }: { what: string }): boolean =>
 /** Ends the note on a declared Redis that a watched app didn't use. */
 export const failsThere = ", and Redis doesn't work there";
 
+const unreadBecause: Readonly<Record<UnreadLog['why'], string>> = {
+  unreadable: "your app may have logged errors there, but Rediscue can't read the file",
+  'too-long': 'only its last 64 MiB were searched for errors',
+  'lines-left-out': 'some lines that may be errors were not checked, because they were too many or too long',
+};
+
 export const unreadLogNote = ({ file, why }: UnreadLog): { what: string; why: string } => ({
   what: file,
-  why:
-    why === 'too-long'
-      ? 'only its last 64 MiB were searched for errors'
-      : "your app may have logged errors there, but Rediscue can't read the file",
+  why: unreadBecause[why],
 });
 
 export const runningAppPart = 'your running app';

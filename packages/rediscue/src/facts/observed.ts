@@ -148,8 +148,11 @@ const ObservedVariable = z.object({
 });
 export type ObservedVariable = z.infer<typeof ObservedVariable>;
 
-/** A log file that grew while the app was watched. Of one that is `too-long`, the last 64 MiB were read. */
-const UnreadLog = z.object({ file: z.string(), why: z.enum(['unreadable', 'too-long']) });
+/**
+ * The app's output, or a log file that grew while it was watched. Of one that is `too-long`, the last 64 MiB were read.
+ * `lines-left-out`: it had more lines that look like errors, or longer ones, than can be kept.
+ */
+const UnreadLog = z.object({ file: z.string(), why: z.enum(['unreadable', 'too-long', 'lines-left-out']) });
 export type UnreadLog = z.infer<typeof UnreadLog>;
 
 export const observers = ['output', 'node', 'python', 'ruby', 'strace'] as const;
@@ -183,7 +186,7 @@ export const ObservedFact = z.object({
     isTestRun: z.literal(true).optional(),
     /** The port on which it took requests. */
     port: count.optional(),
-    /** The HTTP requests that it got, up to 1,000 for each process. Only Node.js shows them. */
+    /** The HTTP requests that it got. Only Node.js shows them. */
     requests: count.optional(),
     /** Those of them that had got no answer for 3 s when watching stopped, although the app was idle. */
     hangingRequests: count.optional(),

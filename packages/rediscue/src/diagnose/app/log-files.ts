@@ -27,13 +27,13 @@ function logsIn(project: string): Map<string, Stats> {
   return new Map(files.flatMap((file) => ifThere(() => [[file, statSync(resolve(project, file))] as const])));
 }
 
-function textOf(path: string, from: number, to: number): string {
+function textOf(path: string, from: number, to: number): BoundedText {
   const [text, decoder, piece] = [new BoundedText(2 * pieceBytes), new StringDecoder(), Buffer.alloc(pieceBytes)];
   const descriptor = openSync(path, 'r');
   try {
     for (let at = from; at < to; at += pieceBytes)
       text.add(decoder.write(piece.subarray(0, readSync(descriptor, piece, 0, Math.min(pieceBytes, to - at), at))));
-    return text.text;
+    return text;
   } finally {
     closeSync(descriptor);
   }
@@ -57,7 +57,9 @@ export function followLogs(project: string): LogReader {
       const gained = known <= now.size ? now.size - known : now.size;
       if (!now.isFile() || gained === 0) continue;
       try {
-        read.texts.push({ file, text: textOf(join(project, file), now.size - Math.min(gained, maxBytes), now.size) });
+        const { text, mayLackErrors } = textOf(join(project, file), now.size - Math.min(gained, maxBytes), now.size);
+        read.texts.push({ file, text });
+        if (mayLackErrors) read.unread.push({ file, why: 'lines-left-out' });
         if (gained > maxBytes) read.unread.push({ file, why: 'too-long' });
       } catch (error) {
         if (!isSystemError(error)) throw error;

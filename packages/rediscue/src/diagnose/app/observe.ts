@@ -184,9 +184,8 @@ export async function observe(request: WatchRequest, start: Start): Promise<Obse
     const watched = { app, groups, output, collector, said, afterRecovery, startUp, now, times };
     const endedBy = await watch(watched, request);
     const durationMs = now();
-    const { texts, unread } = logs();
+    const { texts, unread: ofFiles } = logs();
     const later = afterRecovery.read();
-    const optional = { ...(later && { saidAfterRecovery: later }), ...(unread.length > 0 && { unreadLogs: unread }) };
     let wasKilled = false;
     const observation = (): Observation => {
       const { seenBy, isCutShort, requests, hangingRequests, passwords, hosts, ...seen } = collector.result();
@@ -200,6 +199,8 @@ export async function observe(request: WatchRequest, start: Start): Promise<Obse
         ...(said.endsWithCrash && { hasCrashed: true }),
         ...(request.isTestRun && { isTestRun: true }),
       };
+      const unread = [...said.unread, ...ofFiles];
+      const optional = { ...(later && { saidAfterRecovery: later }), ...(unread.length > 0 && { unreadLogs: unread }) };
       return { fact: withHandling({ run, ...seen, said: said.readWith(texts), ...optional }), passwords, hosts };
     };
     if (endedBy !== 'exit') {

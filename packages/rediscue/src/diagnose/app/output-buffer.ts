@@ -1,5 +1,6 @@
 import { stripVTControlCharacters } from 'node:util';
 import type { AppLogFact } from '../../facts/app.ts';
+import type { UnreadLog } from '../../facts/observed.ts';
 import { errorRow } from '../../redis/errors/table/index.ts';
 import { readAppLog } from '../probes/app/log/index.ts';
 import { BoundedText } from './bounded-text.ts';
@@ -31,8 +32,13 @@ export class OutputBuffer {
     const whole = this.#unfinished[stream] + text;
     const end = whole.lastIndexOf('\n') + 1;
     this.#unfinished[stream] = whole.slice(end, end + maxUnfinished);
+    this.#lines.leaveOut(whole.slice(end + maxUnfinished));
     this.#lines.add(whole.slice(0, end));
     this.#isChanged = true;
+  }
+
+  get unread(): UnreadLog[] {
+    return this.#lines.mayLackErrors ? [{ file: "your app's output", why: 'lines-left-out' }] : [];
   }
 
   /** When an error of Redis appeared that is not over. Reading takes at most about a fifth of the time. */

@@ -4,7 +4,6 @@ const { subscribe } = require('node:diagnostics_channel');
 const { clearInterval, setInterval } = require('node:timers');
 const { safely, send } = require('./report.cjs');
 
-const maxRequests = 1000;
 const everyMs = 250;
 const overdueMs = 3000;
 /** With more processor time than this, the app is at work: a page that is being compiled doesn't hang. */
@@ -16,10 +15,7 @@ function processorMs() {
 }
 
 function watchRequests() {
-  let count = 0;
-  subscribe('http.server.request.start', ({ request, response }) => {
-    if (++count <= maxRequests) safely(() => follow(request, response));
-  });
+  subscribe('http.server.request.start', ({ request, response }) => safely(() => follow(request, response)));
 }
 
 /** The headers count as the answer, as a stream of events never ends. Nothing announces them, so they are polled. */
