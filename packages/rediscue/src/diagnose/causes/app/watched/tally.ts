@@ -77,10 +77,11 @@ const isErrorOfRedis = (line: string): boolean =>
   /(?:error|exception|failed):(?!\s*(?:0|null|<?nil>?|none|undefined|false)\s*(?:[,;|})]|\w+[:=]|\.?$))/i.test(line);
 
 function hangingText(count: number, { clients }: ObservedFact): string {
-  const hasPromises = clients.some(({ library }) => /^(?:redis|@(?:node-)?redis\/client)$/.test(library ?? ''));
+  // These packages have the client since version 4. Before that, it was in `redis`, and took callbacks.
+  const hasPromises = clients.some(({ library }) => /^@(?:node-)?redis\/client$/.test(library ?? ''));
   const hint =
-    '. Since version 4, node-redis ignores callbacks, so code that passes one waits forever. For such code, as in ' +
-    'connect-redis before version 7, version 4 has `legacyMode: true`';
+    '. One possible cause is code that passes a callback to node-redis, as connect-redis does before version 7. ' +
+    'Such code needs `legacyMode: true` in node-redis 4, and `client.legacy()` in later versions';
   return `${plural(count, 'request')} got no answer${hasPromises ? hint : ', and nothing points to Redis'}`;
 }
 
