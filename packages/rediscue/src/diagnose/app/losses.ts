@@ -1,8 +1,7 @@
+import { listens, mayBlock, subscribes } from '../../common/blocking-commands.ts';
 import type { ObservedLoss } from '../../facts/observed.ts';
 import { type Connection, isOwnCommand, keyOf } from './connections.ts';
 
-const blocking = /^(?:B[LRZ]\w*POP\w*|BLMOVE|XREAD|XREADGROUP|MONITOR)$/;
-const subscribing = /^[PS]?SUBSCRIBE$/;
 /** After these, the server closes the connection because the app has asked for it. */
 const parting = /^(?:QUIT|SHUTDOWN)$/;
 /** A pool repeats a command on one of its other connections within this time. */
@@ -54,7 +53,7 @@ export class Losses {
     // A client subscribes to the news of each Sentinel, and does without one of them.
     const subscription = connection.owner.usesSentinel ? null : use.subscription;
     const command = isOwnCommand(unanswered) ? unanswered : subscription;
-    const busy = blocking.test(command ?? '') || subscribing.test(command ?? '') ? 'listening' : 'command';
+    const busy = listens(command ?? '') ? 'listening' : 'command';
     const key = keyOf(connection);
     const kind = `${key} ${command}`;
     const earlier = this.#all.get(kind);
@@ -68,7 +67,7 @@ export class Losses {
 
   /** A blocking command may never get a reply, so a new connection has to do as the proof. */
   onConnected(connection: Connection): void {
-    this.#heal(connection, ({ command }) => command === null || blocking.test(command));
+    this.#heal(connection, ({ command }) => command === null || mayBlock(command));
   }
 
   /** Keys aren't seen. A command counts as repeated if it comes first on a new connection, or soon on an old one. */
@@ -84,7 +83,7 @@ export class Losses {
     this.#uses.set(connection, {
       lastCommand: answered,
       lastAtMs,
-      subscription: subscribing.test(answered) ? answered : kept,
+      subscription: subscribes(answered) ? answered : kept,
       hasOwnCommand: hasOwnCommand || (isOwnCommand(answered) && !goesOn),
       isInTransaction: goesOn,
     });

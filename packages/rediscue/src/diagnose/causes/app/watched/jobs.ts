@@ -1,3 +1,4 @@
+import { isBlockingPop } from '../../../../common/blocking-commands.ts';
 import { gotGoodReply, isAtDefault } from '../../../../facts/connection-state.ts';
 import type { ProjectView } from '../../define.ts';
 import { change, fix } from '../../fixes/index.ts';
@@ -91,10 +92,9 @@ export function splitQueues(project: ProjectView): AppFinding[] {
   ];
 }
 
-const sent = ({ connection }: Attempt, command: RegExp): boolean =>
-  connection.commands?.some((name) => command.test(name)) === true;
-const addsJobs = /^(?:[LR]PUSH|EVAL(?:SHA)?)$/;
-const waitsForJobs = /^(?:B[LRZ]\w*POP\w*|BLMOVE)$/;
+const sent = ({ connection }: Attempt, isWanted: (command: string) => boolean): boolean =>
+  connection.commands?.some(isWanted) === true;
+const addsJobs = (command: string): boolean => /^(?:[LR]PUSH|EVAL(?:SHA)?)$/.test(command);
 
 const isSameDatabase = (one: Attempt, other: Attempt): boolean =>
   isSameServer(one, other) && databaseOf(one) === databaseOf(other);
@@ -102,7 +102,7 @@ const isSameDatabase = (one: Attempt, other: Attempt): boolean =>
 /** The app's jobs wait where no worker is, and its worker waits in another database or on another server. */
 export function strandedJobs(project: ProjectView): AppFinding[] {
   const attempts = attemptsOf(project).filter((each) => queueLibrary(each) && !each.observed.run.isTestRun);
-  const workers = attempts.filter((each) => sent(each, waitsForJobs));
+  const workers = attempts.filter((each) => sent(each, isBlockingPop));
   return attempts.flatMap((adder): AppFinding | [] => {
     const library = queueLibrary(adder);
     const worker = workers.find((each) => queueLibrary(each) === library);
@@ -130,7 +130,7 @@ export function strandedJobs(project: ProjectView): AppFinding[] {
         `Your app's worker waits in ${placeOf(worker)}.`,
       where: [...where, ...addressPlaces(worker)],
       remedies: change(
-        `Give both the same URL, with ${placeOf(adder)} to run the jobs that wait. Or start a worker there too`,
+        `Point the worker to ${placeOf(adder)}, where the jobs are waiting. Or start another worker there`,
         addressPlaces(worker)[0] ?? where[0],
       ),
     };

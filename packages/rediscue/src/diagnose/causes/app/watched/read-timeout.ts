@@ -1,3 +1,4 @@
+import { listens } from '../../../../common/blocking-commands.ts';
 import { gotGoodReply } from '../../../../facts/connection-state.ts';
 import type { ObservedFact } from '../../../../facts/observed.ts';
 import type { CauseFinding, ProjectView } from '../../define.ts';
@@ -12,7 +13,6 @@ export function workingAttempts({ address, targets }: LoggedError, project: Proj
   return attempts.every(({ connection }) => gotGoodReply(connection)) ? attempts : [];
 }
 
-const listens = /^(?:[PS]?SUBSCRIBE|B[LRZ]\w*POP\w*|BLMOVE|XREAD|XREADGROUP|MONITOR)$/;
 const predis = /Error while reading (?:line|bytes) from the server/;
 const phpredis = /read error on connection/;
 const orDefault = "Without it, PHP's `default_socket_timeout` counts, which is usually 60 s";
@@ -27,7 +27,7 @@ function settingToChange(text: string, { seenBy }: ObservedFact['run']): string 
 }
 
 const onlyListens = ({ connection: { commands = [] } }: Attempt): boolean =>
-  commands.length > 0 && commands.every((each) => listens.test(each));
+  commands.length > 0 && commands.every(listens);
 
 /** The app printed that a read failed, but it has closed the connection itself. PHP's clients blame the server then. */
 export function ownReadTimeout(error: LoggedError, project: ProjectView): Partial<CauseFinding> | null {
