@@ -37,21 +37,41 @@ export async function diagnoseApp(
   const { project, environment } = request;
   const chosen = await targetsOf(request, null, signal);
   if (run.isCancelled?.()) return null;
+  const watch = (beforeStop: BeforeStop) =>
+    observeApp({
+      ...run,
+      beforeStop,
+      cwd: project,
+      project,
+      environment,
+      redisAddresses: chosen.targets.flatMap(({ fact }) => fact.path ?? fact.addresses.map(addressText)),
+      secrets: chosen.targets.flatMap(({ credentials }) => credentials.password ?? []),
+    });
+  const check = (seen: Observation) => factsOfObservation(seen, request, chosen, signal);
+  return watchAndJudge({ watch, check, project, started }, run);
+}
+
+export type BeforeStop = (seen: Observation) => Promise<unknown>;
+
+interface Watching {
+  watch(beforeStop: BeforeStop): Promise<Observation>;
+  /** Checks the servers. It is called once. */
+  check(seen: Observation): Promise<Facts>;
+  project: string;
+  started: number;
+}
+
+/** Checks before the app is stopped: a server that the app has filled with connections is empty again afterwards. */
+export async function watchAndJudge(
+  { watch, check, project, started }: Watching,
+  run: Pick<AppRun, 'isCancelled'>,
+): Promise<{ report: Report; facts: Facts } | null> {
   const judging = import('./verdict.ts');
-  // A server that the app has filled with connections is empty again once the app is gone.
   let checking: Promise<Facts> | undefined;
-  const check = (seen: Observation) => (checking ??= factsOfObservation(seen, request, chosen, signal));
-  const observation = await observeApp({
-    ...run,
-    beforeStop: async (seen) => run.isCancelled?.() || check(seen),
-    cwd: project,
-    project,
-    environment,
-    redisAddresses: chosen.targets.flatMap(({ fact }) => fact.path ?? fact.addresses.map(addressText)),
-    secrets: chosen.targets.flatMap(({ credentials }) => credentials.password ?? []),
-  });
+  const checkOnce = (seen: Observation) => (checking ??= check(seen));
+  const observation = await watch(async (seen) => run.isCancelled?.() || checkOnce(seen));
   if (run.isCancelled?.()) return null;
-  const facts = await check(observation);
+  const facts = await checkOnce(observation);
   addFact(facts, 'observed', thisMachine, observation.fact);
   const read = (file: string) => bytesOf(join(project, file));
   return { report: (await judging).verdictOn(facts, performance.now() - started, read), facts };

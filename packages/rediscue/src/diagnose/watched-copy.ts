@@ -1,8 +1,6 @@
 // Loaded only when a copy of a container is watched: see decision 5.
 
-import { join } from 'node:path';
 import { addressText } from '../common/address.ts';
-import { bytesOf } from '../common/bytes-of.ts';
 import { signalWithin } from '../common/deadline.ts';
 import { bindAddresses, isLoopback } from '../common/own-machine.ts';
 import type { AppTraceFact } from '../facts/app-trace.ts';
@@ -27,10 +25,12 @@ import type { DiagnoseRequest } from './request.ts';
 import { thisMachine } from './subjects.ts';
 import {
   type AppRun,
+  type BeforeStop,
   dotenvImports,
   ignoredOptionsIn,
   outputAsLog,
   searchShare,
+  watchAndJudge,
   withoutPredicted,
 } from './watched-app.ts';
 
@@ -49,35 +49,36 @@ export async function diagnoseCopy(
   const started = performance.now();
   const { found, chosen } = app;
   const { entry, environment, hasOwnNetwork } = found.container;
-  const judging = import('./verdict.ts');
   const servers = await serversBeside(found, signal);
   const declared = chosen.targets.flatMap(({ fact }) => fact.path ?? fact.addresses.map(addressText));
   const inContainer = ({ fact, ...rest }: Observation): Observation => ({
     ...rest,
     fact: { ...fact, run: { ...fact.run, container: { name: entry.name, hasOwnNetwork, servers } } },
   });
-  // A server that the copy has filled with connections is empty again once the copy is gone.
-  let checking: Promise<Facts> | undefined;
-  const check = (seen: Observation) =>
-    (checking ??= factsOfCopy(inContainer(seen), app, { ...request, ownStack: null, mayPingLogged: false }, signal));
-  const observation = await observe(
-    {
-      times: { graceMs },
-      ...run,
-      beforeStop: async (seen) => run.isCancelled?.() || check(seen),
-      command: entry.command,
-      project: request.project,
-      redisAddresses: [...declared, ...servers.map(addressText)],
-      secrets: [...chosen.targets.flatMap(({ credentials }) => credentials.password ?? []), ...secretsOf(environment)],
-    },
-    startCopy(found, found.paths),
-  );
-  if (run.isCancelled?.()) return null;
-  const facts = await check(observation);
-  addFact(facts, 'observed', thisMachine, inContainer(observation).fact);
-  addFact(facts, 'appContainers', thisMachine, app.fact);
-  const read = (file: string) => bytesOf(join(request.project, file));
-  return { report: (await judging).verdictOn(facts, performance.now() - started, read), facts };
+  const watch = async (beforeStop: BeforeStop) => {
+    const observation = await observe(
+      {
+        times: { graceMs },
+        ...run,
+        beforeStop: (seen) => beforeStop(inContainer(seen)),
+        command: entry.command,
+        project: request.project,
+        redisAddresses: [...declared, ...servers.map(addressText)],
+        secrets: [
+          ...chosen.targets.flatMap(({ credentials }) => credentials.password ?? []),
+          ...secretsOf(environment),
+        ],
+      },
+      startCopy(found, found.paths),
+    );
+    return inContainer(observation);
+  };
+  const check = async (seen: Observation) => {
+    const facts = await factsOfCopy(seen, app, { ...request, ownStack: null, mayPingLogged: false }, signal);
+    addFact(facts, 'appContainers', thisMachine, app.fact);
+    return facts;
+  };
+  return watchAndJudge({ watch, check, project: request.project, started }, run);
 }
 
 type Server = NonNullable<ObservedFact['run']['container']>['servers'][number];
