@@ -102,6 +102,24 @@ test('Bull: a worker without a name is unknown, and a paused queue needs none', 
   expect(queueProblems(all)).toEqual([]);
 });
 
+test.each([
+  ['bull', ['SET', 'bull:video:id', '1'], 'bull:video:wait', `bull:${btoa('video')}`],
+  ['celery', ['SADD', '_kombu.binding.celery', 'video\x06\x16\x06\x16video'], 'video', 'worker'],
+] as const)('%s: a worker in another database does not count', async (library, [command, ...rest], list, name) => {
+  await client.call(command, ...rest);
+  await client.call('LPUSH', list, '1');
+  const worker = await server.client();
+  const workersWith = async (database: string) => {
+    await worker.call('SELECT', database);
+    await worker.call('CLIENT', 'SETNAME', name);
+    // A busy worker of Celery is known by its last command.
+    await worker.call('BRPOP', 'none', '0.01');
+    return (await watchQueues(world, server)).queue('video');
+  };
+  expect(await workersWith('0')).toMatchObject({ library, workers: library === 'bull' ? 1 : null });
+  expect(await workersWith('1')).toMatchObject({ library, workers: 0 });
+});
+
 test.each([{ createdAt: secondsAgo(600) }, { pushedAt: `${secondsAgo(600)}.1234` }])('Laravel: %j', async (time) => {
   await client.call('RPUSH', 'queues:mail', ...jobs(3, time));
   await client.call('RPUSH', 'queues:mail:notify', '1', '1', '1');
