@@ -46,7 +46,10 @@ return [
     'connections' => ['mysql' => ['host' => env('DB_HOST', '127.0.0.1')]],
     'redis' => [
         'client' => env('REDIS_CLIENT', 'phpredis'),
-        'options' => ['cluster' => env('REDIS_CLUSTER', 'redis'), 'prefix' => env('REDIS_PREFIX', Str::slug(env('APP_NAME', 'laravel'), '_'))],
+        'options' => [
+            'cluster' => env('REDIS_CLUSTER', 'redis'),
+            'prefix' => env('REDIS_PREFIX', Str::slug(env('APP_NAME', 'laravel'), '_')),
+        ],
         'default' => [
             'url' => env('REDIS_URL'),
             'host' => env('REDIS_HOST', '127.0.0.1'),
@@ -119,7 +122,7 @@ describe('Laravel', () => {
       'config/session.php': `<?php return ['driver' => env('SESSION_DRIVER', 'database'), 'connection' => null];`,
     });
     expect(found?.[1]).toMatchObject({
-      place: { file: 'config/database.php', line: 11, column: 41 },
+      place: { file: 'config/database.php', line: 14, column: 41 },
       library: 'laravel',
     });
   });
@@ -226,10 +229,8 @@ framework:
     expect(uses(texts(asUrl, other))).toEqual([['REDIS_HOST', 'REDIS_HOST', null]]);
   });
   test('Predis reads no address from a call', () => {
-    const client = (more: string) =>
-      uses({
-        'config/services.yaml': `services:\n  Predis\\Client:\n    calls:\n      - connect: ['%env(REDIS_URL)%']\n${more}`,
-      });
+    const services = "services:\n  Predis\\Client:\n    calls:\n      - connect: ['%env(REDIS_URL)%']\n";
+    const client = (more: string) => uses({ 'config/services.yaml': services + more });
     expect(client('')).toEqual([[null, 'REDIS_URL', 'redis://127.0.0.1:6379']]);
     expect(client("    arguments: ['%env(REDIS_URL)%']\n")).toEqual([['REDIS_URL', 'REDIS_URL', null]]);
   });
@@ -369,7 +370,8 @@ describe("the prefix of Laravel's channels", () => {
   const channels = (prefix: string, others: Record<string, string> = {}) =>
     read(
       laravel(`'options' => ['prefix' => ${prefix}],\n${connection}`, {
-        'app/A.php': `<?php Redis::publish('orders', 1);\n// Redis::publish('old', 1);\nRedis::publish('user.'.$id, 1);`,
+        'app/A.php':
+          "<?php Redis::publish('orders', 1);\n// Redis::publish('old', 1);\nRedis::publish('user.'.$id, 1);",
         ...others,
       }),
     ).objects?.flatMap(({ kind, name, data }) => (kind === 'prefixed-channel' ? data.prefix + name : []));

@@ -19,7 +19,7 @@ test.each([
   ['redis', 'a.js', 'createClient({ url: process.env.REDIS_URL })'],
   ['ioredis', 'a.js', 'new Redis(process.env.REDIS_URL)'],
   ['redis', 'a.py', 'Redis.from_url(os.environ["REDIS_URL"])'],
-])('a client of %s at its default is told what to write in %s', (through, file, code) => {
+])('for a client of %s at its default, the fix shows what to write in %s', (through, file, code) => {
   const clients = [client({ madeAt: { ...calledAt(file, 1), through } })];
   const attempt = { observed: observed({ clients }), connection: connection() } as Attempt;
   const sources = [{ kind: 'file', name: 'REDIS_URL', place: { file: '.env', line: 1 } }];
