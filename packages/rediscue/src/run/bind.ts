@@ -1,5 +1,16 @@
 import { runErrors } from './errors.ts';
-import type { Behaviour, Description, Harm, Json, Operation, OperationKind, Result, State, Way } from './operation.ts';
+import type {
+  Behaviour,
+  Description,
+  Harm,
+  Json,
+  Loss,
+  Operation,
+  OperationKind,
+  Result,
+  State,
+  Way,
+} from './operation.ts';
 import { operationKinds } from './operations/index.ts';
 import type { Tools } from './tools.ts';
 
@@ -22,6 +33,11 @@ export interface BoundOperation {
 export function describe(operation: Operation): Description {
   const { input, behaviour } = parsed(operation);
   return behaviour.describe(input);
+}
+
+export function lossOf(operation: Operation, way: Way): Loss {
+  const { input, behaviour } = parsed(operation);
+  return behaviour.loses(input, way);
 }
 
 export function bind(operation: Operation, tools: Tools): BoundOperation {

@@ -16,6 +16,7 @@ export const cautions: Readonly<Record<string, string>> = {
   'restart-redis': "A restart can't be undone: all clients lose their connections for a moment.",
   'restart-service': "A restart can't be undone: all clients lose their connections for a moment.",
   'restore-backup': 'Data that is newer than the backup is replaced.',
-  'set-replica-password': "The replica's data is replaced by that of its primary.",
+  'set-replica-password':
+    "The replica's data is replaced by that of its primary. If it has other keys, they are saved first.",
   'shorten-expiry': "Keys that have expired can't be brought back.",
 };

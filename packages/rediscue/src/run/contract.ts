@@ -4,6 +4,10 @@ const effect = z
   .enum(['none', 'safe', 'disruptive', 'destructive'])
   .describe('What it does to those who use Redis. `none`: it only reads.');
 
+/** `steps`: each changed thing was read again. `diagnosis`: for the problems that the run was for. */
+const checks = ['steps', 'diagnosis', 'key-counts', 'evictions', 'client-errors'] as const;
+export type Check = (typeof checks)[number];
+
 const Step = z.strictObject({
   title: z.string(),
   changes: z.array(z.strictObject({ what: z.string(), from: z.string().nullable(), to: z.string() })),
@@ -48,6 +52,23 @@ export const RunDocument = z
     notes: z
       .array(z.string())
       .describe('Of a plan: what to know before. Of a run: warnings, and what was not checked.'),
+    checked: z
+      .array(z.enum(checks))
+      .exactOptional()
+      .describe('What was compared after the run, or after its undo. Values of keys never are. A plan has none.'),
+    gone: z.array(z.string()).exactOptional().describe('What can’t come back, even by an undo. A plan has none.'),
+    copies: z
+      .array(
+        z.strictObject({
+          server: z.string(),
+          keys: z.number(),
+          file: z.string(),
+          restore: z.string(),
+          needsPassword: z.boolean().describe('`restore` needs it in REDISCLI_AUTH.'),
+        }),
+      )
+      .exactOptional()
+      .describe('Keys that were saved before a step removed them. `restore`: the command that adds the missing ones.'),
     remaining: z
       .array(z.strictObject({ key: z.string(), summary: z.string() }))
       .describe(

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { plural } from '../common/plural.ts';
+import { listed } from '../diagnose/causes/declared/server.ts';
 import { confirmUntil } from './confirmation.ts';
-import type { RunDocument } from './contract.ts';
+import type { Check, RunDocument } from './contract.ts';
 import { holderOf } from './lock.ts';
 import { aboutTarget } from './next-steps.ts';
 import type { Description, Operation } from './operation.ts';
@@ -33,11 +34,14 @@ export function runDocument(record: RunRecord, isActive: boolean): RunDocument {
     neglect,
     cause,
     isRefused,
+    checked,
+    copies,
   } = record;
   const outcome = outcomeOf(record, isActive);
   const described = record.described ?? record.operations.map(named);
   const steps = described.map((each, index) => stepOf(each, record.steps[index]));
   const evictedKeys = record.steps.reduce((sum, step) => sum + step.evictedKeys, 0);
+  const gone = [...new Set(record.lost)];
   const until = confirmUntil(record);
   const confirmBy = until === null ? null : new Date(until).toISOString();
   const document: RunDocument = {
@@ -53,12 +57,23 @@ export function runDocument(record: RunRecord, isActive: boolean): RunDocument {
       confirmBy,
       isRefused,
       evictedKeys,
+      checked,
     }),
     ...{ startedAt, outcome, why, confirmBy, doing: null, can: choices(outcome, steps), steps },
-    ...{ notes: [...record.notes], remaining: [...remaining] },
+    ...{ notes: [...lossNotes(gone, copies), ...record.notes], remaining: [...remaining] },
+    ...{ checked: [...checked], gone, copies: [...copies] },
   };
   return aboutTarget(document, record);
 }
+
+const lossNotes = (gone: readonly string[], copies: RunRecord['copies']): string[] => [
+  ...(gone.length === 0 ? [] : [`Can't come back: ${gone.join('; ')}.`]),
+  ...copies.map(
+    ({ server, keys, restore, needsPassword }) =>
+      `Saved first: ${plural(keys, 'key')} of ${server}. To add the missing ones` +
+      `${needsPassword ? ', with the password in REDISCLI_AUTH' : ''}: ${restore}`,
+  ),
+];
 
 /** The same with what its present step is doing. */
 export function presentRun(record: RunRecord, runs: string): RunDocument {
@@ -111,7 +126,20 @@ interface RunProgress extends Pick<RunDocument, 'outcome' | 'why' | 'remaining' 
   cause: string | null;
   isRefused: boolean;
   evictedKeys: number;
+  checked: readonly Check[];
 }
+
+const checkNames: Readonly<Record<Check, string>> = {
+  steps: 'each change',
+  diagnosis: 'the diagnosis',
+  'key-counts': 'key counts',
+  evictions: 'evictions',
+  'client-errors': 'client errors',
+};
+
+/** A sentence that claims only what was compared. */
+const withChecks = (sentence: string, checked: readonly Check[]): string =>
+  checked.length === 0 ? sentence : `${sentence}. Checked: ${listed(checked.map((check) => checkNames[check]))}`;
 
 /** The guard saw it after the run, or after its undo. */
 export const isHarm = ({ key }: { key: string }): boolean => key === 'run/keys-lost' || key === 'run/new-errors';
@@ -127,7 +155,9 @@ function wordsOf(known: RunProgress): Pick<RunDocument, 'sentence' | 'lead'> {
   switch (outcome) {
     case 'done':
       if (confirmBy !== null) return { sentence: 'Done. It is undone unless you confirm it', lead: why };
-      return why === null ? { sentence: 'Done, and checked', lead: null } : { sentence: 'Done', lead: why };
+      return why === null
+        ? { sentence: withChecks('Done', known.checked), lead: null }
+        : { sentence: 'Done', lead: why };
     case 'not-verified':
       return {
         sentence: remaining.some(isHarm)
@@ -154,6 +184,7 @@ function undoneWords({
   cause,
   isRefused,
   evictedKeys,
+  checked,
 }: RunProgress): Pick<RunDocument, 'sentence' | 'lead'> {
   const evicted =
     evictedKeys === 0 ? null : `Redis has evicted ${plural(evictedKeys, 'key')} since the change. They are gone.`;
@@ -167,12 +198,12 @@ function undoneWords({
   const isWhole = why === null && evicted === null;
   if (neglect !== null || cause !== null) {
     const because = neglect === null ? 'It was undone by itself' : `${neglects[neglect]}, so it was undone`;
-    return { sentence: isWhole ? `${because}. Everything is as it was` : `${because}, except for this`, lead };
+    return { sentence: isWhole ? withChecks(because, checked) : `${because}, except for this`, lead };
   }
   if (isWhole && remaining.length > 0)
     return {
-      sentence: "It didn't help, so everything is as it was",
+      sentence: "It didn't help, so it was undone",
       lead: remaining.map(({ summary }) => summary).join(' '),
     };
-  return { sentence: isWhole ? 'Undone. Everything is as it was' : 'Undone, except for this', lead };
+  return { sentence: isWhole ? withChecks('Undone', checked) : 'Undone, except for this', lead };
 }

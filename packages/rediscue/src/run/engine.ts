@@ -1,12 +1,13 @@
 import { errors, isRediscueError } from '../common/errors.ts';
-import { type BoundOperation, bind } from './bind.ts';
+import { type BoundOperation, bind, describe, lossOf } from './bind.ts';
 import { runErrors } from './errors.ts';
 import { noVerdict, type Verdict } from './guard/after.ts';
 import { checkAhead, checkUndo, stepsToUndo } from './guard/before.ts';
 import { watchSteps } from './guard/index.ts';
+import { NotCopied, saveFirst } from './guard/save-first.ts';
 import { afterRestart } from './guard/saving.ts';
 import type { Journal } from './journal.ts';
-import type { Json } from './operation.ts';
+import type { Json, Operation, Way } from './operation.ts';
 import type { Outcome, StepRecord } from './records.ts';
 import type { Tools } from './tools.ts';
 
@@ -35,10 +36,31 @@ export type OnStep = (step: number) => void;
 export async function perform(journal: Journal, tools: Tools, onStep: OnStep): Promise<Ending> {
   const judge = await watchSteps(journal.record.operations, 'do', tools);
   const ending = await doSteps(journal, tools, onStep);
-  if (ending.outcome !== 'done') return { ...ending, verdict: noVerdict };
+  if (ending.outcome !== 'done') return { ...ending, verdict: verdictAfter(ending.error) };
   const [seen, saved] = [await judge(), afterRestart(journal.record)];
   const verdict = { ...seen, harms: [...seen.harms, ...saved.harms], notes: [...seen.notes, ...saved.notes] };
-  return { ...ending, verdict };
+  const changes = journal.record.operations.filter((operation) => describe(operation).effect !== 'none');
+  const areRead = changes.length > 0 && changes.every((operation) => isObservable(operation, 'do', tools));
+  return { ...ending, verdict: withSteps(verdict, areRead) };
+}
+
+/** The step can say how its thing is now. A program of the user may come without a check. */
+const isObservable = (operation: Operation, way: Way, tools: Tools): boolean =>
+  bind(operation, tools).observe !== null && lossOf(operation, way).keys !== 'unknown';
+
+const withSteps = (verdict: Verdict, areRead: boolean): Verdict =>
+  areRead ? { ...verdict, checked: ['steps', ...(verdict.checked ?? [])] } : verdict;
+
+/** Whether all that these steps have changed is as before now. */
+async function areAsBefore(operations: readonly Operation[], tools: Tools): Promise<boolean> {
+  if (operations.length === 0 || !operations.every((operation) => isObservable(operation, 'undo', tools))) return false;
+  for (const operation of operations) {
+    const state = await bind(operation, tools)
+      .observe?.()
+      .catch(() => null);
+    if (state?.is !== 'before') return false;
+  }
+  return true;
 }
 
 async function doSteps(journal: Journal, tools: Tools, onStep: OnStep): Promise<Omit<Ending, 'verdict'>> {
@@ -56,10 +78,18 @@ async function doSteps(journal: Journal, tools: Tools, onStep: OnStep): Promise<
       onStep(index);
       if (changed !== null) return { outcome: 'stopped', why: changed, isOutdated: true };
       if (record.state !== 'begun') continue;
+      await using _ = await saveFirst(journal, operation, 'do', tools);
       const { text, data = null, failure = null, unsaved = null } = await step.do(record.saved);
       const wrong = failure ?? (await step.check(record.saved));
       if (wrong !== null) throw new StepFailed(wrong, data, failure !== null && failure === unsaved);
-      journal.write({ event: 'done', step: index, result: text, data, ...(unsaved !== null && { unsaved }) });
+      journal.write({
+        event: 'done',
+        step: index,
+        result: text,
+        data,
+        ...(unsaved !== null && { unsaved }),
+        ...goneBy(operation, 'do'),
+      });
       onStep(index);
     } catch (error) {
       const why = tools.signal.aborted ? 'it was interrupted' : whyOf(error);
@@ -85,12 +115,13 @@ async function doSteps(journal: Journal, tools: Tools, onStep: OnStep): Promise<
  */
 async function prepare(journal: Journal, index: number, step: BoundOperation): Promise<string | null> {
   const record = journal.record.steps[index] as StepRecord;
+  const operation = journal.record.operations[index] as Operation;
   const state = (await step.observe?.()) ?? null;
   if (record.state === 'begun' || record.state === 'failed') {
     if (state?.is === 'changed' && !step.isRepeatable) return state.what;
     // It took effect before the interruption.
     if (state?.is === 'after' && !step.isRepeatable)
-      journal.write({ event: 'done', step: index, result: 'Done before the interruption' });
+      journal.write({ event: 'done', step: index, result: 'Done before the interruption', ...goneBy(operation, 'do') });
     else if (record.state === 'failed') journal.write({ event: 'intent', step: index, saved: record.saved });
     return null;
   }
@@ -117,12 +148,10 @@ export async function undo(journal: Journal, tools: Tools, onStep: OnStep): Prom
   const { objections } = await checkUndo(journal.record, tools);
   if (objections.length > 0) return { left: objections, isRefused: true, verdict: noVerdict };
   const open = stepsToUndo(journal.record);
-  const judge = await watchSteps(
-    open.map(([, operation]) => operation),
-    'undo',
-    tools,
-  );
+  const operations = open.map(([, operation]) => operation);
+  const judge = await watchSteps(operations, 'undo', tools);
   const left: Undone['left'] = [];
+  let notCopied: NotCopied | null = null;
   for (const [index, operation] of open.toReversed()) {
     const record = journal.record.steps[index] as StepRecord;
     try {
@@ -140,22 +169,37 @@ export async function undo(journal: Journal, tools: Tools, onStep: OnStep): Prom
       else {
         // A file that never got the change needs none back.
         const wasSaved = record.state === 'done' && record.unsaved === null;
+        await using _ = await saveFirst(journal, operation, 'undo', tools);
         const { text, failure = null, unsaved = null, evictedKeys = 0 } = await step.undo(record.saved);
-        journal.write({ event: 'undone', step: index, result: text, ...(evictedKeys > 0 && { evictedKeys }) });
+        // An interrupted step has not said what it took away.
+        const gone = record.state === 'begun' ? goneBy(operation, 'do', 'undo') : goneBy(operation, 'undo');
+        journal.write({ event: 'undone', step: index, result: text, ...(evictedKeys > 0 && { evictedKeys }), ...gone });
         if (failure !== null) left.push({ step: index, why: failure });
         if (unsaved !== null && wasSaved) left.push({ step: index, why: unsaved });
       }
     } catch (error) {
       const why = tools.signal.aborted ? 'it was interrupted' : whyOf(error);
       left.push({ step: index, why, ...(!isRefusal(error) && { mayWorkLater: true }) });
+      if (error instanceof NotCopied) notCopied = error;
       // An earlier step may rely on this one.
-      if (tools.signal.aborted || !bind(operation, tools).isAlone) break;
+      if (tools.signal.aborted || notCopied !== null || !bind(operation, tools).isAlone) break;
     } finally {
       onStep(index);
     }
   }
-  return { left, isRefused: false, verdict: tools.signal.aborted ? noVerdict : await judge() };
+  if (tools.signal.aborted) return { left, isRefused: false, verdict: noVerdict };
+  const seen = withSteps(await judge(), left.length === 0 && (await areAsBefore(operations, tools)));
+  return { left, isRefused: false, verdict: { ...seen, notes: [...seen.notes, ...verdictAfter(notCopied).notes] } };
 }
+
+function goneBy(operation: Operation, ...ways: Way[]): { gone?: string[] } {
+  const gone = ways.flatMap((way) => lossOf(operation, way).gone ?? []);
+  return gone.length === 0 ? {} : { gone };
+}
+
+/** Only the user can waive a copy. */
+const verdictAfter = (error: unknown): Verdict =>
+  error instanceof NotCopied ? { harms: [], notes: [`If you can lose these keys: ${error.waiver}`] } : noVerdict;
 
 class StepFailed extends Error {
   readonly data: Json;
@@ -174,11 +218,12 @@ const refusals: readonly string[] = [
   runErrors.table.notWritten.code,
   errors.table.notFixed.code,
 ];
-const isRefusal = (error: unknown): boolean => isRediscueError(error) && refusals.includes(error.code);
+const isRefusal = (error: unknown): boolean =>
+  error instanceof NotCopied || (isRediscueError(error) && refusals.includes(error.code));
 
 /** A sentence for the person; a fault of ours is thrown on. */
 function whyOf(error: unknown): string {
-  if (error instanceof StepFailed || isRediscueError(error)) return error.message;
+  if (error instanceof StepFailed || error instanceof NotCopied || isRediscueError(error)) return error.message;
   if (error instanceof Error && ('code' in error || error.name === 'ConnectionLost')) return error.message;
   throw error;
 }

@@ -62,9 +62,41 @@ export interface Harm {
   unless: string | null;
 }
 
+/** A server that can lose all its keys by a step. */
+export type AtRisk =
+  /**
+   * It copies `source`. Null: the primary that it has, if it is a replica. `isUp`: it runs whatever the step has done
+   * so far, so it has keys even if it can't be asked.
+   */
+  | { server: string; by: 'copying'; source: string | null; isUp?: true }
+  /** `removing`: its files go, too. */
+  | { server: string; by: 'stopping' | 'removing' };
+
+/** Whose keys a step may remove or replace, one way. */
+export interface Loss {
+  /**
+   * `stay`: nobody's. `own-copy`: the step saves them itself. `on-request`: they go without a copy, and only if the
+   * user asks for that. `unknown`: the step can't see it. A list: the engine saves those that have keys to lose.
+   */
+  keys: 'stay' | 'own-copy' | 'on-request' | 'unknown' | readonly AtRisk[];
+  /** What can't come back afterwards, even by an undo: `closed connections`. */
+  gone?: string;
+  /** The user accepts the loss, so the step is also done if the engine can't save the keys. */
+  isWaived?: boolean;
+}
+
+export const losesNothing = (): Loss => ({ keys: 'stay' });
+
+/** For a step that touches no key, and takes something else away for good. Its undo loses nothing. */
+export const losesOnly =
+  (gone: string) =>
+  (_: unknown, way: Way): Loss => ({ keys: 'stay', ...(way === 'do' && { gone }) });
+
 /** How a kind of operation works. `Saved` goes into the journal before `do` is called. */
 export interface Behaviour<Input, Saved> {
   describe(input: Input): Description;
+  /** Think of both ways, and of what a server does afterwards: a replica copies, and a start loads old files. */
+  loses(input: Input, way: Way): Loss;
   /**
    * Which state the thing is in. Without it, `do` and `undo` may be repeated at any time, and whoever continues an
    * interrupted run repeats them.

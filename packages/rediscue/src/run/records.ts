@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Check } from './contract.ts';
 import { runErrors } from './errors.ts';
 import type { Description, Json, Operation } from './operation.ts';
 
@@ -39,21 +40,36 @@ interface Problem {
 /** Why a run is undone though nobody asked for it: nobody confirmed it, or it was interrupted. */
 export type Neglect = 'no-confirmation' | 'interruption';
 
+/** All keys of a server, which the engine saved before a step removed or replaced them. */
+export interface KeysCopy {
+  server: string;
+  keys: number;
+  /** From the project's folder. */
+  file: string;
+  /** The command that adds those that are missing. */
+  restore: string;
+  /** That command has to be given the server's password. */
+  needsPassword: boolean;
+}
+
 export type Entry =
   | ({ event: 'begun' } & RunStart)
   | { event: 'resumed'; for?: 'undo' | Neglect }
   | { event: 'confirmed' }
   | { event: 'intent'; step: number; saved: Json }
-  | { event: 'done'; step: number; result: string; data?: Json; unsaved?: string }
+  | ({ event: 'copied' } & KeysCopy)
+  | { event: 'lost'; what: string }
+  | { event: 'done'; step: number; result: string; data?: Json; unsaved?: string; gone?: readonly string[] }
   | { event: 'unneeded'; step: number }
   | { event: 'failed'; step: number; why: string; data?: Json }
-  | { event: 'undone'; step: number; result: string; evictedKeys?: number }
+  | { event: 'undone'; step: number; result: string; evictedKeys?: number; gone?: readonly string[] }
   | {
       event: 'ended';
       outcome: Outcome;
       why: string | null;
       remaining?: readonly Problem[];
       notes?: readonly string[];
+      checked?: readonly Check[] | undefined;
       cause?: string | null;
       isRefused?: boolean;
     };
@@ -78,12 +94,17 @@ export interface RunRecord extends RunStart {
   startedAt: string;
   endedAt: string | null;
   steps: StepRecord[];
+  copies: KeysCopy[];
+  /** What can't come back: `closed connections`. */
+  lost: string[];
   outcome: Outcome | null;
   why: string | null;
   /** Problems that it was for and that were still there in the end, and harm that the guard saw. */
   remaining: readonly Problem[];
   /** Warnings of the guard, and what it couldn't check. */
   notes: readonly string[];
+  /** What was compared in the end. Earlier releases didn't write it. */
+  checked: readonly Check[];
   /** It is being undone, or was being undone when it was interrupted. */
   isUndoing: boolean;
   /** When somebody last continued it, or began to undo it. */
@@ -155,10 +176,13 @@ export const emptyRecord = ({ event: _, ...start }: Extract<Entry, { event: 'beg
     ...{ state: 'waiting', saved: null, text: null, data: null, unsaved: null, evictedKeys: 0 },
     ...{ startedAt: null, endedAt: null },
   })),
+  copies: [],
+  lost: [],
   outcome: null,
   why: null,
   remaining: [],
   notes: [],
+  checked: [],
   isUndoing: false,
   resumedAt: null,
   isConfirmed: false,
@@ -169,17 +193,35 @@ export const emptyRecord = ({ event: _, ...start }: Extract<Entry, { event: 'beg
 
 export function apply(record: RunRecord, entry: Entry & { at: string }): void {
   if (entry.event === 'ended') {
-    const { at: endedAt, outcome, why, remaining = [], notes = [], cause = null, isRefused = false } = entry;
-    Object.assign(record, { endedAt, outcome, why, remaining, notes, cause, isRefused, isUndoing: false });
+    const {
+      at: endedAt,
+      outcome,
+      why,
+      remaining = [],
+      notes = [],
+      checked = [],
+      cause = null,
+      isRefused = false,
+    } = entry;
+    Object.assign(record, { endedAt, outcome, why, remaining, notes, checked, cause, isRefused, isUndoing: false });
     return;
   }
   if (entry.event === 'begun') return;
+  if (entry.event === 'copied') {
+    const { server, keys, file, restore, needsPassword } = entry;
+    record.copies.push({ server, keys, file, restore, needsPassword });
+    return;
+  }
+  if (entry.event === 'lost') {
+    record.lost.push(entry.what);
+    return;
+  }
   if (entry.event === 'confirmed') {
     record.isConfirmed = true;
     return;
   }
   if (entry.event === 'resumed') {
-    const ended = { endedAt: null, outcome: null, why: null, remaining: [], notes: [] };
+    const ended = { endedAt: null, outcome: null, why: null, remaining: [], notes: [], checked: [] };
     const neglect = entry.for === 'undo' ? null : (entry.for ?? null);
     const undoing = { isUndoing: entry.for !== undefined, neglect, cause: null, isRefused: false };
     Object.assign(record, { ...ended, ...undoing, resumedAt: entry.at });
@@ -187,6 +229,7 @@ export function apply(record: RunRecord, entry: Entry & { at: string }): void {
   }
   const step = record.steps[entry.step];
   if (step === undefined) return;
+  if ('gone' in entry) record.lost.push(...(entry.gone ?? []));
   step.state = entry.event === 'intent' ? 'begun' : entry.event;
   step.data = 'data' in entry ? (entry.data ?? null) : null;
   if (entry.event === 'done') step.unsaved = entry.unsaved ?? null;

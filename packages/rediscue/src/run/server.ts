@@ -152,6 +152,19 @@ interface ServerOptions {
   project?: string;
 }
 
+/** One that the target names, or that its servers announce as one of their group. Throws `run/no-server`. */
+export async function endpointNamed(
+  name: string,
+  target: Target,
+  project: string | undefined,
+  signal: AbortSignal,
+): Promise<Endpoint> {
+  const lost = project === undefined ? null : await lostReplicaNamed(name, target, project);
+  const found = lost ?? (await findMember(name, target, signal));
+  if (found === null) throw runErrors.noServer({ server: name, target: target.fact.name });
+  return found;
+}
+
 /** Connections to the servers of a target: each is opened once, and again after it was lost. */
 export class RunServers implements AsyncDisposable {
   readonly #target: Target;
@@ -230,13 +243,9 @@ export class RunServers implements AsyncDisposable {
     return work(this.#target);
   }
 
-  /** One that the target names, or that its servers announce as one of their group. */
   async #endpoint(name: string, target: Target): Promise<Endpoint> {
     if (this.#known?.subject === name) return this.#known;
-    const lost = this.#project === undefined ? null : await lostReplicaNamed(name, target, this.#project);
-    const found = lost ?? (await findMember(name, target, this.#signal));
-    if (found === null) throw runErrors.noServer({ server: name, target: target.fact.name });
-    return found;
+    return endpointNamed(name, target, this.#project, this.#signal);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

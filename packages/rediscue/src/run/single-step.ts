@@ -71,8 +71,15 @@ export async function performStep(given: SingleStep, context: Context): Promise<
   await given.prepare?.(journal.folder);
   const { outcome, why, error, verdict } = await perform(journal, tools, () => undefined);
   // After an interruption too: the command may simply be given again.
-  const { harms: remaining, notes } = verdict;
-  journal.write({ event: 'ended', outcome: remaining.length > 0 ? 'not-verified' : outcome, why, remaining, notes });
+  const { harms: remaining, notes, checked } = verdict;
+  journal.write({
+    event: 'ended',
+    outcome: remaining.length > 0 ? 'not-verified' : outcome,
+    why,
+    remaining,
+    notes,
+    checked,
+  });
   if (outcome === 'done') await given.tidy?.(journal.folder);
   const data = journal.record.steps[0]?.data ?? null;
   // Without numbers, it did not come to its end, or had nothing to do.

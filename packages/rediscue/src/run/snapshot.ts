@@ -3,34 +3,55 @@ import { statfs } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { bytes } from '../common/bytes.ts';
-import { attach } from '../data/backup/sources/attach.ts';
-import { findSources } from '../data/backup/sources/find.ts';
+import { backupErrors } from '../data/backup/errors.ts';
+import { isWatched, type SourceGroup } from '../data/backup/sources/find.ts';
+import { openSnapshot } from '../data/backup/sources/open-snapshot.ts';
+import { scanServer } from '../data/backup/sources/scan.ts';
 import { isPlanted } from '../diagnose/causes/security/planted-names.ts';
+import { infoNumber } from '../facts/info.ts';
 import { runErrors } from './errors.ts';
-import type { RunServer } from './server.ts';
+import { endpointNamed, type RunServer } from './server.ts';
 import type { Tools } from './tools.ts';
 
-/** Saves all data of one server as an RDB file, as its replicas get it. */
-export async function saveSnapshot(server: string, file: string, { target, signal, ...tools }: Tools): Promise<void> {
-  const used = Number((await (await tools.server(server)).info()).get('used_memory'));
+/**
+ * Saves all data of one server as an RDB file, which is checked while it arrives, and is on the disk in the end.
+ * Returns how many keys it has.
+ */
+export async function saveSnapshot(server: string, file: string, tools: Tools): Promise<number> {
+  const { target, signal, project } = tools;
+  const at = await tools.server(server);
+  const info = await at.info();
+  const used = infoNumber(info, 'used_memory');
   const { bavail, bsize } = await statfs(dirname(file));
-  if (used > bavail * bsize)
+  if (used !== undefined && used > bavail * bsize)
     throw runErrors.notPossible({
       why: `the data of ${server} takes up to ${bytes(used)}, and the disk of this folder has ${bytes(bavail * bsize)}`,
       instead: 'Run it in a folder on a larger disk.',
     });
-  const groups = await findSources(target, signal);
-  const group = groups.find(({ candidates }) => candidates.some(({ endpoint }) => endpoint.subject === server));
-  if (group === undefined) throw runErrors.noServer({ server, target: target.fact.name });
-  const candidates = group.candidates.filter(({ endpoint }) => endpoint.subject === server);
-  await using _diskless = await withoutPlantedFile(await tools.server(server));
-  const { replica } = await attach({ ...group, candidates }, target, signal);
-  using _ = replica;
-  // The replica uses its buffers again.
-  const copies = async function* (chunks: AsyncIterable<Buffer>) {
-    for await (const chunk of chunks) yield Buffer.from(chunk);
+  const endpoint = await endpointNamed(server, target, project, signal);
+  const group: SourceGroup = {
+    candidates: [{ endpoint, role: info.has('master_link_status') ? 'replica' : 'primary' }],
+    isWatched: target.fact.primaryName != null || (await isWatched(at.connection, signal)),
+    ...{ slots: null, replicationId: null },
   };
-  await pipeline(replica.snapshot(), copies, createWriteStream(file, { mode: 0o600 }), { signal });
+  await using _diskless = await withoutPlantedFile(at);
+  // A replica without a link sends no snapshot, but it still answers reads.
+  const open = info.get('master_link_status') === 'down' ? scanServer : openSnapshot;
+  const { replica } = await open(group, target, signal);
+  using _ = replica;
+  const { Examination } = await import('../data/backup/examination.ts');
+  const examination = new Examination(replica.snapshotBytes);
+  const examined = async function* (chunks: AsyncIterable<Buffer>) {
+    for await (const chunk of chunks) {
+      examination.write(chunk);
+      // The replica uses its buffers again.
+      yield Buffer.from(chunk);
+    }
+  };
+  await pipeline(replica.snapshot(), examined, createWriteStream(file, { mode: 0o600, flush: true }), { signal });
+  const { damage, keys } = examination.end();
+  if (damage !== null) throw backupErrors.snapshotDamaged({ server, why: damage });
+  return keys;
 }
 
 /** A server that sends its data by way of its disk would write an intruder's file for us. */

@@ -1,5 +1,6 @@
 import { isThere } from '../data/backup/restore/aside.ts';
 import { type DataNames, defaultNames } from '../data/backup/restore/data-folder.ts';
+import { dataAtStart, fullReplicaOf } from '../diagnose/causes/fixes/full-replicas.ts';
 import { brewServices, formulaOf } from '../diagnose/causes/fixes/homebrew.ts';
 import { isOfStack } from '../diagnose/causes/fixes/own-stack.ts';
 import { dataDirectory, start, unitOf } from '../diagnose/causes/fixes/start.ts';
@@ -79,7 +80,15 @@ export async function dataOfStopped(at: EndpointView): Promise<{ folder: string;
 export function starting(at: EndpointView, seconds: number): Operation[] {
   const [step] = start(at);
   if (step?.do !== 'run') return [];
-  return [loadData({ server: at.subject, start: [...step.argv], stop: stopCommand(at), seconds })];
+  return [
+    loadData({
+      server: at.subject,
+      start: [...step.argv],
+      stop: stopCommand(at),
+      seconds,
+      ...replicasAhead(at, 'older'),
+    }),
+  ];
 }
 
 /** Null where nothing manages the server, so that SHUTDOWN keeps it down. */
@@ -102,3 +111,9 @@ export const stampOf = (ms: number): string => `${new Date(ms).toISOString().sli
 const loadedBytes = 100 * 1024 ** 2;
 export const secondsFor = (bytes: number | undefined): number =>
   1 + (bytes === undefined ? 0 : Math.round(bytes / loadedBytes));
+
+/** The replica that may have more than a primary loads at its start. `older`: its data was cut or restored. */
+export function replicasAhead(at: EndpointView, data: 'older' | 'own' = 'own'): { replicas?: string[] } {
+  const replica = isOfStack(at) || (data === 'own' && dataAtStart(at) === 'all') ? undefined : fullReplicaOf(at);
+  return replica === undefined ? {} : { replicas: [replica.subject] };
+}

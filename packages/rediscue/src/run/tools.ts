@@ -16,7 +16,7 @@ export interface Tools {
   /** Credentials of stores, and `REDIS_ADMIN_URL`. */
   environment: Readonly<Record<string, string | undefined>>;
   signal: AbortSignal;
-  /** The user accepts that undoing a step makes a server evict keys. */
+  /** The user accepts that an undo makes a server evict keys, and that keys go if they can't be saved. */
   acceptsDataLoss: boolean;
   /** The user accepts that clients get errors after the change. */
   acceptsErrors: boolean;

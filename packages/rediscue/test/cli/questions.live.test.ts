@@ -35,7 +35,9 @@ describe('a question of --fix', () => {
     const folder = project();
     expect((await onTerminal(world, folder, ['audit', '--fix'], { keys: 'y\r' })).status).toBe(0);
     expect(readFileSync(join(folder, 'compose.yaml'), 'utf8')).toContain('redis://cache:6379');
-    expect((await runCommand(world, ['run', 'undo', '--yes'], { folder })).stdout).toContain('Everything is as it was');
+    expect((await runCommand(world, ['run', 'undo', '--yes'], { folder })).stdout).toContain(
+      'Undone. Checked: each change',
+    );
     expect(readFileSync(join(folder, 'compose.yaml'), 'utf8')).toBe(compose);
   });
 });

@@ -74,7 +74,7 @@ test('the question on the terminal confirms it, or undoes it at once', async () 
       next: { cue: 'Keep this change?', keys },
     });
   const declined = await call('n\r');
-  expect(declined.text).toContain('Everything is as it was');
+  expect(declined.text).toContain('Checked: each change');
   expect(await limit()).toBe(50);
   const kept = await call('y\r');
   expect(kept.text).toMatch(/Keep this change\? \[y\/N\] y\n✔ Done/);

@@ -61,7 +61,12 @@ describe.runIf(can('namespaces'))('a fix of files, as a run', () => {
     // Only a person knows whether that port is meant.
     expect((await run('fix', '--yes')).stderr).toContain('no terminal to ask on');
     const done = document(await run('--plan', planned.plan ?? '', '--yes', '--json'));
-    expect(done).toMatchObject({ outcome: 'done', plan: planned.plan, can: ['undo'], sentence: 'Done, and checked' });
+    expect(done).toMatchObject({
+      outcome: 'done',
+      plan: planned.plan,
+      can: ['undo'],
+      sentence: 'Done. Checked: each change and the diagnosis',
+    });
     expect(text()).toBe(content(right));
     expect((await run('--plan', planned.plan ?? '', '--yes')).stderr).toContain(done.id);
     expect(document(await run('undo', done.id ?? '', '--yes', '--json'))).toMatchObject({ outcome: 'undone' });

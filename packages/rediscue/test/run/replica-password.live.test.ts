@@ -77,7 +77,7 @@ async function lockedOut(world: World) {
 
 test.each([1, 900])('the only copy stays, though the app wrote %i keys to the restarted primary', async (keys) => {
   await using world = new World();
-  const { primary, replica, folder, follow, emergency } = await lockedOut(world);
+  const { primary, replica, password, folder, follow, emergency } = await lockedOut(world);
   await primary.stop('SIGKILL');
   rmSync(join(primary.folder, 'data/dump.rdb'), { force: true });
   await primary.start();
@@ -88,10 +88,20 @@ test.each([1, 900])('the only copy stays, though the app wrote %i keys to the re
   expect((await runCommand(world, ['diagnose', '--json'], { folder })).stdout).toContain('may be the only copy');
   expect(await replica.call('DBSIZE')).toBe(500);
 
+  const plan = ['run', 'set-replica-password', '--set', 'accept-data-loss=yes', '--dry-run', '--json'];
+  expect((await runCommand(world, plan, { folder })).stdout).toMatch(/may lose 500 keys .* A copy is saved first/);
   const run = await emergency.run('set-replica-password', '--set', 'accept-data-loss=yes');
   expect(run.steps).toMatchObject([{ effect: 'destructive' }]);
   expect(await replica.call('DBSIZE')).toBe(keys);
-  await expect(emergency.run('undo')).rejects.toThrow(/500 keys that .* had can't be brought back/);
+  await expect(emergency.run('undo')).rejects.toThrow(/500 keys that .* had are not back/);
+  const restore = (run.copies?.[0]?.restore ?? '').replaceAll("'", '').split(' ').slice(1);
+  expect(run.notes.join('\n')).toContain('with the password in REDISCLI_AUTH');
+  const environment = { REDISCLI_AUTH: password };
+  expect(await runCommand(world, [...restore, '--yes'], { folder, environment })).toMatchObject({
+    status: 0,
+    stderr: '',
+  });
+  expect(await primary.call('DBSIZE')).toBe(keys + 500);
 });
 
 test('the only copy stays if the primary was flushed and filled again', async () => {

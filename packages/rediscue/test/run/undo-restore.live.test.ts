@@ -41,7 +41,7 @@ async function emptied(keys: number, commands: string[][] = []) {
 }
 
 const ends = (status: number, text: string) => ({ status, text: expect.stringContaining(text) });
-const asItWas = ends(0, 'Everything is as it was');
+const asItWas = ends(0, 'Undone. Checked: ');
 const many = 100_000;
 
 test('keys that the app creates after an interrupted restore stay', async () => {

@@ -38,7 +38,11 @@ test('the page corrects a file as `diagnose --fix` does, byte for byte, and show
     const { document } = await agent.get<RunDocument>('runs/fix-1');
     return document.outcome === 'running' ? null : document;
   });
-  expect(run).toMatchObject({ outcome: 'done', sentence: 'Done, and checked', can: ['undo'] });
+  expect(run).toMatchObject({
+    outcome: 'done',
+    sentence: 'Done. Checked: each change and the diagnosis',
+    can: ['undo'],
+  });
   expect((await agent.get<{ runs: unknown[] }>('runs')).document.runs).toHaveLength(1);
   expect(readFileSync(join(folder, '.env'), 'utf8')).toBe(content(15));
   expect(leaksIn(JSON.stringify([next, planned, both, run]), [password])).toEqual([]);

@@ -63,10 +63,10 @@ test.runIf(can('chromium'))(
     await user.press('Runbooks');
     await user.press('Show the plan');
     await user.press('Run 1 step');
-    await user.reads('Done, and checked');
+    await user.reads('Done. Checked: each change');
     expect(await client.refusal('SET', 'cart:new', '1')).toBe(null);
     await user.press('Undo');
-    await user.reads('Undone. Everything is as it was');
+    await user.reads('Undone. Checked: each change');
     expect(await client.refusal('SET', 'cart:newer', '1')).toContain('OOM');
   },
 );

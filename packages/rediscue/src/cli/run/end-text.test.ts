@@ -10,7 +10,7 @@ const run: RunDocument = {
   ...{
     target: null,
     plan: null,
-    sentence: 'Done, and checked',
+    sentence: 'Done. Checked: the diagnosis',
     lead: null,
     startedAt: null,
     confirmBy: null,
@@ -21,7 +21,7 @@ const run: RunDocument = {
 };
 
 test('a run is only done and checked if nothing else stops the application', () => {
-  expect(endText(run, terminal)).toBe('✔ Done, and checked.\n');
+  expect(endText(run, terminal)).toBe('✔ Done. Checked: the diagnosis.\n');
   const text = endText(run, terminal, ['Nothing is running on 127.0.0.1:6379.']);
   expect(text).toContain('But this still stops your app:\n  Nothing is running on 127.0.0.1:6379.\n');
   expect(text).not.toContain('✔');
@@ -32,7 +32,7 @@ test('a change that was undone because it did not help has no mark of success', 
   const problem = { key: 'k', summary: 'The password is wrong.' };
   const record = emptyRecord({ event: 'begun', schema: 1, id: 'fix-1', ...start, operations: [], causes: [] }, '');
   const undone = runDocument({ ...record, outcome: 'undone', remaining: [problem] }, false);
-  expect(endText(undone, terminal)).toBe("! It didn't help, so everything is as it was:\n  The password is wrong.\n");
+  expect(endText(undone, terminal)).toBe("! It didn't help, so it was undone:\n  The password is wrong.\n");
   expect(endText(runDocument({ ...record, outcome: 'undone' }, false), terminal)).toMatch(/^✔ Undone/);
   const unclear = runDocument({ ...record, outcome: 'done', why: 'The server could not be checked.' }, false);
   expect(endText(unclear, terminal)).toBe('✔ Done.\n  The server could not be checked.\n');

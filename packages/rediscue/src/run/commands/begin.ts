@@ -5,6 +5,7 @@ import type { Ending } from '../engine.ts';
 import { runErrors } from '../errors.ts';
 import { checkAhead } from '../guard/before.ts';
 import { requireEveryNode } from '../guard/every-node.ts';
+import { copiesAhead } from '../guard/save-first.ts';
 import { Journal } from '../journal.ts';
 import { lockProject } from '../lock.ts';
 import { refuseAtProvider, withUsersWay } from '../managed.ts';
@@ -107,7 +108,11 @@ async function planFor<Made extends Plan>(
   });
   if (view !== null) refuseAtProvider(view, runbook.name, made.operations);
   const down = runbook.isForEveryNode ? await nodesLeftOut(situation) : [];
-  const warnings = [...down, ...(await checkAhead(made.operations, tools))];
+  const warnings = [
+    ...down,
+    ...(await checkAhead(made.operations, tools)),
+    ...(await copiesAhead(made.operations, 'do', tools)),
+  ];
   const plan = warnings.length === 0 ? made : { ...made, warnings, notes: [...(made.notes ?? []), ...warnings] };
   if (plan.operations.length === 0)
     throw runErrors.notPossible({ why: `${runbook.name} has nothing to do`, instead: null });

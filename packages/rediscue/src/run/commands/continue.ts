@@ -6,7 +6,8 @@ import { describe } from '../bind.ts';
 import type { RunDocument } from '../contract.ts';
 import { presentRun, runDocument } from '../document.ts';
 import { runErrors } from '../errors.ts';
-import { checkUndo } from '../guard/before.ts';
+import { checkUndo, stepsToUndo } from '../guard/before.ts';
+import { copiesAhead } from '../guard/save-first.ts';
 import { Journal } from '../journal.ts';
 import { lockProject } from '../lock.ts';
 import type { Description } from '../operation.ts';
@@ -23,7 +24,7 @@ export interface ContinueRequest extends ChangeRequest {
 }
 
 export interface UndoRequest extends ContinueRequest {
-  /** Sets the old values even if Redis then deletes keys. */
+  /** Goes on even if Redis then deletes keys that have no copy. */
   acceptsDataLoss?: boolean;
 }
 
@@ -65,11 +66,12 @@ async function undoWarnings(
   const target = await targetOf(record, named, context);
   const folder = join(runsOf(project), record.id);
   await using tools = openTools({ project, environment, folder, target, signal, progress: () => undefined });
-  return (await checkUndo(record, tools)).warnings;
+  const operations = stepsToUndo(record).map(([, operation]) => operation);
+  return [...(await checkUndo(record, tools)).warnings, ...(await copiesAhead(operations, 'undo', tools))];
 }
 
 /** Asks, and does the steps that are left. Throws `run/unknown-run` and `run/nothing-to-do`. */
-export async function resumeRun(request: ContinueRequest, context: RunContext): Promise<RunResult> {
+export async function resumeRun(request: UndoRequest, context: RunContext): Promise<RunResult> {
   const runs = runsOf(context.folder);
   const record = recordOf(request.run, runs);
   const { id, outcome } = record;

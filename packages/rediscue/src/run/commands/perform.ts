@@ -57,7 +57,11 @@ export async function performRun(
     };
   }
   const outcome = remaining.length > 0 ? 'not-verified' : ending.outcome;
-  journal.write({ event: 'ended', outcome, why: ending.why, remaining, notes: ending.verdict.notes });
+  const { notes, checked: seen = [] } = ending.verdict;
+  // A hosted service may have no Redis here that a diagnosis could check.
+  const isDiagnosed = ending.outcome === 'done' && ((isWhole && target !== null) || journal.record.causes.length > 0);
+  const checked = isDiagnosed ? [...seen, 'diagnosis' as const] : seen;
+  journal.write({ event: 'ended', outcome, why: ending.why, remaining, notes, checked });
   const document = runDocument(journal.record, false);
   const status = ending.isUnsaved ? 1 : ({ done: 0, 'not-verified': 1, stopped: 3, undone: 0 } as const)[outcome];
   return { kind: 'performed', status, document, record: journal.record, others, ending };
@@ -80,8 +84,8 @@ export async function undoJournal(
 /** Writes how an undo has ended: why steps stay as they are, and what the guard saw. */
 export function endUndo(journal: Journal, { left, isRefused, verdict }: Undone, cause: string | null = null): void {
   const why = left.map(({ step, why }) => `step ${step + 1}: ${why}`).join('; ') || null;
-  const { harms: remaining, notes } = verdict;
-  journal.write({ event: 'ended', outcome: 'undone', why, remaining, notes, cause, isRefused });
+  const { harms: remaining, notes, checked } = verdict;
+  journal.write({ event: 'ended', outcome: 'undone', why, remaining, notes, checked, cause, isRefused });
 }
 
 /** After Ctrl-C, a run that is done completely or not at all is undone. A second Ctrl-C ends that, too. */

@@ -57,7 +57,7 @@ export async function tryOut(
     const id = isLasting ? record.id : null;
     const against = question.against(after);
     if (against.length > 0) return { after, kept: null, against, remaining: undo(against), id, record };
-    journal.write({ event: 'ended', outcome: 'done', why: notChecked(after) });
+    journal.write({ event: 'ended', outcome: 'done', why: notChecked(after), checked: ['steps', 'diagnosis'] });
     return { after, kept: edits.map(({ keptAs }) => keptAs), against, remaining: [], id, record };
   } catch (error) {
     undo();

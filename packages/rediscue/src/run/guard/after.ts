@@ -1,6 +1,7 @@
 import { listed } from '../../diagnose/causes/declared/server.ts';
+import type { Check } from '../contract.ts';
 import type { Expected } from './expected.ts';
-import { evictedKeys, hasOtherPrimary, missingKeys } from './lost-keys.ts';
+import { areComparable, evictedKeys, hasOtherPrimary, missingKeys } from './lost-keys.ts';
 import { isKnownError, newErrorsOn } from './new-errors.ts';
 import { type Access, Readers, type Reading } from './reading.ts';
 import { refusalsOf } from './refusing.ts';
@@ -14,6 +15,8 @@ export interface Verdict {
   notes: string[];
   /** Those of the notes that say whether written data survives a restart. They are part of a command's result. */
   afterRestart?: string[];
+  /** What was compared, on every server that had answered before. */
+  checked?: Check[];
 }
 
 export const noVerdict: Verdict = { harms: [], notes: [] };
@@ -64,7 +67,14 @@ async function judge(
   const saved = addsData
     ? await dataAfterRestart(after, otherData, readers, access.signal)
     : { failures: [], notes: [] };
+  const isComplete = after.length > 0 && !silent.some((name) => names.includes(name));
+  const checks: [Check, boolean][] = [
+    ['key-counts', !otherData && areComparable(before, after)],
+    ['evictions', !evictions && after.every(({ info }) => info.has('evicted_keys'))],
+    ['client-errors', errors !== 'all' && after.every(countsErrors)],
+  ];
   return {
+    checked: checks.flatMap(([check, isDone]) => (isComplete && isDone ? [check] : [])),
     afterRestart: saved.notes,
     harms: [
       ...lost.map((summary) => ({ key: 'run/keys-lost' as const, summary })),

@@ -65,15 +65,21 @@ const callsOf = (names: RegExp) => (info: Info) =>
     0,
   );
 
+/** Key counts say something only after a restart or failover, and if nobody has flushed the data meanwhile. */
+export const areComparable = (before: readonly Reading[], after: readonly Reading[]): boolean =>
+  hasOtherPrimary(before, after) &&
+  primariesOf(before).length === primariesOf(after).length &&
+  !primariesOf(after).some(
+    (each) => each.info.get('loading') === '1' || riseOf(each, before, callsOf(/^cmdstat_flush/)) > 0,
+  );
+
 /**
  * Keys without a TTL that didn't come through a restart or a failover. In a process that goes on, only commands and
  * eviction remove them. Where apps delete keys, only the loss of more than half of them is ours for sure.
  */
 export function missingKeys(before: readonly Reading[], after: readonly Reading[]): string[] {
+  if (!areComparable(before, after)) return [];
   const [earlier, now] = [primariesOf(before), primariesOf(after)];
-  if (!hasOtherPrimary(before, after) || earlier.length !== now.length) return [];
-  if (now.some((each) => each.info.get('loading') === '1' || riseOf(each, before, callsOf(/^cmdstat_flush/)) > 0))
-    return [];
   const lasting = sumOf(earlier, (info) => parseKeyspace(info).reduce((sum, db) => sum + db.keys - db.expires, 0));
   const present = sumOf(now, (info) => parseKeyspace(info).reduce((sum, db) => sum + db.keys, 0));
   const missing = lasting - present - now.reduce((sum, each) => sum + riseOf(each, before, evictedIn), 0);

@@ -6,6 +6,7 @@ import { shellLine } from '../../diagnose/fixes/shell.ts';
 import { runErrors } from '../errors.ts';
 import { runContainer } from '../operations/containers/run-container.ts';
 import { defineRunbook } from '../runbook.ts';
+import { replicasAhead } from '../stopped-server.ts';
 import { oneServer } from './one-server.ts';
 import { engineOf, restartOf, restartWaivers } from './restart-redis.ts';
 
@@ -28,7 +29,14 @@ export const restartContainer = defineRunbook({
       return { title: `Restart the container ${container.name}`, operations: [await restartOf(at, situation, waived)] };
     const engine = await engineOf(container.id, container.name, situation.tools.signal);
     const isPaused = container.state === 'paused';
-    const start = runContainer({ engine, id: container.id, name: container.name, server: at.subject, isPaused });
+    const start = runContainer({
+      engine,
+      id: container.id,
+      name: container.name,
+      server: at.subject,
+      isPaused,
+      ...replicasAhead(at),
+    });
     return { title, operations: [start], notes: isPaused ? [] : notesOnStart(at) };
   },
 });

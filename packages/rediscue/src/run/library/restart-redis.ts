@@ -23,6 +23,7 @@ import { runContainer } from '../operations/containers/run-container.ts';
 import { restartServer } from '../operations/processes/restart-server.ts';
 import { startServer } from '../operations/processes/start-server.ts';
 import { defineRunbook, type Situation } from '../runbook.ts';
+import { replicasAhead } from '../stopped-server.ts';
 import { oneServer, stackFolder } from './one-server.ts';
 
 /** Parameters of the runbooks that restart a server. */
@@ -56,10 +57,21 @@ async function startOf(at: EndpointView, { project, tools }: Situation): Promise
   const container = stoppedContainer(at);
   if (container !== undefined && container.pod === null) {
     const engine = await engineOf(container.id, container.name, tools.signal);
-    return runContainer({ engine, id: container.id, name: container.name, server: at.subject, isPaused: false });
+    return runContainer({
+      engine,
+      id: container.id,
+      name: container.name,
+      server: at.subject,
+      isPaused: false,
+      ...replicasAhead(at),
+    });
   }
   const log = at.get('log');
-  const about = { server: at.subject, log: log?.file.startsWith('/') && log.foundBy !== 'stdout' ? log.file : null };
+  const about = {
+    server: at.subject,
+    ...replicasAhead(at),
+    log: log?.file.startsWith('/') && log.foundBy !== 'stdout' ? log.file : null,
+  };
   const folder = stackFolder(at, project);
   if (folder !== null) return startServer({ ...about, by: { kind: 'stack', folder } });
   const unit = unitOf(at);

@@ -25,6 +25,7 @@ export const callServer = defineOperation('call-server', Input, {
     commands: [redisCli(server, ...command)],
     seconds: 1,
   }),
+  loses: () => ({ keys: 'unknown' }),
   observe: async ({ server, until }, tools) => {
     const reply = await (await tools.server(server)).call(...until.command);
     return { is: replyText(until.command, reply).includes(until.lacks) ? 'before' : 'after' };

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { redisCli } from '../by-hand.ts';
-import { defineOperation } from '../operation.ts';
+import { defineOperation, losesNothing } from '../operation.ts';
 import { hashOf, newPassword, PasswordSource, passwordsBefore } from '../passwords.ts';
 import { hashesOf } from '../rotation/old-passwords.ts';
 import {
@@ -37,6 +37,7 @@ export const checkSaving = defineOperation('check-saving', Input, {
     commands: servers.map((server) => redisCli(server, 'CONFIG', 'REWRITE')),
     seconds: 1,
   }),
+  loses: losesNothing,
   do: async (input, tools) => {
     // A person may change the project's files, too, before the run continues.
     passwordsBefore(tools);

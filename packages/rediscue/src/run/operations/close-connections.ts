@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { plural } from '../../common/plural.ts';
 import { redisCli } from '../by-hand.ts';
-import { defineOperation } from '../operation.ts';
+import { defineOperation, losesOnly } from '../operation.ts';
 
 const Input = z.object({ server: z.string() });
 
@@ -18,6 +18,7 @@ export const closeConnections = defineOperation('close-connections', Input, {
     commands: types.map((type) => redisCli(server, 'CLIENT', 'KILL', 'TYPE', type)),
     seconds: 1,
   }),
+  loses: losesOnly('closed connections'),
   do: async ({ server }, tools) => {
     const at = await tools.server(server);
     let closed = 0;

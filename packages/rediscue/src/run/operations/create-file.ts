@@ -5,7 +5,7 @@ import { bytesOf } from '../../common/bytes-of.ts';
 import { isSystemError, reason } from '../../common/system-error.ts';
 import { keepOwner } from '../../stack/owner.ts';
 import { runErrors } from '../errors.ts';
-import { defineOperation } from '../operation.ts';
+import { defineOperation, losesNothing } from '../operation.ts';
 
 /** `file` from the project's folder. The text holds no secret. */
 const Input = z.object({ file: z.string(), text: z.string() });
@@ -23,6 +23,7 @@ export const createFile = defineOperation('create-file', Input, {
     commands: [],
     seconds: 1,
   }),
+  loses: losesNothing,
   observe: async ({ file, text }, { project }) => {
     const now = bytesOf(join(project, file));
     if (now === null) return { is: 'before' };

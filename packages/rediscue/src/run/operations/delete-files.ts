@@ -4,7 +4,7 @@ import { bytes } from '../../common/bytes.ts';
 import { plural } from '../../common/plural.ts';
 import { quoted } from '../../common/quoted.ts';
 import { DiskItems, refuseUsed, sizeOfAll } from '../leftovers.ts';
-import { defineOperation } from '../operation.ts';
+import { defineOperation, losesOnly } from '../operation.ts';
 
 const Input = z.object({ title: z.string(), items: DiskItems });
 
@@ -18,6 +18,7 @@ export const deleteFiles = defineOperation('delete-files', Input, {
     commands: items.map(({ path }) => `rm ${quoted(path)}`),
     seconds: 1,
   }),
+  loses: losesOnly('the deleted files'),
   do: async ({ items }) => {
     for (const { path } of items) {
       await refuseUsed(path);

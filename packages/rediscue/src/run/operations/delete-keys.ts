@@ -37,6 +37,11 @@ export const deleteKeysStep = defineOperation('delete-keys', Input, {
     // On a server that others use; alone, it is some four times as fast.
     seconds: Math.ceil(keys / 3000),
   }),
+  loses: ({ copy }, way) => {
+    // An undo replaces no key, and needs the waiver to evict one.
+    if (way === 'undo') return { keys: 'on-request' };
+    return copy === null ? { keys: 'on-request', gone: 'the deleted keys' } : { keys: 'own-copy' };
+  },
   foresee: async ({ bytes: size, copy }, tools, way) => {
     const why = way === 'do' || copy === null || tools.acceptsDataLoss ? null : await evictionFor(size, tools);
     return why === null ? [] : [{ why, unless: 'If you can lose these keys, add --accept-data-loss.' }];

@@ -7,7 +7,7 @@ import { errors } from '../../common/errors.ts';
 import { isSystemError, reason } from '../../common/system-error.ts';
 import { edited } from '../../diagnose/fixes/edit.ts';
 import { createOldFiles, oldFiles } from '../old-files.ts';
-import { defineOperation, type State } from '../operation.ts';
+import { defineOperation, losesNothing, type State } from '../operation.ts';
 
 const replaced = { line: z.number(), find: z.string(), replace: z.string() };
 const added = { line: z.number(), insertBelow: z.string() };
@@ -40,6 +40,7 @@ export const editFile = defineOperation('edit-file', Input, {
     commands: [],
     seconds: 1,
   }),
+  loses: losesNothing,
   observe: async (input, { project }) => stateOf(input, project),
   // The old file may have been copied, and not be changed yet.
   isRepeatable: true,

@@ -5,7 +5,7 @@ import { plural } from '../../common/plural.ts';
 import { infoNumber } from '../../facts/info.ts';
 import { infoParts, numberOf } from '../../redis/index.ts';
 import { redisCli } from '../by-hand.ts';
-import { defineOperation } from '../operation.ts';
+import { defineOperation, losesOnly } from '../operation.ts';
 
 /** The numbers are those of the plan. Null: the server doesn't report them. */
 const Input = z.object({ server: z.string(), scripts: z.number().nullable(), bytes: z.number().nullable() });
@@ -29,6 +29,7 @@ export const flushScriptsStep = defineOperation('flush-scripts', Input, {
       seconds: 3,
     };
   },
+  loses: losesOnly('cached scripts, until clients load them again'),
   do: async ({ server }, tools) => {
     await (await tools.server(server)).call('SCRIPT', 'FLUSH', 'ASYNC');
     return 'its script cache was emptied';

@@ -3,7 +3,7 @@ import { plural } from '../../common/plural.ts';
 import { RedisError } from '../../redis/index.ts';
 import { redisCli } from '../by-hand.ts';
 import { Clients, clientsOf } from '../clients.ts';
-import { defineOperation } from '../operation.ts';
+import { defineOperation, losesOnly } from '../operation.ts';
 
 const Input = z.object({
   server: z.string(),
@@ -27,6 +27,7 @@ export const killClientsStep = defineOperation<typeof Input, number[]>('kill-cli
     ],
     seconds: 1,
   }),
+  loses: losesOnly('closed connections'),
   // Whoever continues after a crash doesn't close the new connections as well.
   save: async ({ server, clients, withinMs }, tools) => {
     const at = withinMs > 0 ? await tools.hold(server, withinMs) : await tools.server(server);

@@ -3,7 +3,7 @@ import { until } from '../../common/wait.ts';
 import { RedisError } from '../../redis/index.ts';
 import { redisCli } from '../by-hand.ts';
 import { runErrors } from '../errors.ts';
-import { defineOperation } from '../operation.ts';
+import { defineOperation, losesOnly } from '../operation.ts';
 import type { RunServer } from '../server.ts';
 
 const Input = z.object({ server: z.string() });
@@ -26,6 +26,7 @@ export const killScriptStep = defineOperation('kill-script', Input, {
     commands: [redisCli(server, 'SCRIPT', 'KILL'), redisCli(server, 'FUNCTION', 'KILL')],
     seconds: 1,
   }),
+  loses: losesOnly('the stopped call of the script'),
   observe: async ({ server }, tools) => ({
     is: (await busyReply(await tools.server(server), tools.signal)) === null ? 'after' : 'before',
   }),

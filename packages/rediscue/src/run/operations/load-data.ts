@@ -7,6 +7,7 @@ import { totalKeys } from '../../redis/index.ts';
 import { runErrors } from '../errors.ts';
 import { defineOperation } from '../operation.ts';
 import type { Tools } from '../tools.ts';
+import { lossByStart } from './processes/held.ts';
 
 const Words = z.array(z.string()).min(1);
 const Input = z.object({
@@ -16,6 +17,8 @@ const Input = z.object({
   stop: Words.nullable(),
   /** How long it may take to load its data. */
   seconds: z.number(),
+  /** Its replicas that may have more than its files. */
+  replicas: z.array(z.string()).exactOptional(),
 });
 
 const slowest = 10;
@@ -32,6 +35,7 @@ export const loadData = defineOperation('load-data', Input, {
     commands: [start.map(quoted).join(' ')],
     seconds,
   }),
+  loses: lossByStart,
   observe: async ({ server }, tools) => ({ is: (await isRunning(server, tools)) ? 'after' : 'before' }),
   do: async ({ server, start, seconds }, tools) => {
     // After several failures in a row, systemd refuses to start it.

@@ -7,7 +7,7 @@ import { plural } from '../../common/plural.ts';
 import { quoted } from '../../common/quoted.ts';
 import { runErrors } from '../errors.ts';
 import { DiskItems, refuseUsed, sizeOfAll } from '../leftovers.ts';
-import { defineOperation } from '../operation.ts';
+import { defineOperation, losesNothing } from '../operation.ts';
 import type { Tools } from '../tools.ts';
 
 const Input = z.object({
@@ -76,6 +76,7 @@ export const moveFiles = defineOperation('move-files', Input, {
     commands: items.map(({ path }) => `mv ${quoted(path)} ${quoted(to ?? '.rediscue/runs/')}`),
     seconds: Math.ceil(sizeOfAll(items) / bytesPerSecond),
   }),
+  loses: losesNothing,
   do: async (input, tools) => {
     for (const [index, { path, bytes: size }] of input.items.entries()) {
       tools.progress(`moving ${path}`);

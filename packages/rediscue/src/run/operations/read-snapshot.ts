@@ -10,7 +10,7 @@ import { jsonContent } from '../../data/backup/objects.ts';
 import { backupOfSnapshot } from '../../data/backup/of-snapshot.ts';
 import { openStore } from '../../data/backup/stores/index.ts';
 import { dropRebuilt, rebuiltFolder, rebuiltManifest } from '../backup-source.ts';
-import { defineOperation } from '../operation.ts';
+import { defineOperation, losesNothing } from '../operation.ts';
 
 const Input = z.object({ file: z.string(), server: z.string(), keys: z.number() });
 
@@ -24,6 +24,7 @@ export const readSnapshotStep = defineOperation('read-snapshot', Input, {
     commands: [`cp -p ${quoted(file)} ${quoted(`${file}.keep`)}`],
     seconds: 1 + Math.round(keys / 500_000),
   }),
+  loses: losesNothing,
   do: async ({ file, server, keys }, tools) => {
     await dropRebuilt(tools.folder);
     const store = await openStore(join(tools.folder, rebuiltFolder), {});

@@ -32,6 +32,8 @@ export const repairData = defineOperation<typeof Input, { kept: string[] }>('rep
     commands: [],
     seconds,
   }),
+  // Both ways, the files that it replaces are kept.
+  loses: () => ({ keys: 'own-copy' }),
   save: async ({ folder, names }) => ({ kept: await dataIn(folder, names) }),
   do: async ({ folder, names, what, keptIn, to }, tools, { kept }) => {
     await whenUnused(folder, tools.signal);

@@ -42,6 +42,8 @@ export const restoreFolder = defineOperation<typeof Input, Saved>('restore-folde
     commands: restoreCommands(source, '--dir', folder),
     seconds: 2 + Math.round(keys / 200_000),
   }),
+  // Both ways, the files that it replaces are kept.
+  loses: () => ({ keys: 'own-copy' }),
   save: async ({ source, folder, names, own }, tools) => {
     const { manifest } = await openBackup(source, tools);
     const folders = foldersOf(manifest, folder);

@@ -47,6 +47,14 @@ export const restoreKeysStep = defineOperation<typeof Input, { keptAs: string | 
     commands: [],
     seconds: 2 + Math.round(keys / 20_000),
   }),
+  loses: ({ safety, overwrite }, way) => {
+    if (way === 'do' && !overwrite) return { keys: 'stay' };
+    if (safety === null) return { keys: 'on-request', ...(way === 'do' && { gone: 'the overwritten values' }) };
+    return {
+      keys: 'own-copy',
+      gone: `writes to these keys between the backup and the ${way === 'do' ? 'restore' : 'undo'}`,
+    };
+  },
   save: async (input, tools) => {
     const { source, safety, name } = input;
     const { readable, manifest } = await openBackup(source, tools);

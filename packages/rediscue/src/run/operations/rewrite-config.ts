@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { redisCli } from '../by-hand.ts';
 import { nopassAhead, saveSettings } from '../guard/saving.ts';
-import { defineOperation } from '../operation.ts';
+import { defineOperation, losesNothing } from '../operation.ts';
 import { shown } from '../settings/kinds.ts';
 
 /** `from`: what the file of the server says now. The server runs with `to` already. */
@@ -22,6 +22,7 @@ export const rewriteConfig = defineOperation('rewrite-config', Input, {
     commands: [redisCli(server, 'CONFIG', 'REWRITE')],
     seconds: 1,
   }),
+  loses: losesNothing,
   foresee: async ({ server }, tools, way) => (way === 'do' ? nopassAhead(await tools.server(server)) : []),
   do: async ({ server }, tools) => {
     const { text, unsaved = null } = await saveSettings(await tools.server(server));

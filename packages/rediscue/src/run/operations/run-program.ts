@@ -25,6 +25,7 @@ export const runProgramStep = defineOperation('run-program', Input, {
     commands: [shellLine(program)],
     seconds,
   }),
+  loses: ({ effect }) => ({ keys: effect === 'none' ? 'stay' : 'unknown' }),
   observe: async ({ check }, tools) => {
     if (check === null) return { is: 'unknown' };
     const { status } = await tools.program(check);

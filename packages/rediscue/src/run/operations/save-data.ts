@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { poll } from '../../common/wait.ts';
 import { redisCli } from '../by-hand.ts';
 import { runErrors } from '../errors.ts';
-import { defineOperation } from '../operation.ts';
+import { defineOperation, losesNothing } from '../operation.ts';
 
 const Input = z.object({
   server: z.string(),
@@ -35,6 +35,7 @@ export const saveData = defineOperation('save-data', Input, {
     commands: [redisCli(server, kinds[what].command)],
     seconds,
   }),
+  loses: losesNothing,
   do: async ({ server, what, runId }, tools) => {
     const { command, name, busy, status } = kinds[what];
     const running = await tools.server(server);

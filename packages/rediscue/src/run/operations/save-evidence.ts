@@ -22,7 +22,7 @@ import { loadProjectPasswords } from '../../config/project-passwords.ts';
 import { maskInLogs } from '../../facts/secret-shape.ts';
 import { runErrors } from '../errors.ts';
 import { copyMasked, isText, maskedText } from '../masked-copy.ts';
-import { defineOperation } from '../operation.ts';
+import { defineOperation, losesNothing } from '../operation.ts';
 import { replyText } from '../reply-text.ts';
 import { saveSnapshot } from '../snapshot.ts';
 import type { Tools } from '../tools.ts';
@@ -49,6 +49,7 @@ export const saveEvidence = defineOperation('save-evidence', Input, {
     commands: [],
     seconds: 1 + items.length / 10,
   }),
+  loses: losesNothing,
   // The hashes are written last.
   observe: async (_, tools) => ({ is: existsSync(join(evidenceOf(tools), sums)) ? 'after' : 'before' }),
   do: async ({ items }, tools) => {

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { redisCli } from '../by-hand.ts';
-import { defineOperation } from '../operation.ts';
+import { defineOperation, losesNothing } from '../operation.ts';
 import { noteProgress, progressOn } from '../users/progress.ts';
 import { saveUsersOf } from '../users/save.ts';
 
@@ -16,6 +16,7 @@ export const saveUsers = defineOperation('save-users', Input, {
     commands: [redisCli(server, ...by.split(' '))],
     seconds: 1,
   }),
+  loses: losesNothing,
   do: async ({ server }, tools) => {
     const at = await tools.server(server);
     const { changedAt = Date.now() } = progressOn(tools, server) ?? {};

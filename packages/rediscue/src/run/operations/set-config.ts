@@ -53,6 +53,8 @@ export const setConfig = defineOperation('set-config', Input, {
     ],
     seconds: 1,
   }),
+  // What a server has evicted is counted, and is part of the result.
+  loses: (input, way) => ({ keys: 'on-request', ...(way === 'do' && 'deletes' in input && { gone: 'evicted keys' }) }),
   observe: async ({ server, settings }, tools) => stateOf(settings, await tools.server(server)),
   // The setting may have been changed, and not be saved yet.
   isRepeatable: true,

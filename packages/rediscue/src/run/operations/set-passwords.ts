@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { namedFields, RedisError } from '../../redis/index.ts';
 import { redisCliWithPassword } from '../by-hand.ts';
 import { runErrors } from '../errors.ts';
-import { defineOperation } from '../operation.ts';
+import { defineOperation, losesNothing } from '../operation.ts';
 import { passwordsInFiles } from '../password-in-files.ts';
 import { askingPassword, hashOf, newPassword, PasswordSource, passwordFileOf, writePrivately } from '../passwords.ts';
 import { saveMark } from '../rotation/connections.ts';
@@ -62,6 +62,8 @@ export const setPasswords = defineOperation('set-passwords', Input, {
     ],
     seconds: 1,
   }),
+  // A replica that this would let in again may have the only copy: its runbooks call `refuseLockedOutCopies`.
+  loses: losesNothing,
   observe: async ({ server, users, old, source }, tools) => {
     const at = await tools.server(server);
     const names = await namesOf(at, users);

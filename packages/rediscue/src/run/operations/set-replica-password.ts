@@ -46,6 +46,8 @@ export const setReplicaPasswordStep = defineOperation<typeof Input, { keys: numb
       ],
       seconds: 7,
     }),
+    loses: ({ server, primary, mayDelete = false }, way) =>
+      way === 'do' ? { keys: [{ server, by: 'copying', source: primary }], isWaived: mayDelete } : { keys: 'stay' },
     isAlone: true,
     foresee: async ({ server, lasting }, tools, way) =>
       way === 'undo' && lasting ? unsavedAhead(await tools.server(server)) : [],
@@ -79,7 +81,7 @@ export const setReplicaPasswordStep = defineOperation<typeof Input, { keys: numb
       await at.call('CONFIG', 'SET', 'masterauth', old);
       const { text, unsaved = null } = input.lasting ? await saveSettings(at) : { text: '' };
       const isGone = replaced !== null && (await onlyCopyOn(input, tools).catch(() => null))?.keys !== replaced.keys;
-      const failure = isGone ? `the ${plural(replaced.keys, 'key')} that ${at.name} had can't be brought back` : null;
+      const failure = isGone ? `the ${plural(replaced.keys, 'key')} that ${at.name} had are not back` : null;
       return { text: `it has the old masterauth again${text}`, unsaved, failure };
     },
   },

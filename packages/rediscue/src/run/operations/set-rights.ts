@@ -3,7 +3,7 @@ import { namedFields } from '../../redis/index.ts';
 import { exactRules, losesAdministration, type Rights, rightsOf, rightsText } from '../acl/index.ts';
 import { redisCli } from '../by-hand.ts';
 import { runErrors } from '../errors.ts';
-import { defineOperation, type State } from '../operation.ts';
+import { defineOperation, losesNothing, type State } from '../operation.ts';
 import { type RunServer, textsOf } from '../server.ts';
 import { noteProgress, progressOn } from '../users/progress.ts';
 import { saveUsersOf, usersUnsavedAhead } from '../users/save.ts';
@@ -28,6 +28,7 @@ export const setRights = defineOperation('set-rights', Input, {
     commands: [redisCli(server, 'ACL', 'SETUSER', user, ...exactRules(to, from))],
     seconds: 1,
   }),
+  loses: losesNothing,
   observe: async (input, tools) => stateOf(input, await rightsOf(await tools.server(input.server), input.user)),
   // The rights may have been changed back, and not be saved yet.
   isRepeatable: true,

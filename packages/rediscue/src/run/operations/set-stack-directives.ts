@@ -61,6 +61,8 @@ export const setStackDirectives = defineOperation('set-stack-directives', Input,
     commands: ['rediscue up --detach'],
     seconds: 5,
   }),
+  // What a server has evicted is counted, and is part of the result.
+  loses: () => ({ keys: 'on-request' }),
   isAlone: true,
   objection: async ({ settings }, tools) =>
     tools.acceptsDataLoss ? null : evictionObjection(await nodesOf(tools), valuesOf(settings, 'from')),

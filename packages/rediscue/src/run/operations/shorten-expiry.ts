@@ -35,6 +35,8 @@ export const shortenExpiryStep = defineOperation('shorten-expiry', Input, {
     // On a server that others use.
     seconds: Math.ceil(keys / 4000),
   }),
+  // To let them expire is what the user asks for.
+  loses: (_, way) => (way === 'do' ? { keys: 'on-request', gone: 'keys that have expired' } : { keys: 'stay' }),
   do: async ({ pattern, database, keys, within, withinMs, jitter }, tools) => {
     const total = { shortened: 0, left: 0, failed: 0, firstFailure: null as string | null };
     await using file = await newCopy(copy, tools, Buffer.alloc(0));

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { plural } from '../../common/plural.ts';
 import { namedFields, RedisError } from '../../redis/index.ts';
 import { runErrors } from '../errors.ts';
-import { defineOperation } from '../operation.ts';
+import { defineOperation, losesNothing } from '../operation.ts';
 import { hashOf, newCredentials, passwordsBefore } from '../passwords.ts';
 import { hashesOf } from '../rotation/old-passwords.ts';
 import { textsOf } from '../server.ts';
@@ -24,6 +24,7 @@ export const tryOldPasswords = defineOperation('try-old-passwords', Input, {
     commands: [],
     seconds: 1,
   }),
+  loses: losesNothing,
   do: async ({ server, isForAll }, tools) => {
     const at = await tools.server(server);
     const flags = textsOf(namedFields(await at.call('ACL', 'GETUSER', 'default'))?.get('flags'));

@@ -6,7 +6,7 @@ import { parseSentinelPeers } from '../../redis/index.ts';
 import { announcedAt, type Target } from '../../redis/target/index.ts';
 import { redisCliWithPassword } from '../by-hand.ts';
 import { runErrors } from '../errors.ts';
-import { defineOperation } from '../operation.ts';
+import { defineOperation, losesNothing } from '../operation.ts';
 import { askingPassword, newPassword, PasswordSource, passwordsBefore } from '../passwords.ts';
 import { RunServer } from '../server.ts';
 import type { Tools } from '../tools.ts';
@@ -33,6 +33,7 @@ export const updateSentinels = defineOperation('update-sentinels', Input, {
     commands: [askingPassword(redisCliWithPassword(sentinel, '', 'SENTINEL', 'SET', group, 'auth-pass'))],
     seconds: 1,
   }),
+  loses: losesNothing,
   // They don't show the password that they have, so it may be set again at any time.
   do: async ({ group, user, source }, tools) => setAll(group, newPassword(tools, user, source), tools),
   undo: async ({ group, user, isFirst }, tools) => {

@@ -3,7 +3,7 @@ import { plural } from '../../common/plural.ts';
 import { until } from '../../common/wait.ts';
 import { refusedSince } from '../acl/index.ts';
 import { redisCli } from '../by-hand.ts';
-import { defineOperation } from '../operation.ts';
+import { defineOperation, losesNothing } from '../operation.ts';
 import { progressOn } from '../users/progress.ts';
 import { RightsInput } from './set-rights.ts';
 
@@ -26,6 +26,7 @@ export const watchRefusals = defineOperation('watch-refusals', Input, {
     commands: servers.map(({ server }) => redisCli(server, 'ACL', 'LOG')),
     seconds,
   }),
+  loses: losesNothing,
   do: async ({ user, seconds, servers }, tools) => {
     const findRefusal = async () => {
       for (const { server, from } of servers) {

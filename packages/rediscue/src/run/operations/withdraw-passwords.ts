@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { redisCli, redisCliWithPassword } from '../by-hand.ts';
 import { runErrors } from '../errors.ts';
-import { defineOperation } from '../operation.ts';
+import { defineOperation, losesOnly } from '../operation.ts';
 import { askingPassword, hashOf, newPassword, PasswordSource } from '../passwords.ts';
 import { hashesOf, OldPasswords } from '../rotation/old-passwords.ts';
 import { Patience, patienceOf } from '../rotation/patience.ts';
@@ -40,6 +40,7 @@ export const withdrawPasswords = defineOperation('withdraw-passwords', Input, {
     ]),
     seconds: 5,
   }),
+  loses: losesOnly('closed connections'),
   observe: async ({ servers, users, source }, tools) => {
     for (const name of servers) {
       const at = await tools.server(name);

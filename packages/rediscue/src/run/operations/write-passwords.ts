@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { changeFile } from '../../common/change-file.ts';
 import { runErrors } from '../errors.ts';
-import { defineOperation, type State } from '../operation.ts';
+import { defineOperation, losesNothing, type State } from '../operation.ts';
 import { filesWith, othersText, passwordsInFiles } from '../password-in-files.ts';
 import { newPassword, PasswordSource, passwordsBefore, writePrivately } from '../passwords.ts';
 import type { Tools } from '../tools.ts';
@@ -45,6 +45,7 @@ export const writePasswords = defineOperation('write-passwords', Input, {
     commands: restart === null ? [] : [restart],
     seconds: restart === null ? 1 : 10,
   }),
+  loses: losesNothing,
   observe: async (_, tools) => {
     const states = savedFiles(tools).map(({ file, before, after }): State => {
       const now = readFileSync(join(tools.project, file));

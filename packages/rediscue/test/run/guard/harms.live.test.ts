@@ -71,8 +71,8 @@ test('a change that makes the writes of an app fail is undone, unless that is as
     ends(1, /get NOREPLICAS errors now.*undone by itself/s),
   );
   expect(await server.call('SET', 'a', '1')).toBe('OK');
-  expect(await run('run stop-writes --yes')).toEqual(ends(0, /Done, and checked/));
-  expect(await run('run undo --yes')).toEqual(ends(0, /Everything is as it was/));
+  expect(await run('run stop-writes --yes')).toEqual(ends(0, /Done. Checked: each change/));
+  expect(await run('run undo --yes')).toEqual(ends(0, /Undone. Checked: each change/));
   expect(await run('config apply min-replicas-to-write=1 --break-clients --yes')).toEqual(ends(0, /Done/));
 });
 
@@ -86,7 +86,7 @@ test('undoing a raised limit warns that writes fail again, and fails if they do'
   );
   expect(await run('run undo --yes')).toEqual(ends(0, /refuses writes now \(OOM\)/));
   await using _ = await busyApp(server, writes);
-  expect(await run('run raise-memory-limit --yes')).toEqual(ends(0, /Done, and checked/));
+  expect(await run('run raise-memory-limit --yes')).toEqual(ends(0, /Done. Checked: each change/));
   expect(await run('run undo --yes')).toEqual(ends(1, /Undone, but something is wrong now.*get OOM errors now/s));
 });
 
@@ -178,7 +178,7 @@ test('a setting that could not be saved is saved when the command is repeated', 
   for (const _ of ['first', 'again'])
     expect(await run('config apply hz=20 --yes')).toEqual(ends(1, /A restart undoes this/));
   await server.call('ACL', 'SETUSER', 'default', '+config|rewrite');
-  expect(await run('config apply hz=20 --yes')).toEqual(ends(0, /Done, and checked/));
+  expect(await run('config apply hz=20 --yes')).toEqual(ends(0, /Done. Checked: evictions/));
   expect(readFileSync(server.configFile, 'utf8')).toMatch(/^hz 20$/m);
   for (const setting of ['hz=20', 'timeout=0'])
     expect(await run(`config apply ${setting} --yes`)).toEqual(ends(0, /Nothing to do/));

@@ -38,9 +38,13 @@ export const continueOptions = {
   ...contextOptions,
   json,
 } as const satisfies Options;
+export const resumeOptions = {
+  ...continueOptions,
+  'accept-data-loss': { type: 'boolean', what: "Continue even if keys that a step removes can't be saved first." },
+} as const satisfies Options;
 export const undoOptions = {
   ...continueOptions,
-  'accept-data-loss': { type: 'boolean', what: 'Undo even if that evicts keys, or deletes changed ones.' },
+  'accept-data-loss': { type: 'boolean', what: 'Undo even if that evicts or deletes keys that have no copy.' },
 } as const satisfies Options;
 export const rehearseOptions = {
   set: runOptions.set,

@@ -105,7 +105,7 @@ async function ofCluster(
  * Sentinels greet each other through a channel of the primary. An account that may not see that is taken for one
  * without Sentinels.
  */
-async function isWatched(connection: Connection, signal: AbortSignal): Promise<boolean> {
+export async function isWatched(connection: Connection, signal: AbortSignal): Promise<boolean> {
   const reply = await connection.call(['PUBSUB', 'NUMSUB', '__sentinel__:hello'], { timeoutMs: answerMs, signal });
   return Array.isArray(reply) && Number(reply[1]) > 0;
 }

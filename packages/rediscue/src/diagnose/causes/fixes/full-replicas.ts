@@ -33,7 +33,7 @@ export const fullReplicaOf = (primary: EndpointView): EndpointView | undefined =
     .toSorted((one, other) => offsetOf(other) - offsetOf(one))[0];
 
 /** How much of its data a stopped server has after its next start. */
-function dataAtStart(at: EndpointView): 'all' | 'none' | 'unknown' {
+export function dataAtStart(at: EndpointView): 'all' | 'none' | 'unknown' {
   const data = at.get('data');
   const declared = declaredStart(at);
   if (appendOnlyOn(at) === true || declared?.setting('appendonly') === 'yes')

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { EngineClient } from '../../engine-client.ts';
 import { runErrors } from '../../errors.ts';
 import { defineOperation } from '../../operation.ts';
+import { unsavedInContainer } from '../processes/held.ts';
 import { bringBack, discard, kept, keptImage, remove, saveDescription, saveFiles, start, stop } from './kept.ts';
 
 const Input = z.object({
@@ -21,6 +22,7 @@ export const removeContainer = defineOperation('remove-container', Input, {
     commands: [`docker commit ${name} ${keptImage(name)}`, `docker stop ${name}`, `docker rm ${name}`],
     seconds: 5,
   }),
+  loses: (_, way) => (way === 'do' ? { keys: 'own-copy', gone: unsavedInContainer } : { keys: 'stay' }),
   observe: async ({ engine, id }, { signal }) => ({
     is: (await (await EngineClient.open(engine, signal)).inspect(id)) === null ? 'after' : 'before',
   }),

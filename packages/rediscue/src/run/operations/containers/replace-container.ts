@@ -4,7 +4,7 @@ import { EngineClient } from '../../engine-client.ts';
 import { runErrors } from '../../errors.ts';
 import { defineOperation } from '../../operation.ts';
 import type { Tools } from '../../tools.ts';
-import { keepData } from '../processes/held.ts';
+import { keepData, unsavedInContainer } from '../processes/held.ts';
 import { createLike } from './create.ts';
 import {
   bringBack,
@@ -58,6 +58,14 @@ export const replaceContainer = defineOperation('replace-container', Input, {
     commands: compose === null ? [] : [compose.map(quoted).join(' ')],
     seconds: 10,
   }),
+  loses: ({ server, canLogIn }, way) => {
+    if (way === 'do')
+      return { keys: 'own-copy', gone: server !== null && canLogIn ? 'closed connections' : unsavedInContainer };
+    // The old container comes back with its old files.
+    return server === null
+      ? { keys: 'unknown', gone: 'data that was only inside the new container' }
+      : { keys: [{ server, by: 'removing' }] };
+  },
   observe: async ({ engine, id }, { signal }) => ({
     is: (await (await EngineClient.open(engine, signal)).inspect(id)) === null ? 'after' : 'before',
   }),

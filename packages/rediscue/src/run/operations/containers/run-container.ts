@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { EngineClient } from '../../engine-client.ts';
 import { defineOperation } from '../../operation.ts';
+import { lossByStart } from '../processes/held.ts';
 import { start, stop } from './kept.ts';
 
 const Input = z.object({
@@ -11,6 +12,8 @@ const Input = z.object({
   server: z.string().nullable(),
   /** It is paused now; otherwise it is stopped. */
   isPaused: z.boolean(),
+  /** Its replicas that may have more than its files. */
+  replicas: z.array(z.string()).exactOptional(),
 });
 
 const answerMs = 60_000;
@@ -25,6 +28,7 @@ export const runContainer = defineOperation('run-container', Input, {
     commands: [`docker ${isPaused ? 'unpause' : 'start'} ${name}`],
     seconds: 3,
   }),
+  loses: (input, way) => (input.isPaused ? { keys: 'stay' } : lossByStart(input, way)),
   observe: async ({ engine, id, name }, { signal }) => {
     const now = await (await EngineClient.open(engine, signal)).inspect(id);
     if (now === null) return { is: 'changed', what: `there is no container ${name} any more` };

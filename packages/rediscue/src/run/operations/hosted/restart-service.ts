@@ -15,6 +15,8 @@ export const restartService = defineOperation('restart-service', Input, {
     commands: [],
     seconds: 60,
   }),
+  loses: (_, way) =>
+    way === 'do' ? { keys: 'unknown', gone: 'what the service had only in memory' } : { keys: 'stay' },
   observe: async (input, tools) => {
     const { revision, state } = await new ServiceHost(input, tools).read();
     if (revision === input.revision) return { is: 'before' };

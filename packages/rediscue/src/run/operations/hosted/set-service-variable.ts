@@ -27,6 +27,7 @@ export const setServiceVariable = defineOperation('set-service-variable', Input,
     commands: [],
     seconds: 120,
   }),
+  loses: () => ({ keys: 'unknown', gone: 'what the service had only in memory' }),
   observe: async (input, tools) => (await found(input, tools)).state,
   save: async ({ service, name, source, ...id }, tools) => {
     const { revision, variables } = await new ServiceHost({ ...id, service }, tools).read();

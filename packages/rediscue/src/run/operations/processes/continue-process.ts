@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { statOf } from '../../../common/os/proc.ts';
 import { until } from '../../../common/wait.ts';
 import { runErrors } from '../../errors.ts';
-import { defineOperation } from '../../operation.ts';
+import { defineOperation, losesNothing } from '../../operation.ts';
 
 const Input = z.object({ server: z.string(), pid: z.number(), startedAt: z.string() });
 
@@ -19,6 +19,7 @@ export const continueProcess = defineOperation('continue-process', Input, {
     commands: [`kill -CONT ${pid}`],
     seconds: 1,
   }),
+  loses: losesNothing,
   observe: async ({ pid, startedAt }) => {
     const now = statOf(pid);
     if (now === null || !isSameStart(now.startedAtMs, startedAt))

@@ -2,6 +2,7 @@ import { plural } from '../../../common/plural.ts';
 import { until } from '../../../common/wait.ts';
 import { totalKeys } from '../../../redis/index.ts';
 import { runErrors } from '../../errors.ts';
+import type { Loss, Way } from '../../operation.ts';
 import type { RunServer } from '../../server.ts';
 import { steadily } from '../../steadily.ts';
 import type { Tools } from '../../tools.ts';
@@ -68,6 +69,18 @@ export async function keepData(
   if ((await server.info()).get('rdb_last_bgsave_status') !== 'ok') throw refuse('its log says why');
   return now;
 }
+
+/** Replicas copy what a primary has loaded. The undo stops a server that the app has written to since. */
+export function lossByStart(
+  { server, replicas = [] }: { server: string | null; replicas?: readonly string[] },
+  way: Way,
+): Loss {
+  if (way === 'do')
+    return { keys: replicas.map((each) => ({ server: each, by: 'copying', source: null, isUp: true })) };
+  return server === null ? { keys: 'unknown', gone: unsavedInContainer } : { keys: [{ server, by: 'stopping' }] };
+}
+
+export const unsavedInContainer = 'what the container had only in memory';
 
 /** Waits until a server has loaded its data. False if that takes too long. */
 export const loaded = (name: string, tools: Tools): Promise<boolean> =>

@@ -64,6 +64,12 @@ export const restartServer = defineOperation('restart-server', Input, {
     commands: commandsFor(by),
     seconds: 5,
   }),
+  loses: ({ server, canLogIn, mayDelete = false }, way) => {
+    if (way === 'undo') return { keys: 'stay' };
+    // It saves its data itself. But a replica without a link may get one, and then copies its primary.
+    const keys = canLogIn ? ([{ server, by: 'copying', source: null }] as const) : 'unknown';
+    return { keys, gone: 'closed connections', isWaived: mayDelete };
+  },
   observe: async ({ server, by }, tools) => ({ is: (await isRestarted(server, by, tools)) ? 'after' : 'before' }),
   foresee: async (input, tools, way) => (way === 'do' && input.canLogIn ? harmsOfFile(input, tools) : []),
   // It may be stopped, and not be started yet.

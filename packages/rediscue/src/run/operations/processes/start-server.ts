@@ -14,7 +14,7 @@ import { runErrors } from '../../errors.ts';
 import { defineOperation } from '../../operation.ts';
 import type { Tools } from '../../tools.ts';
 import { answers } from './answers.ts';
-import { lostData } from './held.ts';
+import { lossByStart, lostData } from './held.ts';
 
 const Input = z.object({
   server: z.string(),
@@ -26,6 +26,8 @@ const Input = z.object({
   ]),
   /** Its log, which says why it stopped. */
   log: z.string().nullable(),
+  /** Its replicas that may have more than its files. */
+  replicas: z.array(z.string()).exactOptional(),
 });
 type By = z.infer<typeof Input>['by'];
 
@@ -42,6 +44,8 @@ export const startServer = defineOperation('start-server', Input, {
     commands: [commandFor(by)],
     seconds: 3,
   }),
+  // A stack saves its data when it stops.
+  loses: (input, way) => (input.by.kind === 'stack' ? { keys: 'own-copy' } : lossByStart(input, way)),
   observe: async ({ server, by }, tools) => ({ is: (await isRunning(server, by, tools)) ? 'after' : 'before' }),
   save: async ({ log }, { folder }) => {
     if (log === null) return null;

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { RedisError, type Reply } from '../../../redis/index.ts';
 import { redisCli } from '../../by-hand.ts';
 import { clientsLeftOn } from '../../guard/readonly.ts';
-import { defineOperation } from '../../operation.ts';
+import { defineOperation, losesNothing } from '../../operation.ts';
 import type { RunServer } from '../../server.ts';
 import { hostAndPort } from './role.ts';
 
@@ -47,6 +47,7 @@ export const checkClients = defineOperation('check-clients', z.object({ server: 
     commands: [redisCli(server, 'INFO', 'errorstats')],
     seconds: 1,
   }),
+  loses: losesNothing,
   do: async ({ server }, tools) => ({
     text: `No client got READONLY from ${server}`,
     failure: await clientsLeftOn(server, tools),

@@ -6,7 +6,7 @@ import { defineOperation } from '../../operation.ts';
 import type { RunServer } from '../../server.ts';
 import { refusalIn } from '../../server.ts';
 import type { Tools } from '../../tools.ts';
-import { primaryOf } from './role.ts';
+import { onlyOn, primaryOf } from './role.ts';
 
 const Input = z.object({
   from: z.string(),
@@ -34,6 +34,7 @@ export const clusterFailover = defineOperation('cluster-failover', Input, {
     commands: [redisCli(to, 'CLUSTER', 'FAILOVER', ...option[how])],
     seconds: 3,
   }),
+  loses: ({ from, how }, way) => ({ keys: 'stay', ...(way === 'do' && how !== 'planned' && { gone: onlyOn(from) }) }),
   observe: async ({ to }, tools) => ({
     is: (await primaryOf(await tools.server(to))) === null ? 'after' : 'before',
   }),

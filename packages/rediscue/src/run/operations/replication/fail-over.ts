@@ -3,7 +3,7 @@ import { until } from '../../../common/wait.ts';
 import { redisCli } from '../../by-hand.ts';
 import { runErrors } from '../../errors.ts';
 import { clientsLeftOn } from '../../guard/readonly.ts';
-import { defineOperation } from '../../operation.ts';
+import { defineOperation, losesNothing } from '../../operation.ts';
 import { steadily } from '../../steadily.ts';
 import type { Tools } from '../../tools.ts';
 import { disconnectByHand, disconnectClients } from './clients.ts';
@@ -33,6 +33,8 @@ export const failOver = defineOperation('fail-over', Input, {
     ],
     seconds: 2,
   }),
+  // Writes pause until the replica has them all.
+  loses: losesNothing,
   observe: async ({ from, to }, tools) => {
     await settled(from, tools);
     const [old, next] = [await primaryOf(await tools.server(from)), await primaryOf(await tools.server(to))];

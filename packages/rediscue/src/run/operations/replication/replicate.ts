@@ -1,13 +1,10 @@
-import { join, relative } from 'node:path';
 import { z } from 'zod';
 import { until } from '../../../common/wait.ts';
 import { redisCli } from '../../by-hand.ts';
 import { defineOperation } from '../../operation.ts';
-import { saveSnapshot } from '../../snapshot.ts';
 import type { Tools } from '../../tools.ts';
-import { heldBy } from '../processes/held.ts';
 import { demote } from './clients.ts';
-import { hostAndPort, keepRole, primaryOf, refuseReturned } from './role.ts';
+import { hostAndPort, keepRole, onlyOn, primaryOf, refuseReturned } from './role.ts';
 
 const Input = z.object({
   server: z.string(),
@@ -36,6 +33,11 @@ export const replicate = defineOperation('replicate', Input, {
     commands: [redisCli(server, 'REPLICAOF', ...words(to))],
     seconds: to === null ? 1 : 3,
   }),
+  loses: ({ server, from, to, stopped }, way) => {
+    const source = way === 'do' ? to : from;
+    if (source !== null) return { keys: [{ server, by: 'copying', source }] };
+    return { keys: 'stay', ...(way === 'do' && stopped !== null && { gone: onlyOn(stopped) }) };
+  },
   observe: async ({ server, from, to }, tools) => {
     const now = await primaryOf(await tools.server(server, rejoinMs));
     if (now === to) return { is: 'after' };
@@ -55,20 +57,8 @@ export const replicate = defineOperation('replicate', Input, {
     const now = await primaryOf(await tools.server(server));
     return now === to ? null : `${server} is ${roleText(now)}`;
   },
-  undo: async ({ server, from }, tools) => {
-    const copy = from === null ? '' : await saveWritten(server, tools);
-    return `${server} is ${roleText(from)} again${copy}${await change(server, from, tools)}`;
-  },
+  undo: async ({ server, from }, tools) => `${server} is ${roleText(from)} again${await change(server, from, tools)}`,
 });
-
-/** The former primary may still be down. When it is back, its data replaces everything that a primary has. */
-async function saveWritten(name: string, tools: Tools): Promise<string> {
-  const server = await tools.server(name);
-  if ((await primaryOf(server)) !== null || (await heldBy(server)).keys === 0) return '';
-  const file = join(tools.folder, `before-undo-${name.replace(/\W+/g, '-')}.rdb`);
-  await saveSnapshot(name, file, tools);
-  return `. Its data until now is in ${relative(tools.project, file)}`;
-}
 
 async function change(name: string, to: string | null, tools: Tools): Promise<string> {
   const server = await tools.server(name, rejoinMs);

@@ -13,6 +13,9 @@ export async function primaryOf(server: RunServer): Promise<string | null> {
   return host === undefined || port === undefined ? 'a primary that it does not name' : addressText({ host, port });
 }
 
+/** What a failover loses if the primary is down. */
+export const onlyOn = (primary: string): string => `writes that only ${primary} had`;
+
 /** Host and port, as Redis commands take them. */
 export function hostAndPort(address: string): [string, string] | [] {
   const at = parseAddress(address);

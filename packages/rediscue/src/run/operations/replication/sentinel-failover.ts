@@ -20,7 +20,7 @@ import { refusalIn } from '../../server.ts';
 import { steadily } from '../../steadily.ts';
 import type { Tools } from '../../tools.ts';
 import { demote } from './clients.ts';
-import { primaryOf, refuseReturned } from './role.ts';
+import { onlyOn, primaryOf, refuseReturned } from './role.ts';
 
 const Input = z.object({
   sentinel: z.string(),
@@ -54,6 +54,7 @@ export const sentinelFailover = defineOperation('sentinel-failover', Input, {
     commands: [redisCli(sentinel, 'SENTINEL', 'FAILOVER', name)],
     seconds: 5,
   }),
+  loses: ({ from, isStopped }, way) => ({ keys: 'stay', ...(way === 'do' && isStopped && { gone: onlyOn(from) }) }),
   observe: async ({ sentinel, name, from }, tools) => ({
     is: (await currentPrimary(await tools.server(sentinel), name)) === from ? 'before' : 'after',
   }),

@@ -10,7 +10,7 @@ import { stackIn } from '../../../stack/owner.ts';
 import { readStatus } from '../../../stack/status.ts';
 import { runErrors } from '../../errors.ts';
 import { refusedWrites } from '../../guard/readonly.ts';
-import { defineOperation } from '../../operation.ts';
+import { defineOperation, losesNothing } from '../../operation.ts';
 import type { Tools } from '../../tools.ts';
 
 const Input = z.object({
@@ -32,6 +32,8 @@ export const stackFailover = defineOperation('stack-failover', Input, {
     commands: [`rediscue failover${to === null ? '' : ` ${to}`} --dir ${quoted(folder)}`],
     seconds: 1,
   }),
+  // Writes pause until the replica has them all.
+  loses: losesNothing,
   observe: async (input, tools) => ({ is: (await hasFailedOver(input, tools)) ? 'after' : 'before' }),
   save: async ({ folder }, tools) => ({ primaries: await primariesOf(folder, tools) }),
   do: async ({ folder, to }, tools) => {

@@ -4,7 +4,7 @@ import { changeFile } from '../../../common/change-file.ts';
 import { quoted } from '../../../common/quoted.ts';
 import { runErrors } from '../../errors.ts';
 import { defineOperation } from '../../operation.ts';
-import { hostAndPort } from './role.ts';
+import { hostAndPort, onlyOn } from './role.ts';
 
 const Input = z.object({
   server: z.string(),
@@ -23,6 +23,8 @@ export const startAsReplica = defineOperation('start-as-replica', Input, {
     commands: [`printf '\\n%s\\n' '${lineFor(primary)}' >> ${quoted(file)}`],
     seconds: 1,
   }),
+  // A stopped server can't be asked for a copy. Its files stay until somebody starts it.
+  loses: ({ server }, way) => (way === 'do' ? { keys: 'unknown', gone: onlyOn(server) } : { keys: 'stay' }),
   observe: async ({ file, primary }) => {
     const last = readFileSync(file, 'latin1')
       .match(/^[ \t]*(replicaof|slaveof)[ \t].*/gim)

@@ -1,0 +1,188 @@
+import { existsSync, rmSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { quoted } from '../../common/quoted.ts';
+import { namedFields, text } from '../../redis/index.ts';
+import { lossOf } from '../bind.ts';
+import { wholeTarget } from '../by-hand.ts';
+import type { Journal } from '../journal.ts';
+import type { AtRisk, Operation, Way } from '../operation.ts';
+import { type Held, heldBy, heldText } from '../operations/processes/held.ts';
+import { primaryOf } from '../operations/replication/role.ts';
+import type { KeysCopy } from '../records.ts';
+import type { RunServer } from '../server.ts';
+import { saveSnapshot } from '../snapshot.ts';
+import type { Tools } from '../tools.ts';
+import { onlyCopyOn } from './only-copy.ts';
+import { isOfServer } from './reading.ts';
+
+/** Writes continue after this time, whatever happens to us. */
+const pauseMs = 10_000;
+const renewMs = 3000;
+
+const notAsked: Held = { keys: null, expiring: 0 };
+
+/** Keys that a step would take away couldn't be saved. `waiver`: the command that goes on without a copy. */
+export class NotCopied extends Error {
+  readonly waiver: string;
+
+  constructor(why: string, waiver: string) {
+    super(why);
+    this.waiver = waiver;
+  }
+}
+
+/** For a plan: whose keys would be saved, as the servers are now. */
+export async function copiesAhead(operations: readonly Operation[], way: Way, tools: Tools): Promise<string[]> {
+  const notes = new Set<string>();
+  for (const operation of operations)
+    for (const risk of risksOf(operation, way)) {
+      const held = await atStake(risk, tools).catch(unlessAway('isUp' in risk ? notAsked : null, tools));
+      if (held !== null)
+        notes.add(
+          `${risk.server} may lose ${heldText(held)} ${causeOf(risk)}. A copy is saved first, in the run's folder.`,
+        );
+    }
+  return [...notes];
+}
+
+/**
+ * Saves the keys that a step may remove or replace, and writes into the journal where they are, or that they are lost.
+ * A primary takes no writes until the result is disposed of, because the copy would lack them. Throws `NotCopied`.
+ */
+export async function saveFirst(
+  journal: Journal,
+  operation: Operation,
+  way: Way,
+  tools: Tools,
+): Promise<AsyncDisposable> {
+  const { isWaived = false } = lossOf(operation, way);
+  const lost: string[] = [];
+  const pauses: AsyncDisposable[] = [];
+  const resume = async (): Promise<void> => {
+    for (const pause of pauses) await pause[Symbol.asyncDispose]();
+  };
+  try {
+    for (const risk of risksOf(operation, way)) {
+      const { server } = risk;
+      const held = await atStake(risk, tools).catch(unlessAway(notAsked, tools));
+      if (held === null) continue;
+      if (held === notAsked && !('isUp' in risk)) {
+        // It may be down: an interrupted step has stopped it, or it never came up.
+        lost.push(`any keys that only ${server} had (it couldn't be asked)`);
+        continue;
+      }
+      try {
+        const at = await tools.server(server);
+        const primary = await primaryOf(at);
+        const pause = primary === null ? await pauseWrites(at) : undefined;
+        if (pause) pauses.push(pause);
+        tools.progress(`Saving ${heldText(held)} of ${server}`);
+        const copy = await copyOf(server, way, tools);
+        const restore = restoreCommand(copy.file, risk, primary, journal.record.named, tools);
+        journal.write({ event: 'copied', server, ...copy, ...restore });
+        if (pause === null) lost.push(`writes to ${server} after its copy`);
+      } catch (error) {
+        if (tools.signal.aborted || !isOfServer(error)) throw error;
+        if (!isWaived && !tools.acceptsDataLoss)
+          throw new NotCopied(
+            `${server} may lose ${heldText(held)} ${causeOf(risk)}, and no copy can be saved: ` +
+              (error as Error).message,
+            `rediscue ${way === 'do' ? 'run resume' : 'undo'} ${journal.record.id} --accept-data-loss`,
+          );
+        lost.push(`${held.keys === null ? 'the keys' : heldText(held)} that ${server} had (no copy could be saved)`);
+      }
+    }
+    for (const what of lost) journal.write({ event: 'lost', what });
+    return { [Symbol.asyncDispose]: resume };
+  } catch (error) {
+    await resume();
+    throw error;
+  }
+}
+
+function risksOf(operation: Operation, way: Way): readonly AtRisk[] {
+  const { keys } = lossOf(operation, way);
+  return typeof keys === 'string' ? [] : keys;
+}
+
+const unlessAway =
+  <Value>(value: Value, { signal }: Tools) =>
+  (error: unknown): Value => {
+    if (signal.aborted || !isOfServer(error)) throw error;
+    return value;
+  };
+
+const causeOf = (risk: AtRisk): string =>
+  risk.by === 'copying' ? `when it copies ${risk.source ?? 'its primary'}` : 'when it stops';
+
+/** The keys of a server, unless all of them are known to survive the step; then null. */
+async function atStake(risk: AtRisk, tools: Tools): Promise<Held | null> {
+  const at = await tools.server(risk.server);
+  const info = await at.info();
+  const link = info.get('master_link_status');
+  // Its primary has all that it has.
+  if (link === 'up') return null;
+  if (risk.by === 'stopping' && (await savesOnStop(at, info))) return null;
+  if (risk.by === 'copying' && link === undefined && risk.source === null) return null;
+  if (risk.by === 'copying' && link !== undefined && risk.source !== null) {
+    const only = await onlyCopyOn({ server: risk.server, primary: risk.source }, tools).catch(
+      unlessAway('unknown', tools),
+    );
+    if (only === null) return null;
+  }
+  const held = await heldBy(at);
+  return held.keys === 0 ? null : held;
+}
+
+async function savesOnStop(at: RunServer, info: ReadonlyMap<string, string>): Promise<boolean> {
+  if (info.get('aof_enabled') === '1') return info.get('aof_last_write_status') !== 'err';
+  const [reply = null] = await at.all([['CONFIG', 'GET', 'save']]);
+  return Boolean(text(namedFields(reply)?.get('save'))) && info.get('rdb_last_bgsave_status') !== 'err';
+}
+
+/** Null if the server refuses. */
+async function pauseWrites(at: RunServer): Promise<AsyncDisposable | null> {
+  // Without the signal, because an interruption must end the pause, too. The step may have stopped the server.
+  const send = (...words: string[]) =>
+    at.connection.call(['CLIENT', ...words], { timeoutMs: pauseMs }).catch(() => null);
+  const pause = () => send('PAUSE', String(pauseMs), 'WRITE');
+  if (text(await pause()) !== 'OK') return null;
+  const renewal = setInterval(pause, renewMs);
+  return {
+    [Symbol.asyncDispose]: async () => {
+      clearInterval(renewal);
+      await send('UNPAUSE');
+    },
+  };
+}
+
+async function copyOf(server: string, way: Way, tools: Tools): Promise<{ file: string; keys: number }> {
+  const name = `before-${way === 'do' ? 'run' : 'undo'}-${server.replace(/\W+/g, '-')}`;
+  let file = join(tools.folder, `${name}.rdb`);
+  // The copy of an earlier attempt may have keys that are gone by now.
+  for (let number = 2; existsSync(file); number += 1) file = join(tools.folder, `${name}-${number}.rdb`);
+  try {
+    return { file: relative(tools.project, file), keys: await saveSnapshot(server, file, tools) };
+  } catch (error) {
+    rmSync(file, { force: true });
+    throw error;
+  }
+}
+
+/** A replica takes no writes, so a target of one address gives way to the primary. Sentinels find it themselves. */
+function restoreCommand(
+  file: string,
+  risk: AtRisk,
+  primary: string | null,
+  named: string | null,
+  { target }: Tools,
+): Pick<KeysCopy, 'restore' | 'needsPassword'> {
+  const writable = (risk.by === 'copying' ? risk.source : null) ?? primary ?? risk.server;
+  const to = wholeTarget(target).replace(/^((?:redis|valkey)s?:\/\/)[^,/?]+$/, (_, scheme) => `${scheme}${writable}`);
+  // The project's password goes only to the server that it was given for.
+  const isOfProject = named === null && to === wholeTarget(target);
+  return {
+    restore: `rediscue backup restore ${quoted(file)} --keys '*' --to ${quoted(to)}`,
+    needsPassword: !isOfProject && Boolean(target.credentials.password),
+  };
+}
