@@ -14,6 +14,7 @@ const root = join(import.meta.dirname, '..');
 /** Folders that only contain generated files. Files that are no longer generated are deleted. */
 const ownFolders = [
   'docs/reference',
+  'packages/rediscue/src/common/generated',
   'packages/rediscue/src/diagnose/causes/generated',
   'packages/rediscue/src/watch/notices/generated',
   'examples/platform/deploy',
@@ -54,7 +55,8 @@ for (const index of indexes) {
 if (values.only !== 'index') {
   const { reference } = await import('./docs/reference.ts');
   const { platformExample } = await import('./docs/platform-example.ts');
-  const pages = [...(await reference()), ...(await platformExample(root))];
+  const { commandShapes } = await import('./docs/command-shapes.ts');
+  const pages = [await commandShapes(), ...(await reference()), ...(await platformExample(root))];
   for (const page of pages) {
     if ((await current(page.file)) === page.text) continue;
     different.push(page.file);

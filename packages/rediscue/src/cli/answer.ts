@@ -15,6 +15,7 @@ import { failureJson, failureText } from './failure.ts';
 import { withHintForGuess } from './guesses.ts';
 import { commandHelp } from './help.ts';
 import { meantBy, nameOf } from './other-names.ts';
+import { Printer } from './printer.ts';
 import { commandNames, loadCommand } from './registry.ts';
 import { splitCall } from './split-call.ts';
 import { startScreen } from './start-screen.ts';
@@ -27,13 +28,13 @@ export async function answer(
 ): Promise<Answer> {
   rememberSecretsIn(argv.join(' '));
   rememberSecretsOf(world.environment);
-  const {
-    stdout,
-    stderr = '',
-    status,
-  } = await run(argv, world, onCommand).catch((thrown: unknown) =>
-    failed(isAbort(thrown, world) ? errors.interrupted({}) : asFailure(withHintForGuess(thrown, argv)), argv, world),
-  );
+  const printer = new Printer(world, wantsJson(argv));
+  const outcome = await run(argv, world, printer, onCommand).catch((thrown: unknown) => {
+    const failure = isAbort(thrown, world) ? errors.interrupted({}) : asFailure(withHintForGuess(thrown, argv));
+    printer.fail(failure);
+    return failed(failure, argv, world);
+  });
+  const { stdout, stderr, status } = printer.end(outcome);
   return { stdout: hideSecrets(stdout), stderr: hideSecrets(stderr), status };
 }
 
@@ -60,7 +61,12 @@ const wantsJson = (argv: readonly string[]): boolean =>
 /** Options that may come before a command, or without one. */
 const early = ['--help', '-h', '--version', '-V', '--no-color', '--json', '--quiet'];
 
-async function run(argv: readonly string[], world: World, onCommand: (command: Command) => void): Promise<Outcome> {
+async function run(
+  argv: readonly string[],
+  world: World,
+  printer: Printer,
+  onCommand: (command: Command) => void,
+): Promise<Outcome> {
   const at = argv.findIndex((word) => !word.startsWith('-'));
   const name = argv[at];
   // Words before the command are checked first: `--password hunter2` must not repeat the second word.
@@ -88,7 +94,7 @@ async function run(argv: readonly string[], world: World, onCommand: (command: C
   }
   const { rest } = called;
   onCommand(command);
-  return askingToAllow(() => call(command, rest, world), world);
+  return askingToAllow(() => call(command, rest, world, printer), world);
 }
 
 /** Their first word also takes a target. Scripts that name a target such as `open` must keep working. */
@@ -105,10 +111,11 @@ async function commandIn(argv: readonly string[], { folder }: World): Promise<Re
 /** They start or use the local stack, which Windows can't run. */
 const stackCommands = new Set(['up', 'status', 'exec', 'cli', 'logs', 'connect', 'failover', 'down', 'watch unit']);
 
-async function call(command: Command, given: readonly string[], outerWorld: World): Promise<Outcome> {
-  const { words: rest, world } = withoutAllowOption(given, outerWorld);
+async function call(command: Command, given: readonly string[], outerWorld: World, printer: Printer): Promise<Outcome> {
+  const { words: rest, world: allowing } = withoutAllowOption(given, outerWorld);
   const read = readCall(command, rest);
-  if (read === 'help') return { status: 0, stdout: commandHelp(command, await world.commands(), world.stdout) };
+  if (read === 'help') return { status: 0, stdout: commandHelp(command, await allowing.commands(), allowing.stdout) };
+  const world = await printer.begin(command, read, allowing);
   if (stackCommands.has(command.name)) refuseForStack(command, read);
   // Some commands define `--quiet` themselves.
   if (!read.options.quiet || command.options.quiet !== undefined) return start(command, read, rest, world);
@@ -128,10 +135,10 @@ async function start(command: Command, read: Call, words: readonly string[], wor
         own,
       );
     });
-  const { project, json } = read.options;
+  const { project } = read.options;
   if (typeof project !== 'string' || command.options.project !== undefined) return startIn(world);
-  const { inProject } = await import('./in-project.ts');
-  return inProject({ project, json: Boolean(json) }, world, startIn);
+  const { projectOf } = await import('../common/project-folder.ts');
+  return startIn({ ...world, folder: await projectOf(project, world) });
 }
 
 /** With `--target`, the command uses no stack. */
@@ -141,18 +148,13 @@ function refuseForStack({ name, options: specs }: Command, { options }: Call): v
     throw errors.conflictingOptions({ options: '--dir and --target', why: 'Each of them chooses the Redis.' });
 }
 
-/** Applies the options that many commands share: `--budget`, `--context`, and `--target` in printed next steps. */
+/** Applies the options that many commands share: `--budget` and `--context`. */
 async function startHere(command: Command, read: Call, given: World): Promise<Outcome> {
   const world = command.options.budget === budget ? withBudget(read, given) : given;
-  const { target, json, context, namespace } = read.options;
-  if (command.options.context === contextOptions.context && (context ?? namespace) !== undefined) {
-    const { withContext } = await import('./with-context.ts');
-    return withContext(command, read, world, () => command.run(read, world));
-  }
-  if (typeof target !== 'string' || !/^(run|config|acl|undo|failover|status)\b/.test(command.name))
+  const { context, namespace } = read.options;
+  if (command.options.context !== contextOptions.context || (context ?? namespace) === undefined)
     return command.run(read, world);
-  const { keepingTarget } = await import('./next-steps.ts');
-  return keepingTarget({ target, json: Boolean(json) }, world, (own) => command.run(read, own));
+  return (await import('./run-in-cluster.ts')).runInCluster(command, read, world);
 }
 
 /** `rediscue redis://…` lacks only its command. */

@@ -3,6 +3,7 @@ import type { Context } from '../common/context.ts';
 import { errors } from '../common/errors.ts';
 import { hideSecrets, rememberSecretsIn, rememberSecretsOf } from '../common/secrets/known-secrets.ts';
 import type { Answer, CallName, Handlers, RequestOf } from '../watch/calls/contract.ts';
+import { aboutNamed } from './printer.ts';
 
 const runs = () => import('../run/commands/index.ts');
 
@@ -15,11 +16,8 @@ export const handlers: Handlers = {
   runbooks: { run: async (_, context) => (await runs()).allRunbooks(context) },
   'run plan': {
     tidiesUp: true,
-    run: async (request, context) => {
-      const [{ runRunbook }, { keepingTargetInHint }] = await Promise.all([runs(), import('./next-steps.ts')]);
-      const plan = () => runRunbook({ ...request, savePlan: true }, context);
-      return (await keepingTargetInHint(request.target, context.environment, plan)).document;
-    },
+    run: async (request, context) =>
+      (await (await runs()).runRunbook({ ...request, savePlan: true }, context)).document,
   },
   'run start': {
     tidiesUp: true,
@@ -89,7 +87,10 @@ export async function answerCall<Name extends CallName>(
   rememberSecretsOf(context.environment);
   let answer: Answer<Name>;
   try {
-    answer = { kind: 'done', document: await handlers[name].run(request, context) };
+    const { target } = request as { target?: unknown };
+    const run = () => handlers[name].run(request, context);
+    const document = await aboutNamed(typeof target === 'string' ? target : undefined, context.environment, run);
+    answer = { kind: 'done', document };
   } catch (thrown) {
     const isAbort = context.signal.aborted && thrown instanceof Error && thrown.name === 'AbortError';
     const { code, exit, message, hint } = isAbort ? errors.interrupted({}) : asFailure(thrown);

@@ -1,5 +1,6 @@
 import type { QuestionOptions } from '../common/consent.ts';
 import type { Context } from '../common/context.ts';
+import type { WhichRedis } from '../common/printed-command.ts';
 
 /** An option as data: parsing, help, completion and the manual's page all come from it. */
 export interface OptionSpec {
@@ -19,6 +20,10 @@ export interface OptionSpec {
   earlierName?: string;
   /** An example of a value, for error messages; the default or first choice where there is one. */
   example?: string;
+  /** It chooses the Redis instead of a target, so a printed command that has it gets none. */
+  choosesRedis?: true;
+  /** Of a target: the journal of the run has it, so printed commands don't repeat it. */
+  isInJournal?: true;
 }
 
 interface ArgumentSpec {
@@ -30,6 +35,8 @@ interface ArgumentSpec {
   hasDashes?: true;
   /** It may be a sentence that begins with a dash, as a reply of Redis does. */
   isText?: true;
+  /** Of a target: it narrows what the command does to the agent, and is no Redis to connect to. */
+  isFilter?: true;
   /** What a shell should offer where `choices` names nothing. */
   complete?: 'file';
   /** Values that a shell should offer. */
@@ -83,6 +90,10 @@ export interface World extends Context {
   catchInterrupts?(handler: (signal: string) => void): Disposable;
   /** Writes the output of another program now, as it is. */
   passOn?(stream: 'stdout' | 'stderr', text: string): void;
+  /** The Redis of this call, for commands in files. What is printed or returned gets it anyway. */
+  redis?(): WhichRedis;
+  /** Names the Redis of this call where the command line doesn't: a journal has it, without a password. */
+  aboutTarget?(target: string | null): void;
   /** Every command, for help and completion. */
   commands(): Promise<readonly Command[]>;
 }
@@ -120,6 +131,8 @@ export interface Command<O extends Options = Options> {
   isGroup?: true;
   /** It reads nothing of a project, so it has no `--project`. */
   hasNoProject?: true;
+  /** Its stdout is a file, or what others wrote: whatever looks like a command there stays as it is. */
+  printsData?: true;
   /**
    * What it starts it takes back itself when it is interrupted, and says so: by an outcome, or an error with exit
    * status 130.

@@ -1,6 +1,6 @@
 import type { Options } from './command.ts';
 
-/** For commands that can reach a Redis in Kubernetes: see `withContext`. `diagnose` has its own. */
+/** For commands that can reach a Redis in Kubernetes: see `runInCluster`. `diagnose` has its own. */
 export const contextOptions = {
   context: {
     type: 'string',

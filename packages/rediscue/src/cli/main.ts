@@ -8,7 +8,6 @@ import { clearProgress, startProgress } from './progress.ts';
 import { loadAll } from './registry.ts';
 import { sentences } from './sentences.ts';
 import { terminalOf } from './terminal.ts';
-import { withNpx } from './with-npx.ts';
 
 /**
  * Runs the command line: the one place that writes to stdout and sets the exit status. Whatever a person or another
@@ -19,7 +18,6 @@ export async function main(argv: readonly string[]): Promise<never> {
   const noColour = argv.includes('--no-color');
   const stderr = terminalOf(process.stderr, process.env, noColour);
   const stdout = terminalOf(process.stdout, process.env, noColour);
-  const [forStdout, forStderr] = [withNpx(argv, process.env, stdout), withNpx(argv, process.env, stderr)];
   const atOnce = () => {
     writeNow(2, '\n');
     endNow(130);
@@ -34,11 +32,11 @@ export async function main(argv: readonly string[]): Promise<never> {
     stderr,
     print: (text) => {
       clearProgress();
-      process.stdout.write(forStdout(hideSecrets(text)));
+      process.stdout.write(hideSecrets(text));
     },
     note: (text) => {
       clearProgress();
-      process.stderr.write(forStderr(sentences(hideSecrets(text), stderr)));
+      process.stderr.write(sentences(hideSecrets(text), stderr));
     },
     progress: (text) => startProgress(process.stderr, stderr, () => hideSecrets(text())),
     ask: async (question, options) => {
@@ -72,10 +70,7 @@ export async function main(argv: readonly string[]): Promise<never> {
   const result = await Promise.race([work, asked.then(interrupted), stalled]);
   if (stderr.isTerminal && signal.aborted) writeNow(2, '\r\x1b[K');
   await Promise.race([
-    Promise.all([
-      writeAll(process.stdout, forStdout(result.stdout)),
-      writeAll(process.stderr, forStderr(result.stderr)),
-    ]),
+    Promise.all([writeAll(process.stdout, result.stdout), writeAll(process.stderr, result.stderr)]),
     asked,
   ]);
   // The request whose answer led here still counts as open, and `endNow` would skip what is done at an exit.

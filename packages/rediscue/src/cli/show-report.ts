@@ -2,6 +2,7 @@ import { resolve } from 'node:path';
 import { errors } from '../common/errors.ts';
 import { pathInRepository } from '../common/in-repository.ts';
 import { outputPath, writePrivately } from '../common/output-file.ts';
+import { documentFor, projectsRedis, textFor } from '../common/printed-command.ts';
 import { clean } from '../common/text/layout.ts';
 import { startCommandIn } from '../diagnose/files/start-command.ts';
 import type { Report, RootCause } from '../diagnose/report/contract.ts';
@@ -76,11 +77,14 @@ export async function showReport(
   if (report.app === 'not-seen' && report.look === 'live' && options.facts === undefined)
     screen.startCommand = startCommandIn(options.folder);
   if (format === 'sarif' || format === 'junit') screen.within = await pathInRepository(options.folder);
-  const render = (as: Format, how: RenderOptions) => renderers[as](report, manual ? { ...how, manual } : how);
+  const redis = world.redis?.() ?? projectsRedis;
+  const render = (as: Format, how: RenderOptions) =>
+    renderers[as](as === 'text' ? report : documentFor(report, redis), manual ? { ...how, manual } : how);
   let shown: Format = format;
   if (options.output !== undefined) {
     const file = await outputPath(options.output, formats[format], report.takenAt);
-    await writePrivately(file, render(format, { ...screen, colour: false, unicode: true }));
+    const text = render(format, { ...screen, colour: false, unicode: true });
+    await writePrivately(file, format === 'text' ? textFor(text, { ...redis, program: 'rediscue' }) : text);
     notes.push(`Report: ${file}`);
     // The file has the report; the person gets the summary, a program that asked for JSON still gets JSON.
     shown = options.json ? 'json' : 'text';

@@ -100,8 +100,8 @@ test('--project runs a command in another folder, and stays in the next step', a
   writeFileSync(join(world.folder, 'shop/.env'), `REDIS_URL=redis://127.0.0.1:${port}\n`);
   const run = runIn(world, world.folder);
   const [, next = ''] = /Do it: rediscue (.*)/.exec((await run('config plan hz=20 --project shop')).stdout) ?? [];
-  expect(next).toBe('config apply --project shop hz=20');
-  expect((await run(`${next} --yes`)).stdout).toContain('rediscue undo --project shop config-1');
+  expect(next).toBe('config apply hz=20 --project shop');
+  expect((await run(`${next} --yes`)).stdout).toContain('rediscue undo config-1 --project shop');
   expect((await run('history --project shop')).stdout).toContain('config-1');
   expect((await run('history')).stdout).not.toContain('config-1');
   writeFileSync(join(world.folder, 'shop/compose.yml'), 'services: { redis: { image: redis } }\n');

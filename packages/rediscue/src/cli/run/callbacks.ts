@@ -28,6 +28,7 @@ export function runCallbacks({ json, yes }: Flags, world: World, words?: RunWord
   const callbacks: RunCallbacks = { ask: (question) => askAbout(question, world), askSecret: world.askSecret };
   if (json) return callbacks;
   callbacks.onStep = (record, index) => {
+    world.aboutTarget?.(record.named);
     const text = words === undefined ? stepText(record, index, world.stdout) : words.step(record, index);
     if (text) world.print(text);
   };
@@ -45,6 +46,7 @@ export function runCallbacks({ json, yes }: Flags, world: World, words?: RunWord
 
 export function showRun(result: RunResult, { json }: Flags, world: World, words?: RunWords): Outcome {
   const { status, document } = result;
+  if ('record' in result) world.aboutTarget?.(result.record.named);
   if (json) return { status, stdout: jsonText(document) };
   if (result.kind === 'declined') return { status, stdout: 'Nothing was changed.\n' };
   if (result.kind !== 'planned') return { status, stdout: endedText(result, world.stdout, words) };

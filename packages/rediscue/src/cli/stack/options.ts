@@ -3,6 +3,7 @@ import type { Options } from '../command.ts';
 import { contextOptions } from '../context-option.ts';
 
 const dir = {
+  choosesRedis: true,
   type: 'string',
   value: 'DIR',
   complete: 'folder',

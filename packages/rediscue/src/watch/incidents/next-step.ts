@@ -1,3 +1,4 @@
+import { commandFor, projectsRedis } from '../../common/printed-command.ts';
 import { quoted } from '../../common/quoted.ts';
 import type { CauseCode } from '../../diagnose/causes/catalogue.ts';
 import type { RootCause } from '../../diagnose/report/contract.ts';
@@ -26,8 +27,8 @@ export function nextStep(cause: Cause, servers: readonly PlannedServer[] = []): 
   }
   // Unlike the fix's own commands, this one finds the password, and changes every server.
   if (rights !== undefined) {
-    const words = [rights.user, ...rights.rules, ...(target === null ? [] : ['--target', target])];
-    return advice(what, `rediscue acl apply ${words.map(quoted).join(' ')}`);
+    const command = `rediscue acl apply ${[rights.user, ...rights.rules].map(quoted).join(' ')}`;
+    return advice(what, commandFor(command, { ...projectsRedis, target }));
   }
   const [command] = commands;
   if (where !== undefined || commands.length > 1 || command === undefined) return advice(what);
@@ -42,18 +43,18 @@ export function targetOf(servers: readonly PlannedServer[], name: string | null)
   return configuredName(fact) ?? (fact.sources[0]?.kind === 'argument' ? withoutPassword(fact.name) : fact.name);
 }
 
-const top = 'rediscue top TARGET';
+const top = 'rediscue top';
 const logs = advice("Read why in the server's log", 'rediscue logs search');
 const traffic = (first = ''): Step => advice(`${first}See which commands and clients are behind it`, top);
-const keys = (first = ''): Step => advice(`${first}See what takes the memory`, 'rediscue keys TARGET');
-const byRunbook = (text: string, name: string): Step => runbookStep(text, `rediscue run ${name} --target TARGET`);
+const keys = (first = ''): Step => advice(`${first}See what takes the memory`, 'rediscue keys');
+const byRunbook = (text: string, name: string): Step => runbookStep(text, `rediscue run ${name}`);
 const raise = byRunbook('Give it more memory', 'raise-memory-limit');
 
 /** For each cause that an alert rule names. */
 export const usualSteps: Partial<Record<CauseCode, Step>> = {
   'app/endpoint-failing': advice('Read the errors in the logs of the app and the server', 'rediscue logs search'),
   'app/pool-exhausted': advice('Enlarge the pool, or find the commands that hold its connections', top),
-  'backup/stale': commandStep('rediscue backup create TARGET'),
+  'backup/stale': commandStep('rediscue backup create'),
   'backup/unverified': commandStep('rediscue backup verify latest'),
   'cluster/no-replica': advice('Start the missing replica, or add one with `CLUSTER REPLICATE`'),
   'cluster/slots-uncovered': byRunbook('Start the missing node, or let its replica take over', 'promote-replica'),
@@ -63,7 +64,7 @@ export const usualSteps: Partial<Record<CauseCode, Step>> = {
   'latency/fork': keys('Save less often, or keep less data. '),
   'latency/slow-command': traffic(),
   'memory/eviction-churn': raise,
-  'memory/fragmentation': commandStep('rediscue config plan activedefrag=yes --target TARGET'),
+  'memory/fragmentation': commandStep('rediscue config plan activedefrag=yes'),
   'memory/full-noeviction': raise,
   'memory/near-limit': keys(),
   'memory/no-fork-headroom': keys('Stop other programs on the machine, or give it more memory. '),
@@ -110,11 +111,7 @@ export const stopClientStep = (servers: readonly PlannedServer[]): Step =>
 
 function withTarget(step: Step, servers: readonly PlannedServer[]): Step {
   const target = targetOf(servers, servers[0]?.target.fact.name ?? null);
-  // Without a server, the command takes the project's Redis.
-  const command = step.command?.replace(/( --target)? TARGET/, (_, flag = '') =>
-    target ? `${flag} ${quoted(target)}` : '',
-  );
-  return { ...step, command: command ?? null };
+  return { ...step, command: step.command && commandFor(step.command, { ...projectsRedis, target }) };
 }
 
 interface Symptom {

@@ -11,6 +11,7 @@ export default defineCommand({
   options: {},
   examples: [{ command: 'source <(rediscue completion bash)', what: 'Turn on completion in this shell.' }],
   hasNoProject: true,
+  printsData: true,
   run: async ({ arguments: [shell = ''] }, world) => ({
     status: 0,
     stdout: await (await import('./script.ts')).completionScript(shell, await world.commands()),

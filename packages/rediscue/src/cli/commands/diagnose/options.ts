@@ -11,16 +11,19 @@ export const options = {
     what: "Your app's folder. Default: the current one.",
   },
   service: {
+    choosesRedis: true,
     type: 'string',
     value: 'NAME',
     what: "Check this compose service: its container's state, log and real variables, and the Redis that it uses.",
   },
   container: {
+    choosesRedis: true,
     type: 'string',
     value: 'NAME',
     what: 'The same for a container of Docker or Podman, by its name or ID. It needs no project.',
   },
   pid: {
+    choosesRedis: true,
     type: 'string',
     value: 'PID',
     what: "Compare this running process's Redis variables and connections with the files.",
@@ -82,6 +85,7 @@ export const options = {
     what: "With --context: your app's namespace. Default: that of the context.",
   },
   log: {
+    choosesRedis: true,
     type: 'string',
     value: 'FILE',
     complete: 'file',
@@ -90,12 +94,14 @@ export const options = {
       "target and no project. Only its end is read. Default: APP_LOG, or the log of the app's container or pod.",
   },
   facts: {
+    choosesRedis: true,
     type: 'string',
     value: 'FILE',
     complete: 'file',
     what: 'Report on facts saved by --save-facts (- is standard input). Nothing is contacted.',
   },
   'cloud-facts': {
+    choosesRedis: true,
     type: 'string',
     value: 'FILE',
     complete: 'file',

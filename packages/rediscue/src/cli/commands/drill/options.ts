@@ -16,6 +16,7 @@ export const historyOptions = { json } as const satisfies Options;
 
 export const zoneOptions = {
   dir: {
+    choosesRedis: true,
     type: 'string',
     value: 'DIR',
     complete: 'folder',

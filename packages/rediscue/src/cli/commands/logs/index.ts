@@ -20,6 +20,7 @@ export default defineCommand({
     { command: 'rediscue logs node-1 --since 10m', what: 'Show what node-1 wrote in the last 10 minutes.' },
   ],
   tidiesUp: true,
+  printsData: true,
   run: async (call, world) =>
     call.options.target === undefined
       ? (await import('../../stack/index.ts')).runLogs(call, world)

@@ -16,5 +16,6 @@ export default defineCommand({
     { command: 'rediscue logs search refused', what: 'Show when a connection was refused.' },
     { command: 'rediscue logs search --cause memory/full-noeviction --since 2h', what: 'Show lines with this cause.' },
   ],
+  printsData: true,
   run: async (call, world) => (await import('./run-search.ts')).runSearch(call, world),
 });

@@ -12,6 +12,7 @@ export default defineCommand({
   arguments: [
     {
       name: 'TARGET',
+      isFilter: true,
       what: 'Only pause this target: its name in `rediscue watch`, or its address. Default: everything.',
     },
   ],

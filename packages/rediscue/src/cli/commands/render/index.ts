@@ -29,5 +29,6 @@ export default defineCommand({
     },
     { command: 'rediscue render env --out -', what: 'Print environment files for your application.' },
   ],
+  printsData: true,
   run: async (call, world) => (await import('./run.ts')).runRender(call, world),
 });

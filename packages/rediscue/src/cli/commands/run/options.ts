@@ -15,8 +15,14 @@ export const runOptions = {
   set: { type: 'string', value: 'NAME=VALUE', many: true, what: 'A value for the runbook, such as `to=3GiB`.' },
   'dry-run': { type: 'boolean', what: 'Show the plan, and change nothing.' },
   'save-plan': { type: 'boolean', what: 'Save the plan, and change nothing. --plan does exactly that later.' },
-  plan: { type: 'string', value: 'ID', what: 'Do a saved plan. If anything has changed since, nothing is done.' },
+  plan: {
+    type: 'string',
+    choosesRedis: true,
+    value: 'ID',
+    what: 'Do a saved plan. If anything has changed since, nothing is done.',
+  },
   automatic: {
+    choosesRedis: true,
     type: 'boolean',
     what: 'Run what `watch.runbooks` allows and fits, without asking. For `rediscue watch`.',
   },
@@ -32,7 +38,11 @@ export const runOptions = {
 } as const satisfies Options;
 
 export const continueOptions = {
-  target: { ...target, what: "Its Redis again, if that was a URL with a password: passwords aren't stored." },
+  target: {
+    ...target,
+    isInJournal: true,
+    what: "Its Redis again, if that was a URL with a password: passwords aren't stored.",
+  },
   budget,
   yes,
   ...contextOptions,

@@ -13,5 +13,6 @@ export default defineCommand({
     { command: 'rediscue watch unit', what: 'Print the unit.' },
     { command: 'rediscue watch unit | sudo tee /etc/systemd/system/rediscue-watch.service', what: 'Install the unit.' },
   ],
+  printsData: true,
   run: async (call, world) => (await import('./run-unit.ts')).runUnit(call, world),
 });

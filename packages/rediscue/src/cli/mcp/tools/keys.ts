@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { KeysReport } from '../../../data/keys/report/contract.ts';
 import { reportWithoutTokens } from '../../../data/keys/report/without-tokens.ts';
+import { aboutNamed } from '../../printer.ts';
 import { defineTool } from '../tool.ts';
 import { data, evidence, more } from './parts.ts';
 
@@ -25,7 +26,8 @@ export default defineTool({
     const source = target === undefined ? undefined : await targetNamed(target);
     const { keysReport } = await import('../../../data/commands/keys.ts');
     // A sample can't show how many keys match.
-    const report = await keysReport({ source, ...(match === undefined ? { sample: sampled } : { match }) }, context);
+    const request = { source, ...(match === undefined ? { sample: sampled } : { match }) };
+    const report = await aboutNamed(source, context.environment, () => keysReport(request, context));
     const { id, document } = kept(reportWithoutTokens(report));
     const { keys, bytes, withoutExpiry, sample, databases, biggest, advice, notChecked } = document;
     return {

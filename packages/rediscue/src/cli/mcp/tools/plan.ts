@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { rememberSecretsIn } from '../../../common/secrets/known-secrets.ts';
-import { keepingTargetInHint } from '../../next-steps.ts';
+import { aboutNamed } from '../../printer.ts';
 import { defineTool } from '../tool.ts';
 import { data, evidence, more } from './parts.ts';
 import { answerOf, nextFor, RunAnswer } from './run.ts';
@@ -38,8 +38,8 @@ export default defineTool({
       return { runbooks, evidence: id };
     }
     for (const [name, value] of Object.entries(values)) rememberSecretsIn(`${name}=${value}`);
-    const save = () => runRunbook({ runbook, values, target: named, savePlan: true }, context);
-    const planned = kept((await keepingTargetInHint(named, context.environment, save)).document);
+    const save = async () => (await runRunbook({ runbook, values, target: named, savePlan: true }, context)).document;
+    const planned = kept(await aboutNamed(named, context.environment, save));
     const { plan } = planned.document;
     return { ...answerOf(planned), ...(plan !== null && nextFor({ plan }, use)) };
   },

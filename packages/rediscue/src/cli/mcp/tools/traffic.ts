@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { minuteMs } from '../../../common/duration.ts';
 import { readTime } from '../../../common/written-time.ts';
+import { aboutNamed } from '../../printer.ts';
 import { mcpErrors } from '../errors.ts';
 import { defineTool, type Use } from '../tool.ts';
 import { data, evidence, more } from './parts.ts';
@@ -22,7 +23,8 @@ export default defineTool({
     const named = target === undefined ? undefined : await use.targetNamed(target);
     const { top } = await import('../../../run/diagnose/top.ts');
     // MONITOR shows values and slows the server, so only a person may start it.
-    const { id, document } = use.kept(await top({ target: named, window: '3s', sample: false }, use.context));
+    const measure = () => top({ target: named, window: '3s', sample: false }, use.context);
+    const { id, document } = use.kept(await aboutNamed(named, use.context.environment, measure));
     const { servers, lines, ...others } = document;
     const busiest = lines.slice(0, shownLines).map(({ command, keys, client, calls, micros, bytesOut, estimated }) => ({
       ...{ command, keys, client: client?.label ?? null, calls: Math.round(calls) },

@@ -15,6 +15,7 @@ export const restoreOptions = {
   },
   'no-backup': { type: 'boolean', what: "With --to: don't back up the current data first. It is lost." },
   dir: {
+    choosesRedis: true,
     type: 'string',
     value: 'DIR',
     complete: 'folder',

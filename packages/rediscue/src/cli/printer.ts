@@ -1,0 +1,156 @@
+import { resolve } from 'node:path';
+import { isRediscueError, type RediscueError } from '../common/errors.ts';
+import { documentFor, projectsRedis, textFor, type WhichRedis } from '../common/printed-command.ts';
+import { quoted } from '../common/quoted.ts';
+import type { Call, Command, Outcome, Terminal, World } from './command.ts';
+import { shapeOf } from './shape.ts';
+
+const passwordNote = "Set REDIS_PASSWORD first: commands are printed without the URL's password.";
+
+/** The Redis of a call, and whether its commands need a password that the environment doesn't have. */
+interface Named {
+  redis: WhichRedis;
+  lacksPassword: boolean;
+}
+
+/** Everything that a call prints goes through here, so that each command in it means the Redis of that call. */
+export class Printer {
+  #named: Named;
+  /** What stdout has. `data`: files, logs, and formats whose commands were complete before they were written. */
+  #format: 'text' | 'json' | 'data';
+  readonly #world: World;
+
+  constructor(world: World, isJson: boolean) {
+    const { npm_lifecycle_event: event, npm_lifecycle_script: script = '' } = world.environment;
+    // Someone who types `npx rediscue` has no `rediscue` on the PATH.
+    const program = event === 'npx' && /^\W?rediscue\b/.test(script) && !isJson ? 'npx rediscue' : 'rediscue';
+    this.#named = { redis: { ...projectsRedis, program }, lacksPassword: false };
+    this.#format = isJson ? 'json' : 'text';
+    this.#world = world;
+  }
+
+  /** Takes the Redis from what was typed, and returns the world for that command. */
+  async begin(command: Command, call: Call, world: World): Promise<World> {
+    const text = (name: string) => (typeof call.options[name] === 'string' ? call.options[name] : null);
+    const project = text('project');
+    const isOtherFormat = this.#format === 'text' && (text('format') ?? 'text') !== 'text' && text('output') === null;
+    if (command.printsData || isOtherFormat) this.#format = 'data';
+    this.#named.redis = {
+      ...this.#named.redis,
+      context: text('context'),
+      namespace: text('namespace'),
+      project: project === null || resolve(world.folder, project) === resolve(world.folder) ? null : project,
+    };
+    const typed = await typedTarget(command, call, resolve(world.folder, project ?? '.'));
+    if (typed !== null) this.#named = await withTarget(this.#named.redis, typed, world.environment);
+    return {
+      ...world,
+      aboutTarget: (target) => {
+        this.#named.redis.target ??= target;
+      },
+      redis: () => this.#named.redis,
+      print: (printed) => world.print(this.#stdout(printed)),
+      note: (note) => world.note(this.#text(note, world.stderr)),
+      ask: (question, options) => world.ask(this.#text(question, world.stderr), options),
+    };
+  }
+
+  /** Call it before the failure is printed. */
+  fail(failure: RediscueError): void {
+    this.#named = afterFailure(this.#named, failure);
+    if (this.#format === 'data') this.#format = 'json';
+  }
+
+  end({ status, stdout, stderr = '' }: Outcome): Required<Outcome> {
+    return { status, stdout: this.#stdout(stdout), stderr: this.#text(stderr, this.#world.stderr) };
+  }
+
+  /** Programs get the same output however we were started. */
+  #text(text: string, { isTerminal }: Terminal): string {
+    const { redis, lacksPassword } = this.#named;
+    return withNote(text, { redis: isTerminal ? redis : { ...redis, program: 'rediscue' }, lacksPassword });
+  }
+
+  #stdout(text: string): string {
+    if (this.#format === 'data' || !text.includes('rediscue ')) return text;
+    // With its JSON in a file, a report is shown as text.
+    if (this.#format === 'text' || !/^[[{]\s*["{]/.test(text)) return this.#text(text, this.#world.stdout);
+    // One indented document, or one in each line.
+    const isIndented = /^[[{]\n/.test(text);
+    return text.replace(isIndented ? /^.*[\]}]/s : /^\{.*\}$/gm, (json) => {
+      try {
+        return JSON.stringify(documentFor(JSON.parse(json), this.#named.redis), null, isIndented ? 2 : 0);
+      } catch {
+        return json;
+      }
+    });
+  }
+}
+
+/** The one Redis that a call names. Of several, a report names the right one in each of its commands. */
+async function typedTarget(command: Command, call: Call, project: string): Promise<string | null> {
+  const { target } = shapeOf(command);
+  if (typeof target !== 'number') {
+    const typed = target === undefined ? null : call.options[target === 'run' ? 'target' : target.slice(2)];
+    return typeof typed === 'string' ? typed : null;
+  }
+  const [typed, ...more] = call.arguments.slice(target, command.arguments[target]?.many ? call.dashesAt : undefined);
+  if (typed === undefined || more.length > 0) return null;
+  // These also take what is no Redis: a file, a backup, or the text of an error.
+  const mayBeOther = command.arguments[target]?.name === 'SOURCE' || command.name === 'diagnose';
+  if (!mayBeOther || /^\S*(:\/\/\S+|:\d+(\/\d+)?)$/.test(typed)) return typed;
+  return (await (await import('./named-target.ts')).hasTargetNamed(typed, [], project)) ? typed : null;
+}
+
+/** `redis` with a target that somebody typed. */
+async function withTarget(redis: WhichRedis, typed: string, environment: World['environment']): Promise<Named> {
+  const { clean } = await import('../common/text/layout.ts');
+  if (typed.includes('***') || !/@|password=/i.test(typed))
+    return { redis: { ...redis, target: clean(typed) }, lacksPassword: false };
+  const [{ parseTarget }, { withoutPassword }] = await Promise.all([
+    import('../redis/target/index.ts'),
+    import('../diagnose/report/run-command.ts'),
+  ]);
+  try {
+    const { fact, credentials } = parseTarget(typed, { kind: 'argument', name: null, place: null });
+    const lacksPassword = credentials.password !== null && !environment.REDIS_PASSWORD && !environment.REDISCLI_AUTH;
+    return { redis: { ...redis, target: clean(withoutPassword(fact.name)) }, lacksPassword };
+  } catch {
+    // The command says what is wrong with it.
+    return { redis, lacksPassword: false };
+  }
+}
+
+/** A hint must not repeat what its error is about. */
+function afterFailure({ redis, lacksPassword }: Named, { code }: Pick<RediscueError, 'code'>): Named {
+  if (code === 'diagnose/no-project') return { redis: { ...redis, project: null }, lacksPassword };
+  if (!/^(cli|config|diagnose|target)\//.test(code)) return { redis, lacksPassword };
+  return { redis: { ...redis, target: null }, lacksPassword: false };
+}
+
+/** A text whose commands mean that Redis, and that says where their password goes. */
+function withNote(text: string, { redis, lacksPassword }: Named): string {
+  const complete = textFor(text, redis);
+  if (!lacksPassword || /Set REDIS(_PASSWORD|CLI_AUTH)/.test(text)) return complete;
+  // `undo` and `run resume` connect too, though their journal names the Redis.
+  const connects = textFor(text, { ...redis, target: null }) !== complete || /rediscue (undo|run resume) /.test(text);
+  const isNamed = text.includes(`--target ${quoted(redis.target ?? '')}`);
+  if (!connects && !isNamed) return complete;
+  return complete.endsWith('\n') ? `${complete}${passwordNote}\n` : `${complete}\n${passwordNote}`;
+}
+
+/** For calls of the agent and of assistants: the result of `work`, or its error, with commands for that target. */
+export async function aboutNamed<Result>(
+  target: string | undefined,
+  environment: World['environment'],
+  work: () => Promise<Result>,
+): Promise<Result> {
+  if (target === undefined) return work();
+  const named = await withTarget(projectsRedis, target, environment);
+  try {
+    return documentFor(await work(), named.redis);
+  } catch (error) {
+    if (!isRediscueError(error) || error.hint === null) throw error;
+    throw Object.assign(error, { hint: withNote(error.hint, afterFailure(named, error)) });
+  }
+}

@@ -1,0 +1,26 @@
+import { errors } from '../common/errors.ts';
+import { kubernetesOf } from '../diagnose/cluster-request.ts';
+import { inCluster } from '../run/diagnose/in-cluster.ts';
+import type { Call, Command, Outcome, World } from './command.ts';
+
+/** Runs a command whose connections lead into the cluster of `--context`. Throws `kubernetes/…` and `cli/bad-value`. */
+export async function runInCluster(command: Command, call: Call, world: World): Promise<Outcome> {
+  const { options } = call;
+  const run = () => command.run(call, world);
+  const text = (value: unknown) => (typeof value === 'string' ? value : undefined);
+  const request = kubernetesOf(
+    { context: text(options.context), namespace: text(options.namespace) },
+    undefined,
+    world,
+  );
+  if (request === null) return run();
+  // Without a target, a drill would disturb the stack on this machine.
+  if (command.name.startsWith('drill ') && options.target === undefined)
+    throw errors.badValue({
+      option: '--context',
+      value: request.context,
+      right: 'A drill also needs --target: the Redis in that cluster.',
+    });
+  // `top` names clients by their pods, also through a port that the user has forwarded.
+  return inCluster({ request, allowsLocal: command.name === 'top' }, world, run);
+}

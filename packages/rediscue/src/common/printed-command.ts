@@ -1,0 +1,114 @@
+import type { CommandShape } from './command-shape.ts';
+import { commandShapes } from './generated/command-shapes.ts';
+import { quoted } from './quoted.ts';
+
+/** Which Redis a call is about, and how its person calls us. Every command that we offer is built from it. */
+export interface WhichRedis {
+  /** As it was typed, but without a password. Null: the project's own. */
+  target: string | null;
+  /** Of Kubernetes. */
+  context: string | null;
+  namespace: string | null;
+  /** As it was typed. Null: the current folder. */
+  project: string | null;
+  program: 'rediscue' | 'npx rediscue';
+}
+
+export const projectsRedis: WhichRedis = {
+  target: null,
+  context: null,
+  namespace: null,
+  project: null,
+  program: 'rediscue',
+};
+
+/** A character of a shell's word, or a part of it in quotes. */
+const part = String.raw`(?:\$'(?:\\.|[^'\\])*'|'[^']*'|"(?:\\.|[^"\\])*"|\\.|[^\s\x1b'"\\|&;<>])`;
+const word = `${part}+`;
+/** Our own words end where the shell's begin, or those of another program. */
+const ownWords = new RegExp(`^rediscue((?: (?!--(?: |$)|#|\\d>)${word})+)((?: |;).*)?$`);
+/** These are about the project's files, a hosted service, or whatever the app connects to. */
+const aboutOthers = /^rediscue (?:run fix(?: |$)|run .*--set '?cloud=|diagnose(?: .*)? -- )/;
+/** Somebody has forwarded this port, or it is no pod's. */
+const onThisMachine = /^'?(?:\w+:\/\/(?:[^/]*@)?)?(?:127\.0\.0\.1|localhost)\b/;
+
+/**
+ * A command line that means `redis`. What the line says itself stays: so this can be repeated. A command that can't
+ * reach that Redis becomes a comment which says so.
+ */
+export function commandFor(line: string, redis: WhichRedis): string {
+  const [, own, rest = ''] = ownWords.exec(line) ?? [];
+  const words: string[] = own?.match(new RegExp(word, 'g')) ?? [];
+  const name = [words.slice(0, 2).join(' '), words[0] ?? ''].find((each) => Object.hasOwn(commandShapes, each));
+  const shape = name === undefined ? undefined : commandShapes[name];
+  if (name === undefined || shape === undefined) return line.replace(/^rediscue(?= [a-zA-Z[-])/, redis.program);
+  const given = words.slice(name.split(' ').length);
+  const has = (option: string) => given.some((each) => each === option || each.startsWith(`${option}=`));
+  const added: string[] = [];
+  const isChosen = shape.choosers?.some(has) || aboutOthers.test(line);
+  if (shape.target !== undefined && !isChosen) {
+    const named = targetIn(given, shape);
+    // `diagnose` has no use for a name with a hidden password: it checks all targets of the project anyway.
+    const target = redis.target === null || (name === 'diagnose' && redis.target.includes('***')) ? null : redis.target;
+    if (named === null && target !== null) added.push(...targetWords(quoted(target), given, shape));
+    if (redis.context !== null && !has('--context') && !onThisMachine.test(named ?? target ?? '')) {
+      if (!shape.context) return `# \`rediscue ${name}\` has no --context, so it can't reach this Redis`;
+      added.push('--context', quoted(redis.context));
+      if (redis.namespace !== null && !has('--namespace')) added.push('--namespace', quoted(redis.namespace));
+    }
+  }
+  if (redis.project !== null && shape.project && !has('--project')) added.push('--project', quoted(redis.project));
+  return [redis.program, name, ...(shape.runsProgram ? [...added, ...given] : [...given, ...added])].join(' ') + rest;
+}
+
+const argumentsIn = (given: readonly string[], { valued = [] }: CommandShape): string[] =>
+  given.filter((each, at) => !each.startsWith('-') && !valued.includes(given[at - 1] ?? ''));
+
+function targetIn(given: readonly string[], shape: CommandShape): string | null {
+  const option = typeof shape.target === 'string' && shape.target !== 'run' ? shape.target : '--target';
+  const at = given.findIndex((each) => each === option || each.startsWith(`${option}=`));
+  if (at !== -1) return given[at]?.slice(option.length + 1) || (given[at + 1] ?? '');
+  return typeof shape.target === 'number' ? (argumentsIn(given, shape)[shape.target] ?? null) : null;
+}
+
+function targetWords(target: string, given: readonly string[], shape: CommandShape): string[] {
+  if (typeof shape.target === 'string') return shape.target === 'run' ? [] : [shape.target, target];
+  return argumentsIn(given, shape).length === shape.target ? [target] : ['--target', target];
+}
+
+const colour = String.raw`(?:\x1b\[[\d;]+m)*`;
+/** A command to paste begins a line, or follows a colon, a label or `cd`. */
+const start = `(?<=(^${colour} *|: +|^ *[A-Z][A-Za-z ]* {2})${colour}(cd ${word} && )?(?:sudo )?)`;
+/** It ends its line, or one column of words explains it. Rows of a table have more. */
+const end = String.raw`(?=${colour}(?:$| {2,}[a-z]+(?: \S+)+$))`;
+const offered = new RegExp(`(?=rediscue )${start}rediscue(?: (?:${part}|[|&;<>])+)+${end}`, 'gm');
+/** In a sentence, a command is mostly a name. Only this form asks to run it as it stands. */
+const inSentence = /(?<=\b[Rr]un `)rediscue [^`\n]+(?=`(?:[.,]|$))/gm;
+
+/** A text whose commands mean `redis`. Sentences about a command, and rows of tables, stay as they are. */
+export function textFor(text: string, redis: WhichRedis): string {
+  if (!text.includes('rediscue ')) return text;
+  return text
+    .replace(offered, (line: string, before: string, cd: string | undefined) => {
+      const stop = before.startsWith(':') && /\w\.$/.test(line) ? '.' : '';
+      const command = line.slice(0, line.length - stop.length);
+      if (/\w[.,]( |$)/.test(command.replace(/'[^']*'/g, ''))) return line;
+      return commandFor(command, cd === undefined ? redis : { ...redis, project: null }) + stop;
+    })
+    .replace(inSentence, (line) => commandFor(line, { ...redis, program: 'rediscue' }).replaceAll('`', ''));
+}
+
+/** Fields with our own advice. All others may hold what users wrote: keys, values, log lines. */
+const adviceFields = new Set(['commands', 'verify', 'hint', 'notes', 'next', 'nextCommand', 'sentence', 'lead', 'why']);
+
+/** A document whose commands mean `redis`. Programs read it, so they begin with `rediscue`. */
+export function documentFor<Document>(document: Document, redis: WhichRedis): Document {
+  const plain: WhichRedis = { ...redis, program: 'rediscue' };
+  const visit = (value: unknown, field: string): unknown => {
+    if (typeof value === 'string') return adviceFields.has(field) ? textFor(value, plain) : value;
+    if (typeof value !== 'object' || value === null || field === 'evidence') return value;
+    if (Array.isArray(value)) return value.map((each) => visit(each, field));
+    return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, visit(each, name)]));
+  };
+  return visit(document, '') as Document;
+}
