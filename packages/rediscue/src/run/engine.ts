@@ -169,7 +169,9 @@ export async function undo(journal: Journal, tools: Tools, onStep: OnStep): Prom
       else {
         // A file that never got the change needs none back.
         const wasSaved = record.state === 'done' && record.unsaved === null;
-        await using _ = await saveFirst(journal, operation, 'undo', tools);
+        // A step that failed without an effect, perhaps for want of a copy, needs none to be undone.
+        const hadEffect = record.state !== 'failed' || state?.is !== 'before';
+        await using _ = hadEffect ? await saveFirst(journal, operation, 'undo', tools) : null;
         const { text, failure = null, unsaved = null, evictedKeys = 0 } = await step.undo(record.saved);
         // An interrupted step has not said what it took away.
         const gone = record.state === 'begun' ? goneBy(operation, 'do', 'undo') : goneBy(operation, 'undo');

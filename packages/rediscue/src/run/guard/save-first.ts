@@ -37,10 +37,12 @@ export async function copiesAhead(operations: readonly Operation[], way: Way, to
   for (const operation of operations)
     for (const risk of risksOf(operation, way)) {
       const held = await atStake(risk, tools).catch(unlessAway('isUp' in risk ? notAsked : null, tools));
-      if (held !== null)
-        notes.add(
-          `${risk.server} may lose ${heldText(held)} ${causeOf(risk)}. A copy is saved first, in the run's folder.`,
-        );
+      if (held === null) continue;
+      const then =
+        held === notAsked
+          ? "It can't be asked for a copy, so the run stops before that"
+          : "A copy is saved first, in the run's folder";
+      notes.add(`${risk.server} may lose ${heldText(held)} ${causeOf(risk)}. ${then}.`);
     }
   return [...notes];
 }

@@ -52,7 +52,7 @@ export const restoreKeysStep = defineOperation<typeof Input, { keptAs: string | 
     if (safety === null) return { keys: 'on-request', ...(way === 'do' && { gone: 'the overwritten values' }) };
     return {
       keys: 'own-copy',
-      gone: `writes to these keys between the backup and the ${way === 'do' ? 'restore' : 'undo'}`,
+      gone: `any writes to these keys during the ${way === 'do' ? 'restore' : 'undo'}`,
     };
   },
   save: async (input, tools) => {

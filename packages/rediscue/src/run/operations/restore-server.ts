@@ -48,10 +48,11 @@ export const restoreServer = defineOperation<typeof Input, { keptAs: string | nu
     commands: restoreCommands(source, '--to', typedTarget(name)),
     seconds: 5 + Math.round((keys + (present ?? 0)) / 20_000),
   }),
-  loses: ({ safety, isEmpty }, way) =>
-    way === 'do' && safety === null && !isEmpty
-      ? { keys: 'on-request', gone: 'the replaced data' }
-      : { keys: 'own-copy', gone: `writes between the backup and the ${way === 'do' ? 'restore' : 'undo'}` },
+  loses: ({ safety, isEmpty }, way) => {
+    if (way === 'undo') return { keys: 'own-copy', gone: 'any writes during the undo' };
+    if (safety !== null) return { keys: 'own-copy', gone: 'any writes during the restore' };
+    return isEmpty ? { keys: 'stay' } : { keys: 'on-request', gone: 'the replaced data' };
+  },
   // The plan of the restore names the indexes that it deletes itself.
   foresee: async ({ name }, { target, signal, acceptsDataLoss }, way) => {
     const indexes = way === 'do' || acceptsDataLoss ? null : await readIndexes(target, signal);
