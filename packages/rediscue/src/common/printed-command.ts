@@ -108,6 +108,7 @@ export function documentFor<Document>(document: Document, redis: WhichRedis): Do
     if (typeof value === 'string') return adviceFields.has(field) ? textFor(value, plain) : value;
     if (typeof value !== 'object' || value === null || field === 'evidence') return value;
     if (Array.isArray(value)) return value.map((each) => visit(each, field));
+    if (Object.getPrototypeOf(value) !== Object.prototype) return value;
     return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, visit(each, name)]));
   };
   return visit(document, '') as Document;
