@@ -98,6 +98,11 @@ console.log(
   `first fixes executed: ${healed + broken}, of which ${healed} healed; left to a person, a cluster or a ` +
     `provider: ${others.join(', ') || 'none'}`,
 );
+const compared = run.flatMap(({ fix }) => (fix?.state === 'healed' && fix.compared ? [fix.compared] : []));
+console.log(
+  `data compared after ${compared.length} of them, ${compared.filter(({ writes }) => writes > 0).length} with a ` +
+    `writer; announced losses: ${compared.filter(({ missing }) => missing.keys + missing.writes > 0).length}`,
+);
 const failed = outcomes.filter((outcome) => outcome.state === 'failed');
 const skipped = outcomes.length - run.length;
 console.log(

@@ -27,7 +27,7 @@ export { nodeProject, projectFolder } from './project.ts';
 export { startProxy } from './proxy.ts';
 export { faultsAgainst } from './published-schema.ts';
 export { runFolders } from './run-folders.ts';
-export { Server, type ServerOptions, serverBinaries, serverBinary, startServer } from './server.ts';
+export { Server, type ServerOptions, serverBinaries, serverBinary, serversOf, startServer } from './server.ts';
 export { canSlowDisk, slowDisk, worldOnDisk } from './slow-disk.ts';
 export {
   detectSoon,

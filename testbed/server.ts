@@ -38,6 +38,12 @@ export interface ServerOptions {
 }
 
 let count = 0;
+const made = new WeakMap<World, Server[]>();
+
+/** The servers of a world, whether they run or not. Of several on one port, the last counts. */
+export const serversOf = (world: World): Server[] => [
+  ...new Map(made.get(world)?.map((server) => [`${server.options.host}:${server.port}`, server])).values(),
+];
 
 /** One real redis-server or valkey-server in its own folder: redis.conf, data, redis.log, stderr.log. */
 export class Server {
@@ -56,6 +62,7 @@ export class Server {
     this.options = options;
     this.port = port;
     count += 1;
+    made.set(world, [...(made.get(world) ?? []), this]);
     this.folder = join(world.folder, options.name ?? `${options.sentinel ? 'sentinel' : 'server'}-${count}`);
     mkdirSync(join(this.folder, 'data'), { recursive: true });
     this.configFile = join(this.folder, options.sentinel ? 'sentinel.conf' : 'redis.conf');

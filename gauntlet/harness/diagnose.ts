@@ -22,6 +22,8 @@ export interface Run {
   wallMs: number;
   stdout: string;
   stderr: string;
+  /** The report as text, if that was asked for. */
+  screen: string;
   /** The facts that it would have saved with `--facts`. */
   facts: string;
 }
@@ -37,23 +39,34 @@ export const environmentOf = (env: Record<string, string>, home: string): Record
 
 const limitMs = 30_000;
 
-/** Runs the built program as a user would, and reads its output. */
+/** Runs the built program as a user would, and reads its output. `withScreen`: as text, too. */
 export async function runDiagnose(
   { command: name = 'diagnose', targets = [], env = {}, project, options = [], app, through = [] }: Partial<Arranged>,
   cwd: string,
+  withScreen = false,
 ): Promise<Run> {
   const where = project && name === 'diagnose' ? ['--project', project] : [];
   const file = join(tmpdir(), `rediscue-facts-${randomUUID()}.json`);
   const saved = name === 'diagnose' ? ['--save-facts', file] : [];
-  const argv = [name, ...targets, ...where, '--json', ...saved, ...options, ...(app ? ['--', ...app] : [])];
+  // One diagnosis gives both: with the JSON in a file, the screen has the text.
+  const reportFile = join(tmpdir(), `rediscue-report-${randomUUID()}.json`);
+  const format = withScreen ? ['--format', 'json', '--output', reportFile] : ['--json'];
+  const argv = [name, ...targets, ...where, ...format, ...saved, ...options, ...(app ? ['--', ...app] : [])];
   const folder = project ?? cwd;
   const started = performance.now();
   const reply = await runProgram(argv, { folder, home: cwd, env, through });
   const wallMs = performance.now() - started;
-  const facts = existsSync(file) ? readFileSync(file, 'utf8') : '';
+  const [facts, written] = [taken(file), taken(reportFile)];
+  const { status = null, stdout: printed = '', stderr = '' } = reply ?? {};
+  // A failure is printed as JSON.
+  const [stdout, screen] = written === '' || printed.startsWith('{') ? [printed, ''] : [written, printed];
+  return { report: parseReport(stdout), exit: status, wallMs, stdout, stderr, screen, facts };
+}
+
+function taken(file: string): string {
+  const text = existsSync(file) ? readFileSync(file, 'utf8') : '';
   rmSync(file, { force: true });
-  const { status = null, stdout = '', stderr = '' } = reply ?? {};
-  return { report: parseReport(stdout), exit: status, wallMs, stdout, stderr, facts };
+  return text;
 }
 
 interface Surroundings extends Pick<Arranged, 'env' | 'through'> {

@@ -10,12 +10,12 @@ const budgetMs = () => 10_500 * Math.max(1, (loadavg()[0] ?? 0) / availableParal
 
 /** Everything that is wrong with a run, as sentences; empty when it is right. */
 export function complaints(
-  { report, exit, wallMs, stdout, stderr, facts }: Run,
+  { report, exit, wallMs, stdout, stderr, screen, facts }: Run,
   expect: Expectation,
   secrets: readonly string[],
 ): string[] {
   const wrong: string[] = [];
-  for (const leak of leaksIn(`${stdout}\n${stderr}\n${facts}`, secrets))
+  for (const leak of leaksIn(`${stdout}\n${stderr}\n${screen}\n${facts}`, secrets))
     wrong.push(`a part of a planted secret is shown: ${leak}`);
   if (wallMs > budgetMs()) wrong.push(`took ${Math.round(wallMs)} ms, not 10,000`);
   if (!report) return [...wrong, `no report (exit ${exit}): ${(stderr || stdout).slice(0, 400)}`];

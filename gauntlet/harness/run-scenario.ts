@@ -59,10 +59,10 @@ export async function runScenario(id: string, scenario: Scenario, isWatched = fa
       const hidden = await hiddenByWatching(watched, world.folder);
       return outcome(hidden.length === 0 ? 'passed' : 'failed', hidden, isHealthySystem);
     }
-    const run = await runDiagnose(arranged, world.folder);
+    const run = await runDiagnose(arranged, world.folder, !isHealthySystem);
     const wrong = complaints(run, arranged.expect, world.secrets);
     if (arranged.app) wrong.push(...(await hiddenByWatching(arranged, world.folder)));
-    const fix = isHealthySystem || wrong.length > 0 ? null : await tryFix(run, arranged, world.folder);
+    const fix = isHealthySystem || wrong.length > 0 ? null : await tryFix(run, arranged, world);
     if (fix?.state === 'failed') wrong.push(...fix.complaints.map((text) => `after the first fix: ${text}`));
     if (fix?.state !== 'healed' && (arranged.heal || arranged.healed)) {
       await arranged.heal?.();

@@ -2,14 +2,18 @@ import { spawn } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import type { Report } from '../../packages/rediscue/src/diagnose/report/contract.ts';
+import type { World } from '../../testbed/index.ts';
+import { type Compared, DataInUse } from './data-in-use.ts';
 import { environmentOf, type Run, runDiagnose, runProgram } from './diagnose.ts';
+import { isSerious } from './judge-run.ts';
+import { type PrintedFix, printedFix } from './printed-fix.ts';
 import type { Arranged } from './scenario.ts';
 
 type Remedy = Report['rootCauses'][number]['remedies'][number];
 
 /** The result of the first printed fix. `left-out`: only a person, a cluster or a provider can do it. */
 export type Fixed =
-  | { state: 'healed' }
+  | { state: 'healed'; compared: Compared | null }
   | { state: 'left-out'; why: string }
   | { state: 'failed'; complaints: string[] };
 
@@ -23,10 +27,12 @@ const binaries = fileURLToPath(new URL('../../node_modules/.bin', import.meta.ur
 const patienceMs = 120_000;
 
 /**
- * Pastes the first printed fix into bash, with only the credentials that it asks for. Then it diagnoses again in the
- * same shell: the cause has to be gone, without new faults.
+ * Pastes the first fix from the screen into bash, with only the credentials that it asks for, while an app writes. Then
+ * it diagnoses again in the same shell: the cause has to be gone, without new faults, and without a loss of data that
+ * the screen didn't announce.
  */
-export async function tryFix(run: Run, arranged: Arranged, folder: string): Promise<Fixed> {
+export async function tryFix(run: Run, arranged: Arranged, world: World): Promise<Fixed> {
+  const { folder } = world;
   const root = run.report?.rootCauses[0];
   const remedy = root?.remedies[0];
   if (run.report == null || root === undefined || remedy === undefined)
@@ -39,7 +45,20 @@ export async function tryFix(run: Run, arranged: Arranged, folder: string): Prom
     ...run.report.findings.filter(isSerious).map(({ code }) => code),
     ...(arranged.traces ?? []),
   ]);
-  const pasted = await (remedy.edits?.length ? edit(arranged, folder) : paste(remedy, arranged, folder));
+  const printed = remedy.edits?.length ? null : printedFix(run.screen, run.report, arranged.needsDetails !== undefined);
+  if (printed?.commands.length === 0)
+    return { state: 'failed', complaints: [`the screen has no commands for "${remedy.title}":\n${run.screen}`] };
+  const data = printed && (await DataInUse.begin(world));
+  const pasted = await (printed === null ? edit(arranged, folder) : paste(printed, arranged, folder));
+  await data?.stopWriting();
+  const failed = (wrong: string[]): Fixed => ({
+    state: 'failed',
+    complaints: [
+      ...wrong,
+      `what was pasted: ${printed?.commands.join(' ⏎ ') ?? '--fix'}`,
+      `what it printed: ${pasted.output.slice(0, 600)}`,
+    ],
+  });
   const until = performance.now() + patienceMs;
   for (let tries = 1; ; tries += 1) {
     const env = Object.fromEntries(
@@ -49,22 +68,22 @@ export async function tryFix(run: Run, arranged: Arranged, folder: string): Prom
     );
     const { report, stderr } = await runDiagnose({ ...arranged, env }, folder);
     const wrong = report === null ? [`no report: ${stderr.slice(0, 300)}`] : remaining(report, root, before);
-    if (wrong.length === 0) return { state: 'healed' };
+    if (wrong.length === 0) {
+      const compared = (await data?.compare(world.secrets)) ?? null;
+      const lost = compared && printed && unannounced(compared, printed);
+      return lost ? failed([lost]) : { state: 'healed', compared };
+    }
     // On a busy machine, one diagnosis may take all of that time.
-    if (performance.now() > until && tries >= 3)
-      return {
-        state: 'failed',
-        complaints: [
-          ...wrong,
-          `what was pasted: ${remedy.commands.join(' ⏎ ') || '--fix'}`,
-          `what it printed: ${pasted.output.slice(0, 600)}`,
-        ],
-      };
+    if (performance.now() > until && tries >= 3) return failed(wrong);
     await sleep(500);
   }
 }
 
-const isSerious = ({ severity }: { severity: string }) => severity === 'critical' || severity === 'error';
+function unannounced({ keys, writes, missing }: Compared, { text }: PrintedFix): string | null {
+  if (missing.keys + missing.writes === 0 || /can\s+delete\s+data|\b(are|is|be)\s+lost|\bloses?\b/.test(text))
+    return null;
+  return `${missing.keys} of ${keys} keys and ${missing.writes} of ${writes} acknowledged writes are gone, unannounced`;
+}
 
 function remaining(report: Report, root: Report['rootCauses'][number], before: ReadonlySet<string>): string[] {
   const still = report.findings.filter(
@@ -106,15 +125,17 @@ async function edit(arranged: Arranged, home: string): Promise<Pasted> {
   return { output: `${printed?.stdout}${printed?.stderr}`, exported: {} };
 }
 
-async function paste(remedy: Remedy, arranged: Arranged, folder: string): Promise<Pasted> {
+async function paste({ commands, text }: PrintedFix, arranged: Arranged, folder: string): Promise<Pasted> {
   const { env = {}, through = [], project = folder, targets = [] } = arranged;
   const application = arranged.passwords?.application ?? passwordIn([...targets, ...Object.values(env)]);
   let password: string | undefined;
-  if (remedy.needs.includes('password')) password = application;
-  if (remedy.needs.includes('admin-password')) password = arranged.passwords?.admin;
-  const lines = remedy.commands.flatMap((command) =>
-    command.includes('read -rs ') ? [command, arranged.passwords?.asked ?? application ?? ''] : [command],
-  );
+  if (text.includes("Set REDISCLI_AUTH to the application's password")) password = application;
+  if (text.includes("Set REDISCLI_AUTH to an administrator's password")) password = arranged.passwords?.admin;
+  const lines = commands.flatMap((command) => {
+    if (command.includes('read -rs ')) return [command, arranged.passwords?.asked ?? application ?? ''];
+    // A person answers its question.
+    return /^rediscue run (?!.*--yes)/.test(command) ? `${command} --yes` : command;
+  });
   const marker = `exported-${Date.now()}`;
   const shell = [...(arranged.onServer ?? through), 'bash', '--noprofile', '--norc'];
   const child = spawn(shell[0] as string, shell.slice(1), {
@@ -139,7 +160,7 @@ async function paste(remedy: Remedy, arranged: Arranged, folder: string): Promis
   await new Promise((resolve) => child.on('exit', resolve));
   await sleep(20);
   const [printed = '', variables = ''] = output.split(`${marker}\n`);
-  const names = remedy.commands.flatMap((command) => /^(?:export|unset) (\w+)/.exec(command)?.[1] ?? []);
+  const names = commands.flatMap((command) => /^(?:export|unset) (\w+)/.exec(command)?.[1] ?? []);
   const all = new Map(
     variables.split('\0').map((line) => [line.slice(0, line.indexOf('=')), line.slice(line.indexOf('=') + 1)]),
   );

@@ -1,0 +1,43 @@
+import { needed } from '../../packages/rediscue/src/diagnose/report/by-hand.ts';
+import type { Report } from '../../packages/rediscue/src/diagnose/report/contract.ts';
+import { renderText } from '../../packages/rediscue/src/diagnose/report/text.ts';
+import { isSerious } from './judge-run.ts';
+
+/** The first fix, as a person finds it on the screen. */
+export interface PrintedFix {
+  commands: string[];
+  /** All that the screen says about this cause. */
+  text: string;
+}
+
+/** `screen`: what the diagnosis printed. Only `-v` shows the commands for a warning. */
+export function printedFix(screen: string, report: Report, needsDetails: boolean): PrintedFix {
+  const [root] = report.rootCauses;
+  const title = root?.remedies[0]?.title ?? '';
+  const isWarning = root === undefined || !isSerious(root);
+  if (!isWarning && !needsDetails) return ofCause(screen, title);
+  const details = renderText(report, { verbose: true, colour: false, unicode: true, width: 10_000 });
+  const first = isWarning ? /^Warnings \(\d+\)\n {2}- .*\n(?: {4}.*\n)*/m : /^ {2}Fix .*\n(?: {4}.*\n)*/m;
+  const text = first.exec(details)?.[0] ?? '';
+  // A known gap of the report: the list of warnings has no titles, and doesn't say which password a command needs.
+  const unsaid = isWarning ? [title, ...needed({ needs: root?.remedies[0]?.needs ?? [] })] : [];
+  return { commands: commandsIn(text, isWarning ? 6 : 4), text: [text, ...unsaid].join('\n') };
+}
+
+/** The fix is the paragraph that begins with its title. */
+function ofCause(screen: string, title: string): PrintedFix {
+  const letters = (text: string) => text.toLowerCase().replace(/\W/g, '');
+  const paragraphs = screen.split('\n\n');
+  const at = paragraphs.findIndex((each) =>
+    [title, `or ${title}`].some((one) => letters(each).startsWith(letters(one))),
+  );
+  return { commands: commandsIn(paragraphs[at] ?? '', 4), text: paragraphs.slice(0, at + 1).join('\n\n') };
+}
+
+/** Sentences between the commands begin with a capital letter. */
+const commandsIn = (text: string, indent: number): string[] =>
+  text
+    .split('\n')
+    .filter((line) => line.startsWith(' '.repeat(indent)))
+    .map((line) => line.slice(indent))
+    .filter((line) => !/^([A-Z][a-z]|… )/.test(line));
