@@ -20,7 +20,7 @@ import { refusalIn } from '../../server.ts';
 import { steadily } from '../../steadily.ts';
 import type { Tools } from '../../tools.ts';
 import { demote } from './clients.ts';
-import { onlyOn, primaryOf, refuseReturned } from './role.ts';
+import { keepRole, onlyOn, primaryOf, refuseReturned } from './role.ts';
 
 const Input = z.object({
   sentinel: z.string(),
@@ -58,8 +58,12 @@ export const sentinelFailover = defineOperation('sentinel-failover', Input, {
   observe: async ({ sentinel, name, from }, tools) => ({
     is: (await currentPrimary(await tools.server(sentinel), name)) === from ? 'before' : 'after',
   }),
+  // Sentinel may have failed over, while the old primary is still one.
+  isRepeatable: true,
   do: async ({ sentinel, name, from, isStopped }, tools) => {
     const watcher = await tools.server(sentinel);
+    const now = await currentPrimary(watcher, name);
+    if (now !== from) return isStopped ? `${now} is the primary now` : finish(from, now, tools);
     if (isStopped) {
       await untilActive(watcher, tools);
       await refuseReturned(from, tools);
@@ -100,8 +104,8 @@ async function currentPrimary(sentinel: RunServer, name: string): Promise<string
 }
 
 /**
- * Fails over without losing a write, and without two primaries that accept writes. `connected` is a sentence if the
- * clients of the old primary couldn't be disconnected.
+ * Fails over without losing a write, and without two primaries that accept writes. `connected` has sentences if the
+ * old primary keeps its clients, or can't save its role.
  */
 async function relieve(
   sentinel: RunServer,
@@ -143,16 +147,31 @@ async function relieve(
     });
     // A client that asks another Sentinel must not be sent back to the old primary.
     await until(() => allKnow(peers, name, from), agreeMs, tools);
-    // Sentinel would do it too, but only after writes continue. It leaves a server alone that is a replica already.
-    const connected = await steadily(from, tools, async (server) =>
-      (await primaryOf(server)) === to ? '' : demote(server, to),
-    );
+    const connected = await follow(from, to, tools);
     isOnlyPrimary = true;
     return { to, connected };
   } finally {
     // If we are interrupted meanwhile, the pause lasts until Sentinel has made it a replica.
     if (isOnlyPrimary) await old.connection.call(['CLIENT', 'UNPAUSE'], { timeoutMs: 1000 }).catch(() => undefined);
   }
+}
+
+/**
+ * Makes the old primary a replica. Sentinel would do it too, but only after writes continue. It leaves a server alone
+ * that is a replica already, so it doesn't save the new role either. Returns sentences about what didn't work.
+ */
+async function follow(old: string, to: string, tools: Tools): Promise<string> {
+  const connected = await steadily(old, tools, async (server) =>
+    (await primaryOf(server)) === to ? '' : demote(server, to),
+  );
+  return `${await steadily(old, tools, keepRole)}${connected}`;
+}
+
+/** Finishes a failover that Sentinel has made while we were interrupted. */
+async function finish(old: string, to: string, tools: Tools): Promise<string> {
+  const left = await follow(old, to, tools);
+  await (await tools.server(old)).all([['CLIENT', 'UNPAUSE']]);
+  return `${to} is the primary now, and ${old} copies it${left}`;
 }
 
 /**
