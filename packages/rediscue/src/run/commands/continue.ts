@@ -16,7 +16,7 @@ import { openTools } from '../tools.ts';
 import type { ChangeRequest, RunContext, RunResult } from './contract.ts';
 import { performRun, undoJournal } from './perform.ts';
 import { declined } from './plan-document.ts';
-import { targetOf } from './target-of-run.ts';
+import { namedAgain, targetOf } from './target-of-run.ts';
 
 export interface ContinueRequest extends ChangeRequest {
   /** Its ID. Default: the last run. */
@@ -38,11 +38,12 @@ export async function undoRun(request: UndoRequest, context: RunContext): Promis
       id: record.id,
       why: record.outcome === 'undone' ? 'was undone already' : 'has changed nothing',
     });
-  const warnings = request.yes ? [] : await undoWarnings(record, request.target, context);
+  const again = await namedAgain(record, request.target, context);
+  const warnings = request.yes ? [] : await undoWarnings(record, again, context);
   const refusal = runErrors.noConsent({ runbook: 'undo' });
   if (!(await hasConsent({ kind: 'undo', record, warnings }, request, refusal, request)))
     return declined(runDocument(record, false));
-  const target = await targetOf(record, request.target, context);
+  const target = await targetOf(record, again, context);
   using _ = lockProject(runs, record.id);
   using journal = reopen(record, runs, 'undo');
   return await undoJournal(journal, target, request, context);
@@ -79,10 +80,11 @@ export async function resumeRun(request: UndoRequest, context: RunContext): Prom
   if (outcome === 'done' || outcome === 'not-verified') throw runErrors.nothingToDo({ id, why: 'has done every step' });
   if (!(await hasConsent({ kind: 'resume', record }, request, runErrors.noConsent({ runbook: 'resume' }), request)))
     return declined(runDocument(record, false));
-  const target = await targetOf(record, request.target, context);
+  const again = await namedAgain(record, request.target, context);
+  const target = await targetOf(record, again, context);
   using _ = lockProject(runs, id);
   using journal = reopen(record, runs);
-  return await performRun(journal, target, request, context);
+  return await performRun(journal, target, { ...request, target: again }, context);
 }
 
 /** Asks a run to stop after its present step. Throws `run/nothing-to-do`. */

@@ -22,6 +22,21 @@ export function targetOption(text: string | undefined, target: Target | undefine
 const hasPassword = ({ credentials, admin }: Target): boolean => (admin ?? credentials).password !== null;
 
 /**
+ * `--target` for going on with a run. A journal has no password. If the run was given a URL that is the project's own,
+ * with the same user, the project has the password.
+ */
+export async function namedAgain(
+  { named, target: name }: RunRecord,
+  again: string | undefined,
+  context: Context,
+): Promise<string | undefined> {
+  if (again !== undefined || named === null || !name?.includes('***')) return again;
+  if (hasPassword(await oneTarget(named, context))) return undefined;
+  const { targets } = await targetsOf(await requestFor(null, context), null, context.signal);
+  return targets.some(({ fact }) => fact.name === name) ? name : undefined;
+}
+
+/**
  * The target of an earlier run, with its credentials as they are now; `again` names it again. Null if the run is only
  * about files. Throws `diagnose/no-target`, `run/no-password` and `run/other-target`.
  */
