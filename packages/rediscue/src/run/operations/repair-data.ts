@@ -58,6 +58,6 @@ export const repairData = defineOperation<typeof Input, { kept: string[] }>('rep
     await whenUnused(folder, tools.signal);
     const to = join(tools.folder, 'repaired');
     await putBack(folder, namesOf(names), { aside: join(folder, keptIn), kept }, to);
-    return `The damaged files are back in ${folder}. The repaired ones are in ${to}`;
+    return `The damaged files are back in ${folder}. The repaired ones, with any newer writes, are in ${to}`;
   },
 });

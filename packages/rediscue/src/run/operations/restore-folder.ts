@@ -92,6 +92,6 @@ export const restoreFolder = defineOperation<typeof Input, Saved>('restore-folde
       if (await isThere(file)) await move(file, join(to, `${index}-${basename(file)}`));
     for (const [index, each] of folders.entries())
       if (earlier[index] === null && (await readdir(each).catch(() => ['']))[0] === undefined) await rmdir(each);
-    return `The old data is back in ${folder}. What was restored is in ${to}`;
+    return `The old data is back in ${folder}. The restored data, with any newer writes, is in ${to}`;
   },
 });

@@ -84,6 +84,7 @@ export interface ServerPlan extends TargetPlan {
 export interface KeysPlan extends TargetPlan {
   kind: 'keys';
   keys: number;
+  chosen: SomeKeys;
   /** The database that they go into; null: each into its own. */
   into: number | null;
   overwrite: boolean;

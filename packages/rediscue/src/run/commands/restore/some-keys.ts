@@ -91,6 +91,7 @@ export async function restoreSomeKeys(
     isKept,
     shortage,
     keys: count - lost,
+    chosen: given,
     into,
     overwrite,
     isWaived,

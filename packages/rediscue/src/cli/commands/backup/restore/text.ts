@@ -1,5 +1,5 @@
 import { quoted } from '../../../../common/quoted.ts';
-import { plural } from '../../../../common/text/layout.ts';
+import { clean, plural } from '../../../../common/text/layout.ts';
 import { total } from '../../../../data/backup/contents.ts';
 import { joinLines } from '../../../../data/backup/restore/join-cluster.ts';
 import { lossLines } from '../../../../data/backup/restore/losses.ts';
@@ -10,7 +10,13 @@ import { strayLines } from '../../../../data/backup/restore/stray-keys.ts';
 import type { RestoredData } from '../../../../data/backup/restore/to-server.ts';
 import { deletedIndexLines, indexWarning } from '../../../../data/backup/search-indexes.ts';
 import type { Restore } from '../../../../run/commands/restore/index.ts';
-import type { FolderPlan, KeysPlan, RestorePlan, ServerPlan } from '../../../../run/commands/restore/request.ts';
+import type {
+  FolderPlan,
+  KeysPlan,
+  RestorePlan,
+  ServerPlan,
+  SomeKeys,
+} from '../../../../run/commands/restore/request.ts';
 import type { RestoredKeys } from '../../../../run/commands/restore/some-keys.ts';
 import type { RestoredFolders } from '../../../../run/commands/restore/to-folder.ts';
 import type { RestoredServer } from '../../../../run/commands/restore/to-server.ts';
@@ -162,11 +168,21 @@ const refusedLine = ({ server, why }: RefusedWrites): string =>
     ? 'It has fewer replicas than `min-replicas-to-write`. Start them, or set it to 0 for the restore.'
     : "It can't save its data. `rediscue diagnose` says why.");
 
+/** `20 keys like cart:* of database 1, renamed to begin with old:,` */
+function chosenKeys(count: number, { patterns, databases, prefix }: SomeKeys): string {
+  return [
+    plural(count, 'key'),
+    patterns.length === 0 ? '' : ` like ${patterns.map((pattern) => clean(pattern)).join(' or ')}`,
+    databases.length === 0 ? '' : ` of database ${databases.join(' and ')}`,
+    prefix === null ? '' : `, renamed to begin with ${clean(prefix)},`,
+  ].join('');
+}
+
 function keysPlan(plan: KeysPlan): string {
-  const { source, name, isKept, shortage, keys, into, overwrite, isWaived, losses, strayKeys } = plan;
+  const { source, name, isKept, shortage, keys, chosen, into, overwrite, isWaived, losses, strayKeys } = plan;
   const { title, store } = source;
   return [
-    `This restores ${plural(keys, 'key')} to ${name}${into === null ? '' : `, database ${into}`}, from ` +
+    `This restores ${chosenKeys(keys, chosen)} to ${name}${into === null ? '' : `, database ${into}`}, from ` +
       `${title}. ${overwrite ? 'It replaces keys that exist.' : 'Keys that exist stay as they are.'}`,
     ...(isWaived ? ['Their current values are not saved first: they will be lost.'] : []),
     ...(isKept ? [`A verified copy of the current data is saved first, in ${store.address}.`] : []),
@@ -178,13 +194,13 @@ function keysPlan(plan: KeysPlan): string {
 }
 
 function keysLines(
-  { source, name, strayKeys }: KeysPlan,
+  { source, name, chosen, strayKeys }: KeysPlan,
   { keys, left, losses, keptAs: kept }: RestoredKeys,
   undoId: string | null,
 ): string[] {
   const { title } = source;
   return [
-    `Restored ${plural(keys, 'key')} to ${name}, from ${title}.`,
+    `Restored ${chosenKeys(keys, chosen)} to ${name}, from ${title}.`,
     ...lossLines(name, losses),
     ...strayLines(strayKeys),
     ...(left === 0
