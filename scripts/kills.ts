@@ -1,5 +1,5 @@
-// Kills backups, restores, the archive, runbooks and changes of passwords, and checks the rest: `npm run kills`.
-// usage: npm run kills -- [--times 100] [--seed 7] [--only 'acl rotate']
+// Kills backups and the archive at random points, and each step of a run at each line of its journal: `npm run kills`.
+// usage: npm run kills -- [--times 100] [--seed 7] [--only prune]
 import { spawnSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
 
@@ -21,20 +21,14 @@ const tests = [
   'packages/rediscue/test/kills.live.test.ts',
   'packages/rediscue/test/data/archive.live.test.ts',
   'packages/rediscue/src/run',
-  'packages/rediscue/test/run/acl/kills.live.test.ts',
-  'packages/rediscue/test/run/random-kills.live.test.ts',
-  'packages/rediscue/test/run/config/kills.live.test.ts',
 ];
-const runs = { RUN_KILLS: 'all' };
 const env = {
   ...process.env,
-  ...runs,
+  RUN_KILLS: 'all',
   BACKUP_KILLS: times,
   BACKUP_SEED: seed,
   ARCHIVE_KILLS: times,
   ARCHIVE_SEED: seed,
-  RUN_RANDOM_KILLS: times,
-  RUN_SEED: seed,
 };
 const names = only === undefined ? [] : ['--testNamePattern', `^${only}`];
 const { status } = spawnSync(process.execPath, ['node_modules/vitest/vitest.mjs', 'run', ...tests, ...names], {

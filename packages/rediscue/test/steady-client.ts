@@ -4,8 +4,7 @@ import { Redis } from 'ioredis';
 /** What an application logs in with. It is asked each time that a client connects. */
 type Login = () => { username: string; password: string };
 
-/** `npm run kills` has the processor time for more writes. */
-const pauseMs = process.env.RUN_RANDOM_KILLS === undefined ? 10 : 1;
+const pauseMs = 10;
 
 /** An application that writes all the time, and tries what fails once more. */
 export class SteadyClient implements AsyncDisposable {

@@ -1,0 +1,48 @@
+import { expect, test } from 'vitest';
+import { leftUnannounced, unannouncedAtRestart, unannouncedByChange, unannouncedByUndo } from './announced.ts';
+import { dataDifferences, serverDifferences } from './differences.ts';
+
+const items = (all: Record<string, string>) => new Map(Object.entries(all));
+const lost = (...names: string[]) => dataDifferences(new Map(names.map((name) => [name, 'v1'])), new Map());
+const names = (differences: readonly { name: string }[]) => differences.map(({ name }) => name);
+const server = (settings: Record<string, string>) => [{ port: 1, settings, users: {}, isLinked: null }];
+
+test('each kind of difference is found, and a write without a reply is none', () => {
+  const expected = items({ a: 'v1', b: 'v2', c: 'v3', d: 'v4' });
+  const found = items({ b: 'v0', c: 'v3, expires soon', d: 'v5', e: 'v6' });
+  expect(dataDifferences(expected, found, new Set(['d v5'])).map(({ name, kind }) => `${name} ${kind}`)).toEqual([
+    'a lost',
+    'b replaced',
+    'c ttl',
+    'e added',
+  ]);
+});
+
+test('a pattern announces only its keys, and only for what the text does to them', () => {
+  const differences = lost('cart:1', 'order:1', 'db1.cart:1');
+  expect(names(unannouncedByChange(differences, 'Delete 5 keys\n like cart:*'))).toEqual(['order:1', 'db1.cart:1']);
+  expect(unannouncedByChange(differences, '5 keys like cart:* now expire')).toEqual(differences);
+  expect(unannouncedByChange(differences, 'Delete the rule ~* and bind: *')).toEqual(differences);
+});
+
+test('a setting has to be named', () => {
+  const differences = serverDifferences(server({ hz: '10', save: '1 1' }), server({ hz: '20', save: '' }));
+  expect(names(unannouncedByChange(differences, 'hz is 20 now. It is saved'))).toEqual(['save']);
+});
+
+test("an undo may not delete the app's keys because they match its pattern", () => {
+  const printed = '✔ Restore keys like cart:*: 100,000 keys deleted again\n✔ Undone. Everything is as it was.';
+  expect(names(unannouncedByUndo(lost('cart:1'), printed))).toEqual(['cart:1']);
+});
+
+test('an undo may leave no more keys than it says', () => {
+  const printed = '! Undone, except for this:\n  step 1: 2 keys changed since, and stay as they are';
+  expect(leftUnannounced(lost('a', 'b'), printed)).toEqual([]);
+  expect(leftUnannounced(lost('a', 'b', 'c'), printed)).toHaveLength(3);
+  expect(leftUnannounced(lost('a'), 'Undone.')).toHaveLength(1);
+});
+
+test('a warning about a crash announces no loss at a normal restart', () => {
+  expect(unannouncedAtRestart(lost('a'), 'If it crashes, writes since its last snapshot are lost.')).toHaveLength(1);
+  expect(unannouncedAtRestart(lost('a'), 'It saves nothing any more: a restart\n  loses all data.')).toEqual([]);
+});

@@ -1,0 +1,37 @@
+import { Redis } from 'ioredis';
+
+export const host = '127.0.0.1';
+
+/** Nothing is sent twice or later, so a reply always belongs to the command that was sent. */
+export const once = {
+  lazyConnect: true,
+  enableOfflineQueue: false,
+  enableReadyCheck: false,
+  autoResendUnfulfilledCommands: false,
+  maxRetriesPerRequest: 0,
+  retryStrategy: () => null,
+  commandTimeout: 20_000,
+  protocol: 2,
+} as const;
+
+/** Runs `work` on a new connection, with the first of `passwords` that the server accepts. */
+export async function withServer<Result>(
+  port: number,
+  passwords: readonly string[],
+  work: (redis: Redis) => Promise<Result>,
+): Promise<Result> {
+  const redis = new Redis({ ...once, host, port, disableClientInfo: true });
+  redis.on('error', () => undefined);
+  try {
+    await redis.connect();
+    for (const password of passwords) if ((await redis.auth(password).catch(() => null)) === 'OK') break;
+    return await work(redis);
+  } finally {
+    redis.disconnect();
+  }
+}
+
+export async function infoOf(redis: Redis): Promise<Record<string, string>> {
+  const lines = (await redis.info()).matchAll(/^(\w+):(.*)$/gm);
+  return Object.fromEntries([...lines].map(([, name, value]) => [name, value]));
+}

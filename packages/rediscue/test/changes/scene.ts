@@ -1,0 +1,46 @@
+import type { ServerOptions } from '../../../../testbed/index.ts';
+import type { Stage, Topology } from './stage.ts';
+
+/** What a scene can use to set itself up. */
+export interface Props {
+  stage: Stage;
+  /** Runs Rediscue, and throws if it fails. */
+  rediscue(line: string): Promise<string>;
+}
+
+/** One change, and the situation in which somebody would make it. It says nothing about the result. */
+export interface Scene {
+  /** As it is typed, without `--yes`. `URL` stands for the project's, and `FIRST` for the first server. */
+  command: string;
+  /** Tells scenes with the same command apart. */
+  situation?: string;
+  /** Default: one server, a Sentinel group and a cluster. */
+  on?: readonly Topology[];
+  /** Lines of each redis.conf. Default: an append-only file or snapshots, by the seed. */
+  config?: ServerOptions['config'];
+  files?: Readonly<Record<string, string>>;
+  hasNoPassword?: true;
+  /** A server that is down is only found by its files in the project. */
+  needsServerFiles?: true;
+  /** Happens while the app writes. What it does to the data isn't counted against the change. */
+  prepare?(props: Props): Promise<unknown>;
+  /** Makes Redis unusable, after the checker has read it. */
+  outage?(props: Props): Promise<unknown>;
+  /** It works through keys, so there are enough of them to interrupt it halfway. */
+  isBulk?: true;
+  /** Called again, it continues. */
+  isRepeatable?: true;
+  /** It changes some servers of a group, and not the others. */
+  isPerServer?: true;
+  /** The command that undoes it. Null: none does. Default: `undo` or `run undo`, by the seed. */
+  undo?: string | null;
+  /** Keys that the user has named in a file, so that the plan need not. */
+  asked?: string;
+  /** Exit codes that are right here. Default: 0. */
+  exits?: readonly number[];
+}
+
+export const nameOf = ({ command, situation }: Scene): string =>
+  situation === undefined ? command : `${command} (${situation})`;
+
+export const topologiesOf = ({ on }: Scene): readonly Topology[] => on ?? ['server', 'sentinel', 'cluster'];

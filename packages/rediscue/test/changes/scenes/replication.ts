@@ -1,0 +1,44 @@
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { eventually, type Server } from '../../../../../testbed/index.ts';
+import type { Props, Scene } from '../scene.ts';
+
+async function untilRefused({ stage }: Props): Promise<void> {
+  await eventually('the replica is refused twice', async () =>
+    /count,([2-9]|\d\d)/.test(String(await stage.send([stage.first], 'ACL', 'LOG'))),
+  );
+}
+
+async function lockReplicaOut(props: Props): Promise<void> {
+  const { stage } = props;
+  const replica = stage.servers.at(-1) as Server;
+  await stage.send([replica], 'CONFIG', 'SET', 'masterauth', stage.world.secret());
+  await stage.send([replica], 'CONFIG', 'REWRITE');
+  await stage.send([replica], 'CLIENT', 'KILL', 'TYPE', 'master');
+  await untilRefused(props);
+}
+
+/** The primary comes back empty, and the app goes on writing to it. */
+async function leaveOnlyCopy(props: Props): Promise<void> {
+  const { stage } = props;
+  await lockReplicaOut(props);
+  await stage.stop(stage.first, 'SIGKILL');
+  for (const name of ['dump.rdb', 'appendonlydir'])
+    rmSync(join(stage.first.folder, 'data', name), { recursive: true, force: true });
+  await stage.startAgain(stage.first);
+  await untilRefused(props);
+}
+
+const groups = ['pair', 'sentinel', 'cluster'] as const;
+const onlyCopy = { on: ['pair'], prepare: leaveOnlyCopy, isPerServer: true } as const;
+
+/** Changes of who copies whom. */
+export const replicationScenes: readonly Scene[] = [
+  { command: 'run promote-replica', on: groups },
+  { command: 'failover --target URL', on: groups },
+  { command: 'drill failover --target URL', on: ['sentinel', 'cluster'], undo: null },
+  { command: 'run set-replica-password', on: groups, prepare: lockReplicaOut, isPerServer: true },
+  { command: 'run set-replica-password', situation: 'only copy', ...onlyCopy, exits: [0, 3] },
+  { command: 'run set-replica-password --set accept-data-loss=yes', ...onlyCopy },
+  { command: 'run rotate-passwords', situation: 'only copy', ...onlyCopy, exits: [0, 3] },
+];

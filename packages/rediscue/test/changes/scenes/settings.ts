@@ -1,0 +1,34 @@
+import type { Scene } from '../scene.ts';
+
+const noPersistence = { appendonly: 'no' };
+
+/** Changes of settings. */
+export const settingScenes: readonly Scene[] = [
+  { command: 'config apply maxmemory=300mb maxmemory-policy=allkeys-lru', isRepeatable: true, undo: 'config rollback' },
+  { command: 'run config timeout=600' },
+  { command: 'config apply appendonly=yes', config: { save: '3600 1' }, isRepeatable: true },
+  {
+    command: 'config apply appendonly=yes',
+    situation: 'set by hand',
+    config: noPersistence,
+    prepare: ({ stage }) => stage.configureByHand('appendonly', 'yes'),
+    isRepeatable: true,
+  },
+  { command: 'config apply appendonly=no', config: { appendonly: 'yes', save: '3600 1' }, isRepeatable: true },
+  { command: 'config apply appendonly=no save=', config: { appendonly: 'yes', save: '3600 1' }, isRepeatable: true },
+  { command: 'config apply save=', config: { save: '3600 1' }, on: ['server'], isRepeatable: true },
+  { command: 'run enable-persistence', config: noPersistence, isPerServer: true },
+  { command: 'run raise-memory-limit --set to=400mb' },
+  { command: 'run stop-writes' },
+  {
+    command: 'run allow-writes',
+    prepare: ({ stage }) => stage.configureByHand('min-replicas-to-write', '5'),
+    isPerServer: true,
+  },
+  {
+    command: 'run allow-failover',
+    on: ['cluster'],
+    config: { appendonly: 'yes', 'cluster-replica-no-failover': 'yes' },
+    isPerServer: true,
+  },
+];

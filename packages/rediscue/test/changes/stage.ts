@@ -1,0 +1,233 @@
+import { readFileSync } from 'node:fs';
+import { connect } from 'node:net';
+import { join } from 'node:path';
+import { Cluster, Redis } from 'ioredis';
+import {
+  eventually,
+  patientSentinels,
+  projectFolder,
+  type Server,
+  type ServerOptions,
+  startCluster,
+  startReplicated,
+  startSentinels,
+  type World,
+} from '../../../../testbed/index.ts';
+import type { Client } from './app.ts';
+import { host, infoOf, once, withServer } from './connect.ts';
+
+/** `pair`: a primary and its replica, without Sentinels. */
+export const topologies = ['server', 'pair', 'sentinel', 'cluster'] as const;
+export type Topology = (typeof topologies)[number];
+
+export interface StageOptions {
+  topology: Topology;
+  binary: string;
+  /** Lines of each redis.conf. */
+  config: NonNullable<ServerOptions['config']>;
+  /** Null: the servers need none. */
+  password: string | null;
+  files: Readonly<Record<string, string>>;
+  /** The servers' folders are in the project. */
+  hasServerFiles: boolean;
+}
+
+interface Started {
+  servers: Server[];
+  sentinels: Server[];
+  url: string;
+}
+
+/** Real servers, and the folder of a project that uses them. */
+export class Stage {
+  readonly world: World;
+  readonly topology: Topology;
+  /** Those with data. The first one is a primary at the start. */
+  readonly servers: readonly Server[];
+  readonly first: Server;
+  readonly sentinels: readonly Server[];
+  readonly folder: string;
+  /** Settings that a person has changed without saving them. */
+  readonly setByHand = new Set<string>();
+  /** Each password that the project has had, the newest first. */
+  #passwords: string[] = [];
+
+  private constructor(world: World, options: StageOptions, { servers, sentinels, url }: Started) {
+    const { topology, files, hasServerFiles } = options;
+    this.world = world;
+    this.topology = topology;
+    this.servers = servers;
+    this.first = servers[0] as Server;
+    this.sentinels = sentinels;
+    this.folder = projectFolder(world, { '.env': `REDIS_URL=${url}\n`, ...files }, hasServerFiles ? '.' : 'project');
+    this.#knownPasswords();
+  }
+
+  static async start(world: World, options: StageOptions): Promise<Stage> {
+    return new Stage(world, options, await startServers(world, options));
+  }
+
+  /** As the project has it now. */
+  get url(): string {
+    return /^REDIS_URL=(.*)$/m.exec(readFileSync(join(this.folder, '.env'), 'utf8'))?.[1] ?? '';
+  }
+
+  get password(): string | null {
+    const written = /:([^:@/]+)@/.exec(this.url)?.[1];
+    return written === undefined ? null : decodeURIComponent(written);
+  }
+
+  #knownPasswords(): string[] {
+    const { password } = this;
+    if (password !== null) this.#passwords = [...new Set([password, ...this.#passwords])];
+    return this.#passwords;
+  }
+
+  on<Result>({ port }: Server, work: (redis: Redis) => Promise<Result>): Promise<Result> {
+    return withServer(port, this.#knownPasswords(), work);
+  }
+
+  /** Sends a command to each of these servers. */
+  async send(servers: readonly Server[], command: string, ...words: string[]): Promise<unknown[]> {
+    return await Promise.all(servers.map((server) => this.on(server, (redis) => redis.call(command, ...words))));
+  }
+
+  /** Sends a command as the app would. */
+  async sendAsApp(command: string, ...words: string[]): Promise<unknown> {
+    const client = await this.connectApp();
+    try {
+      return await client.call(command, ...words);
+    } finally {
+      client.disconnect();
+    }
+  }
+
+  /** CONFIG SET on all servers, without CONFIG REWRITE. */
+  async configureByHand(name: string, value: string): Promise<void> {
+    this.setByHand.add(name);
+    await this.send(this.servers, 'CONFIG', 'SET', name, value);
+  }
+
+  /** The servers that the app writes to. */
+  async primaries(): Promise<Server[]> {
+    const [sentinel] = this.sentinels;
+    if (sentinel !== undefined) {
+      const [, port] = (await withServer(sentinel.port, [], (redis) =>
+        redis.call('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'mymaster'),
+      )) as string[];
+      return this.servers.filter((server) => server.port === Number(port));
+    }
+    const roles = await Promise.all(this.servers.map(async (server) => (await this.on(server, infoOf)).role));
+    return this.servers.filter((_, index) => roles[index] === 'master');
+  }
+
+  /** A connection as the app makes it: with ioredis, and the password of the project. */
+  async connectApp(): Promise<Client> {
+    const { password } = this;
+    const options = { ...once, ...(password !== null && { password }), connectionName: 'shop' };
+    const addresses = (servers: readonly Server[]) => servers.map(({ port }) => ({ host, port }));
+    const clients: Record<Topology, () => Promise<Client> | Client> = {
+      server: () => new Redis({ ...options, host, port: this.first.port }),
+      pair: async () => new Redis({ ...options, host, port: ((await this.primaries())[0] ?? this.first).port }),
+      sentinel: () =>
+        new Redis({
+          ...options,
+          sentinels: addresses(this.sentinels),
+          name: 'mymaster',
+          sentinelRetryStrategy: () => null,
+        }),
+      cluster: () =>
+        new Cluster(addresses(this.servers), {
+          lazyConnect: true,
+          clusterRetryStrategy: null,
+          // A command whose connection was lost isn't sent again.
+          retryDelayOnFailover: 0,
+          slotsRefreshTimeout: 10_000,
+          redisOptions: options,
+        }),
+    };
+    const client = await clients[this.topology]();
+    client.on('error', () => undefined);
+    try {
+      await client.connect();
+      return client;
+    } catch (error) {
+      client.disconnect();
+      throw error;
+    }
+  }
+
+  /** Stops a server, whoever has started it. After SIGTERM it saves as it is configured to. */
+  async stop(server: Server, signal: 'SIGTERM' | 'SIGKILL'): Promise<void> {
+    const { process_id: pid } = await this.on(server, async (redis) => {
+      // A write is acknowledged before it is in the file, if the disk is busy.
+      await eventually('all writes are in the file', async () => !Number((await infoOf(redis)).aof_buffer_length));
+      return infoOf(redis);
+    });
+    await eventually(
+      `the server on port ${server.port} stops`,
+      async () => {
+        if (!(await isListening(server))) return true;
+        // Redis ignores the signal while it writes its first append-only file.
+        process.kill(Number(pid), signal);
+        return false;
+      },
+      { everyMs: 100 },
+    );
+  }
+
+  /** Stops all servers, as a reboot does, and starts them from their files. */
+  async restart(signal: 'SIGTERM' | 'SIGKILL'): Promise<void> {
+    const primaries = await this.primaries();
+    const replicas = this.servers.filter((server) => !primaries.includes(server));
+    for (const sentinel of this.sentinels) await sentinel.stop();
+    // In this order, no replica takes over.
+    for (const group of [replicas, primaries]) await Promise.all(group.map((server) => this.stop(server, signal)));
+    for (const server of [...primaries, ...replicas, ...this.sentinels]) await this.startAgain(server);
+  }
+
+  async startAgain(server: Server): Promise<void> {
+    await server.start(false);
+    await eventually(`the server on port ${server.port} starts again`, () => isListening(server));
+  }
+}
+
+export function isListening({ port }: Server): Promise<boolean> {
+  return new Promise((resolve) => {
+    const socket = connect(port, host, () => {
+      socket.destroy();
+      resolve(true);
+    }).on('error', () => resolve(false));
+  });
+}
+
+async function startServers(world: World, { topology, binary, config, password }: StageOptions): Promise<Started> {
+  const each: ServerOptions = {
+    binary,
+    config: { ...(password !== null && { requirepass: password, masterauth: password }), ...config },
+    ...(password !== null && { login: { password } }),
+  };
+  const urlOf = (scheme: string, servers: readonly Server[]) =>
+    `${scheme}://${password === null ? '' : `:${password}@`}${servers.map(({ port }) => `${host}:${port}`).join(',')}`;
+  if (topology === 'cluster') {
+    // On a busy machine, a node may stand still for seconds.
+    const patient = { ...each.config, 'cluster-node-timeout': '20000' };
+    const { nodes } = await startCluster(world, { ...each, config: patient, replicas: 1 });
+    return { servers: nodes, sentinels: [], url: urlOf('cluster', nodes) };
+  }
+  if (topology === 'sentinel') {
+    const lines = { ...patientSentinels, ...(password !== null && { 'sentinel auth-pass': `mymaster ${password}` }) };
+    const group = await startSentinels(world, {
+      replicas: 2,
+      primary: each,
+      replica: each,
+      sentinel: { binary },
+      lines,
+    });
+    const { primary, replicas, sentinels } = group;
+    return { servers: [primary, ...replicas], sentinels, url: `${urlOf('sentinel', sentinels)}/mymaster` };
+  }
+  const count = topology === 'pair' ? 1 : 0;
+  const { primary, replicas } = await startReplicated(world, { replicas: count, primary: each, replica: each });
+  return { servers: [primary, ...replicas], sentinels: [], url: urlOf('redis', [primary]) };
+}
