@@ -1,4 +1,3 @@
-import { needed } from '../../packages/rediscue/src/diagnose/report/by-hand.ts';
 import type { Report } from '../../packages/rediscue/src/diagnose/report/contract.ts';
 import { renderText } from '../../packages/rediscue/src/diagnose/report/text.ts';
 import { isSerious } from './judge-run.ts';
@@ -11,17 +10,12 @@ export interface PrintedFix {
 }
 
 /** `screen`: what the diagnosis printed. Only `-v` shows the commands for a warning. */
-export function printedFix(screen: string, report: Report, needsDetails: boolean): PrintedFix {
+export function printedFix(screen: string, report: Report): PrintedFix {
   const [root] = report.rootCauses;
-  const title = root?.remedies[0]?.title ?? '';
-  const isWarning = root === undefined || !isSerious(root);
-  if (!isWarning && !needsDetails) return ofCause(screen, title);
+  if (root !== undefined && isSerious(root)) return ofCause(screen, root.remedies[0]?.title ?? '');
   const details = renderText(report, { verbose: true, colour: false, unicode: true, width: 10_000 });
-  const first = isWarning ? /^Warnings \(\d+\)\n {2}- .*\n(?: {4}.*\n)*/m : /^ {2}Fix .*\n(?: {4}.*\n)*/m;
-  const text = first.exec(details)?.[0] ?? '';
-  // A known gap of the report: the list of warnings has no titles, and doesn't say which password a command needs.
-  const unsaid = isWarning ? [title, ...needed({ needs: root?.remedies[0]?.needs ?? [] })] : [];
-  return { commands: commandsIn(text, isWarning ? 6 : 4), text: [text, ...unsaid].join('\n') };
+  const text = /^Warnings \(\d+\)\n {2}- .*\n(?: {4}.*\n)*/m.exec(details)?.[0] ?? '';
+  return { commands: commandsIn(text, 6), text };
 }
 
 /** The fix is the paragraph that begins with its title. */

@@ -44,8 +44,6 @@ export interface Arranged {
   onServer?: string[];
   /** Why only a person can do the first fix, if the report does not say so itself. */
   byHand?: string;
-  /** A known fault of the report: why its fix doesn't work, so that the commands of `-v` are pasted. */
-  needsDetails?: string;
   /**
    * Does the first fix when only a person, a cluster or a provider can. Then a second diagnosis must find nothing above
    * `warning`.

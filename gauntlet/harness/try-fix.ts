@@ -45,7 +45,7 @@ export async function tryFix(run: Run, arranged: Arranged, world: World): Promis
     ...run.report.findings.filter(isSerious).map(({ code }) => code),
     ...(arranged.traces ?? []),
   ]);
-  const printed = remedy.edits?.length ? null : printedFix(run.screen, run.report, arranged.needsDetails !== undefined);
+  const printed = remedy.edits?.length ? null : printedFix(run.screen, run.report);
   if (printed?.commands.length === 0)
     return { state: 'failed', complaints: [`the screen has no commands for "${remedy.title}":\n${run.screen}`] };
   const data = printed && (await DataInUse.begin(world));

@@ -20,7 +20,6 @@ export default scenario({
         says: [`${server.configFile}:${line}`, 'REDIS_URL'],
       },
       passwords: { admin: old, asked: fresh },
-      needsDetails: "the screen offers only `run set-app-password`, which can't log in with the old password",
     };
   },
 });

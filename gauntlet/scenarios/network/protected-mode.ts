@@ -23,7 +23,6 @@ export default scenario({
         never: ['security/open-to-the-world', 'auth/password-missing'],
       },
       onServer: there.exec,
-      needsDetails: "the screen offers only `run set-app-password`, which is refused on the server's machine too",
     };
   },
 });

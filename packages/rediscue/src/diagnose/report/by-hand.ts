@@ -25,5 +25,11 @@ const sentences: Partial<Record<ReportedFix['needs'][number], string>> = {
   root: 'Run this as root.',
 };
 
+/** What a person must know before pasting the commands of these fixes. */
+export const notesOf = (fixes: readonly ReportedFix[]): string[] => [
+  ...new Set(fixes.flatMap(needed)),
+  ...(fixes.some(({ risk }) => risk === 'destructive') ? ['Careful: this can delete data.'] : []),
+];
+
 export const needed = ({ needs }: Pick<ReportedFix, 'needs'>): string[] =>
   needs.flatMap((need) => sentences[need] ?? []);

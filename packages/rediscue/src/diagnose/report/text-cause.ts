@@ -1,7 +1,7 @@
 import { clean, wrap } from '../../common/text/layout.ts';
 import { lowerFirst } from '../../common/text/letter-case.ts';
 import type { Paint } from '../../common/text/paint.ts';
-import { byHand, isInTitle, needed } from './by-hand.ts';
+import { byHand, isInTitle, needed, notesOf } from './by-hand.ts';
 import type { Report, RootCause } from './contract.ts';
 import { setIn } from './declared-at.ts';
 import { type RenderOptions, withOption } from './options.ts';
@@ -73,8 +73,7 @@ function fix(report: Report, roots: readonly RootCause[], options: RenderOptions
   const isLast = (hands.length + commands.length === 0 && !isEasier) || /[.:] /.test(title);
   const end = isLast ? '.' : ':';
   const files = [...new Set(same.flatMap(({ edits = [] }) => edits.map(({ file }) => file)))];
-  const isDestructive = same.some(({ risk }) => risk === 'destructive');
-  const notes = [...unique(same.flatMap(needed)), ...(isDestructive ? ['Careful: this can delete data.'] : [])];
+  const notes = notesOf(same);
   const isSaid = (line: string) => !isEasier && notes.includes(line);
   const runNeeds = [
     ...(needsPassword(report, root) ? ['password' as const] : []),

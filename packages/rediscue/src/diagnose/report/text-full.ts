@@ -1,6 +1,6 @@
 import { clean, place, wrap } from '../../common/text/layout.ts';
 import type { Paint } from '../../common/text/paint.ts';
-import { byHand, needed } from './by-hand.ts';
+import { byHand, needed, notesOf } from './by-hand.ts';
 import type { Report, RootCause } from './contract.ts';
 import { evidenceLine } from './evidence-line.ts';
 import type { RenderOptions } from './options.ts';
@@ -121,10 +121,13 @@ export function allWarnings(roots: readonly RootCause[], { width }: RenderOption
 
 /** The commands of a fix, or what a person has to do. */
 function commandsOf(remedy: RootCause['remedies'][number], width: number, paint: Paint): string[] {
-  const lines = [...byHand(remedy), ...remedy.commands];
-  return lines.length === 0
-    ? wrap(clean(remedy.title), width - 6, '      ')
-    : lines.map((line) => `      ${paint('cyan', clean(line))}`);
+  const hands = byHand(remedy);
+  if (hands.length + remedy.commands.length === 0) return wrap(clean(remedy.title), width - 6, '      ');
+  return [
+    ...hands.map((line) => paint('cyan', clean(line))),
+    ...notesOf([remedy]).map((line) => paint('dim', line)),
+    ...remedy.commands.map((line) => paint('cyan', clean(line))),
+  ].map((line) => `      ${line}`);
 }
 
 /** Everything that could not be checked, with its reason. */

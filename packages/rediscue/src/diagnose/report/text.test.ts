@@ -22,6 +22,19 @@ describe('the text of a report', () => {
     expect(textOf([...warnings, ...warnings])).toBe(textOf(warnings));
   });
 
+  it("says what a warning's commands need, and that they can delete data", () => {
+    const rootCauses = sample.rootCauses.slice(0, 1).map(
+      (root): RootCause => ({
+        ...root,
+        severity: 'warning',
+        remedies: root.remedies.map((each) => ({ ...each, needs: ['password'], risk: 'destructive' })),
+      }),
+    );
+    expect(renderText({ ...healthySample, rootCauses }, { ...plain, verbose: true })).toContain(
+      "      Set REDISCLI_AUTH to the application's password first.\n      Careful: this can delete data.\n",
+    );
+  });
+
   it('is short when Redis is healthy', () => {
     expect(renderText(healthySample, plain)).toMatchInlineSnapshot(`
       "✔ Redis is working

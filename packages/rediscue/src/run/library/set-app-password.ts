@@ -42,7 +42,7 @@ export const setAppPassword = defineRunbook({
     if (first.get('speak')?.error === 'DENIED')
       throw runErrors.notPossible({
         why: `${first.subject} answers only its own machine until it has a password`,
-        instead: 'Run this there: rediscue run set-app-password',
+        instead: 'See the commands to run on that machine: rediscue diagnose',
       });
     const isOpen = first.get('auth')?.openWithoutLogin === true;
     // The server lacks the password that the application has: a good one can stay.

@@ -44,7 +44,7 @@ const passwordFile = (is: 'same' | 'other', changedAt: string) =>
 const passwordMarginMs = 200;
 
 /** Sets the new password without a restart. A `user` line in redis.conf is read only at the start. */
-function takeNewPassword(at: EndpointView, { file, line }: FilePlace): Action {
+function takeNewPassword(at: EndpointView, { file, line }: FilePlace, isOpen: boolean): Action {
   const directive = at.get('configFile')?.directives.find(({ place }) => place.file === file && place.line === line);
   if (directive === undefined) return fix('Reload the ACL file on the running server', administer(at, 'ACL', 'LOAD'));
   // The file has the password already.
@@ -52,9 +52,9 @@ function takeNewPassword(at: EndpointView, { file, line }: FilePlace): Action {
     directive.name === 'requirepass'
       ? setPassword(at)
       : changeUser(at, at.target.declared?.username ?? 'default', ['on'], true);
-  return fix(`Set the new password from ${file} on the running server`, step && step, {
-    runbook: 'set-app-password',
-  });
+  // The runbook logs in as the application, whose password only an open server accepts.
+  const more = isOpen ? { runbook: 'set-app-password' } : {};
+  return fix(`Set the new password from ${file} on the running server`, step && step, more);
 }
 
 const restart = (at: EndpointView): Action =>
@@ -116,7 +116,7 @@ function passwordNotApplied(at: EndpointView): CauseFinding | null {
       `${isOpen ? 'no password' : 'the old password'}`,
     evidence: ['configFile', 'auth', 'process', 'target'],
     where: place,
-    remedies: [takeNewPassword(at, place), restart(at)],
+    remedies: [takeNewPassword(at, place, isOpen), restart(at)],
   };
 }
 

@@ -64,7 +64,8 @@ export default defineCause({
         'Set a password on the server, and the same in the ' +
           `application.${at.get('kubernetes') ? '' : ` Run this on ${hostOf(at)}`}`,
         setPassword(at).map(onItsMachine),
-        { runbook: 'set-app-password' },
+        // The runbook connects to the address that is rejected, also on the server's own machine.
+        speak?.error === 'DENIED' ? {} : { runbook: 'set-app-password' },
       ),
     };
   },
