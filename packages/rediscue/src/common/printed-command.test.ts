@@ -51,6 +51,7 @@ test.each([
 test.each([
   '  rediscue keys        35 MiB  20,000  never',
   '  string   12 KiB   rediscue run stop-writes',
+  '     104 B  todo: rediscue keys  hash (listpack)',
   "Delete the keys 'note: rediscue run'",
   '`rediscue top` and `rediscue watch` keep showing any Redis.',
   'Run `rediscue diagnose` with its URL.',
@@ -74,6 +75,7 @@ test.each([
   ['rediscue explain memory/near-limit', 'npx rediscue explain memory/near-limit'],
   ['cd shop && rediscue audit', 'cd shop && npx rediscue audit'],
   ['rediscue config apply hz=20', "# `rediscue config apply` has no --context, so it can't reach this Redis"],
+  ['cd shop && rediscue run', "# `rediscue run` has no --context, so it can't reach this Redis"],
 ])('%s gets what it takes, once', (line, complete) => {
   expect(textFor(line, everything)).toBe(complete);
   expect(textFor(complete, everything)).toBe(complete);

@@ -84,17 +84,25 @@ const end = String.raw`(?=${colour}(?:$| {2,}[a-z]+(?: \S+)+$))`;
 const offered = new RegExp(`(?=rediscue )${start}rediscue(?: (?:${part}|[|&;<>])+)+${end}`, 'gm');
 /** In a sentence, a command is mostly a name. Only this form asks to run it as it stands. */
 const inSentence = /(?<=\b[Rr]un `)rediscue [^`\n]+(?=`(?:[.,]|$))/gm;
+/** A shell would wait for the command that follows these words. */
+const beforeComment = new RegExp(`(?:cd ${word} && (?:sudo )?|sudo )(?=# \`rediscue )`, 'g');
+
+/** With columns on both sides, it is a cell of a table, such as the name of a key. */
+const isCell = (text: string, from: number, to: number): boolean =>
+  text.startsWith('  ', to) && /\S {2}/.test(text.slice(text.lastIndexOf('\n', from) + 1, from));
 
 /** A text whose commands mean `redis`. Sentences about a command, and rows of tables, stay as they are. */
 export function textFor(text: string, redis: WhichRedis): string {
   if (!text.includes('rediscue ')) return text;
   return text
-    .replace(offered, (line: string, before: string, cd: string | undefined) => {
+    .replace(offered, (line: string, before: string, cd: string | undefined, at: number) => {
+      if (before.startsWith(':') && isCell(text, at - before.length, at + line.length)) return line;
       const stop = before.startsWith(':') && /\w\.$/.test(line) ? '.' : '';
       const command = line.slice(0, line.length - stop.length);
       if (/\w[.,]( |$)/.test(command.replace(/'[^']*'/g, ''))) return line;
       return commandFor(command, cd === undefined ? redis : { ...redis, project: null }) + stop;
     })
+    .replace(beforeComment, '')
     .replace(inSentence, (line) => commandFor(line, { ...redis, program: 'rediscue' }).replaceAll('`', ''));
 }
 
