@@ -26,6 +26,7 @@ test('a URL keeps its user, and the step says where its password goes', async ()
   const line = 'Next: rediscue run --target redis://app@db.example:6380/2\n';
   expect(await printed(call, 'Next: rediscue run\n', { REDIS_PASSWORD: 'example-secret' })).toBe(line);
   expect(await printed(call, 'Next: rediscue run\n')).toMatch(new RegExp(`^${line}Set REDIS_PASSWORD first.*\n$`));
+  expect(await printed(call, 'rediscue top redis://app@db.example:6380/2\n')).toContain('Set REDIS_PASSWORD first');
   expect(await printed(call, 'Done.\n')).toBe('Done.\n');
 });
 
@@ -46,6 +47,8 @@ test.each([
   ['backup restore latest --to b', 'rediscue top b'],
   ['diagnose b:6379 --project shop', 'rediscue top b:6379 --project shop'],
   ['diagnose --project .', 'rediscue top'],
+  ['diagnose /run/redis.sock', 'rediscue top /run/redis.sock'],
+  ['diagnose b:6380,ssl=True', 'rediscue top b:6380,ssl=True'],
   ['keys dump.rdb', 'rediscue top'],
   ['diagnose NOAUTH', 'rediscue top'],
   ['diagnose -- redis://b', 'rediscue top'],

@@ -98,7 +98,7 @@ async function typedTarget(command: Command, call: Call, project: string): Promi
   if (typed === undefined || more.length > 0) return null;
   // These also take what is no Redis: a file, a backup, or the text of an error.
   const mayBeOther = command.arguments[target]?.name === 'SOURCE' || command.name === 'diagnose';
-  if (!mayBeOther || /^\S*(:\/\/\S+|:\d+(\/\d+)?)$/.test(typed)) return typed;
+  if (!mayBeOther || /^\S*(:\/\/\S+|:\d+(\/\d+|,\S+)?|\.sock)$/.test(typed)) return typed;
   return (await (await import('./named-target.ts')).hasTargetNamed(typed, [], project)) ? typed : null;
 }
 
@@ -109,7 +109,7 @@ async function withTarget(redis: WhichRedis, typed: string, environment: World['
     return { redis: { ...redis, target: clean(typed) }, lacksPassword: false };
   const [{ parseTarget }, { withoutPassword }] = await Promise.all([
     import('../redis/target/index.ts'),
-    import('../diagnose/report/run-command.ts'),
+    import('../common/secrets/without-password.ts'),
   ]);
   try {
     const { fact, credentials } = parseTarget(typed, { kind: 'argument', name: null, place: null });
@@ -134,7 +134,8 @@ function withNote(text: string, { redis, lacksPassword }: Named): string {
   if (!lacksPassword || /Set REDIS(_PASSWORD|CLI_AUTH)/.test(text)) return complete;
   // `undo` and `run resume` connect too, though their journal names the Redis.
   const connects = textFor(text, { ...redis, target: null }) !== complete || /rediscue (undo|run resume) /.test(text);
-  const isNamed = text.includes(`--target ${quoted(redis.target ?? '')}`);
+  const name = ` ${quoted(redis.target ?? '')}`;
+  const isNamed = text.split('\n').some((line) => /rediscue [a-z].*/.exec(line)?.[0].includes(name));
   if (!connects && !isNamed) return complete;
   return complete.endsWith('\n') ? `${complete}${passwordNote}\n` : `${complete}\n${passwordNote}`;
 }

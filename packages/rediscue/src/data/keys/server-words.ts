@@ -8,7 +8,8 @@ import { render, type Target } from '../../redis/target/index.ts';
 export const serverWords =
   (text: string | undefined, { fact }: Target) =>
   (database: number): string => {
-    if (database === (fact.database ?? 0) && !/[@?]/.test(text ?? '')) return text === undefined ? '' : quoted(text);
+    if (database === (fact.database ?? 0) && !/[@?]|password=/i.test(text ?? ''))
+      return text === undefined ? '' : quoted(text);
     const scheme = fact.name.slice(0, fact.name.indexOf('://'));
     return quoted(render({ ...fact, scheme, password: null, database: database === 0 ? null : database }));
   };

@@ -10,6 +10,8 @@ import { isRecorded } from './define.ts';
 import { serverProcess } from './example-parts.ts';
 import { dataOf } from './example-servers.ts';
 import { exampleFacts } from './examples.ts';
+import { saveBackup } from './fixes/keep-data.ts';
+import { diagnoseTarget, fix, showKeys } from './fixes/steps.ts';
 import { causes } from './generated/index.ts';
 
 type Texts = Record<string, string>;
@@ -130,8 +132,24 @@ test('the check of a corrected argument takes the right one', () => {
   const facts = exampleFacts(cause?.examples.bad.find(isRecorded)?.facts ?? {});
   const [finding] = detectAll(facts, projectView(facts), cause ? [cause] : []).findings;
   expect(reportedFixes(finding?.found.remedies ?? [])[0]?.verify).toBe(
-    "rediscue diagnose 'rediss://:***@redis.example:6379/0'",
+    'rediscue diagnose rediss://redis.example:6379/0',
   );
+});
+
+test('our own commands name a typed URL with its user, and without its hidden password', () => {
+  const endpoints = { 'redis.example:6379': {} };
+  const [at] = projectView(
+    exampleFacts({ targets: { 'redis://app:***@redis.example:6379/0': { endpoints } } }),
+  ).targets.flatMap((target) => target.endpoints);
+  if (at === undefined) throw new Error('no endpoint');
+  const [shown] = reportedFixes([
+    fix('Save it', [saveBackup(at), showKeys(at)], { verify: diagnoseTarget(at.target) }),
+  ]);
+  expect(shown).toMatchObject({
+    commands: ['backup create', 'keys'].map((name) => `rediscue ${name} redis://app@redis.example:6379/0`),
+    verify: 'rediscue diagnose redis://app@redis.example:6379/0',
+    needs: ['password'],
+  });
 });
 
 test.each([

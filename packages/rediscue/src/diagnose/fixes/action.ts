@@ -39,7 +39,8 @@ interface LoginLine {
 export type Step =
   /** A command of Redis. `secret` is its last argument. */
   | { do: 'command'; server: ServerAddress; words: readonly string[]; secret?: Secret; into?: Filters }
-  | { do: 'run'; argv: readonly string[]; into?: Filters }
+  /** `needsPassword`: it logs in as the application, with the password in REDISCLI_AUTH. */
+  | { do: 'run'; argv: readonly string[]; into?: Filters; needsPassword?: true }
   /** A call of a provider's API, for what its own client can't do or where it has none. */
   | {
       do: 'request';

@@ -45,6 +45,7 @@ function needsOfStep(step: Step): Need[] {
     case 'request':
       return ['cloud'];
     case 'run': {
+      if (step.needsPassword) return ['password'];
       const [program = ''] = step.argv;
       if (/^(gcloud|aws|az|railway|upstash|terraform|tofu|gh)$/.test(program)) return ['cloud'];
       if (program === 'kubectl') return ['cluster'];

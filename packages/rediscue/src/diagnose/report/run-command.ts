@@ -1,10 +1,10 @@
 import { quoted } from '../../common/quoted.ts';
+import { withoutPassword } from '../../common/secrets/without-password.ts';
 import type { Report, RootCause } from './contract.ts';
 import { sourcesOf } from './declared-at.ts';
 import type { RenderOptions } from './options.ts';
 
-/** `redis://app@host` for `redis://app:***@host`: what a person can type again. */
-export const withoutPassword = (name: string): string => name.replace(/:?\*\*\*[^/@]*@/, '@').replace('//@', '//');
+export { withoutPassword };
 
 /** The target of a cause, if only the command line names it: the next command doesn't find it by itself. */
 function namedByHand(report: Report, { target }: RootCause): string | null {

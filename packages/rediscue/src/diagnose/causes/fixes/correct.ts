@@ -1,4 +1,5 @@
 import { type Address, addressText } from '../../../common/address.ts';
+import { withoutPassword } from '../../../common/secrets/without-password.ts';
 import { declarationsOf, isPartAlone, placeOf, sourceOfPart } from '../declared/places.ts';
 import type { FilePlace, TargetView } from '../define.ts';
 import { changeInPods } from './pods.ts';
@@ -67,7 +68,7 @@ export function correct(
 
 /** Checks what an argument should have been: what found the fault would check the wrong one again. */
 function diagnoseWith({ name }: TargetView, { find, replace }: { find: string; replace: string }): Step {
-  return run('rediscue', 'diagnose', replaceLast(name, find, replace));
+  return run('rediscue', 'diagnose', withoutPassword(replaceLast(name, find, replace)));
 }
 
 function replaceLast(text: string, find: string, replace: string): string {

@@ -6,7 +6,7 @@ import type { Container } from '../live/containers.ts';
 import { keyCounts, persists, roleOf, runningContainer, serverContainer } from '../live/index.ts';
 import { otherStart, otherStartText } from '../persistence/next-start.ts';
 import { saveFault } from '../persistence/save-fault.ts';
-import { type Action, administer, declaredStart, diagnoseTarget, losingData, run, type Step } from './steps.ts';
+import { type Action, administer, declaredStart, diagnoseTarget, losingData, type Step } from './steps.ts';
 
 /** How a fix stops a running server. A new container or pod also loses the files that are on no volume. */
 type Stop = 'restart' | 'new container';
@@ -65,7 +65,7 @@ export const saveSnapshot = (at: EndpointView, file: string): Step[] => [
 export function saveBackup(at: EndpointView): Step[] {
   const diagnose = diagnoseTarget(at.target);
   return diagnose.do === 'run' && !serverContainer(at)?.pod
-    ? [...withoutDisk(at), run('rediscue', 'backup', 'create', ...diagnose.argv.slice(2))]
+    ? [...withoutDisk(at), { ...diagnose, argv: ['rediscue', 'backup', 'create', ...diagnose.argv.slice(2)] }]
     : [];
 }
 

@@ -1,3 +1,4 @@
+import { withoutPassword } from '../../../common/secrets/without-password.ts';
 import type { Action, Edit, ServerAddress, Step } from '../../fixes/action.ts';
 import { allOf, type EndpointView, type FilePlace, type ProgramView, type Some, type TargetView } from '../define.ts';
 import { containersOf, serverContainer } from '../live/containers.ts';
@@ -99,12 +100,14 @@ export function diagnoseTarget(target: TargetView): Step {
   const kind = target.declared?.sources[0]?.kind;
   const isDeclared = kind === 'environment' || kind === 'file';
   const within = clusterFlags(target);
-  return run(
-    'rediscue',
-    'diagnose',
-    ...(isDeclared && (!within[0] || kind === 'file') ? [] : [target.name]),
-    ...within,
-  );
+  if (isDeclared) return run('rediscue', 'diagnose', ...(within[0] && kind !== 'file' ? [target.name] : []), ...within);
+  return runNaming(target, 'diagnose', within);
+}
+
+/** One of our commands, with the name of the target. The environment has to give its password. */
+function runNaming({ name }: TargetView, command: string, options: readonly string[]): Step {
+  const named = withoutPassword(name);
+  return { do: 'run', argv: ['rediscue', command, named, ...options], ...(named !== name && { needsPassword: true }) };
 }
 
 /** Without them, a command would go to whatever has that name outside the cluster. */
@@ -120,11 +123,10 @@ export const showKeys = (at: EndpointView, ...options: string[]): Step => onTarg
 export const showTraffic = (at: EndpointView): Step => onTarget(at, 'top', ['--once']);
 
 function onTarget(at: EndpointView, command: string, options: readonly string[]): Step {
-  const { declared, name } = at.target;
+  const { declared } = at.target;
   const isDeclared = declared?.sources.some(({ kind }) => kind === 'environment' || kind === 'file') === true;
-  // The masked password is not a real one. The command reads the credentials from the environment.
-  const named = isDeclared ? [] : [name.replace(/\/\/[^/@]*@/, '//')];
-  return run('rediscue', command, ...named, ...options, ...clusterFlags(at.target));
+  const all = [...options, ...clusterFlags(at.target)];
+  return isDeclared ? run('rediscue', command, ...all) : runNaming(at.target, command, all);
 }
 
 /** How to reach the server from here. `admin`: for commands that an application's own user should not have. */

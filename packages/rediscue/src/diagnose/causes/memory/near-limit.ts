@@ -1,7 +1,7 @@
 import { bytes, mebibyte, parseBytes } from '../../../common/bytes.ts';
 import { dataSizeIn } from '../../../facts/info.ts';
 import { defineCause } from '../define.ts';
-import { changeSettings, fix, infoLines, run, showKeys } from '../fixes/index.ts';
+import { changeSettings, fix, infoLines, showKeys } from '../fixes/index.ts';
 import { thresholds } from '../thresholds.ts';
 import { trafficOver } from '../traffic-examples.ts';
 import { fillerText, growthOf } from './filler.ts';
@@ -42,7 +42,7 @@ export default defineCause({
         severity: policy !== 'noeviction' && policy !== '' && 'info',
         remedies: [
           fix('Change to a larger plan, or let keys expire earlier'),
-          fix('See what takes the space', run('rediscue', 'keys')),
+          fix('See what takes the space', showKeys(at)),
         ],
       };
     const more = raised(at, limit);

@@ -32,7 +32,14 @@ function startWithout(at: EndpointView, file: string | undefined): Action | null
   const again = start(at);
   const diagnose = diagnoseTarget(at.target);
   const url = diagnose.do === 'run' ? diagnose.argv[2] : undefined;
-  if (!file || !isDown(at) || appendOnlyOn(at) !== false || again.length === 0 || !url || url.includes('***'))
+  if (
+    !file ||
+    !isDown(at) ||
+    appendOnlyOn(at) !== false ||
+    again.length === 0 ||
+    !url ||
+    at.target.name.includes('***')
+  )
     return null;
   const aside = `${file}.aside`;
   return fix('Or start it without the module, and restore all other keys', [
