@@ -1,12 +1,11 @@
 import { z } from 'zod';
-import { isRediscueError } from '../../common/errors.ts';
 import { plural } from '../../common/plural.ts';
 import { quoted } from '../../common/quoted.ts';
 import { until } from '../../common/wait.ts';
 import { totalKeys } from '../../redis/index.ts';
 import { runErrors } from '../errors.ts';
 import { defineOperation } from '../operation.ts';
-import type { Tools } from '../tools.ts';
+import { isListening, runs } from './processes/answers.ts';
 import { lossByStart } from './processes/held.ts';
 
 const Words = z.array(z.string()).min(1);
@@ -36,7 +35,7 @@ export const loadData = defineOperation('load-data', Input, {
     seconds,
   }),
   loses: lossByStart,
-  observe: async ({ server }, tools) => ({ is: (await isRunning(server, tools)) ? 'after' : 'before' }),
+  observe: async ({ server }, tools) => ({ is: (await runs(server, tools)) ? 'after' : 'before' }),
   do: async ({ server, start, seconds }, tools) => {
     // After several failures in a row, systemd refuses to start it.
     if (start[0] === 'systemctl') await tools.program(['systemctl', 'reset-failed', start.at(-1) ?? '']);
@@ -62,17 +61,8 @@ export const loadData = defineOperation('load-data', Input, {
       // The server closes the connection instead of answering.
       await connection.ask([['SHUTDOWN']], { timeoutMs: shutdownMs, signal: tools.signal });
     }
-    if (!(await until(async () => !(await isRunning(server, tools)), shutdownMs, { signal: tools.signal, everyMs })))
+    if (!(await until(async () => !(await isListening(server, tools)), shutdownMs, { signal: tools.signal, everyMs })))
       throw runErrors.failed({ program: 'SHUTDOWN', why: `${server} still runs` });
     return `${server} is stopped`;
   },
 });
-
-const isRunning = (server: string, tools: Tools): Promise<boolean> =>
-  tools.server(server).then(
-    () => true,
-    (error: unknown) => {
-      if (isRediscueError(error) && error.code === 'server/unusable') return false;
-      throw error;
-    },
-  );

@@ -13,7 +13,7 @@ import { readWanted, writeWanted } from '../../../stack/wanted.ts';
 import { runErrors } from '../../errors.ts';
 import { defineOperation } from '../../operation.ts';
 import type { Tools } from '../../tools.ts';
-import { answers } from './answers.ts';
+import { runs } from './answers.ts';
 import { lossByStart, lostData } from './held.ts';
 
 const Input = z.object({
@@ -90,7 +90,7 @@ async function shutDown(name: string, tools: Tools): Promise<void> {
 
 /** Its passwords are not used while the stack is stopped, so its supervisor is asked. */
 async function isRunning(server: string, by: By, tools: Tools): Promise<boolean> {
-  if (by.kind !== 'stack') return answers(server, tools);
+  if (by.kind !== 'stack') return runs(server, tools);
   const stack = stackIn(by.folder);
   return stack !== null && (await readStatus(by.folder, stack, tools.signal)).status === 'healthy';
 }
