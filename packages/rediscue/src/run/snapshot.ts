@@ -13,6 +13,8 @@ import { runErrors } from './errors.ts';
 import { endpointNamed, type RunServer } from './server.ts';
 import type { Tools } from './tools.ts';
 
+const resetMs = 10_000;
+
 /**
  * Saves all data of one server as an RDB file, which is checked while it arrives, and is on the disk in the end.
  * Returns how many keys it has.
@@ -36,8 +38,12 @@ export async function saveSnapshot(server: string, file: string, tools: Tools): 
   };
   await using _diskless = await withoutPlantedFile(at);
   // A replica without a link sends no snapshot, but it still answers reads.
-  const open = info.get('master_link_status') === 'down' ? scanServer : openSnapshot;
-  const { replica } = await open(group, target, signal);
+  const isCutOff = info.get('master_link_status') === 'down';
+  const isClusterReplica = isCutOff && info.get('cluster_enabled') === '1';
+  await using _reads = isClusterReplica ? await withReadsWhileDown(at) : null;
+  const { replica } = await (isCutOff
+    ? scanServer(group, target, signal, { isClusterReplica })
+    : openSnapshot(group, target, signal));
   using _ = replica;
   const { Examination } = await import('../data/backup/examination.ts');
   const examination = new Examination(replica.snapshotBytes);
@@ -52,6 +58,17 @@ export async function saveSnapshot(server: string, file: string, tools: Tools): 
   const { damage, keys } = examination.end();
   if (damage !== null) throw backupErrors.snapshotDamaged({ server, why: damage });
   return keys;
+}
+
+/** A cluster that has lost a primary refuses reads, too. */
+async function withReadsWhileDown(at: RunServer): Promise<AsyncDisposable | null> {
+  const name = 'cluster-allow-reads-when-down';
+  const isDown = String(await at.call('CLUSTER', 'INFO')).includes('cluster_state:fail');
+  if (!isDown || (await at.setting(name)) !== 'no') return null;
+  await at.call('CONFIG', 'SET', name, 'yes');
+  // Without the signal, because an interruption must set it back, too.
+  const reset = () => at.connection.call(['CONFIG', 'SET', name, 'no'], { timeoutMs: resetMs });
+  return { [Symbol.asyncDispose]: async () => void (await reset()) };
 }
 
 /** A server that sends its data by way of its disk would write an intruder's file for us. */

@@ -61,6 +61,7 @@ export async function scanServer(
   { candidates }: SourceGroup,
   target: Target,
   signal: AbortSignal,
+  { isClusterReplica = false } = {},
 ): Promise<ScannedServer> {
   const candidate = candidates.find(({ role }) => role === 'primary') ?? candidates[0];
   if (candidate === undefined) throw new Error('there is no server to read');
@@ -79,6 +80,8 @@ export async function scanServer(
   let libraries: Reply;
   let searchIndexes: string[] | null;
   try {
+    // Otherwise it redirects every read to its primary.
+    if (isClusterReplica) await ask(['READONLY']);
     await ask(['SCAN', '0', 'COUNT', '1']);
     hasExactExpiry = !((await call(['PEXPIRETIME', 'key'])) instanceof RedisError);
     libraries = await call(['FUNCTION', 'LIST', 'WITHCODE']);
