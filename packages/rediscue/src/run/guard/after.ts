@@ -32,7 +32,7 @@ export async function watchChange(access: Access, expected: Expected): Promise<(
   await using readers = new Readers(access);
   const { readings: before, silent } = await readers.readAll();
   return async () =>
-    before.length === 0 ? { harms: [], notes: notAnswered(silent) } : judge(before, silent, access, expected);
+    before.length === 0 ? { harms: [], notes: notAnswered(silent, 'before') } : judge(before, silent, access, expected);
 }
 
 async function judge(
@@ -86,11 +86,12 @@ async function judge(
     notes: [
       ...warnings,
       ...saved.notes,
-      // One of those that were away may have been the primary.
-      ...notAnswered([
-        ...silent.filter((name) => names.includes(name)),
-        ...(hasOtherPrimary(before, after) ? away : []),
-      ]),
+      ...notAnswered(
+        silent.filter((name) => names.includes(name)),
+        'after',
+      ),
+      // One of those that were away may have been the primary. The errors of the others were counted.
+      ...notAnswered(hasOtherPrimary(before, after) ? away : [], 'before', 'keys vanished'),
       ...notCounted(
         'clients get new errors',
         after.filter((each) => !countsErrors(each)),
@@ -108,10 +109,12 @@ function errorText(code: string, reading: Reading): string {
   return `Clients of ${reading.name} get ${code} errors now, and didn't before${why === undefined ? '' : `: ${why}`}.`;
 }
 
-const notAnswered = (names: readonly string[]): string[] =>
-  names.length === 0
-    ? []
-    : [`Not checked: whether keys vanished or clients get new errors. ${listed(names)} didn't answer INFO.`];
+const notAnswered = (
+  names: readonly string[],
+  when: 'before' | 'after',
+  what = 'keys vanished or clients get new errors',
+): string[] =>
+  names.length === 0 ? [] : [`Not checked: whether ${what}. ${listed(names)} didn't answer INFO ${when} the change.`];
 
 const notCounted = (what: string, readings: readonly Reading[]): string[] =>
   readings.length === 0
