@@ -1,11 +1,14 @@
 import { existsSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { quoted } from '../../common/quoted.ts';
+import { withoutPassword } from '../../diagnose/report/run-command.ts';
 import { namedFields, text } from '../../redis/index.ts';
+import { stackTarget } from '../../stack/stack-target.ts';
 import { lossOf } from '../bind.ts';
 import { wholeTarget } from '../by-hand.ts';
 import type { Journal } from '../journal.ts';
 import type { AtRisk, Operation, Way } from '../operation.ts';
+import { isListening } from '../operations/processes/answers.ts';
 import { type Held, heldBy, heldText } from '../operations/processes/held.ts';
 import { primaryOf } from '../operations/replication/role.ts';
 import type { KeysCopy } from '../records.ts';
@@ -13,6 +16,7 @@ import type { RunServer } from '../server.ts';
 import { saveSnapshot } from '../snapshot.ts';
 import type { Tools } from '../tools.ts';
 import { onlyCopyOn } from './only-copy.ts';
+import { ofOtherTarget } from './other-target.ts';
 import { isOfServer } from './reading.ts';
 
 /** Writes continue after this time, whatever happens to us. */
@@ -36,8 +40,9 @@ export async function copiesAhead(operations: readonly Operation[], way: Way, to
   const notes = new Set<string>();
   for (const operation of operations)
     for (const risk of risksOf(operation, way)) {
-      const held = await atStake(risk, tools).catch(unlessAway('isUp' in risk ? notAsked : null, tools));
-      if (held === null) continue;
+      await using other = 'isUp' in risk ? await ofOtherTarget(risk.server, tools) : null;
+      const held = await heldOrDown(risk, other ?? tools);
+      if (held === null || held === 'down') continue;
       const then =
         held === notAsked
           ? "It can't be asked for a copy, so the run stops before that"
@@ -66,21 +71,24 @@ export async function saveFirst(
   try {
     for (const risk of risksOf(operation, way)) {
       const { server } = risk;
-      const held = await atStake(risk, tools).catch(unlessAway(notAsked, tools));
+      // Only a replica is declared as up, so no pause needs this connection later.
+      await using other = 'isUp' in risk ? await ofOtherTarget(server, tools) : null;
+      const own = other ?? tools;
+      const held = await heldOrDown(risk, own);
       if (held === null) continue;
-      if (held === notAsked && !('isUp' in risk)) {
-        // It may be down: an interrupted step has stopped it, or it never came up.
+      if (held === 'down') {
+        // An interrupted step has stopped it, or it never came up.
         lost.push(`any keys that only ${server} had (it couldn't be asked)`);
         continue;
       }
       try {
-        const at = await tools.server(server);
+        const at = await own.server(server);
         const primary = await primaryOf(at);
         const pause = primary === null ? await pauseWrites(at) : undefined;
         if (pause) pauses.push(pause);
         tools.progress(`Saving ${heldText(held)} of ${server}`);
-        const copy = await copyOf(server, way, tools);
-        const restore = restoreCommand(copy.file, risk, primary, journal.record.named, tools);
+        const copy = await copyOf(server, way, own);
+        const restore = await restoreCommand(copy.file, risk, primary, journal.record.named, tools);
         journal.write({ event: 'copied', server, ...copy, ...restore });
         if (pause === null) lost.push(`writes to ${server} after its copy`);
       } catch (error) {
@@ -116,6 +124,12 @@ const unlessAway =
 
 const causeOf = (risk: AtRisk): string =>
   risk.by === 'copying' ? `when it copies ${risk.source ?? 'its primary'}` : 'when it stops';
+
+/** A server that hangs or refuses the login still has its keys. */
+async function heldOrDown(risk: AtRisk, tools: Tools): Promise<Held | 'down' | null> {
+  const held = await atStake(risk, tools).catch(unlessAway(notAsked, tools));
+  return held === notAsked && !('isUp' in risk) && !(await isListening(risk.server, tools)) ? 'down' : held;
+}
 
 /** The keys of a server, unless all of them are known to survive the step; then null. */
 async function atStake(risk: AtRisk, tools: Tools): Promise<Held | null> {
@@ -172,19 +186,32 @@ async function copyOf(server: string, way: Way, tools: Tools): Promise<{ file: s
 }
 
 /** A replica takes no writes, so a target of one address gives way to the primary. Sentinels find it themselves. */
-function restoreCommand(
+async function restoreCommand(
   file: string,
   risk: AtRisk,
   primary: string | null,
   named: string | null,
-  { target }: Tools,
-): Pick<KeysCopy, 'restore' | 'needsPassword'> {
+  tools: Tools,
+): Promise<Pick<KeysCopy, 'restore' | 'needsPassword'>> {
+  const { target } = tools;
   const writable = (risk.by === 'copying' ? risk.source : null) ?? primary ?? risk.server;
   const to = wholeTarget(target).replace(/^((?:redis|valkey)s?:\/\/)[^,/?]+$/, (_, scheme) => `${scheme}${writable}`);
   // The project's password goes only to the server that it was given for.
-  const isOfProject = named === null && to === wholeTarget(target);
+  const known = to === wholeTarget(target) ? await nameInProject(named, tools) : null;
+  const user = /\/\/([^/]*@)/.exec(withoutPassword(target.fact.name))?.[1] ?? '';
+  const where = known ?? to.replace('//', () => `//${user}`);
   return {
-    restore: `rediscue backup restore ${quoted(file)} --keys '*' --to ${quoted(to)}`,
-    needsPassword: !isOfProject && Boolean(target.credentials.password),
+    restore: `rediscue backup restore ${quoted(file)} --keys '*' --to ${quoted(where)}`,
+    needsPassword: known === null && Boolean(target.credentials.password),
   };
+}
+
+/** A name for the run's target by which the project finds its credentials; null if there is none. */
+async function nameInProject(named: string | null, tools: Tools): Promise<string | null> {
+  const { target, project } = tools;
+  const stack = await stackTarget('.rediscue', { folder: project }).catch(unlessAway(null, tools));
+  if (stack !== null && wholeTarget(stack) === wholeTarget(target)) return '.rediscue';
+  // A restore to a URL with a database takes only one database.
+  if (target.fact.database || named?.includes('://')) return null;
+  return named ?? target.fact.name;
 }
