@@ -3,7 +3,7 @@ import { namedFields } from '../../redis/index.ts';
 import { exactRules, losesAdministration, type Rights, rightsOf, rightsText } from '../acl/index.ts';
 import { redisCli } from '../by-hand.ts';
 import { runErrors } from '../errors.ts';
-import { defineOperation, losesNothing, type State } from '../operation.ts';
+import { defineOperation, type State } from '../operation.ts';
 import { type RunServer, textsOf } from '../server.ts';
 import { noteProgress, progressOn } from '../users/progress.ts';
 import { saveUsersOf, usersUnsavedAhead } from '../users/save.ts';
@@ -15,6 +15,8 @@ const Input = z.object({
   /** Null: there is no such user yet. */
   from: RightsInput.nullable(),
   to: RightsInput,
+  /** Its replicas that log in as this user and have no link: the new rights may let them in. */
+  lockedOut: z.array(z.string()).exactOptional(),
 });
 type Input = z.infer<typeof Input>;
 
@@ -28,7 +30,9 @@ export const setRights = defineOperation('set-rights', Input, {
     commands: [redisCli(server, 'ACL', 'SETUSER', user, ...exactRules(to, from))],
     seconds: 1,
   }),
-  loses: losesNothing,
+  loses: ({ server: source, lockedOut = [] }, way) => ({
+    keys: way === 'do' ? lockedOut.map((server) => ({ server, by: 'copying', source })) : 'stay',
+  }),
   observe: async (input, tools) => stateOf(input, await rightsOf(await tools.server(input.server), input.user)),
   // The rights may have been changed back, and not be saved yet.
   isRepeatable: true,

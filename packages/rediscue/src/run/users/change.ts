@@ -1,5 +1,6 @@
 import { similarWords } from '../../common/nearest-word.ts';
 import { quoted } from '../../common/quoted.ts';
+import { namedFields, text } from '../../redis/index.ts';
 import {
   aclErrors,
   checkRules,
@@ -16,6 +17,7 @@ import { anyClient } from '../clients.ts';
 import { requireEveryNode } from '../guard/every-node.ts';
 import type { Operation } from '../operation.ts';
 import { killClientsStep } from '../operations/kill-clients.ts';
+import { primaryOf } from '../operations/replication/role.ts';
 import { saveUsers } from '../operations/save-users.ts';
 import { setRights } from '../operations/set-rights.ts';
 import { watchRefusals } from '../operations/watch-refusals.ts';
@@ -32,6 +34,8 @@ export interface ServerChange {
   storage: Storage;
   seen: Observation;
   effect: Effect;
+  /** Its replicas that log in as this user and have no link. */
+  lockedOut: string[];
 }
 
 export interface UserChange {
@@ -65,9 +69,22 @@ export async function planChange(
     const { at, table, isReplica } = server;
     const [observed, storage] = [seen[index] as Observation, storages[index] as Storage];
     const effect = await effectOf(at, user, now, rules, observed, table);
-    return { server: at.name, isReplica, now, storage, seen: observed, effect };
+    const lockedOut = await lockedOutOf(at.name, user, servers);
+    return { server: at.name, isReplica, now, storage, seen: observed, effect, lockedOut };
   });
   return { user, rules, servers: await Promise.all(changes), absent };
+}
+
+async function lockedOutOf(primary: string, user: string, servers: readonly GroupServer[]): Promise<string[]> {
+  const found: string[] = [];
+  for (const { at, info } of servers) {
+    if (info.get('master_link_status') !== 'down' || (await primaryOf(at)) !== primary) continue;
+    const [reply = null] = await at.all([['CONFIG', 'GET', 'masteruser']]);
+    const own = text(namedFields(reply)?.get('masteruser'));
+    // If it doesn't say, it may be any user.
+    if (own == null || (own || 'default') === user) found.push(at.name);
+  }
+  return found;
 }
 
 /** A name that is nearly that of a user is a typing error, unless the new user is switched on. */
@@ -124,7 +141,9 @@ export function stepsFor({ user, servers }: UserChange, { disconnect, watchSecon
     isChanged(change) || change.seen.clients.some((client) => client.user === user);
   const watched = changed.flatMap(({ server, now }) => (now === null ? [] : [{ server, from: now }]));
   return [
-    ...changed.map(({ server, now, effect }) => setRights({ server, user, from: now, to: effect.to })),
+    ...changed.map(({ server, now, effect, lockedOut }) =>
+      setRights({ server, user, from: now, to: effect.to, ...(lockedOut.length > 0 && { lockedOut }) }),
+    ),
     ...(disconnect
       ? servers.filter(isToDisconnect).map(({ server }) =>
           killClientsStep({

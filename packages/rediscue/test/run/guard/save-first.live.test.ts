@@ -240,3 +240,20 @@ test('a cluster replica without a link gives a copy, even while the cluster is d
   expect(await saveSnapshot(`127.0.0.1:${replica.port}`, join(folder, 'copy.rdb'), tools)).toBe(1);
   expect(String(await replica.call('CONFIG', 'GET', 'cluster-allow-reads-when-down'))).toMatch(/no$/);
 });
+
+test('a replica is saved before new rights let it copy a primary that was flushed', async () => {
+  await using world = new World();
+  const { primary, replica, call, run } = await start(world);
+  const password = world.secret();
+  await primary.call('ACL', 'SETUSER', 'rep', 'off', `>${password}`, '+psync', '+replconf', '+ping');
+  await replica.call('ACL', 'SETUSER', 'rep', 'on', `>${password}`, '+psync', '+replconf', '+ping');
+  await replica.call('CONFIG', 'SET', 'masteruser', 'rep', 'masterauth', password);
+  await primary.call('CLIENT', 'KILL', 'TYPE', 'replica');
+  await hasNoLink(replica);
+  await primary.call('FLUSHALL');
+  const { stdout } = await call('acl apply rep on --observe 0s');
+  const [, restore = ''] = /"restore": ?"([^"]+)"/.exec(stdout) ?? [];
+  await linkUp(replica);
+  expect(await run(restore)).toMatchObject({ status: 0 });
+  expect(Number(await primary.call('DBSIZE'))).toBe(500);
+});
