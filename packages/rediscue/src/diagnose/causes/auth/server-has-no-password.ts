@@ -31,7 +31,8 @@ function giveCredentials(at: EndpointView, user: string | null): Action[] {
     user === null
       ? "Set the application's password on the server"
       : `Create the user ${user} on the server, with the application's password`;
-  const now = fix(title, steps, { runbook: 'set-app-password' });
+  // The runbook creates no user.
+  const now = fix(title, steps, (user ?? 'default') === 'default' ? { runbook: 'set-app-password' } : {});
   if (start === null || start.runs === 'host') return [now];
   const place = start.command?.place ?? start.image?.place ?? start.place;
   const ignored = ignoredPassword(start, at.target.project.programs);

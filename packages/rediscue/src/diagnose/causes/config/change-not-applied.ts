@@ -47,13 +47,11 @@ const passwordMarginMs = 200;
 function takeNewPassword(at: EndpointView, { file, line }: FilePlace, isOpen: boolean): Action {
   const directive = at.get('configFile')?.directives.find(({ place }) => place.file === file && place.line === line);
   if (directive === undefined) return fix('Reload the ACL file on the running server', administer(at, 'ACL', 'LOAD'));
+  const user = at.target.declared?.username ?? 'default';
   // The file has the password already.
-  const [step] =
-    directive.name === 'requirepass'
-      ? setPassword(at)
-      : changeUser(at, at.target.declared?.username ?? 'default', ['on'], true);
-  // The runbook logs in as the application, whose password only an open server accepts.
-  const more = isOpen ? { runbook: 'set-app-password' } : {};
+  const [step] = directive.name === 'requirepass' ? setPassword(at) : changeUser(at, user, ['on'], true);
+  // The runbook logs in as the application, whose password only an open server accepts. And it creates no user.
+  const more = isOpen && user === 'default' ? { runbook: 'set-app-password' } : {};
   return fix(`Set the new password from ${file} on the running server`, step && step, more);
 }
 
