@@ -43,6 +43,18 @@ export function lastingOf(at: EndpointView, name: string, project: string): Last
   return inOwnFile(at, name, project);
 }
 
+/**
+ * The same for several settings of one change. If the server rewrites its file for one of them, it writes the others
+ * too, and an edit of their lines would no longer find the old values.
+ */
+export function lastingsOf(at: EndpointView, names: readonly string[], project: string): Lasting[] {
+  const all = names.map((name) => lastingOf(at, name, project));
+  const rewritten = all.find((each) => each.by === 'server');
+  if (rewritten?.file == null) return all;
+  const file = inProject(rewritten.file, project);
+  return all.map((each) => (each.by === 'line' && each.file === file ? rewritten : each));
+}
+
 /** An option of the command line beats the server's file. */
 const isArgument = (at: EndpointView, name: string): boolean =>
   (at.get('process')?.arguments ?? []).some((word) => word.split(/[ =]/)[0] === `--${name}`);

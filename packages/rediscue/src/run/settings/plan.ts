@@ -12,7 +12,7 @@ import { type AskedSetting, askedSettings } from './asked.ts';
 import { changesOf, refuseUnfit } from './changes.ts';
 import { type Consequence, effectsOf } from './effects.ts';
 import { groupOf } from './group.ts';
-import { lastingOf } from './lasting.ts';
+import { type Lasting, lastingsOf } from './lasting.ts';
 import { survivalOf, valueInFile } from './saved.ts';
 import { type PlannedServer, stepsFor } from './steps.ts';
 
@@ -92,13 +92,15 @@ async function plannedServers(
   for (const one of group) {
     const { at } = one;
     const { settings, ...server } = await changesOf(one, asked, situation);
+    const names = settings.map(({ name }) => name);
+    const lastings = lastingsOf(at, names, situation.project);
     planned.push({
       ...server,
-      settings: settings.map((setting) => ({
+      settings: settings.map((setting, index) => ({
         ...setting,
         inFile: valueInFile(at, setting.name),
         withoutLine: survivalOf(at, setting, runs),
-        lasting: lastingOf(at, setting.name, situation.project),
+        lasting: lastings[index] as Lasting,
       })),
     });
   }
