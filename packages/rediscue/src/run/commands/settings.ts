@@ -12,6 +12,7 @@ import type { EndedRun, RunContext, RunResult, StartRequest } from './contract.t
 import { planDocument } from './plan-document.ts';
 import { prepareChange } from './prepare.ts';
 import { meantAgain, meantBy, type ProjectSurvey, survey } from './survey.ts';
+import { namedAgain } from './target-of-run.ts';
 
 export interface SettingsRequest extends StartRequest {
   /** Each as `NAME=VALUE`. */
@@ -78,7 +79,8 @@ export async function rollBackSettings(
   if (record === undefined) throw runErrors.nothingToDo({ id: 'this project', why: 'has no change to set back' });
   const result = await undoRun({ ...request, run: record.id }, context);
   if (result.status !== 0 || recordOf(record.id, runs).outcome !== 'undone' || !request.checks) return result;
-  const { causes } = await survey(meantAgain(request.target, record.named), context);
+  const again = await namedAgain(record, request.target, context);
+  const { causes } = await survey(meantAgain(again, record.named), context);
   const problems = causes.filter(({ isCritical, target }) => isCritical && [null, record.target].includes(target));
   return { ...result, problems: problems.map(({ summary }) => summary) };
 }

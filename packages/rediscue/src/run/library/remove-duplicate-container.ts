@@ -38,7 +38,7 @@ export const removeDuplicateContainer = defineRunbook({
         removeContainer({ engine, id: removed.id, name: removed.name }),
         ...(next ? [runContainer({ engine, id: next.id, name: next.name, server: at.subject, isPaused: false })] : []),
       ],
-      notes: next ? [`The application then works with the data of ${next.name}.`] : [],
+      notes: next ? [`Your app then no longer has the data of ${removed.name}, but that of ${next.name}.`] : [],
     };
   },
 });

@@ -68,7 +68,10 @@ test('a policy that evicts at once is refused, and a rollback does not claim tha
   const apply = ['config', 'apply', 'maxmemory-policy=allkeys-lru', '--yes'];
   expect(await run(...apply)).toMatchObject({ status: 3, stderr: expect.stringContaining('--accept-data-loss') });
   expect(await server.call('DBSIZE')).toBe(20_000);
-  expect(await run(...apply, '--accept-data-loss')).toMatchObject({ status: 0 });
+  expect(await run(...apply, '--accept-data-loss')).toMatchObject({
+    status: 0,
+    stdout: expect.stringContaining("Can't come back: evicted keys"),
+  });
   expect((await run('config', 'rollback', '--yes')).stdout).toMatch(/Undone, except for this:\s+Redis has evicted/);
 });
 

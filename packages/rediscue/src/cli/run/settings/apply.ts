@@ -4,6 +4,7 @@ import { quoted } from '../../../common/quoted.ts';
 import { clean, wrap } from '../../../common/text/layout.ts';
 import { changeSettings, rollBackSettings, type SettingsResult } from '../../../run/commands/settings.ts';
 import { targetOption } from '../../../run/commands/target-of-run.ts';
+import { runDocument } from '../../../run/document.ts';
 import { runErrors } from '../../../run/errors.ts';
 import type { SettingsPlan } from '../../../run/settings/plan.ts';
 import type { Call, Outcome, World } from '../../command.ts';
@@ -58,7 +59,8 @@ function show(
     return { status, stdout: `${settingsText(plan, world.stdout)}${next}` };
   }
   if (result.kind === 'declined' || result.kept === undefined) return showRun(result, flags, world);
-  const { stdout } = showRun({ ...result, document: { ...document, notes: [...result.record.notes] } }, flags, world);
+  const { notes } = runDocument(result.record, false);
+  const { stdout } = showRun({ ...result, document: { ...document, notes } }, flags, world);
   return { status, stdout: stdout + reminder(result.kept, !flags.yes, world.stdout.width) };
 }
 
