@@ -15,6 +15,7 @@ const verbs: Partial<Record<Kind, RegExp>> = {
 /** It says that any key may go. */
 const anyKey = [
   /replaces? (all data|everything|all (its |the )?data)/i,
+  /deletes about [\d,]+ keys|no longer has the data of/i,
   /all data matches the backup/i,
   /(is|are) lost\b/i,
   /may lose (its )?[\d,]+ keys/i,
@@ -24,8 +25,8 @@ const anyKey = [
 /** An undo says that data stays away, or that it takes back more than the change did. */
 const notBack = [
   /keys? that \S+ had can't be brought back/i,
-  /can't come back: [^.]*(writes|data|\d keys?)/i,
-  /with any newer writes, (is|are) in/i,
+  /can't come back: [^.]*(writes|data|evicted keys|\d keys?)/i,
+  /newer writes/i,
   /saved first: [\d,]+ keys?/i,
   /\bdata\b[^.]* is in backup/i,
 ];

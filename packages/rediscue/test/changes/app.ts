@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster, Redis } from 'ioredis';
+import { once, within } from './connect.ts';
 import { entryOf, type Items, withTtl } from './items.ts';
 
 export type Client = Redis | Cluster;
@@ -76,7 +77,7 @@ export class App implements AsyncDisposable {
         this.#client ??= await this.#connect();
         const { item, value, send } = this.#next();
         this.unanswered.add(`${item} ${value}`);
-        await send(this.#client);
+        await within(once.commandTimeout, send(this.#client));
         this.unanswered.delete(`${item} ${value}`);
         this.acknowledged.set(item, value);
         this.writes += 1;

@@ -14,12 +14,17 @@ const killed = (next: 'resume' | 'again' | 'undo') => ({ ...quietly, interruptio
 test.each([
   ['run delete-keys cart:*', 'server', { ...killed('resume'), undo: 'undo' }],
   ['backup restore latest --keys cart:* --to URL', 'server', { ...killed('undo'), undo: 'undo' }],
-  ['config apply appendonly=yes', 'cluster', { ...killed('again'), undo: null }],
+  [
+    'config apply maxmemory=300mb maxmemory-policy=allkeys-lru',
+    'cluster',
+    { ...killed('again'), hasServerFiles: true },
+  ],
   ['acl rotate --reconnect', 'pair', { ...killed('again'), undo: null }],
   ['run promote-replica', 'sentinel', { ...quietly, undo: null }],
 ] as const)('%s on a %s in use loses nothing that it does not announce', async (name, topology, course) => {
   const { problems, transcript, writes } = await check(sceneOf(name), topology, course);
   expect(problems, transcript).toEqual([]);
+  expect(transcript).not.toContain('run/no-password');
   expect(writes).toBeGreaterThan(20);
 });
 

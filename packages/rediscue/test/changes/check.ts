@@ -9,7 +9,7 @@ import {
   unannouncedByUndo,
 } from './announced.ts';
 import { App } from './app.ts';
-import { host } from './connect.ts';
+import { within } from './connect.ts';
 import { type Course, courseOf, type Signal } from './course.ts';
 import {
   type Difference,
@@ -19,7 +19,7 @@ import {
   serverDifferences,
   summaryOf,
 } from './differences.ts';
-import { afterJournalLine, amidKeys } from './interrupt.ts';
+import { afterJournalLine, amidKeys, interrupt } from './interrupt.ts';
 import type { Items } from './items.ts';
 import { type Observation, observe, savesData } from './observe.ts';
 import type { Props, Scene } from './scene.ts';
@@ -45,6 +45,7 @@ export interface Result {
   writes: number;
 }
 
+const longestMs = 900_000;
 const bulkCarts = 6000;
 const persistence = { 'append-only file': { appendonly: 'yes' }, snapshots: { save: '3600 1' } };
 
@@ -60,12 +61,30 @@ export async function checkChange({ scene, topology, binary, seed, course: chose
     config: { maxmemory: '200mb', pidfile: 'redis.pid', ...(scene.config ?? persistence[course.persistence]) },
     password: scene.hasNoPassword ? null : world.secret(),
     files: scene.files ?? {},
-    hasServerFiles: course.hasServerFiles,
+    hasServerFiles: course.hasServerFiles && topology !== 'container',
+    container: scene.container ?? {},
   });
   await using app = new App(() => stage.connectApp(), generator(1), scene.isBulk && bulkCarts);
   const check = new Check(scene, course, stage, app, generator(2));
-  await check.run().catch((error: unknown) => check.problems.push(`The check couldn't go on: ${String(error)}`));
-  return { problems: check.problems, events: check.events, transcript: check.transcript, writes: app.writes };
+  await within(longestMs, check.run()).catch((error: unknown) =>
+    check.problems.push(`The check couldn't go on: ${String(error)}`),
+  );
+  const { problems, events, transcript } = check;
+  return { problems, events, transcript: transcript + failoversIn(stage), writes: app.writes };
+}
+
+/** What the Sentinels have done. */
+function failoversIn({ sentinels }: Stage): string {
+  const events = / [+-](?:switch-master|try-failover|failover-(?:end|abort)|[os]down|convert-to|fix-slave|tilt).*/;
+  const lines = sentinels.flatMap((sentinel) =>
+    sentinel
+      .log()
+      .split('\n')
+      .flatMap((line) =>
+        events.test(line) ? `${line.split(' ').slice(4).join(' ')} (Sentinel ${sentinel.port})\n` : [],
+      ),
+  );
+  return lines.toSorted().join('');
 }
 
 interface Answer {
@@ -90,7 +109,10 @@ class Check {
   /** Settings and users that the change has touched, also if they are back as they were. */
   readonly #touched = new Set<string>();
   #atOutage: Items = new Map();
+  /** What restarts have changed, which was judged then. */
+  readonly #restarted = new Set<string>();
   #couldWrite = true;
+  #password: { REDIS_PASSWORD?: string } = {};
 
   constructor(scene: Scene, course: Course, stage: Stage, app: App, random: (below: number) => number) {
     this.#scene = scene;
@@ -114,6 +136,7 @@ class Check {
     }
     // A run may be interrupted before its first step or after its last one, and undo itself after Ctrl-C.
     if (last.status !== null && !hasNothingToDo(last)) this.#expectStatus(last, this.#scene.exits ?? [0]);
+    await this.#scene.afterwards?.(this.#props);
     const changed = await this.#judgeChange(last, printed);
     if (changed !== null && (restartsFirst || undo === null)) await this.#restart(changed, printed);
     if (undo === null) return;
@@ -122,21 +145,22 @@ class Check {
     if (this.#stage.setByHand.size === 0) await this.#restart(seen, status === 0 ? text : printed + text);
   }
 
+  get #props(): Props {
+    const rediscue = async (line: string) => {
+      const { status } = await this.#rediscue(line);
+      if (status !== 0) throw new Error(`rediscue ${line} exited with ${status}`);
+    };
+    return { stage: this.#stage, rediscue };
+  }
+
   async #setUp(): Promise<void> {
     const [stage, app] = [this.#stage, this.#app];
-    const props: Props = {
-      stage,
-      rediscue: async (line) => {
-        const { status, text } = await this.#rediscue(line);
-        if (status !== 0) throw new Error(`rediscue ${line} exited with ${status}`);
-        return text;
-      },
-    };
     await app.fill();
     if (stage.topology !== 'cluster')
       await stage.on(stage.first, (redis) => redis.multi().select(1).mset('order:1', 'a', 'cart:1', 'b').exec());
+    await stage.untilCopied();
     app.start();
-    await this.#scene.prepare?.(props);
+    await this.#scene.prepare?.(this.#props);
     this.#couldWrite = await app.writesMore(1, 2000);
     const { items, servers } = await this.#observe();
     app.acknowledged.clear();
@@ -144,7 +168,7 @@ class Check {
     this.#before = servers;
     // An undo doesn't bring back what the outage has destroyed.
     if (this.#scene.outage !== undefined) this.#atOutage = items;
-    await this.#scene.outage?.(props);
+    await this.#scene.outage?.(this.#props);
     app.start();
   }
 
@@ -207,6 +231,7 @@ class Check {
     const hasSaved = this.#before.every(savesData) || before.servers.every(savesData);
     const ofChange = settings.filter((each) => this.#touched.has(each.name) || namesSetting(this.#scene.command, each));
     this.#report('a restart', unannouncedAtRestart([...(hasSaved ? data : []), ...ofChange], printed));
+    for (const each of settings) this.#restarted.add(stateOf(each));
     for (const { name, found } of data)
       if (found === null) this.#app.acknowledged.delete(name);
       else this.#app.acknowledged.set(name, found);
@@ -214,7 +239,7 @@ class Check {
   }
 
   #differences({ items, servers }: Observation): Difference[] {
-    const ofServers = serverDifferences(this.#before, servers);
+    const ofServers = serverDifferences(this.#before, servers).filter((each) => !this.#restarted.has(stateOf(each)));
     for (const { name } of ofServers) this.#touched.add(name);
     return [...dataDifferences(this.#app.acknowledged, items, this.#app.unanswered), ...ofServers];
   }
@@ -257,12 +282,12 @@ class Check {
     const cue =
       signal &&
       (this.#scene.isBulk ? await amidKeys(stage, this.#app, this.#random) : afterJournalLine(stage, this.#random));
-    const words = line.replace('FIRST', `${host}:${stage.first.port}`).replace('URL', stage.url).split(' ');
+    const words = stage.filledIn(line).split(' ');
     let [pid, isOver] = [0, false];
     const running = rediscue(stage.world, words, {
       folder: stage.folder,
-      // No container engine of this machine belongs to the check.
-      environment: { DOCKER_HOST: 'unix:///nonexistent' },
+      through: stage.machine?.through ?? [],
+      environment: { ...stage.environment, ...this.#password },
       during: async (started) => {
         pid = started;
       },
@@ -270,21 +295,19 @@ class Check {
       isOver = true;
     });
     await cue?.(() => isOver);
-    if (signal !== null && !isOver) signalIfAlive(pid, signal);
+    if (signal !== null && !isOver) interrupt(stage, pid, signal);
     const { status, stdout, stderr } = await running;
     const isInterrupted = signal !== null && (status === null || status === 130);
     if (isInterrupted) this.events.push(signal === 'SIGKILL' ? 'killed' : 'cancelled');
     this.transcript += `$ rediscue ${line}\n${stdout}${stderr}[${isInterrupted ? signal : `exit ${status}`}]\n`;
+    // It has asked for the password of a URL that it didn't store.
+    if (stderr.includes('run/no-password') && this.#password.REDIS_PASSWORD === undefined) {
+      this.#password = { REDIS_PASSWORD: stage.password ?? '' };
+      return await this.#rediscue(line, signal);
+    }
     return { text: `${stdout}${stderr}`, status: isInterrupted ? null : status };
   }
 }
 
+const stateOf = ({ port, name, found }: Difference): string => `${port} ${name} ${found}`;
 const hasNothingToDo = ({ text }: Answer): boolean => /run\/(nothing-to-do|unknown-run)/.test(text);
-
-function signalIfAlive(pid: number, signal: Signal): void {
-  try {
-    process.kill(pid, signal);
-  } catch {
-    // It has just exited.
-  }
-}

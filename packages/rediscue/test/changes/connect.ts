@@ -35,3 +35,14 @@ export async function infoOf(redis: Redis): Promise<Record<string, string>> {
   const lines = (await redis.info()).matchAll(/^(\w+):(.*)$/gm);
   return Object.fromEntries([...lines].map(([, name, value]) => [name, value]));
 }
+
+/** The cluster client of ioredis may wait for ever while a node is down. */
+export async function within<Result>(ms: number, work: Promise<Result>): Promise<Result> {
+  const { promise, reject } = Promise.withResolvers<never>();
+  const timer = setTimeout(() => reject(new Error(`no answer within ${ms / 1000} s`)), ms);
+  try {
+    return await Promise.race([work, promise]);
+  } finally {
+    clearTimeout(timer);
+  }
+}

@@ -23,13 +23,13 @@ export function courseOf(scene: Scene, random: (below: number) => number): Cours
   const usualUndo = oneOf('undo', 'run undo');
   const undo = scene.undo === undefined ? usualUndo : scene.undo;
   const next = oneOf<Course['next']>('resume', scene.isRepeatable ? 'again' : 'resume', 'undo', 'undo');
-  const interruption = oneOf<Signal | null>(null, 'SIGKILL', 'SIGKILL', 'SIGINT');
+  const interruption = oneOf<Signal | null>(null, null, 'SIGKILL', 'SIGKILL', 'SIGINT');
   const goesBack = oneOf(true, true, false) || (interruption !== null && next === 'undo');
   return {
     persistence: oneOf('append-only file', 'snapshots'),
     interruption,
     next: undo === null && next === 'undo' ? 'resume' : next,
-    restartsFirst: oneOf(true, false, false),
+    restartsFirst: oneOf(true, true, false),
     undo: goesBack ? undo : null,
     undoInterruption: oneOf<Signal | null>(null, null, null, 'SIGKILL'),
     crashes: oneOf(true, false),

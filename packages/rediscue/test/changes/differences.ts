@@ -60,13 +60,15 @@ export function disagreements(before: readonly ServerState[], after: readonly Se
 /** The same for as long as nobody writes the item again. */
 export const identityOf = ({ kind, name, port, expected }: Difference): string => `${kind} ${name} ${port} ${expected}`;
 
-/** One line for each kind: `851 lost, such as cart:7 (v12 → nothing)`. */
+const shown = (value: string | null): string => JSON.stringify(value?.slice(0, 200)) ?? 'nothing';
+
+/** One line for each kind: `851 lost, such as cart:7 ("v12" → nothing)`. */
 export function summaryOf(differences: readonly Difference[]): string[] {
   const isData = ({ port }: Difference) => port === null;
   const groups = Map.groupBy(differences, (each) => (isData(each) ? each.kind : `${each.kind} ${each.name}`));
   return [...groups].map(([group, all]) => {
     const first = all[0] as Difference;
-    const change = `(${first.expected ?? 'nothing'} → ${first.found ?? 'nothing'})`;
+    const change = `(${shown(first.expected)} → ${shown(first.found)})`;
     return isData(first)
       ? `${all.length} ${group}, such as ${first.name} ${change}`
       : `${group} on port ${all.map(({ port }) => port).join(', ')} ${change}`;

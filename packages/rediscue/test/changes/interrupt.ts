@@ -54,4 +54,14 @@ export async function amidKeys(stage: Stage, app: App, random: (below: number) =
   };
 }
 
+/** Sends a signal to Rediscue, if it still runs. On the machine of a container engine, it is a child of `pid`. */
+export function interrupt({ machine }: Stage, pid: number, signal: NodeJS.Signals): void {
+  try {
+    const own = machine === null ? pid : Number.parseInt(readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8'), 10);
+    process.kill(own, signal);
+  } catch {
+    // It has just exited.
+  }
+}
+
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0);

@@ -19,8 +19,8 @@ export interface Observation {
 
 /** Reads everything that a change could touch. Throws while a server is down or loading. */
 export async function observe(stage: Stage): Promise<Observation> {
-  const primaries = await stage.primaries();
   const servers = await Promise.all(stage.servers.map((server) => stage.on(server, (redis) => stateOf(redis))));
+  const primaries = await stage.primaries();
   // A replica without a link may have the only copy. Nodes of a cluster refuse to show theirs.
   const copies = stage.servers.filter((_, index) => servers[index]?.isLinked === false && stage.topology !== 'cluster');
   const items = await Promise.all([...copies, ...primaries].map((server) => stage.on(server, itemsOf)));

@@ -2,7 +2,7 @@
 // usage: npm run changes -- [PART-OF-NAME …] [--runs N] [--seed N] [--on TOPOLOGY] [--jobs N] [--verbose]
 import { spawnSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
-import { serverBinaries } from '../../../../testbed/index.ts';
+import { can, serverBinaries, serverBinary } from '../../../../testbed/index.ts';
 import { checkChange, type Trial } from './check.ts';
 import { nameOf, topologiesOf } from './scene.ts';
 import { scenes } from './scenes/index.ts';
@@ -30,8 +30,10 @@ if (![values.runs ?? '1', values.seed, values.jobs].every((value) => /^[1-9]\d*$
 const names = scenes.map(nameOf);
 const isChosen = (name: string) =>
   positionals.length === 0 || positionals.some((part) => (names.includes(part) ? name === part : name.includes(part)));
+const hasEngine = can('containers');
+if (!hasEngine) console.log('Not run: the scenes with containers. They need root and Podman.');
 const pairs = topologies
-  .filter((topology) => topology === (values.on ?? topology))
+  .filter((topology) => topology === (values.on ?? topology) && (hasEngine || topology !== 'container'))
   .flatMap((topology) =>
     scenes.flatMap((scene) =>
       isChosen(nameOf(scene)) && topologiesOf(scene).includes(topology) ? { scene, topology } : [],
@@ -43,8 +45,10 @@ const count = Number(values.runs ?? pairs.length * serverBinaries.length);
 // Each round has every scene once, and gives it the next server program.
 const trials = Array.from({ length: count }, (_, index): Trial => {
   const [round, place] = [Math.floor(index / pairs.length), index % pairs.length];
-  const binary = serverBinaries[(round + place) % serverBinaries.length] as string;
-  return { ...(pairs[place] as (typeof pairs)[number]), binary, seed: Number(values.seed) + index };
+  const { scene, topology } = pairs[place] as (typeof pairs)[number];
+  // The image has the first one.
+  const binary = topology === 'container' ? serverBinary : serverBinaries[(round + place) % serverBinaries.length];
+  return { scene, topology, binary: binary as string, seed: Number(values.seed) + index };
 });
 
 const versions = new Map(
@@ -56,6 +60,8 @@ const versions = new Map(
     ];
   }),
 );
+// ioredis warns at each connection that has a password which the server doesn't need.
+console.warn = () => undefined;
 const totals = { failed: 0, writes: 0, events: [] as string[] };
 
 async function work(): Promise<void> {

@@ -1,16 +1,17 @@
 import type { ServerOptions } from '../../../../testbed/index.ts';
+import type { ContainerOptions } from './container.ts';
 import type { Stage, Topology } from './stage.ts';
 
 /** What a scene can use to set itself up. */
 export interface Props {
   stage: Stage;
   /** Runs Rediscue, and throws if it fails. */
-  rediscue(line: string): Promise<string>;
+  rediscue(line: string): Promise<void>;
 }
 
 /** One change, and the situation in which somebody would make it. It says nothing about the result. */
 export interface Scene {
-  /** As it is typed, without `--yes`. `URL` stands for the project's, and `FIRST` for the first server. */
+  /** As it is typed, without `--yes`. `Stage.filledIn` replaces `URL`, `REPLICA`, `FIRST` and `LAST`. */
   command: string;
   /** Tells scenes with the same command apart. */
   situation?: string;
@@ -18,6 +19,7 @@ export interface Scene {
   on?: readonly Topology[];
   /** Lines of each redis.conf. Default: an append-only file or snapshots, by the seed. */
   config?: ServerOptions['config'];
+  container?: ContainerOptions;
   files?: Readonly<Record<string, string>>;
   hasNoPassword?: true;
   /** A server that is down is only found by its files in the project. */
@@ -26,6 +28,8 @@ export interface Scene {
   prepare?(props: Props): Promise<unknown>;
   /** Makes Redis unusable, after the checker has read it. */
   outage?(props: Props): Promise<unknown>;
+  /** Ends the outage, where the change only works around it. */
+  afterwards?(props: Props): Promise<unknown>;
   /** It works through keys, so there are enough of them to interrupt it halfway. */
   isBulk?: true;
   /** Called again, it continues. */

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { connect } from 'node:net';
-import { join } from 'node:path';
+import { delimiter, dirname, isAbsolute, join } from 'node:path';
 import { Cluster, Redis } from 'ioredis';
 import {
   eventually,
@@ -14,10 +14,11 @@ import {
   type World,
 } from '../../../../testbed/index.ts';
 import type { Client } from './app.ts';
-import { host, infoOf, once, withServer } from './connect.ts';
+import { host, infoOf, once, within, withServer } from './connect.ts';
+import { type ContainerOptions, type Machine, restartContainers, startContainer } from './container.ts';
 
 /** `pair`: a primary and its replica, without Sentinels. */
-export const topologies = ['server', 'pair', 'sentinel', 'cluster'] as const;
+export const topologies = ['server', 'pair', 'sentinel', 'cluster', 'container'] as const;
 export type Topology = (typeof topologies)[number];
 
 export interface StageOptions {
@@ -30,12 +31,14 @@ export interface StageOptions {
   files: Readonly<Record<string, string>>;
   /** The servers' folders are in the project. */
   hasServerFiles: boolean;
+  container: ContainerOptions;
 }
 
 interface Started {
   servers: Server[];
   sentinels: Server[];
   url: string;
+  machine?: Machine;
 }
 
 /** Real servers, and the folder of a project that uses them. */
@@ -47,12 +50,15 @@ export class Stage {
   readonly first: Server;
   readonly sentinels: readonly Server[];
   readonly folder: string;
+  /** Null: Rediscue runs on this machine. */
+  readonly machine: Machine | null;
+  readonly environment: Readonly<Record<string, string>>;
   /** Settings that a person has changed without saving them. */
   readonly setByHand = new Set<string>();
   /** Each password that the project has had, the newest first. */
   #passwords: string[] = [];
 
-  private constructor(world: World, options: StageOptions, { servers, sentinels, url }: Started) {
+  private constructor(world: World, options: StageOptions, { servers, sentinels, url, machine }: Started) {
     const { topology, files, hasServerFiles } = options;
     this.world = world;
     this.topology = topology;
@@ -60,6 +66,13 @@ export class Stage {
     this.first = servers[0] as Server;
     this.sentinels = sentinels;
     this.folder = projectFolder(world, { '.env': `REDIS_URL=${url}\n`, ...files }, hasServerFiles ? '.' : 'project');
+    this.machine = machine ?? null;
+    this.environment = machine?.environment ?? {
+      // No container engine of this machine belongs to the check.
+      DOCKER_HOST: 'unix:///nonexistent',
+      // A backup is verified by a server of its own version.
+      PATH: [...(isAbsolute(options.binary) ? [dirname(options.binary)] : []), process.env.PATH].join(delimiter),
+    };
     this.#knownPasswords();
   }
 
@@ -75,6 +88,15 @@ export class Stage {
   get password(): string | null {
     const written = /:([^:@/]+)@/.exec(this.url)?.[1];
     return written === undefined ? null : decodeURIComponent(written);
+  }
+
+  /** Puts the project's URL, that of a pair's replica, and the first and last server into a command. */
+  filledIn(line: string): string {
+    return line
+      .replace('FIRST', `${host}:${this.first.port}`)
+      .replace('LAST', `${host}:${this.servers.at(-1)?.port}`)
+      .replace('REPLICA', this.url.replace(/\d+$/, String(this.servers.at(-1)?.port)))
+      .replace('URL', this.url);
   }
 
   #knownPasswords(): string[] {
@@ -117,8 +139,19 @@ export class Stage {
       )) as string[];
       return this.servers.filter((server) => server.port === Number(port));
     }
-    const roles = await Promise.all(this.servers.map(async (server) => (await this.on(server, infoOf)).role));
+    const roleOf = async (server: Server) => (await this.on(server, infoOf).catch(() => null))?.role;
+    const roles = await Promise.all(this.servers.map(roleOf));
     return this.servers.filter((_, index) => roles[index] === 'master');
+  }
+
+  /** A replica reports its link as up a moment before its primary begins to send it writes. */
+  async untilCopied(): Promise<void> {
+    for (const primary of await this.primaries())
+      await eventually('the replicas have all writes', async () => {
+        const info = await this.on(primary, infoOf);
+        const replicas = Object.entries(info).filter(([name]) => /^slave\d+$/.test(name));
+        return replicas.every(([, state]) => state.includes(`,offset=${info.master_repl_offset},`));
+      });
   }
 
   /** A connection as the app makes it: with ioredis, and the password of the project. */
@@ -128,6 +161,7 @@ export class Stage {
     const addresses = (servers: readonly Server[]) => servers.map(({ port }) => ({ host, port }));
     const clients: Record<Topology, () => Promise<Client> | Client> = {
       server: () => new Redis({ ...options, host, port: this.first.port }),
+      container: () => new Redis({ ...options, host, port: this.first.port }),
       pair: async () => new Redis({ ...options, host, port: ((await this.primaries())[0] ?? this.first).port }),
       sentinel: () =>
         new Redis({
@@ -149,7 +183,7 @@ export class Stage {
     const client = await clients[this.topology]();
     client.on('error', () => undefined);
     try {
-      await client.connect();
+      await within(5000, client.connect());
       return client;
     } catch (error) {
       client.disconnect();
@@ -178,6 +212,7 @@ export class Stage {
 
   /** Stops all servers, as a reboot does, and starts them from their files. */
   async restart(signal: 'SIGTERM' | 'SIGKILL'): Promise<void> {
+    if (this.machine !== null) return await restartContainers(this.machine, signal);
     const primaries = await this.primaries();
     const replicas = this.servers.filter((server) => !primaries.includes(server));
     for (const sentinel of this.sentinels) await sentinel.stop();
@@ -201,7 +236,12 @@ export function isListening({ port }: Server): Promise<boolean> {
   });
 }
 
-async function startServers(world: World, { topology, binary, config, password }: StageOptions): Promise<Started> {
+async function startServers(world: World, options: StageOptions): Promise<Started> {
+  const { topology, binary, config, password } = options;
+  if (topology === 'container') {
+    const { server, url, machine } = await startContainer(world, options.container);
+    return { servers: [server], sentinels: [], url, machine };
+  }
   const each: ServerOptions = {
     binary,
     config: { ...(password !== null && { requirepass: password, masterauth: password }), ...config },

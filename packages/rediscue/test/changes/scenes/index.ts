@@ -1,4 +1,5 @@
 import type { Scene } from '../scene.ts';
+import { containerScenes } from './containers.ts';
 import { keyScenes } from './keys.ts';
 import { replicationScenes } from './replication.ts';
 import { serverScenes } from './servers.ts';
@@ -11,4 +12,5 @@ export const scenes: readonly Scene[] = [
   ...userScenes,
   ...replicationScenes,
   ...serverScenes,
+  ...containerScenes,
 ];

@@ -1,14 +1,9 @@
-const containers = 'It needs a container engine. `run/containers.live.test.ts` runs it on a quiet server.';
 const provider = "It changes a provider's service, which we can only imitate.";
 const sameFunction = 'It calls the same function as the command.';
 const onlyFiles = 'It changes only files of the project.';
 
 /** The changes that have no scene, with the reason. */
 export const notRun: Readonly<Record<string, string>> = {
-  'run publish-port': containers,
-  'run recreate-container': containers,
-  'run remove-duplicate-container': containers,
-  'run restart-container': containers,
   'run restart-service': provider,
   'run set-variable': provider,
   'POST /api/v1/runs': sameFunction,

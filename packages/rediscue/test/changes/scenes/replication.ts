@@ -5,7 +5,7 @@ import type { Props, Scene } from '../scene.ts';
 
 async function untilRefused({ stage }: Props): Promise<void> {
   await eventually('the replica is refused twice', async () =>
-    /count,([2-9]|\d\d)/.test(String(await stage.send([stage.first], 'ACL', 'LOG'))),
+    /count,([2-9]|\d\d)/.test(String(await stage.send(await stage.primaries(), 'ACL', 'LOG'))),
   );
 }
 
@@ -29,16 +29,31 @@ async function leaveOnlyCopy(props: Props): Promise<void> {
   await untilRefused(props);
 }
 
-const groups = ['pair', 'sentinel', 'cluster'] as const;
+const primaryIsDown: Partial<Scene> = {
+  outage: async ({ stage }) => {
+    await stage.untilCopied();
+    await stage.stop(stage.first, 'SIGKILL');
+  },
+  afterwards: ({ stage }) => stage.startAgain(stage.first),
+  needsServerFiles: true,
+  undo: null,
+};
+/** A primary doesn't list a replica that can't log in. */
+const ofReplica = 'run set-replica-password --target REPLICA';
 const onlyCopy = { on: ['pair'], prepare: leaveOnlyCopy, isPerServer: true } as const;
 
 /** Changes of who copies whom. */
 export const replicationScenes: readonly Scene[] = [
-  { command: 'run promote-replica', on: groups },
-  { command: 'failover --target URL', on: groups },
+  { command: 'run promote-replica', on: ['pair', 'sentinel'] },
+  { command: 'run promote-replica --set to=LAST', on: ['cluster'] },
+  { command: 'failover LAST --target URL', on: ['pair', 'cluster'] },
+  { command: 'failover --target URL', on: ['sentinel'] },
+  { command: 'run promote-replica', situation: 'primary is down', on: ['sentinel', 'cluster'], ...primaryIsDown },
+  { command: 'run promote-replica --target REPLICA', situation: 'primary is down', on: ['pair'], ...primaryIsDown },
   { command: 'drill failover --target URL', on: ['sentinel', 'cluster'], undo: null },
-  { command: 'run set-replica-password', on: groups, prepare: lockReplicaOut, isPerServer: true },
-  { command: 'run set-replica-password', situation: 'only copy', ...onlyCopy, exits: [0, 3] },
-  { command: 'run set-replica-password --set accept-data-loss=yes', ...onlyCopy },
+  { command: 'run set-replica-password', on: ['sentinel', 'cluster'], prepare: lockReplicaOut, isPerServer: true },
+  { command: ofReplica, on: ['pair'], prepare: lockReplicaOut, isPerServer: true },
+  { command: ofReplica, situation: 'only copy', ...onlyCopy, exits: [0, 3] },
+  { command: `${ofReplica} --set accept-data-loss=yes`, ...onlyCopy },
   { command: 'run rotate-passwords', situation: 'only copy', ...onlyCopy, exits: [0, 3] },
 ];

@@ -1,6 +1,11 @@
 import type { Scene } from '../scene.ts';
 
-const noPersistence = { appendonly: 'no' };
+const lowerLimit = 'config apply maxmemory=8mb maxmemory-policy=allkeys-lru';
+const tooFull: Partial<Scene> = {
+  on: ['server'],
+  prepare: ({ stage }) =>
+    stage.send(stage.servers, 'EVAL', "for id = 1, 1000 do redis.call('SETRANGE', 'page:' .. id, 10000, 'x') end", '0'),
+};
 
 /** Changes of settings. */
 export const settingScenes: readonly Scene[] = [
@@ -10,14 +15,16 @@ export const settingScenes: readonly Scene[] = [
   {
     command: 'config apply appendonly=yes',
     situation: 'set by hand',
-    config: noPersistence,
+    config: {},
     prepare: ({ stage }) => stage.configureByHand('appendonly', 'yes'),
     isRepeatable: true,
   },
   { command: 'config apply appendonly=no', config: { appendonly: 'yes', save: '3600 1' }, isRepeatable: true },
   { command: 'config apply appendonly=no save=', config: { appendonly: 'yes', save: '3600 1' }, isRepeatable: true },
   { command: 'config apply save=', config: { save: '3600 1' }, on: ['server'], isRepeatable: true },
-  { command: 'run enable-persistence', config: noPersistence, isPerServer: true },
+  { command: lowerLimit, ...tooFull, exits: [3] },
+  { command: `${lowerLimit} --accept-data-loss`, ...tooFull },
+  { command: 'run enable-persistence', config: {}, isPerServer: true },
   { command: 'run raise-memory-limit --set to=400mb' },
   { command: 'run stop-writes' },
   {
