@@ -34,6 +34,10 @@ async function read(server: RunServer): Promise<Live> {
 export const saveLive = async (server: RunServer, when: When, tools: Tools): Promise<void> =>
   writeWhole(fileOf(server.name, when, tools), JSON.stringify(await read(server)));
 
+/** The server was read before its restart, and not after it. */
+export const isUnfinished = (server: string, tools: Tools): boolean =>
+  existsSync(fileOf(server, 'before', tools)) && !existsSync(fileOf(server, 'after', tools));
+
 function saved(server: RunServer, when: When, tools: Tools): Live | null {
   const file = fileOf(server.name, when, tools);
   return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as Live) : null;

@@ -3,7 +3,9 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { eventually, type Server, serverBinary, startServer, World } from '../../../../../../testbed/index.ts';
 import { statOf } from '../../../common/os/proc.ts';
+import { bind } from '../../bind.ts';
 import { crashEverywhere, doAndUndo, targetAt } from '../../crashes.fixture.ts';
+import { openTools } from '../../tools.ts';
 import { continueProcess } from './continue-process.ts';
 import { restartServer } from './restart-server.ts';
 import { startServer as start } from './start-server.ts';
@@ -73,6 +75,25 @@ test('a server that saves nothing has its keys, settings and users after a resta
     'slow',
   );
   expect(crashes).toBe(process.env.RUN_KILLS === 'all' ? 8 : 2);
+});
+
+test('the undo of a restart that was killed after the stop starts the server', async () => {
+  const other = await startServer(world, { config: { save: '3600 1' } });
+  const named = `127.0.0.1:${other.port}`;
+  await other.call('SET', 'order', 'paid');
+  const by = { kind: 'nobody', pid: other.pid, startedAt: startOf(other.pid) } as const;
+  const step = restartServer({ server: named, canLogIn: true, file: other.configFile, settings: [], by });
+  const { signal } = new AbortController();
+  const target = targetAt(`redis://${named}`);
+  const place = { project: other.folder, folder: other.folder, environment: process.env, target, signal };
+  const open = () => openTools({ ...place, progress: () => undefined });
+  await using before = open();
+  const saved = await bind(step, before).save();
+  await other.stop();
+  await using later = open();
+  await bind(step, later).undo?.(saved);
+  expect(String(await other.call('GET', 'order'))).toBe('paid');
+  await other.call('SHUTDOWN', 'NOSAVE').catch(() => 'it is gone');
 });
 
 test('a server that is down starts, or is stopped again, after a kill at any line', async () => {

@@ -16,7 +16,7 @@ import { hostAndPort, primaryOf } from '../replication/role.ts';
 import { answers } from './answers.ts';
 import { isSameStart } from './continue-process.ts';
 import { heldBy, keepData, loaded, lostData } from './held.ts';
-import { restoreLive, saveLive } from './live-settings.ts';
+import { isUnfinished, restoreLive, saveLive } from './live-settings.ts';
 import { readStart, type Start, startAgain } from './start-again.ts';
 
 const running = { pid: z.number(), startedAt: z.string() };
@@ -97,7 +97,12 @@ export const restartServer = defineOperation('restart-server', Input, {
     return `${server} is restarted`;
   },
   check: ({ server }, tools, { held }) => lostData(server, held, tools),
-  undo: async ({ server }, tools) => {
+  undo: async ({ server, by }, tools, { start, primary }) => {
+    // An interrupted run has stopped it, and nothing else starts it.
+    if (by.kind === 'nobody' && isUnfinished(server, tools) && !isAlive(by)) {
+      if (!(await answers(server, tools))) await restart(server, by, start, tools);
+      if (primary !== null) await copyAgain(server, primary, tools);
+    }
     const left = await restoreLive(await tools.server(server, 60_000), tools);
     return `${server} has its former settings and users${left.length === 0 ? '' : `, except ${left.join(', ')}`}`;
   },
