@@ -91,3 +91,8 @@ test('in a document, only our own advice changes', () => {
     steps: [{ commands: ['rediscue keys cache'] }],
   });
 });
+
+test('a line of many quoted words that is no command is left as it is', () => {
+  const line = `rediscue keys delete${" $'a'".repeat(200)} "`;
+  expect(textFor(line, cache)).toBe(line);
+});

@@ -22,8 +22,8 @@ export const projectsRedis: WhichRedis = {
   program: 'rediscue',
 };
 
-/** A character of a shell's word, or a part of it in quotes. */
-const part = String.raw`(?:\$'(?:\\.|[^'\\])*'|'[^']*'|"(?:\\.|[^"\\])*"|\\.|[^\s\x1b'"\\|&;<>])`;
+/** A character of a shell's word, or a part of it in quotes. Only one choice fits, or a mismatch would take long. */
+const part = String.raw`(?:\$'(?:\\.|[^'\\])*'|'[^']*'|"(?:\\.|[^"\\])*"|\\.|(?!\$')[^\s\x1b'"\\|&;<>])`;
 const word = `${part}+`;
 /** Our own words end where the shell's begin, or those of another program. */
 const ownWords = new RegExp(`^rediscue((?: (?!--(?: |$)|#|\\d>)${word})+)((?: |;).*)?$`);
