@@ -47,7 +47,9 @@ export async function copiesAhead(operations: readonly Operation[], way: Way, to
         held === notAsked
           ? "It can't be asked for a copy, so the run stops before that"
           : "A copy is saved first, in the run's folder";
-      notes.add(`${risk.server} may lose ${heldText(held)} ${causeOf(risk)}. ${then}.`);
+      const isPrimary = held !== notAsked && (await primaryOf(await (other ?? tools).server(risk.server))) === null;
+      const pause = isPrimary ? ' It takes no writes meanwhile.' : '';
+      notes.add(`${risk.server} may lose ${heldText(held)} ${causeOf(risk)}. ${then}.${pause}`);
     }
   return [...notes];
 }
