@@ -31,12 +31,11 @@ const notBack = [
   /\bdata\b[^.]* is in backup/i,
 ];
 
-const lostByRestart = /restart (loses|undoes this)|saves nothing/i;
+const lostByRestart = /restart (loses|undoes this)|saves nothing|deletes about [\d,]+ keys/i;
 const undoneByRestart = /restart undoes this|until Redis restarts/i;
 
 /** Users know these settings by other words. */
 const settingWords: Readonly<Record<string, RegExp>> = {
-  requirepass: /password/i,
   masterauth: /password/i,
   replicaof: /primary|replica/i,
 };

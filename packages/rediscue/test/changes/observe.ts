@@ -29,8 +29,11 @@ export async function observe(stage: Stage): Promise<Observation> {
   return { items: new Map(items.flatMap((each) => [...each].filter((item) => !isOfDrill(item)))), servers };
 }
 
-/** Redis lists some settings twice, under other names. `daemonize` only says who has started it. */
-const skipped = /slave|ziplist|^lua-time-limit$|^primary|^daemonize$/;
+/**
+ * Redis lists some settings twice, under other names. `daemonize` only says who has started it, and the default user
+ * shows which passwords are valid, whatever `requirepass` says.
+ */
+const skipped = /slave|ziplist|^lua-time-limit$|^primary|^daemonize$|^requirepass$/;
 
 async function stateOf(redis: Redis): Promise<ServerState> {
   const { loading, tcp_port: port, master_link_status: link } = await infoOf(redis);
