@@ -84,7 +84,9 @@ const command = (
 /** A line of a redis.conf, also inside another file: `maxmemory 1gb`. */
 function lineEdit(text: string, line: number, name: string, value: string): LineEdits | null {
   const now = text.split('\n')[line - 1] ?? '';
-  const [found, before] = new RegExp(`(\\b${name}\\s+)(?:"[^"$]*"|[^\\s"'#$]+)`, 'i').exec(now) ?? [];
+  // Redis reads all words that follow as the value: `save 3600 1`.
+  const old = String.raw`(?:"[^"$]*"|[^\s"'#$]+)(?:[ \t]+(?!--)[\w.:*-]+(?=[\s"']|$))*`;
+  const [found, before] = new RegExp(`(\\b${name}\\s+)${old}`, 'i').exec(now) ?? [];
   if (found === undefined || before === undefined || value.includes(' ')) return null;
   return [{ line, find: found, replace: `${before}${written(name, value)}` }];
 }
