@@ -53,6 +53,6 @@ export const removeContainer = defineOperation('remove-container', Input, {
       throw runErrors.notPossible({ why: `another container is named ${name} now`, instead: null });
     if (other !== null) await discard(engine, name);
     await bringBack(engine, id, name, tools);
-    return `${name} is there again. It lacks newer writes that went to another container`;
+    return `${name} is there again, with the data that it had when it was removed`;
   },
 });

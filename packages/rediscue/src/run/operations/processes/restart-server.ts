@@ -13,7 +13,7 @@ import { defineOperation, type Harm } from '../../operation.ts';
 import { steadily } from '../../steadily.ts';
 import type { Tools } from '../../tools.ts';
 import { hostAndPort, primaryOf } from '../replication/role.ts';
-import { answers } from './answers.ts';
+import { answers, runs } from './answers.ts';
 import { isSameStart } from './continue-process.ts';
 import { heldBy, keepData, loaded, lostData } from './held.ts';
 import { isUnfinished, restoreLive, saveLive } from './live-settings.ts';
@@ -99,8 +99,8 @@ export const restartServer = defineOperation('restart-server', Input, {
   check: ({ server }, tools, { held }) => lostData(server, held, tools),
   undo: async ({ server, by }, tools, { start, primary }) => {
     // An interrupted run has stopped it, and nothing else starts it.
-    if (by.kind === 'nobody' && isUnfinished(server, tools) && !isAlive(by)) {
-      if (!(await answers(server, tools))) await restart(server, by, start, tools);
+    if (by.kind === 'nobody' && isUnfinished(server, tools) && (await isStopping(server, by, tools))) {
+      await restart(server, by, start, tools);
       if (primary !== null) await copyAgain(server, primary, tools);
     }
     const left = await restoreLive(await tools.server(server, 60_000), tools);
@@ -174,6 +174,13 @@ const isAlive = (by: Exclude<By, { kind: 'container' }>): boolean => {
   const now = statOf(by.pid);
   return now !== null && now.state !== 'Z' && isSameStart(now.startedAtMs, by.startedAt);
 };
+
+/** It is down, or on its way there. While it waits for its replicas, it still answers. */
+async function isStopping(server: string, by: Exclude<By, { kind: 'container' }>, tools: Tools): Promise<boolean> {
+  if (!isAlive(by)) return !(await runs(server, tools));
+  if (!(await answers(server, tools))) return true;
+  return (await (await tools.server(server)).info()).has('shutdown_in_milliseconds');
+}
 
 async function isRestarted(server: string, by: By, tools: Tools): Promise<boolean> {
   if (by.kind !== 'container') return !isAlive(by) && (await answers(server, tools));

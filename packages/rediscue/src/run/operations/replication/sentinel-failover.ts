@@ -19,6 +19,7 @@ import type { RunServer } from '../../server.ts';
 import { refusalIn } from '../../server.ts';
 import { steadily } from '../../steadily.ts';
 import type { Tools } from '../../tools.ts';
+import { runs } from '../processes/answers.ts';
 import { demote } from './clients.ts';
 import { keepRole, onlyOn, primaryOf, refuseReturned } from './role.ts';
 
@@ -83,6 +84,7 @@ export const sentinelFailover = defineOperation('sentinel-failover', Input, {
     // Sentinel chooses among the replicas: with several, it may take more than one failover.
     for (let times = 0; times < 4; times += 1) {
       const now = await currentPrimary(watcher, name);
+      if (now === from && times === 0) return `${from} is the primary`;
       if (now === from) {
         const failures = await Promise.all([...demoted].map((each) => clientsLeftOn(each, tools)));
         return { text: `${from} is the primary again${connected}`, failure: failures.find((each) => each) ?? null };
@@ -169,6 +171,7 @@ async function follow(old: string, to: string, tools: Tools): Promise<string> {
 
 /** Finishes a failover that Sentinel has made while we were interrupted. */
 async function finish(old: string, to: string, tools: Tools): Promise<string> {
+  if (!(await runs(old, tools))) return `${to} is the primary now`;
   const left = await follow(old, to, tools);
   await (await tools.server(old)).all([['CLIENT', 'UNPAUSE']]);
   return `${to} is the primary now, and ${old} copies it${left}`;
