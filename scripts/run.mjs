@@ -35,7 +35,10 @@ const tasks = {
     run: [['scripts/build/client.mjs'], ['packages/client/test/consistency/run.ts', ...args]],
   },
   kills: { needs: [installServer], run: [['scripts/build.mjs'], ['scripts/kills.ts', ...args]] },
-  changes: { needs: [installServer], run: [['scripts/build.mjs'], ['packages/rediscue/test/changes/run.ts', ...args]] },
+  changes: {
+    needs: [installTestPackages, installServer],
+    run: [['scripts/build.mjs'], ['packages/rediscue/test/changes/run.ts', ...args]],
+  },
   stores: { needs: [installServer], run: [built, ['scripts/stores.ts', ...args]] },
   kubernetes: {
     needs: [installKubernetes, installServer],

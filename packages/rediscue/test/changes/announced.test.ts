@@ -3,6 +3,7 @@ import { leftUnannounced, unannouncedAtRestart, unannouncedByChange, unannounced
 import { dataDifferences, serverDifferences } from './differences.ts';
 
 const items = (all: Record<string, string>) => new Map(Object.entries(all));
+const none = items({});
 const lost = (...names: string[]) => dataDifferences(new Map(names.map((name) => [name, 'v1'])), new Map());
 const names = (differences: readonly { name: string }[]) => differences.map(({ name }) => name);
 const server = (settings: Record<string, string>) => [{ port: 1, settings, users: {}, isLinked: null }];
@@ -32,17 +33,27 @@ test('a setting has to be named', () => {
 
 test("an undo may not delete the app's keys because they match its pattern", () => {
   const printed = '✔ Restore keys like cart:*: 100,000 keys deleted again\n✔ Undone. Everything is as it was.';
-  expect(names(unannouncedByUndo(lost('cart:1'), printed))).toEqual(['cart:1']);
+  expect(names(unannouncedByUndo(lost('cart:1'), printed, none))).toEqual(['cart:1']);
 });
 
 test('an undo may leave no more keys than it says', () => {
   const printed = '! Undone, except for this:\n  step 1: 2 keys changed since, and stay as they are';
-  expect(leftUnannounced(lost('a', 'b'), printed)).toEqual([]);
-  expect(leftUnannounced(lost('a', 'b', 'c'), printed)).toHaveLength(3);
-  expect(leftUnannounced(lost('a'), 'Undone.')).toHaveLength(1);
+  expect(leftUnannounced(lost('a', 'b'), printed, none)).toEqual([]);
+  expect(leftUnannounced(lost('a', 'b', 'c'), printed, none)).toHaveLength(3);
+  expect(leftUnannounced(lost('a'), 'Undone, except for this: a file was changed', none)).toHaveLength(1);
 });
 
 test('a warning about a crash announces no loss at a normal restart', () => {
   expect(unannouncedAtRestart(lost('a'), 'If it crashes, writes since its last snapshot are lost.')).toHaveLength(1);
   expect(unannouncedAtRestart(lost('a'), 'It saves nothing any more: a restart\n  loses all data.')).toEqual([]);
+});
+
+test.each(['Nothing is lost.', 'Writes that no replica has are lost.', 'It may lose 1 key.'])(
+  'this announces no loss of two old keys: %s',
+  (printed) => expect(unannouncedByChange(lost('a', 'b'), printed)).toHaveLength(2),
+);
+
+test('an undo that takes newer writes away may not take older keys', () => {
+  const printed = 'The repaired ones, with any newer writes, are in repaired/';
+  expect(names(unannouncedByUndo(lost('old', 'new'), printed, items({ old: 'v1' })))).toEqual(['old']);
 });

@@ -1,6 +1,6 @@
 // Whether what Rediscue printed names a difference. No rule here knows which change was made.
 import type { Difference } from './differences.ts';
-import { keyOf } from './items.ts';
+import { type Items, keyOf } from './items.ts';
 
 type Kind = Difference['kind'];
 
@@ -12,27 +12,39 @@ const verbs: Partial<Record<Kind, RegExp>> = {
   added: /restor|load/i,
 };
 
-/** It says that any key may go. */
-const anyKey = [
-  /replaces? (all data|everything|all (its |the )?data)/i,
-  /deletes about [\d,]+ keys|no longer has the data of/i,
-  /all data matches the backup/i,
-  /(is|are) lost\b/i,
-  /may lose (its )?[\d,]+ keys/i,
-  /keys? (of \S+ )?(is|are) replaced/i,
+/** Phrases that admit a loss of any keys. One with a number admits no more than about so many. */
+const byChange = [
+  /replaces? (?:all data|everything)/gi,
+  /no longer has the data of/gi,
+  /can't be used, and are lost/gi,
+  /([\d,]+) keys? can't be read, and (?:is|are) lost/gi,
+  /may lose ([\d,]+) keys?/gi,
+  /deletes about ([\d,]+) keys?/gi,
 ];
-
-/** An undo says that data stays away, or that it takes back more than the change did. */
-const notBack = [
-  /keys? that \S+ had can't be brought back/i,
-  /can't come back: [^.]*(writes|data|evicted keys|\d keys?)/i,
-  /newer writes/i,
-  /saved first: [\d,]+ keys?/i,
-  /\bdata\b[^.]* is in backup/i,
+const byUndo = [
+  /([\d,]+) keys? that \S+ had can't be brought back/gi,
+  /saved first: ([\d,]+) keys?/gi,
+  /can't come back: [^.]*evicted keys/gi,
 ];
+const byRestart = [/a restart loses all data/gi, /deletes about ([\d,]+) keys?/gi];
 
-const lostByRestart = /restart (loses|undoes this)|saves nothing|deletes about [\d,]+ keys/i;
+/** An undo admits that it takes away writes which the app has made since the change began. */
+const newerWrites = /newer writes|can't come back: [^.]*writes|data is in backup|the data that it had when/i;
 const undoneByRestart = /restart undoes this|until Redis restarts/i;
+
+const numberIn = (text: string): number => Number(text.replaceAll(',', ''));
+const keysIn = (differences: readonly Difference[]): number => new Set(differences.map(({ name }) => keyOf(name))).size;
+
+/** The differences in data, unless a phrase admits all of them. */
+function beyond(phrases: readonly RegExp[], text: string, differences: readonly Difference[]): Difference[] {
+  const limits = phrases.flatMap((phrase) =>
+    // A number is an estimate, and the app goes on writing.
+    [...text.matchAll(phrase)].map(([, count]) => (count === undefined ? Infinity : 1.5 * numberIn(count))),
+  );
+  return keysIn(differences) <= Math.max(0, ...limits) ? [] : [...differences];
+}
+
+const isData = ({ port }: Difference): boolean => port === null;
 
 /** Users know these settings by other words. */
 const settingWords: Readonly<Record<string, RegExp>> = {
@@ -58,38 +70,47 @@ export function namesSetting(text: string, { kind, name }: Pick<Difference, 'kin
 /** The differences after a change that neither its plan nor its result names. */
 export function unannouncedByChange(differences: readonly Difference[], printed: string): Difference[] {
   const text = unwrapped(printed);
-  const [isNamed, isAny] = [namesKey(wordsOf(text)), anyKey.some((phrase) => phrase.test(text))];
+  const isNamed = namesKey(wordsOf(text));
   const said = new Set(Object.entries(verbs).flatMap(([kind, verb]) => (verb.test(text) ? kind : [])));
-  const isAnnounced = ({ kind, name }: Difference) => isAny || (said.has(kind) && (kind === 'added' || isNamed(name)));
-  return differences.filter((each) => !(each.port === null ? isAnnounced(each) : namesSetting(text, each)));
+  const isAnnounced = ({ kind, name }: Difference) => said.has(kind) && (kind === 'added' || isNamed(name));
+  const data = differences.filter((each) => isData(each) && !isAnnounced(each));
+  return [...beyond(byChange, text, data), ...differences.filter((each) => !isData(each) && !namesSetting(text, each))];
 }
 
 /**
  * The differences after an undo that it doesn't admit. To name a pattern or a setting isn't enough: every undo does,
- * when it says what it has undone.
+ * when it says what it has undone. `before` is the data before the change.
  */
-export function unannouncedByUndo(differences: readonly Difference[], printed: string): Difference[] {
+export function unannouncedByUndo(differences: readonly Difference[], printed: string, before: Items): Difference[] {
   const text = unwrapped(printed);
-  const admitsData = !/everything is as it was/i.test(text) && notBack.some((phrase) => phrase.test(text));
-  return differences.filter(({ port }) => port !== null || !admitsData);
+  const admitsNewer = newerWrites.test(text);
+  const isNewer = ({ name, expected }: Difference) => expected !== null && expected !== before.get(name);
+  const data = differences.filter((each) => isData(each) && !(admitsNewer && isNewer(each)));
+  return [...beyond(byUndo, text, data), ...differences.filter((each) => !isData(each))];
 }
 
-/** What a change did, and its undo has left without saying so. A number of keys that stay excuses no more than those. */
-export function leftUnannounced(differences: readonly Difference[], printed: string): Difference[] {
-  const exceptions = /(?:except for this|nothing was undone)(.*)/i.exec(unwrapped(printed))?.[1];
-  if (exceptions === undefined) return unannouncedByUndo(differences, printed);
-  const counts = [...exceptions.matchAll(/([\d,]+) keys?\b/g)].map(([, count = '']) =>
-    Number(count.replaceAll(',', '')),
+/** What a change did, and its undo has left without saying so. It has to count the keys, and name the settings. */
+export function leftUnannounced(differences: readonly Difference[], printed: string, before: Items): Difference[] {
+  const left = unannouncedByUndo(differences, printed, before);
+  const text = unwrapped(printed);
+  const exceptions = /except for this(.*)/i.exec(text)?.[1];
+  if (exceptions === undefined) return left;
+  const counted = [...exceptions.matchAll(/([\d,]+) keys?\b/g)].reduce(
+    (sum, [, count = '']) => sum + numberIn(count),
+    0,
   );
-  const keys = new Set(differences.map(({ name }) => keyOf(name)));
-  return counts.length > 0 && keys.size > counts.reduce((sum, count) => sum + count) ? [...differences] : [];
+  const data = left.filter(isData);
+  return [
+    ...(keysIn(data) > counted ? data : []),
+    ...left.filter((each) => !isData(each) && !namesSetting(text, each)),
+  ];
 }
 
 /** The differences after a restart of which nothing has warned. */
 export function unannouncedAtRestart(differences: readonly Difference[], printed: string): Difference[] {
   const text = unwrapped(printed);
-  const [data, settings] = [lostByRestart.test(text), undoneByRestart.test(text)];
-  return differences.filter(({ port }) => !(port === null ? data : settings));
+  const settings = undoneByRestart.test(text) ? [] : differences.filter((each) => !isData(each));
+  return [...beyond(byRestart, text, differences.filter(isData)), ...settings];
 }
 
 /** It says that the app's writes will fail. */

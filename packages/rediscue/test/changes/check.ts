@@ -45,7 +45,8 @@ export interface Result {
   writes: number;
 }
 
-const longestMs = 900_000;
+/** Less than a test may take, so that it can show the commands. */
+const longestMs = 280_000;
 const bulkCarts = 6000;
 const persistence = { 'append-only file': { appendonly: 'yes' }, snapshots: { save: '3600 1' } };
 
@@ -102,16 +103,15 @@ class Check {
   readonly #stage: Stage;
   readonly #app: App;
   readonly #random: (below: number) => number;
-  /** The servers before the change. The app knows the data. */
+  /** The servers before the change. */
   #before: Observation['servers'] = [];
   /** The differences that were judged already. */
   #known = new Set<string>();
   /** Settings and users that the change has touched, also if they are back as they were. */
   readonly #touched = new Set<string>();
-  #atOutage: Items = new Map();
+  #dataBefore: Items = new Map();
   /** What restarts have changed, which was judged then. */
   readonly #restarted = new Set<string>();
-  #couldWrite = true;
   #password: { REDIS_PASSWORD?: string } = {};
 
   constructor(scene: Scene, course: Course, stage: Stage, app: App, random: (below: number) => number) {
@@ -128,14 +128,16 @@ class Check {
     let printed = await this.#plan();
     let last = await this.#rediscue(`${this.#scene.command} --yes`, this.#course.interruption);
     printed += last.text;
-    if (last.status === null && next !== 'undo') {
+    const isInterrupted = last.status === null;
+    if (isInterrupted && next !== 'undo') {
       await this.#app.writesMore(50, 1000);
       last = await this.#rediscue(`${next === 'again' ? this.#scene.command : 'run resume'} --yes`);
       printed += last.text;
       this.events.push(next === 'again' ? 'repeated' : 'resumed');
     }
     // A run may be interrupted before its first step or after its last one, and undo itself after Ctrl-C.
-    if (last.status !== null && !hasNothingToDo(last)) this.#expectStatus(last, this.#scene.exits ?? [0]);
+    if (last.status !== null && !(isInterrupted && hasNothingToDo(last)))
+      this.#expectStatus(last, this.#scene.exits ?? [0]);
     await this.#scene.afterwards?.(this.#props);
     const changed = await this.#judgeChange(last, printed);
     if (changed !== null && (restartsFirst || undo === null)) await this.#restart(changed, printed);
@@ -161,13 +163,12 @@ class Check {
     await stage.untilCopied();
     app.start();
     await this.#scene.prepare?.(this.#props);
-    this.#couldWrite = await app.writesMore(1, 2000);
+    await this.#expectWrites('the set-up', '');
     const { items, servers } = await this.#observe();
     app.acknowledged.clear();
     for (const [item, value] of items) app.acknowledged.set(item, value);
     this.#before = servers;
-    // An undo doesn't bring back what the outage has destroyed.
-    if (this.#scene.outage !== undefined) this.#atOutage = items;
+    this.#dataBefore = items;
     await this.#scene.outage?.(this.#props);
     app.start();
   }
@@ -189,6 +190,8 @@ class Check {
     const lasting = differences.filter(({ port }) => port === null || status !== null);
     this.#report('the change', unannouncedByChange(lasting, printed));
     this.#known = new Set(differences.map(identityOf));
+    if (status === 0 && differences.length === 0 && !this.#scene.leavesNoTrace)
+      this.problems.push('It reports success, but no key, setting or user has changed');
     if (status === 0 && !this.#scene.isPerServer)
       for (const name of disagreements(this.#before, seen.servers).filter((each) => each !== 'setting replicaof'))
         this.problems.push(`After the change, the servers differ in the ${name}`);
@@ -208,14 +211,16 @@ class Check {
     // It has stopped the server that the change had started. Only a start shows what is left.
     if (!(await isListening(this.#stage.first)) && this.#scene.outage !== undefined)
       this.#expectStatus(await this.#rediscue(`${this.#scene.command} --yes`), [0]);
-    if (this.#couldWrite) await this.#expectWrites('the undo', answer.status === 0 ? '' : ofChange + answer.text);
+    await this.#expectWrites('the undo', answer.status === 0 ? '' : ofChange + answer.text);
     const seen = await this.#settled();
     const differences = this.#differences(seen);
+    const [before, hadOutage] = [this.#dataBefore, this.#scene.outage !== undefined];
+    // An undo doesn't bring back what the outage has destroyed.
     const isOld = (each: Difference) =>
-      this.#known.has(identityOf(each)) || this.#atOutage.get(each.name) === each.expected;
+      this.#known.has(identityOf(each)) || (hadOutage && before.get(each.name) === each.expected);
     const { fresh = [], old = [] } = Object.groupBy(differences, (each) => (isOld(each) ? 'old' : 'fresh'));
-    this.#report('the undo', unannouncedByUndo(fresh, answer.text));
-    if (this.#scene.outage === undefined) this.#report('the undo, which left it', leftUnannounced(old, answer.text));
+    this.#report('the undo', unannouncedByUndo(fresh, answer.text, before));
+    if (!hadOutage) this.#report('the undo, which left it', leftUnannounced(old, answer.text, before));
     return { ...answer, seen };
   }
 
@@ -235,7 +240,7 @@ class Check {
     for (const { name, found } of data)
       if (found === null) this.#app.acknowledged.delete(name);
       else this.#app.acknowledged.set(name, found);
-    if (this.#couldWrite) await this.#expectWrites('a restart', printed);
+    await this.#expectWrites('a restart', printed);
   }
 
   #differences({ items, servers }: Observation): Difference[] {
@@ -261,7 +266,7 @@ class Check {
   }
 
   async #expectWrites(after: string, printed: string): Promise<void> {
-    const isAnnounced = announcesRefusals(printed);
+    const isAnnounced = announcesRefusals(printed) || (this.#scene.refusesWrites && after !== 'the change');
     // A new connection shows whether the project has the right password.
     await this.#app.pause();
     if (!(await this.#app.writesMore(20, isAnnounced ? 500 : 60_000)) && !isAnnounced)

@@ -31,6 +31,7 @@ const names = scenes.map(nameOf);
 const isChosen = (name: string) =>
   positionals.length === 0 || positionals.some((part) => (names.includes(part) ? name === part : name.includes(part)));
 const hasEngine = can('containers');
+if (!hasEngine && process.env.CI) refuse('The scenes with containers need root and Podman.');
 if (!hasEngine) console.log('Not run: the scenes with containers. They need root and Podman.');
 const pairs = topologies
   .filter((topology) => topology === (values.on ?? topology) && (hasEngine || topology !== 'container'))

@@ -34,6 +34,10 @@ export interface Scene {
   isBulk?: true;
   /** Called again, it continues. */
   isRepeatable?: true;
+  /** No key, setting or user is different afterwards. */
+  leavesNoTrace?: true;
+  /** The app can't write before the change. */
+  refusesWrites?: true;
   /** It changes some servers of a group, and not the others. */
   isPerServer?: true;
   /** The command that undoes it. Null: none does. Default: `undo` or `run undo`, by the seed. */

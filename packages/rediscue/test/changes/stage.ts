@@ -223,7 +223,10 @@ export class Stage {
 
   async startAgain(server: Server): Promise<void> {
     await server.start(false);
-    await eventually(`the server on port ${server.port} starts again`, () => isListening(server));
+    await eventually(`the server on port ${server.port} starts again`, async () => {
+      if (await isListening(server)) return true;
+      throw new Error(`${server.output}${server.log().slice(-500)}`);
+    });
   }
 }
 

@@ -11,6 +11,5 @@ export const scenes: readonly Scene[] = [
   ...settingScenes,
   ...userScenes,
   ...replicationScenes,
-  ...serverScenes,
-  ...containerScenes,
+  ...[...serverScenes, ...containerScenes].map((scene): Scene => ({ ...scene, leavesNoTrace: true })),
 ];

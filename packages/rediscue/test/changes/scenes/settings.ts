@@ -15,6 +15,7 @@ export const settingScenes: readonly Scene[] = [
   {
     command: 'config apply appendonly=yes',
     situation: 'set by hand',
+    leavesNoTrace: true,
     config: {},
     prepare: ({ stage }) => stage.configureByHand('appendonly', 'yes'),
     isRepeatable: true,
@@ -29,6 +30,7 @@ export const settingScenes: readonly Scene[] = [
   { command: 'run stop-writes' },
   {
     command: 'run allow-writes',
+    refusesWrites: true,
     prepare: ({ stage }) => stage.configureByHand('min-replicas-to-write', '5'),
     isPerServer: true,
   },

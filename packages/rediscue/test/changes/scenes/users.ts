@@ -22,6 +22,7 @@ export const userScenes: readonly Scene[] = [
   { command: 'run set-app-password', hasNoPassword: true },
   {
     command: 'run remove-app-password',
+    leavesNoTrace: true,
     hasNoPassword: true,
     prepare: async ({ stage }) => {
       const url = stage.url.replace('://', `://:${stage.world.secret()}@`);
