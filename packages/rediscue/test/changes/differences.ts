@@ -58,7 +58,7 @@ export function disagreements(before: readonly ServerState[], after: readonly Se
 }
 
 /** The same for as long as nobody writes the item again. */
-export const identityOf = ({ kind, name, port, expected }: Difference): string => `${kind} ${name} ${port} ${expected}`;
+export const identityOf = ({ name, port, expected }: Difference): string => `${name} ${port} ${expected}`;
 
 const shown = (value: string | null): string => JSON.stringify(value?.slice(0, 200)) ?? 'nothing';
 

@@ -47,7 +47,8 @@ interface Reader {
 }
 
 const readerOf: Readonly<Record<string, Reader>> = {
-  string: { command: (key) => ['get', key], entries: (value: string) => [[null, value]] },
+  // Long replies would make a full server evict keys.
+  string: { command: (key) => ['getrange', key, '0', '99'], entries: (value: string) => [[null, value]] },
   hash: { command: (key) => ['hgetall', key], entries: (fields: Record<string, string>) => Object.entries(fields) },
   list: { command: (key) => ['lrange', key, '0', '-1'], entries: (values: string[]) => numbered(values) },
   stream: {

@@ -40,7 +40,8 @@ export const deleteKeysStep = defineOperation('delete-keys', Input, {
   loses: ({ copy }, way) => {
     // An undo replaces no key, and needs the waiver to evict one.
     if (way === 'undo') return { keys: 'on-request' };
-    return copy === null ? { keys: 'on-request', gone: 'the deleted keys' } : { keys: 'own-copy' };
+    if (copy === null) return { keys: 'on-request', gone: 'the deleted keys' };
+    return { keys: 'own-copy', gone: 'a write to a key between its copy and its deletion' };
   },
   foresee: async ({ bytes: size, copy }, tools, way) => {
     const why = way === 'do' || copy === null || tools.acceptsDataLoss ? null : await evictionFor(size, tools);
