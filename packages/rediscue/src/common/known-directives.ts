@@ -180,3 +180,12 @@ export const sentinelDirectives: ReadonlyMap<string, readonly [min: number, max:
   ['master-reboot-down-after-period', [2, 2]],
   ['primary-reboot-down-after-period', [2, 2]],
 ]);
+
+/** Names under which the same directive is known. */
+const aliases: Readonly<Record<string, string>> = {
+  slaveof: 'replicaof',
+  primaryauth: 'masterauth',
+  primaryuser: 'masteruser',
+};
+export const canonicalName = (name: string): string =>
+  aliases[name] ?? name.replace(/^(min-)?slave(s?)-/, '$1replica$2-');

@@ -1,4 +1,5 @@
 import { normalize, relative } from 'node:path';
+import { canonicalName } from '../../common/known-directives.ts';
 import { managedBy } from '../../diagnose/causes/cloud/managed.ts';
 import { ownFile } from '../../diagnose/causes/config/own-file.ts';
 import { imageFamily, isContainer } from '../../diagnose/causes/declared/server.ts';
@@ -101,7 +102,8 @@ function inOwnFile(at: EndpointView, name: string, project: string): Lasting {
 function writesSecrets(at: EndpointView): boolean {
   const file = ownFile(at);
   const secrets = at.value('config')?.secrets ?? {};
-  const has = (name: string) => file?.directives.some((each) => each.name.toLowerCase() === name) === true;
+  // Valkey writes `masterauth` as `primaryauth`.
+  const has = (name: string) => file?.directives.some((each) => canonicalName(each.name.toLowerCase()) === name);
   return file !== null && ['requirepass', 'masterauth'].some((name) => secrets[name]?.set === true && !has(name));
 }
 

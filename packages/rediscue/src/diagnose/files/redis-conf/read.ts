@@ -1,5 +1,6 @@
 import { readFile, stat } from 'node:fs/promises';
 import { dirname, isAbsolute } from 'node:path';
+import { canonicalName } from '../../../common/known-directives.ts';
 import { rememberSecretsIn } from '../../../common/secrets/known-secrets.ts';
 import { decodeText } from '../../../common/text-file.ts';
 import type { FilePlace } from '../../../facts/index.ts';
@@ -19,14 +20,6 @@ const maxIncludedBytes = 4 * maxFileBytes;
 const maxDirectives = 20_000;
 /** A file with this many problems isn't a configuration, and guessing each line's meaning costs time. */
 const maxProblems = 500;
-
-/** Names under which the same directive is known. */
-const aliases: Readonly<Record<string, string>> = {
-  slaveof: 'replicaof',
-  primaryauth: 'masterauth',
-  primaryuser: 'masteruser',
-};
-const canonical = (name: string) => aliases[name] ?? name.replace(/^(min-)?slave(s?)-/, '$1replica$2-');
 
 interface OpenConf {
   conf: RedisConf;
@@ -94,13 +87,13 @@ function emptyConf(file: string): RedisConf {
     included: [],
     sentinel: false,
     setting(name) {
-      const wanted = canonical(name);
-      return conf.directives.findLast((directive) => canonical(directive.name) === wanted)?.values.join(' ');
+      const wanted = canonicalName(name);
+      return conf.directives.findLast((directive) => canonicalName(directive.name) === wanted)?.values.join(' ');
     },
     lines(name) {
-      const wanted = canonical(name);
+      const wanted = canonicalName(name);
       return conf.directives
-        .filter((directive) => canonical(directive.name) === wanted)
+        .filter((directive) => canonicalName(directive.name) === wanted)
         .map((directive) => directive.values);
     },
   };
