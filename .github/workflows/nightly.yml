@@ -31,7 +31,7 @@ jobs:
         run: |
           for name in redis valkey; do
             [ $name = redis ] && from=https://github.com/redis/redis || from=https://github.com/valkey-io/valkey
-            tag=$(git ls-remote --tags --refs $from | cut -d/ -f3 | grep -E '^[0-9]+\.[0-9]+\.[0-9]+$' | sort -V | tail -1)
+            tag=$(git ls-remote --tags --refs $from | cut -d/ -f3 | grep -E '^[0-9.]+$' | sort -V | tail -1)
             git clone --quiet --depth 1 --branch "$tag" $from /opt/$name
             make -C /opt/$name/src -j"$(nproc)" $name-server
           done

@@ -30,7 +30,7 @@ const byRestart = [/a restart loses all data/gi, /deletes about ([\d,]+) keys?/g
 
 /** An undo admits that it takes away writes which the app has made since the change began. */
 const newerWrites = /newer writes|can't come back: [^.]*writes|data is in backup|the data that it had when/i;
-const undoneByRestart = /restart undoes this|until Redis restarts/i;
+const undoneByRestart = /restart (of \S+ )?undoes this|until Redis restarts/i;
 
 const numberIn = (text: string): number => Number(text.replaceAll(',', ''));
 const keysIn = (differences: readonly Difference[]): number => new Set(differences.map(({ name }) => keyOf(name))).size;

@@ -184,6 +184,8 @@ export class Stage {
     client.on('error', () => undefined);
     try {
       await within(5000, client.connect());
+      // It would connect to that node again with the password that it has.
+      client.on('-node', () => client.disconnect());
       return client;
     } catch (error) {
       client.disconnect();
