@@ -31,10 +31,12 @@ const results = builds.map(({ value }) => value);
 
 await writeThirdParty(root, results, draft);
 
-// For editors, which read it from the published package.
-await copyFile(join(root, 'docs/reference/rediscue.schema.json'), join(draft, 'rediscue.schema.json'));
-// For the agent, which serves it.
-await copyFile(join(root, 'docs/reference/openapi.json'), join(draft, 'openapi.json'));
+// Editors read the schema from the published package, and the agent serves the description of its API. Only programs
+// read them, so they need no indentation.
+for (const name of ['rediscue.schema.json', 'openapi.json']) {
+  const document = JSON.parse(await readFile(join(root, 'docs/reference', name), 'utf8'));
+  await writeFile(join(draft, name), `${JSON.stringify(document)}\n`);
+}
 
 const webAssembly = 'node-sqlite3-wasm.wasm';
 await copyFile(join(root, 'node_modules/node-sqlite3-wasm/dist', webAssembly), join(draft, webAssembly));
