@@ -89,4 +89,5 @@ await Promise.all(Array.from({ length: Number(values.jobs) }, work));
 const events = [...Map.groupBy(totals.events, (event) => event)].map(([event, all]) => `${all.length} ${event}`);
 console.log(`\n${events.join(', ')}; ${totals.writes.toLocaleString('en')} acknowledged writes`);
 console.log(`${count - totals.failed} passed, ${totals.failed} failed`);
-process.exitCode = totals.failed > 0 ? 1 : 0;
+// A check that has run out of time may still be waiting for something.
+process.exit(totals.failed > 0 ? 1 : 0);
