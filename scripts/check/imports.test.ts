@@ -21,7 +21,8 @@ const diagnose: Rules = {
   'diagnose/error-text': ['facts', 'redis'],
   'diagnose/causes': ['facts', 'redis/errors', 'redis/rdb', 'diagnose/clients', 'diagnose/fixes'],
   'diagnose/accepted': ['facts', 'diagnose/report'],
-  'diagnose/report': ['facts', 'diagnose/fixes'],
+  // A report reads a cause's row of the catalogue, and none of its rules.
+  'diagnose/report': ['facts', 'diagnose/fixes', 'diagnose/causes/row.ts', 'diagnose/causes/traits.ts'],
 };
 
 /** The folders of `packages/client/src`. */

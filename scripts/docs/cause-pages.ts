@@ -53,6 +53,6 @@ function index(): string {
 
 function row(code: CauseCode): string {
   const cause = causes.find((each) => each.code === code);
-  if (cause === undefined) return `| \`${code}\` | ${catalogue[code]} | *not judged by this version* |`;
-  return `| [${code}](${code}.md) | ${catalogue[code]} | ${text(cause.title).replaceAll('|', '\\|')} |`;
+  if (cause === undefined) return `| \`${code}\` | ${catalogue[code].severity} | *not judged by this version* |`;
+  return `| [${code}](${code}.md) | ${catalogue[code].severity} | ${text(cause.title).replaceAll('|', '\\|')} |`;
 }

@@ -27,7 +27,7 @@ export function explainCode(text: string): CodeEntry & { schema: 1 } {
 
 function entry(code: CauseCode): CodeEntry {
   const cause = causes.find((each) => each.code === code);
-  if (cause === undefined) return { code, severity: catalogue[code], title: null };
+  if (cause === undefined) return { code, severity: catalogue[code].severity, title: null };
   const { severity, title, meaning, detection, advice, source = null, needs, explains } = cause;
   return { code, severity, title, meaning, detection, advice, source, needs, explains };
 }

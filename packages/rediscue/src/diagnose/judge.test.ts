@@ -6,7 +6,6 @@ import { type ExampleFacts, exampleFacts } from './causes/examples.ts';
 import { causes } from './causes/generated/index.ts';
 import { judge } from './judge.ts';
 import { cause } from './judged.fixture.ts';
-import { goodPractice, standingRisks } from './report/urgency.ts';
 import { toReport } from './to-report.ts';
 
 const always = (code: Parameters<typeof cause>[0], severity: Severity, over: Partial<Cause<'endpoint'>> = {}) =>
@@ -193,5 +192,4 @@ test('within one severity, what is happening now comes before standing advice', 
   expect(verdict({}, ...codes.map((code) => always(code, 'warning'))).roots).toEqual(
     codes.toReversed().map((code) => `${code} warning`),
   );
-  expect(causes.map(({ code }) => code)).toEqual(expect.arrayContaining([...goodPractice, ...standingRisks]));
 });

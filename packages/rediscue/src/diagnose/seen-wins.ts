@@ -1,26 +1,13 @@
-import { anyPattern } from '../common/any-pattern.ts';
 import { gotGoodReply } from '../facts/connection-state.ts';
 import type { NotChecked } from '../facts/index.ts';
 import { reportsRedisWorks } from './causes/app/health-checks.ts';
 import { type Attempt, attemptsOf } from './causes/app/watched/attempts.ts';
 import { answers } from './causes/declared/doubt.ts';
 import { lostServer } from './causes/symptoms.ts';
+import { traitsOf } from './causes/traits.ts';
 import type { ProjectView, TargetView } from './causes/view.ts';
 import { isExplainedBy } from './detect.ts';
 import type { JudgedFinding } from './findings.ts';
-
-/** Guesses about how the app connects. Others, such as a password in a file, hold whatever the app does. */
-const aboutUse = /^(?:config|network|tls|auth|process|app|cluster|sentinel|replication)\/|^container\/never-created$/;
-
-/** These say that the app can't connect, log in or use this kind of server. */
-const keepsAppOut = anyPattern(
-  /^(?:config|network|tls|auth|container)\/(?!connection-limit)|^process\/not-running$/,
-  /^cluster\/client-not-cluster-aware$|^replication\/write-to-replica$|^sentinel\/asked-as-redis$/,
-);
-/** Such a server greets a client as any other does, and refuses only some commands. */
-const showsInUse = /^(?:cluster|replication|sentinel)\//;
-/** These depend on credentials and certificates that only the app has. */
-const needsAppsSettings = /^auth\/|^tls\/(?:untrusted-issuer|name-mismatch|client-certificate-required)$/;
 
 const attemptsAt = (project: ProjectView, target: string | null): Attempt[] =>
   attemptsOf(project).filter((attempt) => attempt.target !== undefined && attempt.target.name === target);
@@ -56,8 +43,8 @@ export function withoutContradicted(findings: readonly JudgedFinding[], project:
   const ofApp = findings.filter(isOfWatchedApp);
   return findings.flatMap((finding) => {
     const { cause, basis, severity, target, isEntry, isRead } = finding;
-    if (basis === 'inferred' && aboutUse.test(cause.code))
-      return ofApp.some((each) => isConfirmedBy(finding, each)) ? finding : [];
+    const { isAboutUse, disprovedBy, needsAppsSettings, effect } = traitsOf(cause.code);
+    if (basis === 'inferred' && isAboutUse) return ofApp.some((each) => isConfirmedBy(finding, each)) ? finding : [];
     if (!wasSeen || isOfWatchedApp(finding)) return finding;
     // The files may be about another way to run the app, such as in a container.
     if (isRead) return severity === 'critical' || severity === 'error' ? { ...finding, severity: 'warning' } : finding;
@@ -66,13 +53,13 @@ export function withoutContradicted(findings: readonly JudgedFinding[], project:
     // Earlier replies say nothing about a server that has gone since.
     if (lostServer.some((code) => code === cause.code) && wasCutOff(attempts)) return finding;
     const isNamed = ofApp.some((each) => each.target === target && each.found.causedBy?.includes(cause.code));
-    if (gotIn(attempts) && !isNamed && keepsAppOut.test(cause.code)) {
-      if (!showsInUse.test(cause.code) || !attempts.some(({ trace }) => trace?.isDeclared)) return [];
+    if (gotIn(attempts) && !isNamed && disprovedBy) {
+      if (disprovedBy === 'reply' || !attempts.some(({ trace }) => trace?.isDeclared)) return [];
       if (hasOnlyGreeted(project, target)) return finding;
       // The app has only read so far.
-      return cause.code === 'replication/write-to-replica' ? { ...finding, severity: 'warning' } : [];
+      return effect === 'writes-fail' ? { ...finding, severity: 'warning' } : [];
     }
-    return isOpaque(attempts) && needsAppsSettings.test(cause.code) ? [] : finding;
+    return isOpaque(attempts) && needsAppsSettings ? [] : finding;
   });
 }
 

@@ -201,7 +201,7 @@ export const defineCause = <S extends Scope = 'endpoint'>(cause: CauseFile<S>): 
   scope: 'endpoint' as S,
   needs: [],
   ...cause,
-  severity: catalogue[cause.code],
+  severity: catalogue[cause.code].severity,
   explains: withAppSymptoms(cause.code, cause.explains ?? []),
 });
 

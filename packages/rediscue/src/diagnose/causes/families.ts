@@ -1,8 +1,7 @@
 import type { CauseCode, Family } from './catalogue.ts';
+import type { SharedTraits } from './row.ts';
 
-interface FamilyTraits {
-  /** With one of its critical faults, the application cannot work with its Redis. */
-  stopsApplications: boolean;
+interface FamilyTraits extends SharedTraits {
   /** A diagnosis of running servers can prove each of its codes, so each needs a scenario in the gauntlet. */
   isProvable: boolean;
 }
@@ -12,26 +11,26 @@ interface FamilyTraits {
  * severe, the earlier one hides more.
  */
 export const families: Readonly<Record<Family, FamilyTraits>> = {
-  config: { stopsApplications: true, isProvable: false },
-  cloud: { stopsApplications: true, isProvable: false },
-  container: { stopsApplications: true, isProvable: false },
-  process: { stopsApplications: true, isProvable: true },
-  persistence: { stopsApplications: true, isProvable: true },
-  network: { stopsApplications: true, isProvable: true },
-  tls: { stopsApplications: true, isProvable: true },
-  auth: { stopsApplications: true, isProvable: true },
-  cluster: { stopsApplications: true, isProvable: true },
-  sentinel: { stopsApplications: true, isProvable: true },
-  replication: { stopsApplications: true, isProvable: true },
-  memory: { stopsApplications: true, isProvable: true },
-  latency: { stopsApplications: false, isProvable: true },
-  queue: { stopsApplications: false, isProvable: true },
-  host: { stopsApplications: false, isProvable: true },
-  app: { stopsApplications: false, isProvable: false },
-  security: { stopsApplications: false, isProvable: true },
-  backup: { stopsApplications: false, isProvable: false },
-  delivery: { stopsApplications: false, isProvable: false },
-  monitoring: { stopsApplications: false, isProvable: false },
+  config: { isProvable: false, isAboutUse: true, disprovedBy: 'reply' },
+  cloud: { isProvable: false },
+  container: { isProvable: false, disprovedBy: 'reply' },
+  process: { isProvable: true, isAboutUse: true, hitsAllTargets: true },
+  persistence: { isProvable: true },
+  network: { isProvable: true, isAboutUse: true, disprovedBy: 'reply', hitsAllTargets: true },
+  tls: { isProvable: true, isAboutUse: true, disprovedBy: 'reply' },
+  auth: { isProvable: true, isAboutUse: true, disprovedBy: 'reply', needsAppsSettings: true },
+  cluster: { isProvable: true, isAboutUse: true },
+  sentinel: { isProvable: true, isAboutUse: true },
+  replication: { isProvable: true, isAboutUse: true },
+  memory: { isProvable: true },
+  latency: { isProvable: true },
+  queue: { isProvable: true },
+  host: { isProvable: true },
+  app: { isProvable: false, isAboutUse: true },
+  security: { isProvable: true },
+  backup: { isProvable: false },
+  delivery: { isProvable: false },
+  monitoring: { isProvable: false },
 };
 
 export const familyOf = (code: CauseCode): Family => code.slice(0, code.indexOf('/')) as Family;

@@ -1,5 +1,5 @@
 import { type CauseCode, catalogue } from './catalogue.ts';
-import { families, familyOf } from './families.ts';
+import type { Effect } from './row.ts';
 
 /** Symptoms of an address that doesn't lead to the server. */
 export const deadEnds = [
@@ -51,29 +51,10 @@ export const lostServer = [
 /** Symptoms of an application that cannot use Redis. */
 const appSymptoms = ['app/endpoint-failing', 'app/readiness-timeout'] as const satisfies readonly CauseCode[];
 
-/** Others after which an application fails although its Redis answers. */
-const further: readonly CauseCode[] = [
-  'app/wrong-variable',
-  'app/never-connected',
-  'auth/command-denied',
-  'auth/key-denied',
-  'auth/channel-denied',
-  'auth/connections-outlive-change',
-  'config/change-not-applied',
-  'config/conflicting-sources',
-  'network/idle-disconnect',
-  'process/cpu-throttled',
-  'memory/swapped',
-  'latency/slow-command',
-  'latency/cpu-saturated',
-  'latency/disk-sync',
-  'cluster/node-failed',
-  'cluster/cross-slot',
-];
+const stopping: readonly Effect[] = ['fails', 'writes-fail', 'data-at-risk'];
 
 /** Whether the code, where it is found, explains what the application shows. */
-export const stopsApplications = (code: CauseCode): boolean =>
-  (catalogue[code] === 'critical' && families[familyOf(code)].stopsApplications) || further.includes(code);
+export const stopsApplications = (code: CauseCode): boolean => stopping.includes(catalogue[code].effect);
 
 /** Adds the application's symptoms to those that a cause explains, if the cause stops applications. */
 export function withAppSymptoms<P extends string>(code: CauseCode, explains: readonly P[]): readonly (P | CauseCode)[] {

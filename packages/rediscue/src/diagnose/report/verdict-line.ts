@@ -1,6 +1,7 @@
 import { plural } from '../../common/text/layout.ts';
 import { gotGoodReply, hasUnfinishedTests } from '../../facts/connection-state.ts';
 import type { FactData } from '../../facts/index.ts';
+import { traitsOf } from '../causes/traits.ts';
 import type { Report, RootCause } from './contract.ts';
 import { isSwitchedOff } from './declared-at.ts';
 import { itemsOf } from './same-cause.ts';
@@ -42,12 +43,7 @@ function ofApp(report: Report): string | null {
   if (app !== 'fails') return null;
   const fatal = rootCauses.filter(({ severity }) => severity === 'critical');
   if (status === 'down') return `Your app can't ${lostBy(fatal)} Redis`;
-  if (rootCauses[0]?.code === 'app/flush-deletes-jobs') return 'Your app deletes its own jobs';
-  if (rootCauses[0]?.code === 'app/channel-prefixed') return "Your app's messages probably reach nobody";
-  if (rootCauses[0]?.code === 'queue/no-worker') return "Your app's jobs reach no worker";
-  return rootCauses[0]?.code === 'app/other-address'
-    ? 'Your app uses another Redis than the configured one'
-    : 'Your app gets errors when it uses Redis';
+  return traitsOf(rootCauses[0]?.code).verdict ?? 'Your app gets errors when it uses Redis';
 }
 
 const ofRunningApp = ({ status, rootCauses: [worst] }: Report): string | null =>
@@ -72,23 +68,16 @@ function ofLog(report: Report): string | null {
 
 export const isSerious = ({ severity }: RootCause): boolean => severity === 'critical' || severity === 'error';
 
-/** Critical because of what happens to the data, or who can read it: the app itself can use Redis. */
-const leavesRedisUsable = ({ code }: { code: string }): boolean =>
-  /^(?:security\/|replication\/(?:split-brain|never-configured)$|sentinel\/disagreement$)/.test(code);
+const isExposure = ({ code }: { code: string }): boolean => traitsOf(code).effect === 'exposed';
 
-/** Reads still work. */
-const refusesOnlyWrites = ({ code }: { code: string }): boolean =>
-  [
-    'memory/full-noeviction',
-    'persistence/writes-blocked',
-    'replication/write-to-replica',
-    'replication/not-enough-replicas',
-  ].includes(code);
+/** Critical because of what happens to the data, or who can read it: the app itself can use Redis. */
+const leavesRedisUsable = (cause: { code: string }): boolean =>
+  isExposure(cause) || traitsOf(cause.code).effect === 'data-at-risk';
 
 /** The verb for what the app can't do because of these causes. */
 function lostBy(fatal: readonly RootCause[]): string {
   if (fatal.length === 0) return 'use';
-  if (fatal.every(refusesOnlyWrites)) return 'write to';
+  if (fatal.every(({ code }) => traitsOf(code).effect === 'writes-fail')) return 'write to';
   return fatal.every(({ code }) => code.startsWith('network/')) ? 'reach' : 'use';
 }
 
@@ -122,7 +111,7 @@ const hasClient = ({ evidence }: Report, name: string): boolean =>
 function targetsHurtBy({ evidence, targets }: Report, { code, target }: RootCause): string[] {
   if (target === null) return [];
   const serverOf = (name: string) => evidence.find((each) => each.probe === 'target' && each.target === name)?.subject;
-  const server = /^(?:network|process)\//.test(code) ? serverOf(target) : undefined;
+  const server = traitsOf(code).hitsAllTargets ? serverOf(target) : undefined;
   return [
     target,
     ...targets.map(({ name }) => name).filter((name) => server !== undefined && serverOf(name) === server),
@@ -167,9 +156,7 @@ function ofTargets(report: Report): string {
       // A symptom counts too: the cause of an outage may be one that often causes none.
       const critical = findings.filter(({ severity }) => severity === 'critical');
       if (fatal.length > 0 && critical.length > 0 && critical.every(leavesRedisUsable))
-        return critical.every(({ code }) => code.startsWith('security/'))
-          ? 'Your Redis has a critical security problem'
-          : 'Your data is at risk';
+        return critical.every(isExposure) ? 'Your Redis has a critical security problem' : 'Your data is at risk';
       const hurt = new Set(fatal.flatMap((root) => targetsHurtBy(report, root)));
       // The setting that a client misses is a target too, but the app doesn't use it beside the wrong one.
       const isMissed = fatal.some(({ code }) => code === 'app/wrong-variable');

@@ -1,4 +1,5 @@
-import type { CauseCode } from '../../diagnose/causes/catalogue.ts';
+import type { Upset } from '../../diagnose/causes/row.ts';
+import { traitsOf } from '../../diagnose/causes/traits.ts';
 import type { Case } from '../incidents/case.ts';
 import type { Group } from './group.ts';
 import type { TrackedServer } from './server.ts';
@@ -8,17 +9,8 @@ import { canElect } from './story-text.ts';
 /** The fields of an alert or a finding that show whether it only follows from a story. */
 type Consequence = Pick<Case, 'rule' | 'cause' | 'since' | 'affected'>;
 
-const ofLostServer =
-  /^(?:process\/(?:not-running|unresponsive|busy-script|loading)|network\/(?:nothing|filtered|unreach))/;
-const ofLostReplica: ReadonlySet<string | null> = new Set<CauseCode>([
-  ...(['sentinel/no-replica-to-promote', 'sentinel/stale-topology', 'sentinel/disagreement'] as const),
-  ...(['replication/link-down', 'replication/sync-in-progress', 'replication/lagging'] as const),
-  ...(['replication/no-failover', 'cluster/no-replica', 'cluster/node-failed'] as const),
-]);
-const ofLostPrimary = /^sentinel\/(?:primary-down|unreachable-announcement)/;
-const ofLostSentinels = /^sentinel\/(?:quorum-unreachable|too-few|stale|disagreement)/;
-const ofFailedSave = /^persistence\/(?:disk-full|writes-blocked|fork-failed)/;
-const ofLostKeys = /^(?:persistence\/(?:flushed|data-missing)|latency\/slow-flush)/;
+const comesWith = (cause: string | null, upset: Upset): boolean => traitsOf(cause).follows?.includes(upset) === true;
+
 /** A server that is back needs this long to be demoted by the Sentinels and to connect to its primary. */
 const rejoinMs = 30_000;
 /** An alert about an outage may begin, and continue, for this long after the outage. */
@@ -27,14 +19,14 @@ const alertLagMs = 3_000;
 /** Whether a story says it already. */
 export function follows(each: Consequence, story: Story, group: Group, now: number): boolean {
   const { rule, cause, since } = each;
-  if (story.kind === 'data-loss') return rule === 'hit-rate-low' || (rule === null && ofLostKeys.test(cause ?? ''));
+  if (story.kind === 'data-loss') return rule === 'hit-rate-low' || (rule === null && comesWith(cause, 'lost-keys'));
   if (story.kind === 'blackout') return follows(each, asDeparture(story), group, now) || isOfBlackout(each, story, now);
   const endedAt = outageEndOf(story);
   if (rule === 'unavailable' || rule === 'cluster-broken')
     return endedAt !== null && since <= endedAt + alertLagMs && now - endedAt < 2 * alertLagMs;
   if (rule?.startsWith('budget-burns')) return endedAt !== null && since <= endedAt + alertLagMs;
   if (story.kind === 'interruption') return false;
-  if (story.kind === 'failover' && story.mode === 'cannot-save' && ofFailedSave.test(cause ?? ''))
+  if (story.kind === 'failover' && story.mode === 'cannot-save' && comesWith(cause, 'failed-save'))
     return each.affected.length === 0 || each.affected.includes(story.server);
   const servers = serversOf(story).flatMap((instance) => group.servers.get(instance) ?? []);
   const isAway = servers.some(
@@ -50,12 +42,12 @@ export function follows(each: Consequence, story: Story, group: Group, now: numb
     const told = [...group.stories, story].flatMap(serversOf);
     return each.affected.every((instance) => told.includes(instance));
   }
-  if (story.kind === 'sentinels') return ofLostSentinels.test(cause ?? '') || ofLostServer.test(cause ?? '');
+  if (story.kind === 'sentinels') return comesWith(cause, 'lost-sentinels') || comesWith(cause, 'lost-server');
   if (rule === 'no-replica') return true;
   if (rule === 'replica-link-down') return each.affected.every((instance) => serversOf(story).includes(instance));
-  if (story.kind === 'failover' && ofLostPrimary.test(cause ?? '')) return since <= story.promotedAt + rejoinMs;
+  if (story.kind === 'failover' && comesWith(cause, 'lost-primary')) return since <= story.promotedAt + rejoinMs;
   if (story.kind === 'failover' && cause === 'replication/split-brain') return true;
-  return ofLostReplica.has(cause) || (rule === null && ofLostServer.test(cause ?? ''));
+  return comesWith(cause, 'lost-replica') || (rule === null && comesWith(cause, 'lost-server'));
 }
 
 /** Whether it only counts one more failover, restart or full copy, and a story has just said that one. */
@@ -74,7 +66,7 @@ function isOfBlackout({ rule, cause, since }: Consequence, story: Blackout, now:
   const endedAt = story.waitedMs === null ? now : story.since + story.waitedMs;
   if (rule?.startsWith('budget-burns')) return since <= endedAt + alertLagMs;
   const isOutage = rule === 'unavailable' || rule === 'cluster-broken' || cause === 'cluster/slots-uncovered';
-  return (isOutage || ofLostPrimary.test(cause ?? '')) && now - endedAt < 2 * alertLagMs;
+  return (isOutage || comesWith(cause, 'lost-primary')) && now - endedAt < 2 * alertLagMs;
 }
 
 function outageEndOf(story: Story): number | null {

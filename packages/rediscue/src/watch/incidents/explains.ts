@@ -1,4 +1,4 @@
-import { type CauseCode, catalogue } from '../../diagnose/causes/catalogue.ts';
+import { traitsOf } from '../../diagnose/causes/traits.ts';
 import type { Report, RootCause } from '../../diagnose/report/contract.ts';
 import type { PlannedServer } from '../agent/plan.ts';
 import { type Diagnosis, rootCausesOf } from './root-cause.ts';
@@ -13,42 +13,13 @@ interface Symptom {
   affected: string[];
 }
 
-/** These are critical although the server answers as usual, so they never explain a failed probe. */
-const whileAnswering =
-  /^(?:(?:app|security)\/|memory\/full-noeviction|replication\/not-enough-replicas|cluster\/client-not-cluster-aware)/;
-
-/** Beside critical causes: what can keep a server from answering, or from being the primary. */
-const alsoStopping: readonly CauseCode[] = [
-  'auth/sentinel-credentials-missing',
-  'cluster/node-failed',
-  'container/unhealthy',
-  'latency/cpu-saturated',
-  'latency/disk-sync',
-  'latency/stall',
-  'memory/swapped',
-  'network/connection-leak',
-  'process/cpu-throttled',
-  'sentinel/no-replica-to-promote',
-  'sentinel/quorum-unreachable',
-];
-
-/** Why a replica that runs is not connected. */
-const detaching: readonly CauseCode[] = [
-  'auth/replica-credentials-missing',
-  'replication/link-down',
-  'replication/pinned-by-flag',
-  'replication/resync-loop',
-];
-
 /** A probe waits this long for its answer. A shorter command doesn't make it fail. */
 const probeLimitMs = 1_000;
 
-const isAmong = (codes: readonly string[], code: string): boolean => codes.includes(code);
-
 /** Whether a cause of this kind can lead to the symptom of this rule. */
 export function fitsKind(rule: string | null, code: string): boolean {
-  if (rule === 'no-replica' && isAmong(detaching, code)) return true;
-  return isAmong(alsoStopping, code) || (catalogue[code as CauseCode] === 'critical' && !whileAnswering.test(code));
+  const { failsProbe = false, detachesReplica = false } = traitsOf(code);
+  return failsProbe || (rule === 'no-replica' && detachesReplica);
 }
 
 /** The watched server that a finding is about. Its key names it. */

@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
 import { alertRules } from '../../diagnose/causes/alerts/index.ts';
+import { catalogue } from '../../diagnose/causes/catalogue.ts';
 import type { RootCause } from '../../diagnose/report/contract.ts';
 import type { TargetFact } from '../../facts/index.ts';
 import { parseTarget } from '../../redis/target/index.ts';
 import { runbooks } from '../../run/library/index.ts';
 import type { PlannedServer } from '../agent/plan.ts';
 import { IncidentBook } from './book.ts';
-import { nextStep, usualStep, usualSteps } from './next-step.ts';
+import { nextStep, usualStep } from './next-step.ts';
 import { alert, down, situation } from './situations.fixture.ts';
 import { stepText } from './step.ts';
 
@@ -49,7 +50,9 @@ test('every alert rule that names its cause has a step, and the runbooks of the 
   const rules = Object.values(alertRules).flat();
   const without = rules.filter(({ cause, isSymptom, next }) => !isSymptom && !next && usualStep(cause, []) === null);
   expect(without.map(({ id }) => id)).toEqual([]);
-  const named = Object.values(usualSteps).flatMap((step) => /rediscue run (\S+)/.exec(step.command ?? '')?.[1] ?? []);
+  const named = Object.values(catalogue).flatMap(({ usualStep: step }) =>
+    step && 'runbook' in step ? step.runbook : [],
+  );
   expect(runbooks.map(({ name }) => name)).toEqual(expect.arrayContaining(named));
 });
 

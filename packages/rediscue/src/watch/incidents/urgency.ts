@@ -1,5 +1,5 @@
 import type { Wake } from '../../diagnose/causes/alerts/index.ts';
-import type { CauseCode } from '../../diagnose/causes/catalogue.ts';
+import { traitsOf } from '../../diagnose/causes/traits.ts';
 import type { RootCause } from '../../diagnose/report/contract.ts';
 import type { FactData } from '../../facts/index.ts';
 import type { Diagnosis } from './root-cause.ts';
@@ -8,26 +8,8 @@ import { isStillSlow } from './slow-log.ts';
 /** Diagnoses must agree for this long. A single one may have come at a bad time, and an alert is more reliable. */
 const usualConfirmMs = 30_000;
 
-/**
- * Faults that begin and end within seconds. While one is new, diagnoses follow each other closely. The number is how
- * long they must agree. It is higher for faults that a deployment or a failover shows briefly.
- */
-const acute: Readonly<Partial<Record<CauseCode, number>>> = {
-  'auth/command-denied': 10_000,
-  'auth/key-denied': 10_000,
-  'auth/replica-credentials-missing': 10_000,
-  'latency/cpu-saturated': 15_000,
-  'latency/slow-command': 15_000,
-  'queue/no-worker': usualConfirmMs,
-  'replication/link-down': usualConfirmMs,
-  'replication/split-brain': usualConfirmMs,
-  'replication/write-to-replica': usualConfirmMs,
-  'sentinel/no-replica-to-promote': usualConfirmMs,
-  'sentinel/quorum-unreachable': usualConfirmMs,
-};
-
-export const isAcute = (code: string | null): boolean => acute[code as CauseCode] !== undefined;
-export const confirmMs = (code: string | null): number => acute[code as CauseCode] ?? usualConfirmMs;
+export const isAcute = (code: string | null): boolean => traitsOf(code).acuteConfirmMs !== undefined;
+export const confirmMs = (code: string | null): number => traitsOf(code).acuteConfirmMs ?? usualConfirmMs;
 
 /** Whether what a diagnosis has found is still going on. Some findings are about the last minutes. */
 export const isCurrent = (root: RootCause, diagnosis: Diagnosis): boolean =>
@@ -51,16 +33,10 @@ export function wakeFor(root: RootCause, diagnosis: Diagnosis, { isUnprobed, has
   return isUnprobed && severity === 'critical' && target !== null && code !== 'app/logged-error' ? 'page' : 'ticket';
 }
 
-/** How a server refuses a write, for the causes that have no alert rule of their own. */
-const refusals: Readonly<Partial<Record<CauseCode, RegExp>>> = {
-  'auth/command-denied': /^-?NOPERM .* command/,
-  'replication/write-to-replica': /^-?READONLY/,
-};
-
 const refusesWrites = ({ code, target }: RootCause, { report }: Diagnosis): boolean =>
   report.evidence.some(
     (each) =>
       each.probe === 'write' &&
       each.target === target &&
-      refusals[code as CauseCode]?.test((each.data as FactData<'write'>).reply ?? ''),
+      traitsOf(code).writeRefusal?.test((each.data as FactData<'write'>).reply ?? ''),
   );

@@ -15,7 +15,7 @@ const severities = ['critical', 'error', 'warning', 'info'] as const;
 function* incidents() {
   for (const { cause, levels } of Object.values(alertRules).flat())
     for (const { wake, severity } of levels) yield { cause, wake, severity };
-  for (const [code, severity] of Object.entries(catalogue))
+  for (const [code, { severity }] of Object.entries(catalogue))
     for (const target of ['redis://cache', null]) {
       const rootCause = { key: code, code, severity, target, summary: '', remedies: [] } as unknown as RootCause;
       const diagnosis = { at: 0, report: { rootCauses: [rootCause], evidence: [] } } as unknown as Diagnosis;
@@ -30,7 +30,7 @@ function table(): string {
     const priority = priorityOf({ cause, wake, severity });
     const key = priority === 'P0' ? 'P0 | any | any' : `${priority} | \`${wake}\` | ${severity}`;
     const causes = rows.get(key) ?? new Set();
-    rows.set(key, causes.add(catalogue[cause as CauseCode]));
+    rows.set(key, causes.add(catalogue[cause as CauseCode]?.severity));
   }
   const lines = [...rows]
     .toSorted(([one], [other]) => (one < other ? -1 : 1))

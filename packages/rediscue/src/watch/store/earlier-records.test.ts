@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
+import { catalogue } from '../../diagnose/causes/catalogue.ts';
 import { detailsOf } from '../incidents/details.ts';
-import { usualSteps } from '../incidents/next-step.ts';
+import { usualStep } from '../incidents/next-step.ts';
 import { advice, stepFields, stepText } from '../incidents/step.ts';
 import { tasksOf } from '../reports/follow-ups.ts';
 import { storedRecord } from '../reports/record.ts';
@@ -9,7 +10,8 @@ import { sectionsOf, titleOf } from '../reports/write.ts';
 import { storedStep } from './earlier-records.ts';
 
 test('a step that was stored as one line has its parts again', () => {
-  for (const step of Object.values(usualSteps)) expect(storedStep({ next: stepText(step) })).toEqual(step);
+  for (const step of Object.keys(catalogue).flatMap((code) => usualStep(code, []) ?? []))
+    expect(storedStep({ next: stepText(step) })).toEqual(step);
   const details = { next: 'Start it. Runbook, as root: rediscue run restart-redis' };
   expect(detailsOf(incident({ details })).step).toEqual(
     advice('Start it. Runbook, as root', 'rediscue run restart-redis'),
