@@ -58,9 +58,12 @@ export class Shop {
   /** Writes the shop's 50,000 orders. */
   async fill(): Promise<void> {
     const { primary } = await this.roles();
-    const script = "for i = ARGV[1], ARGV[1] + 999 do redis.call('SET', 'order:' .. i, string.rep('x', 100)) end";
+    const script = "for i = ARGV[1], ARGV[2] - 1 do redis.call('SET', 'order:' .. i, string.rep('x', 100)) end";
     const client = await primary.client();
-    for (let from = 0; from < 50_000; from += 1_000) await client.call('EVAL', script, '0', String(from));
+    for (let from = 0; from < 44_000; from += 1_000)
+      await client.call('EVAL', script, '0', `${from}`, `${from + 1_000}`);
+    // A loss is resolved at 90 % of the keys. With the rest in one step, the agent has seen all of them by then.
+    await client.call('EVAL', script, '0', '44000', '50000');
     client.close();
   }
 
