@@ -216,3 +216,11 @@ test('slow commands that go on are a ticket, which ends soon after they do', () 
   expect([10, 15, 20, 25].flatMap((at) => loop(at))).toEqual(['opened latency/slow-command']);
   expect([loop(40, 12), loop(45, 17)]).toEqual([[], ['resolved latency/slow-command']]);
 });
+
+test('a kill by the kernel gets a message only if it hit a watched server', () => {
+  const killed = alert('host-killed-process', { host: 'db-1' }, { wake: 'ticket' });
+  const wakeWith = (found: ReturnType<typeof diagnosis>) =>
+    new IncidentBook().update(situation(12_000, [killed], { diagnosis: found })).incidents[0]?.wake;
+  expect(wakeWith(diagnosis(11_000))).toBe('log');
+  expect(wakeWith(diagnosis(11_000, cause('container/oom-killed')))).toBe('ticket');
+});

@@ -34,6 +34,8 @@ export const host = defineRules([
     measure: increase('node_vmstat_oom_kill', minutes(10)),
     unit: 'count',
     levels: [critical(0, 0)],
+    // The kernel counts the kills of all processes of the machine.
+    needsCause: true,
     says: 'The kernel of {subject} killed a process because memory ran out.',
     cause: 'container/oom-killed',
     examples: { bad: [{ node_vmstat_oom_kill: { perSecond: 0.1 } }], good: [{ node_vmstat_oom_kill: 3 }] },
