@@ -82,6 +82,7 @@ export class IncidentDesk {
       ({ rule, labels }) => rule.id !== 'no-data' || !this.#options.isUnwatched(labels.instance ?? ''),
     );
     this.#alerts = nextAlerts(this.#alerts, { ...judgement, passed });
+    events.learn(seen.diagnosis, at);
     const told = this.#stories.update({ ...seen, at, others: this.#book });
     const absorbs = (each: Case) => events.absorbs(each, at);
     const awaitsRecovery = (incident: Incident) => events.awaitsRecovery(incident, at);

@@ -70,7 +70,6 @@ test('keys that vanish at a service with few numbers are a loss without a known 
 test.each<[string, Info, Info]>([
   ['keys expire', { db0: db(50_000, 50_000) }, { db0: db(3, 3), expired_keys: 49_997 }],
   ['keys expire where nobody counts that', { ...managed, db0: db(50_000, 50_000) }, { db0: undefined }],
-  ['keys are evicted', {}, { db0: db(3), evicted_keys: 49_997 }],
   ['an app deletes its keys', {}, { db0: undefined, cmdstat_unlink: calls(50) }],
   ['a queue is worked off', {}, { db0: undefined, total_commands_processed: 60_000 }],
   ['an empty database is flushed', {}, { cmdstat_flushdb: calls(1) }],

@@ -2,6 +2,7 @@ import { endpointAt, parseTarget } from '../../redis/target/index.ts';
 import { IncidentDesk } from '../agent/incident-desk.ts';
 import type { PlannedServer } from '../agent/plan.ts';
 import type { ClientGroup } from '../clients/group.ts';
+import type { Diagnosis } from '../incidents/root-cause.ts';
 import { emptyDatabases, metricsOfInfo } from '../metrics/from-info.ts';
 import type { Notice } from '../notices/notice.ts';
 import { type FailureReason, failure } from '../probes/failure.ts';
@@ -118,6 +119,7 @@ export class MadeUpGroup {
   readonly timeline: TimelineEvent[] = [];
   readonly stored = new Map<string, Incident>();
   backups: Backups = { listed: { store: '', backups: [], damaged: [], archived: [] } };
+  diagnosis: Diagnosis | null = null;
   now = Date.UTC(2026, 11, 7);
   /** Of the alerts, nothing is saved after the first incident: as if the agent were killed between the two. */
   losesLaterAlerts = false;
@@ -163,7 +165,7 @@ export class MadeUpGroup {
         this.timeline.push(...this.#events.hear({ planned: server.planned, last }, this.now).lines);
       }
       this.desk.judge(this.#series, {
-        diagnosis: null,
+        diagnosis: this.diagnosis,
         planned,
         startOf: ({ subject }) => `start ${subject.instance}`,
       });

@@ -2,12 +2,13 @@ import { isUnnamed } from '../clients/group.ts';
 import { isAnswering } from '../probes/answering.ts';
 import type { ProbeResult } from '../probes/server-probe.ts';
 import type { TimelineEvent } from '../store/tables/events.ts';
-import { type LostKeys, missingKeys } from './lost-keys.ts';
+import { type LostKeys, missingKeys, refilledShare } from './lost-keys.ts';
+import { lostParts } from './lost-parts.ts';
 import { Outages } from './outages.ts';
 import { keysIn, type Reading } from './reading.ts';
 import { type Absence, namedIn, type TrackedServer, waitedIn } from './server.ts';
 import { eventsBetween } from './server-events.ts';
-import { type Departure, type Failover, type Story, serversOf } from './story.ts';
+import { type DataLoss, type Departure, type Failover, isEviction, type Story, serversOf } from './story.ts';
 
 export interface GroupUpdate {
   lines: TimelineEvent[];
@@ -82,6 +83,9 @@ export class Group {
       const events = eventsBetween(before, reading, wasPrimary, result.version);
       heard.lines = events.lines.map((line) => ({ ...about, ...line }));
       heard.needsDiagnosis = events.isReconfigured || events.hasRestarted || events.lostKeys !== null;
+      heard.needsDiagnosis ||= this.#hasRefilled(before, reading);
+      const evicted = wasPrimary && server.isPrimary ? server.evictions.hear(before, reading) : null;
+      if (evicted !== null) this.#lose(server, evicted, before, null);
       if (before.runId === reading.runId) this.outages.hear(instance, before, reading);
       const waitedMs = ended && waitedIn(ended);
       // A short restart of an empty server goes unnoticed.
@@ -204,13 +208,29 @@ export class Group {
     else Object.assign(known, story, { since: known.since });
   }
 
-  #lose({ instance, reading, absence }: TrackedServer, lost: LostKeys, before: Reading, waitedMs: number | null): void {
+  /** Whether the number of keys has just recovered from a loss. A diagnosis shows whether they are the lost ones. */
+  #hasRefilled(before: Reading, now: Reading): boolean {
+    return [...this.stories]
+      .flatMap((story) => (story.kind === 'data-loss' ? story.losses : []))
+      .some(({ database, before: had, parts = [] }) => {
+        const isFull = (reading: Reading): boolean => (keysIn(reading, database) ?? 0) >= refilledShare * had;
+        return parts.length > 0 && !isFull(before) && isFull(now);
+      });
+  }
+
+  /** `former`: the server that had the keys. */
+  #lose(server: TrackedServer, lost: LostKeys, before: Reading, waitedMs: number | null, former = server): void {
+    const { instance, reading, absence } = server;
+    const contents = former.contents.find(({ until }) => until <= before.at) ?? former.contents.at(-1);
     const loss = {
       ...lost,
       server: instance,
+      parts: lostParts(lost, before, contents),
       restores: lost.by === 'restart' ? 0 : (before.calls?.get('restore') ?? 0),
     };
-    const known = [...this.stories].find((story) => story.kind === 'data-loss');
+    const known = [...this.stories].find(
+      (story): story is DataLoss => story.kind === 'data-loss' && isEviction(story) === (lost.by === 'eviction'),
+    );
     // A restore begins by deleting what was written since the loss.
     const isKnown = known?.losses.some(
       ({ server, database }) => server === instance && (database ?? lost.database) === lost.database,
@@ -245,7 +265,7 @@ export class Group {
     if (taken === undefined) return;
     this.#overtaken.delete(old);
     const lost = old.reading && taken.by.reading && missingKeys(old.reading, taken.by.reading, 'failover');
-    if (lost && old.reading) this.#lose(taken.by, lost, old.reading, null);
+    if (lost && old.reading) this.#lose(taken.by, lost, old.reading, null, old);
     old.isReplaced = true;
     this.#endOutage(old.instance, taken.at);
     this.#down.delete(old.instance);

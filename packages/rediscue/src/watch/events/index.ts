@@ -1,8 +1,10 @@
 import type { Member } from '../agent/members.ts';
 import type { PlannedServer } from '../agent/plan.ts';
 import type { Case } from '../incidents/case.ts';
+import type { Diagnosis } from '../incidents/root-cause.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import { awaitsFailover, follows, isRepetition } from './absorb.ts';
+import { contentsOf } from './contents.ts';
 import { Group, type GroupUpdate } from './group.ts';
 import { outageRules } from './outages.ts';
 import { TrackedServer } from './server.ts';
@@ -18,6 +20,7 @@ export class Events {
   readonly #groups = new Map<string, Group>();
   readonly #groupOf = new Map<string, Group>();
   #planned: readonly PlannedServer[] = [];
+  #diagnosis: Diagnosis | null = null;
   #ended: { story: Story; at: number }[] = [];
 
   /** None before the servers are known: a story whose servers aren't watched counts as over. */
@@ -57,6 +60,17 @@ export class Events {
     const group = this.#groupOf.get(planned.subject.instance);
     const server = group?.servers.get(planned.subject.instance);
     return group && server && last ? group.hear(server, last, now) : { lines: [], needsDiagnosis: false };
+  }
+
+  /** Remembers what each server holds, to say what a loss has taken. */
+  learn(diagnosis: Diagnosis | null, now: number): void {
+    if (diagnosis === null || diagnosis === this.#diagnosis) return;
+    this.#diagnosis = diagnosis;
+    for (const [instance, facts] of Map.groupBy(diagnosis.report.evidence, ({ subject }) => subject)) {
+      const server = this.#groupOf.get(instance)?.servers.get(instance);
+      const contents = server && contentsOf(facts, diagnosis, now);
+      if (server && contents) server.contents = [contents, ...server.contents.slice(0, 1)];
+    }
   }
 
   /** `wasTold`: people know of it, so what follows from it stays quiet for a little longer. */

@@ -2,7 +2,7 @@ import { callsBetween, growth, keysIn, type Reading, sum } from './reading.ts';
 
 export interface LostKeys {
   /** `unknown`: no command, expiry or eviction that the server counts explains it. */
-  by: 'FLUSHALL' | 'FLUSHDB' | 'restart' | 'failover' | 'unknown';
+  by: 'FLUSHALL' | 'FLUSHDB' | 'restart' | 'failover' | 'eviction' | 'unknown';
   /** The only database that was emptied, if others have keys. The numbers are then of that one. */
   database: number | null;
   before: number;
@@ -12,7 +12,9 @@ export interface LostKeys {
 /** Fewer keys come and go in normal use. */
 const minLostKeys = 10;
 /** The same where the loss is partial, or no command proves it. */
-const minUnprovenKeys = 100;
+export const minUnprovenKeys = 100;
+/** Lost keys are back when there is this share of them again. */
+export const refilledShare = 0.9;
 
 /** Between two readings of one run of a primary. */
 export function deletedKeys(before: Reading, now: Reading): LostKeys | null {

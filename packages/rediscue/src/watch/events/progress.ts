@@ -1,10 +1,12 @@
-import { hourMs } from '../../common/duration.ts';
+import { hourMs, minuteMs } from '../../common/duration.ts';
 import { plural } from '../../common/plural.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import type { Group } from './group.ts';
+import { refilledShare } from './lost-keys.ts';
+import { isPartBack, partsText } from './lost-parts.ts';
 import { keysIn } from './reading.ts';
 import type { FailureMode, TrackedServer } from './server.ts';
-import type { Blackout, DataLoss, Failover, Story } from './story.ts';
+import { type Blackout, type DataLoss, type Failover, isEviction, type Story } from './story.ts';
 
 /** For how long the message about a failover waits for applications to show up on the new primary. */
 const followWaitMs = 5_000;
@@ -18,8 +20,8 @@ const healMs = 8_000;
 const settleMs = 3_000;
 /** A primary that has worked for this long after an interruption is back. */
 const steadyMs = 20_000;
-/** A loss is over when this share of the keys is back. */
-const refilled = 0.9;
+/** Nobody restores evicted keys, so their incident doesn't wait for them for long. */
+const evictionMs = 15 * minuteMs;
 
 /** The old primary still runs, so no supervisor repairs it. */
 const neverBrief: readonly FailureMode[] = ['paused', 'cannot-save', 'locked-out'];
@@ -76,18 +78,27 @@ function endOfFailover(story: Failover, group: Group, isTold: boolean, now: numb
 }
 
 function endOfLoss(story: DataLoss, group: Group, incident: Incident | undefined, now: number): string | null {
-  const states = story.losses.map(({ server, database, before, restores }) => {
-    const { reading = null } = holderOf(server, group) ?? {};
-    const keys = reading && (database === null ? keysIn(reading) : (reading.keys?.get(`db${database}`) ?? 0));
+  const states = story.losses.map(({ server, database, before, restores, parts = [] }) => {
+    const { reading = null, contents = [] } = holderOf(server, group) ?? {};
+    const keys = reading && keysIn(reading, database);
     const restored = (reading?.calls?.get('restore') ?? 0) - restores;
     // A backup may have fewer keys. Before the first message, a restore that has only begun counts, too.
     const isRestored = restored > 0 && keys !== null && restored >= keys / 2 && (!incident || keys >= before / 2);
-    return { keys: keys ?? 0, isBack: isRestored || (keys !== null && keys >= refilled * before) };
+    const missing = parts.filter(
+      (part) => !isRestored && !(reading && isPartBack(part, story.since, reading, contents[0])),
+    );
+    // After a start from a restored file, workers may finish the jobs before a diagnosis sees them.
+    const isReloaded = (reading?.startedAt ?? 0) > story.since + (story.waitedMs ?? 0) + settleMs;
+    const isRefilled = keys !== null && keys >= refilledShare * before && (missing.length === 0 || isReloaded);
+    return { keys: keys ?? 0, missing, isBack: isRestored || isRefilled };
   });
   const keys = states.reduce((total, each) => total + each.keys, 0);
-  if (states.every(({ isBack }) => isBack)) return `There are ${plural(keys, 'key')} now.`;
+  const missing = states.flatMap((each) => each.missing);
+  const unseen = missing.length === 0 ? '' : ` Not seen again: ${partsText(missing)}.`;
+  const state = `There are ${plural(keys, 'key')} now.${unseen}`;
+  if (states.every(({ isBack }) => isBack) || (isEviction(story) && now - story.since >= evictionMs)) return state;
   const isAccepted = now - (incident?.acknowledged ?? now) >= hourMs || now - story.since >= 24 * hourMs;
-  return isAccepted ? `The keys were not restored. There are ${plural(keys, 'key')} now.` : null;
+  return isAccepted ? `The keys were not restored. ${state}` : null;
 }
 
 /** After a failover, another server has the data. */

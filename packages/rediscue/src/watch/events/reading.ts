@@ -8,6 +8,7 @@ export interface Reading extends Pick<ProbeResult, 'at' | 'role' | 'runId' | 're
   expiringKeys: number;
   /** Keys that expired or were evicted since the server started. */
   droppedKeys: number | null;
+  evictedKeys: number | null;
   commands: number | null;
   /** The call counts of the commands in `counted`. */
   calls: ReadonlyMap<string, number> | null;
@@ -59,6 +60,7 @@ export function readingOf(result: ProbeResult): Reading | null {
     ...{ at, role, runId, replicationId, startedAt, expiringKeys, seconds, errors },
     keys: keys.size > 0 ? keys : null,
     droppedKeys: number('expired_keys_total') === null ? null : sum(dropped),
+    evictedKeys: number('evicted_keys_total'),
     commands: number('commands_processed_total'),
     calls: hasCalls ? calls : null,
     unsavedChanges: number('rdb_changes_since_last_save'),
@@ -86,7 +88,9 @@ function settingsOf(number: (name: string) => number | null, policy: string | un
 
 export const sum = (numbers: Iterable<number>): number => [...numbers].reduce((total, each) => total + each, 0);
 
-export const keysIn = ({ keys }: Reading): number | null => keys && sum(keys.values());
+/** In one database, or in all. */
+export const keysIn = ({ keys }: Reading, database: number | null = null): number | null =>
+  keys && (database === null ? sum(keys.values()) : (keys.get(`db${database}`) ?? 0));
 
 /** INFO lists a counter only once it has counted something, and CONFIG RESETSTAT sets it back. */
 export const growth = (before: number | null | undefined, now: number | null | undefined): number =>

@@ -4,6 +4,8 @@ import { type ClientGroup, clientName, isUnnamed } from '../clients/group.ts';
 import { isAnswering } from '../probes/answering.ts';
 import type { FailureReason } from '../probes/failure.ts';
 import type { ProbeResult } from '../probes/server-probe.ts';
+import type { Contents } from './contents.ts';
+import { Evictions } from './evictions.ts';
 import { callsBetween, growth, type Reading, readingOf } from './reading.ts';
 
 /** How a server stopped taking commands. `blocked`: by one long command. */
@@ -83,6 +85,9 @@ export class TrackedServer {
   apps: readonly string[] = [];
   /** Another server took over from it, and it hasn't become a replica yet. */
   isReplaced = false;
+  /** Of the last two diagnoses, the newest first: that one may have seen a loss before a probe did. */
+  contents: readonly Contents[] = [];
+  readonly evictions = new Evictions();
   /** The last reading in which writes went on. */
   #moving: Reading | null = null;
   #pausedAt = Number.NEGATIVE_INFINITY;

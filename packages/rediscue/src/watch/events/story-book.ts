@@ -13,10 +13,11 @@ import type { Events } from './index.ts';
 import { outageRules } from './outages.ts';
 import { endOf, isDue } from './progress.ts';
 import { type Backups, restoreStep } from './restore-step.ts';
-import { type DataLoss, type Failover, type Story, serversOf, waitedMsOf } from './story.ts';
+import { type DataLoss, type Failover, isEviction, type Story, serversOf, waitedMsOf } from './story.ts';
 import {
   blackoutText,
   departureText,
+  evictionText,
   failoverText,
   interruptionText,
   lossText,
@@ -110,6 +111,7 @@ export class StoryBook {
     if (story.kind === 'failover') return this.#failoverText(story, group, startOf);
     if (story.kind === 'blackout') return blackoutText(story, group, startOf);
     if (story.kind === 'interruption') return interruptionText(story, group);
+    if (story.kind === 'data-loss' && isEviction(story)) return evictionText(story, group);
     if (story.kind === 'data-loss') return story.isSettled ? null : this.#lossText(story, group, situation);
     const isGone = story.servers.some((instance) => group.servers.get(instance)?.isAbsent);
     return isGone ? departureText(story, group, startOf, at) : null;
@@ -206,7 +208,7 @@ export class StoryBook {
     const since = this.#overSince.get(story) ?? at;
     this.#overSince.set(story, since);
     const mayFlap = story.kind === 'interruption' || story.kind === 'replicas' || story.kind === 'sentinels';
-    if (mayFlap && ends.length >= 2 && Math.abs(at - since) < calmMs) return false;
+    if ((mayFlap || isEviction(story)) && ends.length >= 2 && Math.abs(at - since) < calmMs) return false;
     this.#ends.set(name, [...ends, at]);
     return true;
   }

@@ -2,17 +2,26 @@ import { parseAddress } from '../../common/address.ts';
 import { numberText } from '../../common/number-text.ts';
 import { plural } from '../../common/plural.ts';
 import type { PlannedServer } from '../agent/plan.ts';
-import { redisCli } from '../incidents/next-step.ts';
+import { redisCli, withTarget } from '../incidents/next-step.ts';
 import { listed } from '../incidents/rule-sentence.ts';
 import { advice, commandStep, type Step } from '../incidents/step.ts';
 import { lasted } from '../reports/times.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import type { Group } from './group.ts';
+import { partsText } from './lost-parts.ts';
 import { isBrief } from './progress.ts';
 import { sum } from './reading.ts';
 import type { RestoreStep } from './restore-step.ts';
 import type { FailureMode, TrackedServer } from './server.ts';
-import { type Blackout, type DataLoss, type Departure, type Failover, type Interruption, waitedMsOf } from './story.ts';
+import {
+  type Blackout,
+  type DataLoss,
+  type Departure,
+  type Failover,
+  type Interruption,
+  lostPartsOf,
+  waitedMsOf,
+} from './story.ts';
 
 /** The texts of a story. */
 export interface StoryText extends Pick<Incident, 'rule' | 'cause' | 'severity' | 'wake'> {
@@ -150,7 +159,41 @@ export function canElect({ servers }: Group): boolean {
   return left.length > all.length / 2 && left.length >= quorum;
 }
 
-export function lossText({ losses, waitedMs }: DataLoss, source: RestoreStep): StoryText {
+export function evictionText(story: DataLoss, group: Group): StoryText {
+  const servers = story.losses.flatMap(({ server }) => group.servers.get(server)?.planned ?? []);
+  return {
+    rule: null,
+    cause: 'memory/eviction-burst',
+    severity: 'warning',
+    wake: 'ticket',
+    happened: lossSentence(story),
+    state: null,
+    why:
+      'Redis reached `maxmemory`, and evicted the keys to make room. ' +
+      'Large values, large replies or a lower limit can cause that.',
+    step: withTarget(advice('See what takes the memory', 'rediscue keys'), servers),
+  };
+}
+
+export function lossText(story: DataLoss, source: RestoreStep): StoryText {
+  const by = story.losses[0]?.by ?? 'unknown';
+  const queues = lostPartsOf(story).filter(({ kind }) => kind === 'queue');
+  return {
+    rule: null,
+    cause: by.startsWith('FLUSH') ? 'persistence/flushed' : null,
+    severity: 'critical',
+    wake: 'page',
+    happened: lossSentence(story),
+    state: queues.length === 0 ? source.says : `They include ${partsText(queues)}. ${source.says}`,
+    why:
+      by === 'unknown'
+        ? "The cause isn't known: the server counted no flush, expiry or eviction that explains it."
+        : null,
+    step: source.step,
+  };
+}
+
+function lossSentence({ losses, waitedMs }: DataLoss): string {
   const [{ by, database } = { by: 'unknown' as const, database: null }, ...more] = losses;
   const servers = listed([...new Set(losses.map(({ server }) => server))]);
   const where = database === null || more.length > 0 ? `of ${servers}` : `in database ${database} of ${servers}`;
@@ -161,18 +204,10 @@ export function lossText({ losses, waitedMs }: DataLoss, source: RestoreStep): S
     FLUSHDB: `FLUSHDB deleted the data ${where}`,
     restart: `${servers} restarted without ${data}`,
     failover: `${servers} became the primary without ${data}`,
+    eviction: `Redis evicted most keys ${where}`,
     unknown: `The data ${where} is gone`,
   }[by];
-  return {
-    ...{ rule: null, cause: by.startsWith('FLUSH') ? 'persistence/flushed' : null, severity: 'critical', wake: 'page' },
-    happened: `${what}: ${plural(before, 'key')} before, ${numberText(after)} after.${waited(waitedMs)}`,
-    state: source.says,
-    why:
-      by === 'unknown'
-        ? "The cause isn't known: the server counted no flush, expiry or eviction that explains it."
-        : null,
-    step: source.step,
-  };
+  return `${what}: ${plural(before, 'key')} before, ${numberText(after)} after.${waited(waitedMs)}`;
 }
 
 /** Without Sentinels or a cluster, nothing makes the old primary a replica, or sends the app to the new one. */

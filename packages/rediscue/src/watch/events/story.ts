@@ -1,6 +1,7 @@
 import type { Step } from '../incidents/step.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import type { LostKeys } from './lost-keys.ts';
+import type { LostPart } from './lost-parts.ts';
 import type { FailureMode } from './server.ts';
 
 /**
@@ -69,12 +70,18 @@ export interface Departure extends StorySubject {
 
 export interface DataLoss extends StorySubject {
   kind: 'data-loss';
-  losses: readonly (LostKeys & { server: string; restores: number })[];
+  losses: readonly (LostKeys & { server: string; restores: number; parts?: readonly LostPart[] })[];
   waitedMs: number | null;
   hadAppendOnlyFile: boolean;
   /** A message has said where the keys can be restored from, with all sources checked. */
   isSettled?: boolean;
 }
+
+/** Evicted keys are a story of their own, so that their ticket doesn't hide the page about a flush. */
+export const isEviction = (story: Story): boolean => story.kind === 'data-loss' && story.losses[0]?.by === 'eviction';
+
+export const lostPartsOf = (story: Story | null): LostPart[] =>
+  story?.kind === 'data-loss' ? story.losses.flatMap(({ parts = [] }) => parts) : [];
 
 /** Null for an incident of an alert or a diagnosis. */
 export const storyIn = ({ details }: Pick<Incident, 'details'>): Story | null =>

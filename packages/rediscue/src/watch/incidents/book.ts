@@ -85,7 +85,7 @@ const countedLateMs = 2_000;
 const remindMs = 4 * hourMs;
 const maxHistoryEntries = 20;
 /** Their servers may only be too busy to answer. */
-const silentRules: readonly (string | null)[] = ['unavailable', 'server-down'];
+export const silentRules: readonly (string | null)[] = ['unavailable', 'server-down'];
 
 /** Tracks the open incidents, and what was reported about them. It uses no clock or network of its own. */
 export class IncidentBook {

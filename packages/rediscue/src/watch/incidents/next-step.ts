@@ -59,7 +59,7 @@ export function usualStep(cause: string | null, servers: readonly PlannedServer[
 export const stopClientStep = (servers: readonly PlannedServer[]): Step =>
   withTarget(advice('Stop the app that sends this command. See whether it goes on', 'rediscue top'), servers);
 
-function withTarget(step: Step, servers: readonly PlannedServer[]): Step {
+export function withTarget(step: Step, servers: readonly PlannedServer[]): Step {
   const target = targetOf(servers, servers[0]?.target.fact.name ?? null);
   return { ...step, command: step.command && commandFor(step.command, { ...projectsRedis, target }) };
 }

@@ -10,15 +10,29 @@ const recentSeconds = 10;
 /** The slow commands that a finding cites, the newest first. */
 const entriesOf = ({ evidence: cited }: RootCause, { report }: Diagnosis) =>
   report.evidence
-    .flatMap(({ id, probe, data }) => {
+    .flatMap(({ id, at, probe, data }) => {
       const fact = probe === 'slowlog' && cited.includes(id) ? (data as FactData<'slowlog'>) : null;
-      return fact?.state === 'ok' ? fact.value.entries.filter(isOfApplication) : [];
+      const entries = fact?.state === 'ok' ? fact.value.entries.filter(isOfApplication) : [];
+      return entries.map((entry) => ({ ...entry, endedAt: Date.parse(at) - 1000 * entry.ageSeconds }));
     })
     .toSorted((one, other) => one.ageSeconds - other.ageSeconds);
 
 /** How long the slowest command of the last seconds took. */
 export const longestRecentMs = (root: RootCause, diagnosis: Diagnosis): number =>
   Math.max(0, ...entriesOf(root, diagnosis).map((each) => (each.ageSeconds <= recentSeconds ? each.micros / 1000 : 0)));
+
+/** The slow log has whole seconds, and a probe notices a silence late. */
+const slackMs = 3_000;
+
+/** Whether the slowest command of a finding ran when a silence began, and for at least half of it. */
+export function explainsSilence(root: RootCause, diagnosis: Diagnosis, from: number, silentMs: number): boolean {
+  const [slowest] = entriesOf(root, diagnosis).toSorted((one, other) => other.micros - one.micros);
+  if (root.code !== 'latency/slow-command' || slowest === undefined) return false;
+  const ms = slowest.micros / 1000;
+  return (
+    ms >= Math.max(1_000, silentMs / 2) && slowest.endedAt - ms - slackMs <= from && from <= slowest.endedAt + slackMs
+  );
+}
 
 /** Durations that people notice. On a busy machine, the short scripts of a job queue sometimes take 100 ms. */
 const noticeableMs = { command: thresholds.stallMs, script: 250, inFiveSeconds: 500 };

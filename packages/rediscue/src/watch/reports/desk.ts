@@ -12,7 +12,7 @@ import { apply, type ReportRecord, storedRecord } from './record.ts';
 import { eventsAround } from './related-events.ts';
 import { reminderOf } from './reminder.ts';
 import { addReported } from './reported.ts';
-import { isBetter, remainingProblems, type Watched, witness } from './witness.ts';
+import { isBetter, remainingProblems, type Watched, witness, witnessAfterwards } from './witness.ts';
 
 interface Options {
   /** The agent's folder. */
@@ -168,8 +168,10 @@ export class ReportDesk {
     const events = await eventsAround(store, incident, now);
     const left = remainingProblems(incident, agent());
     const seen = JSON.stringify([events.length, left.map(({ code }) => code)]);
-    if (seen !== ended.seen) {
-      const record = await recordOf(store, incident.id);
+    const stored = await recordOf(store, incident.id);
+    const better = witnessAfterwards(incident, stored.witnessed, agent());
+    if (seen !== ended.seen || better !== null) {
+      const record: ReportRecord = { ...stored, witnessed: better ?? stored.witnessed };
       const known = await knownOf({ store, incident, events, record, left, hasChannels, now });
       const tasks = tasksOf(known, { before: record.tasks, onCall: onCall(now), isFull });
       await this.#save(incident, { ...record, written: { at: now, ...write(known) }, tasks });

@@ -1,5 +1,7 @@
 import { hourMs } from '../../common/duration.ts';
 import { clean } from '../../common/text/layout.ts';
+import { partsText } from '../events/lost-parts.ts';
+import { lostPartsOf, storyIn } from '../events/story.ts';
 import type { TimelineEvent } from '../store/tables/events.ts';
 import { eventWords } from '../timeline/event-words.ts';
 import { earlierAlerts, isRelated, type ReportInput } from './input.ts';
@@ -64,7 +66,11 @@ function proposals(known: ReportInput): Proposal[] {
   const isUnknown = cause === null || stopped.test(cause);
   // It worked before, so something was changed.
   const isUnexplained = settingsOfOthers.test(cause ?? '') && changesBefore(known).length === 0;
+  const queues = lostPartsOf(storyIn(incident)).filter(({ kind }) => kind === 'queue');
   return [
+    ...(queues.length === 0
+      ? []
+      : [{ key: 'jobs', what: `Check which jobs of ${partsText(queues)} never ran`, command: null, days: 1 }]),
     ...(remaining === undefined ? [] : [{ key: 'left', ...taskFor(remaining), days: 2 }]),
     ...(isUnknown
       ? [

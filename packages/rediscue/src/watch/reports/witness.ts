@@ -3,9 +3,13 @@ import type { RootCause } from '../../diagnose/report/contract.ts';
 import type { Member } from '../agent/members.ts';
 import { type StatusInput, type Wrong, wrongNow } from '../agent/status.ts';
 import type { ApplicationState } from '../applications/errors.ts';
+import { outageMsOf } from '../events/story.ts';
+import { silentRules } from '../incidents/book.ts';
 import { detailsOf } from '../incidents/details.ts';
 import { serverOf } from '../incidents/explains.ts';
 import { nextStep } from '../incidents/next-step.ts';
+import { rootCausesOf } from '../incidents/root-cause.ts';
+import { explainsSilence } from '../incidents/slow-log.ts';
 import type { Step } from '../incidents/step.ts';
 import { type Affected, affectedBy, hitBy } from '../overview/affected.ts';
 import { chainOf } from '../overview/chain.ts';
@@ -43,9 +47,24 @@ export interface Watched extends Omit<StatusInput, 'members'> {
 }
 
 /** Captures the current evidence of an open incident. */
-export function witness(incident: Incident, agent: Watched): Witnessed {
+export const witness = (incident: Incident, agent: Watched): Witnessed =>
+  evidenceOf(wrongNow(agent).find((each) => each.incident?.id === incident.id) ?? alone(incident), incident, agent);
+
+/** A blocked server says what blocked it only afterwards. Null if the last diagnosis knows no better cause. */
+export function witnessAfterwards(incident: Incident, before: Witnessed | null, agent: Watched): Witnessed | null {
+  const { opened, resolved, rule, group } = incident;
+  const { diagnosis } = agent;
+  const isVague = (before?.cause ?? 'process/unresponsive') === 'process/unresponsive';
+  if (diagnosis === null || resolved === null || !isVague || !silentRules.includes(rule)) return null;
+  const servers = [...agent.members].flatMap(({ planned }) => (planned.subject.group === group ? [planned] : []));
+  const silentMs = outageMsOf(incident) ?? resolved - opened;
+  const rootCause = rootCausesOf(diagnosis, servers).find((root) => explainsSilence(root, diagnosis, opened, silentMs));
+  if (rootCause === undefined) return null;
+  return { ...evidenceOf({ ...alone(incident), rootCause }, incident, agent), affected: before?.affected ?? [] };
+}
+
+function evidenceOf(wrong: Wrong, incident: Incident, agent: Watched): Witnessed {
   const members = [...agent.members];
-  const wrong = wrongNow(agent).find((each) => each.incident?.id === incident.id) ?? alone(incident);
   const { rootCause } = wrong;
   const report = agent.diagnosis?.report ?? null;
   const affected = affectedBy(wrong, { members, report, applications: agent.applications });

@@ -99,3 +99,10 @@ test('texts of others become no links, mentions, headings or lists', () => {
   expect(markdown).toContain('# web \\# x\n');
   expect(markdown).toContain('- 03:04:18 a \\#\\# b (`@all`)\n');
 });
+
+test('what was done after the end did not help, but a run that began before it may have', () => {
+  const late = event(4.4, 'settings-changed', { changes: [{ name: 'dbfilename', from: 'dump.rdb', to: 'shell.php' }] });
+  const run = event(4.1, 'run', { title: 'Restart', outcome: 'done', startedAt: '2026-12-21T03:08:10.000Z' });
+  expect(said({ events: [late] })['What helped']).toEqual([expect.stringMatching(/^Nothing that was recorded before/)]);
+  expect(said({ events: [late, run] })['What helped']).toEqual(['2026-12-21T03:08:10.000Z: Restart: done.']);
+});

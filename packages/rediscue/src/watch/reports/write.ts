@@ -5,7 +5,8 @@ import { clean } from '../../common/text/layout.ts';
 import { upperFirst } from '../../common/text/letter-case.ts';
 import { alertRules } from '../../diagnose/causes/alerts/index.ts';
 import { isUnnamed } from '../clients/group.ts';
-import { outageMsOf, storyIn } from '../events/story.ts';
+import { partsText } from '../events/lost-parts.ts';
+import { lostPartsOf, outageMsOf, storyIn } from '../events/story.ts';
 import type { HistoryEntry } from '../incidents/details.ts';
 import { listed } from '../incidents/rule-sentence.ts';
 import { isoTime } from '../notices/words.ts';
@@ -30,9 +31,10 @@ export function sectionsOf(known: ReportInput): Section[] {
 
 /** `web couldn't reach Redis for 3 min 43 s` */
 export function titleOf(known: ReportInput): string {
-  const { incident } = known;
+  const { incident, witnessed } = known;
   const who = whoOf(known);
-  const headline = sentence(storyTextsOf(incident).happened ?? incident.headline).replace(/\.$/, '');
+  const best = witnessed?.cause && witnessed.cause !== incident.cause ? witnessed.summary : incident.headline;
+  const headline = sentence(storyTextsOf(incident).happened ?? best).replace(/\.$/, '');
   if (who === null) return headline;
   const { opened, resolved } = incident;
   return resolved === null ? who : `${who} for ${lasted(outageMsOf(incident) ?? resolved - opened)}`;
@@ -104,6 +106,8 @@ const storyTextsOf = ({ details }: Incident) =>
 
 function storyLines(incident: Incident): string[] {
   const story = storyIn(incident);
+  const lost = lostPartsOf(story);
+  if (lost.length > 0) return [`The lost data includes ${partsText(lost)}.`];
   if (story?.kind !== 'failover' || story.apps.length === 0) return [];
   const names = (all: readonly string[]) => listed([...new Set(all.map(nameOf))]);
   const followed = story.apps.filter((name) => !story.missing.includes(name));
@@ -118,7 +122,7 @@ const minRefusals = 5;
 
 function why(known: ReportInput): string[] {
   const { incident, witnessed } = known;
-  if (storyIn(incident) !== null) return [...whyOfStory(incident), ...beforeIt(known)];
+  if (storyIn(incident) !== null) return [...whyOfStory(known), ...beforeIt(known)];
   const places = (witnessed?.where ?? [])
     .filter((each) => !witnessed?.summary.includes(each))
     .slice(0, 3)
@@ -136,7 +140,8 @@ function why(known: ReportInput): string[] {
   return [...lines, ...beforeIt(known)];
 }
 
-function whyOfStory(incident: Incident): string[] {
+function whyOfStory({ incident, witnessed }: ReportInput): string[] {
+  if (witnessed?.cause === 'latency/slow-command') return [sentence(witnessed.summary)];
   const story = storyIn(incident);
   const found = storyTextsOf(incident).why ?? (story?.kind === 'failover' ? story.finding?.summary : undefined);
   if (found) return [sentence(found)];
@@ -212,22 +217,29 @@ function words(event: TimelineEvent): string {
   return more === null ? sentence(says) : `${clean(says).replace(/\.$/, '')} (${aside(clean(more))}).`;
 }
 
+/** A run is recorded when it has checked its result, which may be after the incident that it ended. */
+function beganAt({ at, kind, details }: TimelineEvent): number {
+  const { startedAt } = (details ?? {}) as { startedAt?: string };
+  return kind === 'run' && startedAt !== undefined ? Date.parse(startedAt) : at;
+}
+
 /** Events during the incident that may have helped. */
 function helped(known: ReportInput): string[] {
   const { incident, events } = known;
   const end = endOf(known);
-  const done = events
+  const near = events
     .filter(
       (event) =>
         (changes.has(event.kind) || event.kind === 'note') && !isBefore(event, incident) && event.at <= end + noticedMs,
     )
-    // A change that was seen after the end was made before it, unless people report it.
-    .filter(({ kind, at }) => at <= end || noticedLate.has(kind) || kind === 'run')
-    .toSorted((one, other) => one.at - other.at);
+    .toSorted((one, other) => beganAt(one) - beganAt(other));
+  const done = near.filter((event) => beganAt(event) <= end);
   const { ended } = storyTextsOf(incident);
-  const lines = done.slice(0, 2 * maxChanges).map((event) => `${isoTime(event.at)}: ${words(event)}`);
+  const lines = done.slice(0, 2 * maxChanges).map((event) => `${isoTime(beganAt(event))}: ${words(event)}`);
   if (ended) lines.push(`${isoTime(end)}: ${ended}`);
   if (lines.length > 0) return lines;
+  if (near.some(({ kind }) => noticedLate.has(kind) || kind === 'run'))
+    return ['Nothing that was recorded before it ended. The timeline has the changes that were noticed afterwards.'];
   return incident.resolved === null ? [] : ['Nothing that was recorded: it ended without a fix, restart or change.'];
 }
 

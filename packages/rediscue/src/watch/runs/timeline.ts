@@ -53,4 +53,12 @@ export class RunTimeline {
   }
 }
 
-const detailsOf = ({ id, runbook, title, by, outcome, why }: RunRecord) => ({ id, runbook, title, by, outcome, why });
+const detailsOf = ({ id, runbook, title, by, outcome, why, startedAt }: RunRecord) => ({
+  id,
+  runbook,
+  title,
+  by,
+  outcome,
+  why,
+  startedAt,
+});
