@@ -527,6 +527,7 @@ const rows = {
     effect: 'exposed',
     usualStep: { text: 'Find the client in `ACL LOG`, and correct its credentials or its rights' },
   },
+  'security/user-without-password': { severity: 'warning', urgency: 'now', effect: 'exposed', opensTicket: true },
   'security/default-user-all-powerful': { severity: 'info', urgency: 'standing-risk', effect: 'exposed' },
   'security/published-on-all-interfaces': { severity: 'warning', urgency: 'standing-risk', effect: 'exposed' },
   'security/default-credentials': {

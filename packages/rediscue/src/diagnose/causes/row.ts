@@ -57,6 +57,8 @@ interface Traits extends SharedTraits {
    * follow each other closely. Choose more for a fault that a deployment or a failover shows briefly.
    */
   acuteConfirmMs?: number;
+  /** The agent sends a message about it, although it is only a warning. */
+  opensTicket?: true;
   /** How a server refuses a write, if the cause has no alert rule of its own. The agent pages when it sees that. */
   writeRefusal?: RegExp;
   /** During these it is only a consequence, and the agent opens no incident for it. */

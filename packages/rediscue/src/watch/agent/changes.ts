@@ -55,9 +55,14 @@ function settingsOf(fact: FactData<'config'>): ReadonlyMap<string, string> | nul
 function usersOf({ users }: FactData<'acl'>): ReadonlyMap<string, string> | null {
   if (users.state !== 'ok') return null;
   return new Map(
-    users.value.map(({ name, enabled, allCommands, allKeys }) => [
+    users.value.map(({ name, enabled, noPassword, allCommands, allKeys }) => [
       name,
-      [enabled ? 'enabled' : 'disabled', allCommands && 'all commands', allKeys && 'all keys']
+      [
+        enabled ? 'enabled' : 'disabled',
+        noPassword && 'no password',
+        allCommands && 'all commands',
+        allKeys && 'all keys',
+      ]
         .filter(Boolean)
         .join(', '),
     ]),

@@ -224,3 +224,13 @@ test('a kill by the kernel gets a message only if it hit a watched server', () =
   expect(wakeWith(diagnosis(11_000))).toBe('log');
   expect(wakeWith(diagnosis(11_000, cause('container/oom-killed')))).toBe('ticket');
 });
+
+test.each([
+  ['security/user-without-password', 'ticket'],
+  ['security/end-of-life', 'log'],
+])('the warning %s is a %s', (code, wake) => {
+  const book = new IncidentBook();
+  for (const at of [1_000, 61_000])
+    book.update(situation(at, [], { diagnosis: diagnosis(at, cause(code, 'warning')) }));
+  expect(book.open).toMatchObject([{ wake }]);
+});

@@ -201,6 +201,7 @@ import securityPlaintextAcrossHosts from '../security/plaintext-across-hosts.ts'
 import securityPublishedOnAllInterfaces from '../security/published-on-all-interfaces.ts';
 import securitySecretInLog from '../security/secret-in-log.ts';
 import securitySecretInPlainSight from '../security/secret-in-plain-sight.ts';
+import securityUserWithoutPassword from '../security/user-without-password.ts';
 import securityWeakPassword from '../security/weak-password.ts';
 import sentinelAskedAsRedis from '../sentinel/asked-as-redis.ts';
 import sentinelConfigNotWritable from '../sentinel/config-not-writable.ts';
@@ -406,6 +407,7 @@ export const causes: readonly Cause[] = [
   securityPlaintextAcrossHosts as Cause<Scope>,
   securityCompromiseSigns as Cause<Scope>,
   securityDeniedAttempts as Cause<Scope>,
+  securityUserWithoutPassword as Cause<Scope>,
   securityDefaultUserAllPowerful as Cause<Scope>,
   securityPublishedOnAllInterfaces as Cause<Scope>,
   securityDefaultCredentials as Cause<Scope>,
