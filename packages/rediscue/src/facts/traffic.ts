@@ -69,6 +69,8 @@ export const TrafficLine = z.object({
    */
   clientFrom: z.enum(['sample', 'log', 'last-command', 'only-active', 'transaction']).nullable(),
   calls: z.number(),
+  /** Its calls that were refused or failed, if there are any that clients don't expect. */
+  errors: z.number().optional(),
   micros: Count,
   /** Its part of the time of all commands, from 0 to 1. */
   timeShare: Count,

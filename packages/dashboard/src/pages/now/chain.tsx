@@ -4,7 +4,7 @@ import { AgentText } from '../../parts/agent-text.tsx';
 import { second, time } from '../../parts/time.ts';
 
 /** From what users notice to the root cause. A time moves the cursor of the charts. */
-export const Chain = ({ links, sentence }: { links: Overview['chain']; sentence: string }) => (
+export const Chain = ({ links }: { links: Overview['chain'] }) => (
   <section aria-labelledby="why">
     <h2 id="why">Why</h2>
     <ol class="chain">
@@ -15,7 +15,7 @@ export const Chain = ({ links, sentence }: { links: Overview['chain']; sentence:
           <div>
             <b>
               {isRoot && 'Root cause: '}
-              <AgentText text={says || sentence} />
+              <AgentText text={says || 'see the headline'} />
             </b>
             {evidence.map((text) => (
               <p key={text} class="ev">

@@ -75,7 +75,7 @@ export function ProblemView({ seen, first }: { seen: Overview; first: Problem })
               {first.next !== null && <Next next={first.next} />}
               {first.incident !== null && <Acknowledge problem={first} id={first.incident} />}
             </div>
-            {seen.waiting.length > 0 && <p class="dim notified">Waiting: {seen.waiting.join(', ')}</p>}
+            {seen.waiting.length > 0 && <p class="dim notified">Waiting for Redis: {seen.waiting.join(', ')}</p>}
             {first.notified !== null && (
               <p class="dim notified">
                 <AgentText text={first.notified} />
@@ -90,7 +90,7 @@ export function ProblemView({ seen, first }: { seen: Overview; first: Problem })
         <Pauses pauses={seen.pauses} />
         {seen.others.length > 0 && <Others others={seen.others} />}
         <div class="cols sec">
-          {seen.chain.length > 0 && <Chain links={seen.chain} sentence={seen.sentence} />}
+          {seen.chain.length > 0 && <Chain links={seen.chain} />}
           <Happened title="What changed" seen={seen} />
         </div>
         <div class="sec">
@@ -156,7 +156,8 @@ const Others = ({ others }: Pick<Overview, 'others'>) => (
               <Long lines={3}>
                 <small>
                   <AgentText text={next.title} />
-                  {next.commands.length === 1 && (
+                  {/* Without its notes, a command may seem to do what the title says. */}
+                  {next.commands.length === 1 && next.notes.length === 0 && (
                     <>
                       : <code>{next.commands[0]}</code>
                     </>

@@ -34,7 +34,7 @@ const Top = ({ top }: Pick<Summary, 'top'>) => (
       </tr>
     </thead>
     <tbody>
-      {top.map(({ command, keys, client, callsPerSecond, timeShare, isEstimated }, index) => (
+      {top.map(({ command, keys, client, callsPerSecond, failedShare, timeShare, isEstimated }, index) => (
         <tr key={`${command} ${index}`}>
           <td>
             <code>{keys === null ? command : `${command} ${keys}`}</code>{' '}
@@ -43,6 +43,7 @@ const Top = ({ top }: Pick<Summary, 'top'>) => (
                 from <bdi>{client}</bdi>
               </span>
             )}
+            {failedShare !== undefined && <p class="w">{percent(failedShare)} fail</p>}
           </td>
           <td class="n">{`${isEstimated ? '~' : ''}${amount(callsPerSecond, 'per-second')}`}</td>
           <td class="n">

@@ -95,6 +95,7 @@ const Lines = ({ lines }: Pick<ServerTraffic, 'lines'>) => (
             <td class="what">
               <code>{line.keys === null ? line.command : `${line.command} ${line.keys}`}</code>
               <small>{line.client === null ? 'client not seen' : <bdi>{line.client}</bdi>}</small>
+              {line.failedShare !== undefined && <p class="w">{percent(line.failedShare)} fail</p>}
               {line.onset !== null && (
                 <span class="w">
                   <AgentText text={line.onset} />

@@ -206,7 +206,7 @@ function logs(input: CheckInput): CheckResult {
 function history({ first, past, now }: CheckInput): CheckResult {
   const { incident, rootCause } = first;
   const cause = incident?.cause ?? rootCause?.code;
-  if (cause === undefined) return unknown('The cause is not known yet');
+  if (cause === undefined) return unknown('Earlier incidents can be compared once the cause is known');
   const same = past.filter(
     ({ id, cause: other, resolved }) => resolved !== null && id !== incident?.id && other === cause,
   );

@@ -32,6 +32,10 @@ export interface QuestionContext {
   clients: readonly ClientGroup[] | null;
   /** The fewest connections that were seen since they were last listed. */
   listedClients?: number;
+  /** Since the server started. */
+  refusedWrites?: number;
+  /** The same when the clients were last listed, and whether it had grown since the list before. */
+  listedRefusals?: { count: number; hadGrown: boolean };
   /** The lines of a CLIENT LIST that has just come. The probe takes them. */
   clientLines?: readonly ClientLine[] | undefined;
 }
@@ -108,9 +112,16 @@ const isNearLimit = (known: QuestionContext): boolean =>
 const needsHolders = (known: QuestionContext): boolean =>
   isNearLimit(known) && connectedOf(known) > 1.2 * (known.listedClients ?? 0) && connectedOf(known) <= maxListedClients;
 
+const hasRefusedMore = ({ refusedWrites = 0, listedRefusals }: QuestionContext): boolean =>
+  refusedWrites > (listedRefusals?.count ?? refusedWrites);
+/** The client that filled the memory may have connected after the last list. */
+const isNewlyRefusing = (known: QuestionContext): boolean =>
+  hasRefusedMore(known) && !known.listedRefusals?.hadGrown && connectedOf(known) <= fewClients;
+
 const clients: Question = {
   everyMs: 60_000,
-  isUrgent: (known) => needsHolders(known) || (known.isNewPrimary === true && !known.isSparing),
+  isUrgent: (known) =>
+    needsHolders(known) || ((known.isNewPrimary === true || isNewlyRefusing(known)) && !known.isSparing),
   commands: (known) => {
     known.listedClients = Math.min(known.listedClients ?? 0, connectedOf(known));
     return isServer(known) && (connectedOf(known) <= fewClients || needsHolders(known)) ? [['CLIENT', 'LIST']] : [];
@@ -118,6 +129,7 @@ const clients: Question = {
   read: ([reply = null], known) => {
     const isRoutine = known.isNewPrimary && !needsHolders(known);
     known.listedClients = connectedOf(known);
+    known.listedRefusals = { count: known.refusedWrites ?? 0, hadGrown: hasRefusedMore(known) };
     const lines = parseClientList(reply);
     // Each list would end a window of the traffic.
     known.clientLines = isRoutine ? undefined : lines;

@@ -279,7 +279,12 @@ export class ServerProbe {
     const clients = isSameRun ? this.#known.clients : null;
     if (this.#known.texts.size === 0 || !isSameRun) this.#kind = serverKind({ host: this.#host, info: texts });
     const isSparing = this.#savesCommands && countsCommands(this.#kind);
-    this.#known = { ...this.#known, state: this.#earlier.state, texts, clients, isSparing };
+    const refusedWrites = samples
+      .filter(
+        ({ name, labels }) => name === 'redis_errors_total' && /^(?:OOM|MISCONF|NOREPLICAS)$/.test(labels?.err ?? ''),
+      )
+      .reduce((sum, { value }) => sum + value, 0);
+    this.#known = { ...this.#known, state: this.#earlier.state, texts, clients, isSparing, refusedWrites };
     // Each answer takes long while it loads.
     if (texts.get('loading') !== '1') await this.#book.put(this.#known, () => performance.now(), ask);
     this.#readTraffic(reply ?? null);

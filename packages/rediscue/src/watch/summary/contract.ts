@@ -36,7 +36,9 @@ export const Summary = z
     moreGroups: z.int().meta({ description: 'How many are left out. `/api/v1/servers` has all.' }),
     shown: GroupSummary.nullable().meta({ description: 'The group that was asked for, or the first. Null: none.' }),
     trafficOf: z.string().nullable().meta({ description: 'The busiest primary of that group.' }),
-    top: ServerTraffic.shape.lines.meta({ description: "That server's five most expensive commands." }),
+    top: ServerTraffic.shape.lines.meta({
+      description: 'Five commands of that server: failing, or the most expensive.',
+    }),
     topMissing: z.string().nullable().meta({ description: 'Why there are none.' }),
     queues: ServerTraffic.shape.queues.meta({ description: 'Five of the group: in trouble, or the longest.' }),
     moreQueues: z.int(),

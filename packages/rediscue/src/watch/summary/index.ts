@@ -59,7 +59,9 @@ export function trafficSummary(
       (one, other) =>
         Number(other.problem !== null) - Number(one.problem !== null) || (other.waiting ?? 0) - (one.waiting ?? 0),
     );
-  const top = busiest?.lines.slice(0, maxLines) ?? [];
+  const top = (busiest?.lines ?? [])
+    .toSorted((one, other) => (other.failedShare ?? 0) - (one.failedShare ?? 0))
+    .slice(0, maxLines);
   const missing = busiest?.shown == null ? 'Traffic is recorded once a minute. There is none yet' : busiest.sentence;
   return {
     ...{ trafficOf: busiest?.instance ?? null, top, topMissing: top.length > 0 ? null : `${missing}.` },

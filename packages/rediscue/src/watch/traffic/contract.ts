@@ -10,6 +10,7 @@ const Line = z.object({
   client: z.string().nullable().meta({ description: 'Null: no connection was seen to send this command.' }),
   timeShare: count.meta({ description: 'Its part of the time of all commands, from 0 to 1.' }),
   callsPerSecond: z.number(),
+  failedShare: z.number().optional().meta({ description: 'The part of its calls that was refused or failed, if any.' }),
   microsPerCall: count,
   bytesOutPerSecond: count,
   isEstimated: z.boolean().meta({ description: "The command's measured total was divided among several lines." }),

@@ -68,10 +68,11 @@ function summaryOf(window: TrafficWindow): ServerTraffic['windows'][number] {
 }
 
 const linesOf = (window: TrafficWindow): ServerTraffic['lines'] =>
-  (window.lines ?? []).map(({ command, keys, client, calls, micros, bytesOut, isEstimated, onset }) => ({
+  (window.lines ?? []).map(({ command, keys, client, calls, errors, micros, bytesOut, isEstimated, onset }) => ({
     ...{ command, keys, client, isEstimated },
     timeShare: per(micros, window.micros),
     callsPerSecond: per(calls, secondsOf(window)) ?? 0,
+    ...(errors ? { failedShare: Math.min(1, per(errors, calls) ?? 1) } : {}),
     microsPerCall: per(micros, calls),
     bytesOutPerSecond: per(bytesOut, secondsOf(window)),
     onset: onset && onsetText(onset, iso),

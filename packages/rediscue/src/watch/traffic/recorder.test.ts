@@ -1,10 +1,12 @@
 import { expect, test } from 'vitest';
 import { trafficBetween } from '../../diagnose/traffic/between.ts';
 import { reading } from '../../diagnose/traffic/readings.fixture.ts';
-import type { Traffic } from '../../facts/traffic.ts';
+import type { Traffic, TrafficLine } from '../../facts/traffic.ts';
 import type { PlannedServer } from '../agent/plan.ts';
+import { trafficSummary } from '../summary/index.ts';
 import { trafficDocument } from './document.ts';
 import { TrafficRecorder } from './recorder.ts';
+import { windowOf } from './window.ts';
 
 const instance = 'cache:6379';
 const server = { subject: { instance } } as PlannedServer;
@@ -130,4 +132,14 @@ test('a window keeps 20 lines with short names, and the page shows the one that 
     'KEYS from turn-relay takes 100 % of the time of all commands, new since 2026-12-21T14:02:00.000Z',
   );
   expect(at(start - 1)).toMatchObject({ sentence: 'No traffic was recorded at that time', lines: [] });
+});
+
+test('a refused command leads the top commands, although it takes no time and its client is gone', () => {
+  const traffic = trafficOf(usual);
+  const read = traffic.lines[0] as TrafficLine;
+  const refused: TrafficLine = { ...read, command: 'SET', client: null, calls: 300, errors: 300, micros: 0 };
+  const lines = [...Array.from({ length: 25 }, () => ({ ...read })), refused];
+  const windows = [windowOf(instance, start, { ...traffic, lines }, () => null)];
+  const document = trafficDocument({ instance, servers: [instance], windows, at: null, queues: null });
+  expect(trafficSummary(document, []).top[0]).toMatchObject({ command: 'SET', callsPerSecond: 5, failedShare: 1 });
 });

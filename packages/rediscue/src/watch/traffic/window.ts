@@ -14,6 +14,8 @@ export interface StoredLine {
   keys: string | null;
   client: string | null;
   calls: number;
+  /** Those that were refused or failed. */
+  errors?: number;
   micros: number | null;
   bytesIn: number | null;
   bytesOut: number | null;
@@ -50,8 +52,8 @@ const rounded = (value: number | null): number | null => (value === null ? null 
 /**
  * The agent's own diagnoses send a few commands each minute, and their connections are gone when clients are listed.
  */
-const isNoise = ({ client, calls, micros }: TrafficLine, windowMs: number): boolean =>
-  client === null && calls < windowMs / 100 && (micros ?? 0) < windowMs * 10;
+const isNoise = ({ client, calls, errors = 0, micros }: TrafficLine, windowMs: number): boolean =>
+  client === null && errors < windowMs / 1000 && calls < windowMs / 100 && (micros ?? 0) < windowMs * 10;
 
 export function windowOf(
   instance: string,
@@ -59,9 +61,13 @@ export function windowOf(
   { windowMs, totals, commands, lines, sample }: Traffic,
   onsetOf: (line: TrafficLine) => Onset | null,
 ): TrafficWindow {
-  const stored = lines
+  // A refused command takes no time, so it would be the first to be left out.
+  const kept = lines
     .filter((line) => !isNoise(line, windowMs))
-    .slice(0, maxLines)
+    .toSorted((one, other) => (other.errors ?? 0) - (one.errors ?? 0))
+    .slice(0, maxLines);
+  const stored = lines
+    .filter((line) => kept.includes(line))
     .map(
       (line): StoredLine => ({
         command: shortName(line.command),
@@ -69,6 +75,7 @@ export function windowOf(
         client: line.client && shortName(line.client.label),
         ...{ calls: Math.round(line.calls), micros: rounded(line.micros) },
         ...{ bytesIn: rounded(line.bytesIn), bytesOut: rounded(line.bytesOut) },
+        ...(line.errors !== undefined && { errors: Math.round(line.errors) }),
         isEstimated: line.estimated.includes('calls') || line.estimated.includes('time'),
         onset: onsetOf(line),
       }),

@@ -119,7 +119,7 @@ const operations: readonly Operation[] = [
     ...{ method: 'get', path: '/api/v1/traffic', id: 'getTraffic', answers: 'ServerTraffic' },
     what: 'Which commands and clients took the time of a server in one minute, and its queues.',
     parameters: [
-      { name: 'instance', what: 'The server, as host:port. Default: the first primary.' },
+      { name: 'instance', what: 'The server, as host:port. Default: the primary with a problem, or the first.' },
       { name: 'at', what: `${timeFormat} Default: the last minute that was recorded.` },
     ],
   },

@@ -1,4 +1,6 @@
 import { hourMs } from '../../../common/duration.ts';
+import { wrongNow } from '../../agent/status.ts';
+import { hitBy } from '../../overview/affected.ts';
 import type { ServerTraffic } from '../../traffic/contract.ts';
 import { trafficDocument } from '../../traffic/document.ts';
 import { problems } from '../problems.ts';
@@ -6,19 +8,22 @@ import type { Watching } from './watching.ts';
 
 const shownMs = hourMs;
 
-/** The traffic of one server at a time, or now. Without a name, it is that of the first primary. */
+/** The traffic of one server at a time, or now. Without a name: the primary with a problem, or the first. */
 export async function serverTraffic(
   { agent, store }: Watching,
   named: string | null,
   at: number | null,
   now: number,
 ): Promise<ServerTraffic> {
-  const servers = [...agent.members]
+  const members = [...agent.members];
+  const [worst] = wrongNow(agent);
+  const hit = new Set(worst === undefined ? [] : hitBy(worst, members));
+  const ordered = members
     .filter(({ planned }) => !planned.isSentinel)
-    .toSorted((a, b) => Number(b.last?.role === 'primary') - Number(a.last?.role === 'primary'))
-    .map(({ planned }) => planned.subject.instance);
+    .toSorted((a, b) => Number(b.last?.role === 'primary') - Number(a.last?.role === 'primary'));
+  const servers = ordered.map(({ planned }) => planned.subject.instance);
   if (named !== null && !servers.includes(named)) throw problems.unknownServer();
-  const instance = named ?? servers[0] ?? null;
+  const instance = named ?? ordered.find((each) => hit.has(each))?.planned.subject.instance ?? servers[0] ?? null;
   if (instance === null) return trafficDocument({ instance, servers, windows: [], at, queues: null });
   const to = Math.min(now, (at ?? now) + shownMs / 2);
   const from = to - shownMs;
