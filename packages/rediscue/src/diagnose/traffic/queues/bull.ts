@@ -1,8 +1,11 @@
-import { numberOf, text } from '../../../redis/index.ts';
+import { numberOf, type Reply, text } from '../../../redis/index.ts';
 import { type Address, addressIn, ageOf, type Library, type Source, sum } from './library.ts';
 
 /** With the usual prefix, any key of a queue shows it, also a job's. */
 const usualKey = /^((?:.*:)?\{?bull(?:mq)?\}?):([^:]+):[^:]/;
+/** Bull allows colons in a queue's name. A job's ID may have them too, so both readings are tried. */
+const longNameKey = /^((?:.*:)?\{?bull\}?):([^:]+:.+):(?:wait|paused|active|delayed|id|stalled-check)$/;
+const longNameJob = /^((?:.*:)?\{?bull\}?):([^:]+(?::(?!repeat:|de:)[A-Za-z_}-]+)+):\d+$/;
 /** With another prefix, only names that hardly anybody else uses. */
 const ownKey = /^(.+):([^:]+):(?:stalled-check|waiting-children|meta-paused)$/;
 const typedKey = /^(.+):([^:]+):(?:wait|events)$/;
@@ -13,10 +16,13 @@ const workerName = ({ prefix, name }: Address): string => `${prefix}:${Buffer.fr
 /** BullMQ and Bull: `PREFIX:NAME:wait` and its neighbours hold IDs, and each job is a hash. */
 export const bull: Library = {
   id: 'bullmq',
-  queueOf: (key, type) =>
-    addressIn(usualKey, key) ??
-    addressIn(ownKey, key) ??
-    (type === (key.endsWith(':wait') ? 'list' : 'stream') ? addressIn(typedKey, key) : null),
+  queueOf(key, type) {
+    const usual = [usualKey, longNameKey, longNameJob].flatMap((pattern) => addressIn(pattern, key) ?? []);
+    if (usual.length > 0) return usual;
+    return (
+      addressIn(ownKey, key) ?? (type === (key.endsWith(':wait') ? 'list' : 'stream') ? addressIn(typedKey, key) : null)
+    );
+  },
   queueOfClient(client) {
     const found = addressIn(/^(.+?):([A-Za-z\d+/]{2,}={0,2})(?::w:.*)?$/, client);
     if (found === null) return null;
@@ -39,7 +45,7 @@ export const bull: Library = {
       meta,
       isBullPaused,
       position,
-      created,
+      job,
       workers,
     ] = await Promise.all([
       lookup.count('GET', keyOf('id')),
@@ -53,7 +59,7 @@ export const bull: Library = {
       lookup.get('HMGET', keyOf('meta'), 'paused', 'opts.maxLenEvents'),
       lookup.exists(keyOf('meta-paused')),
       next,
-      next.then((id) => (id === undefined ? undefined : lookup.get('HGET', keyOf(id), 'timestamp'))),
+      next.then((id) => (id === undefined ? undefined : lookup.get('HMGET', keyOf(id), ...timeFields))),
       countWorkers(address, keyOf, source),
     ]);
     const [pausedFlag, maxEvents] = Array.isArray(meta) ? meta.map(text) : [];
@@ -66,13 +72,29 @@ export const bull: Library = {
         name: address.name.replace(/^\{(.+)\}$/, '$1'),
         key: keyOf('wait'),
         ...{ waiting, active, delayed, failed, finished, workers, position },
-        oldestMs: ageOf(numberOf(text(created)), nowMs),
+        oldestMs: ageOf(dueAt(job), nowMs),
         isPaused: pausedFlag !== undefined || (paused ?? 0) > 0 || (Array.isArray(meta) ? isBullPaused : null),
         addedTotal: id,
       },
     ];
   },
 };
+
+const timeFields = ['timestamp', 'opts', 'processedOn', 'attemptsMade', 'atm'];
+
+/** When a job began to wait. Unknown for one that has run before: nothing records when it came back. */
+function dueAt(job: Reply | undefined): number | undefined {
+  const [timestamp, options = '', ...runs] = Array.isArray(job) ? job.map(text) : [];
+  const createdAt = numberOf(timestamp);
+  if (createdAt === undefined || runs.some((each) => Number(each) > 0)) return undefined;
+  try {
+    // The job's own field `delay` is set to 0 when it is due.
+    const { delay } = JSON.parse(options) as { delay?: unknown };
+    return createdAt + Math.max(0, Number(delay) || 0);
+  } catch {
+    return createdAt;
+  }
+}
 
 /** Some services and cluster clients drop the names of connections. Such a worker still leaves keys that expire. */
 async function countWorkers(address: Address, keyOf: (part: string) => string, source: Source): Promise<number | null> {

@@ -1,8 +1,10 @@
+import { text } from '../../../redis/index.ts';
+import { parseBinding, usualSeparator } from './kombu-binding.ts';
 import { type Library, readList, sum } from './library.ts';
+import type { Lookup } from './lookup.ts';
 
-/** Kombu joins the parts of a binding with this, and a queue's name with a priority. */
-const separator = '\x06\x16';
-const priorities = [3, 6, 9];
+/** `priority_steps` chooses among these. Each has a list of its own, and priority 0 has the queue's name. */
+const priorities = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 
 /** Each worker has queues of its own, for remote control and events. */
 const isInternal = (name: string): boolean => /pidbox$|^celeryev(\.|$)/.test(name);
@@ -12,20 +14,26 @@ export const celery: Library = {
   id: 'celery',
   queueOf: () => null,
   // Unless routes say otherwise, a queue has an exchange of the same name.
-  registryOf: (list) => `_kombu.binding.${list.split(separator)[0]}`,
+  registriesOf: (list) =>
+    [list, list.replace(/[^a-z\d]+[1-9]$/i, '')]
+      .filter((name) => !name.includes(usualSeparator))
+      .map((name) => `_kombu.binding.${name}`),
   registry: {
     key: '_kombu.binding.celery',
     pattern: /^(.*)_kombu\.binding\.(?!.*pidbox$|celeryev$).+$/,
     nameOf(binding) {
-      const name = binding.split(separator)[2];
+      const name = parseBinding(binding)?.name;
       return !name || isInternal(name) ? null : name;
     },
+    // The bindings from before a change of `sep` stay in the set.
+    separatorsIn: (bindings) => [...new Set(bindings.flatMap((each) => parseBinding(each)?.separator ?? []))],
   },
-  async read({ prefix, name }, source) {
+  async read({ prefix, name, separators = [] }, source) {
     const key = prefix + name;
+    const otherKeys = separators.flatMap((separator) => priorities.map((priority) => key + separator + priority));
     const [list, ...others] = await Promise.all([
       readList(source, key, 'right'),
-      ...priorities.map((priority) => source.lookup.count('LLEN', `${key}${separator}${priority}`)),
+      ...otherKeys.map((other) => lengthOf(other, source.lookup)),
     ]);
     const waiting = sum(list.waiting, ...others);
     if (waiting === null) return [];
@@ -34,6 +42,12 @@ export const celery: Library = {
     // If it is not blocked, the worker is busy, and may be ours.
     const hasNoWorker = clients?.every(({ command, flags }) => command !== 'brpop' || flags.includes('b'));
     const ends = waiting === list.waiting ? list.ends : undefined;
-    return [{ library: 'celery', name, key, waiting, ends, workers: hasNoWorker ? 0 : null }];
+    return [{ library: 'celery', name, key, otherKeys, waiting, ends, workers: hasNoWorker ? 0 : null }];
   },
 };
+
+/** With a separator such as `:`, the name may be that of another key of the app. */
+async function lengthOf(key: string, lookup: Lookup): Promise<number | null> {
+  const type = key.includes(usualSeparator) ? undefined : text(await lookup.get('TYPE', key));
+  return type === undefined || type === 'list' ? lookup.count('LLEN', key) : 0;
+}

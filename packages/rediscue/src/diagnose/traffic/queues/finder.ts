@@ -55,11 +55,12 @@ export class QueueFinder {
       // A name that isn't text can't be sent back.
       if (key.length > maxNameLength || key.includes('\uFFFD')) continue;
       for (const library of libraries) {
-        this.#add(library, library.queueOf(key, type));
-        const set = type === 'list' ? library.registryOf?.(key) : key;
-        const prefix = set === undefined ? undefined : library.registry?.pattern.exec(set)?.[1];
-        if (set === undefined || prefix === undefined || this.#readNow.has(set)) continue;
-        if (this.#registries.size < maxRegistries) this.#registries.set(set, { library, prefix });
+        for (const address of [library.queueOf(key, type)].flat()) this.#add(library, address);
+        for (const set of type === 'list' ? (library.registriesOf?.(key) ?? []) : [key]) {
+          const prefix = library.registry?.pattern.exec(set)?.[1];
+          if (prefix === undefined || this.#readNow.has(set)) continue;
+          if (this.#registries.size < maxRegistries) this.#registries.set(set, { library, prefix });
+        }
       }
     }
   }
@@ -88,10 +89,12 @@ export class QueueFinder {
     await Promise.all(
       sets.map(async ([key, { library, prefix }]) => {
         this.#readNow.add(key);
-        for (const member of (await lookup.members(key))?.members ?? []) {
+        const members = (await lookup.members(key))?.members ?? [];
+        const separators = library.registry?.separatorsIn?.(members);
+        for (const member of members) {
           const name = library.registry?.nameOf(member);
           if (!name || name.length > maxNameLength) continue;
-          this.#add(library, { prefix, name });
+          this.#add(library, { prefix, name, separators });
           if (this.#knownRegistries.size < maxRegistries / 2) this.#knownRegistries.add(key);
         }
       }),
@@ -122,7 +125,7 @@ export class QueueFinder {
     const candidate = { library, ...address };
     // Thousands of plain lists or streams must leave room for the queues of libraries.
     const room = library === list || library === stream ? maxCandidates / 2 : maxCandidates;
-    if (this.#candidates.size < room && !this.#candidates.has(idOf(candidate)))
+    if (this.#candidates.size < room || this.#candidates.has(idOf(candidate)))
       this.#candidates.set(idOf(candidate), candidate);
   }
 }

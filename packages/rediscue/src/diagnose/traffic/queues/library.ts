@@ -8,6 +8,8 @@ import type { Lookup } from './lookup.ts';
 export interface Address {
   prefix: string;
   name: string;
+  /** What joins the parts of its keys' names, where the app can choose that. */
+  separators?: readonly string[] | undefined;
 }
 
 /** The two ends of a list. Checksums stay in this process, and are only compared with the next reading. */
@@ -32,6 +34,8 @@ export interface State
   /** Changes whenever a job is taken. */
   position?: string | undefined;
   ends?: Ends | undefined;
+  /** Further lists that `waiting` counts. They are no queues of their own. */
+  otherKeys?: readonly string[];
 }
 
 export type Client = Pick<ClientLine, 'name' | 'command' | 'flags' | 'database'>;
@@ -51,14 +55,19 @@ export interface Source {
 
 export interface Library {
   id: QueueLibrary;
-  /** The queue that a key belongs to. `type` is undefined if only the name is known. */
-  queueOf(key: string, type: string | undefined): Address | null;
+  /** The queue that a key belongs to, or all that it may belong to. `type` is undefined if only the name is known. */
+  queueOf(key: string, type: string | undefined): Address | Address[] | null;
   /** The queue of a worker that names its connection. */
   queueOfClient?(name: string): Address | null;
   /** A set that lists the queues: its name without a prefix, and the queue that a member stands for. */
-  registry?: { key: string; pattern: RegExp; nameOf(member: string): string | null };
-  /** The set that would name this list, where a queue can have any name. */
-  registryOf?(list: string): string;
+  registry?: {
+    key: string;
+    pattern: RegExp;
+    nameOf(member: string): string | null;
+    separatorsIn?(members: readonly string[]): string[];
+  };
+  /** The sets that would name this list, where a queue can have any name. */
+  registriesOf?(list: string): string[];
   /** Empty if this is no queue after all. */
   read(address: Address, source: Source): Promise<State[]>;
 }

@@ -204,3 +204,29 @@ test('thousands of queues are counted, not read, and tokens in their names are n
   expect(all.leftOut).toBeGreaterThan(0);
   expect(JSON.stringify(all)).not.toContain(token);
 });
+
+test.each([
+  ['\x06\x16', 'mail_queue\x06\x16\x06\x16mail_queue'],
+  [':', 'mail_queue::mail_queue'],
+  ['::', 'a__route::::mail_queue'],
+  [':', 'mail.#:^mail\\..*?$:mail_queue'],
+])('Celery: counts all priorities once, with the separator %j and the binding %j', async (separator, binding) => {
+  await client.call('SADD', '_kombu.binding.mail_queue', binding, 'old\x06\x16\x06\x16mail_queue');
+  for (const priority of [1, 5, 9]) await client.call('LPUSH', `mail_queue${separator}${priority}`, ...jobs(2));
+  await client.call('SET', 'mail_queue:2', 'no list');
+  const { queues } = await (await watchQueues(world, server)).read();
+  expect(queues).toMatchObject([{ library: 'celery', name: 'mail_queue', waiting: 6 }]);
+});
+
+test('Bull: a name may have colons, and a job waits from when it is due', async () => {
+  const options = JSON.stringify({ backoff: { delay: 5 }, delay: 3_600_000 });
+  await client.call('SET', 'bull:email:send:id', '1');
+  await client.call('LPUSH', 'bull:email:send:wait', '1');
+  await client.call('HSET', 'bull:email:send:1', 'timestamp', `${Date.now() - 3_605_000}`, 'opts', options);
+  const watched = await watchQueues(world, server);
+  const { queues } = await watched.read();
+  expect(queues).toMatchObject([{ name: 'email:send', waiting: 1 }]);
+  expect(queues[0]?.oldestMs).toBeLessThan(120_000);
+  await client.call('HSET', 'bull:email:send:1', 'attemptsMade', '1');
+  expect(await watched.queue('email:send')).toMatchObject({ oldestMs: null });
+});

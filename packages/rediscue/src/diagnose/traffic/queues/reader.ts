@@ -10,7 +10,7 @@ export type { QueueServer } from './lookup.ts';
 
 type Info = ReadonlyMap<string, string>;
 
-/** A queue takes up to 16 look-ups. */
+/** A queue takes up to about 20 look-ups. */
 const maxRead = 100;
 
 export interface Search {
@@ -62,8 +62,9 @@ export class QueueReader {
   /** Searches for more queues. Returns whether there may be any. */
   async find({ info, keys = [], clients, hasAllKeys = false, steps }: Search): Promise<boolean> {
     const finder = this.#finder;
-    finder.addKeys(keys);
+    // Workers come first: their names show where a prefix ends, and a key with several colons doesn't.
     finder.addClients(clients ?? []);
+    finder.addKeys(keys);
     const hasStats = [...info.keys()].some((field) => field.startsWith('cmdstat_'));
     const isEmpty = hasAllKeys && keys.length === 0;
     const types = (['list', 'stream'] as const).filter(
@@ -121,8 +122,9 @@ export class QueueReader {
   async #readAll(candidates: readonly Candidate[], source: Source): Promise<Map<string, State>> {
     const found = await Promise.all(candidates.map((candidate) => candidate.library.read(candidate, source)));
     const states = new Map<string, State>();
+    const counted = new Set(found.flat().flatMap(({ otherKeys = [] }) => otherKeys));
     for (const [index, candidate] of candidates.entries()) {
-      const own = (found[index] ?? []).filter((state) => !states.has(idOf(state)));
+      const own = (found[index] ?? []).filter((state) => !states.has(idOf(state)) && !counted.has(state.key));
       for (const state of own) states.set(idOf(state), state);
       // Short-lived lists would otherwise use up the room in a reader that stays open.
       const isGone = own.length === 0 || (candidate.library.id === 'list' && own[0]?.waiting === 0);
