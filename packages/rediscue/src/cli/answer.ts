@@ -115,7 +115,9 @@ async function call(command: Command, given: readonly string[], outerWorld: Worl
   const { words: rest, world: allowing } = withoutAllowOption(given, outerWorld);
   const read = readCall(command, rest);
   if (read === 'help') return { status: 0, stdout: commandHelp(command, await allowing.commands(), allowing.stdout) };
-  const world = await printer.begin(command, read, allowing);
+  const begun = await printer.begin(command, read, allowing);
+  // A script may read JSON from both streams, so it gets no lines of progress.
+  const world: World = read.options.json ? { ...begun, progress: (text) => begun.progress(text) } : begun;
   if (stackCommands.has(command.name)) refuseForStack(command, read);
   // Some commands define `--quiet` themselves.
   if (!read.options.quiet || command.options.quiet !== undefined) return start(command, read, rest, world);

@@ -1,5 +1,5 @@
 import type { QuestionOptions } from '../common/consent.ts';
-import type { Context } from '../common/context.ts';
+import type { Context, ProgressOptions } from '../common/context.ts';
 import type { WhichRedis } from '../common/printed-command.ts';
 
 /** An option as data: parsing, help, completion and the manual's page all come from it. */
@@ -73,8 +73,8 @@ export interface World extends Context {
   stdin?(): AsyncIterable<Buffer> | null;
   stdout: Terminal;
   stderr: Terminal;
-  /** Shows on a terminal that something is going on; lines elsewhere are not written. */
-  progress(text: () => string): Disposable;
+  /** Shows on a terminal that something is going on. */
+  progress(text: () => string, options?: ProgressOptions): Disposable;
   /** Writes to stdout now: for commands that keep running and report what happens. */
   print(text: string): void;
   /** Writes to stderr now, also if a program reads the result: what somebody should know before the command goes on. */

@@ -38,7 +38,7 @@ export async function main(argv: readonly string[]): Promise<never> {
       clearProgress();
       process.stderr.write(sentences(hideSecrets(text), stderr));
     },
-    progress: (text) => startProgress(process.stderr, stderr, () => hideSecrets(text())),
+    progress: (text, options) => startProgress(process.stderr, stderr, () => hideSecrets(text()), options),
     ask: async (question, options) => {
       const { ask } = await import('./ask.ts');
       // The answers behind it need room, too.

@@ -22,3 +22,13 @@ test('other output finds an empty line, and progress goes on below it', () => {
   clearProgress();
   expect(screen).toBe(end);
 });
+
+test.each([true, false])('a pipe gets a line every 30 s only from work that asks for it: %s', (isLogged) => {
+  const lines: string[] = [];
+  const pipe = { isTerminal: false, colour: false, unicode: false, width: 80 };
+  const progress = startProgress({ write: (text) => lines.push(text) }, pipe, () => `${lines.length}`, { isLogged });
+  vi.advanceTimersByTime(89_000);
+  progress[Symbol.dispose]();
+  vi.advanceTimersByTime(60_000);
+  expect(lines).toEqual(isLogged ? ['0\n', '1\n'] : []);
+});

@@ -1,8 +1,10 @@
+import type { ProgressOptions } from '../common/context.ts';
 import type { Terminal } from './command.ts';
 
 /** Short work needs no sign of progress. */
 const appearAfterMs = 300;
 const everyMs = 100;
+const logEveryMs = 30_000;
 
 /** Lines that are on the screen now: each clears itself. */
 const visible = new Set<() => void>();
@@ -12,13 +14,17 @@ export function clearProgress(): void {
   for (const clear of visible) clear();
 }
 
-/** A line that shows progress while the work runs, and then disappears. Nothing without a terminal. */
+/** On a terminal, a line that shows progress while the work runs, and then disappears. */
 export function startProgress(
   stream: { write(text: string): unknown },
   terminal: Terminal,
   text: () => string,
+  { isLogged = false }: ProgressOptions = {},
 ): Disposable {
-  if (!terminal.isTerminal) return { [Symbol.dispose]: () => undefined };
+  if (!terminal.isTerminal) {
+    const log = isLogged ? setInterval(() => stream.write(`${text()}\n`), logEveryMs).unref() : undefined;
+    return { [Symbol.dispose]: () => clearInterval(log) };
+  }
   const frames = terminal.unicode ? ['⠋', '⠙', '⠹', '⠸', '⠼', '⠴', '⠦', '⠧', '⠇', '⠏'] : ['|', '/', '-', '\\'];
   let count = 0;
   let repeat: NodeJS.Timeout | undefined;

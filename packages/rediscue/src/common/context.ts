@@ -20,10 +20,15 @@ export const unattendedContext = (own: Pick<Context, 'folder' | 'environment' | 
   onInterrupt: () => ({ [Symbol.dispose]: () => undefined }),
 });
 
+export interface ProgressOptions {
+  /** Without a terminal, long work prints a line now and then. */
+  isLogged?: boolean;
+}
+
 /** Callbacks of a request that report how the work goes. A caller that shows nothing leaves them out. */
 export interface Progress {
   /** Shows that something is going on, until it is disposed of. */
-  progress?(text: () => string): Disposable;
+  progress?(text: () => string, options?: ProgressOptions): Disposable;
   /** Something that a person should know before the command goes on. It ends with a line break. */
   note?(text: string): void;
 }

@@ -53,7 +53,7 @@ export async function performStep(given: SingleStep, context: Context): Promise<
   const { operation, target, runbook } = given;
   const { title } = describe(operation);
   let doing = title;
-  using _ = given.progress?.(() => doing);
+  using _ = given.progress?.(() => doing, { isLogged: true });
   const start = { runbook, title, ...nameInJournal(given.named, target), by: 'person' } as const;
   using kept = openJournal(context.folder, { ...start, operations: [operation], causes: [] });
   const { journal } = kept;

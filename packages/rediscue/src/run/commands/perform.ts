@@ -124,7 +124,7 @@ async function withTools<Result>(
 ): Promise<Result> {
   const { record, folder } = journal;
   let doing = 'starting';
-  using _ = context.progress?.(() => doing);
+  using _ = context.progress?.(() => doing, { isLogged: true });
   const onStep = (index: number) => {
     const operation = record.operations[index];
     if (operation === undefined) return;
