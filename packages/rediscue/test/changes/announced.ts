@@ -92,8 +92,7 @@ export function unannouncedByUndo(differences: readonly Difference[], printed: s
 /** What a change did, and its undo has left without saying so. It has to count the keys, and name the settings. */
 export function leftUnannounced(differences: readonly Difference[], printed: string, before: Items): Difference[] {
   const text = unwrapped(printed);
-  const isOlderCopy = ({ kind }: Difference) => kind === 'replaced' && /between its copy and its deletion/.test(text);
-  const left = unannouncedByUndo(differences, printed, before).filter((each) => !isOlderCopy(each));
+  const left = unannouncedByUndo(differences, printed, before);
   const exceptions = /except for this(.*)/i.exec(text)?.[1];
   if (exceptions === undefined) return left;
   const counted = [...exceptions.matchAll(/([\d,]+) keys?\b/g)].reduce(

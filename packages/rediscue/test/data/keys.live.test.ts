@@ -188,8 +188,9 @@ describe('rediscue keys delete', () => {
       kept: null,
     });
     expect(await client.call('DBSIZE')).toBe(100);
-    // Nothing that holds up others: no KEYS, no script, no DEL.
-    expect(String(await client.call('INFO', 'commandstats'))).not.toMatch(/cmdstat_(keys|eval\w*|del|flush\w+):/);
+    // Nothing that holds up others: no KEYS, no DEL, and no script for more than one key.
+    expect(String(await client.call('INFO', 'commandstats'))).not.toMatch(/cmdstat_(keys|del|flush\w+):/);
+    expect(Number(/\d+/.exec(String(await client.info('cmdstat_eval'))))).toBeGreaterThanOrEqual(2502);
     client.close();
   });
 

@@ -3,6 +3,7 @@ import { bytes } from '../../common/bytes.ts';
 import { plural } from '../../common/plural.ts';
 import { quoted } from '../../common/quoted.ts';
 import { lostRulesText } from '../../data/compaction-rules.ts';
+import { writeNotes } from '../../data/keys/change/delete-notes.ts';
 import { type DeleteResult, deleteKeys, grouped, keysErrors, restoreKeys } from '../../data/keys/index.ts';
 import { encodeCommands } from '../../redis/index.ts';
 import { runErrors } from '../errors.ts';
@@ -40,8 +41,7 @@ export const deleteKeysStep = defineOperation('delete-keys', Input, {
   loses: ({ copy }, way) => {
     // An undo replaces no key, and needs the waiver to evict one.
     if (way === 'undo') return { keys: 'on-request' };
-    if (copy === null) return { keys: 'on-request', gone: 'the deleted keys' };
-    return { keys: 'own-copy', gone: 'a write to a key between its copy and its deletion' };
+    return copy === null ? { keys: 'on-request', gone: 'the deleted keys' } : { keys: 'own-copy' };
   },
   foresee: async ({ bytes: size, copy }, tools, way) => {
     const why = way === 'do' || copy === null || tools.acceptsDataLoss ? null : await evictionFor(size, tools);
@@ -63,7 +63,8 @@ export const deleteKeysStep = defineOperation('delete-keys', Input, {
           const done = await deleteKeys(server, pattern, file?.add ?? null, tools.signal, onProgress);
           total.deleted += done.deleted;
           total.tooBig += done.tooBig;
-          if (done.withoutRules) total.withoutRules = (total.withoutRules ?? 0) + done.withoutRules;
+          for (const count of ['withoutRules', 'changing', 'unguarded'] as const)
+            if (done[count]) total[count] = (total[count] ?? 0) + done[count];
           total.failed += done.failed;
           total.firstFailure ??= done.firstFailure;
           sofar = 0;
@@ -80,6 +81,9 @@ export const deleteKeysStep = defineOperation('delete-keys', Input, {
     const { deleted, tooBig, failed, firstFailure } = total;
     const text =
       `${plural(deleted, 'key')} deleted` +
+      writeNotes(total, '--set save=no')
+        .map((note) => `. ${note}`)
+        .join('') +
       (total.withoutRules ? `. ${lostRulesText(total.withoutRules)}` : '') +
       (tooBig === 0
         ? ''

@@ -5,6 +5,7 @@ import { jsonText } from '../../../common/json-text.ts';
 import { quoted } from '../../../common/quoted.ts';
 import { clean, plural } from '../../../common/text/layout.ts';
 import { lostRulesText } from '../../../data/compaction-rules.ts';
+import { writeNotes } from '../../../data/keys/change/delete-notes.ts';
 import { keptName } from '../../../data/keys/change/kept-file.ts';
 import { grouped, type KeysReport, reportWithoutTokens, toPlanText } from '../../../data/keys/index.ts';
 import { deleteMatching } from '../../../run/commands/keys/delete.ts';
@@ -52,6 +53,7 @@ export async function runDelete(
             : `To undo this: ${undo}${text === undefined ? '' : ` ${quoted(text)}`}`,
         ]),
     ...(document.withoutRules ? [`${lostRulesText(document.withoutRules)}.`] : []),
+    ...writeNotes(document, '--no-keep').map((note) => `${note}.`),
     ...(document.tooBig === 0
       ? []
       : [
@@ -63,7 +65,10 @@ export async function runDelete(
       : [`The server refused ${plural(document.failed, 'command')}. First error: ${document.firstFailure}`]),
   ];
   const stdout = options.json ? jsonText(document) : `${lines.join('\n')}\n`;
-  return withVerdict({ status: document.failed + document.tooBig === 0 ? 0 : 1, stdout }, verdict);
+  return withVerdict(
+    { status: document.failed + document.tooBig === 0 && !document.changing ? 0 : 1, stdout },
+    verdict,
+  );
 }
 
 /** A century. */

@@ -14,9 +14,18 @@ const maxCopyBytes = 1024 * 1024;
 /** Several keys are asked for at a time where they have no more than this together. */
 const pieceBytes = 256 * 1024;
 
+export interface CopiedKey {
+  key: Buffer;
+  /** The replies to DUMP and PTTL. */
+  value: Buffer;
+  leftMs: number;
+  /** By `performance.now`. */
+  askedAt: number;
+}
+
 /** Keys that were copied at a time, and commands that bring them back. */
-interface Copies {
-  keys: Buffer[];
+export interface Copies {
+  keys: CopiedKey[];
   restores: Command[];
   /** How many are time series whose compaction rules the commands don't bring back. */
   withoutRules: number;
@@ -29,6 +38,11 @@ interface NotCopied {
 
 /** The command that measures a key for `copiesOf`. It samples only a few elements of a collection of any size. */
 export const sizeOf = (key: Buffer): Command => ['MEMORY', 'USAGE', key];
+
+export const dumpOf = (key: Buffer): Command[] => [
+  ['PTTL', key],
+  ['DUMP', key],
+];
 
 interface SizedKey {
   key: Buffer;
@@ -83,6 +97,7 @@ export async function* copiesOf(
       return bytes === undefined || isErrorOf(bytes, 'bad-request') ? (roughOf.get(key) ?? null) : bytes;
     });
     for (const piece of piecesOf(small(some, exact), pieceBytes)) {
+      const askedAt = performance.now();
       const replies = await dumpsOf(ask, piece, onTooBig);
       const now = Date.now();
       const series = await seriesWithRules(ask, piece, (index) => replies[2 * index + 1]);
@@ -91,7 +106,7 @@ export async function* copiesOf(
         const [leftMs, value] = [replies[2 * index], replies[2 * index + 1]];
         if (value instanceof RedisError) onRefused(value);
         if (!Buffer.isBuffer(value) || typeof leftMs !== 'number') continue;
-        copies.keys.push(key);
+        copies.keys.push({ key, value, leftMs, askedAt });
         copies.restores.push(...restoring(key, value, leftMs, now, takesTime));
       }
       if (copies.keys.length > 0) yield copies;
@@ -120,12 +135,7 @@ async function estimatedSizes(ask: Ask, keys: readonly Buffer[]): Promise<Reply[
  */
 async function dumpsOf(ask: Ask, keys: readonly Buffer[], onTooBig: () => void): Promise<Reply[]> {
   try {
-    return await ask(
-      keys.flatMap((key) => [
-        ['PTTL', key],
-        ['DUMP', key],
-      ]),
-    );
+    return await ask(keys.flatMap(dumpOf));
   } catch (error) {
     if (!isRediscueError(error) || error.code !== 'keys/unreadable') throw error;
     if (keys.length === 1) {

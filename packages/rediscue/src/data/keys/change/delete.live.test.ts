@@ -29,7 +29,8 @@ it('does not copy a key whose one big element hides among small ones', async () 
   await client.call('RPUSH', 'list', randomBytes(17 * 1024 * 1024));
   await client.call('SET', 'other', 'x');
   expect(await deleteAll(addressOf(server))).toMatchObject({ deleted: 1, tooBig: 1, failed: 0 });
-  expect(await client.info('cmdstat_dump')).toMatch(/^calls=1,/);
+  // The small key's copy, and the comparison with it.
+  expect(await client.info('cmdstat_dump')).toMatch(/^calls=2,/);
   client.close();
 });
 

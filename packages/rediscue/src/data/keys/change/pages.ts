@@ -6,7 +6,7 @@ import { roundTripOf } from '../live/round-trip.ts';
 import type { LiveServer } from '../live/server.ts';
 import { UseMeter } from '../live/use-meter.ts';
 
-/** Asks without a pause, so that nothing is written between a copy and a deletion. The next change makes up for it. */
+/** Asks without a pause, so that a deletion follows its copy closely. The next batch makes up for it. */
 export type Ask = (commands: readonly Command[]) => Promise<Reply[]>;
 
 export interface PageWork {

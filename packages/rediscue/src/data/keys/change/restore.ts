@@ -1,6 +1,7 @@
 import { type Command, RedisError, type Reply } from '../../../redis/index.ts';
 import { nameOf, readCommands } from '../load/commands.ts';
 import { type LoadTarget, partOf } from '../load/load.ts';
+import { bytesOf, newestCopies } from './newest-copies.ts';
 
 /** The servers that have the keys: one, or the parts of a cluster. */
 export type KeyServers = readonly [LoadTarget, ...LoadTarget[]];
@@ -25,7 +26,7 @@ export const restoreKeys = (
   servers: KeyServers,
   onProgress: (done: number) => void,
 ): Promise<RestoreResult> =>
-  restore(content, servers, onProgress, async ({ server }, commands) => {
+  restore(newestCopies(recordsIn(content)), servers, onProgress, async ({ server }, commands) => {
     const replies = await server.ask(
       commands.map((words) => words.filter((word, index) => index < 4 || String(word) !== 'REPLACE')),
     );
@@ -52,7 +53,7 @@ export const restoreExpiry = (
   servers: KeyServers,
   onProgress: (done: number) => void,
 ): Promise<RestoreResult> =>
-  restore(records, servers, onProgress, async ({ server }, shortened) => {
+  restore(recordsIn(records), servers, onProgress, async ({ server }, shortened) => {
     const now = Date.now();
     const lefts = await server.ask(shortened.map(([, key = '']) => ['PTTL', key]));
     const expires = (index: number, at: number) => {
@@ -73,9 +74,15 @@ export const restoreExpiry = (
     });
   });
 
+async function* recordsIn(content: AsyncIterable<Buffer>): AsyncGenerator<Command> {
+  // The database is selected already. A record that was cut off belongs to a key that was not changed yet.
+  for await (const commands of readCommands(content))
+    for (const { words, fault } of commands) if (fault === null && nameOf(words) !== 'SELECT') yield words;
+}
+
 /** `work` answers for each key with a reply, or with null if it stays. */
 async function restore(
-  content: AsyncIterable<Buffer>,
+  records: AsyncIterable<Command>,
   servers: KeyServers,
   onProgress: (done: number) => void,
   work: (part: LoadTarget, commands: readonly Command[]) => Promise<(Reply | null)[]>,
@@ -97,14 +104,11 @@ async function restore(
     bytes = 0;
     onProgress(done.restored + done.left);
   };
-  for await (const commands of readCommands(content))
-    for (const { words, fault } of commands) {
-      // The database is selected already. A record that was cut off belongs to a key that was not changed yet.
-      if (fault !== null || nameOf(words) === 'SELECT') continue;
-      batch.push(words);
-      bytes += words.reduce((sum, word) => sum + word.length, 0);
-      if (batch.length >= batchKeys || bytes >= batchBytes) await send();
-    }
+  for await (const words of records) {
+    batch.push(words);
+    bytes += bytesOf(words);
+    if (batch.length >= batchKeys || bytes >= batchBytes) await send();
+  }
   if (batch.length > 0) await send();
   return done;
 }

@@ -1,0 +1,18 @@
+import { plural } from '../../../common/plural.ts';
+import type { DeleteResult } from './delete.ts';
+
+/** Sentences about writes during a deletion, without their last full stop. `waiver` deletes without a copy. */
+export function writeNotes({ changing, unguarded }: DeleteResult, waiver: string): string[] {
+  const notes: string[] = [];
+  if (changing)
+    notes.push(
+      `${plural(changing, 'key')} kept changing while being saved, and stayed. Try again, or use ${waiver} to ` +
+        'delete without saving',
+    );
+  if (unguarded)
+    notes.push(
+      `Redis refused scripts and transactions, so a write just before the deletion of ${plural(unguarded, 'key')} ` +
+        'may be missing in the copy',
+    );
+  return notes;
+}

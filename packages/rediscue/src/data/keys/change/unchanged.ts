@@ -1,0 +1,113 @@
+import { createHash } from 'node:crypto';
+import { type Command, RedisError, type Reply, slotOf } from '../../../redis/index.ts';
+import type { LiveServer } from '../live/server.ts';
+import { type CopiedKey, dumpOf } from './copies.ts';
+import type { Ask } from './pages.ts';
+
+/** In place of UNLINK's reply: the key differs from its copy, and stays. */
+export const hasChanged = -1;
+
+/** ARGV: the SHA-1 of the copy, and the lowest and highest PTTL. It also runs on a server whose memory is full. */
+const script = `
+local value = redis.call('DUMP', KEYS[1])
+if not value then return 0 end
+local left = redis.call('PTTL', KEYS[1])
+if redis.sha1hex(value) ~= ARGV[1] or left < tonumber(ARGV[2]) or left > tonumber(ARGV[3]) then return ${hasChanged} end
+return redis.call('UNLINK', KEYS[1])`;
+
+/** Allows for the time that a command takes to reach the server. */
+const ttlSlackMs = 1000;
+
+/** What PTTL may answer now, if nobody has set another TTL. */
+const ttlRange = ({ leftMs, askedAt }: CopiedKey): [number, number] =>
+  leftMs < 0 ? [leftMs, leftMs] : [Math.max(0, leftMs - Math.ceil(performance.now() - askedAt) - ttlSlackMs), leftMs];
+
+function scriptFor(copy: CopiedKey): Command {
+  const checksum = createHash('sha1').update(copy.value).digest('hex');
+  return ['EVAL', script, '1', copy.key, checksum, ...ttlRange(copy).map(String)];
+}
+
+/** The script's comparison, made here. Null: the key may be deleted. */
+function objectionTo(copy: CopiedKey, leftMs: Reply | undefined, value: Reply | undefined): Reply {
+  if (!Buffer.isBuffer(value)) return value ?? 0;
+  const [least, most] = ttlRange(copy);
+  return value.equals(copy.value) && Number(leftMs) >= least && Number(leftMs) <= most ? null : hasChanged;
+}
+
+const isError = (reply: Reply | undefined): reply is RedisError => reply instanceof RedisError;
+
+type OnReply = (key: Buffer, reply: Reply) => void;
+
+/**
+ * Deletes keys only if they still equal their copies: in a script, or else under WATCH. If the server refuses both, it
+ * compares and deletes in two steps.
+ */
+export class UnchangedDeleter {
+  /** Keys that were deleted in two steps. A write between these is lost. */
+  unguarded = 0;
+  readonly #server: LiveServer;
+  #hasScripts: boolean | undefined;
+  #hasWatch: boolean | undefined;
+
+  constructor(server: LiveServer) {
+    this.#server = server;
+  }
+
+  /** `onReply` gets UNLINK's reply for each key, or `hasChanged`. */
+  async delete(copies: readonly CopiedKey[], ask: Ask, onReply: OnReply): Promise<void> {
+    // One key goes first, so that a user without scripts is refused only once.
+    const batches = this.#hasScripts === undefined ? [copies.slice(0, 1), copies.slice(1)] : [copies];
+    const isCluster = this.#server.info.get('cluster_enabled') === '1';
+    for (const batch of batches) {
+      const replies = this.#hasScripts === false ? [] : await ask(batch.map(scriptFor));
+      const rest: CopiedKey[] = [];
+      for (const [index, copy] of batch.entries()) {
+        const reply = replies[index];
+        if (typeof reply === 'number') onReply(copy.key, reply);
+        else rest.push(copy);
+      }
+      if (rest.length < batch.length) this.#hasScripts = true;
+      for (const some of Map.groupBy(rest, ({ key }) => (isCluster ? slotOf(key) : 0)).values())
+        await this.#withoutScript(some, ask, (key, reply) => {
+          if (reply === 1) this.#hasScripts ??= false;
+          onReply(key, reply);
+        });
+    }
+  }
+
+  async #withoutScript(copies: readonly CopiedKey[], ask: Ask, onReply: OnReply): Promise<void> {
+    const keys = copies.map(({ key }) => key);
+    this.#hasWatch ??= !(await ask([['WATCH', ...keys.slice(0, 1)], ['MULTI'], ['EXEC']])).some(
+      (reply) => isError(reply) && ['NOPERM', 'ERR', 'EXECABORT'].includes(reply.code),
+    );
+    const watch: Command[] = this.#hasWatch ? [['WATCH', ...keys]] : [];
+    const dumps = await ask([...watch, ...keys.flatMap(dumpOf)]);
+    const [watched] = dumps.splice(0, watch.length);
+    const same: CopiedKey[] = [];
+    for (const [index, copy] of copies.entries()) {
+      const objection = objectionTo(copy, dumps[2 * index], dumps[2 * index + 1]);
+      if (objection === null) same.push(copy);
+      else onReply(copy.key, objection);
+    }
+    const outcome = isError(watched) ? watched : await this.#unlink(same, ask);
+    if (Array.isArray(outcome)) for (const [index, { key }] of same.entries()) onReply(key, outcome[index] ?? 0);
+    else if (copies.length === 1) for (const { key } of same) onReply(key, outcome ?? hasChanged);
+    // One hot key aborts the transaction for all, and a proxy may refuse keys of several slots.
+    else for (const copy of same) await this.#withoutScript([copy], ask, onReply);
+  }
+
+  /** A reply for each key, an error, or null if a watched key was written. */
+  async #unlink(copies: readonly CopiedKey[], ask: Ask): Promise<Reply> {
+    const unlinks = copies.map(({ key }): Command => ['UNLINK', key]);
+    if (this.#hasWatch) {
+      // A new connection would watch nothing, so this is never sent again.
+      const replies = await this.#server.once([['MULTI'], ...unlinks, ['EXEC']]);
+      const error = replies.find(isError);
+      // A full server queues no command, not even one that frees memory.
+      if (error?.code !== 'OOM') return error ?? replies.at(-1) ?? null;
+    }
+    const replies = await ask(unlinks);
+    this.unguarded += replies.filter((reply) => reply === 1).length;
+    return replies;
+  }
+}
