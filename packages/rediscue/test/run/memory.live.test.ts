@@ -44,6 +44,15 @@ test('a full server takes writes again once keys are deleted, and gets them back
   expect(String(await client.call('DEBUG', 'DIGEST'))).toBe(digest);
 });
 
+test('a run that can delete none of its keys is no success', async () => {
+  const { client } = await start();
+  await client.call('SET', 'reply:1', 'x'.repeat(1_500_000));
+  await emergency.refusal('delete-keys', 'reply:*');
+  expect(await client.call('DBSIZE')).toBe(1);
+  await emergency.run('delete-keys', 'reply:*', '--set', 'save=no');
+  expect(await client.call('DBSIZE')).toBe(0);
+});
+
 test('a run that is killed in the middle of its work is continued, and undone as a whole', async () => {
   const { client } = await start();
   await client.call('DEBUG', 'POPULATE', '20000', 'tmp', '50');
