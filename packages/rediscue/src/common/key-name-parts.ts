@@ -1,3 +1,4 @@
+const space = 32;
 const openBrace = 123;
 const closeBrace = 125;
 
@@ -81,10 +82,11 @@ export class NameParts {
     let letters = 0;
     let inRow = 0;
     let number = -1;
+    const labelEnd = (name[from] as number) < space ? endOfLabel(name, from, end) : -1;
     let at = first;
     for (; at < end; at++) {
       const byte = name[at] as number;
-      if (marks[byte] === 1 && !isLast) break;
+      if ((marks[byte] === 1 || at === labelEnd) && !isLast) break;
       const kind = kinds[byte] as number;
       if (kind === digit) {
         if (inRow === 0 && number === -1) [hashBefore, secondBefore] = [hash, secondHash];
@@ -126,6 +128,13 @@ export class NameParts {
     this.count++;
     return next;
   }
+}
+
+/** A word between two equal control characters is a part, such as Symfony's `\x01tags\x01`. -1 if there is none. */
+function endOfLabel(name: Buffer, from: number, end: number): number {
+  let at = from + 1;
+  while (at < end && (name[at] as number) < 128 && isLetter(name[at] as number)) at++;
+  return at - from > 3 && at < end && name[at] === name[from] ? at : -1;
 }
 
 function separatorsIn(name: Buffer, start: number, end: number): Uint8Array {

@@ -202,6 +202,22 @@ export const ScriptFact = asked(
   }),
 );
 
+/** The measured keys of one pattern. */
+const MeasuredPattern = z.object({
+  pattern: z.string(),
+  keys: z.number(),
+  bytes: z.number(),
+  /** Those of them with a TTL. */
+  expiring: z.number().optional(),
+  /** How many keys of the database each of them stands for. */
+  scale: z.number().optional(),
+  /** Large keys are counted apart, because a search may have found more of them than the sample has. */
+  isLarge: z.boolean().optional(),
+  /** Only for another database than the application's. Those are sampled when the memory is nearly full. */
+  database: z.number().optional(),
+});
+export type MeasuredPattern = z.infer<typeof MeasuredPattern>;
+
 /**
  * A bounded sample of keys of the application's database: never a full scan. Sizes by MEMORY USAGE in bytes. Names with
  * a session ID or a token are patterns, as in all facts.
@@ -218,8 +234,8 @@ export const KeysFact = asked(
     biggest: z.array(z.object({ key: z.string(), type: z.string(), bytes: z.number() })),
     /** The biggest key, if it is a set, hash or sorted set of several MiB. `ttlMs` is null if it never expires. */
     bigCollection: z.object({ key: z.string(), elements: z.number(), ttlMs: z.number().nullable() }).optional(),
-    /** The sample by pattern, the most bytes first. Only where INFO gave a reason to measure all of its keys. */
-    patterns: z.array(z.object({ pattern: z.string(), keys: z.number(), bytes: z.number() })).optional(),
+    /** The sample by pattern. Only where INFO gave a reason to measure all of its keys. */
+    patterns: z.array(MeasuredPattern).optional(),
     /** Of the same measured keys: the most that expire within two seconds, and their most frequent pattern. */
     expireTogether: z.object({ pattern: z.string(), keys: z.number(), of: z.number(), inMs: z.number() }).optional(),
     /** In a cluster: the most frequent hash tag of the sample. */
@@ -237,7 +253,13 @@ export const KeysFact = asked(
     attackKeys: z.array(z.object({ key: z.string(), sign: z.string() })),
     /** Key shapes that are not cache: queue libraries, sessions, locks. */
     lasting: z.array(
-      z.object({ kind: z.enum(['queue', 'session', 'lock', 'state']), example: z.string(), keys: z.number() }),
+      z.object({
+        kind: z.enum(['queue', 'session', 'lock', 'state']),
+        example: z.string(),
+        keys: z.number(),
+        /** Only for another database than the application's. */
+        database: z.number().optional(),
+      }),
     ),
   }),
 );

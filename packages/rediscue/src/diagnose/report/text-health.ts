@@ -9,6 +9,7 @@ import { pingMs, roleOf, serverOf, share } from './areas.ts';
 import type { Report } from './contract.ts';
 import { inWords, isSwitchedOff, sourcesOf } from './declared-at.ts';
 import { type EndpointFacts, endpointsOf, isEntry } from './endpoint-facts.ts';
+import { mainWork } from './main-work.ts';
 import type { RenderOptions } from './options.ts';
 
 type Row = readonly [label: string, text: string];
@@ -47,6 +48,7 @@ function listOf(report: Report, target: string): Row[] {
     ['Kind', at && kindOf(at)],
     ['Servers', endpoints.length > 1 ? `${endpoints.length} checked` : undefined],
     ['Memory', at && (fullestShard(endpoints) ?? memory(at))],
+    ['Work', work(endpoints)],
     ['Clients', at && clients(at)],
     ['Ping', at && ping(at)],
   ];
@@ -122,6 +124,15 @@ function fullestShard(endpoints: readonly EndpointFacts[]): string | undefined {
   const [fullest] = shards.toSorted((a, b) => fill(b) - fill(a));
   const text = shards.length > 1 && fullest !== undefined ? memory(fullest) : undefined;
   return text && `${text}, on the fullest shard`;
+}
+
+/** Of the busiest server. */
+function work(endpoints: readonly EndpointFacts[]): string | undefined {
+  const micros = (at: EndpointFacts): number => at.value('traffic')?.totals.commandMicros ?? -1;
+  const [busiest] = endpoints.toSorted((a, b) => micros(b) - micros(a));
+  const traffic = busiest?.value('traffic');
+  const text = traffic && mainWork(traffic);
+  return text && endpoints.length > 1 ? `${text} (${busiest?.subject})` : text;
 }
 
 function clients(at: EndpointFacts): string | undefined {

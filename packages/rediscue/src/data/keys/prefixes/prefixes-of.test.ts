@@ -17,6 +17,14 @@ const word = (index: number): string =>
   (index < 26 ? '' : word(Math.floor(index / 26) - 1)) + String.fromCharCode(97 + (index % 26));
 
 describe('prefixesOf', () => {
+  it("keeps Symfony's tag sets apart from its items", () => {
+    const names = [
+      ...count(30, (id) => `aB3dE9xK2p:9f86d0c${id}`),
+      ...count(9, (id) => `aB3dE9xK2p:\x01tags\x019f86d0c${id}`),
+    ];
+    expect(shown(prefixesOf(treeOf(names)).get(0))).toMatchObject({ '*:*': 30, '"*:\\x01tags\\x01*"': 9 });
+  });
+
   it('groups similar names', () => {
     const names = [
       ...count(30, (id) => `user:${id}:profile`),

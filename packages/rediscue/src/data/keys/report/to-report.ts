@@ -1,12 +1,13 @@
 import { shownName } from '../../../common/shown-name.ts';
 import { keyspaceAdvice } from '../../../diagnose/causes/memory/keyspace-advice.ts';
-import { memoryOutsideKeys, type ServerMemory } from '../../../diagnose/causes/memory/outside-keys.ts';
 import { attackKeysOf } from '../../../diagnose/probes/server/keys/attack-names.ts';
+import type { InfoFields } from '../../../facts/info.ts';
 import type { Keyspace } from '../keyspace.ts';
 import type { LargeKey } from '../largest.ts';
 import { type Prefix, prefixesOf } from '../prefixes/prefixes-of.ts';
 import { ttlLimits } from '../ttl-classes.ts';
 import type { KeysReport, ReportKey, ReportPrefix } from './contract.ts';
+import { memoryAdvice } from './memory-advice.ts';
 
 export interface InspectionResult {
   source: Omit<KeysReport['source'], 'at'>;
@@ -18,7 +19,7 @@ export interface InspectionResult {
   /** Slots of a cluster that no server has. */
   missingSlots?: number;
   /** Servers whose keys were all counted. */
-  memory?: readonly ServerMemory[];
+  memory?: readonly { info: InfoFields }[];
   /** The words that name the server in a command, for one of its databases; none where it is the usual one. */
   serverWords?: (database: number) => string;
 }
@@ -93,18 +94,14 @@ export function toReport({
     notChecked,
     ...(missingSlots > 0 && { missingSlots }),
   };
-  const outside = memoryOutsideKeys(report.bytes, memory);
-  const elsewhere = outside && {
-    what: 'Find out what else uses the memory',
-    why: outside,
-    savesBytes: null,
-    step: 'Find the cause',
-    commands: [`rediscue diagnose ${serverWords(0)}`.trimEnd()],
-  };
   return {
     ...report,
     advice: [
-      ...(elsewhere ? [elsewhere] : []),
+      ...memoryAdvice(
+        report,
+        memory.map(({ info }) => info),
+        serverWords(0),
+      ),
       ...keyspaceAdvice(
         report,
         { keys: keyspace.unpacked.keys * factor, elements: keyspace.unpacked.elements * factor },

@@ -1,14 +1,19 @@
+import { bytes } from '../../../common/bytes.ts';
 import { numberText } from '../../../common/number-text.ts';
 import type { Queue } from '../../../facts/queues.ts';
+import { bigJobBytes, type SizedKey, smallerJobs } from '../queue/job-size.ts';
 import { isQueueName } from './key-names.ts';
 
 /**
  * Advice for a big key. Its elements may be work that is not done yet, so nothing here deletes any. `queues`: those of
  * its server, if they were read.
  */
-export function bigKeyAdvice({ key, type }: { key: string; type: string }, queues: readonly Queue[] = []): string {
+export function bigKeyAdvice(big: SizedKey, queues: readonly Queue[] = []): string {
+  const { key, type } = big;
   const own = queues.filter((queue) => queue.key === key);
   if (type === 'stream') return streamAdvice(key, own);
+  const job = bigJobBytes(big, queues);
+  if (job !== null) return `Each job in ${key} takes about ${bytes(job)}: ${smallerJobs}`;
   if (type === 'string') return `Store ${key} in smaller parts, or compress it in the application`;
   if (isListOfUnknownUse({ key, type }, queues))
     return `If ${key} is a queue, check that its workers run and keep up. If it is a log, let the application cap it`;

@@ -4,7 +4,7 @@ import { defineCause } from '../define.ts';
 import { changeSettings, fix, infoLines, showKeys } from '../fixes/index.ts';
 import { keyCounts } from '../live/index.ts';
 import { thresholds } from '../thresholds.ts';
-import { fillerText } from './filler.ts';
+import { fillerText, withLastingAdvice } from './filler.ts';
 import { raised } from './room.ts';
 
 /** Fewer reads or evictions than this in the window say nothing. */
@@ -44,10 +44,13 @@ export default defineCause({
       remedies: [
         ...(more === null
           ? [fix('Give the machine more memory, or store less: smaller values, or keys that expire earlier')]
-          : changeSettings(
+          : withLastingAdvice(
               at,
-              { maxmemory: more },
-              { title: 'Give the cache more memory', runbook: 'raise-memory-limit' },
+              changeSettings(
+                at,
+                { maxmemory: more },
+                { title: 'Give the cache more memory', runbook: 'raise-memory-limit' },
+              ),
             )),
         fix('See what uses the memory', showKeys(at), {
           verify: infoLines(at, 'stats', '-E', 'evicted_keys|keyspace_'),

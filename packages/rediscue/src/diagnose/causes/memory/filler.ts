@@ -1,54 +1,95 @@
-import { bytes } from '../../../common/bytes.ts';
-import { duration } from '../../../common/duration.ts';
+import { bytes, mebibyte } from '../../../common/bytes.ts';
+import { numberText } from '../../../common/number-text.ts';
 import type { EndpointView } from '../define.ts';
-import { largestOutsideKeys } from './outside-keys.ts';
+import type { Action } from '../fixes/index.ts';
+import { bigJobBytes, smallerJobs } from '../queue/job-size.ts';
+import { type KeyGroup, keyGroups, sumOf } from './key-groups.ts';
+import { isQueueName } from './key-names.ts';
+import { splitMemory } from './split.ts';
+import { partText, splitText } from './split-text.ts';
+
+/** The largest use of a server's memory. */
+interface Filler {
+  /** Sentences after a space; empty if nothing stands out. */
+  text: string;
+  /** What makes it smaller, as a clause. */
+  advice: string;
+  isOutsideKeys?: boolean;
+}
+
+const checkKeys = 'check with `rediscue keys` which keys can expire or be smaller';
+
+export function fillerOf(at: EndpointView): Filler {
+  const groups = keyGroups(at);
+  const split = splitMemory([{ get: at.info }], sumOf(groups, 'bytes'));
+  if (split === null) return { text: sharesText(groups), advice: checkKeys };
+  const third = split.usedBytes / 3;
+  const [other] = split.others;
+  if (other !== undefined && other.bytes > third) {
+    const text = groups.length > 0 ? ` ${splitText(split, 'sample')}` : ` Redis uses ${partText(other)}.`;
+    return { text, advice: other.use.advice, isOutsideKeys: true };
+  }
+  const [big] = at.value('keys')?.biggest ?? [];
+  if (big !== undefined && big.bytes >= third) {
+    const job = bigJobBytes(big, at.value('queues')?.queues);
+    const each = job === null ? '' : `, or ${bytes(job)} for each job`;
+    return {
+      text: ` The ${big.type} ${big.key} takes about ${bytes(Math.min(split.usedBytes, big.bytes))}${each}.`,
+      advice: job === null ? checkKeys : smallerJobs,
+    };
+  }
+  const large = groups.filter(({ isLarge }) => isLarge);
+  const [largeBytes, largeCount] = [sumOf(large, 'bytes'), sumOf(large, 'keys')];
+  const standOut = largeCount < sumOf(groups, 'keys') / 2 || largeBytes / largeCount >= mebibyte / 4;
+  if (largeBytes >= third && standOut) return largeKeys(large, split.keyBytes);
+  if (groups.length === 0 || split.unexplainedBytes <= split.keyBytes * 2)
+    return { text: sharesText(groups), advice: checkKeys };
+  // The sample has missed what fills the memory.
+  return {
+    text: split.unexplainedBytes < 2 * mebibyte ? '' : ` ${splitText(split, 'sample')}`,
+    advice: 'first measure all keys with `rediscue keys`',
+  };
+}
+
+export const fillerText = (at: EndpointView): string => fillerOf(at).text;
+
+/** Adds what helps for good to the fix that raises the limit, because short reports show only that one. */
+export const withLastingAdvice = (at: EndpointView, raise: readonly Action[]): Action[] =>
+  raise.map((action, index) =>
+    index === 0
+      ? { ...action, title: `${action.title.replace(/\.$/, '')}. To use less memory, ${fillerOf(at).advice}` }
+      : action,
+  );
+
+function largeKeys(large: readonly KeyGroup[], maxBytes: number): Filler {
+  const main = large.find((group) => group.keys > 1 && group.bytes >= sumOf(large, 'bytes') * 0.8);
+  const named = main === undefined ? large : [main];
+  const each = sumOf(named, 'bytes') / sumOf(named, 'keys');
+  const size = Math.min(maxBytes, sumOf(named, 'bytes'));
+  const names = named.slice(0, 2).map(({ name }) => name);
+  const count = Math.round(size / each);
+  return {
+    text:
+      count <= 1
+        ? ` The key ${names[0]} takes about ${bytes(size)}.`
+        : ` About ${numberText(count)} keys like ${names.join(' and ')} take ${bytes(size)}, or ${bytes(each)} each.`,
+    // Jobs must not get a TTL.
+    advice: named.some(({ pattern }) => isQueueName(pattern))
+      ? 'find out why these keys are so big. `rediscue keys` lists them'
+      : checkKeys,
+  };
+}
 
 const shareText = (share: number): string => (share >= 0.95 ? 'nearly all' : `${Math.round(share * 100)} %`);
 
-/** Names the largest use of memory, as a sentence after a space; empty if nothing stands out. */
-export function fillerText(at: EndpointView): string {
-  const used = at.infoNumber('used_memory');
-  const outside = used === undefined ? null : largestOutsideKeys([{ get: at.info }], used / 3);
-  if (outside !== null) return ` ${outside}`;
-  const { patterns = [], biggest = [], total = 0 } = at.value('keys') ?? {};
-  const [big] = biggest;
-  if (big !== undefined && used !== undefined && big.bytes >= used / 3)
-    return ` The ${big.type} ${big.key} takes about ${bytes(Math.min(used, big.bytes))}.`;
-  const sum = (part: 'keys' | 'bytes') => patterns.reduce((all, pattern) => all + pattern[part], 0);
-  const data = at.infoNumber('used_memory_dataset');
-  // A sample that explains little of the data has missed what fills it.
-  if (patterns.length === 0 || (data !== undefined && (sum('bytes') / sum('keys')) * total < data / 3)) return '';
-  const shares = patterns
-    .filter((pattern) => pattern.keys > 1 && pattern.bytes >= sum('bytes') / 7)
+function sharesText(groups: readonly KeyGroup[]): string {
+  const all = sumOf(groups, 'bytes');
+  const shares = [...Map.groupBy(groups, ({ name }) => name)]
+    .filter(([, same]) => same.some(({ measured }) => measured > 1) && sumOf(same, 'bytes') >= all / 7)
     .slice(0, 2)
     .map(
-      ({ pattern, bytes }) =>
-        `${pattern === '*' ? 'keys named by an ID alone take' : `${pattern} takes`} ${shareText(bytes / sum('bytes'))}`,
+      ([name, same]) =>
+        `${name === '*' ? 'keys named by an ID alone take' : `${name} takes`} ${shareText(sumOf(same, 'bytes') / all)}`,
     );
   return shares.length === 0 ? '' : ` In a sample of the keys, ${shares.join(' and ')} of the memory.`;
-}
-
-/** In a shorter window, or with less growth, one batch of writes would look like a trend. */
-const minWindowMs = 2000;
-const minGrowthBytes = 128 * 1024;
-
-export interface Growth {
-  /** The bytes in the window. */
-  bytes: number;
-  fullInSeconds: number;
-  /** A sentence after a space. */
-  text: string;
-}
-
-/** When the memory will be full, if the data grew during the check. */
-export function growthOf(at: EndpointView, used: number, limit: number): Growth | null {
-  const traffic = at.value('traffic');
-  const grown = traffic?.totals.growthBytes;
-  if (!traffic || !grown || traffic.windowMs < minWindowMs || grown < minGrowthBytes) return null;
-  const perSecond = (grown / traffic.windowMs) * 1000;
-  const fullInSeconds = (limit - used - grown) / perSecond;
-  if (fullInSeconds <= 0) return null;
-  const timeLeft = duration(fullInSeconds * 1000);
-  const text = ` The data grows by ${bytes(perSecond)} a second, which fills it in about ${timeLeft}.`;
-  return { bytes: grown, fullInSeconds, text };
 }

@@ -3,7 +3,7 @@ import { sumOfReported } from '../../../facts/info.ts';
 import { defineCause, type EndpointView } from '../define.ts';
 import { changeSettings, fix, showKeys } from '../fixes/index.ts';
 import { keyCounts } from '../live/index.ts';
-import { fillerText } from './filler.ts';
+import { fillerOf, withLastingAdvice } from './filler.ts';
 import { raisedMebibytes, room } from './room.ts';
 import { holdsDurableData } from './work.ts';
 
@@ -74,27 +74,32 @@ export default defineCause({
     if (!isRefused && !(reason !== null && (isOver || isPartly))) return null;
     const numbers = used !== undefined && limit ? ` (${bytes(used)} of ${bytes(limit)})` : '';
     const raised = limit ? raisedMebibytes(at, limit) : null;
+    const filler = fillerOf(at);
     return {
       summary:
         `${isPartly ? 'Larger writes' : 'Writes'} to ${at.subject} fail (OOM): its memory is full${numbers}, and ` +
-        `${reason ?? 'eviction does not free enough'}.${fillerText(at)}`,
+        `${reason ?? 'eviction does not free enough'}.${filler.text}`,
       why: `the memory is full${numbers}, and ${reason ?? 'eviction does not free enough'}`,
       evidence: ['write', 'info', 'config', 'keys'],
       severity: isPartly && 'error',
       remedies: [
         raised !== null &&
-          changeSettings(
+          withLastingAdvice(
             at,
-            { maxmemory: `${raised}mb` },
-            {
-              title:
-                room(at) === null
-                  ? `Raise the limit to ${bytes(raised * mebibyte)}, if the machine has room`
-                  : `Raise the limit to ${bytes(raised * mebibyte)}. The machine has room for that`,
-              runbook: 'raise-memory-limit',
-            },
+            changeSettings(
+              at,
+              { maxmemory: `${raised}mb` },
+              {
+                title:
+                  room(at) === null
+                    ? `Raise the limit to ${bytes(raised * mebibyte)}, if the machine has room`
+                    : `Raise the limit to ${bytes(raised * mebibyte)}. The machine has room for that`,
+                runbook: 'raise-memory-limit',
+              },
+            ),
           ),
         !holdsDurableData(at) &&
+          !filler.isOutsideKeys &&
           changeSettings(
             at,
             { 'maxmemory-policy': 'allkeys-lru' },

@@ -21,8 +21,10 @@ function isFirst(kind: RegExp, prefix: string): boolean {
 /** Named as applications name what can be made again. */
 export const isCacheName = (prefix: string): boolean => isFirst(caches, prefix);
 
-/** The same, or a session: it should end some time. */
-export const isTemporaryName = (prefix: string): boolean => isCacheName(prefix) || isFirst(sessions, prefix);
+export const isSessionName = (prefix: string): boolean => isFirst(sessions, prefix);
+
+/** A cache or a session: it should end some time. */
+export const isTemporaryName = (prefix: string): boolean => isCacheName(prefix) || isSessionName(prefix);
 
 /** Nearly none of them expires. */
 export const neverExpire = ({ keys, withoutExpiry }: { keys: number; withoutExpiry: number }): boolean =>

@@ -1,5 +1,6 @@
 import { defineCause } from '../define.ts';
 import { call, changeSettings, fix, run, through, words } from '../fixes/index.ts';
+import { isEvicting } from './evicted.ts';
 import { isCacheName, neverExpire } from './key-names.ts';
 import { hasWorkBelow, holdsDurableData } from './work.ts';
 
@@ -43,7 +44,10 @@ export default defineCause({
     return {
       summary:
         `Keys like ${found.prefix}* on ${at.subject} never expire (${found.withoutExpiry} of ${found.keys} sampled ` +
-        `keys have no TTL), and the policy ${policy} may not evict them: they will fill the memory.`,
+        `keys have no TTL), and the policy ${policy} may not evict them: ` +
+        (isEvicting(at)
+          ? 'the memory is full, and keys with a TTL are evicted instead.'
+          : 'they will fill the memory.'),
       evidence: ['keys', 'info', 'config'],
       remedies: [
         canName

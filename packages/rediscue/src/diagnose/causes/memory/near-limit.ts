@@ -4,8 +4,11 @@ import { defineCause } from '../define.ts';
 import { changeSettings, fix, infoLines, showKeys } from '../fixes/index.ts';
 import { thresholds } from '../thresholds.ts';
 import { trafficOver } from '../traffic-examples.ts';
-import { fillerText, growthOf } from './filler.ts';
+import { evictionText, isEvicting } from './evicted.ts';
+import { fillerText, withLastingAdvice } from './filler.ts';
+import { growthOf } from './growth.ts';
 import { raised } from './room.ts';
+import { dominantPart, splitMemory } from './split.ts';
 
 const soonSeconds = 15 * 60;
 
@@ -17,7 +20,8 @@ export default defineCause({
   meaning: 'With a little more data, or a burst of client buffers, writes are refused or keys are evicted.',
   detection:
     'INFO: `used_memory` is above 80 % of `maxmemory` (at Upstash: `total_data_size` of `max_data_size`). ' +
-    'If every key may be evicted, a full memory is normal for a cache and only `info`. ' +
+    'If every key may be evicted, a full memory is normal for a cache and only `info`, ' +
+    'unless buffers or the like take most of it. ' +
     'Whether it hurts is `memory/eviction-churn`. With a `--window` of 2 s or more, ' +
     'it says when the memory will be full, and also reports data that will fill it within 15 minutes.',
   advice: 'Raise the limit in time, let keys expire, or remove what uses the most memory.',
@@ -50,16 +54,19 @@ export default defineCause({
       summary:
         `The memory of ${at.subject} is ${Math.round((used / limit) * 100)} % full (${bytes(used)} of ` +
         `${bytes(limit)}).${policy === 'noeviction' ? ' When it is full, writes fail.' : ''}` +
-        `${growth?.text ?? ''}${fillerText(at)}`,
+        `${growth?.text ?? ''}${isEvicting(at) ? evictionText(at) : ''}${fillerText(at)}`,
       evidence: ['info', growth && 'traffic'],
-      severity: isCache && 'info',
+      severity: isCache && dominantPart(splitMemory([{ get: at.info }], 0)) === undefined && 'info',
       remedies: [
         ...(more === null
           ? [fix('Give the machine more memory, or let keys expire earlier')]
-          : changeSettings(
+          : withLastingAdvice(
               at,
-              { maxmemory: more },
-              { title: `Raise the limit to ${bytes(parseBytes(more) ?? 0)}`, runbook: 'raise-memory-limit' },
+              changeSettings(
+                at,
+                { maxmemory: more },
+                { title: `Raise the limit to ${bytes(parseBytes(more) ?? 0)}`, runbook: 'raise-memory-limit' },
+              ),
             )),
         fix('See what uses the memory', showKeys(at), {
           verify: infoLines(at, 'memory', '-E', 'used_memory_human|maxmemory_human'),
@@ -82,12 +89,19 @@ export default defineCause({
           keys: {
             value: {
               patterns: [
-                { pattern: 'cache:report:*', keys: 12, bytes: 60_000 },
-                { pattern: 'session:*', keys: 88, bytes: 40_000 },
+                { pattern: 'cache:report:*', keys: 12, bytes: 600_000 },
+                { pattern: 'session:*', keys: 88, bytes: 400_000 },
               ],
             },
           },
         },
+      },
+      {
+        name: 'one command makes it grow',
+        says: 'probably SET report:* from exporter',
+        facts: trafficOver(5000, 10 * mebibyte, [
+          { command: 'SET', keys: 'report:*', by: 'exporter', calls: 90, micros: 900, growthBytes: 9 * mebibyte },
+        ]),
       },
       { name: '90 % under noeviction', facts: { info: { value: { used_memory: '966367641' } } } },
       {

@@ -1,13 +1,16 @@
 import { bytes, parseBytes } from '../../../common/bytes.ts';
-import { plural } from '../../../common/plural.ts';
 import { isAbove } from '../../../facts/info.ts';
 import { compose } from '../compose-examples.ts';
 import { type DeclaredConnection, declaredConnections } from '../declared/connections.ts';
 import { about, inServers, programs } from '../declared/faults.ts';
 import { isForTrial } from '../declared/purpose.ts';
-import { defineCause, type EndpointView, type ProgramView, type ProjectView } from '../define.ts';
+import { type CauseFinding, defineCause, type EndpointView, type ProgramView, type ProjectView } from '../define.ts';
 import { type Action, changeSettings, fix, showKeys } from '../fixes/index.ts';
-import { fillerText } from './filler.ts';
+import { keyCounts } from '../live/index.ts';
+import { evictedGroup, evictionText } from './evicted.ts';
+import { fillerText, withLastingAdvice } from './filler.ts';
+import { inDatabase } from './key-groups.ts';
+import { isSessionName } from './key-names.ts';
 import { isNearlyFull, raised, room } from './room.ts';
 
 const names = { queue: 'queues', session: 'sessions', lock: 'locks', state: 'state' } as const;
@@ -19,7 +22,9 @@ function makeRoom(at: EndpointView, limit: number): Action[] {
     room(at) === null ? ', if the machine has room' : ''
   }`;
   return [
-    ...(more === null ? [] : changeSettings(at, { maxmemory: more }, { title, runbook: 'raise-memory-limit' })),
+    ...(more === null
+      ? []
+      : withLastingAdvice(at, changeSettings(at, { maxmemory: more }, { title, runbook: 'raise-memory-limit' }))),
     fix(
       "See what takes the room, and move caches to a server of their own. Don't turn eviction off while the " +
         'memory is nearly full: writes would fail',
@@ -28,10 +33,21 @@ function makeRoom(at: EndpointView, limit: number): Action[] {
   ];
 }
 
-function evictionText(at: EndpointView): string {
-  const [perSecond, evicted] = [at.rate('evicted_keys'), at.infoNumber('evicted_keys')];
-  if (perSecond && perSecond >= 1) return ` It is evicting ${plural(Math.round(perSecond), 'key')} a second now.`;
-  return evicted ? ` It has evicted ${plural(evicted, 'key')} so far.` : '';
+/** A `volatile-*` policy spares queues, but sessions have a TTL. */
+function evictedSessions(at: EndpointView): CauseFinding | null {
+  const [group, limit] = [evictedGroup(at), at.infoNumber('maxmemory')];
+  const hasSessions = at.value('keys')?.lasting.some(({ kind }) => kind === 'session');
+  if (!limit || !hasSessions || group === undefined || !isSessionName(group.pattern)) return null;
+  const policy = at.info('maxmemory_policy');
+  return {
+    summary:
+      `${at.subject} is full, and its policy ${policy} lets it delete sessions.` +
+      `${evictionText(at)}${fillerText(at)}`,
+    evidence: ['info', 'keys'],
+    // With other keys to evict, those may go first.
+    severity: !isAbove(group.expiring, (keyCounts(at)?.expires ?? Number.POSITIVE_INFINITY) * 0.9) && 'warning',
+    remedies: makeRoom(at, limit),
+  };
 }
 
 function stopEvicting(at: EndpointView): Action[] {
@@ -53,7 +69,10 @@ export default defineCause({
   detection:
     'The policy is `allkeys-*` with a memory limit, and some sampled keys belong to a queue, session or ' +
     'state library, or the target is declared for such a use. It is a `warning` if no limit is set yet, or ' +
-    'if only locks were seen, which caches use too.',
+    'if only locks were seen, which caches use too. ' +
+    'Also: a full server with a `volatile-*` policy has evicted keys, ' +
+    'and most keys with a TTL are sessions. ' +
+    'On a nearly full server, the two largest other databases are sampled too.',
   advice:
     'Use `noeviction` for data that must stay, and a separate server for caches. If the server is nearly full, make ' +
     'room first: with `noeviction`, a full server refuses all writes.',
@@ -61,7 +80,7 @@ export default defineCause({
   needs: ['keys', 'info'],
   detect: (at) => {
     const policy = at.info('maxmemory_policy') ?? at.config('maxmemory-policy');
-    if (!policy?.startsWith('allkeys-')) return null;
+    if (!policy?.startsWith('allkeys-')) return evictedSessions(at);
     const use = at.target.declared?.use;
     const seen = at.value('keys')?.lasting ?? [];
     const found = seen.find(({ kind }) => kind !== 'lock') ?? seen[0];
@@ -69,7 +88,9 @@ export default defineCause({
     if (found === undefined && !isDeclared) return null;
     const limit = at.infoNumber('maxmemory') ?? at.configNumber('maxmemory');
     const isMild = limit === 0 || (found?.kind === 'lock' && !isDeclared);
-    const what = found ? `${names[found.kind]} (${found.example})` : `data that is declared as ${use}`;
+    const what = found
+      ? `${names[found.kind]} (${found.example}${inDatabase(found.database)})`
+      : `data that is declared as ${use}`;
     return {
       summary:
         `${at.subject} holds ${what}, but its policy is ${policy}: when memory is full, Redis deletes data without ` +

@@ -3,6 +3,7 @@ import { isPattern } from '../../../common/key-tokens.ts';
 import type { CauseFinding, EndpointView } from '../define.ts';
 import { type Action, call, changeSettings, fix } from '../fixes/index.ts';
 import { raised } from '../memory/room.ts';
+import { bigJobBytes, smallerJobs } from './job-size.ts';
 import { type QueueCode, type QueueProblem, queueProblems } from './rules.ts';
 
 /** The table shows the others. */
@@ -17,13 +18,19 @@ export function queueFindings(at: EndpointView, code: QueueCode): CauseFinding[]
     .slice(0, maxFindings)
     .map((problem) => {
       const { queue, summary, severity, advice } = problem;
+      const measured = at.value('keys')?.biggest.find(({ key }) => key === queue.key);
+      const job = measured === undefined ? null : bigJobBytes(measured, [queue]);
       return {
-        summary,
+        summary: job === null ? summary : `${summary} Each job takes about ${bytes(job)}.`,
         severity,
         which: queue.group === null ? queue.key : [queue.key, queue.group],
         evidence: ['queues'],
         explainsNothing: !fillsMemory(at, problem),
-        remedies: [fix(advice), gainTime(at, problem), inspect(at, problem)],
+        remedies: [
+          fix(job === null ? advice : `${advice}. Also ${smallerJobs}`),
+          gainTime(at, problem),
+          inspect(at, problem),
+        ],
       };
     });
 }

@@ -5,11 +5,20 @@ import { answer, type Outcome } from '../question.ts';
 import type { ServerView } from '../server-view.ts';
 import { attackKeysOf, attackNames, suspectNames } from './attack-names.ts';
 import { durableCandidates, durableKeysOf } from './durable.ts';
-import { expireTogether, hashTagOf, patternsOf } from './patterns.ts';
+import { measureDatabases, sampleDatabases } from './other-databases.ts';
+import { expireTogether, hashTagOf, minLargeKeys, patternsOf } from './patterns.ts';
 import { cacheKeys, prefixesOf } from './prefixes.ts';
 import { type KeyRow, numberIn, readRows, readScan, readSearched, readSigns, shownKey } from './rows.ts';
 import { measureScript, searchScript, signScript } from './scripts.ts';
-import { dataBytes, hasExpiryBursts, isShortOfMemory, largeReplyBytes, missingBytes } from './suspicion.ts';
+import {
+  dataBytes,
+  hasExpiryBursts,
+  isNearLimit,
+  isShortOfMemory,
+  largeKeyBytes,
+  largeReplyBytes,
+  missingBytes,
+} from './suspicion.ts';
 
 /** Limit for the sampled names. */
 const sampleKeys = 100;
@@ -38,10 +47,10 @@ const maxSearchMs = 400;
 const searchableKeys = 100_000;
 
 /**
- * Searches for one key of at least `wantedBytes`. Only used when numbers show that it exists, because it takes up to
- * 12,000 look-ups. Ends when the key is found, after the last key, or when time is over.
+ * Searches for large keys. Only used when numbers show that they exist, because it takes up to 12,000 look-ups, or
+ * 36,000 if memory is short. Ends at a key of `wantedBytes`, after the last key, or when time is over.
  */
-async function searchBigKey(
+async function searchBigKeys(
   asker: Asker,
   server: ServerView,
   script: string,
@@ -50,10 +59,12 @@ async function searchBigKey(
 ): Promise<{ checked: number; top: KeyRow[] }> {
   const found = { checked: 0, top: [] as KeyRow[] };
   const { clock } = server.context;
-  const end = clock.tick() + server.context.limit(maxSearchMs);
+  const effort = isShortOfMemory(server, false) ? 3 : 1;
+  const end = clock.tick() + server.context.limit(maxSearchMs * effort);
+  const large = String(largeKeyBytes(server));
   let cursor = '0';
-  for (let step = 0; step < maxSteps && clock.tick() < end; step += 1) {
-    const [outcome] = await asker.askKeys([[script, searchScript, '0', cursor, String(stepKeys), match]]);
+  for (let step = 0; step < maxSteps * effort && clock.tick() < end; step += 1) {
+    const [outcome] = await asker.askKeys([[script, searchScript, '0', cursor, String(stepKeys), match, large]]);
     const searched = answer(outcome, readSearched);
     if (searched.state !== 'ok') break;
     found.checked += searched.value.checked;
@@ -87,25 +98,48 @@ export async function readKeys(
 
   const isNothingElse = total === 0 && databases !== null;
   const few = isNothingElse ? noKeys : await measureFewKeys(keys, names, expiry, asker, server);
+  // All databases share the memory, and eviction takes keys from any of them.
+  const shared = isNearLimit(server) && !server.isCluster ? (databases ?? []).filter((each) => each !== expiry) : [];
+  const samples = await sampleDatabases(shared, asker, scriptCommand(server), matchOf(server));
+  const allNames = [...names, ...samples.flatMap((sample) => sample.keys.map(shownKey))];
+  const isShort = isShortOfMemory(server, durableCandidates(allNames).length > 0);
+  const others = isShort ? await measureDatabases(samples, asker, scriptCommand(server)) : [];
   const isSuspect =
     few.isExpiryDoubtful ||
     isOutsizedSuspected(server, total, few.rows) ||
-    isShortOfMemory(server, durableCandidates(names).length > 0) ||
+    isShort ||
     hasExpiryBursts(server, expiry?.expires);
   const rows = isSuspect && keys.length > 0 ? await measureAll(keys, asker, server) : [];
   const sizes = [...few.rows, ...rows];
-  const missing = rows.length > 0 && total <= searchableKeys ? missingBytes(server, total, mean(rows), 0.6) : null;
+  const largeBytes = largeKeyBytes(server);
+  const missing =
+    rows.length > 0 && total <= searchableKeys ? missingBytes(server, total, usualBytes(rows, largeBytes), 0.6) : null;
   const replyBytes = total <= searchableKeys ? largeReplyBytes(server) : null;
   const wanted = missing === null ? replyBytes : missing / 2;
   const isFound = wanted !== null && sizes.some(({ bytes }) => bytes !== null && bytes >= wanted);
   const searched =
     wanted === null || isFound
       ? { checked: 0, top: [] }
-      : await searchBigKey(asker, server, scriptCommand(server), matchOf(server), wanted);
+      : await searchBigKeys(asker, server, scriptCommand(server), matchOf(server), wanted);
   const biggest = biggestOf([...sizes, ...searched.top]);
   const bigCollection = await measureCollection(biggest[0], asker);
   const together = expireTogether(rows);
   const hashTag = server.isCluster ? hashTagOf(names) : undefined;
+  const patterns = [
+    ...(rows.length > 0 ? patternsOf(rows, expiry?.keys ?? total, largeBytes, searched) : []),
+    ...others.flatMap((other) =>
+      patternsOf(other.rows, other.total, largeBytes).map((each) => ({ ...each, database: other.database })),
+    ),
+  ];
+  const lasting = [
+    ...durableKeysOf(names, typesOf(sizes)),
+    ...others.flatMap((other) =>
+      durableKeysOf(other.keys.map(shownKey), typesOf(other.rows)).map((each) => ({
+        ...each,
+        database: other.database,
+      })),
+    ),
+  ];
 
   return {
     state: 'ok',
@@ -115,7 +149,7 @@ export async function readKeys(
       sampled: Math.max(names.length, searched.checked),
       biggest,
       ...(bigCollection && { bigCollection }),
-      ...(rows.length > 0 && { patterns: patternsOf(rows) }),
+      ...(patterns.length > 0 && { patterns }),
       ...(together && { expireTogether: together }),
       ...(hashTag && { hashTag }),
       prefixes: prefixesOf(
@@ -124,7 +158,7 @@ export async function readKeys(
           : byKeyspace(names, expiry),
       ),
       attackKeys: attackKeysOf(few.signs),
-      lasting: durableKeysOf(names, new Map(sizes.map(({ key, type }) => [key, type]))),
+      lasting,
     },
   };
 }
@@ -264,8 +298,13 @@ async function measureCollection(
   return { key, elements: elements.value, ttlMs: ttl.value < 0 ? null : ttl.value };
 }
 
-function mean(rows: readonly KeyRow[]): number | undefined {
-  const sizes = rows.flatMap(({ bytes }) => bytes ?? []);
+const typesOf = (rows: readonly KeyRow[]): Map<string, string> => new Map(rows.map(({ key, type }) => [key, type]));
+
+/** The mean size, without one or two large keys that the sample met by chance. */
+function usualBytes(rows: readonly KeyRow[], largeBytes: number): number | undefined {
+  const all = rows.flatMap(({ bytes }) => bytes ?? []);
+  const small = all.filter((bytes) => bytes < largeBytes);
+  const sizes = all.length - small.length < minLargeKeys ? small : all;
   return sizes.length === 0 ? undefined : sizes.reduce((sum, bytes) => sum + bytes, 0) / sizes.length;
 }
 

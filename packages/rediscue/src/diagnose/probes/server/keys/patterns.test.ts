@@ -8,10 +8,19 @@ const rows = (count: number, prefix: string, bytes: number, ttlMs: (index: numbe
   }));
 
 it('ranks patterns by bytes, not by keys', () => {
-  expect(patternsOf([...rows(90, 'user:', 10, Number), ...rows(10, 'report:', 4000, Number)])).toEqual([
+  expect(
+    patternsOf([...rows(90, 'user:', 10, Number), ...rows(10, 'report:', 4000, Number)], 100, 16_000),
+  ).toMatchObject([
     { pattern: 'report:*', keys: 10, bytes: 40_000 },
     { pattern: 'user:*', keys: 90, bytes: 900 },
   ]);
+});
+
+it('does not take one large key in the sample for a hundredth of all keys', () => {
+  const sample = [...rows(99, 'user:', 10, Number), ...rows(1, 'reply:', 1e6, Number)];
+  expect(patternsOf(sample, 10_000, 16_000)).toMatchObject([{ keys: 1, scale: 1, isLarge: true }, { scale: 100 }]);
+  const searched = { checked: 5000, top: rows(11, 'reply:', 1e6, Number) };
+  expect(patternsOf(sample, 10_000, 16_000, searched)).toMatchObject([{ keys: 11, scale: 2 }, { scale: 100 }]);
 });
 
 it('finds the keys that expire together among others', () => {

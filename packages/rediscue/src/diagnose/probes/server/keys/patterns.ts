@@ -1,15 +1,41 @@
 import { keyPattern } from '../../../../common/key-pattern.ts';
+import type { MeasuredPattern } from '../../../../facts/server.ts';
 import type { KeyRow } from './rows.ts';
 
 const mostFrequent = (names: readonly string[]): [string, string[]] | undefined =>
   [...Map.groupBy(names, (name) => name)].sort((a, b) => b[1].length - a[1].length)[0];
 
 /** Measured keys by pattern, the most bytes first. */
-export function patternsOf(rows: readonly KeyRow[]): { pattern: string; keys: number; bytes: number }[] {
-  const measured = rows.flatMap(({ key, bytes }) => (bytes === null ? [] : [{ key, bytes }]));
-  return [...Map.groupBy(measured, ({ key }) => keyPattern(key))]
-    .map(([pattern, same]) => ({ pattern, keys: same.length, bytes: same.reduce((sum, { bytes }) => sum + bytes, 0) }))
+function grouped(rows: readonly KeyRow[]): MeasuredPattern[] {
+  return [...Map.groupBy(rows, ({ key }) => keyPattern(key))]
+    .map(([pattern, same]) => ({
+      pattern,
+      keys: same.length,
+      bytes: same.flatMap(({ bytes }) => bytes ?? []).reduce((sum, bytes) => sum + bytes, 0),
+      ...(same.every(({ expires }) => expires !== null) && { expiring: same.filter(({ expires }) => expires).length }),
+    }))
     .sort((a, b) => b.bytes - a.bytes);
+}
+
+/** Fewer large keys than this may be the only ones of their kind. */
+export const minLargeKeys = 3;
+const maxLargePatterns = 100;
+
+/** The patterns in a sample of a database with `total` keys. `searched`: the large ones among more of its keys. */
+export function patternsOf(
+  sample: readonly KeyRow[],
+  total: number,
+  largeBytes: number,
+  searched: { checked: number; top: readonly KeyRow[] } = { checked: 0, top: [] },
+): MeasuredPattern[] {
+  const scaleOf = (checked: number): number => Math.max(1, total / checked);
+  const { checked, top } = searched.checked > sample.length ? searched : { checked: sample.length, top: sample };
+  const large = grouped(top.filter(({ bytes }) => bytes !== null && bytes >= largeBytes)).slice(0, maxLargePatterns);
+  const small = grouped(sample.filter(({ bytes }) => bytes !== null && bytes < largeBytes));
+  return [
+    ...large.map((each) => ({ ...each, scale: each.keys < minLargeKeys ? 1 : scaleOf(checked), isLarge: true })),
+    ...small.map((each) => ({ ...each, scale: scaleOf(sample.length) })),
+  ];
 }
 
 const togetherMs = 2000;

@@ -72,9 +72,27 @@ end
 return rows
 `;
 
+/** The same in another database, whose number is the first of ARGV. SELECT in a script doesn't outlast the script. */
+export const measureInDatabaseScript = `
+local selected = redis.pcall('SELECT', ARGV[1])
+if selected.err then return selected end
+local ARGV = { unpack(ARGV, 2) }${measureScript}`;
+
+/** ARGV: SCAN's MATCH, databases. Reply: that of SCAN for each database, up to the first that is refused. */
+export const sampleDatabasesScript = `
+local scans = {}
+for index = 2, #ARGV do
+  if redis.pcall('SELECT', ARGV[index]).err then break end
+  local scan = redis.pcall('SCAN', '0', 'MATCH', ARGV[1], 'COUNT', '50')
+  if scan.err then break end
+  scans[#scans + 1] = scan
+end
+return scans
+`;
+
 /**
- * The largest of the next keys, by memory alone, to find one very large key. ARGV: cursor, SCAN's COUNT, MATCH. Reply:
- * next cursor, number of checked keys, rows of the three largest as above.
+ * The largest of the next keys, by memory alone. ARGV: cursor, SCAN's COUNT, MATCH, the size of a large key. Reply:
+ * next cursor, number of checked keys, rows as above of the three largest and of all other large ones.
  */
 export const searchScript = `
 local top = {}
@@ -87,12 +105,12 @@ for _, key in ipairs(scan[2]) do
   if type(bytes) == 'number' then
     checked = checked + 1
     top[#top + 1] = { key, bytes }
-    table.sort(top, function(a, b) return a[2] > b[2] end)
-    top[4] = nil
   end
 end
+table.sort(top, function(a, b) return a[2] > b[2] end)
 local rows = {}
 for index, entry in ipairs(top) do
+  if index > 3 and entry[2] < tonumber(ARGV[4]) then break end
   local kind = redis.pcall('TYPE', entry[1])
   rows[index] = { string.sub(entry[1], 1, 512), kind.ok or 'unknown', entry[2], -3 }
 end

@@ -24,22 +24,32 @@ export function missingBytes(
   const data = dataBytes(server);
   const missing = data === undefined || bytesPerKey === undefined ? 0 : data - bytesPerKey * total;
   // Few keys are searched in a few steps.
-  const least = total <= 2000 ? 8 * mib : 24 * mib;
+  const usual = total <= 2000 ? 8 * mib : 24 * mib;
+  const least = isShortOfMemory(server, false) ? 2 * mib : usual;
   if (data !== undefined && missing >= least && missing >= data * (1 - share)) return missing;
   return hasOutsizedCount(server) ? Math.max(missing, 16 * mib) : null;
 }
 
+/** A server has at most 2,000 keys of this size. */
+export const largeKeyBytes = (server: ServerView): number =>
+  Math.ceil(Math.max(32 * mib, dataBytes(server) ?? 0) / 2000);
+
+export function isNearLimit(server: ServerView): boolean {
+  const limit = server.number('maxmemory');
+  return limit !== undefined && limit > 0 && isAbove(server.number('used_memory'), limit * 0.8);
+}
+
 /** The memory is nearly full, and that costs writes, data that must stay, or hits. A full cache alone is healthy. */
 export function isShortOfMemory(server: ServerView, holdsLasting: boolean): boolean {
-  const limit = server.number('maxmemory');
-  if (!limit || !isAbove(server.number('used_memory'), limit * 0.8)) return false;
+  if (!isNearLimit(server)) return false;
   if (holdsLasting || !server.info?.get('maxmemory_policy')?.startsWith('allkeys-')) return true;
   const {
+    total_commands_processed: commands,
     evicted_keys: evicted = 0,
     keyspace_hits: hits = 0,
     keyspace_misses: misses = 0,
   } = server.known('rates')?.delta ?? {};
-  return evicted >= 20 && hits <= misses * 9;
+  return commands !== 0 && evicted >= 20 && hits <= misses * 9;
 }
 
 /** Many keys have a TTL, and the server runs out of time while it removes expired ones, several times a day. */
