@@ -5,6 +5,7 @@ import type { Arranged, Scenario } from './scenario.ts';
 import { endSessionsThrough } from './sessions.ts';
 import { type Fixed, tryFix } from './try-fix.ts';
 import { hiddenByWatching, withApp } from './watched.ts';
+import { missedWithoutCauses } from './without-causes.ts';
 
 export interface Outcome {
   id: string;
@@ -61,6 +62,7 @@ export async function runScenario(id: string, scenario: Scenario, isWatched = fa
     }
     const run = await runDiagnose(arranged, world.folder, !isHealthySystem);
     const wrong = complaints(run, arranged.expect, world.secrets);
+    wrong.push(...missedWithoutCauses(run));
     if (arranged.app) wrong.push(...(await hiddenByWatching(arranged, world.folder)));
     const fix = isHealthySystem || wrong.length > 0 ? null : await tryFix(run, arranged, world);
     if (fix?.state === 'failed') wrong.push(...fix.complaints.map((text) => `after the first fix: ${text}`));

@@ -1,5 +1,6 @@
 import type { Questions } from '../common/consent.ts';
 import type { Progress } from '../common/context.ts';
+import type { HistoryFact } from '../facts/harm.ts';
 import type { World } from './command.ts';
 
 /** The callbacks of a request that show progress and notes to the person. */
@@ -14,3 +15,7 @@ export const asking = <Plan>(world: World, questionOf: (plan: Plan) => string): 
     return world.ask(`${questionOf(plan)}${production}`, options);
   },
 });
+
+/** Most projects have no agent, and needn't load its store. */
+export const readHistory = async (project: string): Promise<HistoryFact> =>
+  (await import('../watch/commands/history.ts')).readHistory(project);

@@ -113,6 +113,7 @@ export async function factsFor(request: DiagnoseRequest, signal: AbortSignal, gi
     const otherStores = await request.otherStores;
     addFact(facts, 'otherStores', thisMachine, otherStores);
     addFact(facts, 'switchedOff', thisMachine, request.switchedOff);
+    addFact(facts, 'history', thisMachine, request.history);
     const unread = [backups, ...(otherStores?.stores ?? [])].flatMap((each) =>
       each?.unreadable ? [{ what: `the backups in ${each.store}`, why: each.unreadable }] : [],
     );
@@ -126,6 +127,7 @@ export async function factsFor(request: DiagnoseRequest, signal: AbortSignal, gi
         ...(joined?.notChecked ?? []),
         ...facts.notChecked,
         ...unread,
+        ...(request.history?.unreadable ? [{ what: "the agent's incidents", why: request.history.unreadable }] : []),
       ],
     };
   } finally {

@@ -8,6 +8,7 @@ import type { Cause, Severity } from './causes/define.ts';
 import { families, familyOf } from './causes/families.ts';
 import type { ProjectView } from './causes/view.ts';
 import { chainTo, type Explanations, explained, explanations, isOfItsFile, nearest, severityRank } from './explain.ts';
+import { isHarm, type JudgedHarm, judgeHarm } from './explained-harm.ts';
 import { detectAll, type JudgedFinding } from './findings.ts';
 import { isJudged, nothingDeclared } from './judged.ts';
 import { outsiders, uncheckedServices } from './outsiders.ts';
@@ -34,6 +35,7 @@ export interface Judgement {
   unanswered: string[];
   roots: JudgedRoot[];
   findings: { finding: JudgedFinding; explainedBy: JudgedFinding | null }[];
+  harm: JudgedHarm[];
   notChecked: NotChecked[];
 }
 
@@ -58,7 +60,9 @@ function usersLeftOut({ targets }: ProjectView): NotChecked[] {
 export function judge(facts: Facts, causes: readonly Cause[]): Judgement {
   const project = projectView(facts);
   const { findings: detected, undecided } = detectAll(facts, project, causes);
-  const findings = withoutContradicted(detected, project);
+  const harm = judgeHarm(project, detected);
+  const stated = detected.filter((each) => !isHarm(each) || harm.some(({ finding }) => finding === each));
+  const findings = withoutContradicted(stated, project);
   const by = explanations(findings);
   const roots = findings
     .filter((finding) => (by.get(finding) ?? []).length === 0)
@@ -106,6 +110,7 @@ export function judge(facts: Facts, causes: readonly Cause[]): Judgement {
     unanswered: unknown.map(({ target }) => target),
     roots: roots.map(({ finding, severity, chain }) => ({ finding, severity, chain })),
     findings: judged,
+    harm,
     notChecked: [
       ...unseenOfApp(project, isAppUnseen),
       ...closedToUs(project),

@@ -1,4 +1,5 @@
 import type { Config } from '../config/read.ts';
+import type { HistoryFact } from '../facts/harm.ts';
 import type { AppLogFact, BackupsFact, CloudFact, Facts, OtherStoresFact, SwitchedOffFact } from '../facts/index.ts';
 import type { KnownQueues } from '../facts/queues.ts';
 import type { HostedLog } from './cloud/hosted-log.ts';
@@ -55,6 +56,8 @@ export interface DiagnoseRequest {
   otherStores?: Promise<OtherStoresFact | undefined>;
   /** Since when the application works without Redis, because a run has switched it off. */
   switchedOff?: SwitchedOffFact;
+  /** The incidents of the project's agent. */
+  history?: HistoryFact | undefined;
   /** A target whose token can't be fetched is kept, without a password. Otherwise that is an error. */
   mayLackToken?: boolean;
   /** Replicas to check although nothing names them any more. */

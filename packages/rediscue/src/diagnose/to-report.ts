@@ -2,6 +2,7 @@ import type { Facts, FilePlace } from '../facts/index.ts';
 import { writtenAt } from '../facts/source-name.ts';
 import { appState } from './app-state.ts';
 import { worded } from './basis.ts';
+import { reportedHarm } from './explained-harm.ts';
 import type { JudgedFinding } from './findings.ts';
 import type { Judgement } from './judge.ts';
 import type { Report } from './report/contract.ts';
@@ -11,7 +12,7 @@ import { wasLookedAt } from './unusable.ts';
 
 /** The judgement in the words of the contract. */
 export function toReport(
-  { project, status, roots, findings, notChecked, unanswered }: Judgement,
+  { project, status, roots, findings, harm, notChecked, unanswered }: Judgement,
   facts: Facts,
   durationMs: number,
   read?: ReadFile,
@@ -67,6 +68,7 @@ export function toReport(
       evidence: finding.evidence,
       explainedBy: explainedBy?.cause.code ?? null,
     })),
+    ...(harm.length > 0 && { harm: harm.map(reportedHarm) }),
     evidence: facts.facts.map(({ id, probe, subject, target, at, durationMs: took, data }) => ({
       id,
       probe,

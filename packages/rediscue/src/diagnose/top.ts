@@ -1,21 +1,25 @@
 import { detailOf, isRediscueError } from '../common/errors.ts';
 import { isOwnMachine } from '../common/own-machine.ts';
+import { sum } from '../common/sum.ts';
+import { failingFirst } from '../facts/failures.ts';
+import type { HistoryFact } from '../facts/harm.ts';
 import type { NotChecked } from '../facts/index.ts';
 import { roleNamed } from '../facts/info.ts';
 import { serverKind } from '../facts/server-kind.ts';
 import type { ServerTraffic, TrafficLine } from '../facts/traffic.ts';
 import { ConnectionLost } from '../redis/index.ts';
 import type { Endpoint, Target } from '../redis/target/index.ts';
+import { type JudgedWindow, judgeWindows, type TopFinding } from './judge-windows.ts';
 import { probeErrors } from './probes/errors.ts';
 import type { ClusterRequest } from './probes/kubernetes/cluster.ts';
 import { ClusterFault } from './probes/kubernetes/fault.ts';
 import { openServer } from './probes/open-server.ts';
-import { costOf, sum } from './traffic/bytes.ts';
+import type { ReportedHarm } from './report/contract.ts';
+import { costOf } from './traffic/bytes.ts';
 import { containerNames, hostNamer, podNames } from './traffic/host-names.ts';
 import { QueueMeter } from './traffic/queues/meter.ts';
 import { ServerMeter } from './traffic/server-meter.ts';
 import { type DataServers, dataServersOf, patiently } from './traffic/servers.ts';
-import { type Harm, harmIn, type JudgedWindow } from './traffic-harm.ts';
 
 interface MeterOptions {
   target: Target;
@@ -38,8 +42,10 @@ export interface TopDocument {
   at: string;
   windowMs: number;
   /** The worst first. Harmless traffic is no finding. */
-  findings: Harm[];
-  /** The most expensive first. */
+  findings: TopFinding[];
+  /** What the servers refused, lost or held up, if anything. */
+  harm?: ReportedHarm[];
+  /** Failing commands first, then the most expensive. */
   lines: TopLine[];
   servers: (Omit<ServerTraffic, 'traffic'> & {
     traffic: Omit<NonNullable<ServerTraffic['traffic']>, 'lines'> | null;
@@ -97,7 +103,7 @@ export class TargetMeter implements Disposable {
   }
 
   /** Only the first call throws if no server can be measured. Later ones say so in the document. */
-  async measure(windowMs: number): Promise<TopDocument> {
+  async measure(windowMs: number, history?: HistoryFact): Promise<TopDocument> {
     const failures: unknown[] = [];
     const windows = new Map<string, JudgedWindow>();
     const notChecked = new Map<string, NotChecked>();
@@ -126,7 +132,7 @@ export class TargetMeter implements Disposable {
     );
     if (!this.#hasMeasured && failures.length === servers.length) throw failures[0];
     this.#hasMeasured = true;
-    const findings = harmIn(this.#target, windows);
+    const { findings, harm } = judgeWindows(this.#target, windows, history);
     const [first] = servers.flatMap(({ traffic }) => traffic ?? []);
     if (this.#leftOut > 0)
       notChecked.set('', { what: `${this.#leftOut} more servers`, why: `top measures at most ${maxServers}` });
@@ -136,6 +142,7 @@ export class TargetMeter implements Disposable {
       at: new Date().toISOString(),
       windowMs: first?.windowMs ?? windowMs,
       findings,
+      ...(harm.length > 0 && { harm }),
       lines: joinedLines(servers, first?.windowMs ?? windowMs),
       servers: servers.map(({ traffic, ...server }) => {
         const { lines: _, ...rest } = traffic ?? { lines: [] };
@@ -179,7 +186,7 @@ function joinedLines(servers: readonly ServerTraffic[], windowMs: number): TopLi
   return [...groups.values()]
     .flatMap((group): TopLine[] => {
       const [biggest] = group.sort((a, b) => costOf(b.line) - costOf(a.line));
-      const total = (field: 'calls' | 'micros' | 'bytesIn' | 'bytesOut' | 'growthBytes') =>
+      const total = (field: 'calls' | 'errors' | 'micros' | 'bytesIn' | 'bytesOut' | 'growthBytes') =>
         group.every(({ line }) => line[field] === null)
           ? null
           : Math.round(sum(group, ({ line, scale }) => (line[field] ?? 0) * scale));
@@ -189,6 +196,7 @@ function joinedLines(servers: readonly ServerTraffic[], windowMs: number): TopLi
         {
           ...biggest.line,
           ...{ calls: Math.max(1, total('calls') ?? 0), micros },
+          ...(group.some(({ line }) => line.errors) && { errors: Math.max(1, total('errors') ?? 0) }),
           timeShare:
             micros === null || allMicros === 0 ? null : Math.min(1, Math.round((micros / allMicros) * 1e4) / 1e4),
           ...{ bytesIn: total('bytesIn'), bytesOut: total('bytesOut'), growthBytes: total('growthBytes') },
@@ -197,6 +205,6 @@ function joinedLines(servers: readonly ServerTraffic[], windowMs: number): TopLi
         },
       ];
     })
-    .sort((a, b) => costOf(b) - costOf(a))
+    .sort((a, b) => failingFirst(a, b) || costOf(b) - costOf(a))
     .slice(0, maxLines);
 }

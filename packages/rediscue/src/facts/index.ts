@@ -6,6 +6,7 @@ import { BackupsFact, OtherStoresFact } from './backups.ts';
 import { CloudFact } from './cloud.ts';
 import { ContainerFact } from './containers.ts';
 import { asSavedToday } from './earlier-facts.ts';
+import { HistoryFact } from './harm.ts';
 import * as host from './host.ts';
 import * as kubernetes from './kubernetes.ts';
 import { ObjectsFact } from './objects.ts';
@@ -77,6 +78,7 @@ export const factSchemas = {
   appContainers: AppContainersFact,
   runningApps: RunningAppsFact,
   switchedOff: app.SwitchedOffFact,
+  history: HistoryFact,
   program: project.ProgramFact,
   dangling: project.DanglingFact,
   objects: ObjectsFact,

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { ErrorCounts } from './harm.ts';
 import { asked, SecretShape } from './shared.ts';
 
 /** INFO of all sections: raw fields by name. Read numbers through `infoNumber`, never with `Number(x ?? 0)`. */
@@ -16,6 +17,8 @@ export const RatesFact = asked(
     delta: z.record(z.string(), z.number()),
     /** Level → change over the window, also downwards (connected_clients). */
     change: z.record(z.string(), z.number()).optional(),
+    /** Only if others than we got error replies. */
+    errors: ErrorCounts.optional(),
   }),
 );
 

@@ -50,6 +50,8 @@ export const CommandTraffic = z.object({
   micros: z.number(),
   /** Rejected or failed. */
   errors: Count,
+  /** Tries that the server rejected. They are not in `calls`. */
+  refused: z.number().optional(),
 });
 export type CommandTraffic = z.infer<typeof CommandTraffic>;
 

@@ -3,6 +3,7 @@ import { jsonText } from '../../common/json-text.ts';
 import { alignedRows } from '../../common/text/columns.ts';
 import { clean, plural, shownOn, wrap } from '../../common/text/layout.ts';
 import { itemsOf } from '../../diagnose/report/same-cause.ts';
+import { harmText, notableHarm } from '../../diagnose/report/text-harm.ts';
 import { isSerious, verdictLine } from '../../diagnose/report/verdict-line.ts';
 import { type RedisStatus, redisStatus } from '../../watch/commands/status.ts';
 import { showing } from '../callbacks.ts';
@@ -39,7 +40,13 @@ function textOf({ document, report }: RedisStatus, terminal: Terminal): string {
   const { status, servers, incidents } = document;
   const serious = itemsOf(report, report.rootCauses.filter(isSerious)).map(({ root }) => root.summary);
   const open = incidents.map(({ headline, id }) => `${headline} (incident ${id})`);
-  const repeated = new Set(incidents.map(({ headline }) => headline));
+  const ofIncidents = (report.harm ?? []).filter(({ reason }) => incidents.some(({ id }) => id === reason));
+  const repeated = new Set([
+    ...incidents.map(({ headline }) => headline),
+    ...ofIncidents.map(({ summary }) => summary),
+  ]);
+  const shown = report.rootCauses.filter(isSerious).map(({ code }) => code);
+  const harm = notableHarm(report, shown).filter((line) => !ofIncidents.includes(line));
   const unchecked = report.status === 'unknown' ? report.notChecked.slice(0, 3) : [];
   const problems = [
     ...serious.filter((summary) => !repeated.has(summary)),
@@ -61,6 +68,7 @@ function textOf({ document, report }: RedisStatus, terminal: Terminal): string {
       ),
     ),
     ...tables,
+    harmText(harm, terminal.width, 3),
     [
       ...(serious.length > 0 || unchecked.length > 0 ? ['Causes and fixes: rediscue diagnose'] : []),
       ...(serious.length === 0 && warnings > 0 ? [`See ${plural(warnings, 'warning')}: rediscue diagnose`] : []),

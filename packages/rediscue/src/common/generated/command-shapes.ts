@@ -43,7 +43,7 @@ export const commandShapes: Readonly<Record<string, CommandShape>> = {
   'watch test-alert': {"project":true},
   'watch unit': {"project":true},
   'alerts': {"project":true},
-  'incidents': {"project":true},
+  'incidents': {"target":"--target","project":true},
   'incidents ack': {"project":true},
   'incidents report': {"project":true},
   'incidents procedure': {"project":true},

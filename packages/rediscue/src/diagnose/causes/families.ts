@@ -25,6 +25,7 @@ export const families: Readonly<Record<Family, FamilyTraits>> = {
   memory: { isProvable: true },
   latency: { isProvable: true },
   queue: { isProvable: true },
+  harm: { isProvable: true },
   host: { isProvable: true },
   app: { isProvable: false, isAboutUse: true },
   security: { isProvable: true },

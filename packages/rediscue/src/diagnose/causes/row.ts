@@ -1,3 +1,4 @@
+import type { HarmKind } from '../../facts/harm.ts';
 import type { UsualStep } from './usual-step.ts';
 
 export type Urgency =
@@ -46,6 +47,8 @@ interface Traits extends SharedTraits {
   /** Among findings of one severity, reports show the urgent ones first. */
   urgency: Urgency;
   effect: Effect;
+  /** The lines of the account of harm that it explains: all of a kind, or those with an error code or a setting. */
+  harm?: readonly (HarmKind | Uppercase<string> | 'client-output-buffer-limit')[];
   /** It explains a failed probe of the agent: a server doesn't answer, or isn't the primary. */
   failsProbe?: boolean;
   /** The first line of the report about a watched app that fails, if "gets errors" would be wrong. */

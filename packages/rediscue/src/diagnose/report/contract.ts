@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { HarmKind } from '../../facts/harm.ts';
 import { FilePlace } from '../../facts/shared.ts';
 import { needs } from '../fixes/needs.ts';
 
@@ -171,6 +172,24 @@ const LoggedError = z
   })
   .meta({ description: 'The current error of a log that the report begins with.' });
 
+export const ReportedHarm = z.object({
+  kind: HarmKind,
+  reason: z.string().nullable().meta({ description: "An error code, a command, a setting, or an incident's ID." }),
+  target: z.string(),
+  server: z.string(),
+  count: z.number().nullable().meta({ description: 'At least this many commands, connections, keys or times.' }),
+  at: z.iso.datetime().nullable().meta({ description: 'When it happened. Null: at some time after `since`.' }),
+  since: z.iso.datetime().nullable().meta({ description: "The server's start, when its counters began." }),
+  isOngoing: z.boolean().meta({ description: 'It was seen during this check, or its incident is open.' }),
+  isMinor: z.boolean().meta({ description: 'It is too old or too ordinary for the short report.' }),
+  commands: z.array(z.string()),
+  clients: z.array(z.string()).meta({ description: 'Whom it hit. For a flush or a stall: who sent the command.' }),
+  summary: z.string(),
+  next: z.object({ title: z.string(), command: z.string().nullable() }),
+  explainedBy: code.nullable().meta({ description: 'The finding that explains or states it; null if there is none.' }),
+});
+export type ReportedHarm = z.infer<typeof ReportedHarm>;
+
 export const Report = z
   .object({
     schema: z.literal(1),
@@ -197,6 +216,10 @@ export const Report = z
         'severity, what is happening now comes before standing advice.',
     }),
     findings: z.array(Finding).meta({ description: 'All findings, including the root causes.' }),
+    harm: z.array(ReportedHarm).optional().meta({
+      description:
+        'What the servers refused, lost or held up, if anything. Harm that is over leaves `status` as it is.',
+    }),
     evidence: z.array(Evidence).meta({ description: 'Everything that was measured in this run.' }),
     notChecked: z.array(ReportNotChecked),
     isCutShort: z.boolean().optional().meta({

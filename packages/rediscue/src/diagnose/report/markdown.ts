@@ -2,7 +2,7 @@ import { clean, milliseconds, place, plural } from '../../common/text/layout.ts'
 import { code, commands, escaped, list, page, table } from '../../common/text/markdown.ts';
 import { areas, unknown } from './areas.ts';
 import { byHand, needed } from './by-hand.ts';
-import type { Report, RootCause } from './contract.ts';
+import type { Report, ReportedHarm, RootCause } from './contract.ts';
 import { isSwitchedOff } from './declared-at.ts';
 import { endpointsOf } from './endpoint-facts.ts';
 import { evidenceLine } from './evidence-line.ts';
@@ -20,6 +20,7 @@ export const renderMarkdown: Render = (report) => {
     `Taken ${report.takenAt} in ${milliseconds(report.durationMs)} by ${escaped(report.tool)}. ` +
       `${plural(serious.length, 'root cause')}, ${plural(lesser.length, 'warning')}.`,
     ...serious.flatMap((root, index) => cause(report, root, serious.length > 1 ? `${index + 1}. ` : '')),
+    ...(report.harm ? ['## What happened', list(...report.harm.map(harmItem))] : []),
     ...(lesser.length === 0 ? [] : ['## Warnings', lesser.map(warning).join('\n')]),
     ...(report.notChecked.length === 0
       ? []
@@ -81,6 +82,9 @@ function seen(report: Report, ids: readonly string[], of: string): string[] {
       : [`   - ${id} ${entry.probe} of ${code(entry.subject)}: ${escaped(line)}`];
   });
 }
+
+const harmItem = ({ summary, next: { title, command } }: ReportedHarm): string =>
+  `${escaped(`${summary} ${title}`)}${command === null ? '.' : `: ${code(command)}`}`;
 
 function warning({ summary, code: name, where, remedies }: RootCause): string {
   const [first] = remedies[0] ? [...byHand(remedies[0]), ...remedies[0].commands] : [];

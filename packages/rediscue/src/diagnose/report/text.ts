@@ -13,6 +13,7 @@ import { cause } from './text-cause.ts';
 import { copyHint, stoppedContainers } from './text-container.ts';
 import { details } from './text-details.ts';
 import { allUnchecked, allWarnings, fullCause } from './text-full.ts';
+import { harmText, notableHarm } from './text-harm.ts';
 import { health } from './text-health.ts';
 import { observedIn, watchedApp } from './text-watched.ts';
 import { urgencyOf } from './urgency.ts';
@@ -71,18 +72,27 @@ function brief(report: Report, options: RenderOptions, paint: Paint): string[][]
   // Beside an app whose fault wasn't found, standing advice would look like the answer.
   const fitting = isAppUnknown(report) ? lesser.filter(isHappening) : lesser;
   const warnings = serious.length === 0 && report.status !== 'down' ? fitting.slice(0, maxWarnings) : [];
+  const shown = [...serious, ...current, ...warnings].flatMap(({ root }) => root.chain.map(({ code }) => code));
+  const harm = notableHarm(report, shown);
+  // A fault fits on one screen.
+  const maxHarm = serious.some(isHappening) ? 1 : 3;
   const hidden = {
     warnings: lesser.length - warnings.length - current.length,
     folded: foldedLine(folded),
     // A server that the app can't use explains what could not be checked.
     notChecked: report.status === 'down' && serious.length > 0 ? 0 : report.notChecked.length - reasons.length,
-    isMore: serious.length > 0 || warnings.some(({ root }) => (firstFix(root)?.commands.length ?? 0) > 0),
+    isMore:
+      serious.length > 0 ||
+      harm.length > maxHarm ||
+      warnings.some(({ root }) => (firstFix(root)?.commands.length ?? 0) > 0),
   };
   return [
     ...(serious.length === 0 ? [health(report, options)] : []),
+    serious.some(isHappening) ? [] : harmText(harm, options.width, maxHarm),
     current.flatMap(({ root, others }) => warning(root, others.length, options, paint)),
     firstQueueTable(report, current, options),
     ...serious.map((item, index) => cause(report, item, serious.length > 1 ? index + 1 : null, options, paint)),
+    serious.some(isHappening) ? harmText(harm, options.width, maxHarm) : [],
     ...(isAppUnknown(report)
       ? reasons.map(({ why }) => wrap(asSentences(clean(why)), options.width - 2, '  '))
       : [reasons.flatMap(({ what, why }) => wrap(`${clean(what)}: ${clean(why)}`, options.width - 4, '    ', '  '))]),
@@ -159,6 +169,7 @@ function full(report: Report, options: RenderOptions, paint: Paint): string[][] 
   return [
     ...(serious.length === 0 ? [health(report, options)] : []),
     ...serious.map((root, index) => fullCause(report, root, serious.length > 1 ? index + 1 : null, options, paint)),
+    harmText(report.harm ?? [], options.width),
     allWarnings(lesser, options, paint),
     appNotSeen(report, options),
     allUnchecked(report, options, paint),

@@ -1,10 +1,11 @@
 import { clientHost } from '../../common/address.ts';
+import { commandName } from '../../common/command-kinds.ts';
 import { withoutTokens } from '../../common/key-tokens.ts';
 import type { ClientTraffic, TrafficClient } from '../../facts/traffic.ts';
 import type { ClientLine } from '../../redis/index.ts';
 import { appId, namePattern } from '../probes/server/client-groups.ts';
 import { isApplication } from '../probes/server/own-traces.ts';
-import { commandName, type Reading } from './reading.ts';
+import type { Reading } from './reading.ts';
 
 /** One app's activity in a window. */
 export interface App extends ClientTraffic {

@@ -1,3 +1,5 @@
+import { errorCounts } from '../../facts/error-counts.ts';
+import { failingFirst, failuresIn } from '../../facts/failures.ts';
 import { dataSizeIn, infoNumber } from '../../facts/info.ts';
 import type { CommandTraffic, Traffic } from '../../facts/traffic.ts';
 import { parseKeyspace } from '../../redis/index.ts';
@@ -25,13 +27,25 @@ const maxClients = 50;
 export function trafficBetween(before: Reading, after: Reading, options: TrafficOptions = {}): Traffic | null {
   const windowMs = windowMsOf(before, after);
   if (windowMs <= 0 || wasReset(before, after)) return null;
-  const commands = commandsBetween(before, after, options.ownCalls ?? new Map());
+  const failing = new Map(
+    failuresIn(errorCounts(after.info, before.info)).flatMap((failure) =>
+      failure.commands.map(({ command, errors }) => [command, errors] as const),
+    ),
+  );
+  const commands = commandsBetween(before, after, options.ownCalls ?? new Map(), failing);
+  const tried = commands
+    ?.map((each) => ({ ...each, calls: each.calls + (each.refused ?? 0) }))
+    .filter(({ calls }) => calls > 0);
   const apps = appsBetween(before, after, windowMs, options);
   const totals = totalsOf(before, after, windowMs, commands, options);
-  const lines = linesOf(commands, apps, totals, windowMs, {
+  const lines = linesOf(tried ?? null, apps, totals, windowMs, {
     ...options,
     isReplica: after.info.get('role') === 'slave',
   });
+  for (const line of lines) {
+    const [errors, all] = [failing.get(line.command), tried?.find(({ command }) => command === line.command)];
+    if (errors && all) line.errors = Math.min(line.calls, (errors * line.calls) / all.calls);
+  }
   const sample = options.sightings?.sample;
   const commandMicros = commands === null ? null : Math.round(lines.reduce((sum, line) => sum + (line.micros ?? 0), 0));
   return {
@@ -44,7 +58,9 @@ export function trafficBetween(before: Reading, after: Reading, options: Traffic
         : busiest(apps.all).map(({ lastCommands: _, ...client }) => client),
     lines: lines
       .sort((a, b) => costOf(b) - costOf(a) || b.calls - a.calls)
+      .sort(failingFirst)
       .slice(0, maxLines)
+      .sort((a, b) => costOf(b) - costOf(a) || b.calls - a.calls)
       .map((line) => ({
         ...line,
         timeShare: commandMicros && line.micros !== null ? Math.min(1, line.micros / commandMicros) : null,

@@ -1,15 +1,13 @@
+import { isScript } from '../../common/command-kinds.ts';
+import { sum } from '../../common/sum.ts';
 import type { Traffic, TrafficLine } from '../../facts/traffic.ts';
 import type { App } from './apps.ts';
-import { isScript } from './reading.ts';
 
 /** A line, and what is known of the size of one of its calls. */
 export interface Draft {
   line: TrafficLine;
   each: { bytesIn: number | null; bytesOut: number | null };
 }
-
-export const sum = <T>(items: readonly T[], value: (item: T) => number): number =>
-  items.reduce((total, item) => total + value(item), 0);
 
 /** They answer with OK or a number. */
 const smallReply =

@@ -1,11 +1,12 @@
 import { clientHost } from '../../common/address.ts';
+import { isScript, isUpkeep } from '../../common/command-kinds.ts';
 import { replicatedCommands } from '../../common/replicated-commands.ts';
+import { sum } from '../../common/sum.ts';
 import type { CommandTraffic, Traffic, TrafficClient, TrafficLine } from '../../facts/traffic.ts';
 import { isApplication } from '../probes/server/own-traces.ts';
 import { type App, type AppOptions, type Apps, clientAt } from './apps.ts';
-import { addBytes, type Draft, sum } from './bytes.ts';
+import { addBytes, type Draft } from './bytes.ts';
 import { patternsOf } from './key-patterns.ts';
-import { isScript, isUpkeep } from './reading.ts';
 import type { Sighting, Sightings } from './sightings.ts';
 
 /** A sighting of an app's command, with the pattern of its key. */
@@ -116,7 +117,10 @@ function fromCommands(commands: readonly CommandTraffic[], senders: Senders, isR
   const plain = commands.filter(
     ({ command }) => !isUpkeep(command) && !isScript(command) && !/^(?:MULTI|EXEC)$/.test(command),
   );
-  const inScripts = fitting(plain.filter(isUnseen), scriptMicros);
+  const inScripts = fitting(
+    plain.filter((each) => isUnseen(each) && !each.refused),
+    scriptMicros,
+  );
   const inExec = fitting(
     plain.filter((each) => isUnseen(each) && !inScripts.includes(each)),
     exec?.micros ?? 0,

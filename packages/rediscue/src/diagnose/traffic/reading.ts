@@ -1,7 +1,7 @@
+import { commandName } from '../../common/command-kinds.ts';
 import { infoNumber } from '../../facts/info.ts';
 import type { CommandTraffic } from '../../facts/traffic.ts';
 import { type ClientLine, infoParts, numberOf } from '../../redis/index.ts';
-import { isOwnQuestion } from '../probes/server/own-traces.ts';
 
 /** A server's counters at one point in time. */
 export interface Reading {
@@ -11,24 +11,6 @@ export interface Reading {
   info: ReadonlyMap<string, string>;
   /** Null: CLIENT LIST was refused or not sent. One list, in either reading, is enough to name clients. */
   clients: readonly ClientLine[] | null;
-}
-
-/** `client|list` as people write it. */
-export const commandName = (name: string): string => name.replace('|', ' ').toUpperCase();
-
-export const isScript = (command: string): boolean => /^(?:EVAL|EVALSHA|FCALL)(?:_RO)?$/.test(command);
-
-const upkeep = new Set(
-  (
-    'info client client|setname client|setinfo auth hello reset role replconf psync monitor command command|info ' +
-    'hotkeys|get hotkeys|start hotkeys|stop hotkeys|reset cluster cluster|info cluster|nodes cluster|slot-stats ping'
-  ).split(' '),
-);
-
-/** Servers, Sentinels and monitoring send these all the time. */
-export function isUpkeep(command: string): boolean {
-  const name = command.toLowerCase().replace(' ', '|');
-  return upkeep.has(name) || (isOwnQuestion(name) && name !== 'eval_ro');
 }
 
 /** Null if the server doesn't report the counter, or if it went down. */
@@ -50,11 +32,15 @@ export function wasReset(before: Reading, after: Reading): boolean {
   return earlier !== undefined && later !== undefined && later < earlier;
 }
 
-/** The commands that ran between two readings, the most expensive first. Null without INFO commandstats. */
+/**
+ * The commands that ran between two readings, and those that are `failing`, the most expensive first. Null without INFO
+ * commandstats.
+ */
 export function commandsBetween(
   before: Reading,
   after: Reading,
   ownCalls: ReadonlyMap<string, number>,
+  failing: ReadonlyMap<string, number> = new Map(),
 ): CommandTraffic[] | null {
   const hasStats = ({ info }: Reading) => [...info.keys()].some((field) => field.startsWith('cmdstat_'));
   // A server that has run no command yet has an empty section.
@@ -71,8 +57,15 @@ export function commandsBetween(
     const [all, micros, failed] = [added('calls'), added('usec'), added('failed_calls')];
     if (all === null || micros === null) continue;
     const calls = Math.max(0, all - (ownCalls.get(command) ?? 0));
-    const errors = failed === null ? null : failed + (added('rejected_calls') ?? 0);
-    if (calls > 0) commands.push({ command, calls, micros: Math.round((micros * calls) / all), errors });
+    const refused = added('rejected_calls') ?? 0;
+    if (calls === 0 && !failing.has(command)) continue;
+    commands.push({
+      command,
+      calls,
+      micros: calls === 0 ? 0 : Math.round((micros * calls) / all),
+      errors: failed === null ? null : failed + refused,
+      ...(refused > 0 && failing.has(command) && { refused }),
+    });
   }
   return commands.sort((a, b) => b.micros - a.micros || b.calls - a.calls);
 }

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { isScript } from '../../common/command-kinds.ts';
 import type { FactData, NotChecked } from '../../facts/index.ts';
 import { infoNumber } from '../../facts/info.ts';
 import type { ServerTraffic } from '../../facts/traffic.ts';
@@ -18,7 +19,7 @@ import { isOwnName } from '../probes/server/own-traces.ts';
 import { readRates } from '../probes/server/rates.ts';
 import { trafficBetween } from './between.ts';
 import { readHotKeys, startHotKeys } from './hot-keys.ts';
-import { isScript, type Reading } from './reading.ts';
+import type { Reading } from './reading.ts';
 import { sampleTraffic } from './sample.ts';
 import { Session, type SessionOptions } from './session.ts';
 import { loggedSighting, type Sighting, type Sightings } from './sightings.ts';

@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
+import { isScript } from '../../common/command-kinds.ts';
 import { shownName } from '../../common/shown-name.ts';
 import { clean } from '../../common/text/layout.ts';
 import type { SampleSize } from '../../facts/traffic.ts';
 import { nameCommand, type SlowlogLine } from '../../redis/index.ts';
 import type { SampledCommand } from '../../redis/monitor.ts';
-import { isScript } from './reading.ts';
 
 /** One command that a client was seen to send, without its values. Its key may have a token: it is never stored. */
 export interface Sighting {

@@ -9,9 +9,10 @@ import { projectView } from '../../diagnose/view.ts';
 import type { Facts } from '../../facts/index.ts';
 import { distinctServers } from '../../facts/info.ts';
 import { diagnoseTargets } from './diagnose-project.ts';
+import type { HistorySource } from './history.ts';
 import { requestOf } from './request.ts';
 
-export interface InspectRequest extends Progress {
+export interface InspectRequest extends Progress, HistorySource {
   /** Default: all targets of the project. */
   target?: string | undefined;
 }
@@ -24,14 +25,14 @@ export interface InspectedServer {
 
 /** A diagnosis that writes nothing, and the servers that it contacted. */
 export async function inspect(
-  { target, progress }: InspectRequest,
+  { target, progress, readHistory }: InspectRequest,
   context: Context,
 ): Promise<{ report: Report; servers: InspectedServer[] }> {
   using _ = progress?.(() => 'Checking Redis');
   const targets = target === undefined ? [] : [target];
   const { report, facts } = await (target?.includes('***')
-    ? diagnoseMasked(target, context)
-    : diagnoseTargets(await requestOf({ targets, noWrite: true }, context), context));
+    ? diagnoseMasked(target, { readHistory }, context)
+    : diagnoseTargets(await requestOf({ targets, noWrite: true, readHistory }, context), context));
   if (context.signal.aborted) throw errors.interrupted({});
   const names = new Set(report.targets.map(({ name }) => name));
   const servers = projectView(facts)
@@ -41,8 +42,12 @@ export async function inspect(
 }
 
 /** Reports hide passwords. The project knows the one of a target that they name with `***`. */
-async function diagnoseMasked(name: string, context: Context): Promise<{ report: Report; facts: Facts }> {
-  const request = await requestOf({ noWrite: true }, context);
+async function diagnoseMasked(
+  name: string,
+  source: HistorySource,
+  context: Context,
+): Promise<{ report: Report; facts: Facts }> {
+  const request = await requestOf({ ...source, noWrite: true }, context);
   const chosen = await targetsOf(request, null, context.signal);
   const targets = chosen.targets.filter(({ fact }) => fact.name === name);
   if (targets.length === 0) throw errors.noTarget({ masked: printable(name) });

@@ -17,9 +17,10 @@ import type { OwnStack } from '../../diagnose/own-stack.ts';
 import type { LostReplica } from '../../diagnose/probes/lost-replica.ts';
 import type { DiagnoseRequest } from '../../diagnose/request.ts';
 import type { KnownQueues } from '../../facts/queues.ts';
+import { type HistorySource, historyOf } from './history.ts';
 
 /** The options of `rediscue diagnose`. What is left out comes from rediscue.yaml, or has its default. */
-export interface DiagnoseOptions extends CloudSources, ClusterNames {
+export interface DiagnoseOptions extends CloudSources, ClusterNames, HistorySource {
   /** URLs, or names of rediscue.yaml. Default: those of the project. */
   targets?: readonly string[];
   /** The app's folder. */
@@ -78,6 +79,7 @@ export async function requestOf(options: DiagnoseOptions, context: Context): Pro
     ...(config?.settings.backup && { backups: backupsOf(config, project, budgetMs * 0.8, context) }),
     ...(hasOtherStores(project) && { otherStores: otherStoresOf(config, project, budgetMs * 0.8, context) }),
     ...(await switchedOff(project)),
+    history: await historyOf(project, options),
     lostReplicas: lostReplicas ?? (await lostReplicasIn(project)),
     ...(knownQueues && { knownQueues }),
     ...(kubernetes && { kubernetes }),

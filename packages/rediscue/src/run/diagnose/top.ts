@@ -4,8 +4,9 @@ import { durationOf } from '../../common/duration-option.ts';
 import { type ClusterNames, kubernetesOf } from '../../diagnose/cluster-request.ts';
 import { TargetMeter, type TopDocument } from '../../diagnose/top.ts';
 import { oneTarget } from '../../stack/one-target.ts';
+import { type HistorySource, historyOf } from './history.ts';
 
-export interface TopRequest extends ClusterNames, Progress {
+export interface TopRequest extends ClusterNames, Progress, HistorySource {
   /** Default: the project's Redis. */
   target?: string | undefined;
   /** A duration, such as `3s`. */
@@ -18,13 +19,14 @@ export interface TopRequest extends ClusterNames, Progress {
 const firstWindowMs = 700;
 /** A server that is down fails at once. */
 const minPauseMs = 500;
+const windowsPerHistory = 10;
 
 /** `rediscue top --once`. Throws `server/unusable` and `top/no-info` if no server can be measured. */
 export async function top(request: TopRequest, context: Context): Promise<TopDocument> {
   const { windowMs, ...options } = await optionsOf(request, context);
   using _ = request.progress?.(() => `Measuring for ${request.window}`);
   using meter = await TargetMeter.open(options, context.signal);
-  return await meter.measure(windowMs);
+  return await meter.measure(windowMs, await historyOf(context.folder, request));
 }
 
 /** `rediscue top`: one window after the other, until the context's signal aborts. Then it throws. */
@@ -36,10 +38,12 @@ export async function* topWindows(request: TopRequest, context: Context): AsyncG
     return await work;
   };
   using meter = await withProgress(TargetMeter.open(options, signal));
-  yield await withProgress(meter.measure(Math.min(firstWindowMs, windowMs)));
-  for (;;) {
-    const [document] = await Promise.all([meter.measure(windowMs), sleep(minPauseMs, undefined, { signal })]);
+  let history = await historyOf(context.folder, request);
+  yield await withProgress(meter.measure(Math.min(firstWindowMs, windowMs), history));
+  for (let count = 1; ; count++) {
+    const [document] = await Promise.all([meter.measure(windowMs, history), sleep(minPauseMs, undefined, { signal })]);
     yield document;
+    if (count % windowsPerHistory === 0) history = await historyOf(context.folder, request);
   }
 }
 

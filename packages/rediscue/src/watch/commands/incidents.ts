@@ -36,10 +36,10 @@ export async function openAlerts(request: ProjectRequest, context: Context) {
   return { document, isCalm, wrong, unclear, pauses };
 }
 
-/** `rediscue incidents` */
+/** What the agent has recorded. */
 export async function listIncidents(request: ProjectRequest, context: Context) {
-  const { incidents } = await read(homeIn(request, context), false);
-  return { document: { schema: 1, incidents: incidents.map(incidentDocument) }, incidents };
+  const { incidents, isWatching } = await read(homeIn(request, context), false);
+  return { document: { schema: 1, incidents: incidents.map(incidentDocument) }, incidents, isWatching };
 }
 
 interface AcknowledgeRequest extends ProjectRequest {

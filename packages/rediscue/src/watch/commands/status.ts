@@ -9,6 +9,7 @@ import { statusOf } from '../agent/status.ts';
 import { incidentDocument } from '../server/api/incident-document.ts';
 import { readStore } from '../store/index.ts';
 import type { Incident } from '../store/tables/incidents.ts';
+import { readHistory } from './history.ts';
 
 interface ServerRow {
   /** The target without secrets. */
@@ -27,6 +28,7 @@ export interface RedisStatus {
     problems: Pick<RootCause, 'code' | 'severity' | 'target' | 'summary'>[];
     /** The open incidents of a running agent. */
     incidents: ReturnType<typeof incidentDocument>[];
+    harm?: Report['harm'];
     notChecked: Report['notChecked'];
   };
   report: Report;
@@ -34,7 +36,7 @@ export interface RedisStatus {
 
 /** `rediscue status` for a Redis that `rediscue up` didn't start. */
 export async function redisStatus(request: InspectRequest, context: Context): Promise<RedisStatus> {
-  const { report, servers: inspected } = await inspect(request, context);
+  const { report, servers: inspected } = await inspect({ ...request, readHistory }, context);
   const servers = inspected.map(rowOf).toSorted((a, b) => roleOrder.indexOf(a.role) - roleOrder.indexOf(b.role));
   const open = await openIncidents(request, context);
   const incidents = request.target === undefined ? open : incidentsAbout(open, request.target, servers);
@@ -45,6 +47,7 @@ export async function redisStatus(request: InspectRequest, context: Context): Pr
       servers,
       problems: report.rootCauses.map(({ code, severity, target, summary }) => ({ code, severity, target, summary })),
       incidents: incidents.map(incidentDocument),
+      ...(report.harm && { harm: report.harm }),
       notChecked: report.notChecked,
     },
     report,

@@ -5,6 +5,7 @@ import {
   diagnoseCommand,
   diagnoseServers,
 } from '../../../run/diagnose/diagnose-project.ts';
+import { readHistory } from '../../callbacks.ts';
 import type { Outcome, World } from '../../command.ts';
 import { failureJson, failureText } from '../../failure.ts';
 import { repeatedCall } from '../../repeated-call.ts';
@@ -72,6 +73,7 @@ function refuseBesidePid({ options, arguments: words, dashesAt = words.length }:
 const optionsOf = ({ arguments: targets, options }: DiagnoseCall, { progress }: World): CheckOptions => ({
   ...options,
   targets,
+  readHistory,
   cloudFacts: options['cloud-facts'],
   noWrite: options['no-write'],
   saveFacts: options['save-facts'],

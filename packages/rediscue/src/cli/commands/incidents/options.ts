@@ -8,6 +8,16 @@ export const options = {
   json: { type: 'boolean', what: 'Print JSON.' },
 } as const satisfies Options;
 
+export const listOptions = {
+  target: {
+    type: 'string',
+    value: 'TARGET',
+    example: 'redis://127.0.0.1:6379',
+    what: 'Ask this Redis what it remembers: a URL, or a name from rediscue.yaml.',
+  },
+  ...options,
+} as const satisfies Options;
+
 export const noteOptions = {
   ...options,
   kind: {

@@ -1,12 +1,14 @@
 import { jsonText } from '../../../common/json-text.ts';
 import { clean, shownOn } from '../../../common/text/layout.ts';
-import { acknowledgeIncident, listIncidents, openAlerts } from '../../../watch/commands/incidents.ts';
+import { acknowledgeIncident, openAlerts } from '../../../watch/commands/incidents.ts';
+import { whatHappened } from '../../../watch/commands/what-happened.ts';
 import { pauseText } from '../../../watch/pauses/text.ts';
 import type { Incident } from '../../../watch/store/tables/incidents.ts';
+import { showing } from '../../callbacks.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import { sentences } from '../../sentences.ts';
-import type { acknowledgeOptions, options as known } from './options.ts';
-import { calmText, incidentLine, openText, unwatchedText } from './show.ts';
+import type { acknowledgeOptions, options as known, listOptions } from './options.ts';
+import { calmText, incidentLine, openText, rememberedText, unwatchedText } from './show.ts';
 
 type IncidentCall = Call<typeof known>;
 
@@ -31,11 +33,15 @@ export async function runAlerts({ options }: IncidentCall, world: World): Promis
   };
 }
 
-export async function runIncidents({ options }: IncidentCall, world: World): Promise<Outcome> {
-  const { document, incidents } = await listIncidents({ project: options.project }, world);
+export async function runIncidents({ options }: Call<typeof listOptions>, world: World): Promise<Outcome> {
+  const { project, target } = options;
+  const { document, incidents, report } = await whatHappened({ project, target, ...showing(world) }, world);
   if (options.json) return { status: 0, stdout: jsonText(document) };
-  const lines = incidents.filter(isForPeople).map(incidentLine);
-  const text = lines.length === 0 ? 'No incidents in the last 90 days.\n' : lines.join('');
+  const recorded = incidents?.filter(isForPeople).map(incidentLine).join('');
+  const remembered = rememberedText(document.harm ?? [], report, incidents !== null, world.stdout.width);
+  const text = [recorded === '' ? 'No incidents in the last 90 days.\n' : recorded, remembered]
+    .filter(Boolean)
+    .join('\n');
   return { status: 0, stdout: shownOn(world.stdout, text) };
 }
 

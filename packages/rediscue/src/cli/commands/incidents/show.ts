@@ -1,6 +1,10 @@
 import { duration } from '../../../common/duration.ts';
 import { dayAndTime } from '../../../common/local-time.ts';
 import { clean, wrap } from '../../../common/text/layout.ts';
+import type { Report, ReportedHarm } from '../../../diagnose/report/contract.ts';
+import { endpointsOf } from '../../../diagnose/report/endpoint-facts.ts';
+import { harmText } from '../../../diagnose/report/text-harm.ts';
+import { verdictLine } from '../../../diagnose/report/verdict-line.ts';
 import type { Unclear } from '../../../watch/agent/now.ts';
 import type { Wrong } from '../../../watch/agent/status.ts';
 import { unwatchedSentence } from '../../../watch/agent/unwatched.ts';
@@ -64,6 +68,31 @@ export function incidentLine({ id, opened, resolved, acknowledged, headline }: I
   const ongoing = acknowledged === null ? 'open' : 'acknowledged';
   const state = resolved === null ? ongoing : duration(resolved - opened);
   return `${id}  ${dayAndTime(opened)}  ${state.padEnd(12)}  ${resolved === null ? '✖' : '✔'} ${clean(headline)}\n`;
+}
+
+/** What the servers themselves remember. `report`: the check that asked them, if there was one. */
+export function rememberedText(
+  harm: readonly ReportedHarm[],
+  report: Report | null,
+  hasRecords: boolean,
+  width: number,
+): string {
+  const lines = harmText(harm, width).slice(1);
+  if (lines.length > 0) lines.unshift('What the servers remember:');
+  if (hasRecords || report === null) return lines.map((line) => `${line}\n`).join('');
+  const uptimes = report.targets
+    .flatMap(({ name }) => endpointsOf(report, name))
+    .flatMap((at) => at.number('uptime_in_seconds') ?? []);
+  const start = uptimes.length === 0 ? '' : `, ${duration(Math.min(...uptimes) * 1000)} ago`;
+  const paragraphs = [
+    lines.length > 0 ? lines : ['The servers remember no refused commands, lost keys or stalls.'],
+    report.status === 'healthy' ? [] : [`${verdictLine(report)}. See why: rediscue diagnose`],
+    wrap(
+      `Counters begin at a server's last start${start}. \`rediscue watch\` records each incident with its time.`,
+      width,
+    ),
+  ];
+  return `${paragraphs.flatMap((each) => each.join('\n') || []).join('\n\n')}\n`;
 }
 
 /** A command that follows sentences gets a line of its own, to be copied. */

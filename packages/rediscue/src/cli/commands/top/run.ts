@@ -1,5 +1,6 @@
 import { jsonText } from '../../../common/json-text.ts';
 import { top } from '../../../run/diagnose/top.ts';
+import { readHistory } from '../../callbacks.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import { showLive } from './live.ts';
 import type { Order, options as topOptions } from './options.ts';
@@ -10,7 +11,15 @@ export async function runTop(
   world: World,
 ): Promise<Outcome> {
   const { window, context, namespace } = options;
-  const request = { target, window, context, namespace, sample: !options['no-sample'], progress: world.progress };
+  const request = {
+    target,
+    window,
+    context,
+    namespace,
+    sample: !options['no-sample'],
+    progress: world.progress,
+    readHistory,
+  };
   const order = options.sort as Order;
   const isLive = world.stdout.isTerminal && world.environment.TERM !== 'dumb' && !options.once && !options.json;
   if (isLive) return showLive(request, order, world);

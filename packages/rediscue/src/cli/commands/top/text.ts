@@ -6,8 +6,10 @@ import { painter } from '../../../common/text/paint.ts';
 import { bar, percent } from '../../../data/keys/report/bar.ts';
 import { queueProblems } from '../../../diagnose/causes/queue/rules.ts';
 import { queueTable } from '../../../diagnose/report/queue-table.ts';
+import { notableHarm } from '../../../diagnose/report/text-harm.ts';
 import type { TopDocument, TopLine } from '../../../diagnose/top.ts';
 import { costOf } from '../../../diagnose/traffic/bytes.ts';
+import { failingFirst } from '../../../facts/failures.ts';
 import type { TrafficClient } from '../../../facts/traffic.ts';
 import type { Terminal } from '../../command.ts';
 import type { Order } from './options.ts';
@@ -22,6 +24,7 @@ type Server = TopDocument['servers'][number];
 
 const printedLines = 15;
 const shownServers = 6;
+const shownHarm = 2;
 const liveQueues = 5;
 /** From this width on, there is room for the time of one call and for a bar. */
 const wide = 110;
@@ -38,7 +41,7 @@ const measures: Readonly<Record<Order, (line: TopLine) => number | null>> = {
 };
 
 export const sortedLines = ({ lines }: TopDocument, order: Order): TopLine[] =>
-  lines.toSorted((a, b) => (measures[order](b) ?? -1) - (measures[order](a) ?? -1));
+  lines.toSorted((a, b) => failingFirst(a, b) || (measures[order](b) ?? -1) - (measures[order](a) ?? -1));
 
 export const idOf = ({ command, keys, client }: TopLine): string => JSON.stringify([command, keys, client?.id]);
 
@@ -188,7 +191,11 @@ function tableLines(lines: readonly TopLine[], order: Order, windowMs: number, t
   const rate = (count: number) => bytesText(perSecond(count, windowMs));
   const isWide = terminal.width >= wide;
   const each = ({ micros, calls }: TopLine) => (micros === null ? null : micros / calls);
+  const failed = (count: number) => (count === 0 ? '' : shortNumber(perSecond(count, windowMs)));
   const fixed = [
+    ...(lines.some(({ errors }) => errors)
+      ? [toRight(['FAILED/S', ...lines.map(({ errors = 0 }) => failed(errors))])]
+      : []),
     numbers('TIME', 'time', (line) => line.timeShare, percent),
     ...(isWide ? [toLeft(['', ...lines.map((line) => bar(line.timeShare ?? 0, 8, terminal.unicode))])] : []),
     numbers('CALLS/S', 'calls', measures.calls, (calls) => shortNumber(perSecond(calls, windowMs))),
@@ -214,7 +221,12 @@ function tableLines(lines: readonly TopLine[], order: Order, windowMs: number, t
   ]);
 }
 
-function notesOf({ servers, lines, notChecked, billed, findings }: TopDocument): string[] {
+function notesOf(document: TopDocument): string[] {
+  const { servers, lines, notChecked, billed, findings } = document;
+  const harm = notableHarm(
+    document,
+    findings.map(({ code }) => code),
+  );
   const sampled = servers.reduce((all, { traffic }) => all + (traffic?.sample?.commands ?? 0), 0);
   const sources = [
     sampled > 0 && lines.length > 0 && `Keys are from a sample of ${plural(sampled, 'command')}. No values were kept.`,
@@ -225,6 +237,8 @@ function notesOf({ servers, lines, notChecked, billed, findings }: TopDocument):
   return [
     ...(billed ? [`${billed.service} bills commands. So far, top has sent about ${numberText(billed.commands)}.`] : []),
     ...findings.slice(1).map(({ summary }) => `Also: ${summary}`),
+    ...harm.slice(0, shownHarm).map(({ summary }) => summary),
+    ...(harm.length > shownHarm ? ['More has happened: rediscue diagnose -v'] : []),
     ...(hot.length > 0 ? [`Hot keys: ${hot.join(', ')}.`] : []),
     ...(sources.length > 0 ? [sources.join(' ')] : []),
     ...notChecked.map(({ what, why }) => `Not checked: ${what} (${why}).`),
@@ -269,6 +283,7 @@ function detailsOf(line: TopLine, isCurrent: boolean, { servers, windowMs }: Top
       [line.script, line.scriptCalls.length > 0 && `calls ${line.scriptCalls.join(', ')}`].filter(Boolean).join(', '),
     ],
     ['Calls', `${about('calls')}${shortNumber(perSecond(calls, windowMs))} a second`],
+    ['Failed', !!line.errors && `${about('calls')}${shortNumber(perSecond(line.errors, windowMs))} a second`],
     [
       'Time',
       micros !== null &&

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { readHistory } from '../../callbacks.ts';
 import { defineTool } from '../tool.ts';
 import { answerOf, ReportAnswer } from './report.ts';
 
@@ -9,6 +10,6 @@ export default defineTool({
   output: ReportAnswer,
   run: async (_, { kept, context }) => {
     const { diagnoseProject } = await import('../../../run/diagnose/diagnose-project.ts');
-    return answerOf(kept(await diagnoseProject({}, context)));
+    return answerOf(kept(await diagnoseProject({ readHistory }, context)));
   },
 });

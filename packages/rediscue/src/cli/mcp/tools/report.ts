@@ -16,6 +16,7 @@ export const ReportAnswer = z.object({
       data,
     }),
   ),
+  harm: z.object({ data }).optional(),
   proof: z.array(z.object({ id: evidence, data })),
   notChecked: z.object({ data }).optional(),
   evidence,
@@ -29,7 +30,7 @@ const signsOfLife = ['role', 'ping', 'info'];
 /** What an assistant needs of a report: the root causes, how to fix them, and what proves them. */
 export async function answerOf({ id, document }: Kept<Report>): Promise<ReportAnswer> {
   const { manual } = await import('../../../diagnose/verdict.ts');
-  const { status, app, rootCauses, notChecked } = document;
+  const { status, app, rootCauses, harm, notChecked } = document;
   const cited = new Map<Evidence, string>();
   const cite = (name: string, code: string) => {
     const found = document.evidence.find((entry) => entry.id === name);
@@ -55,6 +56,7 @@ export async function answerOf({ id, document }: Kept<Report>): Promise<ReportAn
     status,
     ...(app && { app }),
     causes,
+    ...(harm && { harm: { data: harm.map(({ summary, next }) => ({ summary, next })) } }),
     proof: [...cited].map(([entry, code]) => ({
       id: `${id}.${entry.id}`,
       data: `${entry.probe} ${entry.subject}: ${evidenceLine(entry, code) ?? ''}`,

@@ -97,6 +97,7 @@ import deliveryNoRollback from '../delivery/no-rollback.ts';
 import deliveryStepWithoutEffect from '../delivery/step-without-effect.ts';
 import deliveryUnknownAttribute from '../delivery/unknown-attribute.ts';
 import deliveryUnpinnedAction from '../delivery/unpinned-action.ts';
+import harmOngoing from '../harm/ongoing.ts';
 import hostKernelSetting from '../host/kernel-setting.ts';
 import latencyBigKeyExpires from '../latency/big-key-expires.ts';
 import latencyBlockedConnection from '../latency/blocked-connection.ts';
@@ -444,6 +445,7 @@ export const causes: readonly Cause[] = [
   cloudCommandRefused as Cause<Scope>,
   cloudChangeNotDeployed as Cause<Scope>,
   cloudDataNotKept as Cause<Scope>,
+  harmOngoing as Cause<Scope>,
   hostKernelSetting as Cause<Scope>,
   backupNone as Cause<Scope>,
   backupFailed as Cause<Scope>,

@@ -1,3 +1,4 @@
+import { isOwnQuestion } from '../../../common/command-kinds.ts';
 import type { AclLogLine, ClientLine } from '../../../redis/index.ts';
 import type { ServerView } from './server-view.ts';
 
@@ -32,29 +33,6 @@ export const isOwnName = (name: string): boolean =>
 export const isApplication = ({ flags, name }: Pick<ClientLine, 'flags' | 'name'>): boolean =>
   !/[SM]/.test(flags) && !name.startsWith('sentinel-') && !isOwnName(name);
 
-/** Commands that applications don't send. Versions before 7.0 only log the first word. */
-const questions = new Set([
-  ...[
-    'acl|getuser',
-    'acl|list',
-    'acl|log',
-    'acl|users',
-    'acl|whoami',
-    'client|list',
-    'config|get',
-    'eval_ro',
-    'function|stats',
-    'latency|latest',
-    'memory|stats',
-    'memory|usage',
-    'module|list',
-  ],
-  ...['slowlog|get', 'slowlog|len', 'commandlog|get', 'acl', 'config', 'latency', 'memory', 'module', 'slowlog'],
-]);
-
-/** Whether a command is one that we ask servers with, and applications hardly use. */
-export const isOwnQuestion = (name: string): boolean => questions.has(name);
-
 /** Commands that we also send on each connection. An application may be refused one of these, but hardly two. */
 const greetings = new Set(['client|setname', 'role']);
 
@@ -69,7 +47,7 @@ export const isOurs = (clientName: string, address: string, server: ServerView):
 export function ourAddressesIn(log: readonly AclLogLine[]): Set<string> {
   const asked = new Map<string, Set<string>>();
   for (const { client, object, reason } of log) {
-    if (reason === 'command' && (questions.has(object.toLowerCase()) || greetings.has(object.toLowerCase())))
+    if (reason === 'command' && (isOwnQuestion(object.toLowerCase()) || greetings.has(object.toLowerCase())))
       asked.set(client, (asked.get(client) ?? new Set()).add(object));
   }
   return new Set([...asked].flatMap(([client, objects]) => (isOurAddress(objects) ? client : [])));
@@ -96,7 +74,7 @@ export function withoutOurDoing(log: readonly AclLogLine[], server: ServerView):
     // still has the address of an earlier run.
     const earlierRuns = (runs.get(idOf(withoutObject(line))) ?? 0) - 1;
     const isOfThem = sentByEachRun.has(object.toLowerCase()) && (counts.get(idOf(line)) ?? 0) <= earlierRuns;
-    return !questions.has(object.toLowerCase()) && !isOfThem;
+    return !isOwnQuestion(object.toLowerCase()) && !isOfThem;
   });
 }
 

@@ -1,3 +1,4 @@
+import { errorCounts } from '../../../facts/error-counts.ts';
 import type { FactData } from '../../../facts/index.ts';
 import { numberOf, parseInfo } from '../../../redis/index.ts';
 import type { ProbeCost } from './asker.ts';
@@ -17,6 +18,7 @@ const counters = [
   ...[
     'evicted_keys',
     'evicted_clients',
+    'client_query_buffer_limit_disconnections',
     'expired_keys',
     'keyspace_hits',
     'keyspace_misses',
@@ -32,7 +34,17 @@ const levels = ['connected_clients'];
 /** INFO has seconds, the fact microseconds. */
 const cpuSeconds = ['used_cpu_user', 'used_cpu_sys', 'used_cpu_user_main_thread', 'used_cpu_sys_main_thread'];
 
-const sections = ['server', 'clients', 'memory', 'stats', 'cpu', 'persistence', 'commandstats', 'keyspace'];
+const sections = [
+  'server',
+  'clients',
+  'memory',
+  'stats',
+  'cpu',
+  'persistence',
+  'commandstats',
+  'errorstats',
+  'keyspace',
+];
 
 /** The second INFO, with only the sections that are compared. Several can be requested since 7.0. */
 export const secondInfo = (server: ServerView): string[] =>
@@ -99,6 +111,7 @@ export function readRates(
     return {
       windowMs: Math.round(windowMs * 10) / 10,
       delta,
+      ...((delta.total_error_replies ?? 0) > 0 && { errors: errorCounts(now, before) }),
       ...(changes.length > 0 && { change: Object.fromEntries(changes) }),
     };
   });

@@ -135,6 +135,7 @@ export const environment = {
           `${program} (PID ${pid}): ${plural(connections.length, 'connection')} to Redis`,
       )
       .join('; ') || 'no process could be read',
+  history: ({ incidents }) => `incidents of \`rediscue watch\`: ${incidents.map(({ id }) => id).join(', ') || 'none'}`,
   switchedOff: ({ since }) => `Redis is switched off in the application since ${since}`,
   otherStores: ({ stores }) =>
     list(

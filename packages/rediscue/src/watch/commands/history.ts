@@ -1,0 +1,40 @@
+import { dayMs } from '../../common/duration.ts';
+import type { HistoryFact } from '../../facts/harm.ts';
+import { homeOf } from '../agent/home.ts';
+import { serversOf, storyIn } from '../events/story.ts';
+import { detailsOf } from '../incidents/details.ts';
+import { readStore } from '../store/index.ts';
+import type { Incident } from '../store/tables/incidents.ts';
+
+/** What the project's agent knows of harm. Throws `watch/no-data`, and the other errors of its store. */
+export async function readHistory(project: string): Promise<HistoryFact> {
+  const store = await readStore(homeOf(project));
+  try {
+    const incidents = store.incidents({ since: Date.now() - dayMs }).filter(didHarm);
+    return { isWatching: store.agent !== null, incidents: incidents.map(asFact) };
+  } finally {
+    store.close();
+  }
+}
+
+/** A warning that is over has cost nobody anything. */
+const didHarm = (incident: Incident): boolean =>
+  incident.wake === 'page' ||
+  (incident.wake === 'ticket' &&
+    (incident.resolved === null || storyIn(incident) !== null || incident.cause === 'memory/eviction-burst'));
+
+function asFact(incident: Incident): HistoryFact['incidents'][number] {
+  const { id, headline, cause, subject, group, opened, resolved } = incident;
+  const story = storyIn(incident);
+  const subjects = [story ? serversOf(story) : [], subject, group ?? [], detailsOf(incident).affected].flat();
+  if (story?.kind === 'failover') subjects.push(story.successor);
+  return {
+    id,
+    headline,
+    cause,
+    subjects: [...new Set(subjects)],
+    opened: new Date(opened).toISOString(),
+    resolved: resolved === null ? null : new Date(resolved).toISOString(),
+    keysBefore: story?.kind === 'data-loss' ? (story.losses[0]?.before ?? 0) : null,
+  };
+}

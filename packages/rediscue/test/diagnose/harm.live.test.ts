@@ -1,0 +1,122 @@
+import { execSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import {
+  eventually,
+  type Server,
+  serverBinaries,
+  startReplicated,
+  startServer,
+  World,
+} from '../../../../testbed/index.ts';
+import type { Report } from '../../src/diagnose/report/contract.ts';
+import type { TopDocument } from '../../src/diagnose/top.ts';
+import { runCommand } from '../run.ts';
+
+let world: World;
+beforeEach(() => {
+  world = new World();
+});
+afterEach(() => world.end());
+
+/** On a busy machine, any command may seem slow. */
+const quiet = { 'slowlog-log-slower-than': '60000000' };
+const urlOf = ({ port }: Server, login = ''): string => `redis://${login}127.0.0.1:${port}`;
+
+async function json<Document = Report>(...argv: string[]): Promise<Document> {
+  return JSON.parse((await runCommand(world, [...argv, '--json'])).stdout) as Document;
+}
+const harmOf = async (url: string) =>
+  ((await json('diagnose', url, '--budget', '30s')).harm ?? []).filter(({ kind }) => kind !== 'stall');
+
+async function send(server: Server, times: number, ...command: string[]): Promise<void> {
+  const client = await server.client();
+  await client.call('CLIENT', 'SETNAME', 'shop');
+  for (let count = 0; count < times; count++) await client.quietly(...command);
+}
+
+describe.each(serverBinaries)('%s', { timeout: 180_000 }, (binary) => {
+  const start = (config: Record<string, string> = {}) =>
+    startServer(world, { binary, config: { ...quiet, ...config } });
+
+  test('each command shows refusals that are over, and exits with 0', async () => {
+    const server = await start({ maxmemory: '1' });
+    await send(server, 62, 'LPUSH', 'jobs', 'x');
+    await server.call('CONFIG', 'SET', 'maxmemory', '100mb');
+    const url = urlOf(server);
+    for (const argv of [
+      ['diagnose', url],
+      ['status', '--target', url],
+      ['top', url, '--window', '500ms'],
+      ['incidents', '--target', url],
+    ]) {
+      const { status, stdout } = await runCommand(world, argv);
+      expect(stdout.replace(/\s+/g, ' ')).toMatch(/refused 62 commands with OOM .*LPUSH.* hit shop/);
+      expect(status).toBe(0);
+    }
+  });
+
+  test('top puts a refused command first, and names the same cause as diagnose', async () => {
+    const server = await start({ maxmemory: '1' });
+    const client = await server.client();
+    const traffic = setInterval(() => {
+      for (const command of ['GET', 'GET', 'GET', 'INCR']) void client.call(command, 'visits').catch(() => undefined);
+    }, 10);
+    world.defer(() => clearInterval(traffic));
+    const { lines, findings } = await json<TopDocument>('top', urlOf(server));
+    expect(lines[0]).toMatchObject({ command: 'INCR', errors: lines[0]?.calls });
+    expect(lines.find(({ command }) => command === 'GET')).not.toHaveProperty('errors');
+    expect(findings[0]?.code).toBe('memory/full-noeviction');
+    expect(await harmOf(urlOf(server))).toMatchObject([{ isOngoing: true, explainedBy: 'memory/full-noeviction' }]);
+  });
+
+  test("our own refused probes aren't harm", async () => {
+    const server = await start({ 'min-replicas-to-write': '1' });
+    await server.call('ACL', 'SETUSER', 'app', 'on', '>long-enough-7Qz', '~app:*', '+get', '+set', '+info', '+ping');
+    const limited = urlOf(server, 'app:long-enough-7Qz@');
+    for (let count = 0; count < 6; count++) await Promise.all([urlOf(server), limited].map(harmOf));
+    await server.call('CONFIG', 'SET', 'min-replicas-to-write', '0');
+    expect(await harmOf(urlOf(server))).toEqual([]);
+    expect(await harmOf(limited)).toEqual([]);
+  });
+
+  test('errors that clients expect stay quiet, and hide no others', async () => {
+    const server = await start();
+    await send(server, 50, 'EVALSHA', 'f'.repeat(40), '0');
+    await send(server, 50, 'XGROUP', 'CREATE', 'events', 'workers', '$', 'MKSTREAM');
+    for (let count = 0; count < 30; count++) await send(server, 1, 'CLIENT', 'MAINT_NOTIFICATIONS', 'on');
+    expect(await harmOf(urlOf(server))).toEqual([]);
+    await send(server, 40, 'LPUSH', 'events', 'x');
+    expect(await harmOf(urlOf(server))).toMatchObject([{ reason: 'WRONGTYPE', count: 40, commands: ['LPUSH'] }]);
+  });
+
+  test('after FLUSHDB, the printed command keeps the snapshot that still has the keys', async () => {
+    const server = await start();
+    await server.call('DEBUG', 'POPULATE', '3000');
+    await server.call('SAVE');
+    await send(server, 1, 'FLUSHDB');
+    const [line] = await harmOf(urlOf(server));
+    expect(line?.summary).toMatch(/FLUSHDB emptied .* sent by shop .* still has 3,000 keys/);
+    const command = line?.next.command ?? '';
+    execSync(command);
+    await server.call('SAVE');
+    expect(readFileSync(command.split(' ').at(-1) ?? '', 'latin1')).toContain('key:2999');
+    expect((await harmOf(urlOf(server)))[0]?.summary).not.toContain('still');
+  });
+});
+
+test('a new group is quiet; then it shows an empty restart, and a failover', { timeout: 180_000 }, async () => {
+  const { primary, replicas } = await startReplicated(world, { primary: { config: { save: '""', appendonly: 'no' } } });
+  const [replica = primary] = replicas;
+  expect(await harmOf(urlOf(primary))).toEqual([]);
+  // Uptimes are in whole seconds.
+  await sleep(4000);
+  await primary.stop('SIGKILL');
+  await primary.start();
+  await eventually('the replica has copied the empty primary', async () =>
+    (await harmOf(urlOf(primary)))[0]?.summary.includes(`came back empty, and 127.0.0.1:${replica.port}`),
+  );
+  await replica.call('REPLICAOF', 'NO', 'ONE');
+  expect(await harmOf(urlOf(replica))).toMatchObject([{ kind: 'failover' }]);
+});
