@@ -51,10 +51,12 @@ test.concurrent.for([false, true])(
 
     await admin.call('CONFIG', 'SET', 'maxmemory', '8mb');
     isFull = true;
+    // From now on, the importer only reads.
+    await admin.call('CLIENT', 'SETNAME', 'loader');
     await overfill(admin, 'old');
     const sent = () => readFileSync(join(folder, 'alerts.jsonl'), { encoding: 'utf8', flag: 'a+' });
     await askUntil('the alert is sent', () => sent().includes('memory/full-noeviction'));
-    expect(sent()).toMatch(/Most writ.*SET .*from importer/);
+    expect(sent()).toMatch(/Most writ.*SET .*from loader/);
     const keys = sample ? 'import:*' : null;
     const document = await askUntil('the reads since the alert are shown', async () => {
       const { until = '0s' } = (await traffic()).windows.find(({ isSample }) => isSample) ?? {};
