@@ -106,8 +106,14 @@ async function countWorkers(address: Address, keyOf: (part: string) => string, s
     lookup.get('LINDEX', keyOf('active'), '0'),
   ]);
   if (clients === null) return null;
-  const wanted = workerName(address);
-  const named = clients.filter(({ name }) => name === wanted || name.startsWith(`${wanted}:w:`)).length;
+  // A key doesn't show at which colon its prefix ends.
+  const parts = `${address.prefix}:${address.name}`.split(':');
+  const wanted = parts.map((_, at) =>
+    workerName({ prefix: parts.slice(0, at).join(':'), name: parts.slice(at).join(':') }),
+  );
+  const named = clients.filter(({ name }) =>
+    wanted.some((each) => name === each || name.startsWith(`${each}:w:`)),
+  ).length;
   if (named > 0) return named;
   if (hasChecked !== false || isLimited !== false || running === undefined) return null;
   return running === null || (await lookup.exists(keyOf(`${text(running)}:lock`))) === false ? 0 : null;

@@ -230,3 +230,14 @@ test('Bull: a name may have colons, and a job waits from when it is due', async 
   await client.call('HSET', 'bull:email:send:1', 'attemptsMade', '1');
   expect(await watched.queue('email:send')).toMatchObject({ oldestMs: null });
 });
+
+test("Bull: a worker counts if its queue has the app's own prefix and a colon in its name", async () => {
+  await client.call('SET', 'app:sms:send:id', '1');
+  await client.call('LPUSH', 'app:sms:send:wait', '1');
+  const watched = await watchQueues(world, server);
+  await watched.read();
+  const worker = await server.client();
+  await worker.call('CLIENT', 'SETNAME', `app:${btoa('sms:send')}`);
+  expect((await watched.read()).queues).toMatchObject([{ waiting: 1, workers: 1 }]);
+  worker.close();
+});

@@ -62,9 +62,8 @@ export class QueueReader {
   /** Searches for more queues. Returns whether there may be any. */
   async find({ info, keys = [], clients, hasAllKeys = false, steps }: Search): Promise<boolean> {
     const finder = this.#finder;
-    // Workers come first: their names show where a prefix ends, and a key with several colons doesn't.
-    finder.addClients(clients ?? []);
     finder.addKeys(keys);
+    finder.addClients(clients ?? []);
     const hasStats = [...info.keys()].some((field) => field.startsWith('cmdstat_'));
     const isEmpty = hasAllKeys && keys.length === 0;
     const types = (['list', 'stream'] as const).filter(
