@@ -51,7 +51,7 @@ test.concurrent.for([false, true])(
 
     await admin.call('CONFIG', 'SET', 'maxmemory', '8mb');
     isFull = true;
-    // From now on, the importer only reads.
+    // This client fills the memory. The importer adds little to it.
     await admin.call('CLIENT', 'SETNAME', 'loader');
     await overfill(admin, 'old');
     const sent = () => readFileSync(join(folder, 'alerts.jsonl'), { encoding: 'utf8', flag: 'a+' });
