@@ -54,7 +54,7 @@ export function failuresIn(counts: ErrorCounts, checks = 0): Failure[] {
     const errors = sum(hit, (each) => each.errors);
     const ours = perTest === undefined ? checks * commandsPerCheck : refusedTests * perTest;
     const uncounted = code === 'ERR' ? Math.max(0, unknownCommands(counts) - ours) : 0;
-    const count = Math.min(all - harmless - (isRefusal ? ours : 0), errors + uncounted);
+    const count = Math.min(all - harmless - (isRefusal && code !== 'CROSSSLOT' ? ours : 0), errors + uncounted);
     if (count <= 0) return [];
     // Beside more frequent codes, a command's errors may be theirs.
     const named = hit.filter((each) => (all * 2 > errors ? each.errors * 100 >= count : each.errors === all));

@@ -2,9 +2,11 @@ import { clean, wrap } from '../../common/text/layout.ts';
 import type { Report, ReportedHarm } from './contract.ts';
 
 /** A cause of these kinds says that something is refused, but not how much or for whom. */
-const addsToCause = ({ kind, reason, count }: ReportedHarm): boolean =>
+const addsToCause = ({ kind, reason, count, explainedBy }: ReportedHarm): boolean =>
   count !== 0 &&
-  ((kind === 'commands-refused' && reason !== 'NOPERM') || kind === 'connections-refused' || kind === 'keys-flushed');
+  ((kind === 'commands-refused' && reason !== 'NOPERM') ||
+    kind === 'connections-refused' ||
+    (kind === 'keys-flushed' && explainedBy !== 'memory/repeated-flush'));
 
 /** The lines that a short report shows beside its findings. `shown`: the codes of those. */
 export const notableHarm = ({ harm = [] }: Pick<Report, 'harm'>, shown: readonly string[]): ReportedHarm[] =>

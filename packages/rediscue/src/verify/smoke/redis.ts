@@ -12,6 +12,7 @@ export default defineCheck({
   causes: [
     ...(['config/*', 'cloud/*', 'container/*', 'process/*', 'persistence/*', 'network/*', 'tls/*', 'auth/*'] as const),
     ...(['cluster/*', 'sentinel/*', 'replication/*', 'memory/*'] as const),
+    'harm/*',
   ],
   run: (subject) =>
     forEachRedis(subject, async (redis) => {

@@ -63,6 +63,8 @@ describe.skipIf(!can('namespaces') || !has(' v=7.0.'))('on a terminal with 80 co
     given: async () => {
       await laptop.server(6402, '--maxmemory', '4mb');
       laptop.redis(6402, '-r', '100', 'EVAL', session, '0');
+      // How many writes were refused, and how long ago, differs from run to run.
+      laptop.redis(6402, 'CONFIG', 'RESETSTAT');
       laptop.write('.env', 'REDIS_URL=redis://127.0.0.1:6402\n');
     },
   });

@@ -1,7 +1,7 @@
 import { allOf, type EndpointView, type Some } from '../define.ts';
 import { isSentinel } from '../live/index.ts';
 import { failedCommands } from './commands.ts';
-import { droppedConnections, refusedConnections } from './connections.ts';
+import { droppedConnections, noPrimary, refusedConnections } from './connections.ts';
 import { deniedCommands, refusedLogins } from './denials.ts';
 import { recordedIncidents } from './incidents.ts';
 import { evictedKeys, flushedKeys } from './keys.ts';
@@ -28,7 +28,7 @@ const readers: readonly ((at: EndpointView) => Some<HarmLine>)[] = [
 /** What a server refused, lost or held up, whatever the cause. What is normal isn't in it. */
 export function harmAt(at: EndpointView): HarmLine[] {
   const own = isSentinel(at) ? [] : allOf(readers.map((read) => read(at)));
-  return [...own, ...recordedIncidents(at)];
+  return [...allOf(noPrimary(at)), ...own, ...recordedIncidents(at)];
 }
 
 /** The part of a finding's key that stands for a line. */

@@ -74,7 +74,12 @@ function lineOf(
   const limit = at.infoNumber('maxmemory');
   const isStillFull =
     code === 'OOM' && !!limit && isAbove(at.infoNumber('used_memory'), limit * 0.95) && !isUpForDays(at, 1);
-  if (test === null && now === undefined && (!isNotable(all) || (isFew(at, all.count) && !isStillFull))) return null;
+  if (
+    test === null &&
+    now === undefined &&
+    (!isNotable(all) || (isFew(at, all.count, code === 'CROSSSLOT' ? 3 : 10) && !isStillFull))
+  )
+    return null;
   const count = Math.max(all?.count ?? 0, now?.count ?? 0);
   const commands = (now ?? all)?.commands.slice(0, 3).map(({ command }) => command) ?? [];
   const clients = sendersOf(at, commands);

@@ -3,8 +3,26 @@ import { plural } from '../../../common/plural.ts';
 import { isTooManyClients } from '../../../redis/errors/reply.ts';
 import type { EndpointView } from '../define.ts';
 import { call, fix } from '../fixes/index.ts';
-import { eventAge } from '../live/index.ts';
+import { connectFailure, eventAge, isSentinel } from '../live/index.ts';
 import { duringCheck, type HarmLine, isFew, whenText } from './line.ts';
+
+/** Something answers at the app's address, but no server behind it takes the app's commands. */
+export function noPrimary(at: EndpointView): HarmLine | null {
+  const kind = at.target.declared?.kind;
+  const isGone = kind === 'sentinel' && at.get('learned')?.as === 'primary' && connectFailure(at) === 'refused';
+  if (!isGone && !(kind === 'server' && at.isEntry && isSentinel(at))) return null;
+  return {
+    kind: isGone ? 'connections-refused' : 'commands-refused',
+    reason: isGone ? 'ECONNREFUSED' : 'ERR',
+    count: 0,
+    isOngoing: true,
+    summary: isGone
+      ? `The primary ${at.subject} refuses connections now.`
+      : `${at.subject} is a Sentinel, and refuses commands with keys.`,
+    next: fix('Ask the Sentinels which server is the primary, and check that one'),
+    evidence: ['connect', 'role'],
+  };
+}
 
 export function refusedConnections(at: EndpointView): HarmLine | null {
   const now = duringCheck(at, 'rejected_connections');

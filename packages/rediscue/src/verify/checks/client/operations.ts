@@ -14,6 +14,7 @@ export default defineCheck({
   what: 'Redis stores, changes and deletes keys for the app.',
   causes: [
     ...(['memory/full-noeviction', 'memory/policy-misfit', 'process/busy-script'] as const),
+    'harm/*',
     ...(['persistence/writes-blocked', 'persistence/disk-full', 'persistence/permission-denied'] as const),
     ...(['persistence/directory-missing', 'persistence/fork-failed'] as const),
     ...(['replication/not-enough-replicas', 'replication/write-to-replica', 'replication/stale-refused'] as const),
