@@ -3,13 +3,14 @@ import { plural } from '../../../common/plural.ts';
 import { isTooManyClients } from '../../../redis/errors/reply.ts';
 import type { EndpointView } from '../define.ts';
 import { call, fix } from '../fixes/index.ts';
-import { connectFailure, eventAge, isSentinel } from '../live/index.ts';
+import { connectFailure, cutOff, eventAge, isSentinel } from '../live/index.ts';
 import { duringCheck, type HarmLine, isFew, whenText } from './line.ts';
 
 /** Something answers at the app's address, but no server behind it takes the app's commands. */
 export function noPrimary(at: EndpointView): HarmLine | null {
   const kind = at.target.declared?.kind;
-  const isGone = kind === 'sentinel' && at.get('learned')?.as === 'primary' && connectFailure(at) === 'refused';
+  const isNeeded = cutOff(at) !== undefined || (kind === 'sentinel' && at.get('learned')?.as === 'primary');
+  const isGone = isNeeded && connectFailure(at) === 'refused';
   if (!isGone && !(kind === 'server' && at.isEntry && isSentinel(at))) return null;
   return {
     kind: isGone ? 'connections-refused' : 'commands-refused',
@@ -17,9 +18,9 @@ export function noPrimary(at: EndpointView): HarmLine | null {
     count: 0,
     isOngoing: true,
     summary: isGone
-      ? `The primary ${at.subject} refuses connections now.`
+      ? `${cutOff(at) ? 'For your app,' : 'The primary'} ${at.subject} refuses connections now.`
       : `${at.subject} is a Sentinel, and refuses commands with keys.`,
-    next: fix('Ask the Sentinels which server is the primary, and check that one'),
+    next: fix('Check where the primary listens'),
     evidence: ['connect', 'role'],
   };
 }
