@@ -92,6 +92,14 @@ test('in a document, only our own advice changes', () => {
   });
 });
 
+test('in a document, the next step and the advice of a finding mean that Redis', () => {
+  const document = (target: string) => ({
+    harm: [{ next: { title: 'See what takes the memory', command: `rediscue keys${target}` } }],
+    findings: [{ advice: `For the cause, run \`rediscue diagnose${target}\`` }],
+  });
+  expect(documentFor(document(''), cache)).toEqual(document(' cache'));
+});
+
 test('a line of many quoted words that is no command is left as it is', () => {
   const line = `rediscue keys delete${" $'a'".repeat(200)} "`;
   expect(textFor(line, cache)).toBe(line);

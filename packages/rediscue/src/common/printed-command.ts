@@ -107,7 +107,18 @@ export function textFor(text: string, redis: WhichRedis): string {
 }
 
 /** Fields with our own advice. All others may hold what users wrote: keys, values, log lines. */
-const adviceFields = new Set(['commands', 'verify', 'hint', 'notes', 'next', 'nextCommand', 'sentence', 'lead', 'why']);
+const adviceFields = new Set([
+  'advice',
+  'commands',
+  'hint',
+  'lead',
+  'next',
+  'nextCommand',
+  'notes',
+  'sentence',
+  'verify',
+  'why',
+]);
 
 /** A document whose commands mean `redis`. Programs read it, so they begin with `rediscue`. */
 export function documentFor<Document>(document: Document, redis: WhichRedis): Document {
@@ -117,7 +128,9 @@ export function documentFor<Document>(document: Document, redis: WhichRedis): Do
     if (typeof value !== 'object' || value === null || field === 'evidence') return value;
     if (Array.isArray(value)) return value.map((each) => visit(each, field));
     if (Object.getPrototypeOf(value) !== Object.prototype) return value;
-    return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, visit(each, name)]));
+    // Outside of `next`, a `command` may be one that a client sent.
+    const fieldOf = (name: string): string => (field === 'next' && name === 'command' ? 'nextCommand' : name);
+    return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, visit(each, fieldOf(name))]));
   };
   return visit(document, '') as Document;
 }

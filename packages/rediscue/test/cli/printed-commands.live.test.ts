@@ -19,6 +19,7 @@ const calls = [
   'diagnose B',
   'diagnose B -v',
   'status --target B',
+  'incidents --target B',
   'run --target B',
   'run raise-memory-limit --dry-run --target B',
   'run raise-memory-limit --save-plan --target B',
