@@ -32,7 +32,7 @@ function whyUnusual(at: EndpointView, evicted: number, keys: number): string | n
   if (keys === 0) return 'No key is left.';
   const bytesPerKey = used / keys;
   return received !== undefined && bytesPerKey > Math.max(largeKeyBytes, (5 * received) / (evicted + keys))
-    ? `Only ${plural(keys, 'key')} ${keys === 1 ? 'is' : 'are'} left, and something larger has their memory.`
+    ? `Only ${plural(keys, 'key')} ${keys === 1 ? 'is' : 'are'} left, so large keys or buffers took the memory.`
     : null;
 }
 
