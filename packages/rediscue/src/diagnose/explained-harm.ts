@@ -5,8 +5,9 @@ import { harmAt, nameOf } from './causes/harm/account.ts';
 import type { HarmLine } from './causes/harm/line.ts';
 import type { EndpointView, ProjectView } from './causes/view.ts';
 import { keyText } from './finding-key.ts';
-import type { JudgedFinding } from './findings.ts';
+import { type JudgedFinding, targetsWay } from './findings.ts';
 import type { ReportedHarm } from './report/contract.ts';
+import { isSerious } from './report/verdict-line.ts';
 import { reportedFixes } from './reported-fixes.ts';
 import { isSwitchedOff, wasLookedAt } from './unusable.ts';
 
@@ -20,8 +21,6 @@ export interface JudgedHarm {
 }
 
 export const isHarm = ({ cause }: JudgedFinding): boolean => cause.code === 'harm/ongoing';
-
-const isSerious = ({ severity }: JudgedFinding): boolean => severity === 'critical' || severity === 'error';
 
 function explains(finding: JudgedFinding, at: EndpointView, line: HarmLine): boolean {
   const { cause, subjects, target, isRead, found } = finding;
@@ -66,7 +65,8 @@ export function reportedHarm({ at, line, cause, finding }: JudgedHarm): Reported
     const time = new Date(at.nowMs - (age ?? Number.NaN) * 1000);
     return Number.isNaN(time.getTime()) ? null : time.toISOString();
   };
-  const [next] = reportedFixes([line.next]);
+  const action = targetsWay(line.next, at.target);
+  const [next] = reportedFixes([action]);
   return {
     kind,
     reason,
@@ -80,7 +80,7 @@ export function reportedHarm({ at, line, cause, finding }: JudgedHarm): Reported
     commands,
     clients,
     summary,
-    next: { title: line.next.title, command: next?.commands[0] ?? null },
+    next: { title: action.title, command: next?.commands[0] ?? null },
     explainedBy: (cause ?? finding)?.cause.code ?? null,
   };
 }

@@ -10,6 +10,7 @@ import { withoutIntrudersFile } from './causes/security/save-place.ts';
 import type { EndpointView, ProjectView, TargetView } from './causes/view.ts';
 import { answersOf, type CauseAnswer, isFinding } from './detect.ts';
 import { withKeys } from './finding-key.ts';
+import type { Action } from './fixes/action.ts';
 import { thisMachine } from './subjects.ts';
 import { isSwitchedOff } from './unusable.ts';
 
@@ -55,10 +56,7 @@ export function detectAll(facts: Facts, project: ProjectView, causes: readonly C
           endpoint && says.remedies
             ? sparingOwnReplicas(endpoint, cause, withoutIntrudersFile(endpoint, cause, says.remedies))
             : says.remedies;
-        const fixes =
-          target && remedies
-            ? remedies.map((remedy) => clustersWay(stacksWay(providersWay(remedy, target), target), target))
-            : says.remedies;
+        const fixes = target && remedies ? remedies.map((remedy) => targetsWay(remedy, target)) : says.remedies;
         const isMac = facts.platform === 'darwin';
         return {
           key,
@@ -84,6 +82,10 @@ export function detectAll(facts: Facts, project: ProjectView, causes: readonly C
     ),
   };
 }
+
+/** An action as it is done where the target runs: at a provider, in a stack of ours, or in pods. */
+export const targetsWay = (action: Action, target: TargetView): Action =>
+  clustersWay(stacksWay(providersWay(action, target), target), target);
 
 /** Endpoints that a finding is about: its own and those it names, or else all of its target. */
 function subjectsOf({ says, target, endpoint }: CauseAnswer<Finding>, project: ProjectView): Set<string> {

@@ -134,6 +134,7 @@ export class TargetMeter implements Disposable {
     this.#hasMeasured = true;
     const { findings, harm } = judgeWindows(this.#target, windows, history);
     const [first] = servers.flatMap(({ traffic }) => traffic ?? []);
+    if (history?.unreadable) notChecked.set('history', { what: "the agent's incidents", why: history.unreadable });
     if (this.#leftOut > 0)
       notChecked.set('', { what: `${this.#leftOut} more servers`, why: `top measures at most ${maxServers}` });
     return {

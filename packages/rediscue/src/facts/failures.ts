@@ -27,6 +27,7 @@ const ofAnyCommand = ['NOAUTH', 'NOPERM', 'LOADING', 'BUSY', 'MASTERDOWN', 'MISC
 const ofKeys = ['CLUSTERDOWN', 'CROSSSLOT'];
 /** With the number of commands in our write test that get it. */
 const ofWrites = new Map(Object.entries({ OOM: 1, MISCONF: 2, READONLY: 2, NOREPLICAS: 2 }));
+const testWrites = ['SET', 'DEL'];
 
 /** A diagnosis sends at most this many commands that apps send too, or that a service has renamed. */
 const commandsPerCheck = 10;
@@ -35,13 +36,13 @@ const triesPerConnection = 4;
 
 /**
  * The errors that apps got and didn't expect. Redis counts them by code and by command, but not by both, so each count
- * is the least that fits. `checks`: how many of our own diagnoses may be in these counters.
+ * is the least that fits. `checks`: how many of our own diagnoses may be in these counters; `tests`: with a write.
  */
-export function failuresIn(counts: ErrorCounts, checks = 0): Failure[] {
+export function failuresIn(counts: ErrorCounts, checks = 0, tests = checks): Failure[] {
   const { codes, commands } = counts;
   const routine = commands.filter(({ command }) => isRoutine(command));
   const ofApps = commands.filter((each) => !routine.includes(each)).map((each) => withoutExpected(each, codes));
-  const refusedTests = Math.min(checks, commands.find(({ command }) => command === 'SET')?.refused ?? 0);
+  const refusedTests = Math.min(tests, commands.find(({ command }) => command === 'SET')?.refused ?? 0);
   let routineRefusals = sum(routine, ({ refused }) => refused);
   return [...new Set([...ofAnyCommand, ...Object.keys(codes)])].flatMap((code): Failure[] => {
     const all = codes[code] ?? 0;
@@ -57,7 +58,9 @@ export function failuresIn(counts: ErrorCounts, checks = 0): Failure[] {
     const count = Math.min(all - harmless - (isRefusal && code !== 'CROSSSLOT' ? ours : 0), errors + uncounted);
     if (count <= 0) return [];
     // Beside more frequent codes, a command's errors may be theirs.
-    const named = hit.filter((each) => (all * 2 > errors ? each.errors * 100 >= count : each.errors === all));
+    const named = hit
+      .filter((each) => (all * 2 > errors ? each.errors * 100 >= count : each.errors === all))
+      .filter((each) => perTest === undefined || !testWrites.includes(each.command) || each.errors > refusedTests);
     const calls = uncounted > errors ? counts.calls + uncounted : sum(named.length ? named : hit, ({ tries }) => tries);
     return [
       {

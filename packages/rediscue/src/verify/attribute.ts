@@ -1,4 +1,5 @@
 import type { RootCause } from '../diagnose/report/contract.ts';
+import { isSerious } from '../diagnose/report/verdict-line.ts';
 import type { VerifyCheck } from './check.ts';
 
 /** Causes that say nothing about whether the app can use Redis: `rediscue audit` and `diagnose` report them. */
@@ -26,7 +27,5 @@ export function byCheck(causes: readonly RootCause[], checks: readonly VerifyChe
 /** Explains a server that can't be used: the most harmful cause that keeps the app from reaching it. */
 export const mostHarmful = (causes: readonly RootCause[]): RootCause | null =>
   causes.find((cause) => isSerious(cause) && !unrelated.includes(familyOf(cause.code))) ?? null;
-
-const isSerious = ({ severity }: RootCause): boolean => severity === 'critical' || severity === 'error';
 
 const familyOf = (code: string): string => `${code.slice(0, code.indexOf('/'))}/*`;

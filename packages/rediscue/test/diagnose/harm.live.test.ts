@@ -1,5 +1,6 @@
 import { execSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import {
@@ -81,6 +82,19 @@ describe.each(serverBinaries)('%s', { timeout: 180_000 }, (binary) => {
     expect(await harmOf(limited)).toEqual([]);
   });
 
+  test("earlier checks change neither the count nor the commands of an app's refusals", async () => {
+    const [tested, read] = await Promise.all([start({ maxmemory: '1' }), start({ maxmemory: '1' })]);
+    await send(tested, 20, 'LPUSH', 'jobs', 'x');
+    await send(read, 20, 'SET', 'page', 'x');
+    for (let count = 0; count < 2; count++) {
+      expect(await harmOf(urlOf(tested))).toMatchObject([{ count: 20, commands: ['LPUSH'] }]);
+      expect((await json('incidents', '--target', urlOf(read))).harm?.[0]).toMatchObject({
+        count: 20,
+        commands: ['SET'],
+      });
+    }
+  });
+
   test('errors that clients expect stay quiet, and hide no others', async () => {
     const server = await start();
     await send(server, 50, 'EVALSHA', 'f'.repeat(40), '0');
@@ -119,4 +133,23 @@ test('a new group is quiet; then it shows an empty restart, and a failover', { t
   );
   await replica.call('REPLICAOF', 'NO', 'ONE');
   expect(await harmOf(urlOf(replica))).toMatchObject([{ kind: 'failover' }]);
+});
+
+test('of two servers, incidents names the right one, and what it could not read', { timeout: 180_000 }, async () => {
+  const other = await startServer(world, { config: quiet });
+  const full = await startServer(world, { config: { ...quiet, maxmemory: '1' } });
+  await full.call('ACL', 'SETUSER', 'app', 'on', '>long-enough-7Qz', '~*', '+@all', '-slowlog');
+  await send(full, 20, 'LPUSH', 'jobs', 'x');
+  await full.call('CONFIG', 'SET', 'maxmemory', '100mb');
+  await full.call('SET', 'page:1', 'x');
+  writeFileSync(
+    join(world.folder, '.env'),
+    `REDIS_URL=${urlOf(other)}\nCACHE_REDIS_URL=${urlOf(full, 'app:long-enough-7Qz@')}\n`,
+  );
+  await other.stop('SIGKILL');
+  const { stdout } = await runCommand(world, ['incidents']);
+  expect(stdout).toContain(`Not checked: 127.0.0.1:${other.port} (it didn't answer INFO).`);
+  expect(stdout).toContain(`Not checked: stalls of 127.0.0.1:${full.port} (its slow log couldn't be read).`);
+  const [, target = ''] = /rediscue keys '(.*)'/.exec(stdout) ?? [];
+  expect((await runCommand(world, ['keys', target])).stdout).toContain('page:');
 });

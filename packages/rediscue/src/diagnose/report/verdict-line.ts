@@ -66,7 +66,8 @@ function ofLog(report: Report): string | null {
   return isOnlyRead(report) || rootCauses[0]?.code.startsWith('app/') ? "Your app can't use Redis" : null;
 }
 
-export const isSerious = ({ severity }: RootCause): boolean => severity === 'critical' || severity === 'error';
+export const isSerious = ({ severity }: Pick<RootCause, 'severity'>): boolean =>
+  severity === 'critical' || severity === 'error';
 
 const isExposure = ({ code }: { code: string }): boolean => traitsOf(code).effect === 'exposed';
 

@@ -35,10 +35,11 @@ export async function runAlerts({ options }: IncidentCall, world: World): Promis
 
 export async function runIncidents({ options }: Call<typeof listOptions>, world: World): Promise<Outcome> {
   const { project, target } = options;
-  const { document, incidents, report } = await whatHappened({ project, target, ...showing(world) }, world);
+  const happenings = await whatHappened({ project, target, ...showing(world) }, world);
+  const { document, incidents } = happenings;
   if (options.json) return { status: 0, stdout: jsonText(document) };
   const recorded = incidents?.filter(isForPeople).map(incidentLine).join('');
-  const remembered = rememberedText(document.harm ?? [], report, incidents !== null, world.stdout.width);
+  const remembered = rememberedText(happenings, world.stdout.width);
   const text = [recorded === '' ? 'No incidents in the last 90 days.\n' : recorded, remembered]
     .filter(Boolean)
     .join('\n');

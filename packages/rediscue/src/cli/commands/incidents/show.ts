@@ -1,13 +1,13 @@
 import { duration } from '../../../common/duration.ts';
 import { dayAndTime } from '../../../common/local-time.ts';
 import { clean, wrap } from '../../../common/text/layout.ts';
-import type { Report, ReportedHarm } from '../../../diagnose/report/contract.ts';
 import { endpointsOf } from '../../../diagnose/report/endpoint-facts.ts';
 import { harmText } from '../../../diagnose/report/text-harm.ts';
 import { verdictLine } from '../../../diagnose/report/verdict-line.ts';
 import type { Unclear } from '../../../watch/agent/now.ts';
 import type { Wrong } from '../../../watch/agent/status.ts';
 import { unwatchedSentence } from '../../../watch/agent/unwatched.ts';
+import type { Happenings } from '../../../watch/commands/what-happened.ts';
 import { listed } from '../../../watch/incidents/rule-sentence.ts';
 import { type Step, stepText } from '../../../watch/incidents/step.ts';
 import { waitingFor } from '../../../watch/incidents/waiting.ts';
@@ -71,21 +71,25 @@ export function incidentLine({ id, opened, resolved, acknowledged, headline }: I
 }
 
 /** What the servers themselves remember. `report`: the check that asked them, if there was one. */
-export function rememberedText(
-  harm: readonly ReportedHarm[],
-  report: Report | null,
-  hasRecords: boolean,
-  width: number,
-): string {
+export function rememberedText({ document, report, incidents }: Happenings, width: number): string {
+  const { harm = [], notChecked = [] } = document;
+  const unread = [...Map.groupBy(notChecked, ({ why }) => why)].flatMap(([why, same]) =>
+    wrap(clean(`Not checked: ${listed(same.map(({ what }) => what))} (${why.replace(/\.$/, '')}).`), width),
+  );
   const lines = harmText(harm, width).slice(1);
   if (lines.length > 0) lines.unshift('What the servers remember:');
-  if (hasRecords || report === null) return lines.map((line) => `${line}\n`).join('');
+  if (incidents !== null || report === null) return [...lines, ...unread].map((line) => `${line}\n`).join('');
   const uptimes = report.targets
     .flatMap(({ name }) => endpointsOf(report, name))
     .flatMap((at) => at.number('uptime_in_seconds') ?? []);
   const start = uptimes.length === 0 ? '' : `, ${duration(Math.min(...uptimes) * 1000)} ago`;
+  const nothing =
+    unread.length > 0
+      ? 'No harm was found in what could be read.'
+      : 'The servers remember no refused commands, lost keys or stalls.';
   const paragraphs = [
-    lines.length > 0 ? lines : ['The servers remember no refused commands, lost keys or stalls.'],
+    lines.length > 0 ? lines : [nothing],
+    unread,
     report.status === 'healthy' ? [] : [`${verdictLine(report)}. See why: rediscue diagnose`],
     wrap(
       `Counters begin at a server's last start${start}. \`rediscue watch\` records each incident with its time.`,

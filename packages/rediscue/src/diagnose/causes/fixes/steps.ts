@@ -123,10 +123,13 @@ export const showKeys = (at: EndpointView, ...options: string[]): Step => onTarg
 export const showTraffic = (at: EndpointView): Step => onTarget(at, 'top', ['--once']);
 
 function onTarget(at: EndpointView, command: string, options: readonly string[]): Step {
-  const { declared } = at.target;
+  const { declared, name, project } = at.target;
   const isDeclared = declared?.sources.some(({ kind }) => kind === 'environment' || kind === 'file') === true;
   const all = [...options, ...clusterFlags(at.target)];
-  return isDeclared ? run('rediscue', command, ...all) : runNaming(at.target, command, all);
+  if (!isDeclared) return runNaming(at.target, command, all);
+  // These commands take one Redis. The project knows the password of a name with `***`.
+  const isOnlyOne = project.targets.every((other) => other.endpoint(at.subject) !== undefined);
+  return run('rediscue', command, ...(isOnlyOne ? [] : [name]), ...all);
 }
 
 /** How to reach the server from here. `admin`: for commands that an application's own user should not have. */

@@ -42,9 +42,11 @@ export function failedCommands(at: EndpointView): HarmLine[] {
   const asked =
     (callsOf(at, 'acl|whoami') || callsOf(at, 'acl') || 0) +
     (counts.commands.find(({ command }) => /^ACL(?: WHOAMI)?$/.test(command))?.refused ?? 0);
-  const checks = Math.max(0, asked - (at.get('write')?.state === 'ok' ? 1 : 0));
+  const earlier = (calls: number) => Math.min(maxChecks, Math.max(0, calls - Number(at.get('write')?.state === 'ok')));
+  // Each write test asks for its key's TTL, also if the write was refused.
+  const ttls = (callsOf(at, 'pttl') ?? 0) + (counts.commands.find(({ command }) => command === 'PTTL')?.refused ?? 0);
   const total = [
-    ...failuresIn(counts, Math.min(maxChecks, checks)).filter(({ code }) => code in states),
+    ...failuresIn(counts, earlier(asked), earlier(Math.min(asked, ttls))).filter(({ code }) => code in states),
     ...failuresIn(counts, asked).filter(({ code }) => !(code in states)),
   ];
   const window = at.value('rates')?.errors;

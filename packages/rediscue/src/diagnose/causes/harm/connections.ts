@@ -1,4 +1,5 @@
 import { numberText } from '../../../common/number-text.ts';
+import { isLoopback } from '../../../common/own-machine.ts';
 import { plural } from '../../../common/plural.ts';
 import { isTooManyClients } from '../../../redis/errors/reply.ts';
 import type { EndpointView } from '../define.ts';
@@ -31,6 +32,11 @@ export function refusedConnections(at: EndpointView): HarmLine | null {
   const isOngoing = now > 0 || isTooManyClients(at.get('speak')?.reply ?? '');
   if (!isOngoing && isFew(at, count)) return null;
   const limit = at.infoNumber('maxclients');
+  const isLocalOnly = at
+    .config('bind')
+    ?.split(' ')
+    .every((host) => isLoopback(host.replace(/^-/, '')));
+  const isProtected = at.config('protected-mode') === 'yes' && at.get('auth')?.openWithoutLogin && !isLocalOnly;
   const what = count === 0 ? 'connections' : `${plural(count, 'connection')} ${whenText(at)}`;
   return {
     kind: 'connections-refused',
@@ -39,7 +45,8 @@ export function refusedConnections(at: EndpointView): HarmLine | null {
     severity: isOngoing ? 'error' : undefined,
     summary:
       `${at.subject} refused ${what}.${isOngoing ? ' It still does.' : ''}` +
-      (limit === undefined ? '' : ` Its limit is ${numberText(limit)} (maxclients).`),
+      (limit === undefined ? '' : ` Its limit is ${numberText(limit)} (maxclients).`) +
+      (isProtected ? ' Protected mode also refuses clients on other machines.' : ''),
     next: fix('See who holds connections', call(at, 'CLIENT', 'LIST')),
     evidence: ['speak', 'info', 'rates'],
   };

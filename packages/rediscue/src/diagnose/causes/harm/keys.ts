@@ -9,11 +9,11 @@ import { appText, callsOf, keyCounts, roleOf } from '../live/index.ts';
 import { duringCheck, type HarmLine, isFew, isUpForDays, whenText } from './line.ts';
 import { oldSnapshot } from './old-snapshot.ts';
 
-const manyKeys = 1000;
+export const manyKeys = 1000;
 const largeKeyBytes = 16 * 1024;
 
 /** A steady cache evicts about one key for each command that writes one. */
-function evictsAtOnce(at: EndpointView, keys: number): boolean {
+export function evictsAtOnce(at: EndpointView, keys: number): boolean {
   const commands = at.value('rates')?.delta.total_commands_processed;
   return commands !== undefined && duringCheck(at, 'evicted_keys') >= Math.max(manyKeys, keys / 4, commands * 100);
 }

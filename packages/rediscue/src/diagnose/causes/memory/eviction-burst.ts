@@ -3,18 +3,15 @@ import { daySeconds, duration } from '../../../common/duration.ts';
 import { numberText } from '../../../common/number-text.ts';
 import { defineCause, type EndpointView } from '../define.ts';
 import { changeSettings, fix } from '../fixes/index.ts';
+import { evictsAtOnce, manyKeys } from '../harm/keys.ts';
+import { duringCheck } from '../harm/line.ts';
 import { atLeast, keyCounts } from '../live/index.ts';
 import { inFiveSeconds, secondOf } from '../traffic-examples.ts';
 
-const manyKeys = 1000;
-
-/** A steady cache evicts about one key for each command that writes one. */
 function now(at: EndpointView, keys: number): string | null {
-  const { delta, windowMs = 0 } = at.value('rates') ?? {};
-  const { evicted_keys: evicted, total_commands_processed: commands } = delta ?? {};
-  if (evicted === undefined || commands === undefined) return null;
-  if (evicted < Math.max(manyKeys, keys / 4, commands * 100)) return null;
-  return `evicted ${numberText(evicted)} of its ${numberText(keys)} keys within ${duration(Math.max(1000, windowMs))}`;
+  if (!evictsAtOnce(at, keys)) return null;
+  const time = duration(Math.max(1000, at.value('rates')?.windowMs ?? 0));
+  return `evicted ${numberText(duringCheck(at, 'evicted_keys'))} of its ${numberText(keys)} keys within ${time}`;
 }
 
 /** The counters have no time, so they only say something about a server that started today. */
