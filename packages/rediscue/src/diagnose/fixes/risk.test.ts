@@ -36,6 +36,8 @@ test.each<[Step, Effect]>([
   [command('SENTINEL SET main notification-script /x'), 'disruptive'],
   [command('--cluster create a:1 b:1'), 'disruptive'],
   [command('--cluster fix a:1'), 'destructive'],
+  [run('rediscue alerts'), 'none'],
+  [run('rediscue incidents report 3f9a01c2'), 'none'],
   [run('docker compose up -d redis'), 'safe'],
   [run('docker compose down -v'), 'destructive'],
   [run('systemctl restart redis'), 'disruptive'],

@@ -249,7 +249,7 @@ const programs: Readonly<Record<string, readonly (readonly [RegExp, Effect])[]>>
     ],
   ],
   rediscue: [
-    [/^(diagnose|audit|explain|status|top|connect|render|logs)/, 'none'],
+    [/^(diagnose|audit|explain|status|top|connect|render|logs|alerts$|incidents report )/, 'none'],
     [/^(keys( (?!delete|expire|rename)|$)|backup (list|verify|show))/, 'none'],
     [/(^| )--dry-run( |$)/, 'none'],
     [/^(up|backup create|archive|drill restore)/, 'safe'],
