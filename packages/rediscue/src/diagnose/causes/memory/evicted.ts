@@ -1,8 +1,9 @@
 import { plural } from '../../../common/plural.ts';
+import { sum } from '../../../common/sum.ts';
 import { isAbove } from '../../../facts/info.ts';
 import type { EndpointView } from '../define.ts';
 import { keyCounts } from '../live/index.ts';
-import { type KeyGroup, keyGroups } from './key-groups.ts';
+import { type KeyGroup, keyGroups, sumOf } from './key-groups.ts';
 
 /** The server is at its limit, and has evicted keys. */
 export function isEvicting(at: EndpointView): boolean {
@@ -16,8 +17,17 @@ export function evictedGroup(at: EndpointView): KeyGroup | undefined {
   const all = keyCounts(at)?.expires;
   if (!all || !isEvicting(at) || !at.info('maxmemory_policy')?.startsWith('volatile-')) return undefined;
   const groups = keyGroups(at);
-  const seen = groups.flatMap(({ expiring }) => expiring ?? []).reduce((sum, count) => sum + count, 0);
+  const seen = sum(groups, ({ expiring = 0 }) => expiring);
   return groups.find(({ expiring }) => isAbove(expiring, Math.max(seen / 2, all / 3)));
+}
+
+/** Whether nearly all keys with a TTL are of this group. A sample shows that far better than it shows their number. */
+export function isAloneWithTtl(at: EndpointView, group: KeyGroup): boolean {
+  const groups = keyGroups(at);
+  const { keys = 0, expires = 0 } = keyCounts(at) ?? {};
+  const others = sum(groups, ({ name, expiring = 0 }) => (name === group.name ? 0 : expiring));
+  const isWholeServer = sumOf(groups, 'keys') > keys * 0.9;
+  return isAbove(group.expiring, isWholeServer ? others * 9 : expires * 0.9);
 }
 
 /** How many keys are evicted, and which. Sentences after a space; empty if none was. */

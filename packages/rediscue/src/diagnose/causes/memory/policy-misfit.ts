@@ -6,8 +6,7 @@ import { about, inServers, programs } from '../declared/faults.ts';
 import { isForTrial } from '../declared/purpose.ts';
 import { type CauseFinding, defineCause, type EndpointView, type ProgramView, type ProjectView } from '../define.ts';
 import { type Action, changeSettings, fix, showKeys } from '../fixes/index.ts';
-import { keyCounts } from '../live/index.ts';
-import { evictedGroup, evictionText } from './evicted.ts';
+import { evictedGroup, evictionText, isAloneWithTtl } from './evicted.ts';
 import { fillerText, withLastingAdvice } from './filler.ts';
 import { inDatabase } from './key-groups.ts';
 import { isSessionName } from './key-names.ts';
@@ -45,7 +44,7 @@ function evictedSessions(at: EndpointView): CauseFinding | null {
       `${evictionText(at)}${fillerText(at)}`,
     evidence: ['info', 'keys'],
     // With other keys to evict, those may go first.
-    severity: !isAbove(group.expiring, (keyCounts(at)?.expires ?? Number.POSITIVE_INFINITY) * 0.9) && 'warning',
+    severity: !isAloneWithTtl(at, group) && 'warning',
     remedies: makeRoom(at, limit),
   };
 }
