@@ -61,3 +61,19 @@ test('the size of big jobs is named', async () => {
   await fill(30, "'LPUSH', 'celery', string.rep('x', 600000)");
   expect(await screen()).toMatch(/Each job (in celery )?takes about \d+ KiB/);
 });
+
+test('a prefix is not blamed for the memory of a database that was not sampled', async () => {
+  await fill(10_000, "'SET', 'item:' .. i, string.rep('x', 1000)");
+  for (const database of [1, 2]) await fill(3000, "'SET', 'flag:' .. i, i", database);
+  await fill(2000, "'SET', 'report:' .. i, string.rep('x', 8000)", 3);
+  await limitTo(0.9, 'noeviction');
+  expect(await screen()).toMatch(/item:\* takes [34]\d % of the memory\. About \d+ MiB are unexplained/);
+});
+
+test('the keys that a user may read are not blamed for all others', async () => {
+  await fill(1000, "'SET', 'mine:' .. i, string.rep('x', 1000)");
+  await fill(9000, "'SET', 'other:' .. i, string.rep('x', 1000)");
+  await client.call('ACL', 'SETUSER', 'default', 'resetkeys', '~mine:*');
+  await limitTo(0.9, 'noeviction');
+  expect(await screen()).toContain('may be in keys outside the sample');
+});

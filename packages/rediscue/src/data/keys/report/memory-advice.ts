@@ -6,7 +6,12 @@ import type { KeysReport } from './contract.ts';
 
 /** Accounts for all used memory, if a third of it is neither keys nor overhead. */
 export function memoryAdvice(
-  { bytes, keys, sample }: Pick<KeysReport, 'bytes' | 'keys' | 'sample'>,
+  {
+    bytes,
+    keys,
+    sample,
+    types,
+  }: Pick<KeysReport, 'bytes' | 'keys' | 'sample'> & { types: readonly { type: string }[] },
   servers: readonly InfoFields[],
   serverWords: string,
 ): KeysReport['advice'] {
@@ -17,10 +22,14 @@ export function memoryAdvice(
   if (outside < Math.max(notableBytes, split.usedBytes / 3)) return [];
   const main = split.others.find((part) => part.bytes > outside / 3);
   const advice = main === undefined ? '' : ` ${upperFirst(main.use.advice)}.`;
+  const doubt =
+    split.unexplainedBytes > outside / 2 && types.some(({ type }) => type !== 'string')
+      ? ' They may be in keys: Redis estimates a collection from five elements. Add --via-replication to count all.'
+      : '';
   return [
     {
       what: 'Find out what else uses the memory',
-      why: `${splitText(split, sample === null ? 'all' : 'sample')}${advice}`,
+      why: `${splitText(split, sample === null ? 'all' : 'sample')}${doubt}${advice}`,
       savesBytes: null,
       step: 'Check the server and its clients',
       commands: [`rediscue diagnose ${serverWords}`.trimEnd()],

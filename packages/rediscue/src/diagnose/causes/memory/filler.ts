@@ -42,8 +42,9 @@ export function fillerOf(at: EndpointView): Filler {
   const [largeBytes, largeCount] = [sumOf(large, 'bytes'), sumOf(large, 'keys')];
   const standOut = largeCount < sumOf(groups, 'keys') / 2 || largeBytes / largeCount >= mebibyte / 4;
   if (largeBytes >= third && standOut) return largeKeys(large, split.keyBytes);
+  const missed = split.unexplainedBytes > Math.max(third, 2 * mebibyte) ? split.unexplainedBytes : 0;
   if (groups.length === 0 || split.unexplainedBytes <= split.keyBytes * 2)
-    return { text: sharesText(groups), advice: checkKeys };
+    return { text: sharesText(groups, missed), advice: checkKeys };
   // The sample has missed what fills the memory.
   return {
     text: split.unexplainedBytes < 2 * mebibyte ? '' : ` ${splitText(split, 'sample')}`,
@@ -82,8 +83,8 @@ function largeKeys(large: readonly KeyGroup[], maxBytes: number): Filler {
 
 const shareText = (share: number): string => (share >= 0.95 ? 'nearly all' : `${Math.round(share * 100)} %`);
 
-function sharesText(groups: readonly KeyGroup[]): string {
-  const all = sumOf(groups, 'bytes');
+function sharesText(groups: readonly KeyGroup[], missedBytes = 0): string {
+  const all = sumOf(groups, 'bytes') + missedBytes;
   const shares = [...Map.groupBy(groups, ({ name }) => name)]
     .filter(([, same]) => same.some(({ measured }) => measured > 1) && sumOf(same, 'bytes') >= all / 7)
     .slice(0, 2)
@@ -91,5 +92,6 @@ function sharesText(groups: readonly KeyGroup[]): string {
       ([name, same]) =>
         `${name === '*' ? 'keys named by an ID alone take' : `${name} takes`} ${shareText(sumOf(same, 'bytes') / all)}`,
     );
-  return shares.length === 0 ? '' : ` In a sample of the keys, ${shares.join(' and ')} of the memory.`;
+  const rest = missedBytes === 0 ? '' : ` About ${bytes(missedBytes)} are unexplained.`;
+  return shares.length === 0 ? '' : ` In a sample of the keys, ${shares.join(' and ')} of the memory.${rest}`;
 }

@@ -6,7 +6,7 @@ import type { ServerView } from '../server-view.ts';
 import { attackKeysOf, attackNames, suspectNames } from './attack-names.ts';
 import { durableCandidates, durableKeysOf } from './durable.ts';
 import { measureDatabases, sampleDatabases } from './other-databases.ts';
-import { expireTogether, hashTagOf, minLargeKeys, patternsOf } from './patterns.ts';
+import { expireTogether, hashTagOf, minLargeKeys, patternsOf, readableKeys } from './patterns.ts';
 import { cacheKeys, prefixesOf } from './prefixes.ts';
 import { type KeyRow, numberIn, readRows, readScan, readSearched, readSigns, shownKey } from './rows.ts';
 import { measureScript, searchScript, signScript } from './scripts.ts';
@@ -125,8 +125,9 @@ export async function readKeys(
   const bigCollection = await measureCollection(biggest[0], asker);
   const together = expireTogether(rows);
   const hashTag = server.isCluster ? hashTagOf(names) : undefined;
+  const readable = readableKeys(expiry?.keys ?? total, matchOf(server), keys.length, sampleKeys);
   const patterns = [
-    ...(rows.length > 0 ? patternsOf(rows, expiry?.keys ?? total, largeBytes, searched) : []),
+    ...(rows.length > 0 ? patternsOf(rows, readable, largeBytes, searched) : []),
     ...others.flatMap((other) =>
       patternsOf(other.rows, other.total, largeBytes).map((each) => ({ ...each, database: other.database })),
     ),

@@ -1,8 +1,9 @@
 import type { Keyspace, Reply } from '../../../../redis/index.ts';
 import type { Asker } from '../asker.ts';
 import { answer } from '../question.ts';
+import { readableKeys } from './patterns.ts';
 import { type KeyRow, readRows, readScan } from './rows.ts';
-import { measureInDatabaseScript, sampleDatabasesScript } from './scripts.ts';
+import { keysPerDatabase, measureInDatabaseScript, sampleDatabasesScript } from './scripts.ts';
 
 /** A full cache is healthy, and a healthy server gets fewer than 40 commands. */
 const maxDatabases = 2;
@@ -27,7 +28,7 @@ export async function sampleDatabases(
   const scans = answer(outcome, (reply: Reply) => (Array.isArray(reply) ? reply.map(readScan) : undefined));
   return largest.flatMap(({ database, keys: total }, index) => {
     const keys = scans.state === 'ok' ? scans.value[index]?.keys : undefined;
-    return keys?.length ? [{ database, total, keys }] : [];
+    return keys?.length ? [{ database, total: readableKeys(total, match, keys.length, keysPerDatabase), keys }] : [];
   });
 }
 

@@ -17,6 +17,10 @@ function grouped(rows: readonly KeyRow[]): MeasuredPattern[] {
     .sort((a, b) => b.bytes - a.bytes);
 }
 
+/** About how many of `total` keys a user may read, if one SCAN of `count` keys with its `match` gave `found`. */
+export const readableKeys = (total: number, match: string, found: number, count: number): number =>
+  match === '*' ? total : Math.min(total, found * Math.max(1, total / count));
+
 /** Fewer large keys than this may be the only ones of their kind. */
 export const minLargeKeys = 3;
 const maxLargePatterns = 100;

@@ -78,12 +78,14 @@ local selected = redis.pcall('SELECT', ARGV[1])
 if selected.err then return selected end
 local ARGV = { unpack(ARGV, 2) }${measureScript}`;
 
+export const keysPerDatabase = 50;
+
 /** ARGV: SCAN's MATCH, databases. Reply: that of SCAN for each database, up to the first that is refused. */
 export const sampleDatabasesScript = `
 local scans = {}
 for index = 2, #ARGV do
   if redis.pcall('SELECT', ARGV[index]).err then break end
-  local scan = redis.pcall('SCAN', '0', 'MATCH', ARGV[1], 'COUNT', '50')
+  local scan = redis.pcall('SCAN', '0', 'MATCH', ARGV[1], 'COUNT', '${keysPerDatabase}')
   if scan.err then break end
   scans[#scans + 1] = scan
 end
