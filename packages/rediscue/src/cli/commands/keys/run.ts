@@ -8,7 +8,7 @@ import { lostRulesText } from '../../../data/compaction-rules.ts';
 import { writeNotes } from '../../../data/keys/change/delete-notes.ts';
 import { keptName } from '../../../data/keys/change/kept-file.ts';
 import { grouped, type KeysReport, reportWithoutTokens, toPlanText } from '../../../data/keys/index.ts';
-import { deleteMatching } from '../../../run/commands/keys/delete.ts';
+import { type DeleteDocument, deleteMatching } from '../../../run/commands/keys/delete.ts';
 import { expireMatching } from '../../../run/commands/keys/expire.ts';
 import { type LoadPlan, loadFile } from '../../../run/commands/keys/load.ts';
 import { asking } from '../../callbacks.ts';
@@ -40,18 +40,9 @@ export async function runDelete(
     const plan = matched.keys === 0 || dryRun ? matchedText(matched, world) : '';
     return { status: 0, stdout: options.json ? jsonText(document) : `${plan}Nothing was deleted.\n` };
   }
-  const { kept } = document;
-  const undo = `rediscue keys load ${quoted(kept ?? '')}`;
   const lines = [
     `Deleted ${plural(document.deleted, 'key')}.`,
-    ...(kept === null
-      ? []
-      : [
-          // A URL with a password is never printed whole, and could not be copied.
-          /[@?]/.test(text ?? '')
-            ? `To undo this, run \`${undo}\` with the same URL.`
-            : `To undo this: ${undo}${text === undefined ? '' : ` ${quoted(text)}`}`,
-        ]),
+    ...undoLines(document, text),
     ...(document.withoutRules ? [`${lostRulesText(document.withoutRules)}.`] : []),
     ...writeNotes(document, '--no-keep').map((note) => `${note}.`),
     ...(document.tooBig === 0
@@ -69,6 +60,22 @@ export async function runDelete(
     { status: document.failed + document.tooBig === 0 && !document.changing ? 0 : 1, stdout },
     verdict,
   );
+}
+
+function undoLines({ kept, run, changing, failed }: DeleteDocument, target: string | undefined): string[] {
+  if (kept === null) return [];
+  // The file also has old copies of keys that stayed. `keys load` replaces keys, and `undo` doesn't.
+  const hasLiveKeys = Boolean(changing) || failed > 0;
+  // A URL with a password is never printed whole, and could not be copied.
+  const isSecret = /[@?]/.test(target ?? '');
+  if (hasLiveKeys && run !== null) return [`To undo this: rediscue undo ${run}`];
+  const load = `rediscue keys load ${quoted(kept)}`;
+  return [
+    isSecret
+      ? `To undo this, run \`${load}\` with the same URL.`
+      : `To undo this: ${load}${target === undefined ? '' : ` ${quoted(target)}`}`,
+    ...(hasLiveKeys ? ['That also replaces the keys that stayed with their old copies.'] : []),
+  ];
 }
 
 /** A century. */

@@ -12,7 +12,7 @@ interface DeleteRequest extends KeysChange {
   keep: string | null;
 }
 
-interface DeleteDocument extends DeleteResult {
+export interface DeleteDocument extends DeleteResult {
   schema: 1;
   pattern: string;
   target: string;
