@@ -3,6 +3,7 @@ import { type TopRequest, topWindows } from '../../../run/diagnose/top.ts';
 import type { Outcome, World } from '../../command.ts';
 import { Keyboard } from '../../keyboard.ts';
 import { Screen } from '../../screen.ts';
+import { keepHeapSmall } from '../../small-heap.ts';
 import { terminalOf } from '../../terminal.ts';
 import type { Order } from './options.ts';
 import { idOf, sortedLines, topText, type View } from './text.ts';
@@ -11,6 +12,7 @@ const orderKeys: Readonly<Record<string, Order>> = { o: 'cost', t: 'time', c: 'c
 
 /** Shows one window after the other in place, until q or Ctrl-C. */
 export async function showLive(request: TopRequest, order: Order, world: World): Promise<Outcome> {
+  keepHeapSmall();
   const quit = new AbortController();
   const signal = AbortSignal.any([world.signal, quit.signal]);
   try {

@@ -1,5 +1,4 @@
 import { resolve } from 'node:path';
-import { setFlagsFromString } from 'node:v8';
 import { errors } from '../../../common/errors.ts';
 import { jsonText } from '../../../common/json-text.ts';
 import { printable } from '../../../common/printable.ts';
@@ -11,14 +10,14 @@ import type { News } from '../../../watch/incidents/index.ts';
 import { demoFile } from '../../../watch/server/dashboard/assets.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import { sentences } from '../../sentences.ts';
+import { keepHeapSmall } from '../../small-heap.ts';
 import type { options as known } from './options.ts';
 import { newsText, startText, stateText } from './show.ts';
 
 const exitCodes = { healthy: 0, degraded: 1, down: 1, unknown: 3 } as const;
 
 export async function runWatch({ arguments: targets, options }: Call<typeof known>, world: World): Promise<Outcome> {
-  // It runs for months beside the servers: room for garbage and for faster code would cost 10 MB.
-  for (const flag of ['--semi-space-growth-factor=1', '--optimize-for-size']) setFlagsFromString(flag);
+  keepHeapSmall();
   const { json, project } = options;
   if (options.demo)
     return { status: 0, stdout: json ? `${JSON.stringify({ schema: 1, file: demoFile })}\n` : `${demoFile}\n` };
