@@ -28,8 +28,12 @@ function explains(finding: JudgedFinding, at: EndpointView, line: HarmLine): boo
   if (!isAbout || isRead || found.explainsNothing || isHarm(finding)) return false;
   const explained: readonly string[] = catalogue[cause.code].harm ?? [];
   if (explained.includes(line.reason ?? '')) return true;
+  const kinds = line.reason === 'MISCONF' ? [line.kind, 'save-failed'] : [line.kind];
   // A general warning must not turn a server that loses work into a healthy one.
-  return (cause.code === line.cause || explained.includes(line.kind)) && (!line.severity || isSerious(finding));
+  return (
+    (cause.code === line.cause || kinds.some((kind) => explained.includes(kind))) &&
+    (!line.severity || isSerious(finding))
+  );
 }
 
 /** The account of all servers, with the causes of its lines. What still goes on comes first. */

@@ -25,6 +25,8 @@ const expected = new Set(
 /** Health checks and monitoring get these too. Their refusals are taken off the codes in this order. */
 const ofAnyCommand = ['NOAUTH', 'NOPERM', 'LOADING', 'BUSY', 'MASTERDOWN', 'MISCONF'];
 const ofKeys = ['CLUSTERDOWN', 'CROSSSLOT'];
+/** Commands get these while they run. */
+const ofRunning = ['ERR', 'WRONGTYPE', 'NOSCRIPT', 'BUSYGROUP'];
 /** With the number of commands in our write test that get it. */
 const ofWrites = new Map(Object.entries({ OOM: 1, MISCONF: 2, READONLY: 2, NOREPLICAS: 2 }));
 const testWrites = ['SET', 'DEL'];
@@ -43,7 +45,8 @@ export function failuresIn(counts: ErrorCounts, checks = 0, tests = checks): Fai
   const routine = commands.filter(({ command }) => isRoutine(command));
   const ofApps = commands.filter((each) => !routine.includes(each)).map((each) => withoutExpected(each, codes));
   const refusedTests = Math.min(tests, commands.find(({ command }) => command === 'SET')?.refused ?? 0);
-  let routineRefusals = sum(routine, ({ refused }) => refused);
+  const allRoutineRefusals = sum(routine, ({ refused }) => refused);
+  let routineRefusals = allRoutineRefusals;
   return [...new Set([...ofAnyCommand, ...Object.keys(codes)])].flatMap((code): Failure[] => {
     const all = codes[code] ?? 0;
     if (all === 0 || expected.has(code)) return [];
@@ -53,7 +56,9 @@ export function failuresIn(counts: ErrorCounts, checks = 0, tests = checks): Fai
     const isRefusal = perTest !== undefined || ofAnyCommand.includes(code) || ofKeys.includes(code);
     const hit = hitBy(code, isRefusal, ofApps, counts);
     const errors = sum(hit, (each) => each.errors);
-    const ours = perTest === undefined ? checks * commandsPerCheck : refusedTests * perTest;
+    // A check that met such a state had its questions refused too.
+    const met = ofAnyCommand.includes(code) && code !== 'NOPERM' ? Math.min(checks, allRoutineRefusals) : checks;
+    const ours = perTest === undefined ? met * commandsPerCheck : refusedTests * perTest;
     const uncounted = code === 'ERR' ? Math.max(0, unknownCommands(counts) - ours) : 0;
     const count = Math.min(all - harmless - (isRefusal && code !== 'CROSSSLOT' ? ours : 0), errors + uncounted);
     if (count <= 0) return [];
@@ -92,11 +97,14 @@ function hitBy(code: string, isRefusal: boolean, commands: readonly Counted[], {
   const ofOthers = sum(Object.entries(codes), ([other, count]) =>
     other === 'ERR' || expected.has(other) || ofAnyCommand.slice(0, 2).includes(other) ? 0 : count,
   );
-  if (code === 'ERR' && failed <= ofOthers) return [];
+  const hasFailures = !isRefusal && (code !== 'ERR' || failed > ofOthers);
+  // A wrong number of arguments is refused with ERR, and so is a subscriber's ordinary command.
+  const withOwnCode = sum(Object.entries(codes), ([other, count]) => (ofRunning.includes(other) ? 0 : count));
+  const hasRefusals = isRefusal || (code === 'ERR' && sum(commands, (each) => each.refused) > withOwnCode * 2);
   const hit = commands
     .map(({ command, calls, refused, failed }) => ({
       command,
-      errors: isRefusal ? refused : failed,
+      errors: (hasRefusals ? refused : 0) + (hasFailures ? failed : 0),
       tries: calls + refused,
     }))
     .filter(({ errors }) => errors > 0)

@@ -1,5 +1,5 @@
 import { execSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
@@ -103,6 +103,31 @@ describe.each(serverBinaries)('%s', { timeout: 180_000 }, (binary) => {
     expect(await harmOf(urlOf(server))).toEqual([]);
     await send(server, 40, 'LPUSH', 'events', 'x');
     expect(await harmOf(urlOf(server))).toMatchObject([{ reason: 'WRONGTYPE', count: 40, commands: ['LPUSH'] }]);
+  });
+
+  test('a restart without its append-only file is a loss', async () => {
+    const server = await start({ appendonly: 'yes', save: '""' });
+    await server.call('SET', 'order:1', 'x');
+    const [, folder] = (await server.call('CONFIG', 'GET', 'dir')) as string[];
+    await server.stop('SIGTERM');
+    for (const name of ['appendonlydir', 'appendonly.aof'])
+      rmSync(join(String(folder), name), { recursive: true, force: true });
+    await server.start();
+    expect((await harmOf(urlOf(server)))[0]?.summary).toContain('came back empty');
+  });
+
+  test("evictions are shown if workers miss their queue, and the verdict names the workers' errors", async () => {
+    const server = await start({ maxmemory: '8mb', 'maxmemory-policy': 'allkeys-lru' });
+    const client = await server.client();
+    for (let key = 0; key < 2000; key++) await client.call('SET', `page:${key}`, 'x'.repeat(5000), 'EX', '3600');
+    expect(await harmOf(urlOf(server))).toEqual([]);
+    const worker = setInterval(
+      () => void client.call('XREADGROUP', 'GROUP', 'g', 'w', 'STREAMS', 'runs', '>').catch(() => undefined),
+      10,
+    );
+    world.defer(() => clearInterval(worker));
+    const { stdout } = await runCommand(world, ['diagnose', urlOf(server), '--window', '2s', '--budget', '30s']);
+    expect(stdout.replace(/\s+/g, ' ')).toMatch(/working, but some commands fail.*It holds queues/);
   });
 
   test('after FLUSHDB, the printed command keeps the snapshot that still has the keys', async () => {

@@ -122,6 +122,10 @@ function targetsHurtBy({ evidence, targets }: Report, { code, target }: RootCaus
 function ofTargets(report: Report): string {
   const { status, targets, rootCauses, findings } = report;
   const unread = report.isCutShort ? ', but not all files of this project were read' : '';
+  const failing = (report.harm ?? []).filter(
+    ({ kind, count, isOngoing }) => kind.startsWith('commands-') && count && isOngoing,
+  );
+  const errors = failing.length > 0 ? ', but some commands fail' : '';
   const [only] = targets;
   const count = targets.length;
   const off = targets.filter(({ name }) => isSwitchedOff(report, name)).length;
@@ -147,9 +151,10 @@ function ofTargets(report: Report): string {
         ];
         return `Redis is working on ${checked} of ${count} targets. The rest ${rest.join(' or ')}`;
       }
-      return `${count === 1 ? 'Redis is working' : `All ${count} Redis targets are working`}${unread}`;
+      return `${count === 1 ? 'Redis is working' : `All ${count} Redis targets are working`}${unread || errors}`;
     case 'degraded': {
       const problems = need(counts(report)[1]);
+      if (failing.some(({ kind }) => kind === 'commands-refused')) return `Redis refuses some commands. ${problems}`;
       return checked === count && count > 0 ? `Redis works, but ${problems}` : problems;
     }
     case 'down': {

@@ -53,7 +53,8 @@ async function ask(request: InspectRequest, context: Context): Promise<Remembere
   const { inspect } = await import('../../run/diagnose/inspect.ts');
   const { unreadHarm } = await import('../../diagnose/causes/harm/unread.ts');
   const { report, servers } = await inspect(request, context);
-  if (servers.every(({ endpoint }) => endpoint.value('info') === undefined)) {
+  const isTurnedAway = report.harm?.some(({ kind, reason }) => kind === 'connections-refused' && reason === null);
+  if (!isTurnedAway && servers.every(({ endpoint }) => endpoint.value('info') === undefined)) {
     const [cause] = report.status === 'down' ? report.rootCauses : [];
     throw errors.notAnswered({ why: cause?.summary ?? 'no server answered INFO' });
   }

@@ -230,6 +230,8 @@ function notesOf(document: TopDocument): string[] {
   const sampled = servers.reduce((all, { traffic }) => all + (traffic?.sample?.commands ?? 0), 0);
   const sources = [
     sampled > 0 && lines.length > 0 && `Keys are from a sample of ${plural(sampled, 'command')}. No values were kept.`,
+    lines.some(({ errors = 0, calls, estimated }) => errors > 0 && errors < calls && estimated.includes('calls')) &&
+      "Redis counts failures by command: any of that command's lines may have them all.",
     lines.some(({ estimated }) => estimated.length > 0) && '~ is an estimate.',
   ].filter(Boolean);
   // Lines have no keys without a sample.

@@ -1,25 +1,31 @@
+import { commandName } from '../../../common/command-kinds.ts';
 import { numberText } from '../../../common/number-text.ts';
 import { milliseconds, plural } from '../../../common/text/layout.ts';
 import { errorCounts } from '../../../facts/error-counts.ts';
 import { type Failure, failuresIn } from '../../../facts/failures.ts';
-import { isAbove } from '../../../facts/info.ts';
 import type { EndpointView } from '../define.ts';
 import { type Action, administer, call, fix, showKeys, showTraffic } from '../fixes/index.ts';
 import { appsBy, appText, callsOf } from '../live/index.ts';
-import { type HarmLine, isFew, isUpForDays, whenText } from './line.ts';
+import { type HarmLine, isFew, whenText } from './line.ts';
 import { type RefusedTest, refusedTest } from './refused-test.ts';
 
 /** The errors that come from the server's own state, and not from a mistake in a command. */
 const states: Readonly<Record<string, { why: string; next(at: EndpointView): Action }>> = {
   OOM: { why: 'memory full', next: (at) => fix('See what takes the memory', showKeys(at)) },
   MISCONF: { why: 'saving failed', next: (at) => fix('Check its disk', call(at, 'INFO', 'persistence')) },
-  READONLY: { why: 'writes to a replica', next: (at) => fix('See who uses it', call(at, 'CLIENT', 'LIST')) },
+  READONLY: { why: 'writes to a replica', next: (at) => fix(toPrimary(at), call(at, 'CLIENT', 'LIST')) },
   NOREPLICAS: { why: 'too few replicas', next: (at) => fix('Check its replicas', call(at, 'INFO', 'replication')) },
   MASTERDOWN: { why: 'no link to its primary', next: (at) => fix('Check the link', call(at, 'INFO', 'replication')) },
   LOADING: { why: 'loading its data', next: (at) => fix('See what it loaded', call(at, 'INFO', 'persistence')) },
   BUSY: { why: 'a long script', next: (at) => fix('See which script', call(at, 'SLOWLOG', 'GET', '10')) },
   CLUSTERDOWN: { why: 'slots not served', next: (at) => fix('Check the nodes', call(at, 'CLUSTER', 'NODES')) },
 };
+
+/** After a failover, clients stay connected to the old primary. */
+const toPrimary = (at: EndpointView): string =>
+  at.info('master_host') === undefined
+    ? 'See who uses it'
+    : `Writers must reconnect to the primary, ${at.info('master_host')} port ${at.info('master_port')}. Find them`;
 
 const mistakes: Readonly<Record<string, string>> = {
   NOAUTH: 'no password',
@@ -28,6 +34,9 @@ const mistakes: Readonly<Record<string, string>> = {
   CROSSSLOT: 'keys in different slots',
   NOGROUP: 'no such consumer group',
 };
+
+/** Clients try most commands again after a restart or a failover, but not after these. So fewer of them count. */
+const fewest: Readonly<Record<string, number>> = { OOM: 1, MISCONF: 3, NOREPLICAS: 3, CROSSSLOT: 3 };
 
 /** An agent makes thousands of diagnoses, and only few of them meet a fault. */
 const maxChecks = 100;
@@ -38,13 +47,13 @@ const notableShare = 0.01;
 export function failedCommands(at: EndpointView): HarmLine[] {
   const refusal = refusedTest(at);
   const counts = errorCounts(new Map(Object.entries(at.value('info') ?? {})));
-  // Each diagnosis asks this once, before it reads INFO.
-  const asked =
-    (callsOf(at, 'acl|whoami') || callsOf(at, 'acl') || 0) +
-    (counts.commands.find(({ command }) => /^ACL(?: WHOAMI)?$/.test(command))?.refused ?? 0);
+  const tries = (name: string) =>
+    (callsOf(at, name) ?? 0) + (counts.commands.find(({ command }) => command === commandName(name))?.refused ?? 0);
+  // Each diagnosis asks these once, before it reads INFO. A service may have renamed ACL.
+  const asked = tries('acl|whoami') || tries('acl') || tries('role');
   const earlier = (calls: number) => Math.min(maxChecks, Math.max(0, calls - Number(at.get('write')?.state === 'ok')));
   // Each write test asks for its key's TTL, also if the write was refused.
-  const ttls = (callsOf(at, 'pttl') ?? 0) + (counts.commands.find(({ command }) => command === 'PTTL')?.refused ?? 0);
+  const ttls = tries('pttl');
   const total = [
     ...failuresIn(counts, earlier(asked), earlier(Math.min(asked, ttls))).filter(({ code }) => code in states),
     ...failuresIn(counts, asked).filter(({ code }) => !(code in states)),
@@ -73,15 +82,7 @@ function lineOf(
     failure !== undefined && (state !== undefined || failure.share >= notableShare);
   // A few may be from another diagnosis at the same time.
   const now = isNotable(inWindow) && inWindow.count + (all?.count ?? 0) >= (state ? 3 : 20) ? inWindow : undefined;
-  const limit = at.infoNumber('maxmemory');
-  const isStillFull =
-    code === 'OOM' && !!limit && isAbove(at.infoNumber('used_memory'), limit * 0.95) && !isUpForDays(at, 1);
-  if (
-    test === null &&
-    now === undefined &&
-    (!isNotable(all) || (isFew(at, all.count, code === 'CROSSSLOT' ? 3 : 10) && !isStillFull))
-  )
-    return null;
+  if (test === null && now === undefined && (!isNotable(all) || isFew(at, all.count, fewest[code]))) return null;
   const count = Math.max(all?.count ?? 0, now?.count ?? 0);
   const commands = (now ?? all)?.commands.slice(0, 3).map(({ command }) => command) ?? [];
   const clients = sendersOf(at, commands);
@@ -94,7 +95,7 @@ function lineOf(
     count > 0 && `${at.subject} ${isRefusal ? 'refused' : 'answered'} ${what}${which}.`,
     now && `It still does: ${numberText(now.count)} in the last ${milliseconds(at.value('rates')?.windowMs ?? 0)}.`,
     !now && state && count > 0 && test !== null && 'It still does.',
-    clients.length > 0 && `That probably hit ${clients.join(', ')}.`,
+    clients.length > 0 && `That probably hit ${clients.join(state ? ', ' : ' or ')}.`,
   ];
   return {
     kind: isRefusal ? 'commands-refused' : 'commands-failed',

@@ -10,6 +10,8 @@ import { duringCheck, type HarmLine, isFew, isUpForDays, whenText } from './line
 import { oldSnapshot } from './old-snapshot.ts';
 
 export const manyKeys = 1000;
+/** Not BLPOP: locks use it too. */
+const workerCommands = ['xreadgroup', 'brpop', 'brpoplpush', 'blmove', 'bzpopmin'];
 const largeKeyBytes = 16 * 1024;
 
 /** A steady cache evicts about one key for each command that writes one. */
@@ -24,9 +26,11 @@ function whyUnusual(at: EndpointView, evicted: number, keys: number): string | n
     (field) => at.infoNumber(field),
   );
   const lasting = at.value('keys')?.lasting.find(({ kind }) => kind === 'session' || kind === 'queue');
+  // A queue that was evicted is in no sample, but its workers still ask for it.
+  const kind = lasting?.kind ?? (workerCommands.some((command) => callsOf(at, command)) ? 'queue' : undefined);
   // Jobs have no TTL.
-  if (lasting && (lasting.kind === 'session' || at.info('maxmemory_policy')?.startsWith('allkeys-')))
-    return `It holds ${lasting.kind}s, which may be among them.`;
+  if (kind && (kind === 'session' || at.info('maxmemory_policy')?.startsWith('allkeys-')))
+    return `It holds ${kind}s, which may be among them.`;
   if (!used || !limit || evicted < keys / 4 || isAbove(expired, evicted)) return null;
   if (used < limit * 0.75) return `It has ${plural(keys, 'key')} and room now (${bytes(used)} of ${bytes(limit)}).`;
   if (keys === 0) return 'No key is left.';

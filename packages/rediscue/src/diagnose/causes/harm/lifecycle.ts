@@ -53,7 +53,8 @@ export function restart(at: EndpointView): HarmLine | null {
   // A replica counts the keys of its last copy as loaded.
   const isOwnData = roleOf(at) === 'primary' && !wasPromoted(at);
   const loaded = isOwnData && at.info('aof_enabled') === '0' ? at.infoNumber('rdb_last_load_keys_loaded') : undefined;
-  const isEmpty = isOwnData && (loaded === undefined ? persists(at) === false : loaded === 0);
+  const loadedNothing = ending !== undefined && lastEvent(at, 'ready') !== undefined && !lastEvent(at, 'loaded');
+  const isEmpty = isOwnData && (loaded === undefined ? loadedNothing || persists(at) === false : loaded === 0);
   const replicas = isEmpty ? overwrittenReplicas(at, uptime) : [];
   const isGuess = ending === undefined && !loaded;
   if (isGuess && replicas.length === 0) return null;

@@ -91,8 +91,10 @@ export default defineCause({
       .map((each) => each.toUpperCase());
     const on = `${scriptText(worst)}${worst.key === null ? '' : `${name === 'keys' ? '' : ' on'} ${worst.key}`}`;
     const by = worst.client ? `, by ${worst.clientName ? `${worst.clientName} at ` : ''}${worst.client}` : '';
+    // The slow log keeps only its newest entries.
+    const times = same.length < 20 ? same.length : `at least ${same.length}`;
     const more = `${
-      same.length > 1 ? `, ${same.length} times in five minutes` : ''
+      same.length > 1 ? `, ${times} times in five minutes` : ''
     }${others.length > 0 ? `; also ${others.slice(0, 3).join(', ')}` : ''}`;
     const account = at.target.declared?.username;
     const forSlowest = fasterAlternative(slowest.command);
