@@ -281,7 +281,9 @@ export class Agent {
     const isNewlyLost = this.#brokenLinks.isNew(member, before);
     if (before?.isUp && last.failure?.reason === 'no-answer') this.#traffic.measureLate(planned);
     const isNewlyStrained = this.#strain.isNew(member, before);
-    if (isNewFailure || isNewlyLost || isNewlyStrained || events.length > 0) this.#diagnoses.soon();
+    // Only now can it say what blocked it.
+    const isUnblocked = last.isUp && before?.failure?.reason === 'no-answer';
+    if (isNewFailure || isUnblocked || isNewlyLost || isNewlyStrained || events.length > 0) this.#diagnoses.soon();
     // How bad a failure is depends on the other servers of the group.
     if (!this.#members.isFailing(planned.subject.group) || this.#isJudging) return;
     this.#isJudging = true;

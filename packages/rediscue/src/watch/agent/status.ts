@@ -6,6 +6,7 @@ import { startFor } from '../incidents/describe.ts';
 import { detailsOf } from '../incidents/details.ts';
 import { nextStep } from '../incidents/next-step.ts';
 import type { Diagnosis } from '../incidents/root-cause.ts';
+import { slowestOf } from '../incidents/slow-log.ts';
 import { type Step, stepFields } from '../incidents/step.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import type { Member } from './members.ts';
@@ -104,7 +105,8 @@ export function foundBy({
     const hit = servers.flatMap(({ planned }) => (planned.targets.includes(rootCause.target ?? '') ? [planned] : []));
     const { group = null, host = null } = hit[0]?.subject ?? {};
     const step = startFor(rootCause, hit, { diagnosis, startOf }) ?? nextStep(rootCause, hit);
-    return { at: diagnosis?.at ?? 0, group, host, rootCause, ...stepFields(step) };
+    const at = diagnosis === null ? 0 : (slowestOf(rootCause, diagnosis)?.from ?? diagnosis.at);
+    return { at, group, host, rootCause, ...stepFields(step) };
   });
 }
 
@@ -128,8 +130,8 @@ export function wrongOf(open: readonly Incident[], found: readonly DiagnosedFaul
     ({ rootCause, group, host }: DiagnosedFault) => {
       if (incident.headline === rootCause.summary) return true;
       if (deadMachine.has(incident.rule ?? '')) return incident.host === host;
-      const about = { group: incident.group, cause: incident.cause, isSymptom: isUnexplained(incident) };
-      return isAbout(about, { group, cause: rootCause.code });
+      const about = { ...incident, isSymptom: isUnexplained(incident) };
+      return isAbout(about, { group, cause: rootCause.code, key: rootCause.key });
     };
   const isNew = (each: DiagnosedFault) =>
     (each.rootCause.severity === 'critical' || each.rootCause.severity === 'error') &&

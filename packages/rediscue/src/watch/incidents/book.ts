@@ -15,6 +15,7 @@ import {
   isFollowing,
   mayFollowMachine,
   type OwnProblem,
+  silentRules,
   urgency,
 } from './case.ts';
 import { Comebacks, faultName, faultOf } from './comebacks.ts';
@@ -84,8 +85,6 @@ const countedLateMs = 2_000;
 /** An unacknowledged page is repeated after this time. */
 const remindMs = 4 * hourMs;
 const maxHistoryEntries = 20;
-/** Their servers may only be too busy to answer. */
-export const silentRules: readonly (string | null)[] = ['unavailable', 'server-down'];
 
 /** Tracks the open incidents, and what was reported about them. It uses no clock or network of its own. */
 export class IncidentBook {
@@ -146,7 +145,7 @@ export class IncidentBook {
     const { at, diagnosis, planned, problems = [], hasErrors = () => false } = situation;
     const alerts = casesOfAlerts(situation.alerts, planned, diagnosis).map((each) => this.#explained(each, diagnosis));
     for (const key of this.#following) if (!alerts.some((each) => each.key === key)) this.#following.delete(key);
-    const causes = this.#causes.update({ diagnosis, planned, open: this.open, alerts, hasErrors });
+    const causes = this.#causes.update({ at, diagnosis, planned, open: this.open, alerts, hasErrors });
     const faults = oneForEachFault(alerts, this.open);
     const cases = new Map([...faults, ...problems.map(caseOfOwnProblem), ...causes].map((each) => [each.key, each]));
     const news: News = { incidents: [], notices: [], isWaiting: false };

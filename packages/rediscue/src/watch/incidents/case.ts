@@ -5,10 +5,11 @@ import type { RootCause } from '../../diagnose/report/contract.ts';
 import type { PlannedServer } from '../agent/plan.ts';
 import type { Alert, Alerts } from '../series/alerts.ts';
 import type { Incident } from '../store/tables/incidents.ts';
-import { rootOf } from './explains.ts';
+import { canDoHarm, rootOf } from './explains.ts';
 import { nextStep } from './next-step.ts';
 import { covers, type Diagnosis, hasInfoOf, rootCausesOf } from './root-cause.ts';
 import { listed, ruleSentence, valueText } from './rule-sentence.ts';
+import { stallSince } from './slow-log.ts';
 import { advice, commandStep, type Step } from './step.ts';
 import { isCurrent, wakeFor } from './urgency.ts';
 
@@ -51,6 +52,8 @@ const rules = new Map<string, AlertRule>(
     .flat()
     .map((rule) => [rule.id, rule]),
 );
+/** Their servers may only be too busy to answer. */
+export const silentRules: readonly (string | null)[] = ['unavailable', 'server-down'];
 /** The least urgent first. */
 export const urgency: readonly Wake[] = ['log', 'ticket', 'page'];
 const key = (...parts: readonly (string | null)[]): string => JSON.stringify(parts);
@@ -133,11 +136,12 @@ function stepOf(rule: AlertRule, subject: string, alert: Alert): Step | null {
 
 /** Whether this alert is about what a diagnosis found earlier: the same cause, or why the server doesn't answer. */
 export const isAbout = (
-  alert: Pick<Case, 'group' | 'cause' | 'isSymptom' | 'root'>,
-  { group, cause }: Pick<Incident, 'group' | 'cause'>,
+  alert: Pick<Case, 'group' | 'cause' | 'isSymptom' | 'root' | 'wake'>,
+  { group, cause, key: finding }: Pick<Incident, 'group' | 'cause' | 'key'>,
 ): boolean =>
   alert.group === group &&
   (alert.cause === cause ||
+    (alert.wake !== 'log' && canDoHarm(alert.cause, finding)) ||
     (cause !== null && alert.root === cause) ||
     (alert.isSymptom && lostServer.some((code) => code === cause)));
 
@@ -179,14 +183,24 @@ export const weight = ({ wake, severity }: Pick<Alert, 'wake' | 'severity'>): nu
 /** Whether the probes see that clients of these servers keep getting errors. */
 export type HasErrors = (servers: readonly PlannedServer[]) => boolean;
 
-/** Causes that a diagnosis finds and no alert rule covers. Servers of one group with the same fault are one case. */
-export function casesOfCauses(diagnosis: Diagnosis, planned: readonly PlannedServer[], hasErrors: HasErrors): Case[] {
+/**
+ * Causes that a diagnosis finds and no alert rule covers. Servers of one group with the same fault are one case.
+ * `reportedUntil`: a stall of a group after this time counts although it is over, because late probes have missed it.
+ */
+export function casesOfCauses(
+  diagnosis: Diagnosis,
+  planned: readonly PlannedServer[],
+  hasErrors: HasErrors,
+  reportedUntil = (_group: string) => Number.POSITIVE_INFINITY,
+): Case[] {
   const groups = Map.groupBy(planned, ({ subject }) => subject.group);
   const probed = new Set(planned.flatMap(({ targets }) => targets));
   const casesOf = (causes: readonly RootCause[], group: string, servers: readonly PlannedServer[]) =>
     [...Map.groupBy(causes, ({ code }) => code).values()].flatMap((alike) => {
-      const current = alike.filter((root) => isCurrent(root, diagnosis));
-      return caseOfCauses(current, diagnosis, group, servers, hasErrors(servers));
+      const missedAt = (root: RootCause) => stallSince(root, diagnosis, reportedUntil(group));
+      const current = alike.filter((root) => isCurrent(root, diagnosis) || missedAt(root) !== null);
+      const since = Math.min(...current.map((root) => missedAt(root) ?? diagnosis.at));
+      return caseOfCauses(current, diagnosis, group, servers, hasErrors(servers)).map((each) => ({ ...each, since }));
     });
   // Some targets only a diagnosis can check, from the place of the application, and some causes belong to no target.
   const others = diagnosis.report.rootCauses.filter(({ target }) => target === null || !probed.has(target));

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Report, RootCause } from '../../diagnose/report/contract.ts';
+import { foundBy } from '../agent/status.ts';
 import type { Alert } from '../series/alerts.ts';
 import { IncidentBook, type Situation } from './book.ts';
 import type { Diagnosis } from './root-cause.ts';
@@ -22,7 +23,7 @@ function pager() {
 const found = (seconds: number, ...causes: RootCause[]) => diagnosis(seconds * 1000, ...causes);
 
 function withFact({ at, report }: Diagnosis, probe: string, data: unknown): Diagnosis {
-  const fact = { id: probe, probe, subject: 'cache:6379', target: url, data };
+  const fact = { id: probe, at: new Date(at).toISOString(), probe, subject: 'cache:6379', target: url, data };
   return { at, report: { ...report, evidence: [...report.evidence, fact] } as Report };
 }
 
@@ -233,4 +234,58 @@ test.each([
   for (const at of [1_000, 61_000])
     book.update(situation(at, [], { diagnosis: diagnosis(at, cause(code, 'warning')) }));
   expect(book.open).toMatchObject([{ wake }]);
+});
+
+describe('harm and its cause are one incident', () => {
+  const harm = { ...cause('harm/ongoing', 'error'), key: 'harm/ongoing | cache:6379 | commands-refused OOM' };
+  const full = cause('memory/full-noeviction', 'error');
+  const refusing = [alert('memory-full', on(6379))];
+
+  test.each([
+    [harm, full, ['opened harm/ongoing', 'reminder memory/full-noeviction']],
+    [full, harm, ['opened memory/full-noeviction']],
+  ])('whichever is found first: %#', (first, later, messages) => {
+    const { sent, book } = pager();
+    expect([30, 90, 150, 210, 270].flatMap((at) => sent(at, [], found(at, at < 100 ? first : later)))).toEqual(
+      messages,
+    );
+    expect(book.open).toMatchObject([{ headline: full.summary }]);
+  });
+
+  test.each([0, 100])('with an alert from second %i', (from) => {
+    const { sent, book } = pager();
+    const messages = [30, 90, 150, 210].flatMap((at) => sent(at, at > from ? refusing : [], found(at, harm)));
+    expect(messages.filter((each) => each.startsWith('opened'))).toHaveLength(1);
+    expect(book.open).toHaveLength(1);
+  });
+
+  test('but not with a cause of other harm', () => {
+    const { sent, book } = pager();
+    for (const at of [30, 90, 150]) sent(at, [], found(at, harm, cause('persistence/disk-full')));
+    expect(book.open).toHaveLength(2);
+  });
+});
+
+describe('a SAVE from second 13 to 20', () => {
+  const after = (seconds: number) => slowLog(seconds, ['SAVE', 7000, seconds - 20]);
+
+  test('is shown with its own time', () => {
+    expect(foundBy({ diagnosis: after(80), members: [] })).toMatchObject([{ at: 13_000 }]);
+  });
+
+  test('gets one incident if the probes missed it', () => {
+    const { sent, book } = pager();
+    sent(1, [], found(1));
+    expect(sent(60, [], after(60))).toEqual(['opened latency/slow-command']);
+    expect(book.open).toMatchObject([{ opened: 13_000, wake: 'ticket' }]);
+    expect([65, 70, 130, 190].flatMap((at) => sent(at, [], after(at)))).toEqual(['resolved latency/slow-command']);
+  });
+
+  test('gets no second one if they saw it, and none if the agent started later', () => {
+    const [early, late] = [pager(), pager()];
+    early.sent(1, [], found(1));
+    early.sent(18, [down], found(17));
+    early.sent(21, [], found(17));
+    for (const { sent } of [early, late]) expect([60, 120].flatMap((at) => sent(at, [], after(at)))).toEqual([]);
+  });
 });

@@ -3,7 +3,7 @@ import type { PlannedServer } from '../agent/plan.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import { type Case, dependsOnDiagnosis } from './case.ts';
 import { detailsOf } from './details.ts';
-import { rootOf } from './explains.ts';
+import { rootOf, unexplainedHarm } from './explains.ts';
 import { nextStep, symptomStep, usualStep } from './next-step.ts';
 import { type Diagnosis, rootCausesOf } from './root-cause.ts';
 import { advice, commandStep, type Step, stepText } from './step.ts';
@@ -47,7 +47,7 @@ export function describe(each: Case, { diagnosis, startOf }: Situation, before: 
   const saysAll = each.host === null || new Set(causes.map(({ summary }) => summary)).size === 1;
   const hasOneFix = saysAll || new Set(causes.map((cause) => stepText(nextStep(cause)))).size === 1;
   const isSame = before !== undefined && before.severity === each.severity && before.rule === each.rule;
-  const kept = isSame ? before.headline : each.symptom;
+  const kept = isSame && before.cause !== unexplainedHarm ? before.headline : each.symptom;
   // A symptom has many causes, and none is known yet.
   const named = each.isSymptom ? null : each.cause;
   const gone = root ? goneFor(root, each.servers, diagnosis) : [];

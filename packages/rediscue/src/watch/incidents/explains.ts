@@ -28,6 +28,14 @@ export const serverOf = (
   servers: readonly PlannedServer[],
 ): PlannedServer | undefined => servers.find(({ subject }) => subject.instance === key.split(' | ')[1]);
 
+export const unexplainedHarm = 'harm/ongoing';
+
+/** Whether `key` is that of harm without a known cause, which this cause can do. The key names its kind and reason. */
+export function canDoHarm(cause: string | null, key = ''): boolean {
+  const [code, , name = ''] = key.split(' | ');
+  return code === unexplainedHarm && (traitsOf(cause).harm ?? []).some((each) => name.split(' ').includes(each));
+}
+
 /** Whether the root cause has this code, or the diagnosis explains a finding of this code by it. */
 function leadsTo(root: RootCause, code: string | null, { findings = [] }: Report): boolean {
   if (root.code === code || root.chain.some((link) => link.code === code)) return true;

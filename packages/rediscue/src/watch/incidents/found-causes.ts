@@ -1,12 +1,14 @@
 import type { PlannedServer } from '../agent/plan.ts';
 import type { Incident } from '../store/tables/incidents.ts';
-import { type Case, casesOfCauses, type HasErrors, hidesOthers, isAbout } from './case.ts';
-import { fitsKind, serverOf } from './explains.ts';
+import { type Case, casesOfCauses, type HasErrors, hidesOthers, isAbout, silentRules } from './case.ts';
+import { detailsOf } from './details.ts';
+import { canDoHarm, fitsKind, serverOf } from './explains.ts';
 import { isQueueUnchanged } from './queue-recovery.ts';
 import { covers, type Diagnosis, hasInfoOf } from './root-cause.ts';
 import { confirmMs, isAcute } from './urgency.ts';
 
 interface Situation {
+  at: number;
   diagnosis: Diagnosis | null;
   planned: readonly PlannedServer[];
   /** The open incidents. */
@@ -33,6 +35,10 @@ export class FoundCauses {
   /** The same, also by diagnoses that got no answer from the server. */
   readonly #unansweredSince = new Map<string, number>();
 
+  #startedAt: number | null = null;
+  /** By group: when it last had an alert or a message about a stall. */
+  readonly #stalledAt = new Map<string | null, number>();
+
   /** When each acute fault was first found, confirmed or not. */
   get acuteSince(): number[] {
     return [...this.#found.values()].flatMap(({ wake, cause, since }) =>
@@ -48,7 +54,12 @@ export class FoundCauses {
   }
 
   /** Returns the confirmed causes. */
-  update({ diagnosis, planned, open, alerts, hasErrors }: Situation): Case[] {
+  update({ at, diagnosis, planned, open, alerts, hasErrors }: Situation): Case[] {
+    this.#startedAt ??= at;
+    const reported = open.filter((each) => each.cause === 'latency/slow-command' && detailsOf(each).isTold);
+    for (const { group } of [...alerts.filter(({ rule }) => silentRules.includes(rule)), ...reported])
+      this.#stalledAt.set(group, at);
+    const reportedUntil = (group: string) => this.#stalledAt.get(group) ?? this.#startedAt ?? at;
     const isCovered = (group: string | null, cause: string | null) =>
       alerts.some(
         (alert) =>
@@ -60,7 +71,7 @@ export class FoundCauses {
     if (diagnosis !== null && diagnosis !== this.#judged) {
       this.#judged = diagnosis;
       const now = new Map(
-        casesOfCauses(diagnosis, planned, hasErrors).map((each) => {
+        casesOfCauses(diagnosis, planned, hasErrors, reportedUntil).map((each) => {
           const key = this.#keyBefore(each, open) ?? each.key;
           return [key, { ...each, key }];
         }),
@@ -116,12 +127,18 @@ export class FoundCauses {
   }
 
   /** A case continues while one of its findings does. After a restart, its group and cause identify it. */
-  #keyBefore({ findings, group, cause }: Case, open: readonly Incident[]): string | undefined {
+  #keyBefore({ findings, group, cause, wake }: Case, open: readonly Incident[]): string | undefined {
     const isFound = (key: string) => findings.includes(key);
     const before = [...this.#found.values()].find((each) => each.findings.some(isFound));
     const isSame = (incident: Incident) =>
       isFound(incident.key) || (incident.rule === null && incident.group === group && incident.cause === cause);
-    return before?.key ?? open.find(isSame)?.key;
+    // Harm and its cause are one incident, whichever was found first.
+    const isSameHarm = (incident: Incident) =>
+      incident.rule === null &&
+      incident.group === group &&
+      ![wake, incident.wake].includes('log') &&
+      (canDoHarm(cause, incident.key) || canDoHarm(incident.cause, findings[0]));
+    return before?.key ?? (open.find(isSame) ?? open.find(isSameHarm))?.key;
   }
 
   #forget(key: string): void {

@@ -2,6 +2,7 @@ import { failedStart, lostServer } from '../../diagnose/causes/define.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import type { Case } from './case.ts';
 import type { Description } from './describe.ts';
+import { unexplainedHarm } from './explains.ts';
 
 /** Diagnoses have to name another cause for this long. The last seconds of a fault often look like another one. */
 const otherCauseMs = 10_000;
@@ -27,7 +28,9 @@ export class LaterCauses {
   isNews(sent: Incident, each: Case, { cause, hasRoot }: Description, diagnosedAt: number): boolean {
     const before = this.#others.get(sent.key);
     this.#others.delete(sent.key);
-    if (!hasRoot || cause === sent.cause || each.rule === null) return false;
+    if (!hasRoot || cause === sent.cause) return false;
+    if (sent.cause === unexplainedHarm) return true;
+    if (each.rule === null) return false;
     // The message had no cause, or only that of its rule.
     if (sent.cause === null || (!each.isSymptom && sent.cause === each.cause)) return true;
     if (stagesOfRestart.includes(cause ?? '') && !wasAnswering(sent.cause)) return false;

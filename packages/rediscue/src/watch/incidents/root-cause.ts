@@ -37,10 +37,13 @@ export function together(before: Diagnosis | null, now: Diagnosis): Diagnosis {
   const rootCauses = joined(report.rootCauses, old.rootCauses);
   const findings = joined(report.findings, old.findings);
   const targets = [...report.targets, ...old.targets];
+  // Several targets may use one server.
+  const checked = new Set(report.harm?.map(({ server }) => server));
+  const harm = [...(report.harm ?? []), ...(old.harm ?? []).filter(({ server }) => !checked.has(server))];
   const isUnknown = report.status === 'unknown' && before.report.status === 'unknown';
   const status = isUnknown ? 'unknown' : statusWith(rootCauses);
   const all = before.only && new Set([...before.only, ...only]);
-  return { at, report: { ...report, targets, rootCauses, findings, status }, ...(all && { only: all }) };
+  return { at, report: { ...report, targets, rootCauses, findings, harm, status }, ...(all && { only: all }) };
 }
 
 /** A fault of one server may be found through several targets. */
@@ -59,6 +62,7 @@ export function partOf(diagnosis: Diagnosis, isMeant: (target: string | null) =>
     rootCauses,
     status: report.status === 'unknown' ? 'unknown' : statusWith(rootCauses),
     findings: report.findings.filter(isOfTarget),
+    ...(report.harm && { harm: report.harm.filter(isOfTarget) }),
     evidence: report.evidence.filter(isOfTarget),
     targets: report.targets.filter(({ name }) => isMeant(name)),
   };

@@ -24,14 +24,28 @@ export const longestRecentMs = (root: RootCause, diagnosis: Diagnosis): number =
 /** The slow log has whole seconds, and a probe notices a silence late. */
 const slackMs = 3_000;
 
+/** When the slowest command of a finding began, and how long it took. Null for other causes. */
+export function slowestOf(root: RootCause, diagnosis: Diagnosis): { from: number; ms: number } | null {
+  if (root.code !== 'latency/slow-command') return null;
+  const [slowest] = entriesOf(root, diagnosis).toSorted((one, other) => other.micros - one.micros);
+  if (slowest === undefined) return null;
+  const ms = Math.round(slowest.micros / 1000);
+  return { from: slowest.endedAt - ms, ms };
+}
+
 /** Whether the slowest command of a finding ran when a silence began, and for at least half of it. */
 export function explainsSilence(root: RootCause, diagnosis: Diagnosis, from: number, silentMs: number): boolean {
-  const [slowest] = entriesOf(root, diagnosis).toSorted((one, other) => other.micros - one.micros);
-  if (root.code !== 'latency/slow-command' || slowest === undefined) return false;
-  const ms = slowest.micros / 1000;
-  return (
-    ms >= Math.max(1_000, silentMs / 2) && slowest.endedAt - ms - slackMs <= from && from <= slowest.endedAt + slackMs
-  );
+  const { from: began = 0, ms = 0 } = slowestOf(root, diagnosis) ?? {};
+  return ms >= Math.max(1_000, silentMs / 2) && began - slackMs <= from && from <= began + ms + slackMs;
+}
+
+/** Probes that are on time report a silence of this length. */
+const outageMs = 5_000;
+
+/** When a command began that was long enough to be an outage; null if none did after `after`. */
+export function stallSince(root: RootCause, diagnosis: Diagnosis, after: number): number | null {
+  const slowest = slowestOf(root, diagnosis);
+  return slowest !== null && slowest.ms >= outageMs && slowest.from > after ? slowest.from : null;
 }
 
 /** Durations that people notice. On a busy machine, the short scripts of a job queue sometimes take 100 ms. */

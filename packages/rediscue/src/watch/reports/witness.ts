@@ -4,7 +4,7 @@ import type { Member } from '../agent/members.ts';
 import { type StatusInput, type Wrong, wrongNow } from '../agent/status.ts';
 import type { ApplicationState } from '../applications/errors.ts';
 import { outageMsOf } from '../events/story.ts';
-import { silentRules } from '../incidents/book.ts';
+import { silentRules } from '../incidents/case.ts';
 import { detailsOf } from '../incidents/details.ts';
 import { serverOf } from '../incidents/explains.ts';
 import { nextStep } from '../incidents/next-step.ts';

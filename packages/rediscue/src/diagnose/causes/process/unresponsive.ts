@@ -81,15 +81,17 @@ function seen(at: EndpointView): { words: string; remedies: Some<Action> } | nul
       const words = busy
         ? `${who} is busy with ` +
           `${isWaiting ? 'commands, or waits for its turn on the CPU' : 'one long command or script, or with many'}`
-        : `${who} is in state ${state} and does not answer its clients`;
+        : `${who} is blocked, perhaps by a long command such as SAVE`;
       return {
         words,
         remedies: [
-          fix('Wait for the command to finish, or restart the server. A restart loses what is not saved'),
+          fix('Wait for the command to finish. A restart would lose what is not saved'),
+          fix('See which command it was, once the server answers', administer(at, 'SLOWLOG', 'GET', '10')),
           fix('See what it is doing', [
             run('cat', `/proc/${pid}/status`, `/proc/${pid}/wchan`),
             run('top', '-H', '-b', '-n', '1', '-p', String(pid)),
           ]),
+          fix('If it stays silent for minutes, restart the server'),
         ],
       };
     }
@@ -155,6 +157,11 @@ export default defineCause({
   examples: {
     bad: [
       { name: 'stopped by SIGSTOP', facts: { ...silentServer, process: serverProcess({ state: 'T' }) } },
+      {
+        name: 'it waits during a SAVE',
+        says: 'such as SAVE',
+        facts: { ...silentServer, process: serverProcess({ state: 'S' }) },
+      },
       { name: 'a remote server that answers neither plain text nor TLS', facts: { ...silentServer } },
       {
         name: 'a TLS server that is stopped',
