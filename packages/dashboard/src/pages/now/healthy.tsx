@@ -5,6 +5,7 @@ import { AgentText } from '../../parts/agent-text.tsx';
 import { StateIcon, tones } from '../../parts/icon.tsx';
 import { date, duration, second, time } from '../../parts/time.ts';
 import { Happened } from './happened.tsx';
+import { Harm } from './harm.tsx';
 import { Pauses } from './problem-view.tsx';
 import { Groups, Numbers, useSummary } from './summary.tsx';
 import { Traffic } from './traffic.tsx';
@@ -38,6 +39,7 @@ export function Healthy({ seen }: { seen: Overview }) {
       </div>
       <div class="wrap">
         <Pauses pauses={seen.pauses} />
+        <Harm seen={seen} />
         <Groups {...chosen} />
         <Numbers summary={chosen.summary} />
         <Traffic summary={chosen.summary} />

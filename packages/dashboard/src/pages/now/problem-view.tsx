@@ -9,6 +9,7 @@ import { Long } from '../../parts/long.tsx';
 import { duration } from '../../parts/time.ts';
 import { Chain } from './chain.tsx';
 import { Happened } from './happened.tsx';
+import { Harm } from './harm.tsx';
 import { Next } from './next.tsx';
 import { Groups, Numbers, useSummary } from './summary.tsx';
 import { Traffic } from './traffic.tsx';
@@ -54,6 +55,7 @@ function Acknowledge({ problem, id }: { problem: Overview['others'][number]; id:
 /** Something is wrong: the sentence, the next step, and the proof. */
 export function ProblemView({ seen, first }: { seen: Overview; first: Problem }) {
   const chosen = useSummary(first.group);
+  const { title = seen.sentence, more } = seen.heading ?? {};
   return (
     <main>
       <div class={`band is-${first.state}`}>
@@ -63,9 +65,14 @@ export function ProblemView({ seen, first }: { seen: Overview; first: Problem })
               <StateIcon state={first.state} isSpoken={false} />
               {words[first.state]} for {duration(shownAt.value - Date.parse(first.since))}
             </p>
-            <Long tag="h1" lines={4} class={seen.sentence.length > longSentence ? 'wordy' : ''}>
-              {seen.sentence}
+            <Long tag="h1" lines={4} class={title.length > longSentence ? 'wordy' : ''}>
+              {title}
             </Long>
+            {more && (
+              <Long tag="p" class="lead" lines={3}>
+                <AgentText text={more} />
+              </Long>
+            )}
             {seen.lead !== null && (
               <Long tag="p" class="lead" lines={3}>
                 <AgentText text={seen.lead} />
@@ -86,7 +93,8 @@ export function ProblemView({ seen, first }: { seen: Overview; first: Problem })
         </div>
       </div>
       <div class="wrap">
-        <Groups {...chosen} />
+        <Harm seen={seen} />
+        <Groups {...chosen} headline={seen.sentence} />
         <Pauses pauses={seen.pauses} />
         {seen.others.length > 0 && <Others others={seen.others} />}
         <div class="cols sec">

@@ -62,7 +62,7 @@ function Days({ availability, hasCaption = false }: { availability: Availability
 }
 
 /** One row for each group. A single group needs none. */
-export function Groups({ summary, group, choose }: SummarySelection) {
+export function Groups({ summary, group, choose, headline }: SummarySelection & { headline?: string }) {
   if (summary === null || summary.groups.length < 2) return null;
   return (
     <section class="groups" aria-label="Groups">
@@ -86,7 +86,7 @@ export function Groups({ summary, group, choose }: SummarySelection) {
                 <button type="button" aria-pressed={name === group} onClick={() => choose(name)}>
                   {name}
                 </button>
-                <small>{says}</small>
+                <small>{says === `${headline}.` ? 'See the headline' : says}</small>
               </td>
               <td class="opt">
                 <Days availability={availability} />

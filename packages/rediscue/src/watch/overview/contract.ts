@@ -53,6 +53,11 @@ const Affected = z.object({
   figure: z.string().nullable().meta({ description: '`126 errors a minute`' }),
 });
 
+const Harm = z.object({
+  says: z.string(),
+  next: z.object({ title: z.string(), command: z.string().nullable() }).nullable(),
+});
+
 const Happened = z.object({
   at: time,
   says: z.string(),
@@ -73,10 +78,18 @@ export const Overview = z
     at: time,
     state: State,
     sentence: z.string().meta({ description: 'The answer: what is broken and why, or that nothing is.' }),
+    heading: z
+      .object({ title: z.string(), more: z.string().nullable() })
+      .optional()
+      .meta({ description: "A problem's `sentence` as a short title and the rest." }),
     lead: z.string().nullable().meta({ description: 'What is affected and since when, or what needs nobody.' }),
     since: time.nullable().meta({ description: 'Since when it is in this state. Null: not known.' }),
     first: Wrong.nullable().meta({ description: 'The most urgent problem, which the sentence names.' }),
     others: z.array(Wrong).meta({ description: 'Further problems, the most urgent first.' }),
+    harm: z
+      .array(Harm)
+      .optional()
+      .meta({ description: 'What the servers refused, lost or held up, as of the last diagnosis.' }),
     affected: z.array(Affected),
     waiting: z.array(z.string()).meta({
       description: "Who can't go on: `watch.dependents`, until checks show that Redis works, and clients.",

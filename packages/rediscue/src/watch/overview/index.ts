@@ -16,6 +16,8 @@ import { type Affected, affectedBy, affectedText, hitBy } from './affected.ts';
 import { chainOf } from './chain.ts';
 import { checkedFor } from './checked-causes.ts';
 import type { Overview, State } from './contract.ts';
+import { harmOf } from './harm.ts';
+import { headingOf } from './heading.ts';
 import { nextOf } from './next-step.ts';
 import { notifiedOf } from './notified.ts';
 import { changedSince, unchangedSince } from './recent-changes.ts';
@@ -65,11 +67,16 @@ export function overviewOf(seen: OverviewInput): Overview {
   const coming = comingUp(report, due, now);
   const input = { members, report, applications: agent.applications };
   const affected = first === undefined ? [] : affectedBy(first, input);
+  const harm = harmOf(report, first === undefined ? [] : [first, ...others]);
+  const isQuiet = harm.length === 0 && coming.every(({ at }) => at !== null);
+  const cause = first?.rootCause?.code ?? first?.incident?.cause ?? null;
   return {
     ...{ schema: 1, at: iso(now), state },
-    ...(first === undefined ? calm(state, seen, coming) : wrongly(first, affected)),
+    ...(first === undefined ? calm(state, seen, isQuiet) : wrongly(first, affected)),
+    ...(first && { heading: headingOf(sentence(first.headline), cause, hitBy(first, members)) }),
     first: first === undefined ? null : problem(first),
     others: others.map(problem),
+    harm,
     affected: affected.map(({ name, state, says, figure }) => ({ name, state, says, figure })),
     waiting: [...new Set([...(seen.waiting ?? []), ...agent.open.flatMap(waitingFor)])],
     chain: first === undefined ? [] : chainOf(first, agent, events),
@@ -77,7 +84,7 @@ export function overviewOf(seen: OverviewInput): Overview {
     changed: changedSince({
       ...{ events, incidents, from },
       ...{ brokenSince: first?.since ?? null, shown: first?.incident ?? null },
-      cause: first?.rootCause?.code ?? first?.incident?.cause ?? null,
+      cause,
     }),
     unchanged: unchangedSince(events, from, first !== undefined, { report, knowsDeployments }),
     coming,
@@ -117,22 +124,22 @@ function changesFrom(first: Wrong | undefined, now: number): number {
 
 type Opening = Pick<Overview, 'sentence' | 'lead' | 'since'>;
 
-function wrongly({ headline, since, incident }: Wrong, affected: readonly Affected[]): Opening {
+function wrongly({ headline, since, incident, rootCause }: Wrong, affected: readonly Affected[]): Opening {
   const symptom = symptomOf(incident);
   const who = affectedText(affected);
+  const isStartKnown = incident ? incident.rule !== null : rootCause?.code === 'latency/slow-command';
   const lead =
     who === null
-      ? `${symptom === null ? '' : `${symptom} `}${incident?.rule ? 'It began' : 'Found'} at ${iso(since)}.`
+      ? `${symptom === null ? '' : `${symptom} `}${isStartKnown ? 'It began' : 'Found'} at ${iso(since)}.`
       : null;
   return { sentence: sentence(headline), lead: lead ?? `Since ${iso(since)}, ${who}.`, since: iso(since) };
 }
 
 /** Nothing is known to be wrong. That is not yet healthy. */
-function calm(state: State, { agent, incidents, startedAt }: OverviewInput, coming: Overview['coming']): Opening {
+function calm(state: State, { agent, incidents, startedAt }: OverviewInput, isQuiet: boolean): Opening {
   if (state === 'healthy') {
     const outages = incidents.filter(({ wake, resolved }) => wake === 'page' && resolved !== null);
     const last = Math.max(0, ...outages.map(({ resolved }) => resolved ?? 0));
-    const isQuiet = coming.every(({ at }) => at !== null);
     return {
       sentence: 'Redis is working',
       lead: isQuiet ? 'Nothing needs you today.' : null,
