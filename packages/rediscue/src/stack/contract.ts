@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { Report } from '../diagnose/report/contract.ts';
 
 /**
  * The documents that `status`, `up` and `failover` print with `--json`, version 1. At run time only the types are used;
@@ -154,6 +155,7 @@ export type NodeLoad = z.infer<typeof NodeLoad>;
 export const StatusDocument = StackStatus.extend({
   schema: z.literal(1),
   load: z.array(NodeLoad).optional().meta({ description: 'Only with `--watch`: what each node does now.' }),
+  harm: Report.shape.harm,
   wanted: z.enum(['up', 'down']).meta({ description: 'The last command of a person: `up` or `down`.' }),
   ...kind,
   events: z.array(StackEvent).meta({ description: 'The last events, oldest first.' }),

@@ -3,10 +3,12 @@ import { bytes } from '../../common/bytes.ts';
 import { alignedRows } from '../../common/text/columns.ts';
 import { age, clean, wrap } from '../../common/text/layout.ts';
 import { painter } from '../../common/text/paint.ts';
+import { harmText } from '../../diagnose/report/text-harm.ts';
 import type { StackProblem } from '../../run/commands/stack/problems.ts';
-import { type StatusResult, shownEvents } from '../../run/commands/stack/status.ts';
+import { shownEvents } from '../../run/commands/stack/status.ts';
 import { stackCommand } from '../../stack/command-text.ts';
 import type { MemberState, NodeLoad, NodeStatus, StackEvent, StackStatus } from '../../stack/contract.ts';
+import type { DiagnosedStatus } from '../../watch/commands/stack-status.ts';
 import type { Terminal } from '../command.ts';
 import { newsOf } from './news.ts';
 import { sentence } from './sentence.ts';
@@ -27,12 +29,17 @@ const states: Readonly<Record<MemberState, string>> = {
 };
 
 /** What `status` prints: an overview or the fact that the stack was stopped, and the last events. */
-export function statusLines({ document, problems, shown, events }: StatusResult, terminal: Terminal): string[] {
+export function statusLines(
+  { document, problems, shown, events, harm = [], note }: DiagnosedStatus,
+  terminal: Terminal,
+): string[] {
   const { wanted, nodes, sentinels, load } = document;
   const isStopped = wanted === 'down' && [...nodes, ...sentinels].every(({ pid }) => pid === null);
   return [
     ...(isStopped ? stoppedLines(shown, terminal) : overviewLines({ status: document, problems, load }, terminal)),
+    ...(harm.length > 0 ? ['', ...harmText(harm, terminal.width, 3)] : []),
     ...eventLines(newsOf(events).slice(-shownEvents)),
+    ...(note ? ['', note] : []),
   ];
 }
 

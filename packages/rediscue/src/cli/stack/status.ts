@@ -7,7 +7,8 @@ import { statusLines } from './status-text.ts';
 
 export async function runStatus({ options }: Call<typeof statusOptions>, world: World): Promise<Outcome> {
   if (options.watch) return watchStatus(options, world);
-  const result = await stackStatus(options, world);
+  const ofStack = await stackStatus(options, world);
+  const result = await (await import('../any-redis/index.ts')).withHarm(ofStack, world);
   const stdout = options.json ? jsonText(result.document) : `${statusLines(result, world.stdout).join('\n')}\n`;
   return { status: result.document.status === 'healthy' ? 0 : 1, stdout };
 }

@@ -6,6 +6,7 @@ import { diagnose, factsFor } from '../../diagnose/index.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import { targetsOf } from '../../diagnose/targets.ts';
 import { projectView } from '../../diagnose/view.ts';
+import type { HistoryFact } from '../../facts/harm.ts';
 import type { Facts } from '../../facts/index.ts';
 import { distinctServers } from '../../facts/info.ts';
 import { diagnoseTargets } from './diagnose-project.ts';
@@ -39,6 +40,22 @@ export async function inspect(
     .targets.filter(({ name }) => names.has(name))
     .flatMap(({ name, endpoints }) => distinctServers(endpoints).map((endpoint) => ({ target: name, endpoint })));
   return { report, servers };
+}
+
+/** The same for the stack in `home` alone, whatever the project declares. Null if no primary answered INFO. */
+export async function inspectStack(
+  home: string,
+  history: HistoryFact | undefined,
+  { folder: project, environment, signal }: Context,
+): Promise<Report | null> {
+  const ownStack = (await import('./own-stack.ts')).ownStack(project, project, home);
+  if (ownStack === null) return null;
+  const probing = { budgetMs: 3_000, windowMs: 200, write: false };
+  const request = { ...probing, targets: [], project, environment, config: null, ownStack, history };
+  const chosen = { targets: [ownStack.target], model: null, layers: [], notChecked: [], isCutShort: false };
+  const { report, facts } = await diagnose({ ...request, facts: await factsFor(request, signal, chosen) }, signal);
+  if (signal.aborted) throw errors.interrupted({});
+  return projectView(facts).targets[0]?.endpoints.some((at) => at.info('role') === 'master') ? report : null;
 }
 
 /** Reports hide passwords. The project knows the one of a target that they name with `***`. */

@@ -31,10 +31,10 @@ export async function diagnosedStack(project: string, context: Context): Promise
 
 /**
  * The stack that `rediscue up` made in the project's own folder, running or not; null where there is none. `folder` is
- * the current one.
+ * the current one, and `home` that of the stack.
  */
-export function ownStack(project: string, folder: string): OwnStack | null {
-  const files = layout(join(project, '.rediscue'));
+export function ownStack(project: string, folder: string, home = join(project, '.rediscue')): OwnStack | null {
+  const files = layout(home);
   const stack = readState<Stack>(files.stack);
   const secrets = readState<{ admin: string }>(files.secrets);
   if (stack === null || secrets === null || !existsSync(files.environment)) return null;

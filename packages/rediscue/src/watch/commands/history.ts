@@ -6,15 +6,23 @@ import { detailsOf } from '../incidents/details.ts';
 import { readStore } from '../store/index.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 
-/** What the project's agent knows of harm. Throws `watch/no-data`, and the other errors of its store. */
-export async function readHistory(project: string): Promise<HistoryFact> {
+/** The open incidents, and those of the last day. Throws `watch/no-data`, and the other errors of the store. */
+export async function recentIncidents(project: string): Promise<{ isWatching: boolean; incidents: Incident[] }> {
   const store = await readStore(homeOf(project));
   try {
-    const incidents = store.incidents({ since: Date.now() - dayMs }).filter(didHarm);
-    return { isWatching: store.agent !== null, incidents: incidents.map(asFact) };
+    return {
+      isWatching: store.agent !== null,
+      incidents: store.incidents({ since: Date.now() - dayMs }).filter(didHarm),
+    };
   } finally {
     store.close();
   }
+}
+
+/** The same for a diagnosis. */
+export async function readHistory(project: string): Promise<HistoryFact> {
+  const { isWatching, incidents } = await recentIncidents(project);
+  return { isWatching, incidents: incidents.map(asFact) };
 }
 
 /** A warning that is over has cost nobody anything. */

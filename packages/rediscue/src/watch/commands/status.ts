@@ -4,12 +4,10 @@ import type { EndpointView } from '../../diagnose/causes/define.ts';
 import { roleOf } from '../../diagnose/causes/live/topology.ts';
 import type { Report, RootCause } from '../../diagnose/report/contract.ts';
 import { type InspectedServer, type InspectRequest, inspect } from '../../run/diagnose/inspect.ts';
-import { homeOf } from '../agent/home.ts';
 import { statusOf } from '../agent/status.ts';
 import { incidentDocument } from '../server/api/incident-document.ts';
-import { readStore } from '../store/index.ts';
 import type { Incident } from '../store/tables/incidents.ts';
-import { readHistory } from './history.ts';
+import { readHistory, recentIncidents } from './history.ts';
 
 interface ServerRow {
   /** The target without secrets. */
@@ -88,12 +86,8 @@ function worseOf(status: Report['status'], incidents: readonly Incident[]): Repo
 /** The incidents of a stopped agent may be outdated. */
 async function openIncidents({ note }: Progress, { folder }: Context): Promise<Incident[]> {
   try {
-    const store = await readStore(homeOf(folder));
-    try {
-      return store.agent === null ? [] : store.incidents({ isOpen: true }).filter(({ wake }) => wake !== 'log');
-    } finally {
-      store.close();
-    }
+    const { isWatching, incidents } = await recentIncidents(folder);
+    return incidents.filter(({ resolved }) => isWatching && resolved === null);
   } catch (error) {
     if (!isRediscueError(error)) throw error;
     if (error.code !== 'watch/no-data') note?.(`Not checked: open incidents: ${error.message}\n`);

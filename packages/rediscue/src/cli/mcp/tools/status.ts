@@ -27,9 +27,15 @@ export default defineTool({
   run: async (_, { kept, context }) => {
     const { stackStatus } = await import('../../../run/commands/stack/status.ts');
     const { openAlerts } = await import('../../../watch/commands/incidents.ts');
+    const { withHarm } = await import('../../any-redis/index.ts');
     const keep = <Document>({ document }: { document: Document }) => kept(document);
     const [stack, alerts] = await Promise.all([
-      ifThere(stackStatus({ dir: defaultDir }, context).then(keep), 'stack/none'),
+      ifThere(
+        stackStatus({ dir: defaultDir }, context)
+          .then((result) => withHarm(result, context))
+          .then(keep),
+        'stack/none',
+      ),
       ifThere(openAlerts({}, context).then(keep), 'watch/no-data'),
     ]);
     const { isWatching = false, status = null } = alerts?.document ?? {};

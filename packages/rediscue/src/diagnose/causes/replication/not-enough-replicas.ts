@@ -12,7 +12,7 @@ export default defineCause({
   meaning:
     '`min-replicas-to-write` says how many replicas must be up to date. There are fewer, so every write is ' +
     'refused with `-NOREPLICAS`. Reads work.',
-  detection: 'A small test write is refused with `NOREPLICAS`; INFO counts the good replicas.',
+  detection: 'A small test write is refused with `NOREPLICAS`. If none was tried, INFO counts too few good replicas.',
   advice:
     'Bring the replicas back. A lower `min-replicas-to-write` lets writes through at once, but then only ' +
     'this server has them.',
@@ -20,10 +20,12 @@ export default defineCause({
   needs: ['write'],
   explains: ['sentinel/no-replica-to-promote'],
   detect: (at) => {
-    if (at.get('write')?.error !== 'NOREPLICAS') return null;
     const wanted = at.configNumber('min-replicas-to-write');
     const maxLag = at.configNumber('min-replicas-max-lag');
     const good = at.infoNumber('min_slaves_good_slaves');
+    const write = at.get('write');
+    const hasTooFew = at.info('role') === 'master' && good !== undefined && wanted !== undefined && good < wanted;
+    if (write?.state === 'not-asked' ? !hasTooFew : write?.error !== 'NOREPLICAS') return null;
     const listed = replicasOf(at);
     if (wanted === neverEnough)
       return {
@@ -74,6 +76,14 @@ export default defineCause({
             reply: 'NOREPLICAS Not enough good replicas to write.',
             error: 'NOREPLICAS',
           },
+          info: { value: { min_slaves_good_slaves: '0' } },
+          config: { value: { values: { 'min-replicas-to-write': '1' } } },
+        },
+      },
+      {
+        name: 'no write was tried',
+        facts: {
+          write: { state: 'not-asked', why: '--no-write' },
           info: { value: { min_slaves_good_slaves: '0' } },
           config: { value: { values: { 'min-replicas-to-write': '1' } } },
         },
