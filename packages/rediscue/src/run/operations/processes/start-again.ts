@@ -1,23 +1,38 @@
 import { type SpawnOptions, spawn } from 'node:child_process';
-import { existsSync, openSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, openSync, readFileSync, statSync } from 'node:fs';
+import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { argumentsOf, linkOf, procPath, statOf, statusOf } from '../../../common/os/proc.ts';
 import { writeWhole } from '../../../common/whole-file.ts';
+import type { RedisConf } from '../../../diagnose/files/redis-conf/conf.ts';
+import { readRedisConf } from '../../../diagnose/files/redis-conf/read.ts';
 import { runErrors } from '../../errors.ts';
 import type { RunServer } from '../../server.ts';
 import type { Tools } from '../../tools.ts';
 
+const dataPlaces = ['dir', 'dbfilename', 'appendfilename', 'appenddirname', 'cluster-config-file'];
+/** If these differ from a file that is unchanged since the start, arguments have overridden it. */
+const overriding = [
+  ...dataPlaces,
+  ...['port', 'tls-port', 'bind', 'unixsocket', 'unixsocketperm', 'aclfile', 'logfile', 'pidfile', 'cluster-enabled'],
+];
 /**
  * What people give as arguments. A server overwrites its arguments with a title, so they are read from the server: what
  * its file doesn't say came from there.
  */
 const asArguments = [
-  ...['port', 'tls-port', 'bind', 'unixsocket', 'unixsocketperm', 'protected-mode', 'requirepass', 'aclfile'],
-  ...['dir', 'dbfilename', 'appendonly', 'appendfilename', 'appenddirname', 'save', 'databases', 'logfile', 'pidfile'],
-  ...['masterauth', 'masteruser', 'maxmemory', 'maxmemory-policy', 'cluster-enabled', 'cluster-config-file'],
+  ...overriding,
+  ...['protected-mode', 'requirepass', 'appendonly', 'save', 'databases'],
+  ...['masterauth', 'masteruser', 'maxmemory', 'maxmemory-policy'],
   ...['tls-cert-file', 'tls-key-file', 'tls-ca-cert-file', 'tls-auth-clients', 'tls-replication', 'daemonize'],
 ];
+/** Also these, unless their lines may have been removed from the file. */
+const tuning = [
+  ...['appendfsync', 'notify-keyspace-events', 'maxclients', 'timeout', 'loglevel', 'io-threads'],
+  ...['min-replicas-to-write', 'replica-priority', 'cluster-node-timeout'],
+];
+/** A script may write the file and start the server at once. */
+const marginMs = 2000;
 
 /** How a process was started. */
 export type Start = {
@@ -44,19 +59,14 @@ export async function readStart(pid: number, file: string | null, server: RunSer
       why: `how process ${pid} was started can't be seen`,
       instead: 'Run this as root, or as the user of the server.',
     });
-  const text = file === null || !existsSync(file) ? '' : readFileSync(file, 'utf8');
-  const isSaid = (name: string) => new RegExp(`^\\s*${name}\\s`, 'im').test(text);
-  const lines: string[] = [];
-  for (const name of server === null ? [] : asArguments.filter((each) => !isSaid(each))) {
-    const value = await server?.setting(name);
-    if (value != null) lines.push(...linesFor(name, value));
-  }
+  const { from, conf } = file === null ? { from: folder, conf: null } : await readConf(file, folder);
+  const lines = server === null ? [] : await argumentLines(server, conf, statOf(pid)?.startedAtMs ?? 0);
   await writeWhole(linesOf(tools, pid), `${lines.join('\n')}\n`);
   const output = linkOf(procPath(pid, 'fd/1'));
   return {
     executable: executable.replace(/ \(deleted\)$/, ''),
     name: argumentsOf(pid)[0]?.split(' ')[0] ?? executable,
-    folder,
+    folder: from,
     file,
     uid: status.uid,
     gid: status.gid,
@@ -65,10 +75,56 @@ export async function readStart(pid: number, file: string | null, server: RunSer
   } satisfies Start;
 }
 
-/** Redis 6.2 takes each word of a list by itself, and one save point a line. */
-function linesFor(name: string, value: string): string[] {
-  if (value !== '' && name === 'bind') return [`bind ${value}`];
-  const points = name === 'save' ? value.match(/\d+ \d+/g) : null;
+const upFrom = (folder: string): string[] => [folder, ...(dirname(folder) === folder ? [] : upFrom(dirname(folder)))];
+
+/** A server moves to its `dir`, but the relative paths of its file begin in the folder that it was started `from`. */
+async function readConf(file: string, folder: string): Promise<{ from: string; conf: RedisConf }> {
+  let missing: string | undefined;
+  for (const from of new Set([folder, dirname(file), ...upFrom(folder), ...upFrom(dirname(file))])) {
+    const conf = await readRedisConf(file, { workingDirectory: from });
+    let here = from;
+    const lacking = conf.directives.find(({ name, values: [path = ''] }) => {
+      const isPattern = name === 'include' && /[*?[]/.test(path);
+      // An absolute pattern may match nothing, and the system looks for a module that has no folder.
+      if (isPattern ? isAbsolute(path) : name === 'loadmodule' && !path.includes('/')) return false;
+      const found = resolve(here, isPattern ? path.replace(/[^/]*[*?[].*/, '') : path);
+      if (name === 'dir') here = found;
+      return ['dir', 'include', 'loadmodule'].includes(name) && !existsSync(found);
+    });
+    if (lacking === undefined && conf.unreadable !== 'ENOENT') return { from, conf };
+    missing ??= lacking?.values[0];
+  }
+  throw runErrors.notPossible({ why: `the server needs ${missing ?? file} to start, which wasn't found`, instead: null });
+}
+
+/** The lines that take the place of its arguments. */
+async function argumentLines(server: RunServer, conf: RedisConf | null, startedAtMs: number): Promise<string[]> {
+  const isEdited = (file: string) => existsSync(file) && statSync(file).mtimeMs > startedAtMs + marginMs;
+  const isChanged = conf !== null && [conf.file, ...conf.included].some(isEdited);
+  const isOld = Number.parseInt((await server.info()).get('redis_version') ?? '', 10) < 7;
+  const lines: string[] = [];
+  for (const name of [...asArguments, ...(isChanged ? [] : tuning)]) {
+    const [said, value] = [conf?.setting(name), await server.setting(name)];
+    if (value === null) continue;
+    // The plan refuses a main file that was changed to another place for the data.
+    const isKept = dataPlaces.includes(name)
+      ? !isEdited(conf?.file ?? '') || (name === 'dir' && !isAbsolute(said ?? ''))
+      : overriding.includes(name) && !isChanged;
+    if (said === undefined || isKept) lines.push(...linesFor(name, value, isOld));
+    else if (name.endsWith('port') && said !== value && server.name.endsWith(`:${value}`))
+      throw runErrors.notPossible({
+        why: `${conf?.file} sets \`${name} ${said}\`, so nothing would answer on ${server.name}`,
+        instead: 'Change that line, or restart the server by hand.',
+      });
+  }
+  return lines;
+}
+
+/** Redis 6.2 takes one save point a line, and no empty `bind`. After an `include`, 7.0 keeps only the last `save`. */
+function linesFor(name: string, value: string, isOld: boolean): string[] {
+  if (name === 'bind' && value !== '') return [`bind ${value}`];
+  if (name === 'bind' && isOld) return [];
+  const points = name === 'save' && isOld ? value.match(/\d+ \d+/g) : null;
   return points === null ? [`${name} ${JSON.stringify(value)}`] : points.map((point) => `save ${point}`);
 }
 

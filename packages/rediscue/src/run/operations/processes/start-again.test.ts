@@ -1,0 +1,51 @@
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { hasProc } from '../../../common/os/proc.ts';
+import { readStart } from './start-again.ts';
+
+/** This process stands for the server. */
+async function startOf(text: string, live: Record<string, string>, { version = '7.0.15', isEdited = false } = {}) {
+  const folder = mkdtempSync(join(tmpdir(), 'start-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const file = join(folder, 'redis.conf');
+  mkdirSync(join(folder, 'shop-data'));
+  writeFileSync(join(folder, 'limits.conf'), 'maxmemory 200mb');
+  writeFileSync(file, text);
+  utimesSync(file, 0, isEdited ? Date.now() / 1000 + 60 : 0);
+  const server = {
+    name: 'cache:6380',
+    info: async () => new Map([['redis_version', version]]),
+    setting: async (name: string) => live[name] ?? null,
+  };
+  const start = await readStart(process.pid, file, server as never, { folder } as never);
+  const lines = readFileSync(join(folder, `start-${process.pid}.conf`), 'utf8').trim();
+  return { isBesideFile: start.folder === folder, lines };
+}
+
+describe.skipIf(!hasProc())('a server that was started by hand', () => {
+  test.each(['dir ./shop-data', 'include limits.conf'])('starts where `%s` works', async (line) => {
+    expect((await startOf(line, {})).isBesideFile).toBe(true);
+  });
+
+  test('keeps the arguments that override its file', async () => {
+    const live = { dir: '/data', dbfilename: 'shop.rdb', port: '6380', appendfsync: 'always' };
+    expect((await startOf('dir /\ndbfilename dump.rdb\nport 6379', live)).lines).toBe(
+      'dir "/data"\ndbfilename "shop.rdb"\nport "6380"\nappendfsync "always"',
+    );
+  });
+
+  test('takes what an included file says, and keeps all save points', async () => {
+    expect((await startOf('include limits.conf', { maxmemory: '1', save: '9 1 6 5' })).lines).toBe('save "9 1 6 5"');
+  });
+
+  test('gets lines that Redis 6.2 understands', async () => {
+    expect((await startOf('', { bind: '', save: '9 1 6 5' }, { version: '6.2.14' })).lines).toBe('save 9 1\nsave 6 5');
+  });
+
+  test("isn't stopped if it would not come back", async () => {
+    await expect(startOf('include gone.conf', {})).rejects.toThrow('needs gone.conf');
+    await expect(startOf('port 6379', { port: '6380' }, { isEdited: true })).rejects.toThrow('`port 6379`');
+  });
+});
