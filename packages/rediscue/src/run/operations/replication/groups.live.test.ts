@@ -43,6 +43,19 @@ test('Sentinel makes a replica the primary, and the old one again, after a kill 
   expect(crashes).toBe(process.env.RUN_KILLS === 'all' ? 8 : 2);
 });
 
+test('the undo returns to a primary that Sentinel would never choose', async () => {
+  const lines = { 'sentinel down-after-milliseconds': 'mymaster 60000' };
+  const { primary, sentinels, target } = await startSentinels(world, { replicas: 2, lines });
+  await primary.call('CONFIG', 'SET', 'replica-priority', '200');
+  const input = { sentinel: at(sentinels[0] as Server), name: 'mymaster', from: at(primary), isStopped: false };
+  await doAndUndo(
+    { target: targetAt(target()), operations: [sentinelFailover(input)] },
+    async () => expect(await isPrimary(primary)).toBe(false),
+    async () => expect(await isPrimary(primary)).toBe(true),
+  );
+  expect(String(await primary.call('CONFIG', 'GET', 'replica-priority'))).toBe('replica-priority,200');
+});
+
 /** The old primary of a cluster learns from the new one that it is a replica. Until then, it takes no writes. */
 const leads = async (primary: Server, replica: Server): Promise<void> => {
   await eventually('the roles are right', async () => {

@@ -9,14 +9,14 @@ import {
   parseSentinelPeers,
   parseSentinelPrimaries,
   parseSentinelReplicas,
+  RedisError,
   type Reply,
 } from '../../../redis/index.ts';
 import { redisCli } from '../../by-hand.ts';
 import { runErrors } from '../../errors.ts';
 import { clientsLeftOn } from '../../guard/readonly.ts';
 import { defineOperation } from '../../operation.ts';
-import type { RunServer } from '../../server.ts';
-import { refusalIn } from '../../server.ts';
+import { type RunServer, RunServers, refusalIn } from '../../server.ts';
 import { steadily } from '../../steadily.ts';
 import type { Tools } from '../../tools.ts';
 import { runs } from '../processes/answers.ts';
@@ -91,12 +91,48 @@ export const sentinelFailover = defineOperation('sentinel-failover', Input, {
       }
       // While it is down, each failover would interrupt the writes for nothing.
       await tools.server(from);
+      await using _ = await prefer(watcher, name, from, tools);
       ({ connected } = await relieve(watcher, name, now, tools));
       demoted.add(now);
     }
     throw runErrors.notPossible({ why: `Sentinel chooses other replicas than ${from}`, instead: null });
   },
 });
+
+/**
+ * Gives a replica the best priority for a while. Among equals Sentinel takes the lowest run ID, so it would only
+ * alternate between two servers. Null if that isn't needed, or not possible.
+ */
+async function prefer(
+  sentinel: RunServer,
+  name: string,
+  replica: string,
+  tools: Tools,
+): Promise<AsyncDisposable | null> {
+  const candidates = () => candidatesOf(sentinel, name, tools);
+  if ((await candidates()).every(({ address }) => address === replica)) return null;
+  const server = await tools.server(replica);
+  const old = infoNumber(await server.info(), 'slave_priority') ?? 0;
+  const set = ['CONFIG', 'SET', 'replica-priority'];
+  if (old <= 1 || (await server.connection.call([...set, '1'], { timeoutMs: answerMs })) instanceof RedisError)
+    return null;
+  const restore = async () => {
+    // Also after an interruption. Sentinel has saved the priority with the new role.
+    const { signal } = new AbortController();
+    await using group = new RunServers({ target: tools.target, folder: tools.folder, signal });
+    await steadily(replica, { server: (each, ms) => group.get(each, ms) }, async (at) => {
+      await at.call(...set, String(old));
+      await keepRole(at);
+    });
+  };
+  const isSeen = async () =>
+    (await candidates()).some(({ address, priority }) => address === replica && priority === 1);
+  await until(isSeen, failoverMs, tools).catch(async (error: unknown) => {
+    await restore();
+    throw error;
+  });
+  return { [Symbol.asyncDispose]: restore };
+}
 
 async function currentPrimary(sentinel: RunServer, name: string): Promise<string> {
   const address = parseSentinelAddress(await sentinel.call('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name));
