@@ -17,7 +17,7 @@ import { answers, runs } from './answers.ts';
 import { isSameStart } from './continue-process.ts';
 import { heldBy, keepData, loaded, lostData } from './held.ts';
 import { isUnfinished, restoreLive, saveLive } from './live-settings.ts';
-import { readStart, type Start, startAgain } from './start-again.ts';
+import { readStart, refusedLine, type Start, startAgain } from './start-again.ts';
 
 const running = { pid: z.number(), startedAt: z.string() };
 const Input = z.object({
@@ -110,7 +110,7 @@ export const restartServer = defineOperation('restart-server', Input, {
 
 /** What the settings and passwords of its file do once the server loads them. */
 async function harmsOfFile(
-  { server, settings, by, mayDelete, mayLockOut }: z.infer<typeof Input>,
+  { server, file, settings, by, mayDelete, mayLockOut }: z.infer<typeof Input>,
   tools: Tools,
 ): Promise<Harm[]> {
   const at = await tools.server(server);
@@ -126,6 +126,10 @@ async function harmsOfFile(
   const lockout = by.kind === 'stack' || mayLockOut ? null : await lockoutByRestart(at, tools);
   if (lockout !== null)
     harms.push({ why: lockout, unless: 'Give both the same password first, or add --set break-clients=yes' });
+  const isHere = file !== null && (by.kind === 'nobody' || by.kind === 'systemd');
+  const line = isHere ? await refusedLine(at, file, by.startedAt) : null;
+  if (line !== null)
+    harms.push({ why: `${server} would not start again: ${line} is invalid`, unless: 'Correct that line first.' });
   return harms;
 }
 

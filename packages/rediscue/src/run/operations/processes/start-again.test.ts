@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { hasProc } from '../../../common/os/proc.ts';
-import { readStart } from './start-again.ts';
+import { readStart, refusedLine } from './start-again.ts';
 
 /** This process stands for the server. */
 async function startOf(text: string, live: Record<string, string>, { version = '7.0.15', isEdited = false } = {}) {
@@ -21,7 +21,8 @@ async function startOf(text: string, live: Record<string, string>, { version = '
   };
   const start = await readStart(process.pid, file, server as never, { folder } as never);
   const lines = readFileSync(join(folder, `start-${process.pid}.conf`), 'utf8').trim();
-  return { isBesideFile: start.folder === folder, lines };
+  const refused = await refusedLine(server as never, file, new Date().toISOString());
+  return { isBesideFile: start.folder === folder, lines, refused };
 }
 
 describe.skipIf(!hasProc())('a server that was started by hand', () => {
@@ -42,6 +43,12 @@ describe.skipIf(!hasProc())('a server that was started by hand', () => {
 
   test('gets lines that Redis 6.2 understands', async () => {
     expect((await startOf('', { bind: '', save: '9 1 6 5' }, { version: '6.2.14' })).lines).toBe('save 9 1\nsave 6 5');
+  });
+
+  test('has an invalid line only if the file is changed, and the server lacks that setting', async () => {
+    expect((await startOf('maxmemroy 1gb', {}, { isEdited: true })).refused).toMatch(/redis.conf:1$/);
+    expect((await startOf('maxmemroy 1gb', {})).refused).toBeNull();
+    expect((await startOf('maxmemroy 1gb', { maxmemroy: '0' }, { isEdited: true })).refused).toBeNull();
   });
 
   test("isn't stopped if it would not come back", async () => {

@@ -4,7 +4,8 @@ import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { argumentsOf, linkOf, procPath, statOf, statusOf } from '../../../common/os/proc.ts';
 import { writeWhole } from '../../../common/whole-file.ts';
-import type { RedisConf } from '../../../diagnose/files/redis-conf/conf.ts';
+import { placeText } from '../../../diagnose/causes/declared/places.ts';
+import { isRefused, type RedisConf } from '../../../diagnose/files/redis-conf/conf.ts';
 import { readRedisConf } from '../../../diagnose/files/redis-conf/read.ts';
 import { runErrors } from '../../errors.ts';
 import type { RunServer } from '../../server.ts';
@@ -75,6 +76,22 @@ export async function readStart(pid: number, file: string | null, server: RunSer
   } satisfies Start;
 }
 
+const isNewer = (file: string, startedAtMs: number): boolean =>
+  existsSync(file) && statSync(file).mtimeMs > startedAtMs + marginMs;
+
+/** Where a file that was changed since the start has a line that the server would not start with. */
+export async function refusedLine(server: RunServer, file: string, startedAt: string): Promise<string | null> {
+  const { problems, directives } = await readRedisConf(file);
+  for (const { kind, place } of problems.filter(isRefused)) {
+    if (!isNewer(place.file, Date.parse(startedAt))) continue;
+    const line = directives.find((each) => each.place.file === place.file && each.place.line === place.line);
+    // The server may know more settings and values than we do.
+    const live = line === undefined ? null : await server.setting(line.name);
+    if (live === null || (kind !== 'unknown' && live !== line?.values.join(' '))) return placeText(place);
+  }
+  return null;
+}
+
 const upFrom = (folder: string): string[] => [folder, ...(dirname(folder) === folder ? [] : upFrom(dirname(folder)))];
 
 /** A server moves to its `dir`, but the relative paths of its file begin in the folder that it was started `from`. */
@@ -94,12 +111,15 @@ async function readConf(file: string, folder: string): Promise<{ from: string; c
     if (lacking === undefined && conf.unreadable !== 'ENOENT') return { from, conf };
     missing ??= lacking?.values[0];
   }
-  throw runErrors.notPossible({ why: `the server needs ${missing ?? file} to start, which wasn't found`, instead: null });
+  throw runErrors.notPossible({
+    why: `the server needs ${missing ?? file} to start, which wasn't found`,
+    instead: null,
+  });
 }
 
 /** The lines that take the place of its arguments. */
 async function argumentLines(server: RunServer, conf: RedisConf | null, startedAtMs: number): Promise<string[]> {
-  const isEdited = (file: string) => existsSync(file) && statSync(file).mtimeMs > startedAtMs + marginMs;
+  const isEdited = (file: string) => isNewer(file, startedAtMs);
   const isChanged = conf !== null && [conf.file, ...conf.included].some(isEdited);
   const isOld = Number.parseInt((await server.info()).get('redis_version') ?? '', 10) < 7;
   const lines: string[] = [];
