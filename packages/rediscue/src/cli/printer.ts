@@ -2,6 +2,7 @@ import { resolve } from 'node:path';
 import { isRediscueError, type RediscueError } from '../common/errors.ts';
 import { documentFor, projectsRedis, textFor, type WhichRedis } from '../common/printed-command.ts';
 import { quoted } from '../common/quoted.ts';
+import { mayHavePassword, withoutPassword } from '../common/secrets/without-password.ts';
 import type { Call, Command, Outcome, Terminal, World } from './command.ts';
 import { shapeOf } from './shape.ts';
 
@@ -105,12 +106,9 @@ async function typedTarget(command: Command, call: Call, project: string): Promi
 /** `redis` with a target that somebody typed. */
 async function withTarget(redis: WhichRedis, typed: string, environment: World['environment']): Promise<Named> {
   const { clean } = await import('../common/text/layout.ts');
-  if (typed.includes('***') || !/@|password=/i.test(typed))
+  if (typed.includes('***') || !mayHavePassword(typed))
     return { redis: { ...redis, target: clean(typed) }, lacksPassword: false };
-  const [{ parseTarget }, { withoutPassword }] = await Promise.all([
-    import('../redis/target/index.ts'),
-    import('../common/secrets/without-password.ts'),
-  ]);
+  const { parseTarget } = await import('../redis/target/index.ts');
   try {
     const { fact, credentials } = parseTarget(typed, { kind: 'argument', name: null, place: null });
     const lacksPassword = credentials.password !== null && !environment.REDIS_PASSWORD && !environment.REDISCLI_AUTH;

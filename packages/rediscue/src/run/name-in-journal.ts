@@ -1,4 +1,4 @@
-import { withoutPassword } from '../diagnose/report/run-command.ts';
+import { mayHavePassword, withoutPassword } from '../common/secrets/without-password.ts';
 import type { Target } from '../redis/target/index.ts';
 import type { RunStart } from './records.ts';
 
@@ -9,7 +9,7 @@ import type { RunStart } from './records.ts';
 export function nameInJournal(text: string | undefined, target: Target | null): Pick<RunStart, 'named' | 'target'> {
   if (target === null) return { named: null, target: null };
   const { fact } = target;
-  const isSecret = text !== undefined && /@|password/i.test(text);
+  const isSecret = text !== undefined && mayHavePassword(text);
   const named = isSecret ? withoutPassword(fact.name) : (text ?? null);
   return { named, target: fact.name };
 }

@@ -185,3 +185,15 @@ test.each([
 ])('%s has no other owner in %j', async (name, files) => {
   expect(await after({ '.env': envWith(name, random), ...files }, random)).toEqual({ '.env': envWith(name, next) });
 });
+
+const service = 'services:\n  app:\n    build: .\n    environment:';
+test.each([
+  ['.env', 'REDIS_HOSTNAME=localhost\n', `REDIS_PASSWORD=${next}\n`],
+  ['.env', '\xef\xbb\xbfREDIS_SERVER="localhost"\r\n', `REDIS_PASSWORD="${next}"\r\n`],
+  ['.env', 'H=localhost\nREDIS_HOST=${H}\n', `REDIS_PASSWORD=${next}\n`],
+  ['.env', 'redis_host=redis\n', `redis_password=${next}\n`],
+  ['compose.yml', `${service}\n      REDIS_HOST: \${REDIS_HOST:-localhost}\n`, `      REDIS_PASSWORD: ${next}\n`],
+  ['compose.yml', `${service} {REDIS_HOST: localhost, A: b}\n`, null],
+])('a first password leaves %s with %j whole', async (file, text, added) => {
+  expect(await after({ [file]: text }, null)).toEqual(added === null ? {} : { [file]: text + added });
+});

@@ -244,18 +244,22 @@ function withPassword(line: string, { name, part }: Sources[number], next: strin
       /((?:redis|valkey|sentinel|cluster)s?:\/\/)(?:[^\s/@"']*@)?/,
       `$1${bytes(encodeURIComponent(user))}:${encodeURIComponent(next)}@`,
     );
-  const host = target.fact.addresses[0]?.host;
-  if (part !== 'host' || name === null || host === undefined || !line.includes(name)) return line;
-  const [end = ''] = /\r?$/.exec(line) ?? [];
-  const at = line.indexOf(host, line.indexOf(name));
-  const [quote = ''] = /^["']?/.exec(line.slice(at + host.length)) ?? [];
-  const before = line.slice(0, at).replace(name, passwordName(name));
-  return `${line}\n${before}${plain(next)}${quote}${end}`;
+  const [, start, opening, found, closing, between, quote] = assignment.exec(line) ?? [];
+  // A line that goes on below, or an entry of JSON, can't simply be repeated.
+  const isWhole = !/\\\s*$/.test(line) && (closing === '' || /,\s*$/.test(line));
+  if (part !== 'host' || found !== name || passwordName(found) === found || !isWhole) return line;
+  const [end = ''] = /(?:(?<=["']),)?\r?$/.exec(line) ?? [];
+  const value = `${quote}${plain(next)}${quote}${closing ? '' : opening}`;
+  return `${line}\n${start}${opening}${passwordName(found)}${closing}${between}${value}${end}`;
 }
+
+/** The start of a line that sets one variable, up to its value. A byte order mark is no part of it. */
+const assignment =
+  /^(?:\xef\xbb\xbf)?(\s*(?:(?:-|export|ENV)\s+|Environment=)?)(["']?)([\w.-]+)(["']?)(\s*[=:]\s*|\s+)(["']?)/;
 
 /** `REDIS_HOST` → `REDIS_PASSWORD` */
 const passwordName = (host: string): string =>
-  host.replace(/host$/i, (word) => (word === 'HOST' ? 'PASSWORD' : 'password'));
+  host.replace(/(?:host(?:name)?|server)$/i, (word) => (word === word.toUpperCase() ? 'PASSWORD' : 'password'));
 
 /** The two parts of a line that sets the password of this host to nothing, which Laravel writes as `null`. */
 function emptyPassword(line: string, host: string): { before: string; after: string } | null {
