@@ -30,3 +30,9 @@ test('its values are checked before anything is done', async () => {
   await expect(planWith({})).rejects.toThrow('stop-it, a step of help, needs a value for pattern');
   await expect(planWith({ pattern: 'a', to: 'b' })).rejects.toThrow('stop-it, a step of help, has no value named to');
 });
+
+test('it must reach every node of a cluster if one of its steps must', () => {
+  const settings = { ...about, what: 'Help', steps: [{ runbook: 'stop-it' }] };
+  expect(customRunbook('help', settings, [{ ...included, isForEveryNode: true }]).isForEveryNode).toBe(true);
+  expect(customRunbook('help', settings, [included]).isForEveryNode).toBeUndefined();
+});

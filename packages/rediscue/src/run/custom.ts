@@ -19,6 +19,9 @@ export const customRunbook = (
   owner: settings.owner,
   reviewed: settings.reviewed,
   parameters: {},
+  ...(settings.steps.some((step) => 'runbook' in step && isForEveryNode(step.runbook, others)) && {
+    isForEveryNode: true,
+  }),
   plan: async (situation) => {
     const path = circle();
     if (path !== null)
@@ -54,6 +57,9 @@ export const customRunbook = (
     };
   },
 });
+
+const isForEveryNode = (name: string, others: readonly Runbook[]): boolean =>
+  others.find((runbook) => runbook.name === name)?.isForEveryNode === true;
 
 type Step = RunbookSettings['steps'][number];
 

@@ -1,4 +1,4 @@
-import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, rmSync, writeFileSync, writeSync } from 'node:fs';
+import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { keepOwner } from '../stack/owner.ts';
 import { describe } from './bind.ts';
@@ -95,7 +95,8 @@ export class Journal implements Disposable {
   }
 
   #append(entry: Entry, before = ''): void {
-    writeSync(this.#file, `${before}${JSON.stringify({ at: new Date().toISOString(), ...entry })}\n`);
+    // On a full disk, `writeSync` writes a part of the line, and doesn't throw.
+    writeFileSync(this.#file, `${before}${JSON.stringify({ at: new Date().toISOString(), ...entry })}\n`);
     fsyncSync(this.#file);
   }
 

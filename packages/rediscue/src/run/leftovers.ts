@@ -31,8 +31,10 @@ async function unnamedParts(manifest: string): Promise<string[]> {
   const all = await readdir(folder);
   const named = await namedIn(manifest);
   if (named === null) return [];
+  // Servers with different values of `appendfilename` may share the folder.
+  const isOwnPart = (name: string) => part.test(name) && name.replace(part, '.manifest') === basename(manifest);
   return all
-    .filter((name) => temporary.test(name) || (part.test(name) && !named.has(name)))
+    .filter((name) => temporary.test(name) || (isOwnPart(name) && !named.has(name)))
     .map((name) => join(folder, name));
 }
 

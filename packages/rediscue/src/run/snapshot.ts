@@ -62,21 +62,21 @@ export async function saveSnapshot(server: string, file: string, tools: Tools): 
 
 /** A cluster that has lost a primary refuses reads, too. */
 async function withReadsWhileDown(at: RunServer): Promise<AsyncDisposable | null> {
-  const name = 'cluster-allow-reads-when-down';
   const isDown = String(await at.call('CLUSTER', 'INFO')).includes('cluster_state:fail');
-  if (!isDown || (await at.setting(name)) !== 'no') return null;
-  await at.call('CONFIG', 'SET', name, 'yes');
-  // Without the signal, because an interruption must set it back, too.
-  const reset = () => at.connection.call(['CONFIG', 'SET', name, 'no'], { timeoutMs: resetMs });
-  return { [Symbol.asyncDispose]: async () => void (await reset()) };
+  return isDown ? turnedOn(at, 'cluster-allow-reads-when-down') : null;
 }
 
 /** A server that sends its data by way of its disk would write an intruder's file for us. */
 async function withoutPlantedFile(at: RunServer): Promise<AsyncDisposable | null> {
   const { folder, file } = await at.savePlace();
   const isUsual = file === '' || (file.endsWith('.rdb') && !isPlanted(folder, file));
-  if (isUsual || (await at.setting('repl-diskless-sync')) !== 'no') return null;
-  const set = async (value: string) => void (await at.call('CONFIG', 'SET', 'repl-diskless-sync', value));
-  await set('yes');
-  return { [Symbol.asyncDispose]: () => set('no') };
+  return isUsual ? null : turnedOn(at, 'repl-diskless-sync');
+}
+
+async function turnedOn(at: RunServer, name: string): Promise<AsyncDisposable | null> {
+  if ((await at.setting(name)) !== 'no') return null;
+  await at.call('CONFIG', 'SET', name, 'yes');
+  // Without the signal, because an interruption must set it back, too.
+  const reset = () => at.connection.call(['CONFIG', 'SET', name, 'no'], { timeoutMs: resetMs });
+  return { [Symbol.asyncDispose]: async () => void (await reset()) };
 }

@@ -47,7 +47,8 @@ export function damagedServer(
  * not be changed from here.
  */
 export async function dataOfStopped(at: EndpointView): Promise<{ folder: string; names: DataNames }> {
-  const replica = at.target.endpoints.find((other) => other !== at && other.info('role') === 'slave');
+  // One whose link is up copies another server: of another shard, or the primary that has taken over.
+  const replica = at.target.endpoints.find((other) => other.info('master_link_status') === 'down');
   const folder = dataDirectory(at);
   const refuse = (why: string, instead: string) => runErrors.notPossible({ why, instead });
   if (!isDown(at)) throw refuse(`${at.subject} is running`, 'See what is wrong: rediscue diagnose');

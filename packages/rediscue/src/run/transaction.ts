@@ -13,6 +13,8 @@ export async function inTransaction(send: Send, commands: readonly Command[]): P
   const replies = await send([['MULTI'], ...commands, ['EXEC']]);
   const last = replies.at(-1);
   if (Array.isArray(last)) return last;
+  // Without MULTI, each of them has run by itself.
+  if (replies[0] instanceof RedisError) return replies.slice(1, -1);
   const refusals = replies.slice(0, -1).filter((reply) => reply instanceof RedisError);
   const other = refusals.find(({ text }) => !text.startsWith('OOM'));
   if (other !== undefined) return other;

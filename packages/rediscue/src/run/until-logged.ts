@@ -11,7 +11,9 @@ export async function untilLogged(at: RunServer, tools: Pick<Tools, 'signal' | '
   tools.progress(`${at.name} writes its data to disk`);
   const isDone = async () => {
     const info = await at.info();
-    return info.get('aof_rewrite_in_progress') === '0' && info.get('aof_rewrite_scheduled') === '0';
+    // After a failure, the server schedules the next try, for ever.
+    const hasFailed = info.get('aof_last_bgrewrite_status') === 'err' && info.get('rdb_bgsave_in_progress') === '0';
+    return info.get('aof_rewrite_in_progress') === '0' && (hasFailed || info.get('aof_rewrite_scheduled') === '0');
   };
   if (!(await until(isDone, loggingMs, tools))) return `${at.name} takes too long to write its append-only file`;
   const status = (await at.info()).get('aof_last_bgrewrite_status');

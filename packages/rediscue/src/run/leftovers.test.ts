@@ -1,0 +1,15 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { World } from '../../../../testbed/index.ts';
+import { leftoversIn } from './leftovers.ts';
+
+test("another server's append-only file in the same folder is no leftover", async () => {
+  await using world = new World();
+  const path = (name: string) => join(world.folder, name);
+  for (const name of ['a.aof.1.incr.aof', 'a.aof.2.incr.aof', 'b.aof.1.incr.aof']) writeFileSync(path(name), 'x');
+  writeFileSync(path('a.aof.manifest'), 'file a.aof.2.incr.aof seq 2 type i\n');
+  expect(await leftoversIn(world.folder, path('a.aof.manifest'))).toEqual([
+    { path: path('a.aof.1.incr.aof'), bytes: 1 },
+  ]);
+});
