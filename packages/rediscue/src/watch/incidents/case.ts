@@ -72,10 +72,15 @@ export function casesOfAlerts(
     const each = caseOf(same, all, planned);
     if (each === null) return [];
     const root = (diagnosis && rootOf(each, diagnosis)?.code) ?? null;
-    const isUnproved = root === null && rules.get(each.rule ?? '')?.needsCause;
+    const isUnproved = root === null && (rules.get(each.rule ?? '')?.needsCause || countsOwnProbes(each, diagnosis));
     return [{ ...each, root, wake: isUnproved ? 'log' : each.wake }];
   });
 }
+
+/** With a restricted user, the agent's own commands are denied, too. The account of harm leaves those out. */
+const countsOwnProbes = ({ rule, affected }: Case, diagnosis: Diagnosis | null): boolean =>
+  rule === 'commands-refused' &&
+  !diagnosis?.report.harm?.some(({ reason, server }) => reason === 'NOPERM' && affected.includes(server));
 
 /** After a failover, writes may be refused for some seconds, until a replica has its copy. */
 const refusingMs = 6_000;

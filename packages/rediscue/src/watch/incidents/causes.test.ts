@@ -289,3 +289,11 @@ describe('a SAVE from second 13 to 20', () => {
     for (const { sent } of [early, late]) expect([60, 120].flatMap((at) => sent(at, [], after(at)))).toEqual([]);
   });
 });
+
+test('denied commands get a ticket only if some are not our own', () => {
+  const { sent } = pager();
+  const denied = [alert('commands-refused', on(6379), ticket)];
+  expect(sent(30, denied, found(29))).toEqual([]);
+  const report = { ...found(89).report, harm: [{ reason: 'NOPERM', server: 'cache:6379' }] } as Report;
+  expect(sent(90, denied, { at: 89_000, report })).toEqual(['opened security/denied-attempts']);
+});
