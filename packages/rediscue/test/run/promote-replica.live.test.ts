@@ -9,6 +9,7 @@ import {
   startCluster,
   startReplicated,
   startSentinels,
+  startServer,
   World,
 } from '../../../../testbed/index.ts';
 import { Site } from '../watch/site.ts';
@@ -56,6 +57,20 @@ test('the primary is lost: a replica takes writes, once somebody has made sure t
   expect(steps).toMatchObject([{ state: 'done' }, { state: 'done' }]);
   await primary.start();
   expect(await rolesOf(primary, replica)).toEqual(['slave', 'master']);
+});
+
+test('a replica of a replica never becomes a second primary', async () => {
+  const options = site.options();
+  const { primary, replicas } = await startReplicated(world, { primary: options, replica: options });
+  const last = await startServer(world, options);
+  const { inside } = site.network;
+  await last.call('CONFIG', 'SET', 'masterauth', site.password);
+  await last.call('REPLICAOF', inside, String(replicas[0]?.port));
+  await eventually('the link is up', async () => String(await last.call('INFO')).includes('link_status:up'));
+  const words = ['promote-replica', `${inside}:${last.port}`, '--target', site.url(last.port, inside)];
+  expect(await emergency.refusal(...words)).toMatch(/not a replica that can become the primary/);
+  await primary.stop('SIGKILL');
+  expect(await emergency.refusal(...words)).toMatch(/two primaries/);
 });
 
 test('too few Sentinels are left to replace a dead primary: the last one does it when asked', async () => {

@@ -3,6 +3,7 @@ import { isWithoutCopy } from '../../../diagnose/causes/live/index.ts';
 import { isUsable } from '../../../diagnose/causes/live/reach.ts';
 import { endpointAt, replicasOf, roleOf, sourceOf, standsAt } from '../../../diagnose/causes/live/topology.ts';
 import type { EndpointView } from '../../../diagnose/causes/view.ts';
+import { namedFields } from '../../../redis/index.ts';
 import { runErrors } from '../../errors.ts';
 import type { Operation } from '../../operation.ts';
 import { checkClients } from '../../operations/replication/clients.ts';
@@ -10,6 +11,7 @@ import { failOver } from '../../operations/replication/fail-over.ts';
 import { replicate } from '../../operations/replication/replicate.ts';
 import { startAsReplica } from '../../operations/replication/start-as-replica.ts';
 import type { Plan, Situation } from '../../runbook.ts';
+import { textsOf } from '../../server.ts';
 import { lossBy } from './no-copy.ts';
 import { isStopped, named, notFenced, type PromotionOptions } from './options.ts';
 
@@ -21,11 +23,17 @@ export async function withoutSentinel({ view, tools }: Situation, options: Promo
     .map((at) => ({
       at,
       name: at.subject,
+      ...primaryAbove(at),
       offset: isWithoutCopy(at) ? -2 : (at.infoNumber('slave_repl_offset') ?? -1),
     }))
-    // Of equal ones the one that the application uses.
-    .toSorted((one, other) => other.offset - one.offset || Number(other.at.isEntry) - Number(one.at.isEntry));
-  const best = to === null ? replicas[0] : named(to, replicas);
+    // Of equal ones a direct replica, and then the one that the application uses.
+    .toSorted(
+      (one, other) =>
+        other.offset - one.offset || one.between - other.between || Number(other.at.isEntry) - Number(one.at.isEntry),
+    );
+  // A running primary hands over only to a replica of its own.
+  const able = replicas.filter(({ old, between }) => between === 0 || !old || !isUsable(old));
+  const best = to === null ? able[0] : named(to, able);
   const alone = view.endpoints.find((at) => roleOf(at) === 'primary' && at.infoNumber('connected_slaves') === 0);
   if (best === undefined && alone !== undefined)
     throw runErrors.notPossible({
@@ -37,8 +45,7 @@ export async function withoutSentinel({ view, tools }: Situation, options: Promo
       why: `no replica of ${view.name} was found`,
       instead: "A dead server can't name its replicas. Name one: rediscue run promote-replica --target redis://…",
     });
-  const source = sourceOf(best.at);
-  const old = source && endpointAt(view, source);
+  const { source, old } = best;
   const follow = (primary: string): Operation[] =>
     replicas
       .filter((each) => each !== best)
@@ -49,8 +56,7 @@ export async function withoutSentinel({ view, tools }: Situation, options: Promo
           : [replicate({ server: name, from: addressText(from), to: primary, stopped: null })];
       });
   const title = `Make ${best.name} the primary`;
-  if (source === undefined || (old && roleOf(old) === 'replica'))
-    return { title, operations: [promotion(best.at, null), ...follow(best.name)] };
+  if (source === undefined) return { title, operations: [promotion(best.at, null), ...follow(best.name)] };
   if (old && isUsable(old)) {
     const primary = addressBetween(old, best.at);
     await refuseWithSentinels(old.subject, tools);
@@ -65,6 +71,19 @@ export async function withoutSentinel({ view, tools }: Situation, options: Promo
     operations: [...(isFenced ? [] : fence(old, name, best.name)), promotion(best.at, name), ...follow(best.name)],
     notes: [loss],
   };
+}
+
+/** The primary at the top of a chain, and how many replicas are between. A ring has none. */
+function primaryAbove(replica: EndpointView) {
+  const seen = new Set<string>();
+  for (let at = replica; !seen.has(at.subject); ) {
+    const source = sourceOf(at);
+    const old = source && endpointAt(at.target, source);
+    if (!old || roleOf(old) !== 'replica') return { source, old, between: seen.size };
+    seen.add(at.subject);
+    at = old;
+  }
+  return { source: undefined, old: undefined, between: 0 };
 }
 
 const promotion = (at: EndpointView, stopped: string | null): Operation => {
@@ -102,7 +121,11 @@ async function refuseWithSentinels(primary: string, tools: Situation['tools']): 
 
 /** The old primary has to log in to the new one. */
 async function refuseWithoutPassword(from: string, to: string, tools: Situation['tools']): Promise<void> {
-  const needsLogin = (await (await tools.server(to)).setting('requirepass')) !== '';
+  const next = await tools.server(to);
+  const [user = null] = await next.all([['ACL', 'GETUSER', 'default']]);
+  const flags = textsOf(namedFields(user)?.get('flags'));
+  const needsLogin =
+    flags.length > 0 ? flags.includes('off') || !flags.includes('nopass') : (await next.setting('requirepass')) !== '';
   if (needsLogin && (await (await tools.server(from)).setting('masterauth')) === '')
     throw runErrors.notPossible({
       why: `${from} has no masterauth, so it couldn't copy ${to}`,
