@@ -22,12 +22,14 @@ export interface Description {
   effect: Effect;
   /** What it saves before: `the deleted keys`. */
   saves?: string;
-  /** What `run undo` does; null if it can't be undone. */
+  /** What `run undo` does; null if it can't be undone. It begins with `Nothing:` if there is no need. */
   undo: string | null;
   /** The same by hand. */
   commands: readonly string[];
   seconds: number;
 }
+
+export const hasUndo = ({ undo }: Pick<Description, 'undo'>): boolean => undo !== null && !undo.startsWith('Nothing:');
 
 /**
  * `changed`: neither `before` nor `after`, because somebody else changed it. `what` says how it is now. `unknown`: it

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { RunDocument } from '../../run/contract.ts';
-import { runDocument } from '../../run/document.ts';
+import { runDocument, stepOf } from '../../run/document.ts';
 import { emptyRecord } from '../../run/records.ts';
 import { endText } from './end-text.ts';
 
@@ -36,4 +36,13 @@ test('a change that was undone because it did not help has no mark of success', 
   expect(endText(runDocument({ ...record, outcome: 'undone' }, false), terminal)).toMatch(/^✔ Undone/);
   const unclear = runDocument({ ...record, outcome: 'done', why: 'The server could not be checked.' }, false);
   expect(endText(unclear, terminal)).toBe('✔ Done.\n  The server could not be checked.\n');
+});
+
+test('an undo is offered only if it does something', () => {
+  const after = (undo: string) => {
+    const step = stepOf({ title: '', changes: [], effect: 'disruptive', undo, commands: [], seconds: 1 });
+    return endText({ ...run, steps: [{ ...step, state: 'done' }] }, terminal);
+  };
+  expect(after('Move them back')).toContain('Undo it');
+  expect(after('Nothing: clients connect again by themselves')).not.toContain('Undo it');
 });

@@ -2,6 +2,7 @@ import { clockTime } from '../../common/local-time.ts';
 import { clean } from '../../common/text/layout.ts';
 import { commandsFor } from '../../run/commands/own-commands.ts';
 import type { RunDocument } from '../../run/contract.ts';
+import { hasUndo } from '../../run/operation.ts';
 import type { Terminal } from '../command.ts';
 
 /** In `remaining`: a change that wasn't saved. */
@@ -24,7 +25,7 @@ function outcomeText(
   const isPartly = outcome === 'undone' && (why !== null || remaining.length > 0 || lead !== null);
   const mark = unicode ? `${isPartly ? '!' : (marks[outcome as keyof typeof marks] ?? '·')} ` : '';
   const commands = commandsFor({ runbook, id });
-  const canUndo = steps.some((step) => step.undo !== null && ['begun', 'done', 'failed'].includes(step.state));
+  const canUndo = steps.some((step) => hasUndo(step) && ['begun', 'done', 'failed'].includes(step.state));
   const undo = canUndo ? [`  Undo it:      ${commands.undo}`] : [];
   // After an interrupted undo, to continue would do its steps again.
   const again = steps.some(({ state }) => state === 'undone')
