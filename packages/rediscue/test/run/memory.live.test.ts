@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { existsSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { type Client, eventually, type Server, smallDisk, startServer, World } from '../../../../testbed/index.ts';
@@ -44,9 +44,10 @@ test('a full server takes writes again once keys are deleted, and gets them back
   expect(String(await client.call('DEBUG', 'DIGEST'))).toBe(digest);
 });
 
-test('a run that can delete none of its keys is no success', async () => {
+test('a run that can delete only some of its keys is no success', async () => {
   const { client } = await start();
   await client.call('SET', 'reply:1', 'x'.repeat(1_500_000));
+  await client.call('SET', 'reply:2', 'x');
   await emergency.refusal('delete-keys', 'reply:*');
   expect(await client.call('DBSIZE')).toBe(1);
   await emergency.run('delete-keys', 'reply:*', '--set', 'save=no');
@@ -101,6 +102,14 @@ test('writes stop and go on, and all settings are as before', async () => {
   await expect(client.call('SET', 'a', '2')).rejects.toThrow(/NOREPLICAS/);
   await emergency.run('undo', 'stop-writes-1');
   expect(await settings()).toBe(before);
+});
+
+test('writes go on without a missing replica, and the file still asks for it', async () => {
+  const { client } = await start({ 'min-replicas-to-write': '1' });
+  await emergency.run('stop-writes');
+  await emergency.run('allow-writes');
+  await client.call('SET', 'a', '1');
+  expect(readFileSync(String(await client.info('config_file')), 'utf8')).toMatch(/^min-replicas-to-write 1$/m);
 });
 
 test('clients of a disabled user are disconnected, and others are not', async () => {
@@ -161,6 +170,10 @@ test('a disk that a cut-off save has filled has room again, and Redis saves', as
   await fix('persistence/disk-full', 'free-disk-space');
   expect(readdirSync(disk)).toEqual(['dump.rdb']);
   await again.call('SET', 'a', '1');
+  symlinkSync(disk, join(world.folder, 'link'));
+  expect(await emergency.refusal('free-disk-space', join(world.folder, 'link/dump.rdb'))).toMatch(
+    /belongs to the data/,
+  );
   expect(await emergency.refusal('free-disk-space')).toMatch(/has no temporary files of interrupted saves/);
   expect(existsSync(join(world.folder, 'project/.rediscue/runs/free-disk-space-1/moved/1', name))).toBe(true);
 });

@@ -169,13 +169,16 @@ test('a server that logs no refused logins keeps the old password: nobody would 
 test('an application works without Redis, as rediscue.yaml says, and uses it again', async () => {
   const { port } = await startServer(world);
   write('.env', `REDIS_URL=redis://127.0.0.1:${port}\n`);
+  write('rediscue.yaml', 'app:\n  log: my app.log\n');
+  write('my app.log', 'started\n');
   await run('collect-logs');
+  expect(read('.rediscue/runs/collect-logs-1/evidence/app.log')).toBe('started\n');
   const log = `.rediscue/runs/collect-logs-1/evidence/127.0.0.1-${port}/redis.log`;
   expect(read(log)).toContain('Ready to accept connections');
   expect(await refusal('disable-redis')).toMatch(/disableRedis:\n/);
   write(
     'rediscue.yaml',
-    'app:\n  disableRedis:\n    run: echo false > switch\n    check: grep false switch\n    undo: echo true > switch\n',
+    'app:\n  disableRedis:\n    run: echo false > switch\n    check: grep false switch;\n    undo: echo true > switch\n',
   );
   write('switch', 'true\n');
   await run('disable-redis');

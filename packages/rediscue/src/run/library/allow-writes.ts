@@ -49,9 +49,12 @@ async function stepsFor(at: EndpointView, situation: Situation): Promise<{ opera
     // Only replicas that a primary reports count.
     const reported = sumOfReported({ get: at.info }, 'min_slaves_good_slaves');
     const good = roleOf(at) === 'primary' ? reported : Number.POSITIVE_INFINITY;
-    const settings = takingWrites(now, good, server, situation.project);
-    set(settings, wasStopped);
-    if (!wasStopped) notes.push('Writes are lost if this server is lost before its replicas are back.');
+    const { restored, lowered } = takingWrites(now, good, server, situation.project);
+    if (wasStopped) set(restored, true);
+    if (lowered.length > 0) {
+      set(lowered, false);
+      notes.push('Writes are lost if this server is lost before its replicas are back.');
+    }
   }
   const tools = await situation.tools.server(server);
   const info = await tools.info();

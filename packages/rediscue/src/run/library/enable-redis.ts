@@ -1,3 +1,4 @@
+import { quoted } from '../../common/quoted.ts';
 import { runProgramStep } from '../operations/run-program.ts';
 import { defineRunbook } from '../runbook.ts';
 import { declaredSwitch, shell } from './steps/switch.ts';
@@ -19,7 +20,7 @@ export const enableRedis = defineRunbook({
           title: 'Switch Redis on in the application',
           program: shell(undo),
           // The check is for the opposite.
-          check: check === undefined ? null : shell(`! { ${check}; }`),
+          check: check === undefined ? null : shell(`! sh -c ${quoted(check)}`),
           undo: shell(run),
           effect: 'disruptive',
           seconds: 30,

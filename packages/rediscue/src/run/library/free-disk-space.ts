@@ -1,10 +1,11 @@
-import { stat, statfs } from 'node:fs/promises';
+import { realpath, stat, statfs } from 'node:fs/promises';
 import { dirname, join, relative, resolve } from 'node:path';
 import { bytes } from '../../common/bytes.ts';
 import { printable } from '../../common/printable.ts';
 import { quoted } from '../../common/quoted.ts';
 import { isSystemError, reason } from '../../common/system-error.ts';
 import { serverContainer } from '../../diagnose/causes/live/containers.ts';
+import { directive } from '../../diagnose/causes/live/server.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
 import { sumOfReported } from '../../facts/info.ts';
 import { runErrors } from '../errors.ts';
@@ -129,12 +130,20 @@ async function fileOf(path: string, folder: string, at: EndpointView) {
   const here = (each: string) => join(folder, relative(data?.directory ?? folder, each));
   const { manifest = null, parts = [] } = data?.appendOnly ?? {};
   const own = [data?.snapshot?.file, at.get('configFile')?.file, manifest, ...parts.map(({ file }) => file)];
+  for (const name of ['aclfile', 'cluster-config-file']) {
+    const file = at.config(name) ?? directive(at, name);
+    if (file) own.push(resolve(data?.directory ?? folder, file));
+  }
   const isIn = (inner: string, outer: string) => !relative(outer, inner).startsWith('..');
-  if (
-    [folder, ...own.flatMap((each) => (each == null ? [] : here(each)))].some((each) => isIn(each, path)) ||
-    isIn(path, manifest === null ? join(folder, 'appendonlydir') : dirname(here(manifest)))
-  )
-    throw refuse('belongs to the data of Redis');
+  // A data folder is often a link to a larger disk.
+  const withReal = async (...paths: string[]) => [
+    ...paths,
+    ...(await Promise.all(paths.map((each) => realpath(each).catch(() => each)))),
+  ];
+  const used = await withReal(folder, ...own.flatMap((each) => (each == null ? [] : here(each))));
+  const logs = await withReal(manifest === null ? join(folder, 'appendonlydir') : dirname(here(manifest)));
+  const isUsed = (name: string) => used.some((each) => isIn(each, name)) || logs.some((each) => isIn(name, each));
+  if ((await withReal(path)).some(isUsed)) throw refuse('belongs to the data of Redis');
   return { path, bytes: await sizeOf(path) };
 }
 

@@ -147,8 +147,8 @@ function refuseOtherStart(at: EndpointView): void {
 /** A primary whose file makes it a replica would replace its data with that of another server. */
 function refuseOldRole(at: EndpointView, project: string): void {
   const source = directive(at, 'replicaof') ?? directive(at, 'slaveof');
-  if (source === undefined || ownFile(at) === null || roleOf(at) !== 'primary' || stackFolder(at, project) !== null)
-    return;
+  if (source === undefined || source.toLowerCase() === 'no one') return;
+  if (ownFile(at) === null || roleOf(at) !== 'primary' || stackFolder(at, project) !== null) return;
   throw runErrors.notPossible({
     why: `${at.subject} is a primary now, but its file makes it a replica of ${source.replace(' ', ':')}`,
     instead: `Remove replicaof from ${at.get('configFile')?.file} first: a restart would replace its data.`,

@@ -89,7 +89,7 @@ export const deleteKeysStep = defineOperation('delete-keys', Input, {
         ? ''
         : `. ${plural(tooBig, 'key')} over 1 MiB stayed, as a copy would block Redis: see --set save=no`);
     const refused = failed === 0 ? '' : `. The server refused ${plural(failed, 'command')}: ${firstFailure}`;
-    const failure = failed > 0 || total.changing || (deleted === 0 && tooBig > 0) ? `${text}${refused}` : null;
+    const failure = failed > 0 || total.changing || tooBig > 0 ? `${text}${refused}` : null;
     return { text, failure, data: { ...total, isSaved: isSaved() } satisfies DeletedKeys };
   },
   // Keys that match may have been written since.

@@ -57,7 +57,8 @@ export class Stage implements AsyncDisposable {
   static async open({ program, parent, backup, signal }: StageRequest): Promise<Stage> {
     const server = await ScratchServer.prepare(program, parent, signal);
     const [port, password] = [await freePort(), randomBytes(24).toString('hex')];
-    const url = `redis://:${password}@127.0.0.1:${port}/0`;
+    const used = (backup?.manifest.shards ?? []).flatMap((each) => each.databases.map(({ database }) => database));
+    const url = `redis://:${password}@127.0.0.1:${port}/${used[0] ?? 0}`;
     const target = parseTarget(url, { kind: 'argument', name: null, place: null });
     const stage = new Stage(server, `127.0.0.1:${port}`, target, signal);
     try {
@@ -66,12 +67,7 @@ export class Stage implements AsyncDisposable {
       const [only, ...others] = backup?.manifest.shards ?? [];
       const isLoaded = backup !== null && only !== undefined && others.length === 0;
       if (isLoaded) await extractShard(backup.readable, only, join(stage.data, 'dump.rdb'), signal);
-      const databases =
-        1 +
-        Math.max(
-          15,
-          ...(backup?.manifest.shards ?? []).flatMap((each) => each.databases.map(({ database }) => database)),
-        );
+      const databases = 1 + Math.max(15, ...used);
       const lines = {
         ...{ port, bind: '127.0.0.1', requirepass: password, dir: JSON.stringify(stage.data), databases },
         logfile: JSON.stringify(join(stage.project, 'redis.log')),

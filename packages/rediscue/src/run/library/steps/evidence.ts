@@ -1,3 +1,5 @@
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { loadConfig } from '../../../config/load.ts';
 import { runningContainer, serverContainer } from '../../../diagnose/causes/live/containers.ts';
 import { directive } from '../../../diagnose/causes/live/server.ts';
@@ -84,7 +86,9 @@ export function logsOf(at: EndpointView): EvidenceItem[] {
 /** The application's log, as rediscue.yaml or the environment names it. */
 export async function appLog({ project, all }: Situation): Promise<EvidenceItem[]> {
   const path = (await loadConfig(project))?.settings.app?.log ?? all.machine.get('appLog')?.file;
-  return path === undefined || path === '-' || path.includes(' ') ? [] : [{ from: 'path', path, file: 'app.log' }];
+  if (path === undefined || path === '-') return [];
+  // The log of a container is named by its command.
+  return path.includes(' ') && !existsSync(resolve(project, path)) ? [] : [{ from: 'path', path, file: 'app.log' }];
 }
 
 const folderOf = ({ subject }: EndpointView): string => subject.replaceAll(/[^\w.-]+/g, '-').replace(/^-/, '');

@@ -25,13 +25,20 @@ export const refusingWrites = (now: WriteSettings) => [
   ...(now.lag === '0' ? [{ name: lag, from: '0', to: '10' }] : []),
 ];
 
-/** Settings with which a server takes writes again, with `good` replicas that are up to date. */
+/**
+ * Settings with which a server takes writes again, with `good` replicas that are up to date: `restored` ends a
+ * `stop-writes`, and `lowered` does without the replicas that are missing.
+ */
 export function takingWrites(now: WriteSettings, good: number, server: string, project: string) {
   const before = isStopped(now) ? settingsBefore(now, server, readRuns(runsOf(project))) : now;
-  return [
-    { name: replicas, from: now.replicas, to: String(Math.min(Number(before.replicas), good)) },
-    ...(before.lag === now.lag ? [] : [{ name: lag, from: now.lag, to: before.lag }]),
-  ];
+  const isShort = before.lag !== '0' && good < Number(before.replicas);
+  return {
+    restored: [
+      { name: replicas, from: now.replicas, to: before.replicas },
+      { name: lag, from: now.lag, to: before.lag },
+    ].filter(({ from, to }) => from !== to),
+    lowered: isShort ? [{ name: replicas, from: before.replicas, to: String(good) }] : [],
+  };
 }
 
 /** The settings before the last `stop-writes` of this project that had something to stop. */
