@@ -1,6 +1,6 @@
 import { createReadStream } from 'node:fs';
 import { access, appendFile, type FileHandle, open, readFile, stat, unlink } from 'node:fs/promises';
-import { basename, join, resolve } from 'node:path';
+import { basename, join, relative, resolve } from 'node:path';
 import { z } from 'zod';
 import { errors } from '../../common/errors.ts';
 import { isSystemError, reason } from '../../common/system-error.ts';
@@ -38,6 +38,9 @@ export async function newCopy(copy: Copy, folders: Folders, begin: Buffer) {
     before.length === 0
       ? resolve(copy.in === 'project' ? project : folder, copy.file)
       : join(folder, `${basename(copy.file)}.${before.length + 1}`);
+  // The project may be moved before an undo.
+  const inProject = relative(project, path);
+  const entry = `${JSON.stringify(inProject.startsWith('..') ? path : inProject)}\n`;
   let file: FileHandle;
   try {
     // Only this run writes to its folder. An empty file elsewhere may be that of another command.
@@ -54,7 +57,7 @@ export async function newCopy(copy: Copy, folders: Folders, begin: Buffer) {
     },
     add: async (content: Buffer) => {
       try {
-        if (isEmpty) await appendFile(listOf(copy, folders), `${JSON.stringify(path)}\n`, { mode: 0o600, flush: true });
+        if (isEmpty) await appendFile(listOf(copy, folders), entry, { mode: 0o600, flush: true });
         const whole = isEmpty ? Buffer.concat([begin, content]) : content;
         isEmpty = false;
         await file.appendFile(whole);
@@ -95,5 +98,5 @@ async function copiesOf(copy: Copy, folders: Folders): Promise<string[]> {
   return text
     .split('\n')
     .slice(0, -1)
-    .map((line) => JSON.parse(line) as string);
+    .map((line) => resolve(folders.project, JSON.parse(line) as string));
 }
