@@ -11,6 +11,14 @@ test.each([
   ['CMD redis-server --hz 10 --save 60 1', 'hz', '20', 'hz 10', 'hz 20'],
   ['RUN echo hz 10 >> redis.conf', 'hz', '20', 'hz 10', 'hz 20'],
   ['hz 10 # the default', 'hz', '20', 'hz 10', 'hz 20'],
+  ['CMD redis-server --repl-timeout 60 --timeout 0', 'timeout', '300', 'timeout 0', 'timeout 300'],
+  [
+    'notify-keyspace-events Eg$x',
+    'notify-keyspace-events',
+    'Kl',
+    'notify-keyspace-events Eg$x',
+    'notify-keyspace-events Kl',
+  ],
 ])('the whole old value is replaced, and nothing else: %s', async (line, name, value, find, replace) => {
   await using world = new World();
   writeFileSync(join(world.folder, 'settings'), `${line}\n`);

@@ -85,8 +85,10 @@ const command = (
 function lineEdit(text: string, line: number, name: string, value: string): LineEdits | null {
   const now = text.split('\n')[line - 1] ?? '';
   // Redis reads all words that follow as the value: `save 3600 1`.
-  const old = String.raw`(?:"[^"$]*"|[^\s"'#$]+)(?:[ \t]+(?!--)[\w.:*-]+(?=[\s"']|$))*`;
-  const [found, before] = new RegExp(`(\\b${name}\\s+)${old}`, 'i').exec(now) ?? [];
+  const words = String.raw`(?:"[^"$]*"|[^\s"'#$]+)(?:[ \t]+(?!--)[\w.:*-]+(?=[\s"']|$))*`;
+  // Among these letters, `$` is an event and no variable.
+  const old = name === 'notify-keyspace-events' ? String.raw`(?:[AKEa-z$]+(?=[\s"']|$)|${words})` : words;
+  const [found, before] = new RegExp(`(\\b(?<!\\w-)${name}\\s+)${old}`, 'i').exec(now) ?? [];
   if (found === undefined || before === undefined || value.includes(' ')) return null;
   return [{ line, find: found, replace: `${before}${written(name, value)}` }];
 }

@@ -1,6 +1,7 @@
 import { bytes, parseBytes } from '../../common/bytes.ts';
 import { parseDuration } from '../../common/duration.ts';
 import { knownDirectives } from '../../common/known-directives.ts';
+import { eventsIn } from '../../diagnose/causes/config/own-file.ts';
 
 const names = (text: string): ReadonlySet<string> => new Set(text.split(' '));
 
@@ -81,15 +82,9 @@ function limitsIn(text: string): Map<string, string> | null {
   return limits;
 }
 
-/** What `A` stands for. `d` came with Redis 7.0. */
-const allEvents = 'g$lshzxetd';
-
 /** The same, however the server writes it. */
 export function isSameValue(name: string, one: string, other: string): boolean {
-  if (one === other) return true;
-  if (name !== 'notify-keyspace-events') return false;
-  const [first, second] = [one, other].map((each) => [...new Set(each.replace('A', allEvents))].toSorted().join(''));
-  return first === second;
+  return name === 'notify-keyspace-events' ? eventsIn(one) === eventsIn(other) : one === other;
 }
 
 /** Sizes as people write them. */

@@ -9,6 +9,8 @@ import { declaredStart } from '../../diagnose/causes/fixes/steps.ts';
 import { serverContainer } from '../../diagnose/causes/live/containers.ts';
 import type { EndpointView, ProgramView } from '../../diagnose/causes/view.ts';
 import { kindText } from '../../facts/server-kind.ts';
+import type { SettingChange } from './changes.ts';
+import { defaultsOf } from './defaults.ts';
 
 /** Where a setting has to be written so that it survives a restart of its server. */
 export type Lasting =
@@ -48,16 +50,31 @@ export function lastingOf(at: EndpointView, name: string, project: string): Last
  * The same for several settings of one change. If the server rewrites its file for one of them, it writes the others
  * too, and an edit of their lines would no longer find the old values.
  */
-export function lastingsOf(at: EndpointView, names: readonly string[], project: string): Lasting[] {
-  const all = names.map((name) => lastingOf(at, name, project));
+export function lastingsOf(at: EndpointView, settings: readonly SettingChange[], project: string): Lasting[] {
+  const all = settings.map((setting) => {
+    const lasting = lastingOf(at, setting.name, project);
+    return (lasting.by === 'server' && inIncluded(at, setting)) || lasting;
+  });
   const rewritten = all.find((each) => each.by === 'server');
   if (rewritten?.file == null) return all;
   const file = inProject(rewritten.file, project);
   return all.map((each) => (each.by === 'line' && each.file === file ? rewritten : each));
 }
 
+/** CONFIG REWRITE overrides an included file only with a new last line, and adds none for a default. */
+function inIncluded(at: EndpointView, { name, to }: SettingChange): Lasting | null {
+  const directives = ownFile(at)?.directives ?? [];
+  const main = directives.find((each) => each.name === 'include')?.place.file;
+  const files = directives.filter((each) => canonicalName(each.name) === name).map(({ place }) => place.file);
+  const last = files.at(-1);
+  if (main === undefined || last === undefined || last === main) return null;
+  return files.includes(main) || defaultsOf((field) => at.info(field)).get(name) === to
+    ? { by: 'hand', why: `the included file ${last} sets ${name}. Change it there`, hasFile: true }
+    : null;
+}
+
 /** An option of the command line beats the server's file. */
-const isArgument = (at: EndpointView, name: string): boolean =>
+export const isArgument = (at: EndpointView, name: string): boolean =>
   (at.get('process')?.arguments ?? []).some((word) => word.split(/[ =]/)[0] === `--${name}`);
 
 /** `redis-server ./redis.conf` gives a path with a dot in it. */
@@ -131,7 +148,8 @@ function inDeclared(at: EndpointView, start: ProgramView, name: string, project:
     by: 'command',
     file: place,
     service: start.name,
-    program: imageFamily(start) === 'official' ? program : null,
+    // A new command would replace an inherited one, or be added to an entrypoint.
+    program: imageFamily(start) === 'official' && command === undefined ? program : null,
   };
 }
 

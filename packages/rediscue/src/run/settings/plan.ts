@@ -92,8 +92,7 @@ async function plannedServers(
   for (const one of group) {
     const { at } = one;
     const { settings, ...server } = await changesOf(one, asked, situation);
-    const names = settings.map(({ name }) => name);
-    const lastings = lastingsOf(at, names, situation.project);
+    const lastings = lastingsOf(at, settings, situation.project);
     planned.push({
       ...server,
       settings: settings.map((setting, index) => ({

@@ -5,15 +5,23 @@ import { savedByLastRun } from '../guard/saving.ts';
 import type { RunRecord } from '../records.ts';
 import type { SettingChange } from './changes.ts';
 import { defaultsOf } from './defaults.ts';
-import { startOf } from './lasting.ts';
+import { meantValue } from './kinds.ts';
+import { isArgument, startOf } from './lasting.ts';
 
 /** Whether a restart keeps a value. */
 export type Survival = 'kept' | 'lost' | 'unknown';
 
 /** What the file that starts a server says, be it its own or one of the project. */
 export function valueInFile(at: EndpointView, name: string): string | null {
-  for (const directives of [startOf(at)?.server?.settings ?? [], ownFile(at)?.directives ?? []]) {
-    const last = directives.findLast((each) => canonicalName(each.name.toLowerCase()) === name);
+  const own = isArgument(at, name) ? null : ownFile(at);
+  for (const directives of [startOf(at)?.server?.settings ?? [], own?.directives ?? []]) {
+    const lines = directives.filter((each) => canonicalName(each.name.toLowerCase()) === name);
+    const last = lines.at(-1);
+    // Each class of clients has its own line.
+    if (last !== undefined && name === 'client-output-buffer-limit') {
+      const usual = defaultsOf((field) => at.info(field)).get(name) ?? '';
+      return meantValue(name, lines.flatMap(({ values }) => values).join(' '), usual);
+    }
     // Lines with save points add up.
     if (last !== undefined) return (name === 'save' ? savePoints({ directives }) : undefined) ?? last.values.join(' ');
   }

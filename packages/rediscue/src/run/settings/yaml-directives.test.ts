@@ -44,6 +44,10 @@ test.each([
     "    command: sh -c 'redis-server --maxmemory 2gb --requirepass $$PASS'\n",
   ],
   ['    command: redis-server --maxmemory ${LIMIT:-1gb}\n', null],
+  ['    command: [redis-server, --maxmemory 1gb]\n', '    command: [redis-server, --maxmemory 2gb]\n'],
+  ['    command: [sh, -c, exec redis-server]\n', '    command: [sh, -c, exec redis-server --maxmemory 2gb]\n'],
+  ['    command: sh -c "sysctl --system && redis-server"\n', null],
+  ['    command: sh -c "redis-server & ./seed && wait"\n', null],
 ])('an option of a compose service goes into %j', (before, after) => {
   expect(inCommand(compose(before))).toBe(after === null ? null : compose(after));
 });

@@ -117,7 +117,9 @@ function inCommand(yaml: ParsedYaml, command: Node, { name, value }: CommandOpti
       ? null
       : [{ line: lineAt(yaml, present.range[0]), ...spanned(yaml, items[flag] as Scalar.Parsed, present, value) }];
   // `sh -c 'redis-server --save ""'`
-  const line = items.find((item) => /(redis|valkey)-server\s/.test(String(item.value)));
+  const line =
+    items.find((item) => String(item.value).startsWith(`--${name} `)) ??
+    items.find((item) => /(redis|valkey)-server\s|\s\S*(redis|valkey)-server$/.test(String(item.value)));
   if (line !== undefined) return inLine(yaml, line, name, value);
   const first = items.find((item) => String(item.value).startsWith('--'));
   const beside = first ?? items.at(-1);
@@ -177,6 +179,11 @@ function hasOption(text: string | null, { service, name, value }: CommandOption)
   const command = entry(entry(entry(yaml.documents[0], 'services')?.value, service)?.value, 'command')?.value;
   const items = isSeq(command) ? command.items : [command];
   const words = items.flatMap((item) => (isScalar(item) ? String(item.value).split(/[\s="']+/) : []));
-  const at = words.indexOf(`--${name}`);
+  // The last one wins.
+  const at = words.lastIndexOf(`--${name}`);
+  // In a shell script, it must not be the option of another program.
+  const isServer = (word = '') => /(redis|valkey)-server$/.test(word);
+  const start = words.slice(0, at).findLast((word) => isServer(word) || /^[&|]+$|;$/.test(word));
+  if (words.some((word) => isServer(word)) && !isServer(start)) return false;
   return yaml.problems.length === 0 && at >= 0 && words[at + 1] === value;
 }

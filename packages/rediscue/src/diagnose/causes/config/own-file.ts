@@ -11,9 +11,14 @@ export function bytesIn(text: string): number | null {
   return count === undefined ? null : Number(count) * (units[unit.toLowerCase()] ?? 1);
 }
 
-/** A server takes `hz 1000` for the most that it can. */
-const plain = (name: string, text: string): string =>
-  name === 'hz' ? String(Math.min(500, Number(text))) : String(bytesIn(text) ?? text.toLowerCase());
+/** The letters of `notify-keyspace-events` in one order, with `A` spelled out. `d` came with Redis 7.0. */
+export const eventsIn = (text: string): string => [...new Set(text.replace('A', 'g$lshzxetd'))].toSorted().join('');
+
+function plain(name: string, text: string): string {
+  if (name === 'notify-keyspace-events') return eventsIn(text);
+  // A server takes `hz 1000` for the most that it can.
+  return name === 'hz' ? String(Math.min(500, Number(text))) : String(bytesIn(text) ?? text.toLowerCase());
+}
 
 /**
  * Settings with one value, which CONFIG GET shows as redis.conf has it, and which servers never change by themselves.

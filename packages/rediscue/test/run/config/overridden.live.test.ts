@@ -1,0 +1,37 @@
+import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { projectFolder, startServer, World } from '../../../../../testbed/index.ts';
+import { runCommand } from '../../run.ts';
+
+test('a file counts as the server reads it', async () => {
+  await using world = new World();
+  const server = await startServer(world);
+  await server.stop('SIGKILL');
+  const included = `${server.configFile}.local`;
+  writeFileSync(included, 'hz 30\n');
+  const limit = 'pubsub 64mb 8mb 60';
+  const lines = ['hz 20', `include ${included}`, 'notify-keyspace-events Ex', `client-output-buffer-limit ${limit}`];
+  appendFileSync(server.configFile, `${lines.join('\n')}\n`);
+  await server.start();
+  const folder = projectFolder(world, { '.env': `REDIS_URL=redis://127.0.0.1:${server.port}\n` });
+  const config = (...words: string[]) => runCommand(world, ['config', ...words], { folder });
+  expect(await config('drift')).toMatchObject({ status: 0 });
+  expect((await config('apply', `client-output-buffer-limit=${limit}`, '--yes')).stdout).toContain('Nothing to do');
+  expect(await config('apply', 'hz=40', '--yes')).toMatchObject({
+    status: 1,
+    stdout: expect.stringContaining('the included file'),
+  });
+});
+
+test('a compose service keeps the command that it inherits', async () => {
+  await using world = new World();
+  const { port } = await startServer(world);
+  const compose =
+    'x-base: &base\n  command: redis-server --appendonly yes\n' +
+    `services:\n  cache:\n    <<: *base\n    image: redis:7\n    ports: ["${port}:6379"]\n`;
+  const folder = projectFolder(world, { '.env': `REDIS_URL=redis://127.0.0.1:${port}\n`, 'compose.yaml': compose });
+  const { stdout } = await runCommand(world, ['config', 'apply', 'hz=40', '--yes'], { folder });
+  expect(stdout).toContain('Add `--hz 40` to the command of cache');
+  expect(readFileSync(join(folder, 'compose.yaml'), 'utf8')).toBe(compose);
+});
