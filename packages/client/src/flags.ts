@@ -56,8 +56,9 @@ function fileReader(file: string): FlagReader {
 
 function parseFile(file: string): Record<string, unknown> | null {
   try {
-    const text = readFileSync(file, 'utf8');
-    return text.trimStart().startsWith('{') ? JSON.parse(text) : { ...parseEnv(text) };
+    // This also removes a byte order mark.
+    const text = readFileSync(file, 'utf8').trimStart();
+    return text.startsWith('{') ? JSON.parse(text) : { ...parseEnv(text) };
   } catch (error) {
     // It may be half written. The next change is read again.
     report(`Can't read the flags in ${file}, so they stay as they are: ${(error as Error).message}`);

@@ -47,6 +47,7 @@ test('a function decides each time; when it fails, the environment does', () => 
 
 test.each([
   ['.env', 'ENABLE_CACHE_LAYER="false" # for now\n', 'ENABLE_CACHE_LAYER=true\n'],
+  ['bom.env', '\ufeffENABLE_CACHE_LAYER=false\r\n', 'ENABLE_CACHE_LAYER=true\r\n'],
   ['flags.json', '{"ENABLE_CACHE_LAYER": false}', '{"ENABLE_CACHE_LAYER": true}'],
 ])('%s is read again after a change', async (name, off, on) => {
   const file = join(world.folder, name);

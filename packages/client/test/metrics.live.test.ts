@@ -130,6 +130,8 @@ test('OpenTelemetry gets metrics, and spans while ENABLE_TRACING is on', async (
   expect(exported.map(({ descriptor }: { descriptor: { name: string } }) => descriptor.name)).toEqual(
     expect.arrayContaining(['db_client_operation_duration', 'circuit_breaker_state', 'ai_requests']),
   );
+  // The default buckets are for milliseconds: all times under 5 s would be in one.
+  expect(JSON.stringify(exported)).toContain('"boundaries":[0.00025,');
 
   const port = await freePort();
   const late = protect(await nodeRedis(port), { name: 'late', deadlineMs: 100 });

@@ -302,3 +302,18 @@ test('flags switch Redis and the breaker off while the application runs', async 
   for (let tries = 0; tries < 2; tries += 1) await commands.get('a').catch(() => undefined);
   expect(stateOf(client)).toMatchObject({ breaker: 'closed', fault: { code: 'network/nothing-listening' } });
 });
+
+test.each(Object.keys(libraries))('%s: with a full server, a worker still empties its queue', async (library) => {
+  const server = await startServer(world);
+  // As from a setting that is missing.
+  const { client, commands } = await open(library, server, { deadlineMs: undefined as never });
+  await server.call('RPUSH', 'jobs', 'a', 'b');
+  await server.call('CONFIG', 'SET', 'maxmemory', '1');
+  await expect(commands.set('page', 'x')).rejects.toThrow('OOM');
+  const send = (line: string) => adapterOf(client).send(line.split(' '));
+  expect(await Promise.all(['BRPOP jobs 1', 'LREM jobs 1 a', 'PUBLISH done a'].map(send))).toEqual([
+    ['jobs', 'b'],
+    1,
+    0,
+  ]);
+});

@@ -123,7 +123,8 @@ export class CacheKeys {
   }
 
   deletePrefix(prefix: string): Promise<void> {
-    const begin = this.#value(prefix).slice(0, -1);
+    // The empty key has a name of its own, with which no other begins.
+    const begin = prefix === '' ? `${this.#prefix}{` : this.#value(prefix).slice(0, -1);
     return this.#outbox.write(`${begin}*`, null, this.#policy, () => deleteAll(this.#redis, begin, 'current'));
   }
 

@@ -81,9 +81,9 @@ export class Locks {
 
   /** Fails with `LockTakenError`, or with `RedisUnavailable`. */
   async acquire(name: string, options: LockOptions = {}): Promise<Lock> {
-    const { ttl = '30s', wait, withoutRedis = 'fail' } = { ...this.#options, ...options };
+    const { ttl = '30s', wait = 0, withoutRedis = 'fail' } = { ...this.#options, ...options };
     const ttlMs = milliseconds(ttl);
-    const until = performance.now() + (wait === undefined ? 0 : milliseconds(wait));
+    const until = performance.now() + milliseconds(wait, 0);
     const key = this.#prefix + tagged(name);
     const token = randomUUID();
     const releaseLater = (): void => {

@@ -29,6 +29,7 @@ export class Memory<T> {
 
   set(key: string, value: T, bytes: number): void {
     this.delete(key);
+    if (bytes > this.#maxBytes) return;
     this.#entries.set(key, { value, bytes });
     this.#bytes += bytes;
     for (const [oldest] of this.#entries) {

@@ -18,16 +18,18 @@ geopos georadius_ro georadiusbymember_ro geosearch get getbit getrange hexists h
 hrandfield hscan hstrlen httl hvals keys lcs lindex llen lpos lrange memory mget object pexpiretime pfcount ping pttl
 randomkey scan scard sdiff sinter sintercard sismember smembers smismember sort_ro srandmember sscan strlen sunion time
 ttl type xinfo xlen xpending xrange xread xrevrange zcard zcount zdiff zinter zintercard zlexcount zmscore zrandmember
-zrange zrangebylex zrangebyscore zrank zrevrange zrevrangebylex zrevrangebyscore zrevrank zscan zscore zunion`);
+zrange zrangebylex zrangebyscore zrank zrevrange zrevrangebylex zrevrangebyscore zrevrank zscan zscore zunion
+dump bf.exists bf.mexists ft.search json.get json.mget ts.get ts.mrange ts.range vsim`);
 
 /** They lead to the same data if Redis executes them twice. */
 const repeatable =
   names(`del expireat hdel hset hmset mset pexpireat persist pfadd psetex sadd setex setrange srem unlink
 zrem`);
 
-/** They free memory, so that a full server accepts them. */
+/** They free memory or need none, so a full server accepts them. Workers need them to empty a queue. */
 const freeing = names(`del expire expireat hdel lpop ltrim pexpire pexpireat rpop spop srem unlink xdel xtrim zpopmax
-zpopmin zrem zremrangebylex zremrangebyrank zremrangebyscore`);
+zpopmin zrem zremrangebylex zremrangebyrank zremrangebyscore blmpop blpop brpop bzmpop bzpopmax bzpopmin lmpop zmpop
+lrem getdel getex hgetdel json.del xack xautoclaim xclaim xreadgroup flushall flushdb config publish spublish`);
 
 /** They set up a connection, or end it. */
 const connection = names(`auth client hello info quit readonly reset role select watch unwatch subscribe psubscribe

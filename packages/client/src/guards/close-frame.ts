@@ -11,8 +11,10 @@ export function acceptHandshake(request: IncomingMessage, socket: Duplex): void 
   const accept = createHash('sha1')
     .update(`${request.headers['sec-websocket-key']}258EAFA5-E914-47DA-95CA-C5AB0DC85B11`)
     .digest('base64');
+  const [protocol] = /^[\w.+-]+/.exec(request.headers['sec-websocket-protocol'] ?? '') ?? [];
   socket.write(
     'HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n' +
+      (protocol === undefined ? '' : `Sec-WebSocket-Protocol: ${protocol}\r\n`) +
       `Sec-WebSocket-Accept: ${accept}\r\n\r\n`,
   );
 }

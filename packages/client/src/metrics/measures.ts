@@ -49,7 +49,7 @@ const labelled = (label: string | undefined, value: string): Readonly<Record<str
   label === undefined ? {} : { [label]: value };
 
 /** Seconds, as OpenTelemetry recommends for operations of databases, and finer ones for fast answers. */
-const bounds = [0.000_25, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.05, 0.1, 0.5, 1, 5, 10];
+export const bounds = [0.000_25, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.05, 0.1, 0.5, 1, 5, 10];
 
 interface Distribution {
   readonly counts: number[];

@@ -1,7 +1,7 @@
 import { flag } from '../flags.ts';
 import { measures } from './all.ts';
 import { type CommandContext, onTrace, operationOf, startCounting } from './channels.ts';
-import { Histogram, type Sample } from './measures.ts';
+import { bounds, Histogram, type Sample } from './measures.ts';
 
 type Attributes = Record<string, string | number>;
 
@@ -49,8 +49,9 @@ export function useOpenTelemetry({ trace, metrics }: OpenTelemetryApi): void {
   for (const measure of measures) {
     const { name, help: description, type } = measure;
     if (measure instanceof Histogram) {
+      const options = { description, unit: 's', advice: { explicitBucketBoundaries: bounds } };
       // Exporters for Prometheus add the unit again, and `_total` below.
-      const histogram = meter.createHistogram(name.replace(/_seconds$/, ''), { description, unit: 's' });
+      const histogram = meter.createHistogram(name.replace(/_seconds$/, ''), options);
       measure.forward = (label, seconds) => histogram.record(seconds, label);
       continue;
     }

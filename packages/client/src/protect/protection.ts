@@ -113,8 +113,8 @@ export class Protection {
     this.#adapter = adapter;
     this.#connection = connection;
     this.#breaker = breaker;
-    this.#options = { deadlineMs: 5000, maxWaiting: 1000, repeat: 'reads', ...options };
-    const { deadlineMs } = this.#options;
+    const { deadlineMs = 5000, maxWaiting = 1000, repeat = 'reads' } = options;
+    this.#options = { deadlineMs, maxWaiting, repeat };
     breaker.options.isProtected = true;
     breaker.options.patienceMs = deadlineMs;
     this.#state = new ConnectionState(connection, () => breaker.tester.subject, deadlineMs);

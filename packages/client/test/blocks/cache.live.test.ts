@@ -223,4 +223,6 @@ test('works in a cluster', async () => {
   for (const name of names) expect(await cache.get(name, fail)).toBe(name);
   await cache.deletePrefix('page:');
   for (const name of names) expect(await cache.get(name, () => 'new')).toBe('new');
+  await cache.deletePrefix('');
+  for (const name of names) expect(await cache.get(name, () => 'newer')).toBe('newer');
 });

@@ -28,7 +28,7 @@ test.each(openers)('%s: one owner at a time', async (_, open) => {
   expect(fences).toEqual(fences.toSorted((one, other) => Number(one) - Number(other)));
   expect(new Set(fences).size).toBe(6);
   const lock = await locks[0]?.acquire(name);
-  await expect(locks[1]?.acquire(name, { wait: 1 })).rejects.toThrow(LockTakenError);
+  await expect(locks[1]?.acquire(name, { wait: 0 })).rejects.toThrow(LockTakenError);
   expect([await lock?.release(), await lock?.release(), lock?.isHeld, lock?.signal.aborted]).toEqual([
     true,
     false,
