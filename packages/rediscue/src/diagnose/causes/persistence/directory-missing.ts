@@ -13,7 +13,7 @@ import {
   serverUser,
   start,
 } from '../fixes/index.ts';
-import { atLeast, directive, logPlace, serverContainer } from '../live/index.ts';
+import { appendOnlyOn, atLeast, directive, logPlace, serverContainer } from '../live/index.ts';
 import { explainedByFailedSave } from './consequences.ts';
 import { afterCopy, copyTo, keepFilesIn, restartOnSnapshot, startOnSnapshot } from './recover.ts';
 import { saveFault } from './save-fault.ts';
@@ -61,7 +61,10 @@ const isProtected = (at: EndpointView): boolean =>
  */
 function backIntoIt(at: EndpointView, directory: string): Step[] | null {
   const keep = keepNewFiles(at, directory);
-  if (!isProtected(at)) return [...keep, administer(at, 'CONFIG', 'SET', 'dir', directory), administer(at, 'BGSAVE')];
+  // The next start reads only the append-only file. Redis writes it once the snapshot is done.
+  const log = appendOnlyOn(at) ? [administer(at, 'BGREWRITEAOF')] : [];
+  if (!isProtected(at))
+    return [...keep, administer(at, 'CONFIG', 'SET', 'dir', directory), administer(at, 'BGSAVE'), ...log];
   const restart = startOnSnapshot(at);
   return restart && [...keep, ...copyTo(at, directory), ...restart];
 }

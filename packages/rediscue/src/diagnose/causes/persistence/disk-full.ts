@@ -3,9 +3,10 @@ import type { FactData } from '../../../facts/index.ts';
 import { defineCause, failedStart } from '../define.ts';
 import { logOf } from '../example-parts.ts';
 import { dataOf, deadServer } from '../example-servers.ts';
-import { administer, dataDirectory, fix, isRootsData, run, start } from '../fixes/index.ts';
+import { dataDirectory, fix, isRootsData, run, start } from '../fixes/index.ts';
 import { logPlace } from '../live/index.ts';
 import { explainedByFailedSave } from './consequences.ts';
+import { saveAgain } from './recover.ts';
 import { saveFault } from './save-fault.ts';
 
 /** After a failed save its file is removed, so that the same disk shows free space again: then its size says more. */
@@ -40,8 +41,7 @@ export default defineCause({
     const data = at.get('data');
     const directory = dataDirectory(at);
     const free = data === undefined ? '' : spaceLeft(data);
-    const isLog = at.info('rdb_last_bgsave_status') === 'ok' && at.info('aof_last_bgrewrite_status') === 'err';
-    const again = fault.effect === 'down' ? start(at) : [administer(at, isLog ? 'BGREWRITEAOF' : 'BGSAVE')];
+    const again = fault.effect === 'down' ? start(at) : [saveAgain(at)];
     return {
       summary:
         `No disk space is left for the data of ${at.subject}${directory ? ` in ${directory}` : ''}${free}: ` +

@@ -1,9 +1,10 @@
 import { bytes } from '../../../common/bytes.ts';
 import { defineCause, type EndpointView } from '../define.ts';
 import { logOf } from '../example-parts.ts';
-import { type Action, administer, fix, raiseLimit, run, unitOf } from '../fixes/index.ts';
+import { type Action, fix, raiseLimit, run, unitOf } from '../fixes/index.ts';
 import { logPlace } from '../live/index.ts';
 import { explainedByFailedSave } from './consequences.ts';
+import { saveAgain } from './recover.ts';
 import { saveFault } from './save-fault.ts';
 
 const refused = {
@@ -17,7 +18,7 @@ const promiseMemory = (at: EndpointView): Action =>
   fix('Let the kernel promise more memory than it has, and save. A save hardly ever uses it', [
     run('sysctl', '-w', 'vm.overcommit_memory=1'),
     { do: 'write', file: '/etc/sysctl.d/60-redis.conf', text: 'vm.overcommit_memory = 1' },
-    administer(at, 'BGSAVE'),
+    saveAgain(at),
   ]);
 
 function allowProcesses(at: EndpointView): Action {
@@ -31,7 +32,7 @@ function allowProcesses(at: EndpointView): Action {
     [
       run('prlimit', '--nproc=4096:4096', '--pid', pid),
       unit !== null && raiseLimit(unit, 'LimitNPROC', 4096),
-      administer(at, 'BGSAVE'),
+      saveAgain(at),
     ],
   );
 }

@@ -32,6 +32,11 @@ function stateOf(fault: LoadFault, isGone: boolean, zeros: number): string {
 const isListWrong = ({ event, file }: LoadFault): boolean =>
   file === undefined ? event?.kind === 'aof-manifest-bad' : file.version === 'manifest' && file.state === 'damaged';
 
+/** `redis-check-aof --fix` only cuts the commands of the last file. */
+const isBeyondTool = (at: EndpointView, { file }: LoadFault): boolean =>
+  file !== undefined &&
+  (file.isInSnapshot || file !== at.get('data')?.appendOnly?.parts.findLast(({ version }) => version !== 'manifest'));
+
 const correctList = (at: EndpointView, manifest: string): Action =>
   fix(
     `List each file once in ${manifest}: the base file, then the others by their numbers. Then start the server`,
@@ -95,14 +100,20 @@ export default defineCause({
             !isList &&
               !isGone &&
               !isRepeated &&
-              cutAndStart(
-                at,
-                zeros > 0
-                  ? 'Remove the zeros, and start the server'
-                  : `Cut the file at the damage, and start the server (${lost})`,
-                { repair, copy },
-                zeros > 0 ? { keepsData: true } : {},
-              ),
+              (isBeyondTool(at, fault)
+                ? fix('Keep what can be read, and start the server. Everything after the damage is lost', [], {
+                    runbook: 'repair-log',
+                    needsRoot: isRootsData(at),
+                    losesData: true,
+                  })
+                : cutAndStart(
+                    at,
+                    zeros > 0
+                      ? 'Remove the zeros, and start the server'
+                      : `Cut the file at the damage, and start the server (${lost})`,
+                    { repair, copy },
+                    zeros > 0 ? { keepsData: true } : {},
+                  )),
             backup && fix('Restore the newest backup, and start the server. What was written after it is lost', backup),
             isGone && startWithDataLeft(at, copy),
             (isGone || isRepeated) && !backup && fix(`Put ${file} back from a backup, or copy the data of a replica`),

@@ -62,10 +62,11 @@ export const otherStartText = ({ kind, file, setting }: OtherStart): string =>
 function startByFile(at: EndpointView): OtherStart | null {
   const file = ownFile(at);
   if (!file) return null;
-  const source = directive(at, 'replicaof') ?? directive(at, 'slaveof');
+  const role = directive(at, 'replicaof') === undefined ? 'slaveof' : 'replicaof';
+  const source = directive(at, role);
   // Sentinels, clusters and the supervisor of a stack give each server its role.
   if (source !== undefined && source !== 'no one' && !isWatched(at) && !isOfStack(at))
-    return otherIn(file, 'replica', 'replicaof', source, 'a primary');
+    return otherIn(file, 'replica', role, source, 'a primary');
   const isChanged = changedAfterStart(at, file.modifiedAt) === true;
   // Its hidden arguments may set it, and will do so again.
   if (!isChanged && wasNeverSet(at)) return null;

@@ -7,20 +7,11 @@ import { type CauseFinding, defineCause, type EndpointView, failedStart } from '
 import { logOf, serverProcess } from '../example-parts.ts';
 import { cgroupOf, configFileOf, dataOf, deadServer } from '../example-servers.ts';
 import type { EndpointExample } from '../examples.ts';
-import {
-  type Action,
-  administer,
-  dataDirectory,
-  fix,
-  run,
-  type Step,
-  serverUser,
-  start,
-  through,
-} from '../fixes/index.ts';
+import { type Action, dataDirectory, fix, run, type Step, serverUser, start, through } from '../fixes/index.ts';
 import { logPlace, serverContainer } from '../live/index.ts';
 import { explainedByFailedSave } from './consequences.ts';
 import { mountedReadOnly, readOnlyOf } from './read-only.ts';
+import { saveAgain } from './recover.ts';
 import { type SaveFault, saveFault } from './save-fault.ts';
 import { isOfSystem, moveData } from './system-folder.ts';
 
@@ -151,7 +142,7 @@ export default defineCause({
           data.mode ? `, mode ${data.mode}` : ''
         }${at.get('process')?.user ? `; the server runs as ${user}` : ''})`
       : '';
-    const again = fault.effect === 'down' ? start(at) : [administer(at, 'BGSAVE')];
+    const again = fault.effect === 'down' ? start(at) : [saveAgain(at)];
     const readOnly = isReadOnly ? readOnlyOf(at, directory, fault) : null;
     const runsAs = at.get('process')?.user && user;
     // If the server may use the folder, its owner isn't the reason: a file in it is.

@@ -2,7 +2,6 @@ import { upperFirst } from '../../../common/text/letter-case.ts';
 import type { EndpointView } from '../define.ts';
 import {
   type Action,
-  administer,
   changeStart,
   declaredStart,
   edit,
@@ -15,7 +14,7 @@ import {
   unitOf,
 } from '../fixes/index.ts';
 import { serverContainer } from '../live/index.ts';
-import { afterCopy, copyTo, restartOnSnapshot, startOnSnapshot } from './recover.ts';
+import { afterCopy, copyTo, restartOnSnapshot, saveAgain, startOnSnapshot } from './recover.ts';
 import type { SaveFault } from './save-fault.ts';
 
 /** Why a server can't write to its directory, and what changes that. */
@@ -63,7 +62,7 @@ function mountWritable(at: EndpointView, directory: string, isDown: boolean): Ac
   ]);
   return fix(
     `Make the mount ${directory} writable again. If the kernel made it read-only after an error, check the disk first`,
-    [remount, isDown ? start(at) : administer(at, 'BGSAVE')],
+    [remount, isDown ? start(at) : saveAgain(at)],
   );
 }
 

@@ -36,6 +36,12 @@ export function startOnSnapshot(at: EndpointView, ...between: Step[]): Step[] | 
     : [set('no'), keep, end, ...between, ...plain, answers, set('yes'), keep];
 }
 
+/** Repeats the save that failed. A snapshot comes first: without it, the server refuses writes. */
+export function saveAgain(at: EndpointView): Step {
+  const isLog = at.info('rdb_last_bgsave_status') === 'ok' && at.info('aof_last_bgrewrite_status') === 'err';
+  return administer(at, isLog ? 'BGREWRITEAOF' : 'BGSAVE');
+}
+
 /** The end of `restart the server`, where only a person can start it and a snapshot must be loaded. */
 export const restartOnSnapshot = (at: EndpointView): string =>
   appendOnlyOn(at) === false

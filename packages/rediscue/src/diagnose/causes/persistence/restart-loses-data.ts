@@ -72,7 +72,7 @@ export default defineCause({
           fix(
             'Turn on the append-only file now. The server writes all its data into it',
             administer(at, 'CONFIG', 'SET', 'appendonly', 'yes'),
-            { verify: infoLines(at, 'persistence', 'aof_rewrite_in_progress', 'aof_last_bgrewrite_status') },
+            { verify: infoLines(at, 'persistence', '-E', 'aof_rewrite_in_progress|aof_last_bgrewrite_status') },
           ),
         kind === 'unset' &&
           (canRewrite(at) === false

@@ -95,19 +95,15 @@ function failedStart(at: EndpointView): SaveFault | null {
 
 /** The server says itself that it could not write, for whatever reason. */
 export function failure(at: EndpointView): Pick<SaveFault, 'effect' | 'words'> | null {
-  if (at.get('write')?.error === 'MISCONF') return { effect: 'writes-refused', words: 'writes are refused' };
   const bad = (field: string) => at.info(field) === 'err';
-  if (bad('rdb_last_bgsave_status')) {
-    // Predicts from the settings whether the server refuses writes, if none was tried (`--no-write`, a replica).
-    const refuses =
-      at.get('write')?.state !== 'ok' &&
-      at.info('role') === 'master' &&
-      at.config('stop-writes-on-bgsave-error') === 'yes' &&
-      (at.config('save') ?? '') !== '';
-    return refuses
-      ? { effect: 'writes-refused', words: 'writes are refused' }
-      : { effect: 'save-failed', words: 'the last snapshot failed' };
-  }
+  // Predicts from the settings whether the server refuses writes, if none was tried (`--no-write`, a replica).
+  const refuses =
+    at.get('write')?.state !== 'ok' &&
+    at.info('role') === 'master' &&
+    ((bad('aof_last_write_status') && appendOnlyOn(at)) ||
+      (bad('rdb_last_bgsave_status') && at.config('stop-writes-on-bgsave-error') === 'yes' && at.config('save')));
+  if (refuses || at.get('write')?.error === 'MISCONF') return { effect: 'writes-refused', words: 'writes are refused' };
+  if (bad('rdb_last_bgsave_status')) return { effect: 'save-failed', words: 'the last snapshot failed' };
   if (bad('aof_last_write_status')) return { effect: 'save-failed', words: "the append-only file can't be written" };
   if (bad('aof_last_bgrewrite_status'))
     return { effect: 'save-failed', words: "the append-only file can't be rewritten" };

@@ -1,12 +1,13 @@
 import { anyPattern } from '../../../common/any-pattern.ts';
 import type { EndpointView } from '../define.ts';
 import { type Action, administer, edit, fix, run, serverUser } from '../fixes/index.ts';
-import { appendOnlyOn, atLeast, portOf } from '../live/index.ts';
+import { appendOnlyOn, atLeast, isDown, portOf } from '../live/index.ts';
 import { afterCopy, copyTo, keepFilesIn } from './recover.ts';
 
 const systemFolder = anyPattern(
   /^\/(?:(?:home|media|mnt|opt|run|srv|tmp|var(?:\/(?:lib|log|run|www))?)\/?)?$/,
-  /^\/(?:bin|boot|dev|etc|lib\w*|proc|root|sbin|sys|usr)(?:\/|$)/,
+  /^\/(?:bin|boot|dev|etc|lib\w*|proc|root|sbin|sys|usr(?!\/local\/var\/\w+\/(?:redis|valkey)))(?:\/|$)/,
+  /^\/(?:(?:home|Users)\/(?!redis|valkey)[^/]+\/?$|var\/spool\/cron)/,
 );
 
 /** Folders of the system. A server that is started there by hand, without `dir`, would keep its data in them. */
@@ -25,6 +26,12 @@ function isStartedByPerson(at: EndpointView): boolean {
 /** A folder of the system stays as it is: the server gets one of its own, and the data is copied there first. */
 export function moveData(at: EndpointView, directory: string): Action {
   const place = at.get('configFile')?.directives.findLast(({ name }) => name.toLowerCase() === 'dir')?.place;
+  if (isDown(at))
+    return fix(
+      `${directory} belongs to the system. Copy the server's data files to a folder of its own, set \`dir\` to that ` +
+        'folder, and start the server',
+      place && edit(place),
+    );
   // A server that can't save refuses to stop otherwise.
   const moveTo = (folder: string) => [
     keepFilesIn(at, folder),

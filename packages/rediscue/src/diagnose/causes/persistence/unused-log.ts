@@ -25,7 +25,8 @@ export function unusedLog(at: EndpointView): UnusedLog | null {
   if (!data?.appendOnly?.present) return null;
   const parts = data.appendOnly.unusedParts ?? data.appendOnly.parts;
   const aside = (words: string) => ({ words, isBest: false });
-  const isCut = parts.at(-1)?.state === 'truncated' && directive(at, 'aof-load-truncated') !== 'no';
+  const last = parts.at(-1);
+  const isCut = last?.state === 'truncated' && !last.isInSnapshot && directive(at, 'aof-load-truncated') !== 'no';
   const bad = parts.slice(0, isCut ? -1 : undefined).find(({ state }) => state in faults);
   if (bad !== undefined)
     return aside(
