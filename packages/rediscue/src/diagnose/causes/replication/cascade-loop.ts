@@ -140,8 +140,9 @@ export default defineCause({
 function next(at: EndpointView): EndpointView | undefined {
   const source = roleOf(at) === 'replica' ? sourceOf(at) : undefined;
   if (source === undefined) return undefined;
-  // From the server's own place, loopback and its own port can only be the server itself.
-  if (standsAt(at, source) || (isOwnMachine(source.host) && at.infoNumber('tcp_port') === source.port)) return at;
+  // Loopback and its own port may also be a tunnel, or another loopback address. A link to itself never comes up.
+  if (standsAt(at, source) || (isOwnMachine(source.host) && at.infoNumber('tcp_port') === source.port))
+    return at.info('master_link_status') === 'up' ? undefined : at;
   return endpointAt(at.target, source);
 }
 

@@ -71,13 +71,15 @@ export default defineCause({
   needs: ['info'],
   reach: 'target',
   detect: (target) => {
-    const beside = target.declared?.readOnly
-      ? target.project.targets.filter((other) => isWriterOf(other, target)).flatMap((other) => other.entries)
-      : [];
+    const beside = target.declared?.readOnly ? target.project.targets.filter((other) => isWriterOf(other, target)) : [];
+    // REDIS_READ_URL belongs to REDIS_URL rather than to REDIS_QUEUE_URL.
+    const plain = beside.filter(({ declared }) => declared?.use === null);
+    const written = (targets: TargetView[]) => targets.flatMap(({ entries }) => entries);
     const several = target.declared?.kind === 'server' ? target.entries : [];
-    const writers = [...beside, ...several].filter(isPrimary);
     for (const reader of target.entries.filter(isPrimary)) {
-      const writer = writers.find((at) => at !== reader && !isSameServer(at, reader) && !sharesHistory(at, reader));
+      const isOther = (at: EndpointView) => at !== reader && !isSameServer(at, reader) && !sharesHistory(at, reader);
+      const writers = written(beside).every(isOther) ? written(plain.length > 0 ? plain : beside) : [];
+      const writer = [...writers, ...several].filter(isPrimary).find(isOther);
       if (writer) return unrelated(target, writer, reader);
     }
     return target.entries.map(primariesBehindService);

@@ -196,7 +196,7 @@ type Pin = Address & { text: string };
 
 /** The address behind `--replicaof`, written as one argument or two. */
 function pinOf(words: readonly string[]): Pin | undefined {
-  const [text = '', host, port] =
-    /(?<=^|\s)--(?:replicaof|slaveof)[\s=]+["']?([^\s"']+)\s+(\d+)["']?/i.exec(words.join(' ')) ?? [];
+  const [text = '', , host, port] =
+    /(?<=^|\s)--(?:replicaof|slaveof)[\s=]+(["']?)([^\s"']+)\s+(\d+)\1/i.exec(words.join(' ')) ?? [];
   return host !== undefined && host.toLowerCase() !== 'no' ? { host, port: Number(port), text } : undefined;
 }

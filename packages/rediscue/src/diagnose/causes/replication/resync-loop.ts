@@ -241,7 +241,6 @@ function onPrimary(at: EndpointView): CauseFinding | null {
   // A client that takes a copy and doesn't come back is probably a backup. A replica in a loop is back within a second.
   if (!isUnderWay && replicas.length === 0 && !overflows) return null;
   const backlog = at.infoNumber('repl_backlog_size') ?? at.configNumber('repl-backlog-size');
-  const larger = Math.ceil(Math.max(64 * mebibyte, 4 * (backlog ?? 0)) / mebibyte);
   const backlogSize = backlog === undefined ? '' : ` of ${bytes(backlog)}`;
   return {
     summary:
@@ -251,7 +250,7 @@ function onPrimary(at: EndpointView): CauseFinding | null {
         : `the backlog${backlogSize} or the replicas' output buffer limit is too small for the writes.`),
     evidence: ['info', 'log', 'rates', 'config'],
     concerns: at.target.endpoints.filter((each) => copiesFrom(each, at)).map(({ subject }) => subject),
-    remedies: changeSettings(at, roomFor(larger), { title: 'Give replicas a larger backlog and output buffer' }),
+    remedies: changeSettings(at, roomFor(at), { title: 'Give replicas a larger backlog and output buffer' }),
   };
 }
 
@@ -271,23 +270,32 @@ function onReplica(at: EndpointView): CauseFinding | null {
       `minutes${failed ? `; the last one failed: ${failed.detail.reason ?? failed.text}` : ''}.`,
     evidence: ['log', 'info'],
     remedies: primary
-      ? changeSettings(primary, roomFor(64), {
+      ? changeSettings(primary, roomFor(primary), {
           title: `Give the replicas of ${primary.subject} a larger backlog and output buffer`,
         })
       : onUnseenPrimary(at),
   };
 }
 
-const roomFor = (backlogMebibytes: number) => ({
-  'repl-backlog-size': `${backlogMebibytes}mb`,
-  'client-output-buffer-limit': 'replica 1gb 512mb 120',
-});
+/** Never less than the primary has. A limit of 0 is none. */
+function roomFor(primary?: EndpointView) {
+  const backlog = primary?.infoNumber('repl_backlog_size') ?? primary?.configNumber('repl-backlog-size') ?? 0;
+  const [, hard, soft, seconds = 0] =
+    /(?:replica|slave) (\d+) (\d+) (\d+)/.exec(primary?.config('client-output-buffer-limit') ?? '') ?? [];
+  const above = (limit: string | undefined, least: number) =>
+    (limit === '0' || Number(limit) > least * mebibyte) && limit;
+  const limits = `${above(hard, 1024) || '1gb'} ${above(soft, 512) || '512mb'}`;
+  return {
+    'repl-backlog-size': `${Math.max(64, Math.ceil((4 * backlog) / mebibyte))}mb`,
+    'client-output-buffer-limit': `replica ${limits} ${Math.max(120, Number(seconds))}`,
+  };
+}
 
 /** Only the replica says where its primary is. */
 function onUnseenPrimary(at: EndpointView): Action[] {
   const source = sourceOf(at);
   if (source === undefined) return [];
-  const steps = Object.entries(roomFor(64)).map(([name, value]) => {
+  const steps = Object.entries(roomFor()).map(([name, value]) => {
     const step = administer(at, 'CONFIG', 'SET', name, value);
     return { ...step, server: { ...step.server, ...source, path: null } };
   });

@@ -1,11 +1,18 @@
-import { addressText } from '../../../common/address.ts';
+import { type Address, addressText } from '../../../common/address.ts';
 import { editDeclared, placeOf, sourceText } from '../declared/places.ts';
-import { cite, defineCause } from '../define.ts';
+import { cite, defineCause, type EndpointView } from '../define.ts';
 import { unconnected } from '../example-parts.ts';
 import { administer, fix, keepSettings, useAddress } from '../fixes/index.ts';
-import { endpointAt, hostOf, isUsable, portOf, refusesStale, sourceOf } from '../live/index.ts';
+import { endpointAt, hostOf, isUsable, portOf, refusesStale, roleOf, sourceOf } from '../live/index.ts';
 import { learnedFrom, primaryAt, replicaAt } from '../topology-examples.ts';
 import { replicasBehindService } from './behind-service.ts';
+
+/** A replica may copy another replica, which refuses writes too. */
+function primaryOf(at: EndpointView, seen = [at]): Address | undefined {
+  const source = sourceOf(at);
+  const next = source && endpointAt(at.target, source);
+  return next && roleOf(next) === 'replica' && !seen.includes(next) ? primaryOf(next, [...seen, next]) : source;
+}
 
 export default defineCause({
   code: 'replication/write-to-replica',
@@ -35,11 +42,12 @@ export default defineCause({
     const wouldRefuse = at.isEntry && at.info('slave_read_only') === '1' && at.info('cluster_enabled') !== '1';
     const isRefused = isTried ? write?.error === 'READONLY' : wouldRefuse;
     if (!meant || at.target.declared?.readOnly || !isRefused || refusesStale(at)) return null;
-    const source = sourceOf(at);
+    const source = primaryOf(at);
     const primary = source && endpointAt(at.target, source);
     const to = source ? addressText(source) : undefined;
-    const isAlive = primary && isUsable(primary);
-    const state = to === undefined ? '' : ` Its primary ${to} ${isAlive ? 'works' : "doesn't answer"}.`;
+    const isAlive = primary && primary.get('speak')?.state === 'resp';
+    const answers = primary && isUsable(primary) ? 'works' : "answers, but couldn't be checked";
+    const state = to === undefined ? '' : ` Its primary ${to} ${isAlive ? answers : "doesn't answer"}.`;
     const link = at.info('master_link_status');
     // On one machine, only the port distinguishes the servers.
     const part = source && source.host === hostOf(at) ? 'port' : undefined;
