@@ -43,6 +43,6 @@ function asFact(incident: Incident): HistoryFact['incidents'][number] {
     subjects: [...new Set(subjects)],
     opened: new Date(opened).toISOString(),
     resolved: resolved === null ? null : new Date(resolved).toISOString(),
-    keysBefore: story?.kind === 'data-loss' ? (story.losses[0]?.before ?? 0) : null,
+    keysBefore: story?.kind === 'data-loss' ? (story.losses.find(({ isCache }) => !isCache)?.before ?? null) : null,
   };
 }

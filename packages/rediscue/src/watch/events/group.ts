@@ -3,7 +3,7 @@ import { isAnswering } from '../probes/answering.ts';
 import type { ProbeResult } from '../probes/server-probe.ts';
 import type { TimelineEvent } from '../store/tables/events.ts';
 import { type LostKeys, missingKeys, refilledShare } from './lost-keys.ts';
-import { lostParts } from './lost-parts.ts';
+import { isOnlyCache, lostParts } from './lost-parts.ts';
 import { Outages } from './outages.ts';
 import { keysIn, type Reading } from './reading.ts';
 import { type Absence, namedIn, type TrackedServer, waitedIn } from './server.ts';
@@ -226,6 +226,7 @@ export class Group {
       ...lost,
       server: instance,
       parts: lostParts(lost, before, contents),
+      ...(lost.by === 'eviction' && isOnlyCache(contents) && { isCache: true as const }),
       restores: lost.by === 'restart' ? 0 : (before.calls?.get('restore') ?? 0),
     };
     const known = [...this.stories].find(

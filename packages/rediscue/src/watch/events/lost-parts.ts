@@ -67,3 +67,10 @@ function partText(part: LostPart): string {
 }
 
 export const partsText = (parts: readonly LostPart[]): string => listed([...new Set(parts.map(partText))]);
+
+/** The last diagnosis saw keys, and neither queues nor sessions among them. */
+export const isOnlyCache = (contents: Contents | undefined): boolean =>
+  contents?.databases.some(({ prefixes }) => prefixes.length > 0) === true &&
+  contents.databases.every(
+    ({ queues, prefixes }) => queues.length === 0 && !prefixes.some(({ prefix }) => /sess/i.test(prefix)),
+  );

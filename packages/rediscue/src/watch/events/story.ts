@@ -70,7 +70,7 @@ export interface Departure extends StorySubject {
 
 export interface DataLoss extends StorySubject {
   kind: 'data-loss';
-  losses: readonly (LostKeys & { server: string; restores: number; parts?: readonly LostPart[] })[];
+  losses: readonly (LostKeys & { server: string; restores: number; parts?: readonly LostPart[]; isCache?: true })[];
   waitedMs: number | null;
   hadAppendOnlyFile: boolean;
   /** A message has said where the keys can be restored from, with all sources checked. */
