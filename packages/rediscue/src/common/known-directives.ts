@@ -189,3 +189,10 @@ const aliases: Readonly<Record<string, string>> = {
 };
 export const canonicalName = (name: string): string =>
   aliases[name] ?? name.replace(/^(min-)?slave(s?)-/, '$1replica$2-');
+
+/** The value of a directive in a file, as CONFIG GET shows it: servers read their own words in any letter case. */
+export function directiveValue(line: { name: string; values: readonly string[] } | undefined): string | undefined {
+  const value = line?.values.join(' ');
+  const isWord = /^(?:yes|no)$/i.test(value ?? '') || /^(?:maxmemory-policy|appendfsync)$/i.test(line?.name ?? '');
+  return isWord ? value?.toLowerCase() : value;
+}

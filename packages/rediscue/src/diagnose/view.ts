@@ -1,3 +1,4 @@
+import { directiveValue } from '../common/known-directives.ts';
 import { watchedApp } from '../facts/connection-state.ts';
 import type { AskedProbe, CloudFact, Fact, FactData, Facts, ObjectKind, ObjectOf, ProbeName } from '../facts/index.ts';
 import { isPlaceholder } from '../facts/info.ts';
@@ -78,7 +79,7 @@ function programView(subject: string, data: FactData<'program'>, targets: readon
     get targets() {
       return targets.filter(({ consumers }) => consumers.some(({ program }) => program === subject));
     },
-    setting: (name) => data.server?.settings.findLast((each) => each.name === name)?.values.join(' '),
+    setting: (name) => directiveValue(data.server?.settings.findLast((each) => each.name === name)),
   };
 }
 

@@ -1,3 +1,4 @@
+import { directiveValue } from '../../../common/known-directives.ts';
 import type { LogFact } from '../../../facts/index.ts';
 import type { LogKind } from '../../../facts/log-kinds.ts';
 import type { EndpointView, FilePlace } from '../define.ts';
@@ -54,7 +55,7 @@ export function replicationNeighbours(at: EndpointView): { concerns?: string[] }
 export function directive(at: EndpointView, name: string): string | undefined {
   const file = at.get('configFile');
   if (file === undefined || file.sentinel) return undefined;
-  return file.directives.findLast((each) => each.name.toLowerCase() === name)?.values.join(' ');
+  return directiveValue(file.directives.findLast((each) => each.name.toLowerCase() === name));
 }
 
 /** The append-only file is on: by the living server's word, else by its configuration file. Undefined: unknown. */

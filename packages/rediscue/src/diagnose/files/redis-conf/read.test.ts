@@ -221,3 +221,8 @@ describe('a line below a secret', () => {
     ['requirepass x\nport 6379\nhorse', '`horse`'],
   ])('is explained if it is a setting: %j', (text, reason) => expect(problems(text).join()).toContain(reason));
 });
+
+test("a server's own words count in any letter case, and names of files keep theirs", () => {
+  const conf = parseRedisConf('redis.conf', 'appendonly Yes\nmaxmemory-policy NoEviction\ndbfilename Shop.rdb\n');
+  expect(['appendonly', 'maxmemory-policy', 'dbfilename'].map(conf.setting)).toEqual(['yes', 'noeviction', 'Shop.rdb']);
+});

@@ -1,6 +1,6 @@
 import { readFile, stat } from 'node:fs/promises';
 import { dirname, isAbsolute } from 'node:path';
-import { canonicalName } from '../../../common/known-directives.ts';
+import { canonicalName, directiveValue } from '../../../common/known-directives.ts';
 import { rememberSecretsIn } from '../../../common/secrets/known-secrets.ts';
 import { decodeText } from '../../../common/text-file.ts';
 import type { FilePlace } from '../../../facts/index.ts';
@@ -88,7 +88,7 @@ function emptyConf(file: string): RedisConf {
     sentinel: false,
     setting(name) {
       const wanted = canonicalName(name);
-      return conf.directives.findLast((directive) => canonicalName(directive.name) === wanted)?.values.join(' ');
+      return directiveValue(conf.directives.findLast((directive) => canonicalName(directive.name) === wanted));
     },
     lines(name) {
       const wanted = canonicalName(name);
