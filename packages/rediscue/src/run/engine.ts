@@ -186,7 +186,8 @@ export async function undo(journal: Journal, tools: Tools, onStep: OnStep): Prom
       // An earlier step may rely on this one.
       if (tools.signal.aborted || notCopied !== null || !bind(operation, tools).isAlone) break;
     } finally {
-      onStep(index);
+      // A step that stays would be shown as done.
+      if (record.state === 'undone') onStep(index);
     }
   }
   if (tools.signal.aborted) return { left, isRefused: false, verdict: noVerdict };

@@ -32,8 +32,8 @@ export interface UndoRequest extends ContinueRequest {
 export async function undoRun(request: UndoRequest, context: RunContext): Promise<RunResult> {
   const runs = runsOf(context.folder);
   const record = recordOf(request.run, runs);
-  // What couldn't be undone can be tried again.
-  if (changingSteps(record).length === 0)
+  // What couldn't be undone can be tried again. An interrupted run blocks all others until it is ended.
+  if (changingSteps(record).length === 0 && record.outcome !== null)
     throw runErrors.nothingToDo({
       id: record.id,
       why: record.outcome === 'undone' ? 'was undone already' : 'has changed nothing',
@@ -56,6 +56,10 @@ export const changingSteps = ({ operations, steps }: RunRecord): (Description & 
     .filter(
       ({ effect }, index) => effect !== 'none' && ['begun', 'done', 'failed'].includes(steps[index]?.state ?? ''),
     );
+
+/** Also after an undo that failed: whoever repeats that means this run, and not the one before. */
+export const isInEffect = (record: RunRecord): boolean =>
+  record.outcome !== 'undone' || runDocument(record, false).can.includes('undo');
 
 /** What clients would notice of an undo. */
 async function undoWarnings(

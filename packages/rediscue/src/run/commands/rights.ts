@@ -11,7 +11,7 @@ import { planChange, stepsFor, type UserChange } from '../users/change.ts';
 import type { AclPlanDocument } from '../users/contract.ts';
 import { changeDocument } from '../users/document.ts';
 import { beginRun } from './begin.ts';
-import { type ContinueRequest, undoRun } from './continue.ts';
+import { type ContinueRequest, isInEffect, undoRun } from './continue.ts';
 import type { EndedRun, RightsPlan, RunContext, RunResult, StartRequest } from './contract.ts';
 import { prepareChange } from './prepare.ts';
 import { observing, withGroup } from './rights-group.ts';
@@ -78,8 +78,10 @@ export async function changeRights(request: RightsRequest, context: RunContext):
 /** Undoes a change of rights, by default the last one. */
 export async function rollBackRights(request: ContinueRequest, context: RunContext): Promise<RunResult> {
   const last = readRuns(runsOf(context.folder)).find(
-    ({ runbook: name, outcome, operations }) =>
-      name === runbook.name && outcome !== 'undone' && operations.some(({ kind }) => kind === setRights.kind),
+    (record) =>
+      record.runbook === runbook.name &&
+      isInEffect(record) &&
+      record.operations.some(({ kind }) => kind === setRights.kind),
   );
   const run = request.run ?? last?.id;
   if (run === undefined)

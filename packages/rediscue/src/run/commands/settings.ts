@@ -7,7 +7,7 @@ import { config } from '../library/config.ts';
 import { readRun, readRuns, runsOf } from '../records.ts';
 import type { SettingsPlan } from '../settings/plan.ts';
 import { beginRun, type PlannedRun, planRun } from './begin.ts';
-import { recordOf, type UndoRequest, undoRun } from './continue.ts';
+import { isInEffect, recordOf, type UndoRequest, undoRun } from './continue.ts';
 import type { EndedRun, RunContext, RunResult, StartRequest } from './contract.ts';
 import { planDocument } from './plan-document.ts';
 import { prepareChange } from './prepare.ts';
@@ -72,10 +72,7 @@ export async function rollBackSettings(
 ): Promise<RunResult & { problems?: string[] }> {
   const runs = runsOf(context.folder);
   const changes = readRuns(runs).filter(({ runbook }) => runbook === config.name);
-  const record =
-    request.run === undefined
-      ? changes.find(({ outcome, isRefused }) => outcome !== 'undone' || isRefused)
-      : recordOf(request.run, runs);
+  const record = request.run === undefined ? changes.find(isInEffect) : recordOf(request.run, runs);
   if (record === undefined) throw runErrors.nothingToDo({ id: 'this project', why: 'has no change to set back' });
   const result = await undoRun({ ...request, run: record.id }, context);
   if (result.status !== 0 || recordOf(record.id, runs).outcome !== 'undone' || !request.checks) return result;
@@ -105,7 +102,7 @@ async function planned(
 /** Uses that differ in their database alone have one server, and its settings. */
 function onlyServer({ targets }: Pick<ProjectSurvey, 'targets'>): string | null {
   const [first] = targets;
-  const addresses = ({ fact }: Target) => JSON.stringify(comparable(fact.addresses));
+  const addresses = ({ fact }: Target) => JSON.stringify([comparable(fact.addresses), fact.path, fact.primaryName]);
   return first !== undefined && targets.every((each) => addresses(each) === addresses(first)) ? first.fact.name : null;
 }
 

@@ -1,8 +1,11 @@
+import { isLoopback } from '../../common/own-machine.ts';
 import { loadConfig } from '../../config/load.ts';
 import { comparable, type Target } from '../../redis/target/index.ts';
 
 const placesOf = ({ fact }: Target): string[] =>
-  fact.path ? [fact.path] : comparable(fact.addresses).map(({ host, port }) => `${host} ${port}`);
+  fact.path
+    ? [fact.path]
+    : comparable(fact.addresses).map(({ host, port }) => `${isLoopback(host) ? 'localhost' : host} ${port}`);
 
 /** One of several Sentinels or cluster nodes leads to the same data. Sentinels may watch other primaries, too. */
 function isSame(one: Target, other: Target): boolean {
