@@ -1,9 +1,9 @@
-import { appendFile, mkdir, rename, utimes } from 'node:fs/promises';
+import { appendFile, mkdir, readFile, rename, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { serverBinary, startServer, World } from '../../../../../../testbed/index.ts';
 import { backupOfFiles } from './backup-of-files.ts';
-import { dataFilesAt } from './data-files.ts';
+import { dataFilesAt, otherLogs } from './data-files.ts';
 import { otherSnapshot, savedAt } from './file-times.ts';
 
 it('reads a snapshot and an append-only file as a server does, up to a command', { timeout: 60_000 }, async () => {
@@ -47,6 +47,14 @@ it('reads a snapshot and an append-only file as a server does, up to a command',
   expect(isCutShort).toBe(false);
   await appendFile(last, '*1\r\n$5\r\nMULTI\r\n*3\r\n$3\r\nSET\r\n$1\r\nx\r\n$1\r\n1\r\n*1\r\n$4\r\nEX');
   expect([await keysIn(data), isCutShort]).toEqual([1, true]);
+
+  const renamed = join(world.folder, 'appendonly.aof.bak');
+  await writeFile(renamed, await Promise.all(files.files.map((file) => readFile(file))));
+  expect([await keysIn(renamed), isCutShort]).toEqual([1, true]);
+  expect(await otherLogs(data, files)).toEqual([]);
+  expect(await otherLogs(data, { kind: 'snapshot', file: join(data, 'dump.rdb') })).toEqual([
+    join(data, 'appendonlydir', 'appendonly.aof.manifest'),
+  ]);
 
   // An older snapshot is usual, unless the append-only file has next to nothing. A newer one must have the same keys.
   expect(await otherSnapshot(files, 1, signal)).toBeNull();

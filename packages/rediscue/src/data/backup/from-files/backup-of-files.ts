@@ -8,6 +8,7 @@ import type { Manifest } from '../manifest.ts';
 import { moduleLines } from '../modules.ts';
 import { ofScratch } from '../no-room.ts';
 import { backupOfSnapshot } from '../of-snapshot.ts';
+import { isThere } from '../restore/aside.ts';
 import type { ReadableStore } from '../shard-content.ts';
 import { openStore } from '../stores/index.ts';
 import { copyLog } from './copy-log.ts';
@@ -94,22 +95,26 @@ async function loaded(
   const cut = beforeCommand === null ? null : await cutBefore(files, beforeCommand, signal);
   if (beforeCommand !== null && cut === null)
     throw backupErrors.notInLog({ command: beforeCommand.join(' '), file: files.at(-1) ?? '' });
-  const folder = join(server.folder, logFolder);
-  await mkdir(folder);
   const kept = files.slice(0, cut === null ? files.length : cut.file + 1);
+  // All versions load one file without a manifest.
+  const isOneFile = kept.length === 1;
+  const folder = join(server.folder, isOneFile ? '' : logFolder);
+  await mkdir(folder, { recursive: true });
   const lines: string[] = [];
   for (const [index, file] of kept.entries()) {
-    // One file alone may begin with a snapshot, as a base does.
-    const isBase = kept.length === 1 || file.includes('.base.');
-    const name = isBase ? `${log}.1.base.aof` : `${log}.${index + 1}.incr.aof`;
+    const isBase = index === 0;
+    const name = isBase ? log : `${log}.${index + 1}.incr.aof`;
     await copyLog(file, join(folder, name), cut?.file === index ? cut.offset : Number.POSITIVE_INFINITY, signal);
     lines.push(`file ${name} seq ${index + 1} type ${isBase ? 'b' : 'i'}\n`);
   }
-  await writeFile(join(folder, `${log}.manifest`), lines.join(''));
+  if (!isOneFile) await writeFile(join(folder, `${log}.manifest`), lines.join(''));
   onStep('loading the append-only file');
   const failed = async (why: string) => backupErrors.notLoadable({ program, why });
   if (!(await server.start(configuration + modules, loadMs)))
     throw await failed((await server.output()).trim().split('\n').at(-1) ?? '');
+  // It has ignored the folder, and begun an empty file.
+  if (!isOneFile && (await isThere(join(server.folder, log))))
+    throw await failed('an append-only file of several parts needs Redis 7.0');
   // A server starts although a RESTORE in its log has failed.
   if (lacksModule.test(await server.output())) throw backupErrors.moduleMissing({ program, module: 'a module' });
   const reply = await server.call(['SAVE'], loadMs);

@@ -1,6 +1,6 @@
 import { open, readdir, readFile, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { isSnapshot, liveParts, readManifest } from '../../../redis/rdb/index.ts';
+import { isSnapshot, liveParts, readManifest, readSnapshot } from '../../../redis/rdb/index.ts';
 
 /** Files of a server that a person has: a snapshot, or the parts of an append-only file in their order. */
 export type DataFiles =
@@ -9,6 +9,8 @@ export type DataFiles =
 
 const manifestEnding = '.manifest';
 const headBytes = 8;
+/** A snapshot ends with a mark and a checksum. */
+const [endMark, footerBytes] = [0xff, 9];
 
 /**
  * Finds the data files at a path: `dump.rdb`, `appendonly.aof`, `appendonlydir`, or a data folder. Null if it is none
@@ -21,7 +23,7 @@ export async function dataFilesAt(path: string): Promise<DataFiles | null> {
     // An append-only file may begin with a snapshot.
     if (path.endsWith('.aof')) return { kind: 'log', files: [path] };
     if (path.endsWith(manifestEnding)) return logOf(path);
-    return (await beginsWithSnapshot(path)) ? { kind: 'snapshot', file: path } : null;
+    return byContent(path, found.size);
   }
   const names = await readdir(path);
   const snapshot = snapshotAmong(names);
@@ -54,8 +56,30 @@ async function logOf(manifest: string): Promise<DataFiles | null> {
     : null;
 }
 
-async function beginsWithSnapshot(file: string): Promise<boolean> {
+/** A copy such as `appendonly.aof.bak` begins like a snapshot, but commands follow. */
+async function byContent(file: string, size: number): Promise<DataFiles | null> {
   await using handle = await open(file);
-  const { buffer, bytesRead } = await handle.read(Buffer.alloc(headBytes), 0, headBytes, 0);
-  return isSnapshot(buffer.subarray(0, bytesRead));
+  const at = async (offset: number) => (await handle.read(Buffer.alloc(headBytes), 0, headBytes, offset)).buffer;
+  if (!isSnapshot(await at(0))) return null;
+  const tail = await at(Math.max(0, size - footerBytes));
+  // A command may have the mark in that place too, but ends with a line break.
+  const end = tail[0] === endMark && tail.at(-1) !== 0x0d ? null : (await readSnapshot(file)).end;
+  const hasCommands = end !== null && /^[*#]/.test(String(await at(end + footerBytes)));
+  return hasCommands ? { kind: 'log', files: [file] } : { kind: 'snapshot', file };
+}
+
+/** The other append-only files in a folder. Only the server's configuration says which one it uses. */
+export async function otherLogs(folder: string, chosen: DataFiles): Promise<string[]> {
+  const below = async (path: string) => (await readdir(path).catch(() => [])).map((name) => join(path, name));
+  const own = await below(folder);
+  const manifests = [own, ...(await Promise.all(own.map(below)))]
+    .flat()
+    .filter((path) => path.endsWith(manifestEnding));
+  const others: string[] = [];
+  for (const path of [...own.filter((each) => /(?<!\.base|\.incr)\.aof$/.test(each)), ...manifests]) {
+    const log = await dataFilesAt(path).catch(() => null);
+    const isChosen = log?.kind === 'log' && chosen.kind === 'log' && log.files[0] === chosen.files[0];
+    if (!isChosen && /^(?!temp-).*\.aof/.test(basename(path))) others.push(path);
+  }
+  return others;
 }

@@ -9,7 +9,7 @@ import { total } from '../../../data/backup/contents.ts';
 import { backupErrors } from '../../../data/backup/errors.ts';
 import { explainInterruption } from '../../../data/backup/explain-interruption.ts';
 import { backupOfFiles } from '../../../data/backup/from-files/backup-of-files.ts';
-import { type DataFiles, dataFilesAt } from '../../../data/backup/from-files/data-files.ts';
+import { type DataFiles, dataFilesAt, otherLogs } from '../../../data/backup/from-files/data-files.ts';
 import { otherSnapshot, savedAt } from '../../../data/backup/from-files/file-times.ts';
 import { refusePacked } from '../../../data/backup/from-files/packed-file.ts';
 import { timeOf } from '../../../data/backup/identity.ts';
@@ -41,6 +41,7 @@ async function namedFiles({ backup: id, store }: RestoreRequest, { folder }: Con
   const found = files === null && !isStore && /[./]/.test(named) ? await stat(path).catch(() => null) : null;
   if (found?.isFile()) await refusePacked(path);
   if (found !== null) throw backupErrors.noDataFile({ file: path });
+  for (const part of files?.kind === 'log' ? files.files : []) await assertPresent(part);
   return files && { path, files, isStore };
 }
 
@@ -77,6 +78,11 @@ export async function sourceFromFiles(
   );
   const other = beforeCommand === null ? await otherSnapshot(files, total(made.manifest).keys, signal) : null;
   const notes = [
+    ...(await otherLogs(path, files)).map(
+      (log) =>
+        `Warning: this leaves out the append-only file ${printable(log)}, which may have newer data. Unless it is ` +
+        'damaged, you can name it instead of the folder.',
+    ),
     ...(made.isCutShort
       ? ['The append-only file ends in the middle of a command or transaction, which is left out.']
       : []),
