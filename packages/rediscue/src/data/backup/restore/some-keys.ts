@@ -1,3 +1,4 @@
+import { errors } from '../../../common/errors.ts';
 import type { KeyPattern } from '../../../redis/index.ts';
 import type { KeyRecord } from '../../../redis/rdb/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
@@ -46,8 +47,15 @@ export async function countKeys(
   signal: AbortSignal,
 ): Promise<{ count: number; databases: Set<number>; bytes: number; samples: Samples }> {
   const found = { count: 0, databases: new Set<number>(), bytes: 0, samples: new Samples() };
+  const renamed = selection.prefix !== null && selection.patterns.length > 1 ? new Set<string>() : null;
   const wants = (key: KeyRecord) => {
-    if (nameFor(selection, key) === null) return false;
+    const name = nameFor(selection, key);
+    if (name === null) return false;
+    if (renamed?.add(`${key.db} ${name.toString('latin1')}`).size === found.count)
+      throw errors.conflictingOptions({
+        options: '--to-prefix and these --keys',
+        why: 'Two keys would get the same name. Restore each pattern with a prefix of its own.',
+      });
     found.count += 1;
     found.bytes += key.memoryBytes;
     found.databases.add(selection.into ?? key.db);

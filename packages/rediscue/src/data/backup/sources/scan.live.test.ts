@@ -1,10 +1,12 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { startServer, Workload, World } from '../../../../../../testbed/index.ts';
+import { keyPattern } from '../../../redis/index.ts';
 import { ContentDigest, readSnapshot } from '../../../redis/rdb/index.ts';
 import { parseTarget } from '../../../redis/target/index.ts';
 import { contentsOf } from '../../archive/archive.fixture.ts';
 import { createBackup } from '../create/index.ts';
+import { countKeys } from '../restore/some-keys.ts';
 import { restoreToServer } from '../restore/to-server.ts';
 import { shardContent } from '../shard-content.ts';
 import { openStore } from '../stores/index.ts';
@@ -45,4 +47,31 @@ it('backs up and restores a server that has no replication', { timeout: 60_000 }
   for (const shard of scanned.shards)
     await readSnapshot(shardContent(second, shard, signal), { contents: digest, onLibrary: digest.library });
   expect(digest.result()).toEqual((await contentsOf(usual)).contents);
+});
+
+it('saves no key without its TTL while keys come and go, and gives no two keys one name', async () => {
+  await using world = new World();
+  const server = await startServer(world, { config: { 'rename-command': ['PSYNC ""', 'SYNC ""', 'DUMP ""'] } });
+  const client = await server.client();
+  await client.call('MSET', 'a:1', '', 'b:1', '', 'c:2', '');
+  const toggle =
+    "for i = 1, 200 do local key = redis.sha1hex(ARGV[1] .. i):sub(1, 2) if redis.call('DEL', key) == 0 then " +
+    "redis.call('SET', key, 1, 'EX', 900) end end";
+  const store = await openStore(join(world.folder, 'store'), {});
+  let isDone = false;
+  const app = (async () => {
+    while (!isDone) await client.call('EVAL', toggle, '0', String(Math.random()));
+  })();
+  const target = targetAt(server.port);
+  const manifest = await createBackup({ target, store, encrypt: null, incident: false, onProgress, signal });
+  isDone = true;
+  await app;
+  client.close();
+  expect(manifest.shards[0]?.databases.map(({ keys, expiring }) => keys - expiring)).toEqual([3]);
+
+  const renamed = { databases: [], prefix: Buffer.from('old:'), into: null };
+  const count = (...patterns: string[]) =>
+    countKeys({ store, decrypt: null }, manifest, { ...renamed, patterns: patterns.map(keyPattern) }, signal);
+  expect(await count('a:*', 'c:*')).toMatchObject({ count: 2 });
+  await expect(count('a:*', 'b:*')).rejects.toMatchObject({ code: 'cli/conflicting-options' });
 });

@@ -170,7 +170,8 @@ async function valuesOf(keys: readonly Buffer[], db: number, scan: Scan): Promis
   for (const [index, key] of keys.entries()) {
     const [left, dump] = [replies[2 * index], replies[2 * index + 1] ?? null];
     if (left instanceof RedisError) throw backupErrors.notScanned({ server, reply: left.text });
-    const value = await encodedValue(key, dump, scan);
+    // A key that was missing a moment ago may be back, and would be saved without its TTL.
+    const value = left === -2 ? null : await encodedValue(key, dump, scan);
     // It was deleted meanwhile.
     if (value === null) continue;
     if (Number(left) >= 0) pieces.push(Buffer.from([expires]), timeOf(Number(left) + (hasExactExpiry ? 0 : nowMs)));
