@@ -8,7 +8,7 @@ import {
   readManifest,
 } from '../../../redis/rdb/index.ts';
 import { ownedLike, syncPath } from '../restore/aside.ts';
-import type { DataNames } from '../restore/data-folder.ts';
+import { type DataNames, ownerIn } from '../restore/data-folder.ts';
 import { manifestOf, replaceManifest } from '../restore/log-manifest.ts';
 import { writeRepaired, writeWhole } from './write-repaired.ts';
 
@@ -118,7 +118,7 @@ export async function repairLog(
     await writeRepaired(join(from, entry.name), part, join(to, name), signal);
     parts.push({ ...entry, name, sequence });
   }
-  await replaceManifest(to, names.log, parts, log.before, folder);
-  await ownedLike(to, folder);
+  await ownedLike(to, await ownerIn(folder, names));
+  await replaceManifest(to, names.log, parts, log.before, to);
   await syncPath(folder);
 }

@@ -1,5 +1,5 @@
 import { constants } from 'node:fs';
-import { copyFile, mkdir, readdir, readFile, rename, rm } from 'node:fs/promises';
+import { copyFile, mkdir, readdir, readFile, rename, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { readManifest } from '../../../redis/rdb/index.ts';
@@ -55,6 +55,15 @@ export async function dataIn(folder: string, names: DataNames): Promise<string[]
 /** Everything that a server may load. */
 export const namesOf = ({ snapshot, log, logFolder }: DataNames): string[] => [snapshot, log, logFolder];
 
+/** A path that belongs to the user of the server. In a folder that others may write to, only its files show that. */
+export async function ownerIn(folder: string, names: DataNames): Promise<string> {
+  const { uid, mode } = await stat(folder);
+  if (uid !== 0 && (mode & 0o022) === 0) return folder;
+  for (const name of namesOf(names).reverse())
+    if ((await stat(join(folder, name)).catch(() => null))?.uid) return join(folder, name);
+  return folder;
+}
+
 /**
  * Makes a snapshot the one that a server will start with. A server with an append-only log reads only that, and would
  * start empty: so a log is made of the snapshot too, unless it is known that there is none. Each file is replaced in
@@ -70,37 +79,37 @@ export async function replaceData(
 ): Promise<ReplacedFiles> {
   const there = new Set(earlier);
   const usesLog = names.usesLog ?? true;
-  await ownedLike(prepared, there.has(names.snapshot) ? join(folder, names.snapshot) : folder);
+  await ownedLike(prepared, await ownerIn(folder, names));
   const aside = earlier.length === 0 ? null : asideIn(folder, at);
   if (aside !== null) await keepAside(folder, earlier, aside);
   if (usesLog) {
     // Newer servers take over the one file of older ones, where they have no folder yet.
     const isOneFile = !there.has(names.logFolder) && (there.has(names.log) || rdbVersion < firstWithLogFolder);
-    if (isOneFile) await replaceLogFile(join(folder, names.log), prepared, folder);
-    else await replaceLogFolder(join(folder, names.logFolder), names.log, prepared, folder);
+    if (isOneFile) await replaceLogFile(join(folder, names.log), prepared);
+    else await replaceLogFolder(join(folder, names.logFolder), names.log, prepared);
   }
   await rename(prepared, join(folder, names.snapshot));
   await syncPath(folder);
   return { aside, usesLog };
 }
 
-async function replaceLogFolder(logFolder: string, log: string, snapshot: string, like: string): Promise<void> {
+async function replaceLogFolder(logFolder: string, log: string, snapshot: string): Promise<void> {
   await mkdir(logFolder, { recursive: true });
   const before = readManifest(await readFile(join(logFolder, manifestOf(log)), 'utf8').catch(() => '')).parts;
   const sequence = Math.max(0, ...before.map((part) => part.sequence)) + 1;
   const name = `${log}.${sequence}.base.rdb`;
   await rm(join(logFolder, name), { force: true });
   await sameFile(snapshot, join(logFolder, name));
-  for (const path of [logFolder, join(logFolder, name)]) await ownedLike(path, like);
-  await replaceManifest(logFolder, log, [{ name, sequence, type: 'base' }], before, like);
+  await ownedLike(logFolder, snapshot);
+  await replaceManifest(logFolder, log, [{ name, sequence, type: 'base' }], before, snapshot);
 }
 
 /** Before 7.0 the log is appended to, so that it needs bytes of its own. It may begin with a snapshot since 4.0. */
-async function replaceLogFile(log: string, snapshot: string, like: string): Promise<void> {
+async function replaceLogFile(log: string, snapshot: string): Promise<void> {
   const draft = `${log}.restored`;
   try {
     await copyFile(snapshot, draft, constants.COPYFILE_FICLONE);
-    await ownedLike(draft, like);
+    await ownedLike(draft, snapshot);
     await syncPath(draft);
     await rename(draft, log);
   } finally {

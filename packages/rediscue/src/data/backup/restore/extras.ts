@@ -8,6 +8,7 @@ import { extraKinds } from '../extras/index.ts';
 import type { Extra, Manifest } from '../manifest.ts';
 import { type ReadableStore, shardContent } from '../shard-content.ts';
 import { ownedLike } from './aside.ts';
+import { defaultNames, ownerIn } from './data-folder.ts';
 import { draftIn } from './draft.ts';
 import { foldersOf } from './to-folder.ts';
 
@@ -86,7 +87,7 @@ const isThere = (path: string): Promise<boolean> =>
     () => false,
   );
 
-/** False if a file of that name exists. `like`: the data folder, whose owner the server runs as. */
+/** False if a file of that name exists. `like`: the data folder of the server. */
 async function writeNew(path: string, content: Buffer, like: string): Promise<boolean> {
   const folder = dirname(path);
   const draft = draftIn(folder);
@@ -96,7 +97,7 @@ async function writeNew(path: string, content: Buffer, like: string): Promise<bo
       await file.writeFile(content);
       await file.sync();
     }
-    await ownedLike(draft, like);
+    await ownedLike(draft, await ownerIn(like, defaultNames));
     // A rename would replace what is there.
     await link(draft, path);
     return true;

@@ -1,4 +1,4 @@
-import { rename, rm, writeFile } from 'node:fs/promises';
+import { readdir, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ManifestPart } from '../../../redis/rdb/index.ts';
 import { ownedLike, syncPath } from './aside.ts';
@@ -27,6 +27,9 @@ export async function replaceManifest(
   await ownedLike(draft, like);
   await rename(draft, join(logFolder, manifestOf(log)));
   await syncPath(logFolder);
-  for (const { name } of before)
+  // Also those that a lost manifest named: a server appends to a file that has the name of its next part, and replays
+  // all of it when it starts again.
+  const leftOver = (await readdir(logFolder)).filter((name) => /^(.*)\.\d+\.incr\.aof$/.exec(name)?.[1] === log);
+  for (const name of [...leftOver, ...before.map((part) => part.name)])
     if (!parts.some((part) => part.name === name)) await rm(join(logFolder, name), { force: true });
 }
